@@ -3,7 +3,12 @@ import { useState, type ReactElement } from 'react';
 import { elementOfEvent } from '../../core/analysis/exact/describe-event.ts';
 import { scenarioOf, beginSimulation } from '../../store/simulation.ts';
 import { useHighlight } from '../../platform/react/highlight.ts';
-import { useSession, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
+import {
+  useSession,
+  useSessionCommands,
+  useText,
+  useTopologyIndex,
+} from '../../platform/react/workspace.tsx';
 import { describeStep } from '../../store/describe-step.ts';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
@@ -94,7 +99,7 @@ function Row({ row }: { row: MatrixRow }): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const index = useTopologyIndex();
-  const { enter, requestView } = useSession((state) => state);
+  const { enter, requestView } = useSessionCommands();
   const { failure, cells } = row;
   const step = stepOf(failure);
   const playing = useSession((state) => {

@@ -4,10 +4,10 @@ import { expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { click, type as enter } from '../../ui/testing/mount.ts';
 import { CommonProperties } from './common-properties.tsx';
-import { showForm, type ShownForm } from './testing/show-form.tsx';
+import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
 
 /** The field with a label in a section, which is opened. */
-function field(page: ShownForm, section: string, label: string): HTMLInputElement {
+function field(page: ShownPart, section: string, label: string): HTMLInputElement {
   const toggle = page.all('h3 > button').find((each) => each.textContent?.startsWith(section));
   if (toggle?.getAttribute('aria-expanded') === 'false') click(toggle);
   const body = document.getElementById(toggle?.getAttribute('aria-controls') ?? '');
@@ -30,8 +30,8 @@ const design = topology()
   })
   .build();
 
-const show = (...ids: readonly string[]): ShownForm =>
-  showForm(design, () => <CommonProperties ids={ids} />);
+const show = (...ids: readonly string[]): ShownPart =>
+  showInWorkspace(design, () => <CommonProperties ids={ids} />);
 
 it('sets a property of all hosts at once, even if the values differed', () => {
   const page = show('host-m1', 'host-m2');
@@ -64,7 +64,7 @@ it('sets common properties of components on selected hosts, by kind', () => {
 it('sets common properties of several VIPs', () => {
   const two = topology().loadBalancers(2).vip('10.0.0.9').vip('fd00::9', { preempt: true }).build();
   const ids = two.endpoints.map(({ id }) => id);
-  const page = showForm(two, () => <CommonProperties ids={ids} />);
+  const page = showInWorkspace(two, () => <CommonProperties ids={ids} />);
   enter(field(page, '2 VIPs', 'Prefix length'), '24');
   const lengths = page.now().endpoints.map((each) => each.kind === 'vip' && each.prefixLength);
   expect(lengths).toEqual([24, 24]);
@@ -76,7 +76,7 @@ it('shows that numbers differ or are unknown, and refuses impossible ones', () =
     .with(({ hosts }) => Object.assign(hosts[0] ?? {}, { cpus: 4 }))
     .build();
   const ids = three.hosts.map(({ id }) => id);
-  const page = showForm(three, () => <CommonProperties ids={ids} />);
+  const page = showInWorkspace(three, () => <CommonProperties ids={ids} />);
   const cpus = field(page, '3 hosts: Hardware', 'CPUs');
   expect(cpus).toMatchObject({ value: '', placeholder: 'mixed' });
   expect(field(page, '3 hosts: Hardware', 'Memory')).toMatchObject({ placeholder: 'unknown' });
@@ -88,7 +88,7 @@ it('shows that numbers differ or are unknown, and refuses impossible ones', () =
 
 it('sets a choice that is stored as a boolean, or removes it', () => {
   const two = topology().stacked(2).build();
-  const page = showForm(two, () => <CommonProperties ids={two.hosts.map(({ id }) => id)} />);
+  const page = showInWorkspace(two, () => <CommonProperties ids={two.hosts.map(({ id }) => id)} />);
   const choose = (name: string): void => {
     const toggle = page.all('h3 > button').find((each) => each.textContent?.includes('Hardware'));
     if (toggle?.getAttribute('aria-expanded') === 'false') click(toggle);

@@ -9,13 +9,13 @@ import type {
 import { topology } from '../../testing/topology-builder.ts';
 import { click, type as enter } from '../../ui/testing/mount.ts';
 import { ElementForm } from './element-form.tsx';
-import { showForm, type ShownForm } from './testing/show-form.tsx';
+import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
 
-let page: ShownForm;
+let page: ShownPart;
 
 /** Shows the form of an element with all its sections open. */
 function open(design: Topology, elementOf: (design: Topology) => TopologyElement): () => Topology {
-  page = showForm(design, (document) => (
+  page = showInWorkspace(design, (document) => (
     <ElementForm element={elementOf(document)} component={undefined} findings={new Map()} />
   ));
   for (const toggle of page.all('h3 > button[aria-expanded=false]')) click(toggle);
@@ -100,7 +100,7 @@ describe('the advanced fields of a load balancer', () => {
 it('edits a host and its only component as one card, with one name', () => {
   const design = topology().loadBalancers(1).build();
   const [host] = design.hosts;
-  page = showForm(design, ({ components }) => (
+  page = showInWorkspace(design, ({ components }) => (
     <ElementForm element={host!} component={components[0]} findings={new Map()} />
   ));
   expect(page.all('label').map(({ textContent }) => textContent)).toEqual([
@@ -120,7 +120,7 @@ it('tells the values of a closed section beside its title', () => {
     .stacked(1)
     .with(({ hosts }) => Object.assign(hosts[0] ?? {}, { cpus: 4, memoryGiB: 16 }))
     .build();
-  page = showForm(design, ({ hosts }) => (
+  page = showInWorkspace(design, ({ hosts }) => (
     <ElementForm element={hosts[0]!} component={undefined} findings={new Map()} />
   ));
   const titles = page.all('h3').map(({ textContent }) => textContent);

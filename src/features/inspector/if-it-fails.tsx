@@ -1,7 +1,7 @@
-import type { ReactElement } from 'react';
+import { memo, type ReactElement } from 'react';
 import { severityOfState } from '../../platform/react/severity-of-state.ts';
 import { useSingleFailure } from '../../platform/react/simulation.ts';
-import { usePositionFreeIndex, useSession, useText } from '../../platform/react/workspace.tsx';
+import { useCalmPositionFreeIndex, useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { failing } from '../../store/simulation.ts';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
@@ -12,8 +12,8 @@ import { texts } from './texts.ts';
 const mostElements = 1000;
 
 /** What the failure of an element means for the API. Nothing if the API does not work anyway. */
-export function IfItFails({ id }: { id: string }): ReactElement | null {
-  const index = usePositionFreeIndex();
+export const IfItFails = memo(function IfItFails({ id }: { id: string }): ReactElement | null {
+  const index = useCalmPositionFreeIndex();
   const works = useSession(({ assessment }) => {
     const api = assessment?.verdict.intact.api;
     return api === 'available' || api === 'degraded';
@@ -21,7 +21,7 @@ export function IfItFails({ id }: { id: string }): ReactElement | null {
   const canFail = index.hosts.has(id) || index.domains.has(id) || index.components.has(id);
   if (!works || !canFail || index.elements.size > mostElements) return null;
   return <Outcome id={id} />;
-}
+});
 
 function Outcome({ id }: { id: string }): ReactElement | null {
   const t = useTexts(texts);

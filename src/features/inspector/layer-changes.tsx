@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState, type ReactElement } from 'react';
+import { memo, useEffect, useMemo, useState, type ReactElement } from 'react';
 import type { ChangeId } from '../../core/advice/topology-changes/change-ids.ts';
 import {
   topologyChanges,
@@ -11,7 +11,7 @@ import { useEdit } from '../../platform/react/edit.ts';
 import { usePreview } from '../../platform/react/preview.ts';
 import {
   useCalmIndex,
-  useSession,
+  useSessionCommands,
   useText,
   useWorkspace,
 } from '../../platform/react/workspace.tsx';
@@ -26,7 +26,7 @@ import { texts } from './texts.ts';
 const mostElements = 1000;
 
 /** Changes of the layers that the elements belong to. */
-export function LayerChanges({
+export const LayerChanges = memo(function LayerChanges({
   ids,
   closed = false,
 }: {
@@ -42,7 +42,7 @@ export function LayerChanges({
       <Offers ids={ids} known={isLarge ? undefined : known} />
     </Section>
   );
-}
+});
 
 function useChanges(ids: readonly string[], wanted: boolean): readonly TopologyChange[] {
   const index = useCalmIndex();
@@ -66,7 +66,7 @@ function Offers({
   const { topology } = useCalmIndex();
   const late = useChanges(ids, known === undefined);
   const changes = known ?? late;
-  const { select, requestView, leave } = useSession((state) => state);
+  const { select, requestView, leave } = useSessionCommands();
   const { session } = useWorkspace();
   const edit = useEdit();
   const [chosen, setChosen] = useState<ChangeId | null>(null);

@@ -4,12 +4,12 @@ import { expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { click, press, type as enter } from '../../ui/testing/mount.ts';
 import { SettingsForm } from './settings-form.tsx';
-import { showForm, type ShownForm } from './testing/show-form.tsx';
+import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
 
-let page: ShownForm;
+let page: ShownPart;
 
 const showNetwork = (design: TopologyBuilder) => {
-  page = showForm(design.build(), () => <SettingsForm />);
+  page = showInWorkspace(design.build(), () => <SettingsForm />);
   const section = page.all('h3 > button').find((each) => each.textContent?.startsWith('Network'));
   if (section !== undefined) click(section);
   return () => page.now().network;
@@ -74,7 +74,7 @@ it('lists the kubeadm settings of an import, and removes one', () => {
   const kubeadm = {
     ClusterConfiguration: { imageRepository: 'registry.example.com', dns: { imageTag: 'v1' } },
   };
-  page = showForm(
+  page = showInWorkspace(
     topology()
       .with(({ cluster }) => Object.assign(cluster, { kubeadm }))
       .build(),
@@ -101,7 +101,7 @@ it.each([
 ] as const)('opens the section of a setting that was searched for: %s.%s', (part, name) => {
   // jsdom has no layout.
   Element.prototype.scrollIntoView = () => undefined;
-  page = showForm(topology().stacked(1).build(), () => <SettingsForm />);
+  page = showInWorkspace(topology().stacked(1).build(), () => <SettingsForm />);
   act(() => page.session.getState().set({ askedSetting: { part, name } }));
   const field = page.get(`[data-property="${part}.${name}"]`);
   expect(field.contains(document.activeElement)).toBe(true);

@@ -3,7 +3,12 @@ import { useMemo, useState, type MouseEvent, type ReactElement } from 'react';
 import { whatIfs, worstOf, type WhatIf } from '../../core/analysis/scenario/what-ifs.ts';
 import { useAction } from '../../platform/react/actions.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useSession, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
+import {
+  useSession,
+  useSessionCommands,
+  useText,
+  useTopologyIndex,
+} from '../../platform/react/workspace.tsx';
 import { simulationIn } from '../../store/mode.ts';
 import { beginSimulation, failing, scenarioOf, toggleFailed } from '../../store/simulation.ts';
 import { Button } from '../../ui/button.tsx';
@@ -46,7 +51,7 @@ function Chip({ whatIf, isApart }: { whatIf: WhatIf; isApart: boolean }): ReactE
   const t = useTexts(texts);
   const { say } = useText();
   const index = useTopologyIndex();
-  const { enter, simulate } = useSession((state) => state);
+  const { enter, simulate } = useSessionCommands();
   const simulation = useSession(simulationIn);
   const { ids, name, example } = whatIf;
   const failed = simulation === null ? [] : scenarioOf(simulation).failed;

@@ -4,7 +4,7 @@ import { whatIfs, worstOf, type WhatIf } from '../../core/analysis/scenario/what
 import { kindIcons } from '../../platform/react/kind-icon.tsx';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useSession, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
+import { useSessionCommands, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { failing } from '../../store/simulation.ts';
 import { testIds } from '../../ui/test-ids.ts';
 import { Share, Timeline } from './answer.tsx';
@@ -20,7 +20,7 @@ export function WhatIfSheet(): ReactElement {
   const index = useTopologyIndex();
   const offered = useMemo(() => whatIfs(index), [index]);
   const { result } = useJob('whatIfs', index.topology);
-  const { enter, set } = useSession((state) => state);
+  const { enter, set } = useSessionCommands();
   const { headline, isEmpty } = useTold();
   const ask = ({ ids, example }: WhatIf): void => {
     const id = worstOf(index, ids);

@@ -15,6 +15,7 @@ import {
   useCalmPositionFreeIndex,
   useDocument,
   useSession,
+  useSessionCommands,
   useText,
   useWorkspace,
 } from '../../platform/react/workspace.tsx';
@@ -59,7 +60,7 @@ export function Survival({ assessment }: { assessment: Assessment }): ReactNode 
 function Sentence({ headline }: { headline: Headline }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
-  const { select, requestView, set } = useSession((state) => state);
+  const { select, requestView, set } = useSessionCommands();
   const showProblem = useShowProblem();
   const { holds, ids, cause } = headline;
   const highlight = useHighlight(ids);

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { severities, type Severity } from '../../core/diagnostics/diagnostic.ts';
 import { useAction, type ActionId } from '../../platform/react/actions.tsx';
 import { useSession } from '../../platform/react/workspace.tsx';
@@ -12,7 +12,7 @@ import { texts } from './texts.ts';
  * Buttons that open and close the views of the design beside the canvas. An unfinished design has
  * only settings, and its line needs the room for the next step.
  */
-export function Views({ isFinished }: { isFinished: boolean }): ReactNode {
+export const Views = memo(function Views({ isFinished }: { isFinished: boolean }): ReactNode {
   const t = useTexts(texts);
   return (
     <nav className={styles['views']} aria-label={t('views.label')}>
@@ -27,7 +27,7 @@ export function Views({ isFinished }: { isFinished: boolean }): ReactNode {
       <View id="show-settings" label={t('views.settings')} />
     </nav>
   );
-}
+});
 
 interface ViewProps {
   readonly id: ActionId;

@@ -1,23 +1,26 @@
 import type { ReactNode } from 'react';
 import { onTestFinished, vi } from 'vitest';
-import type { Topology } from '../../../core/model/topology.ts';
-import { WorkspaceProvider, type Workspace } from '../../../platform/react/workspace.tsx';
-import { createDocumentStore, type DocumentStore } from '../../../store/document-store.ts';
-import { createPreferencesStore } from '../../../store/preferences-store.ts';
-import { createSessionStore, type SessionStore } from '../../../store/session-store.ts';
-import { mount, type Mounted } from '../../../ui/testing/mount.ts';
-import { TooltipProvider } from '../../../ui/tooltip.tsx';
+import type { Topology } from '../../core/model/topology.ts';
+import { WorkspaceProvider, type Workspace } from '../../platform/react/workspace.tsx';
+import { createDocumentStore, type DocumentStore } from '../../store/document-store.ts';
+import { createPreferencesStore } from '../../store/preferences-store.ts';
+import { createSessionStore, type SessionStore } from '../../store/session-store.ts';
+import { mount, type Mounted } from '../../ui/testing/mount.ts';
+import { TooltipProvider } from '../../ui/tooltip.tsx';
 
-/** A rendered part of the inspector, with the design that it edits. */
-export interface ShownForm extends Mounted {
+/** A rendered part of the page, with the design that it edits. */
+export interface ShownPart extends Mounted {
   readonly document: DocumentStore;
   readonly session: SessionStore;
   /** The current design. */
   readonly now: () => Topology;
 }
 
-/** Shows a part of the inspector in English until the end of the test. */
-export function showForm(design: Topology, form: (document: Topology) => ReactNode): ShownForm {
+/** Shows a part of the page in English until the end of the test. */
+export function showInWorkspace(
+  design: Topology,
+  part: (document: Topology) => ReactNode,
+): ShownPart {
   // jsdom has no media queries.
   vi.stubGlobal('matchMedia', () => ({
     matches: false,
@@ -33,7 +36,7 @@ export function showForm(design: Topology, form: (document: Topology) => ReactNo
   };
   const page = mount(
     <WorkspaceProvider workspace={workspace}>
-      <TooltipProvider>{form(design)}</TooltipProvider>
+      <TooltipProvider>{part(design)}</TooltipProvider>
     </WorkspaceProvider>,
   );
   onTestFinished(page.unmount);
