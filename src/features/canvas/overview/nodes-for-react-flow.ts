@@ -12,6 +12,20 @@ function hidden<T extends CanvasNode | CanvasLink>(each: T): T {
 }
 
 /**
+ * The shapes that need an element in a part of the canvas.
+ * @param hasIcons whether the zoom shows icons. Most nodes of a large design are cards of workers and
+ *   their icons, which have no other task: a worker has no links.
+ */
+export function shapesIn(placed: Placed, part: Rect, hasIcons: boolean): ReadonlySet<string> {
+  const ids = new Set<string>();
+  for (const [id, { node, rect }] of placed) {
+    const isIcon = node.type === 'component' && node.data.shared && node.data.kind === 'worker';
+    if (overlaps(rect, part) && (hasIcons || !isIcon || node.selected === true)) ids.add(id);
+  }
+  return ids;
+}
+
+/**
  * The nodes that React Flow needs: those with an element, and hidden ones for the selection (to
  * drag it together), the ends of links, and the parents of all these. Parents stay before children.
  */

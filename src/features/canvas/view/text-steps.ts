@@ -5,7 +5,7 @@ const leastText = 11;
 const leastTarget = 24;
 
 /** Below this zoom, names need the room of the icons. */
-const iconZoom = 0.786;
+export const iconZoom = 0.786;
 /** Below this zoom, names need the room of the addresses. */
 export const readableZoom = 0.6;
 /** Below this zoom, cards have no room for names. */
