@@ -65,6 +65,22 @@ test('a colleague’s file shows its changes, and each is accepted or undone', a
   await expect(page.getByRole('option', { name: /^payments/ })).toHaveCount(0);
 });
 
+test('no link can be drawn while changes are shown', async ({ designer }) => {
+  const { canvas, changes } = designer;
+  const unlinked = runCommands(mine, {
+    type: 'remove',
+    ids: [mine.links[0]?.id ?? ''],
+    contents: true,
+  });
+  await designer.dropFiles({ name: 'mine.json', content: writeDocument(unlinked) });
+  await designer.saved();
+  await designer.dropFiles(colleague);
+  await expect(changes.rows).toHaveCount(3);
+  await canvas.drawLink(canvas.shape('host', 'lb-1'), canvas.shape('control-plane', 'master-1'));
+  await expect(changes.rows).toHaveCount(3);
+  expect((await designer.topology()).links).toEqual(unlinked.links);
+});
+
 test('a link finds its design, changes nothing unasked, and can be kept apart', async ({
   designer,
 }) => {

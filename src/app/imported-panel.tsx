@@ -15,7 +15,7 @@ export function ImportedPanel(): ReactNode {
   };
   return (
     <ImportPanel
-      questions={unknown.length > 0 && <Questions facts={unknown} assumption={null} />}
+      questions={unknown.length === 0 ? null : <Questions facts={unknown} assumption={null} />}
       onAdd={(files) => void add(files)}
     />
   );

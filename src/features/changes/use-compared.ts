@@ -23,11 +23,22 @@ export function comparedIn(comparison: Comparison, design: Topology): Compared {
   const before = comparison.before.topology ?? design;
   const after = comparison.after.topology ?? design;
   const known = lists.get(before);
-  const changes = known?.after === after ? known.changes : listChanges(before, after);
+  const changes =
+    known?.after === after ? known.changes : structureFirst(listChanges(before, after));
   lists.set(before, { after, changes });
   const canDecide = comparison.before.topology === null || comparison.after.topology === null;
   const start = comparison.decided?.start ?? before;
   return { comparison, start, before, after, changes, canDecide };
+}
+
+/**
+ * Puts added, removed and moved elements first. They decide what a design survives, and a phone has
+ * room for one change.
+ */
+function structureFirst(changes: readonly Change[]): readonly Change[] {
+  const rank = (change: Change): number =>
+    change.of === 'element' || (change.of === 'property' && change.parts[0]?.place != null) ? 0 : 1;
+  return changes.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** The comparison on the canvas. Null if there is none. */

@@ -18,7 +18,7 @@ import { showReading } from './show-reading.ts';
 import { texts } from './texts.ts';
 
 export interface ImportPanelProps {
-  /** What no file says, with the answers. */
+  /** What no file says, with the answers. Null if nothing is open. */
   readonly questions: ReactNode;
   /** Lets the user choose more files, and reads them together with these. */
   readonly onAdd: (files: readonly File[]) => void;
@@ -58,7 +58,12 @@ export function ImportPanel({ questions, onAdd }: ImportPanelProps): ReactNode {
         {!result.ok && <NotReadable failure={result.failure} />}
       </section>
       <Disagreements open={open} />
-      {questions}
+      {questions !== null && (
+        <section className={styles['open']}>
+          <h3>{t('questions')}</h3>
+          {questions}
+        </section>
+      )}
       {notes.length > 0 && (
         <section>
           <h3>{t('assumptions')}</h3>

@@ -34,7 +34,8 @@ function Outcome({ id }: { id: string }): ReactElement | null {
     <div className={styles['outcome']} data-severity={severity}>
       <SeverityIcon severity={severity} />
       <p>
-        <strong>{say(found.outcome)}.</strong> {found.note && say(found.note)}{' '}
+        <strong>{t('sentence', { one: say(found.outcome) })}</strong>{' '}
+        {found.note && say(found.note)}{' '}
         <button
           type="button"
           onClick={() =>

@@ -30,6 +30,7 @@ export const texts = {
   addOption: 'Add flag',
   leave: 'Remove',
   ifItFails: 'If it fails:',
+  sentence: '{one}.',
   simulate: 'Simulate',
   several: '{count} {count|element|elements} selected',
   deleteAll: 'Delete',
