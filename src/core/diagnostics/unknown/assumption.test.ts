@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../../testing/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
+import { computeVerdict } from '../../analysis/compute-verdict.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import type { Topology } from '../../model/topology.ts';
 import { applyFix } from '../fix.ts';
@@ -291,4 +292,45 @@ it.each([
     .build();
   const { unknown } = checkDesign(indexTopology(design));
   expect(unknown.map((each) => each.fact)).toEqual([fact]);
+});
+
+describe('a wide prefix length of a VIP', () => {
+  const wide = (addresses: readonly [string, string], vip: string, prefixLength: number) =>
+    spread(addresses, vip).with(({ endpoints }) => {
+      Object.assign(endpoints[0] ?? {}, { prefixLength });
+    });
+  const subnets = ({ network }: Topology) => network.hostSubnets.map(({ cidr }) => cidr);
+
+  it.each([
+    ['in the first zone', ['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16, '10.20.0.0/16'],
+    ['in the second zone', ['10.20.1.5', '10.20.2.5'], '10.20.2.100', 16, '10.20.0.0/16'],
+    ['beside both', ['10.20.1.5', '10.20.2.5'], '10.20.0.100', 22, '10.20.0.0/22'],
+    ['of one bit less', ['172.16.0.5', '172.16.1.5'], '172.16.0.9', 23, '172.16.0.0/23'],
+    ['with IPv6', ['fd00:0:0:1::5', 'fd00:0:0:2::5'], 'fd00:0:0:1::9', 48, 'fd00::/48'],
+  ] as const)('does not show that zones share a subnet: %s', (_, addresses, vip, prefix, cidr) => {
+    const design = wide(addresses, vip, prefix).build();
+    expect(sentence(design)).toMatch(
+      /zone, if (FRA-1 and MUC-2|MUC-2 and FRA-1) share a subnet\.$/,
+    );
+
+    const yes = answered(design, 'They do');
+    expect(subnets(yes.after)).toEqual([cidr]);
+    expect(yes.rules.filter((rule) => rule.startsWith('lb/vip'))).toEqual([]);
+    expect(yes.sentence).toBeUndefined();
+
+    const no = answered(design, 'They don’t');
+    expect(computeVerdict(indexTopology(no.after)).tolerates.zone?.tolerated).toBe(0);
+    expect(no.rules).toContain('lb/vip-subnet');
+    expect(no.sentence).toBeUndefined();
+  });
+
+  it('is enough inside one zone, and for neighbouring addresses', () => {
+    const together = wide(['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16).with(({ hosts }) => {
+      for (const host of hosts) if (host.id.startsWith('host-lb')) host.failureDomain = 'zone-a';
+    });
+    const neighbours = wide(['10.20.1.5', '10.20.1.6'], '10.20.0.100', 16);
+    for (const design of [together, neighbours]) {
+      expect(checkDesign(indexTopology(design.build())).unknown).toEqual([]);
+    }
+  });
 });

@@ -1,7 +1,7 @@
 import { nameOf } from '../../graph/name-of.ts';
 import { domainOfKind, nodeAddress, type TopologyIndex } from '../../graph/topology-index.ts';
 import { holdersOf, holdersOutsideSubnet, subnetOf, virtualIps } from '../../graph/virtual-ips.ts';
-import { cidrContains, ipFamily, parseCidr } from '../../model/ip.ts';
+import { cidrContains, cidrsOverlap, ipFamily, parseCidr } from '../../model/ip.ts';
 import { message, type Message } from '../../model/message.ts';
 import type { Host } from '../../model/topology.ts';
 import type { UnknownFact } from '../../model/unknown.ts';
@@ -16,7 +16,8 @@ export function subnetQuestion(
   const vip = virtualIps(index).find(({ id }) => id === element);
   if (vip === undefined) return undefined;
   const holders = holdersOf(index, vip);
-  const outside = new Set(holdersOutsideSubnet(index, vip).map(({ host }) => host));
+  const strays = holdersOutsideSubnet(index, vip);
+  const outside = new Set(strays.map(({ host }) => host));
   const inside = holders.filter((host) => !outside.has(host));
   const addresses = [vip.address, ...holders.flatMap((host) => nodeAddress(host) ?? [])].filter(
     (address) => ipFamily(address) === ipFamily(vip.address),
@@ -29,10 +30,15 @@ export function subnetQuestion(
       patch: { hostSubnets: [...hostSubnets, ...subnets] },
     });
   const prefix = vip.kind === 'vip' ? vip.prefixLength : undefined;
-  const separate = [
-    ...new Set(addresses.flatMap((address) => subnetOf(index, address, prefix)?.cidr ?? [])),
-  ].filter((cidr) => !hostSubnets.some((each) => each.cidr === cidr));
-  const common = commonNetwork(addresses);
+  const own = addresses.flatMap((address) => subnetOf(index, address, prefix)?.cidr ?? []);
+  const strayed = strays.map(({ subnet }) => subnet.cidr);
+  // A wide prefix length can enclose the subnets of other zones.
+  const isSeparate = (cidr: string): boolean =>
+    strayed.every((other) => other === cidr || !cidrsOverlap(cidr, other));
+  const separate = [...new Set([...own.filter(isSeparate), ...strayed])].filter(
+    (cidr) => !hostSubnets.some((each) => each.cidr === cidr),
+  );
+  const common = new Set(own).size === 1 ? own[0] : commonNetwork(addresses);
   const isShared = inside.length > 0;
   return {
     ...(isShared
