@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { parseFlowchart } from '../../cli/mermaid-parser.ts';
 import { seen } from '../../testing/imported.ts';
+import { runCommands } from '../../testing/run-commands.ts';
+import { planTable } from '../commands/table/plan-table.ts';
+import { readTable } from '../commands/table/read-table.ts';
 import { readRoles } from '../commands/table/words.ts';
+import { blankTopology } from '../model/blank-topology.ts';
 import { renderMessage } from '../model/message.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
 
@@ -57,6 +61,61 @@ describe('roles as people write them', () => {
     const { masters, notes } = await opened(text, 'hosts.csv');
     expect(masters).toEqual(['a 10.0.0.1']);
     expect(notes).toContain('“wiki” of c is unknown');
+  });
+});
+
+describe('a column of hypervisors', () => {
+  const places = async (head: string, ...cells: readonly string[]): Promise<string[]> => {
+    const rows = cells.map((cell, at) => `m${at} | ${cell} | master | 10.0.0.${at + 1}`);
+    const text = table(`Name | ${head} | Role | IP`, ...rows);
+    const reading = await readAnyFile(new TextEncoder().encode(text), 'hosts.md', parseFlowchart);
+    const [candidate] = reading.ok ? await candidatesOf(reading, 'hosts.md') : [];
+    const pasted = readTable(text);
+    const { command } = pasted.ok
+      ? planTable(blankTopology(), pasted.table.rows, pasted.table.fields, true)
+      : {};
+    const [imported, planned] = [
+      candidate?.result.design?.topology,
+      command && runCommands(blankTopology(), command),
+    ].map((design) =>
+      (design?.hosts ?? []).map(({ failureDomain }) => {
+        const domain = design?.failureDomains.find(({ id }) => id === failureDomain);
+        return domain === undefined ? '' : `${domain.kind} ${domain.name}`;
+      }),
+    );
+    expect(planned).toEqual(imported);
+    return imported ?? [];
+  };
+
+  it.each(['Hypervisor', 'Proxmox host', 'PVE node', 'ESXi', 'Host', '宿主机', '所在物理机'])(
+    'places the hosts under %s',
+    async (head) => {
+      expect(await places(head, 'a', 'b', 'a')).toEqual([
+        'hypervisor a',
+        'hypervisor b',
+        'hypervisor a',
+      ]);
+    },
+  );
+
+  it.each(['—', 'n/a', 'bare metal', '无'])('has none for a host with %s', async (cell) => {
+    expect(await places('Hypervisor', 'a', cell, 'b')).toEqual([
+      'hypervisor a',
+      '',
+      'hypervisor b',
+    ]);
+  });
+
+  it.each([
+    ['Hypervisor', 'KVM', 'VMware ESXi 8.0', 'Proxmox VE'],
+    ['物理机', '是', '否', '是'],
+  ])('is not a column of products or answers under %s', async (head, ...cells) => {
+    expect(await places(head, ...cells)).toEqual(['', '', '']);
+  });
+
+  it('has the names if no other column has them', async () => {
+    const { masters } = await opened(table('物理机 | 角色 | IP', 'a | master | 10.0.0.1'));
+    expect(masters).toEqual(['a 10.0.0.1']);
   });
 });
 
@@ -228,4 +287,34 @@ it.each(['NODE', 'Placed at'])('does not take pods for hosts by their column %s'
     'mail | 10.244.1.6 | worker-1',
   );
   await expect(opened(pods)).rejects.toThrow('no rows with the addresses and roles');
+});
+
+describe('a VIP in a comment of a hosts file', () => {
+  const hosts = (...lines: string[]): Promise<ReturnType<typeof seen>> =>
+    opened(
+      ['127.0.0.1 localhost', '10.0.0.1 master-1', ...lines, '10.0.0.3 node-1'].join('\n'),
+      'hosts',
+    );
+
+  it.each([
+    ['10.0.0.9 k8s-master-lb # VIP, not a machine'],
+    ['10.0.0.9 api.example.com api  #keepalived vip'],
+    ['10.0.0.9 k8s-lb # 虚拟IP'],
+    ['# VIP', '10.0.0.9 kubeapi'],
+    ['## API virtual IP', '10.0.0.9 kubeapi'],
+  ])('is read from %s', async (...lines) => {
+    expect((await hosts(...lines)).endpoints).toEqual([expect.stringContaining('10.0.0.9')]);
+  });
+
+  it.each([
+    ['10.0.0.9 master-2 # holds the VIP'],
+    ['10.0.0.9 lb1 # VIP 10.0.0.100'],
+    ['#10.0.0.100 vip', '10.0.0.9 edge'],
+    ['10.0.0.9 edge # VIP: 10.0.0.100'],
+    ['10.0.0.9 apps # ingress VIP'],
+    ['10.0.0.9 gateway # no VIP here'],
+    ['# The hosts below share a VIP', '10.0.0.9 edge'],
+  ])('is not the address in %s', async (...lines) => {
+    expect((await hosts(...lines)).endpoints).toEqual([]);
+  });
 });

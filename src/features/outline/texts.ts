@@ -69,6 +69,7 @@ export const texts = {
       region: 'Region',
       zone: 'Zone',
       rack: 'Rack',
+      hypervisor: 'Hypervisor',
       version: 'Version',
       port: 'Port',
     },

@@ -21,6 +21,10 @@ export interface Table {
 const hostNameHeads = /^(?:hostname|fqdn|hostnamefqdn|主机名|主机名称)$/;
 const otherNameHeads = /^(?:vm|device|component|instance|机器|虚拟机)$/;
 
+/** Under “Hypervisor”, cells can also name the product or say whether there is one. */
+const products =
+  /^(?:kvm|qemu|xen|lxc|libvirt|virtualbox|hyper-?v|vmware|vsphere|esxi|proxmox|pve|ve|yes|no|是|否|v?\d[\d.]*)$/i;
+
 /** Whether a cell can be a value of the field. Used for columns whose head does not decide. */
 const fits: Readonly<Record<TableField, (cell: string) => boolean>> = {
   // Neither unsplit cells nor lines of a config file, such as `kind: Cluster` and `{ "name": 1 }`.
@@ -35,6 +39,7 @@ const fits: Readonly<Record<TableField, (cell: string) => boolean>> = {
   region: () => true,
   zone: () => true,
   rack: () => true,
+  hypervisor: (cell) => !cell.split(/[ /]+/).every((word) => products.test(word)),
   version: (cell) => /^v?\d+\.\d+/.test(cell),
   port: (cell) => /^\d{1,5}$/.test(cell),
 };
@@ -65,7 +70,10 @@ export function fieldsOfHeads(heads: readonly string[], rows: Rows): ColumnField
       fields[column] = field;
     }
   };
-  for (const [column, head] of heads.entries()) take(headField(head), column);
+  for (const [column, head] of heads.entries()) {
+    const field = headField(head);
+    if (field !== 'hypervisor' || mostFit(rows, column, field)) take(field, column);
+  }
   for (const [column, head] of heads.entries()) {
     const field = looseHeadField(head);
     if (field !== undefined && mostFit(rows, column, field)) take(field, column);
@@ -102,10 +110,16 @@ function settleNames(fields: (TableField | null)[], heads: readonly string[], ro
           under(hostNameHeads),
           under(otherNameHeads),
           host,
+          // A list of physical servers.
+          fields.indexOf('hypervisor'),
         ];
   const chosen = better.find((at) => at >= 0);
-  // In “Proxmox host”, or with several addresses, a host is what the virtual machines run on.
-  if (host >= 0 && (!isPlainHost || isShared(rows, fields))) fields[host] = null;
+  // A host with several addresses is what the virtual machines run on.
+  if (host >= 0 && !isPlainHost) fields[host] = null;
+  else if (host >= 0 && isShared(rows, fields)) {
+    fields[host] =
+      fields.includes('hypervisor') || !mostFit(rows, host, 'hypervisor') ? null : 'hypervisor';
+  }
   if (name >= 0) fields[name] = null;
   if (chosen !== undefined) fields[chosen] = 'name';
 }

@@ -85,7 +85,8 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
       if (!isBare(fact)) return fact;
       const { at, machine } = fact;
       const [address] = machine.addresses;
-      if (!hasEntrance && address !== undefined && machine.names.map(roleOfName).includes('vip')) {
+      const isVip = fact.isCalledVip ?? machine.names.map(roleOfName).includes('vip');
+      if (!hasEntrance && address !== undefined && isVip) {
         return { kind: 'virtual-address', at, by: 'keepalived', peers: [], settings: { address } };
       }
       const role = roles.get(fact);

@@ -6,7 +6,12 @@ import {
   type PastedTable,
 } from '../../../commands/table/read-table.ts';
 import { cellsAbove } from '../../../commands/table/merged-cells.ts';
-import { readRoles, type RowRole, type TableField } from '../../../commands/table/words.ts';
+import {
+  placeIn,
+  readRoles,
+  type RowRole,
+  type TableField,
+} from '../../../commands/table/words.ts';
 import { canonicalIp } from '../../../model/ip.ts';
 import { localizedTexts } from '../../../model/message.ts';
 import { kubernetesRelease } from '../kubernetes/kubernetes-values.ts';
@@ -111,9 +116,10 @@ function factsOf(cell: Cells, at: Place, notes: FileNotes): Fact[] {
     roles,
     ...known({
       version: kubernetesRelease(cell('version')),
-      region: cell('region') || undefined,
-      zone: cell('zone') || undefined,
-      rack: cell('rack') || undefined,
+      region: placeIn(cell('region')) || undefined,
+      zone: placeIn(cell('zone')) || undefined,
+      rack: placeIn(cell('rack')) || undefined,
+      hypervisor: placeIn(cell('hypervisor')) || undefined,
     }),
   }));
 }
