@@ -2,9 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { parseFlowchart } from '../../cli/mermaid-parser.ts';
 import { seen } from '../../testing/imported.ts';
 import { runCommands } from '../../testing/run-commands.ts';
+import { topology } from '../../testing/topology-builder.ts';
 import { planTable } from '../commands/table/plan-table.ts';
 import { readTable } from '../commands/table/read-table.ts';
 import { readRoles } from '../commands/table/words.ts';
+import { writeRows } from '../commands/table/write-rows.ts';
+import { indexTopology } from '../graph/topology-index.ts';
 import { blankTopology } from '../model/blank-topology.ts';
 import { renderMessage } from '../model/message.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
@@ -111,6 +114,26 @@ describe('a column of hypervisors', () => {
     ['物理机', '是', '否', '是'],
   ])('is not a column of products or answers under %s', async (head, ...cells) => {
     expect(await places(head, ...cells)).toEqual(['', '', '']);
+  });
+
+  it.each([
+    ['宿主机', 'hypervisor', '192.168.9.1', '192.168.9.2'],
+    ['Proxmox node', 'hypervisor', 'pve', 'pve'],
+    ['Region', 'region', 'NA', 'EU'],
+    ['Zone', 'zone', 'baremetal', 'cloud'],
+  ])('keeps unusual names under %s', async (head, kind, ...cells) => {
+    expect(await places(head, ...cells)).toEqual(cells.map((cell) => `${kind} ${cell}`));
+  });
+
+  it('is copied with the rows of its hosts, so that pasting them changes nothing', () => {
+    const design = topology()
+      .zones(1)
+      .domain('hypervisor', 'big', 'zone-a')
+      .stacked(1, { in: ['big'] })
+      .build();
+    const read = readTable(writeRows(indexTopology(design), ['host-m1']));
+    const plan = read.ok && planTable(design, read.table.rows, read.table.fields, false);
+    expect(plan).toMatchObject({ rows: [{ change: 'same' }] });
   });
 
   it('has the names if no other column has them', async () => {

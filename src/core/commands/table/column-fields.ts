@@ -23,7 +23,7 @@ const otherNameHeads = /^(?:vm|device|component|instance|机器|虚拟机)$/;
 
 /** Under “Hypervisor”, cells can also name the product or say whether there is one. */
 const products =
-  /^(?:kvm|qemu|xen|lxc|libvirt|virtualbox|hyper-?v|vmware|vsphere|esxi|proxmox|pve|ve|yes|no|是|否|v?\d[\d.]*)$/i;
+  /^(?:kvm|qemu|xen|lxc|libvirt|virtualbox|hyper-?v|vmware|vsphere|esxi|proxmox|ve|yes|no|是|否|v?\d+\.\d+)$/i;
 
 /** Whether a cell can be a value of the field. Used for columns whose head does not decide. */
 const fits: Readonly<Record<TableField, (cell: string) => boolean>> = {

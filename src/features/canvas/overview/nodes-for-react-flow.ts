@@ -13,8 +13,8 @@ function hidden<T extends CanvasNode | CanvasLink>(each: T): T {
 
 /**
  * The shapes that need an element in a part of the canvas.
- * @param hasIcons whether the zoom shows icons. Most nodes of a large design are cards of workers and
- *   their icons, which have no other task: a worker has no links.
+ * @param hasIcons whether the zoom shows icons. Half of the nodes of a large design are icons of
+ *   workers, which have no links and so no other task.
  */
 export function shapesIn(placed: Placed, part: Rect, hasIcons: boolean): ReadonlySet<string> {
   const ids = new Set<string>();

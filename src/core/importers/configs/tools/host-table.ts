@@ -7,6 +7,7 @@ import {
 } from '../../../commands/table/read-table.ts';
 import { cellsAbove } from '../../../commands/table/merged-cells.ts';
 import {
+  placeFields,
   placeIn,
   readRoles,
   type RowRole,
@@ -116,10 +117,9 @@ function factsOf(cell: Cells, at: Place, notes: FileNotes): Fact[] {
     roles,
     ...known({
       version: kubernetesRelease(cell('version')),
-      region: placeIn(cell('region')) || undefined,
-      zone: placeIn(cell('zone')) || undefined,
-      rack: placeIn(cell('rack')) || undefined,
-      hypervisor: placeIn(cell('hypervisor')) || undefined,
+      ...Object.fromEntries(
+        placeFields.map((field) => [field, placeIn(field, cell(field)) || undefined]),
+      ),
     }),
   }));
 }
