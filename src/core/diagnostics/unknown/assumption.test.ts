@@ -324,6 +324,15 @@ describe('a wide prefix length of a VIP', () => {
     expect(no.sentence).toBeUndefined();
   });
 
+  it('does not show that regions without zones share a subnet', () => {
+    const design = wide(['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16)
+      .with(({ failureDomains }) => {
+        for (const domain of failureDomains) domain.kind = 'region';
+      })
+      .build();
+    expect(sentence(design)).toMatch(/region, if .* share a subnet\.$/);
+  });
+
   it('is enough inside one zone, and for neighbouring addresses', () => {
     const together = wide(['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16).with(({ hosts }) => {
       for (const host of hosts) if (host.id.startsWith('host-lb')) host.failureDomain = 'zone-a';
