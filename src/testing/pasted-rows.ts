@@ -1,0 +1,24 @@
+import { applyCommand } from '../core/commands/apply.ts';
+import { planTable, type TablePlan } from '../core/commands/table/plan-table.ts';
+import { isOwnTable, readTable, type PastedTable } from '../core/commands/table/read-table.ts';
+import { renderMessage } from '../core/model/message.ts';
+import type { Topology } from '../core/model/topology.ts';
+
+export function tableOf(text: string): PastedTable {
+  const reading = readTable(text);
+  if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
+  return reading.table;
+}
+
+export function plan(design: Topology, text: string): TablePlan {
+  const table = tableOf(text);
+  return planTable(design, table.rows, table.fields, !isOwnTable(table));
+}
+
+export function paste(design: Topology, text: string): Topology {
+  const { command } = plan(design, text);
+  if (command === undefined) throw new Error('changes nothing');
+  const result = applyCommand(design, command);
+  if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));
+  return result.topology;
+}
