@@ -3,6 +3,7 @@ import type { ChangePlan, ChangeStep } from '../core/plan/change-plan.ts';
 import { login } from '../core/site/remote.ts';
 import { urlHost, type Site, type SiteHost } from '../core/site/site.ts';
 import { installed, RunningHosts, type Installed, type Need } from './replay-hosts.ts';
+import { unrolled } from './unrolled.ts';
 
 /** What the commands of a plan have made of a master or worker so far. */
 interface Node {
@@ -50,7 +51,9 @@ interface Moment {
 class Replay {
   readonly #nodes = new Map<string, Node>();
   readonly #programs: RunningHosts;
-  /** The files on each host. */
+  /** The folder that was last copied to each host. */
+  readonly #copied = new Map<string, Installed>();
+  /** The files that each host has installed. */
   readonly #files = new Map<string, Installed>();
   /** What hosts have that get no files. */
   readonly #start: Installed;
@@ -80,9 +83,8 @@ class Replay {
     };
     const { topology } = step;
     const moment: Moment = { need, answering: this.#answers(before), folders, topology };
-    for (const line of step.run.flatMap((item) => ('commands' in item ? item.commands : []))) {
-      this.#type(line, moment);
-    }
+    const lines = step.run.flatMap((item) => ('commands' in item ? item.commands : []));
+    for (const line of unrolled(lines)) this.#type(line, moment);
     const after = this.#answers(step.topology);
     for (const { name, own, servers, isListed } of this.#nodes.values()) {
       if (!isListed) continue;
@@ -138,13 +140,11 @@ class Replay {
   #type(line: string, moment: Moment): void {
     const { need, folders } = moment;
     for (const [, folder = '', at = ''] of line.matchAll(
-      /scp -pr (files-\d+)\/\S+ '?(root@[^\s']+):'? && ssh \S+ \S+install\.sh/g,
+      /scp -pr (files-\d+)\/\S+ '?(root@[^\s']+):/g,
     )) {
       const found = folders.get(folder);
       need(found !== undefined, `${folder} is written`);
-      if (found === undefined) continue;
-      this.#files.set(plain(at), found);
-      this.#programs.install(plain(at), found, need);
+      if (found !== undefined) this.#copied.set(plain(at), found);
     }
     const [, through = '', role, next = ''] =
       /ssh (\S+) '?\S+join-values\.sh( --worker)?'? \| ssh (\S+) \S+join\.sh/.exec(line) ?? [];
@@ -185,6 +185,14 @@ class Replay {
   #run(host: string, command: string, moment: Moment): void {
     const { need } = moment;
     const node = this.#nodes.get(host);
+    if (/^\S+\/install\.sh$/.test(command)) {
+      const files = this.#copied.get(host);
+      need(files !== undefined, `${host} has the files that it installs`);
+      if (files !== undefined) {
+        this.#files.set(host, files);
+        this.#programs.install(host, files, need);
+      }
+    }
     if (command.includes('upload-config kubeadm')) {
       this.#kubeadm = this.#files.get(host) ?? this.#kubeadm;
     }

@@ -6,7 +6,9 @@ it.each(['aws', 'other'] as const)('keeps the targets of a load balancer of %s',
   const design = (masters: number) =>
     addressed(topology().stacked(masters).cloudLoadBalancer(provider).build());
   const [add] = planned(design(3), design(5)).steps('add-master');
-  expect(add?.run).toMatch(/join\.sh\nAdd the new master to the targets of .*“cloud”/);
+  expect(add?.run).toMatch(
+    /join\.sh.*\n.*install\.sh\nAdd the new master to the targets of .*“cloud”/,
+  );
   expect(add?.run.includes('`files-1/cloud/`')).toBe(provider === 'aws');
   const [remove] = planned(design(5), design(3)).steps('remove-master');
   expect(remove?.run).toMatch(/kubeadm reset[^]*Then delete the master from the targets/);
