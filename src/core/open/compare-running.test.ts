@@ -48,6 +48,12 @@ describe('a running cluster and its design', () => {
     expect(found).toMatch(/removed.*lb-1.*master-3/);
   });
 
+  it('are not compared if the bundle has no such file', async () => {
+    const design = topology().stacked(3).kubeVip('10.0.0.100').build();
+    const other = filesOf(pair).filter(({ file }) => file.endsWith('haproxy.cfg'));
+    await expect(told(design, other)).rejects.toThrow(/^Nothing was compared/);
+  });
+
   it('are compared only where files were collected', async () => {
     const some = filesOf(pair).filter(({ file }) => /lb-2.*haproxy/.test(file));
     expect(await told(pair, some)).toEqual([]);

@@ -1,7 +1,7 @@
 import { diffTopologies, type TopologyDiff } from '../diff/diff-topologies.ts';
 import { buildBundle } from '../exporters/bundle.ts';
 import { importConfigs, kindsOf, type GivenConfig } from '../importers/configs/read-configs.ts';
-import type { Message } from '../model/message.ts';
+import { message, type Localized, type Message } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
 import { withIdsOf } from '../plan/same-things.ts';
 
@@ -16,6 +16,10 @@ export type RunningComparison =
     }
   | { readonly ok: false; readonly message: Message };
 
+const nothingAlike: Localized = {
+  en: 'Nothing was compared, because the bundle of the design has none of these kinds of files. Collect the files with tools/collect.sh from the bundle.',
+};
+
 /**
  * Compares a running cluster with its design. Files never say everything, so the design is first
  * exported and read back in the same way: what only the design knows is then no difference.
@@ -26,7 +30,9 @@ export async function compareRunning(
 ): Promise<RunningComparison> {
   const found = (await importConfigs(given)).result;
   if (!found.ok) return { ok: false, message: found.failure.message };
-  const wanted = (await importConfigs(counterparts(design, given))).result;
+  const own = counterparts(design, given);
+  if (own.length === 0) return { ok: false, message: message(nothingAlike) };
+  const wanted = (await importConfigs(own)).result;
   if (!wanted.ok) return { ok: false, message: wanted.failure.message };
   const planned = wanted.design.topology;
   const running = withIdsOf(found.design.topology, planned, new Set());

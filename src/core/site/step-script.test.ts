@@ -1,0 +1,92 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { verbatim } from '../model/message.ts';
+import { stepScript } from './step-script.ts';
+import { asking, byHand, commands, text, type Step } from './step.ts';
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(path.join(tmpdir(), 'quorate-setup-'));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+const at = (name: string): string => path.join(folder, name);
+const does = (word: string) => commands(`echo ${word} >>did`);
+
+/** Writes the script of some steps. Returns a function that runs it and tells what it did. */
+function scriptOf(...parts: readonly Partial<Step>[]) {
+  const steps = parts.map((part, number) => ({
+    number,
+    step: { title: verbatim(`part ${number}`), run: [], check: [], undo: [does('undo')], ...part },
+  }));
+  writeFileSync(at('setup.sh'), stepScript('test', 'RUNBOOK.md', steps, 'en'));
+  return (args: readonly string[] = [], input = '') => {
+    writeFileSync(at('did'), '');
+    const ran = spawnSync('sh', [at('setup.sh'), ...args], { encoding: 'utf8', input });
+    const did = readFileSync(at('did'), 'utf8').split('\n').filter(Boolean);
+    return { status: ran.status, did, said: ran.stdout + ran.stderr };
+  };
+}
+
+it('runs the commands and checks of each step once, and no roll back', () => {
+  const run = scriptOf(
+    { run: [text({ en: 'Read' }), does('a')], check: [does('b')] },
+    { run: [does('c')] },
+  );
+  expect(run()).toMatchObject({ status: 0, did: ['a', 'b', 'c'] });
+  expect(run()).toMatchObject({ status: 0, did: [] });
+});
+
+it('stops at a failed check with its last lines, and goes on there', () => {
+  const check = commands('echo not ready', '[ -e ready ]', 'echo b >>did');
+  const run = scriptOf({ run: [does('a')], check: [check] }, { run: [does('c')] });
+  const first = run();
+  expect(first).toMatchObject({ status: 1, did: ['a'] });
+  expect(first.said).toMatch(/not ready\nStep 0 has failed/);
+  writeFileSync(at('ready'), '');
+  expect(run()).toMatchObject({ status: 0, did: ['b', 'c'] });
+});
+
+it('waits for a person once, and shows user text as it is', () => {
+  const name = `it's $(touch hacked)`;
+  const run = scriptOf({ run: [does('a'), byHand({ en: 'Sign {name}' }, { name }), does('b')] });
+  const first = run();
+  expect(first).toMatchObject({ status: 3, did: ['a'] });
+  expect(first.said).toContain(`Your turn: Sign ${name}`);
+  const second = run();
+  expect(second).toMatchObject({ status: 0, did: ['b'] });
+  expect(second.said).not.toContain('Your turn');
+  expect(existsSync(at('hacked'))).toBe(false);
+});
+
+it('gives its input only to commands that ask', () => {
+  const run = scriptOf({
+    run: [commands('cat >>did'), asking('read -r word', 'echo "got $word" >>did')],
+  });
+  expect(run([], 'secret\n').did).toEqual(['got secret']);
+});
+
+it('changes nothing in a dry run', () => {
+  const ran = scriptOf({ run: [byHand({ en: 'Sign' }), does('a')] })(['--dry-run']);
+  expect(ran).toMatchObject({ status: 0, did: [] });
+  expect(ran.said).toContain('echo a >>did');
+  expect(existsSync(at('logs'))).toBe(false);
+});
+
+it('repeats from a step, and never returns to the steps before it', () => {
+  const run = scriptOf(
+    { run: [byHand({ en: 'Sign' }), does('a')] },
+    { run: [does('b'), commands('[ -e ready ]'), does('c')] },
+  );
+  expect(run(['--from', '1'])).toMatchObject({ status: 1, did: ['b'] });
+  writeFileSync(at('ready'), '');
+  expect(run()).toMatchObject({ status: 0, did: ['c'] });
+  expect(run(['--from', '1']).did).toEqual(['b', 'c']);
+});
+
+it.each([['--from'], ['--from', '7'], ['--from', '.'], ['--force']])('refuses %s %s', (...args) => {
+  expect(scriptOf({ run: [does('a')] })(args)).toMatchObject({ status: 2, did: [] });
+});
