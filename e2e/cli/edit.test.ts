@@ -54,6 +54,28 @@ describe('hosts', () => {
     expect([host('master-3').addresses, host('w1').addresses]).toEqual([['10.0.0.23'], []]);
   });
 
+  it('puts a hypervisor into its rack, and that into its zone', async () => {
+    const hosts = [{ name: 'm1', roles: ['master'], zone: 'dc1', rack: 'r1', hypervisor: 'pve1' }];
+    await quorate(['edit', 'nested.json', '-'], JSON.stringify({ hosts }));
+    const made = design('nested.json');
+    const nameOf = (id?: string) => made.failureDomains.find((each) => each.id === id)?.name;
+    expect(made.failureDomains.map(({ kind, parent }) => [kind, nameOf(parent)])).toEqual([
+      ['zone', undefined],
+      ['rack', 'dc1'],
+      ['hypervisor', 'r1'],
+    ]);
+    expect(nameOf(made.hosts[0]?.failureDomain)).toBe('pve1');
+  });
+
+  it('changes a whole layer, and names the hosts that go', async () => {
+    const file = await fresh('stacked-3-zones');
+    await quorate(['edit', file, '--apply', 'external-etcd']);
+    expect(design(file).etcdClusters).toMatchObject([{ placement: 'external' }]);
+    const { out } = await quorate(['edit', file, '--apply', 'external-load-balancer']);
+    expect(design(file).endpoints).toMatchObject([{ kind: 'external-lb' }]);
+    expect(out).toContain('Removed hosts: lb-1, lb-2.');
+  });
+
   it('does not take a new name for the id of another host', async () => {
     await quorate(['edit', 'ids.json', ...put('first worker', 'host-1 worker')]);
     expect(design('ids.json').hosts.map(({ name }) => name)).toEqual(['first', 'host-1']);

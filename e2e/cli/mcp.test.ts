@@ -157,6 +157,16 @@ describe('files', () => {
     expect((await agent.call('export', { file: 'a.json', to: '.git/x' })).text).toContain('hidden');
   });
 
+  it.each([
+    ['view.mmd', /^flowchart /m],
+    ['view.drawio', /<mxfile/],
+    ['view.csv', /,6443,/],
+  ])('writes %s', async (to, content) => {
+    await template('stacked-3-zones', 'a.json');
+    expect(await agent.call('export', { file: 'a.json', to })).toMatchObject({ isError: false });
+    expect(read(to)).toMatch(content);
+  });
+
   it('replaces no file of the user', async () => {
     await template('stacked-3-zones', 'a.json');
     writeFileSync(path.join(work, 'logo.svg'), '<svg></svg>');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { imported } from '../../../../testing/imported.ts';
+import { haproxyFile, imported, keepalivedFile } from '../../../../testing/imported.ts';
 
 const config = (type: string, network = '{}'): string => `version: v1alpha1
 machine:
@@ -78,4 +78,19 @@ name: 10.0.0.100
     alarms: [],
   });
   expect(design.unknown).toContain('masters');
+});
+
+it('takes an endpoint without a port as 443, where a load balancer on 6443 does not listen', async () => {
+  const alarms = async (port: string) => {
+    const file = config('controlplane').replace(':6443', port);
+    return (
+      await imported({
+        'a.yaml': file,
+        'haproxy.cfg': haproxyFile(),
+        'keepalived.conf': keepalivedFile(),
+      })
+    ).alarms;
+  };
+  expect(await alarms(':6443')).not.toContain('other-port');
+  expect(await alarms('')).toContain('other-port');
 });
