@@ -1,5 +1,5 @@
-import { settingsIn } from '../src/core/model/settings.ts';
-import { inWords } from '../src/core/model/properties.ts';
+import { settingsIn } from '../src/design/model/settings.ts';
+import { inWords } from '../src/design/model/properties.ts';
 import { bankDesign } from '../src/testing/bank-design.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named } from './labels.ts';

@@ -1,7 +1,7 @@
-import { texts } from '../src/app/follow-links.ts';
-import { rule as sharedDomain } from '../src/core/diagnostics/rules/lb/shared-domain.ts';
-import { encodeTopology } from '../src/core/persistence/encoded-topology.ts';
-import { writeDocument } from '../src/core/persistence/write-document.ts';
+import { texts } from '../src/page/app/follow-links.ts';
+import { rule as sharedDomain } from '../src/verdict/diagnostics/rules/lb/shared-domain.ts';
+import { encodeTopology } from '../src/design/persistence/encoded-topology.ts';
+import { writeDocument } from '../src/design/persistence/write-document.ts';
 import { runCommands } from '../src/testing/run-commands.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expectAccessible } from './expect-accessible.ts';

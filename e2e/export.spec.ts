@@ -1,4 +1,4 @@
-import { readLink } from '../src/core/share/read-link.ts';
+import { readLink } from '../src/design/share/read-link.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named } from './labels.ts';

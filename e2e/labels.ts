@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Rule } from '../src/core/diagnostics/rule.ts';
+import type { Rule } from '../src/verdict/diagnostics/rule.ts';
 import {
   addTranslations,
   inLanguage,
@@ -10,32 +10,32 @@ import {
   type Localized,
   type Message,
   type Translations,
-} from '../src/core/model/message.ts';
+} from '../src/design/model/message.ts';
 import { textsByKey, type TextKey } from '../src/locales/text-table.ts';
-import { actionTexts } from '../src/platform/react/action-texts.ts';
-import { shortcutTexts } from '../src/app/shortcut-texts.ts';
-import { texts as app } from '../src/app/texts.ts';
-import { texts as addresses } from '../src/features/addresses/texts.ts';
-import { texts as analysis } from '../src/features/analysis/texts.ts';
-import { texts as canvas } from '../src/features/canvas/texts.ts';
-import { texts as changes } from '../src/features/changes/texts.ts';
-import { texts as commandPalette } from '../src/features/command-palette/texts.ts';
-import { texts as configs } from '../src/features/configs/texts.ts';
-import { texts as diagram } from '../src/features/diagram/texts.ts';
-import { texts as exports } from '../src/features/export/texts.ts';
-import { texts as help } from '../src/features/help/texts.ts';
-import { texts as imports } from '../src/features/import/texts.ts';
-import { texts as inspector } from '../src/features/inspector/texts.ts';
-import { texts as library } from '../src/features/library/texts.ts';
-import { texts as outline } from '../src/features/outline/texts.ts';
-import { texts as palette } from '../src/features/palette/texts.ts';
-import { texts as presentation } from '../src/features/presentation/texts.ts';
-import { texts as print } from '../src/features/print/texts.ts';
-import { texts as problems } from '../src/features/problems/texts.ts';
-import { texts as rules } from '../src/features/rules/texts.ts';
-import { texts as simulation } from '../src/features/simulation/texts.ts';
-import { texts as starters } from '../src/features/starters/texts.ts';
-import { texts as verdict } from '../src/features/verdict/texts.ts';
+import { actionTexts } from '../src/page/platform/react/action-texts.ts';
+import { shortcutTexts } from '../src/page/app/shortcut-texts.ts';
+import { texts as app } from '../src/page/app/texts.ts';
+import { texts as addresses } from '../src/page/features/addresses/texts.ts';
+import { texts as analysis } from '../src/page/features/analysis/texts.ts';
+import { texts as canvas } from '../src/page/features/canvas/texts.ts';
+import { texts as changes } from '../src/page/features/changes/texts.ts';
+import { texts as commandPalette } from '../src/page/features/command-palette/texts.ts';
+import { texts as configs } from '../src/page/features/configs/texts.ts';
+import { texts as diagram } from '../src/page/features/diagram/texts.ts';
+import { texts as exports } from '../src/page/features/export/texts.ts';
+import { texts as help } from '../src/page/features/help/texts.ts';
+import { texts as imports } from '../src/page/features/import/texts.ts';
+import { texts as inspector } from '../src/page/features/inspector/texts.ts';
+import { texts as library } from '../src/page/features/library/texts.ts';
+import { texts as outline } from '../src/page/features/outline/texts.ts';
+import { texts as palette } from '../src/page/features/palette/texts.ts';
+import { texts as presentation } from '../src/page/features/presentation/texts.ts';
+import { texts as print } from '../src/page/features/print/texts.ts';
+import { texts as problems } from '../src/page/features/problems/texts.ts';
+import { texts as rules } from '../src/page/features/rules/texts.ts';
+import { texts as simulation } from '../src/page/features/simulation/texts.ts';
+import { texts as starters } from '../src/page/features/starters/texts.ts';
+import { texts as verdict } from '../src/page/features/verdict/texts.ts';
 
 // Texts of the product, so that tests find elements by their labels without quoting them. No other
 // file of the browser tests knows where the texts are.

@@ -1,7 +1,7 @@
 import type { AddressInfo } from 'node:net';
-import { faults } from '../src/app/report-load-errors.ts';
-import { storageFault } from '../src/platform/storage-fault.ts';
-import { testIds } from '../src/ui/test-ids.ts';
+import { faults } from '../src/page/app/report-load-errors.ts';
+import { storageFault } from '../src/page/platform/storage-fault.ts';
+import { testIds } from '../src/page/ui/test-ids.ts';
 import { expect, test } from './fixtures.ts';
 import { named, part, whole } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';

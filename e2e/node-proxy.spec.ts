@@ -1,5 +1,5 @@
 import { expect, test } from './fixtures.ts';
-import { message } from '../src/core/model/message.ts';
+import { message } from '../src/design/model/message.ts';
 import { part } from './labels.ts';
 
 const failProxy = message({ en: 'Fail {what}' }, { what: 'proxy on worker-1' });

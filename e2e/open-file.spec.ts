@@ -1,7 +1,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { testIds } from '../src/ui/test-ids.ts';
+import { testIds } from '../src/page/ui/test-ids.ts';
 import { connectAgent } from './cli/agent.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test as base } from './fixtures.ts';

@@ -1,6 +1,6 @@
-import { questionOf } from '../src/core/diagnostics/unknown/questions.ts';
-import { indexTopology } from '../src/core/graph/topology-index.ts';
-import { renderMessage, type Message } from '../src/core/model/message.ts';
+import { questionOf } from '../src/verdict/diagnostics/unknown/questions.ts';
+import { indexTopology } from '../src/design/graph/topology-index.ts';
+import { renderMessage, type Message } from '../src/design/model/message.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';

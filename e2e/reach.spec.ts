@@ -1,6 +1,6 @@
-import { writeDocument } from '../src/core/persistence/write-document.ts';
-import { dialogIds, type DialogId } from '../src/store/open-dialog.ts';
-import { analysisSections, bottomPanels } from '../src/store/session-store.ts';
+import { writeDocument } from '../src/design/persistence/write-document.ts';
+import { dialogIds, type DialogId } from '../src/page/store/open-dialog.ts';
+import { analysisSections, bottomPanels } from '../src/page/store/session-store.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, type KeyIn } from './labels.ts';

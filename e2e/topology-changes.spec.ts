@@ -1,4 +1,4 @@
-import { layerNames } from '../src/core/published-picture/words.ts';
+import { layerNames } from '../src/picture/drawn/words.ts';
 import { expect, test } from './fixtures.ts';
 import { named, part, whole } from './labels.ts';
 

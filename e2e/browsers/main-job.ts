@@ -1,7 +1,7 @@
 import { readFile, readdir } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
-import { testIds } from '../../src/ui/test-ids.ts';
+import { testIds } from '../../src/page/ui/test-ids.ts';
 import { whole } from '../labels.ts';
 import { serveBuildBelow } from '../static-server.ts';
 import { Programs, until, type Browser } from './browser.ts';

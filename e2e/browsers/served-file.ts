@@ -1,4 +1,4 @@
-import { testIds } from '../../src/ui/test-ids.ts';
+import { testIds } from '../../src/page/ui/test-ids.ts';
 import { freePort } from '../free-port.ts';
 import { WorkingCopy } from '../working-copy.ts';
 import { Programs, until, type Browser } from './browser.ts';

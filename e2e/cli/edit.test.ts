@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { templates } from '../../src/core/model/templates/registry.ts';
-import type { Topology } from '../../src/core/model/topology.ts';
+import { templates } from '../../src/design/model/templates/registry.ts';
+import type { Topology } from '../../src/design/model/topology.ts';
 import { commandLine } from './command-line.ts';
 
 const { folder, quorate, json } = commandLine();

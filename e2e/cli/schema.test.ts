@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { AjvJsonSchemaValidator } from '@modelcontextprotocol/server/validators/ajv';
 import { expect, it } from 'vitest';
-import { templates } from '../../src/core/model/templates/registry.ts';
+import { templates } from '../../src/design/model/templates/registry.ts';
 import { commandLine } from './command-line.ts';
 
 const { folder, quorate, starter } = commandLine();

@@ -1,8 +1,8 @@
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { upToDate } from '../../src/core/exporters/install/parts.ts';
-import type { Topology } from '../../src/core/model/topology.ts';
+import { upToDate } from '../../src/bundle/install/parts.ts';
+import type { Topology } from '../../src/design/model/topology.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { interfacesOf, unpackBundle, type Unpacked } from './bundles.ts';
 import { describeWith, inNetns } from './tools.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { isEmptyDiff } from '../../src/core/diff/diff-topologies.ts';
-import { compareRunning } from '../../src/core/open/compare-running.ts';
-import { sh } from '../../src/core/format/shell.ts';
+import { isEmptyDiff } from '../../src/design/diff/diff-topologies.ts';
+import { compareRunning } from '../../src/import/open/compare-running.ts';
+import { sh } from '../../src/format/shell.ts';
 import { addressed } from '../../src/testing/planned.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { configureContainerd } from '../../src/core/exporters/install/containerd.ts';
+import { configureContainerd } from '../../src/bundle/install/containerd.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
 import { describeWith, inNetns } from './tools.ts';

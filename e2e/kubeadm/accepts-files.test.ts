@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { buildBundle } from '../../src/core/exporters/bundle.ts';
+import { buildBundle } from '../../src/bundle/bundle.ts';
 import { designs } from '../configs/designs.ts';
 import { run } from '../configs/tools.ts';
 import { toolsFolder } from '../lab/programs.ts';

@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { testIds } from '../../src/ui/test-ids.ts';
+import { testIds } from '../../src/page/ui/test-ids.ts';
 import { named, start, type KeyIn } from '../labels.ts';
 
 type Side = 'before' | 'after';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { topology } from '../testing/topology-builder.ts';
-import type { Topology } from '../core/model/topology.ts';
+import type { Topology } from '../design/model/topology.ts';
 import { run } from './run.ts';
 
 async function quorate(design: Topology, ...args: readonly string[]) {

@@ -1,19 +1,19 @@
 import { basename } from 'node:path';
-import { explainScenario, explainSteps } from '../core/analysis/scenario/explain-scenario.ts';
-import type { PlayedScenario } from '../core/analysis/scenario/scenario-report.ts';
-import type { TopologyIndex } from '../core/graph/topology-index.ts';
-import { renderMessage, type Language } from '../core/model/message.ts';
-import { pictureThemes } from '../core/model/topology.ts';
-import { scales, type DocFile } from '../core/pictures/doc-format.ts';
-import { drawnJob, type DrawnJob, type DrawnOptions } from '../core/pictures/drawn/drawn-job.ts';
+import { explainScenario, explainSteps } from '../verdict/analysis/scenario/explain-scenario.ts';
+import type { PlayedScenario } from '../verdict/analysis/scenario/scenario-report.ts';
+import type { TopologyIndex } from '../design/graph/topology-index.ts';
+import { renderMessage, type Language } from '../design/model/message.ts';
+import { pictureThemes } from '../design/model/topology.ts';
+import { scales, type DocFile } from '../picture/files/doc-format.ts';
+import { drawnJob, type DrawnJob, type DrawnOptions } from '../picture/files/drawn/drawn-job.ts';
 import {
   linkingFormats,
   linkPicture,
   type LinkingFormat,
-} from '../core/pictures/drawn/link-picture.ts';
-import { drawnFormats, writeDrawn, type DrawnFormat } from '../core/pictures/drawn/write-drawn.ts';
-import { PictureError } from '../core/pictures/painter.ts';
-import { docFormats, fileTypeOf, type FileFormat } from '../core/pictures/registry.ts';
+} from '../picture/files/drawn/link-picture.ts';
+import { drawnFormats, writeDrawn, type DrawnFormat } from '../picture/files/drawn/write-drawn.ts';
+import { PictureError } from '../picture/files/painter.ts';
+import { docFormats, fileTypeOf, type FileFormat } from '../picture/files/registry.ts';
 import { CliError } from './cli-error.ts';
 import type { CliCommand, OptionValues } from './command.ts';
 import { resolveElement } from './names.ts';

@@ -1,8 +1,8 @@
-import { tableForPage } from '../core/documents/blocks.ts';
-import { connectionCsv, connectionTable } from '../core/documents/connection-table.ts';
-import type { TopologyIndex } from '../core/graph/topology-index.ts';
-import type { Language } from '../core/model/message.ts';
-import { linkingFormats } from '../core/pictures/drawn/link-picture.ts';
+import { tableForPage } from '../report/blocks.ts';
+import { connectionCsv, connectionTable } from '../report/connection-table.ts';
+import type { TopologyIndex } from '../design/graph/topology-index.ts';
+import type { Language } from '../design/model/message.ts';
+import { linkingFormats } from '../picture/files/drawn/link-picture.ts';
 import { canvasArguments } from './canvas-view.ts';
 import { CliError } from './cli-error.ts';
 import type { OptionValues } from './command.ts';

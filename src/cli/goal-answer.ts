@@ -1,6 +1,6 @@
-import type { GoalAnswer } from '../core/goal/answer.ts';
-import type { Choice } from '../core/goal/choose.ts';
-import { describeHosts } from '../core/goal/describe-hosts.ts';
+import type { GoalAnswer } from '../verdict/goal/answer.ts';
+import type { Choice } from '../verdict/goal/choose.ts';
+import { describeHosts } from '../verdict/goal/describe-hosts.ts';
 import {
   describeDowntime,
   describeHostToo,
@@ -10,14 +10,14 @@ import {
   reasonFor,
   titleOf,
   warningOn,
-} from '../core/goal/describe.ts';
-import { sizeOf } from '../core/goal/layout.ts';
+} from '../verdict/goal/describe.ts';
+import { sizeOf } from '../verdict/goal/layout.ts';
 import {
   localizedTexts,
   renderMessage,
   type Language,
   type Message,
-} from '../core/model/message.ts';
+} from '../design/model/message.ts';
 
 const texts = localizedTexts({
   recommended: '{title} (recommended)',

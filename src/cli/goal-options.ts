@@ -1,5 +1,5 @@
-import type { Survival, ZoneKind } from '../core/model/demand.ts';
-import { zoneKinds } from '../core/model/topology.ts';
+import type { Survival, ZoneKind } from '../design/model/demand.ts';
+import { zoneKinds } from '../design/model/topology.ts';
 import {
   mostGoalHosts,
   mostGoalZones,
@@ -7,10 +7,10 @@ import {
   zoneName,
   type Goal,
   type GoalZone,
-} from '../core/goal/goal.ts';
-import { renderMessage } from '../core/model/message.ts';
-import { environments } from '../core/model/topology.ts';
-import { withPastedHosts } from '../core/goal/pasted-hosts.ts';
+} from '../verdict/goal/goal.ts';
+import { renderMessage } from '../design/model/message.ts';
+import { environments } from '../design/model/topology.ts';
+import { withPastedHosts } from '../verdict/goal/pasted-hosts.ts';
 import { CliError } from './cli-error.ts';
 import { textOption, type OptionValues } from './command.ts';
 

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, parse, relative, resolve, sep } from 'node:path';
-import { asciidocTitle } from '../core/format/asciidoc.ts';
-import { hugoFrontMatter } from '../core/format/hugo.ts';
-import type { FormatId } from '../core/pictures/doc-format.ts';
-import type { FileFormat } from '../core/pictures/registry.ts';
+import { asciidocTitle } from '../format/asciidoc.ts';
+import { hugoFrontMatter } from '../format/hugo.ts';
+import type { FormatId } from '../picture/files/doc-format.ts';
+import type { FileFormat } from '../picture/files/registry.ts';
 
 /** Whether a page is MDX, which has no HTML comments. */
 export function isMdx(page: string | undefined): boolean {

@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { markedBlocks, type MarkedBlock } from '../core/pictures/marked-blocks.ts';
+import { markedBlocks, type MarkedBlock } from '../picture/files/marked-blocks.ts';
 import { readBlockWords } from './block-words.ts';
 import { pictureName } from './canvas-view.ts';
 

@@ -1,7 +1,7 @@
-import { localizedTexts } from '../core/model/message.ts';
-import type { CheckedPlan } from '../core/plan/change-plan.ts';
-import { describeStanding, hasWorseMoment } from '../core/plan/describe-health.ts';
-import { planTexts, problemText } from '../core/plan/plan-report.ts';
+import { localizedTexts } from '../design/model/message.ts';
+import type { CheckedPlan } from '../change/change-plan.ts';
+import { describeStanding, hasWorseMoment } from '../change/describe-health.ts';
+import { planTexts, problemText } from '../change/plan-report.ts';
 import type { Voice } from './edit/voice.ts';
 
 const texts = localizedTexts({

@@ -3,7 +3,7 @@ import {
   languages,
   type Language,
   type Translations,
-} from '../core/model/message.ts';
+} from '../design/model/message.ts';
 
 export type TranslationFile = () => Promise<{ readonly default: Translations }>;
 

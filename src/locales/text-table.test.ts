@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { addTranslations } from '../core/model/message.ts';
+import { addTranslations } from '../design/model/message.ts';
 import { translate, type TextTable } from './text-table.ts';
 
 const texts = {

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { topologySchema, type Topology } from '../core/model/topology.ts';
+import { topologySchema, type Topology } from '../design/model/topology.ts';
 import { arbitraryTopology, pick } from './arbitrary-topology.ts';
 
 const place = () => fc.nat(30);

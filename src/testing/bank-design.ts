@@ -1,4 +1,4 @@
-import type { Topology } from '../core/model/topology.ts';
+import type { Topology } from '../design/model/topology.ts';
 import { topology } from './topology-builder.ts';
 
 /** With the first three numbers of the addresses there. */

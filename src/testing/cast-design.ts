@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { topologySchema, type Topology, type TopologyInput } from '../core/model/topology.ts';
+import { topologySchema, type Topology, type TopologyInput } from '../design/model/topology.ts';
 
 /** What a host of the cast can be. */
 export type Role =

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { inWords } from '../core/model/properties.ts';
-import { settingsIn } from '../core/model/settings.ts';
+import { inWords } from '../design/model/properties.ts';
+import { settingsIn } from '../design/model/settings.ts';
 import { bankDesign } from './bank-design.ts';
 
 it.each([

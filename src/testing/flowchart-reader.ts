@@ -1,11 +1,11 @@
 import mermaid from 'mermaid';
-import { createFlowchartParser } from '../core/importers/flowchart-parser.ts';
-import { keepFlowchartSettings } from '../core/importers/flowchart-settings.ts';
+import { createFlowchartParser } from '../import/mermaid/flowchart-parser.ts';
+import { keepFlowchartSettings } from '../import/mermaid/flowchart-settings.ts';
 import {
   flowchartLimits,
   type Flowchart,
   type FlowchartParser,
-} from '../core/importers/flowchart.ts';
+} from '../import/mermaid/flowchart.ts';
 
 keepFlowchartSettings(mermaid.mermaidAPI.defaultConfig);
 

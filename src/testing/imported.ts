@@ -1,9 +1,9 @@
-import { runDiagnostics } from '../core/diagnostics/run.ts';
-import { indexTopology } from '../core/graph/topology-index.ts';
-import { importConfigs } from '../core/importers/configs/read-configs.ts';
-import type { ImportCandidate } from '../core/importers/import-candidate.ts';
-import { renderMessage } from '../core/model/message.ts';
-import type { ComponentKind } from '../core/model/topology.ts';
+import { runDiagnostics } from '../verdict/diagnostics/run.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import { importConfigs } from '../import/configs/read-configs.ts';
+import type { ImportCandidate } from '../import/import-candidate.ts';
+import { renderMessage } from '../design/model/message.ts';
+import type { ComponentKind } from '../design/model/topology.ts';
 
 /**
  * What a user sees of an imported design. Each host is its name with its addresses.

@@ -1,13 +1,13 @@
-import { computeVerdict } from '../core/analysis/compute-verdict.ts';
-import type { Verdict } from '../core/analysis/verdict.ts';
-import { missingIn } from '../core/conditions/missing.ts';
-import { refusalsOf } from '../core/conditions/refusals.ts';
-import { stopsOf } from '../core/conditions/stops.ts';
-import type { Diagnostic } from '../core/diagnostics/diagnostic.ts';
-import { applyFix } from '../core/diagnostics/fix.ts';
-import type { Rule } from '../core/diagnostics/rule.ts';
-import { indexTopology } from '../core/graph/topology-index.ts';
-import type { Topology } from '../core/model/topology.ts';
+import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import type { Verdict } from '../verdict/analysis/verdict.ts';
+import { missingIn } from '../verdict/conditions/missing.ts';
+import { refusalsOf } from '../verdict/conditions/refusals.ts';
+import { stopsOf } from '../verdict/conditions/stops.ts';
+import type { Diagnostic } from '../verdict/diagnostics/diagnostic.ts';
+import { applyFix } from '../verdict/diagnostics/fix.ts';
+import type { Rule } from '../verdict/diagnostics/rule.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import type { Topology } from '../design/model/topology.ts';
 
 /**
  * Whether the verdict agrees with an error: it counts what the error stops, the cluster cannot be

@@ -1,8 +1,8 @@
-import { applyCommand } from '../core/commands/apply.ts';
-import { planTable, type TablePlan } from '../core/commands/table/plan-table.ts';
-import { isOwnTable, readTable, type PastedTable } from '../core/commands/table/read-table.ts';
-import { renderMessage } from '../core/model/message.ts';
-import type { Topology } from '../core/model/topology.ts';
+import { applyCommand } from '../design/commands/apply.ts';
+import { planTable, type TablePlan } from '../design/commands/table/plan-table.ts';
+import { isOwnTable, readTable, type PastedTable } from '../design/commands/table/read-table.ts';
+import { renderMessage } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
 
 export function tableOf(text: string): PastedTable {
   const reading = readTable(text);

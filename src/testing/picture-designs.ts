@@ -1,6 +1,6 @@
-import type { Scenario } from '../core/analysis/verdict.ts';
-import { templates } from '../core/model/templates/registry.ts';
-import type { Component, Topology } from '../core/model/topology.ts';
+import type { Scenario } from '../verdict/analysis/verdict.ts';
+import { templates } from '../design/model/templates/registry.ts';
+import type { Component, Topology } from '../design/model/topology.ts';
 import { AWKWARD_PIECES } from './awkward-text.ts';
 import { topology, type TopologyBuilder } from './topology-builder.ts';
 

@@ -1,5 +1,5 @@
-import type { SvgElement } from '../core/format/svg-element.ts';
-import { widthOf } from '../core/layout/text-size.ts';
+import type { SvgElement } from '../format/svg-element.ts';
+import { widthOf } from '../design/layout/text-size.ts';
 
 /** Left, top, right and bottom. */
 export type Area = readonly [x1: number, y1: number, x2: number, y2: number];

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
-import { translationKey, type Language, type Translations } from '../core/model/message.ts';
+import { translationKey, type Language, type Translations } from '../design/model/message.ts';
 
 /** A text that users see, in one language. */
 export interface ProductText {
@@ -50,9 +50,9 @@ export function productTexts(): readonly ProductText[] {
 
 /** Properties that are texts or tables of texts, by folder. */
 const textProperties: Readonly<Record<string, readonly string[]>> = {
-  'src/core/diagnostics/': ['title', 'says', 'why', 'remedy', 'safe', 'suggestion'],
-  'src/core/exporters/explanations/': ['about', 'reason'],
-  'src/core/glossary/': ['name', 'question', 'what', 'matters', 'lost'],
+  'src/verdict/diagnostics/': ['title', 'says', 'why', 'remedy', 'safe', 'suggestion'],
+  'src/bundle/explanations/': ['about', 'reason'],
+  'src/help/glossary/': ['name', 'question', 'what', 'matters', 'lost'],
 };
 
 /**

@@ -1,7 +1,7 @@
-import type { Topology } from '../core/model/topology.ts';
-import type { ChangePlan, ChangeStep } from '../core/plan/change-plan.ts';
-import { login } from '../core/site/remote.ts';
-import { urlHost, type Site, type SiteHost } from '../core/site/site.ts';
+import type { Topology } from '../design/model/topology.ts';
+import type { ChangePlan, ChangeStep } from '../change/change-plan.ts';
+import { login } from '../design/site/remote.ts';
+import { urlHost, type Site, type SiteHost } from '../design/site/site.ts';
 import { installed, RunningHosts, type Installed, type Need } from './replay-hosts.ts';
 import { unrolled } from './unrolled.ts';
 

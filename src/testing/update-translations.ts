@@ -1,4 +1,4 @@
-import type { Translations } from '../core/model/message.ts';
+import type { Translations } from '../design/model/message.ts';
 import type { WrittenText } from './product-texts.ts';
 
 /** A file with translations, and the one with those that belong to an earlier wording. */

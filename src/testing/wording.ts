@@ -1,4 +1,4 @@
-import type { Language } from '../core/model/message.ts';
+import type { Language } from '../design/model/message.ts';
 
 /** One word for a concept, and words that the product's texts must not use for it. */
 export interface Wording {
@@ -86,7 +86,7 @@ export const lengths: readonly {
   { what: 'menu item', file: /\/action-texts\.ts:/, key: /^actionTexts\.actions\./, most: 30 },
   {
     what: 'notification',
-    file: /^src\/(app|store|platform)\/(?!.*texts\.ts:)/,
+    file: /^src\/page\/(app|store|platform)\/(?!.*texts\.ts:)/,
     key: /^/,
     most: 160,
   },

@@ -1,13 +1,13 @@
-import { computeVerdict } from '../../core/analysis/compute-verdict.ts';
-import { verdictSentence } from '../../core/analysis/verdict-sentence.ts';
-import { reviewReport } from '../../core/bundle/review-report.ts';
-import { markdownHeading, markdownTable, markdownText } from '../../core/format/markdown.ts';
+import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { verdictSentence } from '../../verdict/analysis/verdict-sentence.ts';
+import { reviewReport } from '../../report/review-report.ts';
+import { markdownHeading, markdownTable, markdownText } from '../../format/markdown.ts';
 import {
   inLanguage,
   localizedTexts,
   renderMessage,
   type Language,
-} from '../../core/model/message.ts';
+} from '../../design/model/message.ts';
 import { textTable } from '../text-table.ts';
 import { checkData } from './check-json.ts';
 import { checkText } from './check-text.ts';

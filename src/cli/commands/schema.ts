@@ -1,4 +1,4 @@
-import { topologyJsonSchemaText } from '../../core/model/json-schema.ts';
+import { topologyJsonSchemaText } from '../../design/model/json-schema.ts';
 import type { CliCommand } from '../command.ts';
 
 export const schemaCommand: CliCommand = {

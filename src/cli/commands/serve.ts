@@ -1,4 +1,4 @@
-import { localizedTexts, message, renderMessage } from '../../core/model/message.ts';
+import { localizedTexts, message, renderMessage } from '../../design/model/message.ts';
 import type { CliCommand } from '../command.ts';
 import { openInBrowser } from '../serve/open-in-browser.ts';
 import { startDesigner, usualPort } from '../serve/start-designer.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { answerTo } from '../../core/goal/answer.ts';
-import { localizedTexts } from '../../core/model/message.ts';
-import { templates } from '../../core/model/templates/registry.ts';
-import { emptyTopology } from '../../core/model/topology.ts';
+import { answerTo } from '../../verdict/goal/answer.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import { templates } from '../../design/model/templates/registry.ts';
+import { emptyTopology } from '../../design/model/topology.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { goalOf } from '../goal-options.ts';

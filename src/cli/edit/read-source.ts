@@ -1,10 +1,10 @@
 import { basename } from 'node:path';
-import { importConfigs } from '../../core/importers/configs/read-configs.ts';
-import type { ImportCandidate } from '../../core/importers/import-candidate.ts';
-import { withKeptNotes } from '../../core/importers/kept-notes.ts';
-import { localizedTexts } from '../../core/model/message.ts';
-import type { Topology } from '../../core/model/topology.ts';
-import { candidatesOf, readAnyFile } from '../../core/open/read-any-file.ts';
+import { importConfigs } from '../../import/configs/read-configs.ts';
+import type { ImportCandidate } from '../../import/import-candidate.ts';
+import { withKeptNotes } from '../../import/kept-notes.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { candidatesOf, readAnyFile } from '../../import/open/read-any-file.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { isFolder, readConfigFiles } from '../config-files.ts';

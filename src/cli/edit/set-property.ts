@@ -1,7 +1,7 @@
-import type { Command } from '../../core/commands/command.ts';
-import { namesakes } from '../../core/commands/rename.ts';
-import type { TopologyIndex } from '../../core/graph/topology-index.ts';
-import { localizedTexts } from '../../core/model/message.ts';
+import type { Command } from '../../design/commands/command.ts';
+import { namesakes } from '../../design/commands/rename.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts } from '../../design/model/message.ts';
 import {
   ownerOf,
   partNames,
@@ -9,7 +9,7 @@ import {
   propertyOf,
   valueType,
   type PropertyOwner,
-} from '../../core/model/properties.ts';
+} from '../../design/model/properties.ts';
 import { elementsNamed, knownNames } from '../names.ts';
 import type { Voice } from './voice.ts';
 

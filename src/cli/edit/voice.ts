@@ -1,4 +1,4 @@
-import { plainText } from '../../core/format/text.ts';
+import { plainText } from '../../format/text.ts';
 import {
   renderMessage,
   type Language,
@@ -6,7 +6,7 @@ import {
   type Message,
   type MessageData,
   type MessageValue,
-} from '../../core/model/message.ts';
+} from '../../design/model/message.ts';
 import { CliError } from '../cli-error.ts';
 
 /** Names come from other people's files. An agent must not read a page of orders in one. */

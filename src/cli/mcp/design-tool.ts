@@ -1,6 +1,6 @@
-import { localizedTexts } from '../../core/model/message.ts';
-import { z } from '../../core/model/schema/z.ts';
-import { writeDocument } from '../../core/persistence/write-document.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import { z } from '../../design/model/schema/z.ts';
+import { writeDocument } from '../../design/persistence/write-document.ts';
 import { changesSchema, word } from '../edit/changes.ts';
 import { prepareEdit, saveEdit } from '../edit/edit-file.ts';
 import { ownPath } from './own-folder.ts';

@@ -1,6 +1,6 @@
 import { lstat, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { localizedTexts } from '../../core/model/message.ts';
+import { localizedTexts } from '../../design/model/message.ts';
 import type { Voice } from '../edit/voice.ts';
 
 const texts = localizedTexts({

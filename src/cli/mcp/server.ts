@@ -1,7 +1,7 @@
 import { McpServer, type CallToolResult } from '@modelcontextprotocol/server';
-import type { Language } from '../../core/model/message.ts';
-import { z } from '../../core/model/schema/z.ts';
-import { toolVersion } from '../../core/model/version.ts';
+import type { Language } from '../../design/model/message.ts';
+import { z } from '../../design/model/schema/z.ts';
+import { toolVersion } from '../../design/model/version.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { voiceIn } from '../edit/voice.ts';

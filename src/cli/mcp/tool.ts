@@ -1,4 +1,4 @@
-import type { z } from '../../core/model/schema/z.ts';
+import type { z } from '../../design/model/schema/z.ts';
 import type { CliEnvironment } from '../command.ts';
 import { readSource, type Source } from '../edit/read-source.ts';
 import type { Voice } from '../edit/voice.ts';

@@ -11,9 +11,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { buildDesignBundle } from '../../core/bundle/design-bundle.ts';
-import { templates } from '../../core/model/templates/registry.ts';
-import { writeDocument } from '../../core/persistence/write-document.ts';
+import { buildDesignBundle } from '../../bundle/design-bundle.ts';
+import { templates } from '../../design/model/templates/registry.ts';
+import { writeDocument } from '../../design/persistence/write-document.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { run } from '../run.ts';
 

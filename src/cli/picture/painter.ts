@@ -1,4 +1,4 @@
-import type { Painter } from '../../core/pictures/painter.ts';
+import type { Painter } from '../../picture/files/painter.ts';
 import { paintPng } from './paint-png.ts';
 import { paintSvg } from './paint-svg.ts';
 import { readPictureFonts } from './picture-fonts.ts';

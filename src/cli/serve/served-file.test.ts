@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { fileHeaders, filePath, goneTag } from '../../core/working-copy/file-protocol.ts';
+import { fileHeaders, filePath, goneTag } from '../../design/working-copy/file-protocol.ts';
 import { servePage } from './page-server.ts';
 import { serveFile, type ServedFile } from './served-file.ts';
 

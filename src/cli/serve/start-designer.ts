@@ -1,6 +1,6 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { inLanguage, localizedTexts, message, renderMessage } from '../../core/model/message.ts';
+import { inLanguage, localizedTexts, message, renderMessage } from '../../design/model/message.ts';
 import { CliError } from '../cli-error.ts';
 import { textOption, type Invocation, type OptionValues } from '../command.ts';
 import { pageFolder, servePage, type OtherAnswer } from './page-server.ts';

@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import { bankDesign } from '../testing/bank-design.ts';
+import { cidrContains } from '../design/model/ip.ts';
+import { buildBundle } from './bundle.ts';
+
+const design = bankDesign();
+const { files, notes } = buildBundle(design, { language: 'en' });
+/** All files but the design itself, whose fields can have any name. */
+const written = files.filter(({ path }) => path !== 'topology.json');
+
+/** Every match in all files, without repetitions. */
+function found(pattern: RegExp): string[] {
+  return [...new Set(written.flatMap(({ content }) => content.match(pattern) ?? []))];
+}
+
+it('needs nothing from its reader', () => {
+  expect(notes).toEqual([]);
+});
+
+it('has one registry, pod network and endpoint in all files', () => {
+  const registries = found(
+    /(?<=^ *(?:imageRepository: |registry=|image_repository: |kube_image_repo: )).*/gm,
+  );
+  expect(registries).toEqual(['registry.bank.example:5000/kubernetes']);
+  expect(found(/registry\.k8s\.io|docker\.io|ghcr\.io|quay\.io|pkgs\.k8s\.io/g)).toEqual([]);
+  expect(found(/(?:pod_cidr|podSubnet|kube_pods_subnet): .*/g).toSorted()).toEqual([
+    'kube_pods_subnet: 172.20.0.0/16',
+    'podSubnet: 172.20.0.0/16',
+    'pod_cidr: 172.20.0.0/16',
+  ]);
+  expect(found(/(?:controlPlaneEndpoint|apiServerEndpoint): .*/g).toSorted()).toEqual([
+    'apiServerEndpoint: k8s.bank.example:6443',
+    'controlPlaneEndpoint: k8s.bank.example:6443',
+  ]);
+});
+
+it('keeps all traffic inside the cluster away from the proxy', () => {
+  const lists = found(/(?<=\bno_proxy=).+/g);
+  expect(lists).toHaveLength(1);
+  const exceptions = lists[0]?.split(',') ?? [];
+  const networks = exceptions.filter((each) => each.includes('/'));
+  for (const address of design.hosts.flatMap(({ addresses }) => addresses)) {
+    expect(networks.filter((network) => cidrContains(network, address))).toHaveLength(1);
+  }
+  expect(exceptions).toEqual(
+    expect.arrayContaining([
+      ...design.cluster.podSubnets,
+      ...design.cluster.serviceSubnets,
+      '10.40.0.10',
+      'k8s.bank.example',
+    ]),
+  );
+});
+
+it('downloads through the proxy on every host', () => {
+  const lines = found(/^.*\bssh .*(?:github\.com|apt-get).*$/gm);
+  expect(lines.length).toBeGreaterThan(2);
+  for (const line of lines) expect(line).toContain('. /etc/http-proxy.env');
+});
+
+it('logs in to every host as the user with sudo, at the port, through the jump host', () => {
+  const ways = found(/(?<=\b(?:ssh|scp) )-[^|\n]*?(?=\S*ops@10\.|"\$host"|"\$@")/g);
+  expect(ways.length).toBeGreaterThan(3);
+  for (const way of ways) expect(way).toMatch(/-[pP] 2222 -J ops@jump\.bank\.example/);
+  expect(found(/root@\S+/g)).toEqual([]);
+  expect(found(/\bssh [^|\n]*?(?:ops@10\.[\d.]+|"\$host") (?!["']?sudo )\S+/g)).toEqual([]);
+});
+
+it('mentions nothing that the design does not have', () => {
+  // cloud-init and its folder are also on virtual machines in a data centre.
+  expect(
+    found(/.*\b(?:cloud(?!-init|\/templates)|terraform|keepalived|kube-vip|vips?)\b.*/gi),
+  ).toEqual([]);
+});
+
+it('asks the masters for the name of the API, not the machine behind the jump host', () => {
+  const lines = found(/^.*\bgetent a?hosts .*$/gm);
+  expect(lines).not.toEqual([]);
+  for (const line of lines) expect(line).toContain('ssh ');
+});

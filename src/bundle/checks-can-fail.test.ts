@@ -1,0 +1,141 @@
+import { spawnSync } from 'node:child_process';
+import { chmodSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { templates } from '../design/model/templates/registry.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { planChange } from '../change/make-plan.ts';
+import { planReport, planTexts } from '../change/plan-report.ts';
+import { buildDesignBundle } from './design-bundle.ts';
+
+/**
+ * Programs that answer a question about a host or the cluster. A line under “Verify” must end with an
+ * error if one of them does. Otherwise a person reads a failure as a success. For example, `curl -s
+ * URL; echo` prints an empty line and ends with status 0 if nothing responds.
+ */
+const asking = 'ssh scp curl kubectl etcdctl crictl openssl getent ip arping nc systemctl'.split(
+  ' ',
+);
+
+/** Programs that pass on the answer of another one, or whose own failure cannot be missed. */
+const others =
+  'grep cut sed tail timeout sleep hostname ls find kubeadm terraform install.sh verify.sh'.split(
+    ' ',
+  );
+
+const folder = mkdtempSync(path.join(tmpdir(), 'checks-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const program = `#!/bin/sh
+name=\${0##*/}
+[ "$name" != "$FAILS" ] || exit 7
+case $name in
+    ssh)
+        while [ "$1" = -o ]; do shift 2; done
+        [ "$1" != root@list-of-workers ] || exit 255
+        shift
+        exec sh -c "$*"
+        ;;
+    # Without a file, there is only something to find if the program before it has answered.
+    grep)
+        for word; do case $word in -*) shift ;; *) break ;; esac; done
+        [ "$#" -gt 1 ] || read -r line || exit 1
+        ;;
+    timeout) shift && exec "$@" ;;
+    crictl) [ "$1" != exec ] || { shift 2 && exec "$@"; } ;;
+    # The pause before another attempt. In the end, the line gives up.
+    sleep) [ "$1" != 5 ] || kill "$PPID" ;;
+    # Without -f, an answer such as "500 Internal Server Error" counts as a success.
+    curl) case "$FAILS $1" in error\\ -*f*) exit 22 ;; esac ;;
+esac
+echo answer
+`;
+symlinkSync('/bin/sh', path.join(folder, 'sh'));
+for (const name of [...asking, ...others]) {
+  writeFileSync(path.join(folder, name), program);
+  chmodSync(path.join(folder, name), 0o755);
+}
+
+/** Whether a line ends with status 0. */
+function passes(line: string, failing: string): boolean {
+  const { status } = spawnSync('/bin/sh', ['-c', line], {
+    env: { PATH: folder, FAILS: failing },
+    timeout: 540_000,
+  });
+  return status === 0;
+}
+
+/** The names of the programs that can fail without an effect on the status of the line. */
+function hiddenFailures(line: string): string[] {
+  const isUsed = (name: string): boolean => new RegExp(`(?<![\\w-])${name} `).test(line);
+  return [...asking, 'error'].filter(
+    (name) => isUsed(name === 'error' ? 'curl' : name) && passes(line, name),
+  );
+}
+
+/** The lines under “Verify” on a page, each with the definitions that it needs. */
+function checksIn(page: string): string[] {
+  return page
+    .split(/^(?=#{2,3} )/m)
+    .filter((part) => part.startsWith(`### ${planTexts.check.en}`))
+    .flatMap((part) =>
+      Array.from(part.matchAll(/^```sh\n(.*?)\n```$/gms), ([, block = '']) => block),
+    )
+    .flatMap((block) => {
+      const lines = block.split(' &&\n');
+      const isDefinition = (line: string): boolean => /^(?:retry\(\)|etcdctl=)/.test(line);
+      const definitions = lines.filter(isDefinition);
+      return lines
+        .filter((line) => !isDefinition(line))
+        .map((line) => [...definitions, line].join(' &&\n'));
+    })
+    .map((line) =>
+      line
+        .replaceAll('. /etc/profile.d/etcdctl.sh', ':')
+        .replaceAll('/usr/local/bin/etcdctl', 'etcdctl')
+        .replaceAll(/(?:\bsh )?[\w./-]+\/(install|verify)\.sh/g, '$1.sh'),
+    );
+}
+
+/** Plans from each template to the next one, and with settings that no template changes. */
+function plans(): string[] {
+  const designs = templates.map(({ build }) => build());
+  const changed = (change: (design: Topology) => void): readonly [Topology, Topology][] =>
+    templates.slice(0, 3).map(({ build }) => {
+      const design = build();
+      change(design);
+      return [build(), design];
+    });
+  return [
+    ...designs.map((design, at) => [design, designs[(at + 1) % designs.length] ?? design] as const),
+    ...designs.map((design, at) => [designs[(at + 1) % designs.length] ?? design, design] as const),
+    ...changed(({ cluster }) => (cluster.endpoint = 'new.example')),
+    ...changed(
+      ({ cluster }) => (cluster.apiServerOptions = [{ name: 'profiling', value: 'false' }]),
+    ),
+    ...changed(({ etcdClusters }) => {
+      for (const cluster of etcdClusters) cluster.electionTimeout = 3000;
+    }),
+  ].map(([from, to]) =>
+    planReport({ ...planChange(from, to), problems: [] }, { from: 'a', to: 'b' }, 'en'),
+  );
+}
+
+it('ends every check of runbooks and plans with an error if one of its programs fails', () => {
+  const runbooks = templates.flatMap(({ build }) =>
+    buildDesignBundle(build(), 'en').files.flatMap(({ path: name, content }) =>
+      name === 'RUNBOOK.md' ? [content] : [],
+    ),
+  );
+  const lines = new Map(
+    [...runbooks, ...plans()]
+      .flatMap(checksIn)
+      .map((line) => [line.replaceAll(/ \S*\d\S*/g, ''), line]),
+  );
+  expect(lines.size).toBeGreaterThan(30);
+  const all = [...lines.values()];
+  expect(all.filter((line) => !passes(line, 'none'))).toEqual([]);
+  expect(
+    all.flatMap((line) => hiddenFailures(line).map((name) => `${name} can fail in: ${line}`)),
+  ).toEqual([]);
+});

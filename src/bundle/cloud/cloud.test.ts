@@ -1,0 +1,375 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { awkwardText } from '../../testing/awkward-text.ts';
+import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import type { CloudLoadBalancer, Topology } from '../../design/model/topology.ts';
+import { buildBundle } from '../bundle.ts';
+
+const providers = ['aws', 'gcp', 'azure', 'alibaba', 'tencent'] as const;
+
+function design(
+  provider: CloudLoadBalancer['provider'],
+  patch: Partial<CloudLoadBalancer> = {},
+  change: (builder: TopologyBuilder) => TopologyBuilder = (builder) => builder,
+): Topology {
+  return change(topology().zones(3).stacked(3).oneSegment().cloudLoadBalancer(provider))
+    .with(({ endpoints }) => Object.assign(endpoints[0] ?? {}, patch))
+    .build();
+}
+
+function fileOf(document: Topology, path: string, language: 'en' | 'zh' = 'en'): string {
+  return (
+    buildBundle(document, { language }).files.find((file) => file.path === path)?.content ?? ''
+  );
+}
+
+function notesOf(document: Topology): string[] {
+  return buildBundle(document, { language: 'en' })
+    .notes.filter(({ exporter }) => exporter === 'cloud')
+    .map(({ message }) => renderMessage(message, 'en'));
+}
+
+const main = (document: Topology, provider: string): string =>
+  fileOf(document, `cloud/${provider}/main.tf`);
+
+/** The lines of the block that begins so, without indentation. */
+function block(text: string, head: string): string[] {
+  const lines = text.split('\n');
+  const from = lines.findIndex((line) => line.startsWith(head));
+  const to = lines.indexOf('}', from);
+  return lines.slice(from + 1, to).map((line) => line.trim().replace(/\s+=/, ' ='));
+}
+
+const addresses = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];
+
+describe.each(providers)('cloud/%s', (provider) => {
+  it('has every master as a target, and no credentials', () => {
+    const text = main(design(provider), provider);
+    const named = addresses.map((address, at) =>
+      provider === 'gcp'
+        ? `for key in ["master-${at + 1}"] : var.instances[key]`
+        : `id   = "${address}"\n      port = 6443`,
+    );
+    for (const each of named) expect(text).toContain(each);
+    expect(text).not.toMatch(/access_key|secret|password|token/i);
+    expect(notesOf(design(provider))).toEqual([]);
+  });
+
+  it('asks for instance ids if the design uses them as targets', () => {
+    const document = design(provider, { targetType: 'instance' });
+    const text = main(document, provider);
+    expect(text).toMatch(
+      /= object\(\{ master-1 = string, master-2 = string, master-3 = string \}\)/,
+    );
+    for (const address of addresses) expect(text).not.toContain(address);
+  });
+
+  it('tells how to use it in both languages', () => {
+    const path = `cloud/${provider}/README.md`;
+    const english = fileOf(design(provider), path);
+    expect(english).toContain('## Run\n');
+    expect(english).toContain('## Verify\n');
+    expect(english).toContain('## Roll back\n');
+    expect(english).toContain('terraform destroy');
+    expect(english).toContain('`api.example.internal`');
+    expect(fileOf(design(provider), path, 'zh')).toContain('## master 访问自己\n');
+  });
+
+  it('appears in README and RUNBOOK before the first master', () => {
+    const runbook = fileOf(design(provider), 'RUNBOOK.md');
+    expect(runbook.indexOf(`terraform -chdir=cloud/${provider} apply`)).toBeGreaterThan(0);
+    expect(runbook.indexOf(`terraform -chdir=cloud/${provider} apply`)).toBeLessThan(
+      runbook.indexOf('kubeadm init'),
+    );
+    expect(fileOf(design(provider), 'README.md')).toContain('| `cloud/` |');
+  });
+
+  it('keeps the port that clients use', () => {
+    expect(main(design(provider, { port: 443 }), provider)).toMatch(
+      /(?:port\s+= |ports\s+= \["|port\s+= ")443/,
+    );
+  });
+});
+
+it('does not let names become code', () => {
+  fc.assert(
+    fc.property(fc.array(awkwardText(), { minLength: 20, maxLength: 20 }), (texts) => {
+      const builder = topology().zones(3).stacked(3);
+      for (const provider of providers) builder.cloudLoadBalancer(provider, { id: provider });
+      const document = builder
+        .with((draft) => {
+          let at = 0;
+          const text = (): string => (texts[at++ % texts.length] ?? '').slice(0, 200);
+          draft.cluster.clusterName = text();
+          draft.cluster.endpoint = text();
+          for (const list of ['hosts', 'endpoints', 'failureDomains'] as const) {
+            for (const element of draft[list]) element.name = text();
+          }
+        })
+        .build();
+      const files = buildBundle(document, { language: 'en' }).files.filter(({ path }) =>
+        /^cloud\/.*main\.tf$/.test(path),
+      );
+      expect(files).toHaveLength(providers.length);
+      const foreign = files
+        .flatMap(({ content }) => content.split('\n'))
+        .map((line) => line.trim())
+        .filter((line) => line !== '' && !line.startsWith('#'))
+        .filter((line) => !known.test(line));
+      expect(foreign).toEqual([]);
+    }),
+  );
+});
+
+const word = String.raw`[A-Za-z_][\w.-]*(?:\[[\w."]+\])?`;
+const string = String.raw`"[\w ./:;,’*=~>-]*"`;
+const known = new RegExp(
+  `^(?:${[
+    String.raw`\}`,
+    String.raw`${word}(?: ${string})* \{`,
+    String.raw`${word} += \{\}?`,
+    String.raw`${word} += (?:${string}|\d+|${word}|\[(?:(?:${string}|${word})(?:, )?)*\])`,
+    String.raw`type += (?:list|set)\(string\)`,
+    String.raw`type += object\(\{ (?:[A-Za-z][\w-]* = string(?:, )?)* ?\}\)`,
+    String.raw`for_each += toset\([\w.(),\[\]"/ ]+\)`,
+    String.raw`source_ranges += concat\([\w.(),\[\]"/ ]+\)`,
+    String.raw`count += var\.route53_zone_id == "" \? 0 : 1`,
+    String.raw`instances += \[for key in \[[\w", -]*\] : var\.instances\[key\](?: if contains\(var\.joined, key\))?\]`,
+  ].join('|')})$`,
+  'u',
+);
+
+describe('health check', () => {
+  it.each([
+    ['aws', 'health_check {', ['protocol = "HTTPS"', 'path = "/readyz"', 'matcher = "200"']],
+    ['gcp', 'https_health_check {', ['port = 6443', 'request_path = "/readyz"']],
+    ['azure', 'resource "azurerm_lb_probe"', ['protocol = "Https"', 'request_path = "/readyz"']],
+  ])('of %s requests /readyz', (provider, _head, lines) => {
+    const text = main(design(provider as (typeof providers)[number]), provider).replace(
+      /[ \t]+=/g,
+      ' =',
+    );
+    for (const line of lines) expect(text).toContain(`  ${line}\n`);
+  });
+
+  it.each(['alibaba', 'tencent'] as const)('of %s uses TCP, and the README says so', (provider) => {
+    expect(main(design(provider), provider)).toMatch(/health_check_type +(= )"TCP"/);
+    expect(fileOf(design(provider), `cloud/${provider}/README.md`)).toContain('It uses TCP checks');
+  });
+});
+
+describe('AWS', () => {
+  it('has a subnet in each zone of the endpoint', () => {
+    const all = block(main(design('aws'), 'aws'), 'resource "aws_lb" "api"');
+    expect(all).toContain(
+      'subnets = [var.subnet_ids.zone-a, var.subnet_ids.zone-b, var.subnet_ids.zone-c]',
+    );
+    expect(all).toContain('enable_cross_zone_load_balancing = true');
+    const two = design('aws', { zones: ['zone-a', 'zone-c'], crossZone: false });
+    const some = block(main(two, 'aws'), 'resource "aws_lb" "api"');
+    expect(some).toContain('subnets = [var.subnet_ids.zone-a, var.subnet_ids.zone-c]');
+    expect(some).toContain('enable_cross_zone_load_balancing = false');
+  });
+
+  it('preserves no client addresses, whatever the targets are', () => {
+    const group = (patch: Partial<CloudLoadBalancer>): string[] =>
+      block(main(design('aws', patch), 'aws'), 'resource "aws_lb_target_group" "api"');
+    expect(group({})).toEqual(
+      expect.arrayContaining(['target_type = "ip"', 'preserve_client_ip = false']),
+    );
+    expect(group({ targetType: 'instance' })).toEqual(
+      expect.arrayContaining(['target_type = "instance"', 'preserve_client_ip = false']),
+    );
+  });
+
+  it('uses one subnet if there are no zones', () => {
+    const document = topology().stacked(3).cloudLoadBalancer('aws').build();
+    expect(main(document, 'aws')).toContain('[var.subnet_ids.main]');
+  });
+
+  it("opens the API to the design's networks, and asks if it faces the internet", () => {
+    const clients = (patch: Partial<CloudLoadBalancer>): string[] =>
+      block(main(design('aws', patch), 'aws'), 'variable "client_cidrs"');
+    expect(clients({})).toContain('default = ["10.0.0.0/24"]');
+    expect(clients({ scheme: 'internet-facing' }).join()).not.toContain('default');
+  });
+});
+
+describe('Google Cloud', () => {
+  it('adds masters only after they joined', () => {
+    const text = main(design('gcp'), 'gcp');
+    expect(block(text, 'variable "joined"')).toContain('default = ["master-1"]');
+    expect(fileOf(design('gcp'), 'RUNBOOK.md')).toContain('`joined`');
+    // The guest agent routes addresses of both schemes to the target itself.
+    const external = design('gcp', { scheme: 'internet-facing' });
+    expect(block(main(external, 'gcp'), 'variable "joined"')).toContain('default = ["master-1"]');
+    expect(fileOf(external, 'RUNBOOK.md')).toContain('`joined`');
+  });
+
+  it('has one group a zone', () => {
+    const text = main(design('gcp'), 'gcp');
+    expect(text.match(/^resource "google_compute_instance_group" "zone-[abc]"/gm)).toHaveLength(3);
+    expect(text.match(/^ {2}backend \{/gm)).toHaveLength(3);
+    expect(text).toContain('["35.191.0.0/16", "130.211.0.0/22"]');
+    expect(main(design('gcp', { scheme: 'internet-facing' }), 'gcp')).toContain(
+      '["35.191.0.0/16", "209.85.152.0/22", "209.85.204.0/22"]',
+    );
+  });
+
+  it('notes what is not supported', () => {
+    expect(notesOf(design('gcp', { port: 443, crossZone: false, targetType: 'ip' }))).toEqual([
+      ...['master-1', 'master-2', 'master-3'].map((name) =>
+        expect.stringContaining(`“${name}” listens on 6443`),
+      ),
+      expect.stringContaining('always uses targets in every zone'),
+      expect.stringContaining('does not support IP addresses'),
+    ]);
+  });
+});
+
+describe('Azure', () => {
+  it('uses the address of the design, in all zones unless the design names one', () => {
+    const lb = (patch: Partial<CloudLoadBalancer>): string[] =>
+      block(main(design('azure', patch), 'azure'), 'resource "azurerm_lb" "api"');
+    expect(lb({ address: '10.0.0.9' })).toContain('private_ip_address = "10.0.0.9"');
+    expect(lb({})).toContain('private_ip_address_allocation = "Dynamic"');
+    const zones = (patch: Partial<CloudLoadBalancer>): string[] =>
+      block(main(design('azure', patch), 'azure'), 'variable "zones"');
+    expect(zones({})).toContain('default = ["1", "2", "3"]');
+    expect(zones({ zones: ['zone-a'] }).join()).not.toContain('default');
+  });
+});
+
+describe('a master that connects to itself', () => {
+  it.each([
+    ['azure', {}, 'The design does not handle this'],
+    ['azure', { selfAccess: 'hosts-file' }, '`join.sh` on the others'],
+    ['tencent', {}, 'The design does not handle this'],
+    ['aws', {}, 'turns `preserve_client_ip` off'],
+    ['aws', { targetType: 'instance' }, 'turns `preserve_client_ip` off'],
+    ['gcp', {}, '`joined` contains only the first master'],
+    ['alibaba', {}, 'Test this on a master'],
+  ] as const)('of %s with %j is explained in the README', (provider, patch, words) => {
+    expect(fileOf(design(provider, patch), `cloud/${provider}/README.md`)).toContain(words);
+  });
+});
+
+it('says that an internal load balancer of Azure gives masters no way out', () => {
+  const readme = (scheme: 'internal' | 'internet-facing') =>
+    fileOf(design('azure', { scheme }), 'cloud/azure/README.md');
+  expect(readme('internal')).toContain('Give the subnet of the masters a NAT gateway');
+  expect(readme('internet-facing')).not.toContain('NAT gateway');
+});
+
+describe('Alibaba Cloud', () => {
+  it('does not preserve client addresses, and needs two zones', () => {
+    const text = main(design('alibaba'), 'alibaba');
+    expect(text).toContain('preserve_client_ip_enabled = false');
+    // It connects from its vSwitches. 100.64.0.0/10 belongs to the classic load balancer.
+    expect(block(text, 'resource "alicloud_security_group_rule" "targets"')).toContain(
+      'for_each = var.vswitch_cidrs',
+    );
+    expect(notesOf(design('alibaba', { zones: ['zone-a'] }))).toEqual([
+      expect.stringContaining('at least two zones'),
+    ]);
+  });
+});
+
+describe('cloud load balancers', () => {
+  it('of an unknown provider cause a note', () => {
+    const document = design('other');
+    expect(notesOf(document)).toEqual([expect.stringContaining('does not name its provider')]);
+    expect(fileOf(document, 'README.md')).not.toContain('`cloud/`');
+  });
+
+  it('skip masters without an IPv4 address, and report it', () => {
+    const document = design('aws', {}, (builder) =>
+      builder.with(({ hosts }) => {
+        Object.assign(hosts[0] ?? {}, { addresses: [] });
+        Object.assign(hosts[1] ?? {}, { addresses: ['fd00::1'] });
+      }),
+    );
+    expect(main(document, 'aws')).toContain('10.0.0.13');
+    expect(notesOf(document)).toEqual([
+      expect.stringContaining('missing from cloud/aws/main.tf'),
+      expect.stringContaining('support only IPv4'),
+    ]);
+  });
+
+  it('in front of other load balancers forward to their port', () => {
+    const document = topology()
+      .stacked(1)
+      .loadBalancers(2)
+      .cloudLoadBalancer('aws')
+      .with((draft) => {
+        for (const link of draft.links) {
+          if (link.from === 'cloud') link.to = 'lb1';
+        }
+        for (const each of draft.components)
+          if (each.id === 'lb1') Object.assign(each, { port: 8443 });
+      })
+      .build();
+    expect(main(document, 'aws')).toContain('id   = "10.0.0.12"\n      port = 8443\n');
+  });
+
+  it('get one folder each if two have the same provider', () => {
+    const document = design('aws', {}, (builder) =>
+      builder.with(({ endpoints, links }) => {
+        const [first] = endpoints;
+        if (first !== undefined) endpoints.push({ ...first, id: 'cloud-2', name: 'second' });
+        links.push(
+          ...links
+            .filter((link) => link.kind === 'forwards' && link.from === 'cloud')
+            .map((link) => ({ ...link, id: `${link.id}-2`, from: 'cloud-2' })),
+        );
+      }),
+    );
+    expect(main(document, 'aws-2')).toContain('name     ');
+    expect(fileOf(document, 'RUNBOOK.md')).toContain('terraform -chdir=cloud/aws-2 apply');
+  });
+});
+
+describe('dns/api.zone', () => {
+  const dns = (change: (draft: Topology) => void = () => undefined): Topology =>
+    topology()
+      .stacked(2)
+      .with((draft) => {
+        draft.endpoints.push({ kind: 'dns', id: 'dns', name: 'api' });
+        draft.components.forEach(({ id, kind }, at) => {
+          if (kind === 'control-plane') {
+            draft.links.push({
+              kind: 'forwards',
+              id: `d${at}`,
+              from: 'dns',
+              to: id,
+              mode: 'active',
+            });
+          }
+        });
+        change(draft);
+      })
+      .build();
+
+  it('contains a record per address, and the runbook mentions it', () => {
+    const lines = fileOf(dns(), 'dns/api.zone').split('\n');
+    expect(lines.slice(-3)).toEqual([
+      'api.example.internal. 60 IN A 10.0.0.11',
+      'api.example.internal. 60 IN A 10.0.0.12',
+      '',
+    ]);
+    expect(fileOf(dns(), 'RUNBOOK.md')).toContain('getent ahosts api.example.internal');
+  });
+
+  it('is replaced by a note if there is no name or address', () => {
+    const noName = dns(({ cluster }) => Object.assign(cluster, { endpoint: '10.0.0.1' }));
+    const noAddress = dns(({ hosts }) => {
+      for (const host of hosts) host.addresses = [];
+    });
+    for (const document of [noName, noAddress]) {
+      const { files, notes } = buildBundle(document, { language: 'en' });
+      expect(files.some(({ path }) => path === 'dns/api.zone')).toBe(false);
+      expect(notes.filter(({ exporter }) => exporter === 'dns')).toHaveLength(1);
+    }
+  });
+});

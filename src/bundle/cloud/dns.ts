@@ -1,0 +1,48 @@
+import { commentBlock, fileText } from '../../format/text.ts';
+import { ipFamily } from '../../design/model/ip.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { Exporter, ExportResult } from '../exporter.ts';
+import { dnsName } from '../../design/site/api-endpoint.ts';
+
+export const zoneFile = 'dns/api.zone';
+
+/** Time to live in seconds. Resolvers use a removed record for up to this time. */
+const timeToLive = 60;
+
+const texts = localizedTexts({
+  name: 'DNS endpoint “{endpoint}” has no records, because the API endpoint in the cluster settings is not a DNS name. Enter one.',
+  addresses:
+    'DNS endpoint “{endpoint}” has no records, because no connected host has a valid address. Connect one.',
+});
+
+/** `dns/api.zone`: records of a DNS endpoint, in the form of a zone file (RFC 1035, section 5). */
+export const dnsExporter: Exporter = {
+  id: 'dns',
+  title: { en: 'DNS records' },
+  export: ({ site, header }) => {
+    const { endpoint, host, addresses } = site.endpoint;
+    if (endpoint?.kind !== 'dns') return { files: [], notes: [] };
+    const name = host === undefined ? undefined : dnsName(host);
+    const about = { endpoint: endpoint.name };
+    const absent = (said: Message): ExportResult => ({
+      files: [],
+      notes: [{ ...said, path: zoneFile, absent: true }],
+    });
+    if (name === undefined) return absent(message(texts.name, about));
+    if (addresses.length === 0) return absent(message(texts.addresses, about));
+    const content = fileText([
+      ...commentBlock(
+        [
+          header,
+          'Resolvers cache records for a minute, so a removed record is still used for that long.',
+        ],
+        ';',
+      ),
+      ...addresses.map(
+        (address) =>
+          `${name}. ${timeToLive} IN ${ipFamily(address) === 'IPv6' ? 'AAAA' : 'A'} ${address}`,
+      ),
+    ]);
+    return { files: [{ path: zoneFile, content, mode: 0o644, syntax: 'text' }], notes: [] };
+  },
+};

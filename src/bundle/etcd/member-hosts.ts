@@ -1,0 +1,35 @@
+import type { BundleFile, ExportContext, Note, Remarks } from '../exporter.ts';
+import { pathsOn } from '../files.ts';
+import { clusterEtcd } from '../kubernetes/etcd-access.ts';
+import { kubeadmFolder } from '../../design/site/remote.ts';
+import { absentWith } from '../notes.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { etcdEnvPath } from './etcd.ts';
+
+/** The masters on which kubeadm runs an etcd member, recognised by their kubeadm file. */
+export function stackedMasters(
+  context: ExportContext,
+  written: readonly BundleFile[],
+): readonly SiteHost[] {
+  const file = stackedMasterFile(context);
+  if (file === undefined) return [];
+  return context.site.hosts.filter((at) => pathsOn(at, written).has(file));
+}
+
+/** Notes on files that hosts of etcd members lack because the member itself could not be written. */
+export function absentOnMembers(
+  context: ExportContext,
+  paths: readonly `/${string}`[],
+  remarks: Remarks,
+): Note[] {
+  const cause = stackedMasterFile(context);
+  return context.site.hosts.flatMap((at) => [
+    ...absentWith(at, etcdEnvPath, paths, remarks),
+    ...(cause === undefined ? [] : absentWith(at, cause, paths, remarks)),
+  ]);
+}
+
+function stackedMasterFile(context: ExportContext): `/${string}` | undefined {
+  if (clusterEtcd(context).placement === 'external') return undefined;
+  return `${kubeadmFolder}/${context.site.controlPlanes.length === 1 ? 'init' : 'join'}.yaml`;
+}

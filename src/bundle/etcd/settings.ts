@@ -1,0 +1,68 @@
+import { message, type Message } from '../../design/model/message.ts';
+import { etcdDialect } from '../../design/model/releases/etcd-flags.ts';
+import { etcdTimersAreUsable, etcdTimersOf, type EtcdTimers } from '../../design/model/timers.ts';
+import type { EtcdCluster } from '../../design/model/topology.ts';
+
+export interface EtcdSettings extends EtcdTimers {
+  /** 0: not set, so that etcd has its own. */
+  readonly quotaBackendBytes: number;
+}
+
+const usualQuota = 8_589_934_592;
+
+function quotaIsUsable({ quotaBackendBytes }: EtcdCluster): boolean {
+  return quotaBackendBytes >= 0 && Number.isSafeInteger(quotaBackendBytes);
+}
+
+/** The settings of a cluster, with defaults for values that etcd rejects. */
+export function etcdSettings(cluster: EtcdCluster): EtcdSettings {
+  return {
+    ...etcdTimersOf(cluster),
+    quotaBackendBytes: quotaIsUsable(cluster) ? cluster.quotaBackendBytes : usualQuota,
+  };
+}
+
+export function etcdSettingNotes(cluster: EtcdCluster): Message[] {
+  const notes: Message[] = [];
+  if (!etcdTimersAreUsable(cluster)) {
+    notes.push(
+      message(
+        {
+          en: 'etcd cluster “{cluster}”: etcd rejects a heartbeat of {heartbeat} ms with an election timeout of {election} ms. 100 and 1000 are used.',
+        },
+        {
+          cluster: cluster.name,
+          heartbeat: cluster.heartbeatInterval,
+          election: cluster.electionTimeout,
+        },
+      ),
+    );
+  }
+  if (!quotaIsUsable(cluster)) {
+    notes.push(
+      message(
+        { en: 'etcd cluster “{cluster}”: {quota} is not a valid database size. 8 GiB is used.' },
+        { cluster: cluster.name, quota: cluster.quotaBackendBytes },
+      ),
+    );
+  }
+  return notes;
+}
+
+/** Returns a full version of etcd 3 without the `v`, or undefined for any other text. */
+export function etcdRelease(version: string): string | undefined {
+  return /^v?(3\.\d{1,3}\.\d{1,3})$/.exec(version.trim())?.[1];
+}
+
+/**
+ * The program that checks and restores snapshots. etcd 3.4 has no etcdutl, and etcdctl 3.6 no
+ * longer restores.
+ */
+export function snapshotProgram(version = ''): 'etcdctl' | 'etcdutl' {
+  return etcdDialect(version) === '3.4' ? 'etcdctl' : 'etcdutl';
+}
+
+/** The programs that a host of an external member needs. */
+export function etcdPrograms(version?: string): readonly string[] {
+  return [...new Set(['etcd', 'etcdctl', snapshotProgram(version)])];
+}

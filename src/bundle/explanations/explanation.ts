@@ -1,0 +1,18 @@
+import type { WrittenText } from '../../design/model/message.ts';
+
+/** Explains a non-obvious line. */
+export interface LineReason {
+  /** Matches the line, its indent taken off. The first line that matches is the one explained. */
+  readonly line: RegExp;
+  readonly reason: WrittenText;
+  /** Document and version, or the program that showed it. */
+  readonly source: string;
+}
+
+/** Explains the files with a certain path. */
+export interface Explanation {
+  /** Matches the path in the bundle. */
+  readonly path: RegExp;
+  readonly about: WrittenText;
+  readonly lines: readonly LineReason[];
+}

@@ -1,0 +1,234 @@
+import { durationText } from '../verdict/analysis/duration-text.ts';
+import { explainScenario } from '../verdict/analysis/scenario/explain-scenario.ts';
+import type { Scenario } from '../verdict/analysis/verdict.ts';
+import { nodeOfStoppedMaster } from './runbook/operation-steps.ts';
+import { buildSite, type SiteHost } from '../design/site/site.ts';
+import {
+  markdownDocument,
+  markdownHeading,
+  markdownTable,
+  markdownText,
+  type MarkdownCell,
+} from '../format/markdown.ts';
+import {
+  etcdAccessOf,
+  hostsBelow,
+  vipMembers,
+  type TopologyIndex,
+} from '../design/graph/topology-index.ts';
+import {
+  localizedTexts,
+  message,
+  renderMessage,
+  type Language,
+  type Localized,
+} from '../design/model/message.ts';
+import { preempts, vrrpSettings } from '../design/model/vrrp-settings.ts';
+
+/** Maximum number of drills on the page, more than fit into one day. */
+const mostDrills = 60;
+
+const texts = localizedTexts({
+  title: 'Game day',
+  intro:
+    'Run one drill at a time, easiest first. If a row names several, one of them is enough. Keep the client running in a second window, and wait until everything is healthy before the next drill. Times are upper limits, from the timeouts in this bundle’s configs.',
+  client: 'Client: `while sleep 0.5; do kubectl get --raw /readyz || date; done`',
+  stays:
+    '{endpoint} stays where a drill moved it (nopreempt), but the times below assume that {host} holds it. Move it back after each drill: run `systemctl restart keepalived` on the host that holds it.',
+  programs: 'Processes',
+  hosts: 'Hosts',
+  zones: 'Failure domains',
+  what: 'Drill',
+  run: 'Action',
+  expected: 'Expected',
+  time: 'Recovered within',
+  undo: 'Roll back',
+  atOnce: 'immediately',
+  powerOff: 'cut its power or network',
+  powerOn: 'start it again',
+  allOff: 'cut the power of all its hosts at once',
+  cutOff: 'disconnect its network, with all hosts still running',
+  join: 'reconnect it',
+  program: '{name}: {program}',
+  host: '{name}',
+  lost: '{name} lost',
+  isolated: '{name} isolated',
+  more: 'And {count} similar drills.',
+});
+
+interface Drill {
+  /** The host or failure domain. */
+  readonly name: string;
+  /** Puts the names of hosts or failure domains into a phrase. */
+  readonly what: Localized;
+  readonly program?: string;
+  readonly run: MarkdownCell;
+  readonly undo: MarkdownCell;
+  readonly scenario: Scenario;
+}
+
+/**
+ * Returns the failure drills: what to stop and how, the expected result, and how long it takes.
+ * They cover the programs on load balancers and masters, hosts and failure domains. Undefined
+ * without a master.
+ */
+export function gameDayReport(index: TopologyIndex, language: Language): string | undefined {
+  if (index.controlPlanes.length === 0) return undefined;
+  const say = (text: Localized, data: Readonly<Record<string, string | number>> = {}): string =>
+    renderMessage({ text, data }, language);
+  const heads = [texts.what, texts.run, texts.expected, texts.time, texts.undo];
+  const section = (title: Localized, drills: readonly Drill[]): string[] => {
+    if (drills.length === 0) return [];
+    const shown = drills.slice(0, mostDrills);
+    const more = drills.length - shown.length;
+    return [
+      markdownHeading(2, say(title)),
+      markdownTable(
+        heads.map((head) => say(head)),
+        rowsOf(index, shown, language),
+      ),
+      ...(more === 0 ? [] : [markdownText(say(texts.more, { count: more }))]),
+    ];
+  };
+  return markdownDocument([
+    markdownHeading(1, say(texts.title)),
+    markdownText(say(texts.intro)),
+    say(texts.client),
+    say(nodeOfStoppedMaster),
+    ...movedVips(index, say),
+    ...section(texts.programs, programDrills(index)),
+    ...section(texts.hosts, hostDrills(index, say)),
+    ...section(texts.zones, domainDrills(index, say)),
+  ]);
+}
+
+/**
+ * The predictions assume the original holder of a VIP, but keepalived does not return to it after a
+ * drill. Returns notes on these VIPs.
+ */
+function movedVips(index: TopologyIndex, say: Say): string[] {
+  return index.topology.endpoints.flatMap((endpoint) => {
+    if (endpoint.kind !== 'vip' || preempts(vrrpSettings(endpoint))) return [];
+    const [holder, next] = vipMembers(index, endpoint);
+    const host = index.hosts.get(holder?.host ?? '');
+    if (host === undefined || next === undefined) return [];
+    const names = { endpoint: markdownText(endpoint.name), host: markdownText(host.name) };
+    return [say(texts.stays, names)];
+  });
+}
+
+/** One row for all drills with the same action and result. */
+function rowsOf(
+  index: TopologyIndex,
+  drills: readonly Drill[],
+  language: Language,
+): MarkdownCell[][] {
+  const rows = new Map<string, { drill: Drill; names: string[]; results: readonly string[] }>();
+  for (const drill of drills) {
+    const results = resultOf(index, drill.scenario, language);
+    const key = JSON.stringify([drill.what, drill.program, drill.run, results]);
+    const row = rows.get(key) ?? { drill, names: [], results };
+    row.names.push(drill.name);
+    rows.set(key, row);
+  }
+  return Array.from(rows.values(), ({ drill, names, results }) => [
+    renderMessage(
+      { text: drill.what, data: { name: names, program: drill.program ?? '' } },
+      language,
+    ),
+    drill.run,
+    ...results,
+    drill.undo,
+  ]);
+}
+
+/** What to expect, and how long it lasts. */
+function resultOf(index: TopologyIndex, scenario: Scenario, language: Language): string[] {
+  const { sentence, sides } = explainScenario(index, scenario);
+  const times = sides.flatMap(({ moves, interruptions }) =>
+    [...moves, ...interruptions].flatMap(({ takes }) => (takes === null ? [] : [takes.max])),
+  );
+  const longest = Math.max(0, ...times);
+  const time = longest === 0 ? message(texts.atOnce) : durationText({ min: longest, max: longest });
+  return [renderMessage(sentence, language), renderMessage(time, language)];
+}
+
+function programDrills(index: TopologyIndex): Drill[] {
+  const { hosts } = buildSite(index);
+  const unit = (at: SiteHost, name: string, failed: string): Drill => ({
+    name: at.name,
+    what: texts.program,
+    program: name,
+    run: { code: `systemctl stop ${name}` },
+    undo: { code: `systemctl start ${name}` },
+    scenario: { failed: [failed] },
+  });
+  const pod = (at: SiteHost, name: string, failed: string): Drill => ({
+    name: at.name,
+    what: texts.program,
+    program: name,
+    run: { code: `mv /etc/kubernetes/manifests/${name}.yaml /root/` },
+    undo: { code: `mv /root/${name}.yaml /etc/kubernetes/manifests/` },
+    scenario: { failed: [failed] },
+  });
+  return hosts.flatMap((at) => {
+    const { loadBalancer, controlPlane, etcd } = at;
+    const stacked =
+      controlPlane !== undefined && etcdAccessOf(index, controlPlane)?.placement === 'stacked';
+    return [
+      ...(loadBalancer === undefined
+        ? []
+        : [unit(at, loadBalancer.software, `${loadBalancer.id}:proxy`)]),
+      ...(loadBalancer !== undefined && index.vipsOf.has(loadBalancer.id)
+        ? [unit(at, 'keepalived', `${loadBalancer.id}:keepalived`)]
+        : []),
+      ...(controlPlane === undefined
+        ? []
+        : [pod(at, 'kube-apiserver', `${controlPlane.id}:kube-apiserver`)]),
+      ...(etcd === undefined
+        ? []
+        : [stacked ? pod(at, 'etcd', etcd.id) : unit(at, 'etcd', etcd.id)]),
+    ];
+  });
+}
+
+type Say = (text: Localized, data?: Readonly<Record<string, string | number>>) => string;
+
+function hostDrills(index: TopologyIndex, say: Say): Drill[] {
+  return buildSite(index).hosts.flatMap(({ host, name, loadBalancer, controlPlane, etcd }) =>
+    (loadBalancer ?? controlPlane ?? etcd) === undefined
+      ? []
+      : [
+          {
+            name,
+            what: texts.host,
+            run: say(texts.powerOff),
+            undo: say(texts.powerOn),
+            scenario: { failed: [host.id] },
+          },
+        ],
+  );
+}
+
+function domainDrills(index: TopologyIndex, say: Say): Drill[] {
+  return index.topology.failureDomains.flatMap(({ id, name }): Drill[] => {
+    const inside = hostsBelow(index, id).length;
+    if (inside === 0 || inside === index.hosts.size) return [];
+    return [
+      {
+        name,
+        what: texts.lost,
+        run: say(texts.allOff),
+        undo: say(texts.powerOn),
+        scenario: { failed: [id] },
+      },
+      {
+        name,
+        what: texts.isolated,
+        run: say(texts.cutOff),
+        undo: say(texts.join),
+        scenario: { failed: [], cuts: [[id]] },
+      },
+    ];
+  });
+}

@@ -1,0 +1,113 @@
+import { command, comments, hereDocument, script } from '../format/shell.ts';
+import { login, notForLong } from '../design/site/remote.ts';
+import type { SiteHost } from '../design/site/site.ts';
+import { isRoot, rootShell, sshTo } from '../design/site/ssh.ts';
+import type { ExportContext, Exporter } from './exporter.ts';
+import { nodeProxyHosts } from './load-balancer/node-proxy.ts';
+import { reachChecks } from './reach-checks.ts';
+
+export const hostChecksPath = 'checks/hosts.sh';
+
+/** `checks/hosts.sh`: asks every host whether it is ready for the installation, before step 1. */
+export const hostChecksExporter: Exporter = {
+  id: 'host-checks',
+  title: { en: 'Host checks' },
+  export: (context) => {
+    if (context.site.hosts.length === 0) return { files: [], notes: [] };
+    const content = hostChecks(context);
+    return {
+      files: [{ path: hostChecksPath, content, mode: 0o755, syntax: 'shell' }],
+      notes: [],
+    };
+  },
+};
+
+/** Runs on the host. Prints one line, and fails if something is wrong. */
+const onHost = `name=$1 disk=$2
+shift 2
+problems= note=
+wrong() { problems="$problems\${problems:+; }$*"; }
+[ "$(uname -n | cut -d. -f1)" = "\${name%%.*}" ] || wrong "the name of this host is $(uname -n)"
+[ "$(timedatectl show -p NTPSynchronized --value)" = yes ] || wrong "the clock is not in sync"
+for port; do
+    [ -z "$(ss -Hltn "sport = :$port")" ] || wrong "port $port is in use"
+done
+if [ "$disk" = yes ] && ! command -v fio >/dev/null; then
+    wrong "fio is missing, so the disk was not tested"
+elif [ "$disk" = yes ]; then
+    folder=/var/lib
+    [ ! -d /var/lib/etcd ] || folder=/var/lib/etcd
+    # The 99th percentile of fdatasync, in milliseconds.
+    time=$(fio --output-format=json --name=etcd --directory="$folder" --rw=write --ioengine=sync \\
+        --fdatasync=1 --size=22m --bs=2300 --unlink=1 </dev/null |
+        awk -F" : " '/"sync" :/ { sync = 1 } sync && /"99.000000"/ { printf "%.1f", $2 / 1000000; exit }')
+    note=", disk $time ms"
+    if [ -z "$time" ]; then
+        wrong "fio did not measure the disk"
+    elif [ "\${time%.*}" -ge 10 ]; then
+        wrong "the disk is too slow for etcd: $time ms instead of less than 10 ms"
+    fi
+fi
+echo "\${problems:-ready$note}"
+[ -z "$problems" ]
+`;
+
+function hostChecks(context: ExportContext): string {
+  const { site, index, header } = context;
+  const proxied = nodeProxyHosts(context);
+  return script(
+    [
+      header,
+      'hosts.sh: checks over ssh whether every host is ready for the installation, and prints one line ' +
+        'for each: its name, clock and free ports, and the speed of the disk for etcd, which takes up to a ' +
+        'minute. Fails if something is wrong. Saves the ssh keys of hosts that this machine does not know yet.',
+    ],
+    [
+      'failed=0',
+      'ask() {',
+      hereDocument(
+        sshTo(site.access, { code: '"$@"' }, notForLong, {
+          code: '-o StrictHostKeyChecking=accept-new',
+        }),
+        onHost,
+      ),
+      '}',
+      ...comments('check NAME LOGIN DISK [PORT...]'),
+      'check() {',
+      '    name=$1 login=$2 disk=$3',
+      '    shift 3',
+      `    said=$(ask "$login" ${rootShell(site.access)} -- "$name" "$disk" "$@") || failed=1`,
+      isRoot(site.access)
+        ? '    echo "$name: ${said:-no answer from $login}"'
+        : '    echo "$name: ${said:-no answer from $login, or sudo asks for a password there}"',
+      '}',
+      ...site.hosts.map((at) =>
+        command(
+          'check',
+          at.name,
+          login(at),
+          at.etcd === undefined ? 'no' : 'yes',
+          ...portsOf(at, index.topology.cluster.apiServerPort, proxied.includes(at)),
+        ),
+      ),
+      ...reachChecks(context),
+      'exit "$failed"',
+    ],
+  );
+}
+
+/** The ports on which the programs of a host are going to listen. */
+function portsOf(
+  { loadBalancer, controlPlane, worker, etcd }: SiteHost,
+  apiServerPort: number,
+  hasProxy: boolean,
+): readonly number[] {
+  const ports = new Set([
+    ...(loadBalancer === undefined ? [] : [loadBalancer.port, 8404, 8405]),
+    ...(etcd === undefined ? [] : [2379, 2380, 2381]),
+    ...(hasProxy ? [apiServerPort] : []),
+    ...(controlPlane === undefined ? [] : [apiServerPort, 10257, 10259]),
+    ...(controlPlane === undefined && worker === undefined ? [] : [10250]),
+  ]);
+  return [...ports].toSorted((a, b) => a - b);
+}

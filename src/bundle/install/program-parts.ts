@@ -1,0 +1,199 @@
+import { assignment, command, comments, sh } from '../../format/shell.ts';
+import { firstMinorWithoutCgroupV1 } from '../../design/model/releases/kubernetes.ts';
+import { activeNodeProxyManifest, nodeProxyManifest } from '../../design/site/remote.ts';
+import { etcdPrograms, etcdRelease } from '../etcd/settings.ts';
+
+/** The pieces of `install.sh` for the programs of a host: their checks and start. */
+
+/** @param version the planned etcd version of the host */
+export function checkEtcd(version: string | undefined): string[] {
+  const release = etcdRelease(version ?? '');
+  return [
+    ...comments(
+      'Install etcd from its release archive, because system packages are often outdated.',
+    ),
+    `for program in ${etcdPrograms(version).join(' ')}; do`,
+    '    [ -x "/usr/local/bin/$program" ] || die "put $program into /usr/local/bin first (see RUNBOOK.md)"',
+    'done',
+    'if systemctl is-active --quiet etcd 2>/dev/null && [ ! -d /var/lib/etcd/member ]; then',
+    '    die "the etcd that runs here has its data elsewhere than in /var/lib/etcd, and would start empty: move them there first"',
+    'fi',
+    ...(release === undefined
+      ? []
+      : [
+          assignment('etcd_release', release),
+          'found=$(/usr/local/bin/etcd --version | sed -n "s/^etcd Version: //p")',
+          '[ "$found" = "$etcd_release" ] || say "note: this host needs etcd $etcd_release but has $found"',
+        ]),
+  ];
+}
+
+/** @param tag the planned Kubernetes version of the host, with a `v` */
+export function checkKubernetes(tag: string): string[] {
+  return [
+    assignment('release', tag),
+    'for program in containerd kubelet kubeadm; do',
+    '    command -v "$program" >/dev/null || say "note: install $program, then run this script again"',
+    'done',
+    'if command -v kubelet >/dev/null && [ "$(kubelet --version)" != "Kubernetes $release" ]; then',
+    '    say "note: this host needs kubelet $release but has $(kubelet --version)"',
+    'fi',
+    ...(Number(tag.split('.')[1]) < firstMinorWithoutCgroupV1
+      ? []
+      : [
+          '[ -e /sys/fs/cgroup/cgroup.controllers ] ||',
+          '    say "note: this host uses cgroup v1, and kubelet $release does not start there"',
+        ]),
+  ];
+}
+
+export const etcdUser: readonly string[] = [
+  'getent passwd etcd >/dev/null ||',
+  '    run useradd --system --user-group --no-create-home --home-dir /var/lib/etcd \\',
+  '        --shell /usr/sbin/nologin etcd',
+];
+
+export const stageEtcdPki: readonly string[] = [
+  '[ -f etc/etcd/pki/server.key ] || die "missing certificates: run pki/gen-certs.sh, then copy this folder again"',
+  'run install -d -m 0750 -o root -g etcd /etc/etcd/pki',
+  'for name in server peer healthcheck-client; do',
+  '    stage "/etc/etcd/pki/$name.crt" 0644 root etcd',
+  '    stage "/etc/etcd/pki/$name.key" 0640 root etcd',
+  'done',
+  'stage /etc/etcd/pki/ca.crt 0644 root etcd',
+];
+
+export const stageEtcdClient: readonly string[] = [
+  '[ -f etc/kubernetes/pki/apiserver-etcd-client.key ] ||',
+  '    die "missing certificates: run pki/gen-certs.sh, then copy this folder again"',
+  'stage /etc/kubernetes/pki/etcd/ca.crt 0644 root root',
+  'stage /etc/kubernetes/pki/apiserver-etcd-client.crt 0644 root root',
+  'stage /etc/kubernetes/pki/apiserver-etcd-client.key 0600 root root',
+];
+
+/**
+ * @param scripts paths of the check scripts in keepalived.conf
+ * @param otherUser whether one of them runs as a user other than root
+ */
+export function checkKeepalived(scripts: readonly string[], otherUser: boolean): string[] {
+  const file = '"$(new /etc/keepalived/keepalived.conf)"';
+  const check = `check ${otherUser ? 'test_keepalived' : 'keepalived -t -f'} ${file}`;
+  if (scripts.length === 0) return [check];
+  const missing = scripts.length === 1 ? `${scripts.join()} is` : 'its scripts are';
+  return [
+    ...(otherUser
+      ? [
+          ...comments(
+            'keepalived 2.2.7 ends a successful test with SIGTERM (143) if a script has its own user.',
+          ),
+          'test_keepalived() {',
+          '    if ! command -v keepalived >/dev/null; then',
+          '        [ "$dry_run" = yes ]',
+          '        return',
+          '    fi',
+          '    keepalived -t -f "$1" || [ "$?" -eq 143 ]',
+          '}',
+        ]
+      : []),
+    ...comments(
+      'keepalived needs the script at its final path, so that one is installed first. In a first dry run ' +
+        'it is not there yet.',
+    ),
+    ...scripts.flatMap((path) => [
+      `if [ "$dry_run" = no ] && [ ! -e ${sh(path)} ]; then`,
+      `    cp -p ${sh(`${path}.new`)} ${sh(path)}`,
+      'fi',
+    ]),
+    `if ${scripts.map((path) => `[ -x ${sh(path)} ]`).join(' && ')}; then`,
+    `    ${check}`,
+    'else',
+    `    say "not checked, because ${missing} not installed yet: keepalived.conf"`,
+    'fi',
+  ];
+}
+
+export function startFirewall(unit: string): string[] {
+  return [
+    command('run', 'systemctl', 'enable', unit),
+    command('run', 'systemctl', 'restart', unit),
+  ];
+}
+
+/**
+ * Without VRRP, for example, several load balancers hold the VIP at the same time.
+ *
+ * @param needed what other hosts must reach here
+ */
+export function noteOtherFirewall(needed: readonly string[]): string[] {
+  if (needed.length === 0) return [];
+  return [
+    ...comments('These two drop everything that they do not allow.'),
+    'if firewall-cmd --state >/dev/null 2>&1 || ufw status 2>/dev/null | grep -q "^Status: active"; then',
+    `    say "note: firewalld or ufw is active. Allow this there for the other hosts: ${needed.join(', ')}, and the ports of your network plugin"`,
+    'fi',
+  ];
+}
+
+export const applyNodeSettings: readonly string[] = [
+  ...comments('The kubelet does not start with swap on.'),
+  'if [ -n "$(tail -n +2 /proc/swaps)" ]; then say "note: turn swap off, also in /etc/fstab"; fi',
+  'run modprobe -a overlay br_netfilter',
+  'run sysctl -q -p /etc/sysctl.d/90-k8s.conf',
+];
+
+/** The kubelet starts the proxy again if its manifest has changed. */
+export const updateNodeProxy: readonly string[] = [
+  ...comments('Before the join, the kubelet must find no manifest. join.sh adds it.'),
+  `if [ -e ${activeNodeProxyManifest} ] &&`,
+  `    ! same_settings .${nodeProxyManifest} ${activeNodeProxyManifest}; then`,
+  `    run cp ${nodeProxyManifest} ${activeNodeProxyManifest}`,
+  'fi',
+];
+
+export function startLoadBalancer(software: 'haproxy' | 'nginx'): string[] {
+  const config = software === 'haproxy' ? '/etc/haproxy/haproxy.cfg' : '/etc/nginx/nginx.conf';
+  return [
+    ...comments('A reload keeps connections open. Changed unit limits need a restart.'),
+    `run systemctl enable ${software}`,
+    `if has_changed /etc/systemd/system/${software}.service.d/; then`,
+    `    run systemctl restart ${software}`,
+    `elif has_changed ${config}; then`,
+    `    run systemctl reload-or-restart ${software}`,
+    'else',
+    `    run systemctl start ${software}`,
+    'fi',
+    'if [ "$dry_run" = no ]; then',
+    '    tries=0',
+    '    until curl -fs -o /dev/null --max-time 1.5 http://127.0.0.1:8404/alive; do',
+    '        tries=$((tries + 1))',
+    `        [ "$tries" -lt 15 ] || die "${software} does not respond on 127.0.0.1:8404"`,
+    '        sleep 1',
+    '    done',
+    'fi',
+  ];
+}
+
+export const startKeepalived: readonly string[] = [
+  ...comments('Only after the load balancer responds. A reload does not move the VIP.'),
+  'run systemctl enable keepalived',
+  'if has_changed /etc/keepalived/; then',
+  '    run systemctl reload-or-restart keepalived',
+  'else',
+  '    run systemctl start keepalived',
+  'fi',
+];
+
+export const startEtcd: readonly string[] = [
+  ...comments(
+    'Does not wait, because the first start finishes only when a majority of the members is running. A ' +
+      'running member is not restarted here. Restart members one at a time.',
+  ),
+  'run systemctl enable etcd',
+  'if systemctl is-active --quiet etcd 2>/dev/null; then',
+  '    if has_changed /etc/etcd/etcd.env || has_changed /etc/systemd/system/etcd.service; then',
+  '        say "note: when all other members are healthy, restart etcd: systemctl restart etcd"',
+  '    fi',
+  'else',
+  '    run systemctl start --no-block etcd',
+  'fi',
+];

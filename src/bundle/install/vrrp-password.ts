@@ -1,0 +1,47 @@
+import { assignment, comments, sh } from '../../format/shell.ts';
+import { vrrpPasswordFile } from '../../design/site/remote.ts';
+
+/**
+ * Returns lines of install.sh that add the VRRP password to the staged keepalived.conf. It is read
+ * from a file that only root can read, and never appears on a command line.
+ *
+ * @param instances names of the VRRP instances that use the password
+ */
+export function addVrrpPassword(instances: readonly string[]): string[] {
+  const conf = '/etc/keepalived/keepalived.conf.new';
+  return [
+    ...comments(
+      'The design uses VRRP authentication, but the bundle contains no password. keepalived uses up ' +
+        'to eight characters. All hosts of the VIP need the same password.',
+    ),
+    assignment('password_file', vrrpPasswordFile),
+    'password_help="save the same 1 to 8 letters or digits in $password_file on every host of the VIP (owner root, mode 0600)"',
+    ...comments(
+      'A host that already has a password keeps it. With different passwords, each host would take the VIP.',
+    ),
+    'if [ "$dry_run" = no ] && [ ! -s "$password_file" ] && [ -r /etc/keepalived/keepalived.conf ]; then',
+    '    (umask 077 && awk \'$1 == "auth_pass" { print substr($2, 1, 8); exit }\' \\',
+    '        /etc/keepalived/keepalived.conf >"$password_file")',
+    'fi',
+    'password=',
+    'if [ -r "$password_file" ]; then password=$(head -n 1 "$password_file"); fi',
+    'case $password in',
+    '    "" | *[!A-Za-z0-9]* | ?????????*)',
+    '        [ "$dry_run" = yes ] || die "no VRRP password: $password_help"',
+    '        say "note: no VRRP password yet: $password_help"',
+    '        ;;',
+    'esac',
+    'if [ "$dry_run" = no ]; then',
+    '    chmod 0600 "$password_file"',
+    `    (umask 077 && awk -v names=${sh(` ${instances.join(' ')} `)} '`,
+    '        NR == FNR { if (FNR == 1) password = $1; next }',
+    '        { print }',
+    '        $1 == "vrrp_instance" && index(names, " " $2 " ") {',
+    '            print "    authentication {\\n        auth_type PASS\\n        auth_pass " password "\\n    }"',
+    '        }',
+    `    ' "$password_file" ${conf} >${conf}.auth)`,
+    `    chmod 0600 ${conf}.auth`,
+    `    mv ${conf}.auth ${conf}`,
+    'fi',
+  ];
+}

@@ -1,0 +1,190 @@
+import { hostFiles } from './host-files.ts';
+import {
+  printAnsibleIni,
+  type AnsibleHost,
+  type AnsibleSection,
+  type AnsibleVariable,
+} from '../../format/ansible-ini.ts';
+import { identifierSlug } from '../../format/slug.ts';
+import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
+import { message, type Message } from '../../design/model/message.ts';
+import type { VipEndpoint } from '../../design/model/topology.ts';
+import type { ExportContext, Exporter, Note, Remarks } from '../exporter.ts';
+import { dnsName } from '../../design/site/api-endpoint.ts';
+import { addressIn, type SiteHost } from '../../design/site/site.ts';
+import {
+  nodeGroups,
+  releaseComment,
+  settingLimits,
+  withoutGroups,
+  type NodeGroups,
+  type ToolNode,
+} from './node-groups.ts';
+
+const texts = {
+  address: {
+    en: 'kubeasz: host “{host}” is missing, because kubeasz identifies hosts by IPv4 address and it has none.',
+  },
+  ipv6: { en: 'kubeasz: IPv6 networks and addresses are not included.' },
+  stacked: {
+    en: 'kubeasz: etcd runs as a service next to the masters, and each kube-apiserver uses all members. In the design, each master uses only its own.',
+  },
+  vrrp: {
+    en: 'kubeasz: its keepalived uses its own priorities, virtual router ID, interval and check. The design’s values and any further VIPs are not included.',
+  },
+  endpoint: {
+    en: 'kubeasz: the endpoint “{endpoint}” is not included, because nodes reach the masters through their own proxy. Add its name or address to MASTER_CERT_HOSTS in config.yml.',
+  },
+  zones: {
+    en: 'kubeasz: zones are not included. Label the nodes with topology.kubernetes.io/zone yourself.',
+  },
+} as const;
+
+/**
+ * The hosts file of a kubeasz cluster: groups and variables of easzlab/kubeasz
+ * example/hosts.multi-node and roles/ex-lb, which read `inventory_hostname` as an IPv4 address.
+ * Ansible reads values as Jinja templates, so no text of the user is among them.
+ */
+export const kubeaszExporter: Exporter = {
+  id: 'kubeasz',
+  title: { en: 'kubeasz hosts' },
+  export: (context) => {
+    const groups = nodeGroups(context);
+    if (groups === undefined) return withoutGroups(context, hostFiles.kubeasz);
+    const masters = hostsOf(groups.controlPlanes);
+    if (masters.length === 0) return { files: [], ...remarks(context, groups) };
+    const name = identifierSlug(context.index.topology.cluster.clusterName, 'kubernetes');
+    const content = printAnsibleIni({
+      heading: [
+        context.header,
+        `ezctl new ${name}`,
+        `Put this at /etc/kubeasz/clusters/${name}/hosts, then:`,
+        `ezctl setup ${name} all`,
+        ...releaseComment('kubeasz', context),
+        'Set the Kubernetes version and further API names (MASTER_CERT_HOSTS) in config.yml in the same folder.',
+      ],
+      sections: [
+        {
+          group: 'etcd',
+          hosts: hostsOf(
+            groups.etcd.map(({ node }) => node),
+            false,
+          ),
+        },
+        { group: 'kube_master', hosts: masters },
+        { group: 'kube_node', hosts: hostsOf(groups.workers) },
+        { group: 'harbor', hosts: [] },
+        loadBalancers(context),
+        { group: 'chrony', hosts: [] },
+        { group: 'all', variables: variables(context, name) },
+      ],
+    });
+    return {
+      files: [{ path: hostFiles.kubeasz, content, mode: 0o644, syntax: 'ini' }],
+      ...remarks(context, groups),
+    };
+  },
+};
+
+function hostsOf(nodes: readonly ToolNode[], named = true): AnsibleHost[] {
+  return nodes.flatMap(({ at, name }): AnsibleHost[] => {
+    const address = addressIn(at, 'IPv4');
+    if (address === undefined) return [];
+    return [
+      { name: address, ...(named ? { variables: [{ name: 'k8s_nodename', value: name }] } : {}) },
+    ];
+  });
+}
+
+/** Returns the VIP that clients use, or otherwise the first one. */
+function vipOf({ index, site }: ExportContext): VipEndpoint | undefined {
+  const { endpoint } = site.endpoint;
+  if (endpoint?.kind === 'vip') return endpoint;
+  return index.topology.endpoints.find((each) => each.kind === 'vip');
+}
+
+function vipHolders({ site }: ExportContext, vip: VipEndpoint): SiteHost[] {
+  const holders = site.loadBalancers.filter(
+    (at) => at.loadBalancer !== undefined && vip.members.includes(at.loadBalancer.id),
+  );
+  return holders.toSorted(
+    (a, b) => (b.loadBalancer?.priority ?? 0) - (a.loadBalancer?.priority ?? 0),
+  );
+}
+
+function loadBalancers(context: ExportContext): AnsibleSection {
+  const vip = vipOf(context);
+  const address = vip && canonicalIp(vip.address);
+  const hosts: AnsibleHost[] = [];
+  if (vip !== undefined && address !== undefined && !address.includes(':')) {
+    for (const at of vipHolders(context, vip)) {
+      const name = addressIn(at, 'IPv4');
+      if (name === undefined || at.loadBalancer === undefined) continue;
+      hosts.push({
+        name,
+        variables: [
+          { name: 'LB_ROLE', value: hosts.length === 0 ? 'master' : 'backup' },
+          { name: 'EX_APISERVER_VIP', value: address },
+          { name: 'EX_APISERVER_PORT', value: at.loadBalancer.port },
+        ],
+      });
+    }
+  }
+  return { group: 'ex_lb', comment: 'Set up by: ezctl setup NAME ex-lb', hosts };
+}
+
+function variables({ index }: ExportContext, name: string): AnsibleVariable[] {
+  const { cluster } = index.topology;
+  const network = (key: string, texts: readonly string[]): AnsibleVariable[] => {
+    const cidr = texts.map(parseCidr).find((each) => each?.family === 'IPv4');
+    return cidr === undefined ? [] : [{ name: key, value: cidr.text }];
+  };
+  return [
+    { name: 'SECURE_PORT', value: String(cluster.apiServerPort) },
+    { name: 'CONTAINER_RUNTIME', value: 'containerd' },
+    { name: 'CLUSTER_NETWORK', value: 'calico' },
+    { name: 'PROXY_MODE', value: 'iptables' },
+    ...network('SERVICE_CIDR', cluster.serviceSubnets),
+    ...network('CLUSTER_CIDR', cluster.podSubnets),
+    { name: 'NODE_PORT_RANGE', value: '30000-32767' },
+    { name: 'CLUSTER_DNS_DOMAIN', value: dnsName(cluster.dnsDomain) ?? 'cluster.local' },
+    { name: 'bin_dir', value: '/opt/kube/bin', comment: 'From here on, the kubeasz defaults.' },
+    { name: 'base_dir', value: '/etc/kubeasz' },
+    { name: 'cluster_dir', value: `/etc/kubeasz/clusters/${name}` },
+    { name: 'ca_dir', value: '/etc/kubernetes/ssl' },
+    { name: 'k8s_nodename', value: '' },
+  ];
+}
+
+function remarks(context: ExportContext, groups: NodeGroups): Remarks {
+  const { index, site } = context;
+  const { cluster, endpoints } = index.topology;
+  const vip = vipOf(context);
+  const holders = vip === undefined ? [] : vipHolders(context, vip);
+  const unknown = [...groups.nodes.map(({ at }) => at), ...holders].filter(
+    (at) => addressIn(at, 'IPv4') === undefined,
+  );
+  const hasIpv6 =
+    groups.nodes.some(({ at }) => addressIn(at, 'IPv6') !== undefined) ||
+    [...cluster.podSubnets, ...cluster.serviceSubnets].some((text) => text.includes(':')) ||
+    (vip !== undefined && vip.address.includes(':'));
+  const others = endpoints.filter(({ kind }) => !['vip', 'direct', 'node-proxy'].includes(kind));
+  const isAbsent = hostsOf(groups.controlPlanes).length === 0;
+  const notes = unknown.map(({ host }): Note => ({
+    ...message(texts.address, { host: host.name }),
+    host: host.id,
+    path: hostFiles.kubeasz,
+    ...(isAbsent ? { absent: true } : {}),
+  }));
+  const limits: Message[] = [
+    ...(hasIpv6 ? [message(texts.ipv6)] : []),
+    ...(groups.placement === 'stacked' ? [message(texts.stacked)] : []),
+    ...(vip === undefined || site.loadBalancers.length === 0 ? [] : [message(texts.vrrp)]),
+    ...others.map(({ name }) => message(texts.endpoint, { endpoint: name })),
+    ...(groups.nodes.some(({ labels }) => Object.keys(labels).length > 0)
+      ? [message(texts.zones)]
+      : []),
+    ...settingLimits('kubeasz', context, []),
+  ];
+  return { notes, limits: limits.map((said) => ({ ...said, path: hostFiles.kubeasz })) };
+}

@@ -1,0 +1,229 @@
+import { hostFiles } from './host-files.ts';
+import { identifierSlug } from '../../format/slug.ts';
+import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
+import { ipFamily, parseCidr } from '../../design/model/ip.ts';
+import { message, type Message } from '../../design/model/message.ts';
+import { etcdSettings } from '../etcd/settings.ts';
+import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
+import { apiServerSans } from '../../design/site/cert-sans.ts';
+import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { dnsName } from '../../design/site/api-endpoint.ts';
+import { imageRegistry } from '../../design/site/images.ts';
+import { addressIn } from '../../design/site/site.ts';
+import { isRoot, usualAccess } from '../../design/site/ssh.ts';
+import {
+  nodeGroups,
+  releaseComment,
+  settingLimits,
+  withoutGroups,
+  type NodeGroups,
+  type ToolNode,
+} from './node-groups.ts';
+
+/** The name that kubekey uses if the design has none. */
+const kubekeyDomain = 'lb.kubesphere.local';
+
+const texts = {
+  timers: {
+    en: 'kubekey: the heartbeat, election timeout and quota of a stacked etcd are not included. Its static pods use etcd’s defaults.',
+  },
+  endpoint: {
+    en: 'kubekey: no load balancer is in front of all masters, so its own HAProxy on each node is turned on.',
+  },
+  family: {
+    en: 'kubekey looks for the VIP’s network only among IPv4 addresses, so it stops at a kube-vip address in IPv6. Use an IPv4 address or another installer.',
+  },
+  address: {
+    en: 'kubekey writes the API endpoint into /etc/hosts, so it needs an IP address. Enter that of the load balancer in control_plane_endpoint.local.address.',
+  },
+} as const;
+
+/**
+ * An inventory and a configuration of kubekey 4. Fields and defaults: kubesphere/kubekey
+ * api/core/v1/inventory_types.go and builtin/core/roles/defaults. Without a password and key,
+ * kubekey logs in with the keys in ~/.ssh, so the files contain no secret.
+ */
+export const kubekeyExporter: Exporter = {
+  id: 'kubekey',
+  title: { en: 'kubekey configuration' },
+  export: (context) => {
+    const groups = nodeGroups(context);
+    if (groups === undefined) return withoutGroups(context, hostFiles.kubekey);
+    const file = (
+      path: string,
+      kind: string,
+      heading: readonly string[],
+      value: YamlValue,
+    ): BundleFile => ({
+      path,
+      content: printYaml([
+        {
+          heading: [context.header, ...heading],
+          value: new YamlMapping([
+            { key: 'apiVersion', value: 'kubekey.kubesphere.io/v1' },
+            { key: 'kind', value: kind },
+            // A Config has no name.
+            ...(kind === 'Inventory'
+              ? [{ key: 'metadata', value: { name: clusterName(context) } }]
+              : []),
+            { key: 'spec', value },
+          ]),
+        },
+      ]),
+      mode: 0o644,
+      syntax: 'yaml',
+    });
+    return {
+      files: [
+        file(
+          hostFiles.kubekey,
+          'Inventory',
+          [
+            'For kubekey 4: kk create cluster -i inventory.yaml -c config.yaml',
+            ...releaseComment('kubekey', context),
+            isRoot(context.site.access)
+              ? 'kubekey logs in as root with the keys in ~/.ssh. If that does not fit, set user and private_key in the connector. Do not put passwords here.'
+              : 'kubekey logs in with the keys in ~/.ssh. If that does not fit, set private_key in the connector. Do not put passwords here.',
+          ],
+          inventory(groups),
+        ),
+        file(configFile, 'Config', [], config(context, groups)),
+      ],
+      notes: [],
+      limits: limits(context, groups).map((said) => ({ ...said, path: configFile })),
+    };
+  },
+};
+
+const configFile = 'tools/kubekey/config.yaml';
+
+function clusterName({ index }: ExportContext): string {
+  return identifierSlug(index.topology.cluster.clusterName, 'kubernetes')
+    .toLowerCase()
+    .replaceAll('_', '-');
+}
+
+function inventory({ nodes, controlPlanes, workers, etcd }: NodeGroups): YamlValue {
+  const group = (members: readonly ToolNode[]): YamlValue => ({
+    hosts: members.map(({ name }) => name),
+  });
+  return {
+    hosts: new YamlMapping(nodes.map((node) => ({ key: node.name, value: host(node) }))),
+    groups: {
+      k8s_cluster: { groups: ['kube_control_plane', 'kube_worker'] },
+      kube_control_plane: group(controlPlanes),
+      kube_worker: group(workers),
+      etcd: group(etcd.map(({ node }) => node)),
+    },
+  };
+}
+
+function host({ at, address, labels }: ToolNode): YamlValue {
+  return {
+    connector: {
+      type: 'ssh',
+      host: address,
+      port: at.access.port === usualAccess.sshPort ? undefined : at.access.port,
+      user: isRoot(at.access) ? undefined : at.access.user,
+    },
+    internal_ipv4: addressIn(at, 'IPv4'),
+    internal_ipv6: addressIn(at, 'IPv6'),
+    kubernetes: Object.keys(labels).length > 0 ? { custom_labels: labels } : undefined,
+  };
+}
+
+function config(context: ExportContext, groups: NodeGroups): YamlValue {
+  const { cluster } = context.index.topology;
+  return {
+    kubernetes: {
+      kube_version: kubernetesRelease(cluster).tag,
+      cluster_name: clusterName(context),
+      image_repository: imageRegistry(cluster),
+      apiserver: { port: cluster.apiServerPort, certSANs: apiServerSans(context) },
+      control_plane_endpoint: controlPlaneEndpoint(context),
+    },
+    etcd: new YamlMapping(etcd(groups)),
+    cni: {
+      type: 'calico',
+      pod_cidr: networks(cluster.podSubnets),
+      service_cidr: networks(cluster.serviceSubnets),
+    },
+    dns: { domain: dnsName(cluster.dnsDomain) },
+  };
+}
+
+function networks(texts: readonly string[]): string | undefined {
+  const valid = texts.flatMap((text) => parseCidr(text)?.text ?? []);
+  return valid.length === 0 ? undefined : valid.join(',');
+}
+
+function controlPlaneEndpoint(context: ExportContext): YamlValue {
+  const { host: known, port, addresses, endpoint } = context.site.endpoint;
+  const name = (known && dnsName(known)) ?? kubekeyDomain;
+  if (hasNothingInFront(context)) {
+    return { host: name, port: context.index.topology.cluster.apiServerPort, type: 'haproxy' };
+  }
+  const [address] = addresses;
+  return endpoint?.kind === 'kube-vip'
+    ? { host: name, port, type: 'kube-vip', kube_vip: { address, env: kubeVipPorts(port) } }
+    : { host: name, port, type: 'local', local: { address: address ?? '' } };
+}
+
+/** Its manifest has its own default, 6443. */
+function kubeVipPorts(port: number): YamlValue {
+  return { port: String(port), lb_port: String(port) };
+}
+
+function hasNothingInFront({ site }: ExportContext): boolean {
+  const { endpoint, addresses, host: known } = site.endpoint;
+  if (endpoint === undefined) return site.loadBalancers.length === 0;
+  if (endpoint.kind === 'direct' || endpoint.kind === 'node-proxy') return true;
+  return addresses.length === 0 && (known === undefined || dnsName(known) === undefined);
+}
+
+function etcd({ placement, cluster }: NodeGroups): YamlEntry[] {
+  if (placement === 'stacked') {
+    return [
+      {
+        key: 'deployment_type',
+        value: 'internal',
+        comment:
+          'A static pod on each master, as in the design. By default, kubekey would use a service.',
+      },
+    ];
+  }
+  const settings = cluster && etcdSettings(cluster);
+  const quota = settings?.quotaBackendBytes;
+  return [
+    {
+      key: 'deployment_type',
+      value: 'external',
+      comment: 'A service on the hosts in group etcd.',
+    },
+    {
+      key: 'env',
+      value: {
+        heartbeat_interval: settings?.heartbeatInterval,
+        election_timeout: settings?.electionTimeout,
+        quota_backend_bytes: quota === 0 ? undefined : quota,
+      },
+    },
+  ];
+}
+
+function limits(context: ExportContext, { placement, cluster }: NodeGroups): Message[] {
+  const isBare = hasNothingInFront(context);
+  const { endpoint, addresses } = context.site.endpoint;
+  return [
+    ...settingLimits('kubekey', context, ['imageRegistry', 'sshUser', 'sshPort']),
+    ...(endpoint?.kind === 'kube-vip' && ipFamily(addresses[0] ?? '') === 'IPv6'
+      ? [message(texts.family)]
+      : []),
+    ...(isBare && endpoint?.kind !== 'node-proxy' && context.site.controlPlanes.length > 1
+      ? [message(texts.endpoint)]
+      : []),
+    ...(!isBare && addresses.length === 0 ? [message(texts.address)] : []),
+    // Its template for kubeadm holds none of them (kubeadm-init.v1beta4).
+    ...(placement === 'stacked' && cluster !== undefined ? [message(texts.timers)] : []),
+  ];
+}

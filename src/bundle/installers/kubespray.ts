@@ -1,0 +1,303 @@
+import { hostFiles } from './host-files.ts';
+import { sh } from '../../format/shell.ts';
+import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
+import { canonicalIp, parseCidr, type Cidr, type IpFamily } from '../../design/model/ip.ts';
+import { kubeVipLease } from '../../design/model/timers.ts';
+import type { Cluster } from '../../design/model/topology.ts';
+import { etcdSettings } from '../etcd/settings.ts';
+import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
+import { apiServerSans } from '../../design/site/cert-sans.ts';
+import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { interfaceOf } from '../load-balancer/keepalived.ts';
+import { dnsName } from '../../design/site/api-endpoint.ts';
+import { imageRegistry } from '../../design/site/images.ts';
+import { proxyException, proxyUrl } from '../../design/site/proxy.ts';
+import { addressIn, urlHost } from '../../design/site/site.ts';
+import { usualAccess, type Access } from '../../design/site/ssh.ts';
+import {
+  nodeGroupRemarks,
+  nodeGroups,
+  releaseComment,
+  settingLimits,
+  withoutGroups,
+  type NodeGroups,
+  type ToolNode,
+} from './node-groups.ts';
+
+const folder = 'tools/kubespray/inventory';
+
+/** Settings of the installation that the inventory has. */
+const covered = ['imageRegistry', 'httpProxy', 'noProxy', 'sshUser', 'sshPort', 'sshJumpHost'];
+
+/**
+ * An inventory of kubespray and its group variables. Names and meanings: kubespray's
+ * docs/ansible/inventory.md, vars.md, docs/operations/ha-mode.md, etcd.md, docs/ingress/kube-vip.md
+ * and roles/kubespray_defaults. No text of the user is among the values, as Ansible reads each as a
+ * Jinja template: only addresses, networks, numbers and names that a slug has made.
+ */
+export const kubesprayExporter: Exporter = {
+  id: 'kubespray',
+  title: { en: 'kubespray inventory' },
+  export: (context) => {
+    const groups = nodeGroups(context);
+    if (groups === undefined) return withoutGroups(context, hostFiles.kubespray);
+    const remarks = nodeGroupRemarks(context, groups);
+    const file = (
+      path: string,
+      entries: readonly YamlEntry[],
+      heading: readonly string[] = [],
+    ): BundleFile => ({
+      path: `${folder}/${path}`,
+      content: printYaml([
+        { heading: [context.header, ...heading], value: new YamlMapping(entries) },
+      ]),
+      mode: 0o644,
+      syntax: 'yaml',
+    });
+    return {
+      files: [
+        file('hosts.yaml', inventory(context, groups), [
+          'In a kubespray checkout, run: ansible-playbook -i inventory/hosts.yaml -b cluster.yml',
+          ...releaseComment('kubespray', context),
+        ]),
+        file('group_vars/all/all.yml', forAll(context)),
+        file('group_vars/all/etcd.yml', forEtcd(groups)),
+        file('group_vars/k8s_cluster/k8s-cluster.yml', forCluster(context)),
+      ],
+      notes: remarks.notes,
+      limits: [
+        ...remarks.limits,
+        ...settingLimits('kubespray', context, covered).map((said) => ({
+          ...said,
+          path: hostFiles.kubespray,
+        })),
+      ],
+    };
+  },
+};
+
+function inventory(
+  { site }: ExportContext,
+  { nodes, controlPlanes, workers, etcd }: NodeGroups,
+): YamlEntry[] {
+  const memberNames = new Map(etcd.map(({ node, name }) => [node, name]));
+  const kubernetes = new Set([...controlPlanes, ...workers]);
+  const members = (hosts: readonly ToolNode[]): YamlValue => ({
+    hosts: new YamlMapping(hosts.map(({ name }) => ({ key: name, value: {} }))),
+  });
+  return [
+    {
+      key: 'all',
+      value: {
+        hosts: new YamlMapping(
+          nodes.map((node) => ({
+            key: node.name,
+            value: hostVariables(node, memberNames.get(node), kubernetes.has(node)),
+          })),
+        ),
+        vars: loginVariables(site.access),
+        children: {
+          kube_control_plane: members(controlPlanes),
+          kube_node: members(workers),
+          etcd: members(etcd.map(({ node }) => node)),
+          k8s_cluster: { children: { kube_control_plane: {}, kube_node: {} } },
+        },
+      },
+    },
+  ];
+}
+
+/** The schema allows no braces in these texts, which would begin a Jinja template. */
+function loginVariables({ user, port, jumpHost }: Access): YamlValue | undefined {
+  const variables = {
+    ansible_user: user === usualAccess.sshUser ? undefined : user,
+    ansible_port: port === usualAccess.sshPort ? undefined : port,
+    ansible_ssh_common_args: jumpHost === undefined ? undefined : `-J ${sh(jumpHost)}`,
+  };
+  return Object.values(variables).every((value) => value === undefined) ? undefined : variables;
+}
+
+function hostVariables(
+  { at, address, labels }: ToolNode,
+  memberName: string | undefined,
+  isNode: boolean,
+): YamlValue {
+  const ipv4 = addressIn(at, 'IPv4');
+  return {
+    ansible_host: address,
+    ip: ipv4,
+    access_ip: ipv4,
+    ip6: addressIn(at, 'IPv6'),
+    etcd_member_name: memberName,
+    node_labels: isNode && Object.keys(labels).length > 0 ? labels : undefined,
+  };
+}
+
+/** Also for etcd hosts that are not nodes. */
+function forAll(context: ExportContext): YamlEntry[] {
+  const { topology } = context.index;
+  const uses = (family: IpFamily): boolean =>
+    network(topology.cluster.podSubnets, family) !== undefined;
+  return [
+    { key: 'ipv4_stack', value: uses('IPv4') || !uses('IPv6') },
+    { key: 'ipv6_stack', value: uses('IPv6') },
+    { key: 'kube_apiserver_port', value: topology.cluster.apiServerPort },
+    ...endpoint(context),
+    ...proxy(topology.cluster),
+  ];
+}
+
+/** kubespray itself adds the hosts and networks of the cluster to the exceptions. */
+function proxy({ httpProxy = '', noProxy = [] }: Cluster): YamlEntry[] {
+  const url = proxyUrl(httpProxy);
+  const exceptions = noProxy.flatMap((each) => proxyException(each) ?? []);
+  if (url === undefined) return [];
+  return [
+    { key: 'http_proxy', value: url },
+    { key: 'https_proxy', value: url },
+    { key: 'additional_no_proxy', value: exceptions.join(',') || undefined },
+  ];
+}
+
+/** One load balancer before all masters, or kubespray's own proxy on each node. */
+function endpoint({ site }: ExportContext): YamlEntry[] {
+  const { host, port, addresses, endpoint: drawn } = site.endpoint;
+  if (drawn?.kind === 'node-proxy') {
+    return [
+      { key: 'loadbalancer_apiserver_localhost', value: true },
+      { key: 'loadbalancer_apiserver_type', value: drawn.software },
+    ];
+  }
+  const oneInFront = drawn === undefined ? site.loadBalancers.length > 0 : drawn.kind !== 'direct';
+  if (host === undefined || !oneInFront) {
+    return [
+      {
+        key: 'loadbalancer_apiserver_localhost',
+        value: true,
+        comment:
+          'No load balancer is in front of all masters, so kubespray runs a proxy on each other node.',
+      },
+    ];
+  }
+  const url = `https://${urlHost(host)}:${port}`;
+  return [
+    {
+      key: 'apiserver_loadbalancer_domain_name',
+      value: host,
+      comment: 'Every host must be able to resolve the name before kubespray runs.',
+    },
+    {
+      key: 'loadbalancer_apiserver',
+      value: { address: drawn?.kind === 'dns' ? undefined : addresses[0], port },
+      comment: `If your kubespray reports these two as removed, use kube_apiserver_endpoint: ${url} instead.`,
+    },
+    { key: 'loadbalancer_apiserver_localhost', value: false },
+  ];
+}
+
+function forEtcd({ placement, cluster }: NodeGroups): YamlEntry[] {
+  const settings = cluster && etcdSettings(cluster);
+  return [
+    placement === 'stacked'
+      ? {
+          key: 'etcd_deployment_type',
+          value: 'kubeadm',
+          comment:
+            'A static pod on each master, as in the design. Only for new clusters. With “host”, etcd is a service and each kube-apiserver uses all members.',
+        }
+      : {
+          key: 'etcd_deployment_type',
+          value: 'host',
+          comment: 'A service. The etcd version depends on the kubespray version.',
+        },
+    {
+      key: 'etcd_heartbeat_interval',
+      value: settings && String(settings.heartbeatInterval),
+      comment: 'Milliseconds.',
+    },
+    { key: 'etcd_election_timeout', value: settings && String(settings.electionTimeout) },
+    {
+      key: 'etcd_quota_backend_bytes',
+      value:
+        settings === undefined || settings.quotaBackendBytes === 0
+          ? undefined
+          : String(settings.quotaBackendBytes),
+    },
+  ];
+}
+
+function forCluster(context: ExportContext): YamlEntry[] {
+  const { cluster } = context.index.topology;
+  const pods = (family: IpFamily): Cidr | undefined => network(cluster.podSubnets, family);
+  const services = (family: IpFamily): string | undefined =>
+    network(cluster.serviceSubnets, family)?.text;
+  return [
+    {
+      key: 'kube_version',
+      value: kubernetesRelease(cluster).tag.slice(1),
+      comment: 'Without the “v” since kubespray 2.28.',
+    },
+    { key: 'cluster_name', value: dnsName(cluster.dnsDomain) ?? 'cluster.local' },
+    { key: 'kube_service_addresses', value: services('IPv4') },
+    { key: 'kube_pods_subnet', value: pods('IPv4')?.text },
+    { key: 'kube_network_node_prefix', value: nodePrefix(pods('IPv4')) },
+    { key: 'kube_service_addresses_ipv6', value: services('IPv6') },
+    { key: 'kube_pods_subnet_ipv6', value: pods('IPv6')?.text },
+    { key: 'kube_network_node_prefix_ipv6', value: nodePrefix(pods('IPv6')) },
+    { key: 'supplementary_addresses_in_ssl_keys', value: apiServerSans(context) },
+    ...images(cluster),
+    ...kubeVip(context),
+  ];
+}
+
+/** By default, kubespray looks for CoreDNS in another folder than kubeadm. */
+function images(cluster: Cluster): YamlEntry[] {
+  const registry = imageRegistry(cluster);
+  if (registry === undefined) return [];
+  return [
+    {
+      key: 'kube_image_repo',
+      value: registry,
+      comment:
+        'The images of Kubernetes. For all others, see docs/operations/offline-environment.md of kubespray.',
+    },
+    { key: 'coredns_image_repo', value: `${registry}/coredns` },
+  ];
+}
+
+/** The first network of a family among the texts. */
+function network(texts: readonly string[], family: IpFamily): Cidr | undefined {
+  return texts.flatMap((text) => parseCidr(text) ?? []).find((cidr) => cidr.family === family);
+}
+
+/**
+ * Returns the prefix length of each node's pod subnet: the default of kube-controller-manager,
+ * within its limits (at most 16 bits longer than the network), or 120 for the small IPv6 networks
+ * of kubespray.
+ */
+function nodePrefix(pods: Cidr | undefined): number | undefined {
+  if (pods === undefined) return undefined;
+  const usual = pods.family === 'IPv4' ? 24 : pods.prefixLength <= 64 ? 64 : 120;
+  return Math.min(Math.max(usual, pods.prefixLength), pods.prefixLength + 16);
+}
+
+function kubeVip({ site }: ExportContext): YamlEntry[] {
+  const drawn = site.endpoint.endpoint;
+  const address = drawn?.kind === 'kube-vip' ? canonicalIp(drawn.address) : undefined;
+  if (address === undefined) return [];
+  const devices = new Set(site.controlPlanes.map(interfaceOf));
+  const [device] = devices;
+  return [
+    { key: 'kube_vip_enabled', value: true },
+    { key: 'kube_vip_controlplane_enabled', value: true },
+    { key: 'kube_vip_arp_enabled', value: true },
+    { key: 'kube_vip_address', value: address },
+    // Its default of 32 bits would cover a huge part of IPv6.
+    { key: 'kube_vip_cidr', value: address.includes(':') ? 128 : undefined },
+    { key: 'kube_vip_interface', value: devices.size === 1 ? device : undefined },
+    { key: 'kube_vip_leaseduration', value: kubeVipLease.duration },
+    { key: 'kube_vip_renewdeadline', value: kubeVipLease.renewDeadline },
+    { key: 'kube_vip_retryperiod', value: kubeVipLease.retryPeriod },
+    { key: 'kube_proxy_strict_arp', value: true, comment: 'Required by kube-vip.' },
+  ];
+}

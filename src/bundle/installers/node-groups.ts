@@ -1,0 +1,224 @@
+import { hostFiles } from './host-files.ts';
+import { identifierSlug, uniqueNames } from '../../format/slug.ts';
+import { domainOfKind } from '../../design/graph/topology-index.ts';
+import { message, renderMessage, type Message } from '../../design/model/message.ts';
+import { propertyLabels, settingsOf } from '../../design/model/properties.ts';
+import { installerGap, type Installer } from '../../design/model/releases/installers.ts';
+import type { Cluster, EtcdCluster } from '../../design/model/topology.ts';
+import type { ExportContext, ExportResult, Note, Remarks } from '../exporter.ts';
+import { clusterEtcd } from '../kubernetes/etcd-access.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+
+/** A host that an installer sets up. */
+export interface ToolNode {
+  readonly at: SiteHost;
+  /** Like `SiteHost.name`, but never a reserved group name of Ansible. */
+  readonly name: string;
+  readonly address: string;
+  /** Labels `topology.kubernetes.io/…` for the host's zone and region. Can be empty. */
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+export interface ToolMember {
+  readonly node: ToolNode;
+  readonly name: string;
+}
+
+/** The hosts of the one cluster that kubespray, kubekey and kubeasz install, in document order. */
+export interface NodeGroups {
+  /** Every host in the other lists, without duplicates. */
+  readonly nodes: readonly ToolNode[];
+  readonly controlPlanes: readonly ToolNode[];
+  /** A master is among them if it is a worker as well. */
+  readonly workers: readonly ToolNode[];
+  /** Voters of the etcd that the masters use. */
+  readonly etcd: readonly ToolMember[];
+  readonly placement: EtcdCluster['placement'];
+  /** Undefined if the masters have no etcd. */
+  readonly cluster: EtcdCluster | undefined;
+}
+
+/** Reserved names of Ansible and kubespray, which a host must not have. */
+const reserved = new Set(['all', 'ungrouped', 'localhost', 'etcd', 'bastion', 'harbor', 'chrony']);
+
+/**
+ * Returns the host groups. Undefined without a master that has an address, because then there is
+ * nothing to install.
+ */
+export function nodeGroups(context: ExportContext): NodeGroups | undefined {
+  const { site } = context;
+  const names = uniqueNames(
+    site.hosts.map(({ name }) => name),
+    (name) => (reserved.has(name) ? `host-${name}` : name),
+  );
+  const labelsOf = placeLabels(context);
+  const nodeByHost = new Map(
+    site.hosts.flatMap((at, i): [SiteHost, ToolNode][] =>
+      at.address === undefined
+        ? []
+        : [[at, { at, name: names[i] ?? at.name, address: at.address, labels: labelsOf(at) }]],
+    ),
+  );
+  const nodesOf = (hosts: readonly SiteHost[]): ToolNode[] =>
+    hosts.flatMap((at) => nodeByHost.get(at) ?? []);
+  const controlPlanes = nodesOf(site.controlPlanes);
+  if (controlPlanes.length === 0) return undefined;
+  const workers = nodesOf(site.hosts.filter(({ worker }) => worker !== undefined));
+  const { placement, cluster } = clusterEtcd(context);
+  const etcd =
+    cluster === undefined
+      ? controlPlanes.map((node) => ({ node, name: node.name }))
+      : votersOf(context, cluster, nodeByHost);
+  const used = new Set([...controlPlanes, ...workers, ...etcd.map(({ node }) => node)]);
+  const nodes = nodesOf(site.hosts).filter((node) => used.has(node));
+  return { nodes, controlPlanes, workers, etcd, placement, cluster };
+}
+
+function votersOf(
+  { index, site }: ExportContext,
+  cluster: EtcdCluster,
+  nodeByHost: ReadonlyMap<SiteHost, ToolNode>,
+): ToolMember[] {
+  return index.etcdMembers.flatMap((member): ToolMember[] => {
+    const at = site.hostById.get(member.host);
+    const node = at && nodeByHost.get(at);
+    if (index.clusterOfMember.get(member.id) !== cluster || index.learners.has(member.id))
+      return [];
+    if (node === undefined || at?.etcd !== member) return [];
+    return [{ node, name: site.memberNames.get(member.id) ?? node.name }];
+  });
+}
+
+/** Well-known labels of a node, from its failure domains. Each zone has a different value. */
+function placeLabels({ index }: ExportContext): (at: SiteHost) => Record<string, string> {
+  const valuesOf = (kind: 'zone' | 'region'): ReadonlyMap<string, string> => {
+    const domains = [...index.domains.values()].filter((domain) => domain.kind === kind);
+    const values = uniqueNames(
+      domains.map(({ name }) => name),
+      (name) => identifierSlug(name, kind),
+    );
+    return new Map(domains.map(({ id }, i) => [id, values[i] ?? kind]));
+  };
+  const values = { region: valuesOf('region'), zone: valuesOf('zone') };
+  return ({ host }) => {
+    const labels: Record<string, string> = {};
+    for (const kind of ['region', 'zone'] as const) {
+      const domain = domainOfKind(index, host, kind);
+      const value = domain && values[kind].get(domain.id);
+      if (value !== undefined) labels[`topology.kubernetes.io/${kind}`] = value;
+    }
+    return labels;
+  };
+}
+
+/** Notes on the missing inventory file of a tool, because no master has an address. */
+export function withoutGroups({ site }: ExportContext, path: string): ExportResult {
+  const notes = site.controlPlanes.map(({ host }): Note => ({
+    ...message(texts.address, { host: host.name }),
+    host: host.id,
+    path,
+    absent: true,
+  }));
+  return { files: [], notes };
+}
+
+const texts = {
+  address: {
+    en: 'Host “{host}” is missing from kubespray, kubekey and kubeasz, because it has no valid IP address. Enter its first address.',
+  },
+  learner: {
+    en: 'Learner “{member}” is missing from kubespray, kubekey and kubeasz, because they cannot install learners. Add it when the cluster is running.',
+  },
+  otherCluster: {
+    en: 'etcd cluster “{cluster}” is missing from kubespray, kubekey and kubeasz. They install only one etcd cluster, and the first master’s is used.',
+  },
+  options: {
+    en: 'Feature gates, control plane and etcd flags, and versions of single nodes are not included in kubespray, kubekey and kubeasz. Set them there with the tool’s own settings.',
+  },
+  release: {
+    en: '{tool} {release} can install Kubernetes {known}, but not {version}. Use another version of {tool}, or change the Kubernetes version.',
+  },
+  settings: { en: '{tool}: these settings of the design are not included: {settings}.' },
+  loadBalancers: {
+    en: 'kubespray and kubekey do not install keepalived or the load balancers in front of the masters. Set them up from hosts/ first.',
+  },
+} as const;
+
+const everyTool = Object.values(hostFiles);
+
+/** Says that the newest release of an installer does not know the design's Kubernetes version. */
+function unknownRelease(tool: Installer, { kubernetesVersion }: Cluster): Message | undefined {
+  const gap = installerGap(tool, kubernetesVersion);
+  return gap && message(texts.release, { tool, version: kubernetesVersion, ...gap });
+}
+
+/** The same as lines for the head of the installer's file. Usually none. */
+export function releaseComment(tool: Installer, { index }: ExportContext): string[] {
+  const said = unknownRelease(tool, index.topology.cluster);
+  return said === undefined ? [] : [renderMessage(said, 'en')];
+}
+
+/** Says which settings of the installation the files for a tool lack. */
+export function settingLimits(
+  tool: Installer,
+  { index }: ExportContext,
+  covered: readonly string[],
+): Message[] {
+  const settings = settingsOf('cluster', 'installation', index.topology.cluster).filter(
+    (name) => !covered.includes(name),
+  );
+  return settings.length === 0
+    ? []
+    : [message(texts.settings, { tool, settings: propertyLabels('cluster', settings) })];
+}
+
+/** Notes on parts of the design that no installer supports. Returned only once for all tools. */
+export function nodeGroupRemarks(context: ExportContext, groups: NodeGroups): Remarks {
+  const { index, site } = context;
+  const { cluster } = index.topology;
+  const options = [
+    cluster.apiServerOptions,
+    cluster.controllerManagerOptions,
+    cluster.schedulerOptions,
+    groups.cluster?.options ?? [],
+    Object.keys(cluster.featureGates ?? {}),
+    [...index.controlPlanes, ...index.workers].filter(({ version }) => version !== undefined),
+  ];
+  const unaddressed = site.hosts.filter(
+    ({ address, controlPlane, worker, etcd }) =>
+      address === undefined && (controlPlane ?? worker ?? etcd) !== undefined,
+  );
+  const notes = unaddressed.flatMap(({ host }): Note[] =>
+    everyTool.map((path) => ({
+      ...message(texts.address, { host: host.name }),
+      host: host.id,
+      path,
+    })),
+  );
+  const limits: Message[] = [
+    ...index.etcdMembers
+      .filter(
+        ({ id }) =>
+          index.learners.has(id) && index.clusterOfMember.get(id)?.id === groups.cluster?.id,
+      )
+      .map(({ name }) => message(texts.learner, { member: name })),
+    ...index.topology.etcdClusters
+      .filter(({ id }) => groups.cluster !== undefined && id !== groups.cluster.id)
+      .map(({ name }) => message(texts.otherCluster, { cluster: name })),
+    ...(options.some((list) => list.length > 0) ? [message(texts.options)] : []),
+  ];
+  const before = site.loadBalancers.length > 0 ? [message(texts.loadBalancers)] : [];
+  return {
+    notes,
+    limits: [
+      ...limits.flatMap((said) => everyTool.map((path): Note => ({ ...said, path }))),
+      ...(Object.keys(hostFiles) as Installer[]).flatMap((tool): Note[] => {
+        const said = unknownRelease(tool, cluster);
+        return said === undefined ? [] : [{ ...said, path: hostFiles[tool] }];
+      }),
+      ...before.flatMap((said) =>
+        [hostFiles.kubespray, hostFiles.kubekey].map((path): Note => ({ ...said, path })),
+      ),
+    ],
+  };
+}

@@ -1,0 +1,77 @@
+import type { NginxDirective } from '../../format/nginx-conf.ts';
+import { loadBalancerSettings } from '../../design/model/load-balancer-settings.ts';
+import { nginxTimers } from '../../design/model/timers.ts';
+import type { LoadBalancer } from '../../design/model/topology.ts';
+import { urlHost } from '../../design/site/site.ts';
+import type { ApiServer } from './backends.ts';
+import { duration } from './duration.ts';
+
+/** NGINX of distributions loads the module for TCP. That of nginx.org contains it. */
+export const loadStreamModule: readonly NginxDirective[] = [
+  {
+    words: ['include', '/etc/nginx/modules-enabled/*.conf'],
+    comment: 'Loads the stream module on Debian and Ubuntu (libnginx-mod-stream) …',
+  },
+  {
+    words: ['include', '/usr/share/nginx/modules/*.conf'],
+    comment: '… and on RHEL and compatible systems (nginx-mod-stream). No match is not an error.',
+  },
+];
+
+/**
+ * The part of `stream` that forwards to the masters, for a load balancer and for the proxy of a node.
+ * @param connect seconds to wait for a connection to a master
+ */
+export function forwardToMasters(
+  loadBalancer: LoadBalancer,
+  servers: readonly ApiServer[],
+  listen: readonly NginxDirective[],
+  connect: number = nginxTimers.connect,
+): NginxDirective[] {
+  const { idleTimeout } = loadBalancerSettings(loadBalancer);
+  return [
+    {
+      words: ['upstream', 'kube_apiservers'],
+      block: [
+        { words: ['least_conn'] },
+        {
+          words: ['zone', 'kube_apiservers', '64k'],
+          comment: 'All workers share what they know about the servers.',
+        },
+        ...servers.map(serverLine),
+      ],
+    },
+    {
+      words: ['server'],
+      block: [
+        ...listen,
+        { words: ['proxy_pass', 'kube_apiservers'] },
+        { words: ['proxy_connect_timeout', duration(connect)] },
+        {
+          words: ['proxy_next_upstream', 'on'],
+          comment: 'If a master does not accept the connection, the client does not notice.',
+        },
+        { words: ['proxy_next_upstream_tries', nginxTimers.nextTries] },
+        { words: ['proxy_next_upstream_timeout', duration(nginxTimers.nextTries * connect)] },
+        {
+          words: ['proxy_timeout', duration(idleTimeout)],
+          comment: 'Idle timeout for watches, exec and logs. The default of 10 min breaks them.',
+        },
+        { words: ['proxy_socket_keepalive', 'on'] },
+      ],
+    },
+  ];
+}
+
+function serverLine({ name, address, port, backup }: ApiServer): NginxDirective {
+  return {
+    words: [
+      'server',
+      `${urlHost(address)}:${port}`,
+      `max_fails=${nginxTimers.maxFails}`,
+      `fail_timeout=${nginxTimers.failTimeout}s`,
+      ...(backup ? ['backup'] : []),
+    ],
+    comment: name,
+  };
+}

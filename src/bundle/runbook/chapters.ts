@@ -1,0 +1,20 @@
+import { localizedTexts } from '../../design/model/message.ts';
+
+/**
+ * Titles of chapters that others name. In the data of a text, each becomes a link to its chapter:
+ * `text({ en: 'See {renew}.' }, { renew: chapters.renew })`.
+ */
+export const chapters = localizedTexts({
+  externalEtcd: 'External etcd',
+  restore: 'Rehearse the restore',
+  apiDown: 'The API does not respond',
+  quorumLost: 'etcd has lost its quorum',
+  etcdFull: 'etcd is full',
+  replaceMaster: 'Replace a master',
+  replaceMember: 'Replace an etcd member',
+  replaceLoadBalancer: 'Replace a load balancer',
+  renew: 'Renew the certificates',
+  changeKey: 'Change the key for Secrets',
+  expiredKubelet: 'A kubelet’s certificate has expired',
+  upgrade: 'Upgrade',
+});

@@ -1,0 +1,117 @@
+import { markdownCode, markdownText } from '../../format/markdown.ts';
+import { controlPlaneBackendsOf } from '../../design/graph/topology-index.ts';
+import { isOutsideBalancer, type OutsideBalancer } from '../../design/model/outside-balancer.ts';
+import { reachesItself, selfAccessProblem } from '../../design/model/self-access.ts';
+import type { CloudLoadBalancer, Cluster } from '../../design/model/topology.ts';
+import type { ExportContext } from '../exporter.ts';
+import { nameChecks } from './network-items.ts';
+import { byHand, text, type MakeStep, type RunbookItem } from './step.ts';
+
+/** Where the design does not name the provider, the load balancer is made by hand. */
+export const cloudLoadBalancerStep: MakeStep = (context) => {
+  const { endpoints } = context.index.topology;
+  const items = endpoints.flatMap((endpoint) =>
+    endpoint.kind === 'cloud-lb' && endpoint.provider === 'other'
+      ? describe(context, endpoint)
+      : [],
+  );
+  if (items.length === 0) return undefined;
+  return {
+    title: { en: 'Cloud load balancer' },
+    run: items,
+    check: nameChecks(context),
+    undo: [
+      text({
+        en: 'Only if no cluster uses it: delete the load balancer at the provider, and its DNS record.',
+      }),
+    ],
+  };
+};
+
+/** Explains how masters behind a load balancer outside the design reach their own API server. */
+export function selfAccessItems({ index }: ExportContext): RunbookItem[] {
+  const { cluster, endpoints } = index.topology;
+  return endpoints.flatMap((endpoint) =>
+    isOutsideBalancer(endpoint) ? selfAccess(cluster, endpoint) : [],
+  );
+}
+
+const readyz = markdownCode('HTTPS /readyz');
+
+function describe({ index }: ExportContext, endpoint: CloudLoadBalancer): RunbookItem[] {
+  const { cluster } = index.topology;
+  const behind = controlPlaneBackendsOf(index, endpoint.id);
+  const name = markdownText(endpoint.name);
+  const [listener, target] = [`tcp/${endpoint.port}`, `tcp/${cluster.apiServerPort}`].map((each) =>
+    markdownCode(each),
+  );
+  const zones = endpoint.zones.flatMap((id) => index.domains.get(id)?.name ?? []);
+  const where = zones.map((each) => markdownText(each)).join(', ');
+  return [
+    ...(behind.length === 0
+      ? [
+          byHand(
+            { en: 'Create “{name}” at the provider, on {listener}.' },
+            { name, listener: listener ?? '' },
+          ),
+        ]
+      : [
+          byHand(
+            {
+              en: 'Create “{name}” at the provider: forward {listener} to {target} on each master, with health check {readyz}.',
+            },
+            { name, listener: listener ?? '', target: target ?? '', readyz },
+          ),
+        ]),
+    ...(where === ''
+      ? []
+      : [text({ en: 'Extend it to each of these zones: {where}.' }, { where })]),
+    ...targets(endpoint),
+    ...balancing(endpoint),
+    ...selfAccess(cluster, endpoint),
+  ];
+}
+
+function targets({ targetType }: CloudLoadBalancer): RunbookItem[] {
+  if (targetType === undefined) return [];
+  return targetType === 'ip'
+    ? [
+        text({
+          en: 'Use the masters’ IP addresses as targets (`target_type=ip`), without client IP preservation (`preserve_client_ip.enabled=false`).',
+        }),
+      ]
+    : [text({ en: 'Use the masters’ instances as targets (`target_type=instance`).' })];
+}
+
+function balancing({ crossZone }: CloudLoadBalancer): RunbookItem[] {
+  if (crossZone === undefined) return [];
+  return crossZone
+    ? [text({ en: 'Turn on cross-zone balancing.' })]
+    : [text({ en: 'Turn off cross-zone balancing.' })];
+}
+
+function selfAccess(cluster: Cluster, endpoint: OutsideBalancer): RunbookItem[] {
+  if (reachesItself(cluster, endpoint)) {
+    return [
+      text({
+        en: '`/etc/hosts` resolves the API name to the master’s own address: on the first master from the start, on the others after they have joined.',
+      }),
+    ];
+  }
+  switch (selfAccessProblem(cluster, endpoint)) {
+    case 'no-name':
+      return [
+        text({
+          en: '`/etc/hosts` cannot point masters to their own API server, because clients use an IP address, not a name.',
+        }),
+      ];
+    case 'other-port':
+      return [
+        text({
+          en: '`/etc/hosts` cannot point masters to their own API server, because the load balancer uses a different port.',
+        }),
+      ];
+    case undefined:
+      return [];
+  }
+}

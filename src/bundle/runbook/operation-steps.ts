@@ -1,0 +1,157 @@
+import { markdownCode, markdownText } from '../../format/markdown.ts';
+import type { Localized } from '../../design/model/message.ts';
+import { timerPath } from '../etcd/backup.ts';
+import { addressedMembers } from '../etcd/etcd.ts';
+import type { ExportContext } from '../exporter.ts';
+import { pathsOn } from '../files.ts';
+import { untilAllReady } from '../../design/site/nodes.ts';
+import { kubectl, onHost, untilReady } from '../../design/site/remote.ts';
+import { commands, isInstalled, text, type MakeStep, type RunbookItem } from './step.ts';
+
+export const backupStep: MakeStep = (context, written) => {
+  const hosts = context.site.hosts.filter((at) => pathsOn(at, written).has(timerPath));
+  if (hosts.length === 0) return undefined;
+  return {
+    title: { en: 'Backup' },
+    run: [
+      text({
+        en: 'Every day, a timer saves a snapshot to `/var/backups/etcd` on each member’s host. To copy it off the host, write the executable script `/etc/etcd/backup-copy` there. It gets the path of the snapshot as `$1`. Also back up `/etc/kubernetes/pki` of one master.',
+      }),
+      ...backupTargetItems(context),
+      commands(...hosts.map((at) => onHost(at, 'systemctl start etcd-backup.service'))),
+    ],
+    check: [commands(...hosts.map((at) => onHost(at, 'ls -l /var/backups/etcd')))],
+    undo: [
+      text({ en: 'Stops the timer. Existing snapshots are kept.' }),
+      commands(...hosts.map((at) => onHost(at, 'systemctl disable --now etcd-backup.timer'))),
+    ],
+  };
+};
+
+/** The backup destinations of the design, one line per cluster. */
+function backupTargetItems({ index }: ExportContext): RunbookItem[] {
+  return index.topology.etcdClusters.flatMap(({ name, backupTarget = '' }) => {
+    if (backupTarget.trim() === '') return [];
+    const [cluster, target] = [markdownText(name), markdownCode(backupTarget)];
+    return [
+      text(
+        {
+          en: 'Backup target of “{cluster}” in the design: {target}. The script must copy the snapshots there.',
+        },
+        { cluster, target },
+      ),
+    ];
+  });
+}
+
+/** What a drill on a kube-apiserver does besides the failover. */
+export const nodeOfStoppedMaster: Localized = {
+  en: 'While kube-apiserver is stopped on a master, its node becomes NotReady after about a minute, because the kubelet uses only this API server. By default, its pods move five minutes later.',
+};
+
+/** A failover drill: stops one component of each kind and compares the result with the design. */
+export const drillStep: MakeStep = ({ site, index }, written) => {
+  const port = index.topology.cluster.apiServerPort;
+  const guarded = site.loadBalancers.filter(
+    (at) =>
+      isInstalled(at, written) &&
+      written.some(({ path }) => path === `${at.folder}/etc/keepalived/keepalived.conf`),
+  );
+  const balancer = guarded.toSorted(
+    (a, b) => (b.loadBalancer?.priority ?? 0) - (a.loadBalancer?.priority ?? 0),
+  )[0];
+  const master = site.controlPlanes.at(-1);
+  const member = site.externalClusters.flatMap((each) => addressedMembers(each)).at(-1);
+  if (master === undefined) return undefined;
+  return {
+    title: { en: 'Drill' },
+    rehearsal: true,
+    run: [
+      text({
+        en: 'Run one drill at a time, easiest first, with `kubectl get --raw /readyz` in a loop next to it. Compare the result with Quorate’s prediction, and wait until everything is healthy before the next drill.',
+      }),
+      ...(balancer === undefined
+        ? []
+        : [
+            commands(
+              onHost(balancer, 'systemctl stop keepalived; sleep 30; systemctl start keepalived'),
+            ),
+          ]),
+      commands(
+        onHost(
+          master,
+          'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/; sleep 60; mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/',
+        ),
+      ),
+      ...(member === undefined
+        ? []
+        : [commands(onHost(member.at, 'systemctl stop etcd; sleep 60; systemctl start etcd'))]),
+      ...(written.some(({ path }) => path === 'docs/game-day.md')
+        ? [text({ en: '`docs/game-day.md` lists every drill with its expected result and time.' })]
+        : []),
+      text(nodeOfStoppedMaster),
+      text({ en: 'Then stop a whole host, and a whole zone if the design should survive that.' }),
+    ],
+    check: [
+      text({
+        en: 'After each drill, every node is Ready, the API returns `ok`, and everything you stopped is running again.',
+      }),
+      commands(onHost(master, untilReady(port)), untilAllReady(master)),
+    ],
+    undo: [
+      text({ en: 'Each command restarts what it stopped. If one was interrupted:' }),
+      commands(
+        ...(balancer === undefined ? [] : [onHost(balancer, 'systemctl start keepalived')]),
+        onHost(
+          master,
+          '[ ! -e /root/kube-apiserver.yaml ] || mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/',
+        ),
+        ...(member === undefined ? [] : [onHost(member.at, 'systemctl start etcd')]),
+      ),
+    ],
+  };
+};
+
+export const cleanUpStep: MakeStep = ({ site }, written) => {
+  const first = site.controlPlanes[0];
+  if (first === undefined) return undefined;
+  const hasKeys = written.some(({ path }) => path === 'pki/gen-certs.sh');
+  return {
+    title: { en: 'Clean up' },
+    run: [
+      text({
+        en: 'Tokens and uploaded certificates expire after two hours. This removes them now.',
+      }),
+      commands(
+        onHost(
+          first,
+          'kubeadm token list | grep -v "<forever>" | grep -Eo "^[a-z0-9]{6}[.][a-z0-9]{16}" | xargs -r kubeadm token delete',
+        ),
+        onHost(first, `${kubectl} -n kube-system delete secret --ignore-not-found kubeadm-certs`),
+      ),
+      ...(hasKeys
+        ? [
+            text({
+              en: 'Store the CA keys offline, then delete `pki/out` and the private keys under `hosts/` on this machine.',
+            }),
+          ]
+        : []),
+    ],
+    check: [
+      text(
+        hasKeys
+          ? { en: 'The secret is gone, and no private key is left on this machine.' }
+          : { en: 'The secret is gone.' },
+      ),
+      commands(
+        onHost(first, `${kubectl} -n kube-system get secret --ignore-not-found kubeadm-certs`),
+        ...(hasKeys ? ["find . -name '*.key'"] : []),
+      ),
+    ],
+    undo: [
+      text({
+        en: 'Not needed. `join-values.sh` creates new tokens and a new certificate key whenever a host joins.',
+      }),
+    ],
+  };
+};

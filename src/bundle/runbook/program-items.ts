@@ -1,0 +1,12 @@
+import { installPrograms } from '../../design/site/programs.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import type { ExportContext } from '../exporter.ts';
+import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { commands, type RunbookItem } from './step.ts';
+
+/** How to install containerd and the programs of Kubernetes on masters and workers. */
+export function programItems({ index }: ExportContext, hosts: readonly SiteHost[]): RunbookItem[] {
+  const { tag } = kubernetesRelease(index.topology.cluster);
+  const { text, command } = installPrograms(tag.slice(1), hosts);
+  return [{ text }, commands(command)];
+}

@@ -1,0 +1,28 @@
+import { markdownCode } from '../../format/markdown.ts';
+import { copyImages, endpointImages, fullRegistry } from '../../design/site/images.ts';
+import type { ExportContext } from '../exporter.ts';
+import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { installsFlannel, networkImages } from './network-step.ts';
+import { commands, text, type RunbookItem } from './step.ts';
+
+/** How the images get into the registry of the design. */
+export function registryItems({ index, site }: ExportContext): RunbookItem[] {
+  const { cluster, endpoints } = index.topology;
+  const registry = fullRegistry(cluster);
+  if (registry === undefined || site.controlPlanes.length === 0) return [];
+  const { tag } = kubernetesRelease(cluster);
+  return [
+    text(
+      {
+        en: 'Copy the images to {registry}, unless it has them already. This needs Internet access, kubeadm {version} and `skopeo`. If the registry requires it, log in first with `skopeo login`.',
+      },
+      { registry: markdownCode(registry), version: tag.slice(1) },
+    ),
+    commands(
+      copyImages(registry, tag, [
+        ...endpointImages(endpoints),
+        ...(installsFlannel(cluster) ? [networkImages] : []),
+      ]),
+    ),
+  ];
+}

@@ -1,0 +1,46 @@
+import type { Localized } from '../../design/model/message.ts';
+import type { BundleFile, ExportContext } from '../exporter.ts';
+import { fileAt } from '../files.ts';
+import { kubeadmFolder } from '../../design/site/remote.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import type { Item as RunbookItem, Step } from '../../design/site/step.ts';
+
+export {
+  asking,
+  byHand,
+  commands,
+  text,
+  type Item as RunbookItem,
+} from '../../design/site/step.ts';
+
+export interface RunbookStep extends Step {
+  /** When an operator needs it, for the table at the start. Steps that come in turn have none. */
+  readonly when?: Localized;
+  /** It disturbs a working cluster, so `setup.sh` leaves it out. */
+  readonly rehearsal?: true;
+}
+
+/** Creates a step. Undefined if the design does not need it. */
+export type MakeStep = (
+  context: ExportContext,
+  written: readonly BundleFile[],
+) => RunbookStep | undefined;
+
+/** What an operator can see, each with what to do. */
+export const list = (...items: readonly RunbookItem[]): RunbookItem => ({
+  list: items.flatMap((item) => ('text' in item ? item.text : [])),
+});
+
+/** The master that initialises, if its files were written. */
+export function firstMaster(
+  { site }: ExportContext,
+  written: readonly BundleFile[],
+): SiteHost | undefined {
+  const at = site.controlPlanes[0];
+  const init = at && written.some(({ path }) => path === `${at.folder}${kubeadmFolder}/init.yaml`);
+  return init === true ? at : undefined;
+}
+
+export function isInstalled(at: SiteHost, written: readonly BundleFile[]): boolean {
+  return fileAt(`${at.folder}/install.sh`, written) !== undefined;
+}

@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { topology } from '../../testing/topology-builder.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { Language } from '../../design/model/message.ts';
+import type { Waiver } from '../../design/model/topology.ts';
+import { waiversSection } from './waivers-section.ts';
+
+function section(language: Language, ...waivers: Waiver[]): string {
+  const design = topology()
+    .stacked(1)
+    .with((document) => document.checks.waivers.push(...waivers))
+    .build();
+  return waiversSection(indexTopology(design), language).join('\n\n');
+}
+
+const single: Waiver = { rule: 'etcd/single-member', severity: 'off', reason: 'A lab' };
+
+describe('waiversSection', () => {
+  it('is empty without waivers', () => {
+    expect(section('en')).toBe('');
+  });
+
+  it('lists rule, element, severity and reason in both languages', () => {
+    const waivers: Waiver[] = [
+      single,
+      { rule: 'etcd/no-backup', element: 'etcd', severity: 'info', reason: 'Rebuilt each night' },
+      { rule: 'network/dhcp', element: 'network', severity: 'warning', reason: 'Reserved' },
+      { rule: 'lb/gone', element: 'gone', severity: 'error', reason: 'Was here' },
+    ];
+    expect(section('en', ...waivers)).toBe(
+      [
+        '## Waivers',
+        'The design deviates from these rules on purpose.',
+        [
+          '| Rule | Applies to | Severity | Reason |',
+          '| --- | --- | --- | --- |',
+          '| `etcd/single-member` | all problems from this rule | Off | A lab |',
+          '| `etcd/no-backup` | etcd | Note | Rebuilt each night |',
+          '| `network/dhcp` | network settings | Warning | Reserved |',
+          '| `lb/gone` | `gone` | Error | Was here |',
+        ].join('\n'),
+      ].join('\n\n'),
+    );
+    expect(section('zh', single)).toContain(
+      '| `etcd/single-member` | 其发现的全部问题 | 关闭 | A lab |',
+    );
+  });
+
+  it('does not let user text become markup', () => {
+    const reason = '<img src=x onerror=alert(1)> | [x](javascript:alert(1))\n# no heading';
+    const text = section('en', { rule: '`x` | y', severity: 'off', reason });
+    expect(text).not.toMatch(/<img|(?<!\\)\]\(javascript|^#\s*no heading/m);
+    expect(
+      text
+        .split('\n')
+        .at(-1)
+        ?.match(/(?<!\\)\|/g),
+    ).toHaveLength(5);
+  });
+});

@@ -1,0 +1,127 @@
+import type { Component, EtcdCluster, Link, Topology } from '../design/model/topology.ts';
+import { message } from '../design/model/message.ts';
+import { isOutsideBalancer } from '../design/model/outside-balancer.ts';
+import { addEndpoint } from './steps/add-endpoint.ts';
+import { addEtcdMember } from './steps/add-etcd-member.ts';
+import { addLoadBalancer } from './steps/add-load-balancer.ts';
+import { addMaster } from './steps/add-master.ts';
+import { addWorkers } from './steps/add-workers.ts';
+import { installFiles } from './steps/install-files.ts';
+import { switchEtcd } from './steps/switch-etcd.ts';
+import type { Draft } from './draft.ts';
+import { holdersOf, withArrivals, without, withLinks } from './evolve.ts';
+import { filesDesign } from './files-design.ts';
+import { isFree, leaveAsWorker, workersInTheWay } from './host-roles.ts';
+import { missing } from './hosts.ts';
+import { mainCluster } from './same-things.ts';
+
+/**
+ * Adds everything that the target design has on some hosts and the running design lacks: load
+ * balancers, endpoints, external etcd members, masters and workers.
+ */
+export function addAll(draft: Draft, isMeant: (host: string) => boolean): void {
+  const free = new Set(
+    draft.goal.hosts.flatMap(({ id }) => (isMeant(id) && isFree(draft, id) ? [id] : [])),
+  );
+  const meant = <T extends Component>(components: readonly T[]): readonly T[] =>
+    components.filter(({ host }) => free.has(host));
+  const arriving = meant(draft.goal.components.filter(({ id }) => !draft.index.components.has(id)));
+  const coming = arriving.map(({ id }) => id);
+  // Nodes would use new proxies at once. They get them when the clients move.
+  const waysIn = draft.goal.endpoints.filter(
+    ({ id, kind }) => !draft.index.endpoints.has(id) && kind !== 'node-proxy',
+  );
+  if (coming.length === 0 && waysIn.length === 0) return;
+  const all = [...coming, ...waysIn.map(({ id }) => id)];
+  const promoted = [...free].flatMap((host) => workersInTheWay(draft, host));
+  const withAll = (): Topology =>
+    filesDesign(draft, withArrivals(without(draft.now, draft.goal, promoted), draft.goal, all));
+  let files = withAll();
+  const workersOnly = waysIn.length === 0 && arriving.every(({ kind }) => kind === 'worker');
+  // A VIP is added together with its first load balancer or master. A load balancer outside has
+  // its own step.
+  const atOnce = waysIn.filter((endpoint) => {
+    const holders = holdersOf(endpoint);
+    const isHeld = holders.some((id) => draft.index.components.has(id));
+    return endpoint.kind === 'vip' ? isHeld || holders.length === 0 : holders.length === 0;
+  });
+  installFiles(
+    draft,
+    message({ en: 'Prepare the existing hosts for the new ones' }),
+    files,
+    withArrivals(
+      draft.now,
+      draft.goal,
+      atOnce.flatMap(({ id, kind }) => (kind === 'cloud-lb' || kind === 'external-lb' ? [] : [id])),
+    ),
+    // Only the masters' firewalls list new workers, which join through them.
+    workersOnly ? ({ controlPlane }) => controlPlane !== undefined : undefined,
+  );
+  const masters = meant(missing(draft, 'control-plane'));
+  const withMaster = new Set(masters.map(({ host }) => host));
+  for (const balancer of meant(missing(draft, 'load-balancer'))) {
+    if (!withMaster.has(balancer.host)) addLoadBalancer(draft, balancer, files);
+  }
+  for (const member of meant(missing(draft, 'etcd'))) {
+    if (!draft.pods.has(member.id)) addEtcdMember(draft, member, files);
+  }
+  if (leaveStackedEtcd(draft) && masters.length > 0) {
+    files = withAll();
+    installFiles(
+      draft,
+      message({ en: 'Tell kubeadm about the external etcd' }),
+      files,
+      draft.now,
+      ({ controlPlane }) => controlPlane !== undefined,
+    );
+  }
+  // kubeadm would add a stacked member for a master that joins before.
+  for (const master of leavesStackedEtcd(draft) ? [] : masters) {
+    leaveAsWorker(draft, master.host);
+    if (!draft.index.components.has(master.id)) addMaster(draft, master, files);
+  }
+  for (const endpoint of waysIn) {
+    if (endpoint.kind === 'kube-vip' || isOutsideBalancer(endpoint)) {
+      addEndpoint(draft, endpoint, files);
+    }
+  }
+  const workers = meant(missing(draft, 'worker'));
+  if (workers.length > 0) addWorkers(draft, workers, files);
+}
+
+/**
+ * Switches the masters to the external etcd if it replaces the stacked one, because masters that
+ * join from now on use it.
+ */
+function leaveStackedEtcd(draft: Draft): boolean {
+  const [now, goal] = [mainCluster(draft.now), mainCluster(draft.goal)];
+  if (now === undefined || goal === undefined || !leavesStackedEtcd(draft)) return false;
+  const known = new Set(now.members.map(({ component }) => component));
+  if (!goal.members.every(({ component }) => known.has(component))) return false;
+  const etcdClusters = draft.now.etcdClusters.map((cluster) =>
+    cluster.id === now.id ? { ...cluster, placement: 'external' as const } : cluster,
+  );
+  const external = withLinks(
+    { ...draft.now, etcdClusters },
+    draft.goal,
+    ({ kind }) => kind === 'stores-in',
+  );
+  switchEtcd(draft, {
+    ...external,
+    links: [...external.links, ...etcdOfMastersThatGo(external, now)],
+  });
+  return true;
+}
+
+/** Whether the masters still use the stacked etcd that an external one will replace. */
+function leavesStackedEtcd({ now, goal }: Draft): boolean {
+  return mainCluster(now)?.placement === 'stacked' && mainCluster(goal)?.placement === 'external';
+}
+
+/** Returns links for masters that leave later. Until then, they also use the external etcd. */
+function etcdOfMastersThatGo({ components, links }: Topology, { id: to }: EtcdCluster): Link[] {
+  const linked = new Set(links.flatMap(({ kind, from }) => (kind === 'stores-in' ? [from] : [])));
+  return components
+    .filter(({ id, kind }) => kind === 'control-plane' && !linked.has(id))
+    .map(({ id: from }) => ({ kind: 'stores-in', id: `${from}-stores-in-${to}`, from, to }));
+}

@@ -1,0 +1,110 @@
+import type { ApiState, EtcdState } from '../verdict/analysis/verdict.ts';
+import type { Message } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
+import type { Commands, Step, Text } from '../design/site/step.ts';
+
+export { commands, text as say } from '../design/site/step.ts';
+
+/** A paragraph in which text between backquotes is code, or shell commands. */
+export type PlanItem = Text | Commands;
+
+/** The state of the cluster at one moment of the plan, from an analysis of the design then. */
+export interface ClusterHealth {
+  readonly api: ApiState;
+  /** The etcd cluster that the masters use. Null if there is none. */
+  readonly etcd: EtcdState | null;
+  /** Number of etcd members that can still fail. Negative if the quorum is lost. */
+  readonly spareMembers: number;
+  /** Ids of the hosts whose failure would take the API down at this moment. */
+  readonly critical: readonly string[];
+}
+
+/** The kinds of change, each a file of `changes/`. */
+export type ChangeKind =
+  | 'prepare'
+  | 'remove-dead-host'
+  | 'change-package-source'
+  | 'remove-firewall'
+  | 'install-files'
+  | 'renew-names'
+  | 'add-endpoint'
+  | 'add-load-balancer'
+  | 'add-etcd-member'
+  | 'add-master'
+  | 'switch-etcd'
+  | 'move-clients'
+  | 'carry-host'
+  | 'add-workers'
+  | 'upgrade-etcd'
+  | 'upgrade-kubernetes'
+  | 'restart-etcd'
+  | 'restart-masters'
+  | 'prepare-keys'
+  | 'encrypt-secrets'
+  | 'decrypt-secrets'
+  | 'remove-master'
+  | 'remove-etcd-member'
+  | 'remove-load-balancer'
+  | 'remove-workers'
+  | 'remove-endpoint';
+
+export interface ChangeStep extends Step {
+  readonly kind: ChangeKind;
+  readonly title: Message;
+  /** Ids of the hosts that it changes. */
+  readonly hosts: readonly string[];
+  /** Instructions, in order. `run`, `check` and `undo` are never empty. */
+  readonly run: readonly PlanItem[];
+  readonly check: readonly PlanItem[];
+  readonly undo: readonly PlanItem[];
+  /** The worst moment of the step. */
+  readonly during: ClusterHealth;
+  readonly after: ClusterHealth;
+  /** Warnings to read before the step. */
+  readonly warnings: readonly Message[];
+  /** Whether clients lose the API temporarily or permanently. */
+  readonly losesApi: boolean;
+  /** Whether only a snapshot can restore the previous state. */
+  readonly noReturn: boolean;
+  /** The design as it runs after the step. */
+  readonly topology: Topology;
+}
+
+/** Files that steps install: the bundle of a design, in its own folder. */
+export interface PlanFiles {
+  /** `files-1`, as the commands call it. */
+  readonly folder: string;
+  readonly topology: Topology;
+}
+
+/** A part of the target design that the plan cannot reach, with the reason and an alternative. */
+export interface Obstacle {
+  readonly message: Message;
+}
+
+export interface ChangePlan {
+  /** Before the first step. */
+  readonly start: ClusterHealth;
+  readonly steps: readonly ChangeStep[];
+  readonly files: readonly PlanFiles[];
+  /** Changes that are impossible on the running cluster. The steps leave them out. */
+  readonly obstacles: readonly Obstacle[];
+  /** Assumptions of the plan. */
+  readonly notes: readonly Message[];
+  /** The result of the steps: the target design without the obstacles. */
+  readonly goal: Topology;
+}
+
+/** An error of the target design, or of files that a step installs on the way. */
+export interface PlanProblem {
+  /** Id of the rule that reports it. */
+  readonly rule: string;
+  readonly message: Message;
+  /** The folder with the files. Absent if the target design has the problem. */
+  readonly folder?: string;
+}
+
+/** A plan with the errors that its steps would bring to the hosts. */
+export interface CheckedPlan extends ChangePlan {
+  readonly problems: readonly PlanProblem[];
+}

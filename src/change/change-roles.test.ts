@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import { castDesign, type Role } from '../testing/cast-design.ts';
+import { planned } from '../testing/planned.ts';
+import { replayPlan } from '../testing/replay-plan.ts';
+
+const [M, W, E, L] = ['master', 'worker', 'etcd', 'balancer'] as const;
+const LW = 'balancing worker';
+const none = undefined;
+
+type Roles = readonly (Role | undefined)[];
+
+it.each<[string, Roles, Roles]>([
+  ['a worker and a master', [M, M, M, W, W, L], [M, M, M, M, W, L]],
+  ['two workers and masters at once', [M, W, W, W, L, L], [M, M, M, W, L, L]],
+  ['a master and a worker, swapped', [M, M, M, W, L, L], [M, M, W, M, L, L]],
+  ['a master and an external etcd member', [M, M, M, E, E, E, L], [M, M, E, E, E, E, L]],
+  ['a master and an external etcd member, swapped', [M, M, M, E, E, E, L], [M, M, E, M, E, E, L]],
+  ['a load balancer and a master', [M, W, W, L, L, L], [M, W, W, M, L, L]],
+  ['a worker beside a load balancer and a master', [M, LW, L, W], [M, M, L, LW]],
+])('%s: the host gives up its old role first, in both directions', (_, one, other) => {
+  for (const [from, to] of [
+    [castDesign(one), castDesign(other)],
+    [castDesign(other), castDesign(one)],
+  ] as const) {
+    const { plan, obstacles } = planned(from, to);
+    expect(obstacles).toEqual([]);
+    expect(plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
+    expect(replayPlan(from, plan)).toEqual([]);
+  }
+});
+
+it('drains and resets a worker right before it joins as a master', () => {
+  const { titles, steps } = planned(castDesign([M, W, W, L]), castDesign([M, M, M, L]));
+  expect(titles.slice(2)).toEqual([
+    'Remove 1 worker',
+    'Add master host-2',
+    'Remove 1 worker',
+    'Add master host-3',
+  ]);
+  expect(steps('remove-workers')[0]?.run).toMatch(/drain .*host-2 && .*delete node.*kubeadm reset/);
+});
+
+it('lets a former master join again as a worker', () => {
+  const { titles } = planned(castDesign([M, M, M, L]), castDesign([M, W, W, L]));
+  expect(titles.slice(1, 3)).toEqual(['Remove master host-2', 'Remove master host-3']);
+  expect(titles).toContain('Add 2 workers');
+});
+
+it('moves a member from the pod of a master to a service, before the masters use it', () => {
+  const from = castDesign([M, M, M, none, none, L]);
+  const { plan, titles } = planned(from, castDesign([M, M, E, E, E, L]));
+  const [left, came, used] = [
+    'Remove master host-3',
+    'Add etcd member e-3',
+    'Move the masters',
+  ].map((start) => titles.findIndex((title) => title.startsWith(start)));
+  expect([left, came, used]).toEqual([left, came, used].toSorted((a = 0, b = 0) => a - b));
+  expect(replayPlan(from, plan)).toEqual([]);
+});
+
+it('keeps the data of an etcd service when kubeadm resets its host', () => {
+  const { steps } = planned(castDesign([M, M, E, E, E, L]), castDesign([M, E, E, E, E, L]));
+  expect(steps('remove-master')[0]?.run).toContain(
+    'kubeadm reset -f --skip-phases=remove-etcd-member',
+  );
+});
+
+it('says which hosts cannot change, and does not pretend that they have', () => {
+  const [from, to] = [castDesign([M, L]), castDesign([M, L])];
+  to.etcdClusters[0]!.placement = 'external';
+  to.links.push({ kind: 'stores-in', id: 'm1-etcd', from: 'm1', to: 'etcd' });
+  const { plan, obstacles } = planned(from, to);
+  expect(obstacles).toEqual([expect.stringMatching(/^host-1 cannot change now/)]);
+  expect(plan.goal.etcdClusters[0]?.placement).toBe('stacked');
+});

@@ -1,0 +1,56 @@
+import { elementsOfKind, relevantElements } from '../verdict/analysis/elements.ts';
+import { ScenarioEvaluator } from '../verdict/analysis/evaluate.ts';
+import { planOf } from '../verdict/analysis/structure/plan.ts';
+import type { ClusterState } from '../verdict/analysis/verdict.ts';
+import type { TopologyIndex } from '../design/graph/topology-index.ts';
+import type { ClusterHealth } from './change-plan.ts';
+import { mainCluster } from './same-things.ts';
+
+/** Asks the analysis about one design, again and again. */
+export class Assessor {
+  readonly #judge: ScenarioEvaluator;
+  readonly #hosts: readonly string[];
+  readonly #cluster: string | undefined;
+
+  constructor(index: TopologyIndex) {
+    const plan = planOf(index);
+    this.#judge = new ScenarioEvaluator(plan, relevantElements(plan));
+    this.#hosts = elementsOfKind(plan, 'host');
+    this.#cluster = mainCluster(index.topology)?.id;
+  }
+
+  state(away: readonly string[]): ClusterState {
+    return this.#judge.state(away);
+  }
+
+  /** @param away ids of what is down at that moment */
+  standing(away: readonly string[]): ClusterHealth {
+    const state = this.state(away);
+    const etcd = state.etcd.find(({ cluster }) => cluster === this.#cluster) ?? null;
+    const answers = state.api !== 'unavailable';
+    return {
+      api: state.api,
+      etcd,
+      spareMembers: etcd === null ? 0 : etcd.up - etcd.quorumSize,
+      critical: answers
+        ? this.#hosts.filter(
+            (host) => !away.includes(host) && this.state([...away, host]).api === 'unavailable',
+          )
+        : [],
+    };
+  }
+
+  /**
+   * Returns the worst of several moments: one without the API, otherwise the one with the lowest
+   * etcd failure tolerance.
+   */
+  worst(moments: readonly (readonly string[])[]): ClusterHealth {
+    const badness = ({ api, spareMembers, critical }: ClusterHealth): number =>
+      (api === 'unavailable' ? 1e9 : 0) - spareMembers * 1e5 + critical.length;
+    const [first, ...others] = moments.map((away) => this.standing(away));
+    return others.reduce(
+      (worst, each) => (badness(each) > badness(worst) ? each : worst),
+      first ?? this.standing([]),
+    );
+  }
+}

@@ -1,0 +1,76 @@
+import { domainChain, indexTopology } from '../design/graph/topology-index.ts';
+import type {
+  Cluster,
+  Component,
+  Endpoint,
+  EtcdCluster,
+  Host,
+  Topology,
+} from '../design/model/topology.ts';
+import { settingsWith } from './settings.ts';
+
+/**
+ * Returns the running design with all parts of the target design that need no change on a host:
+ * names of domains, hardware facts, assumptions, checks and the layout. Hosts keep their locations.
+ */
+export function withDescriptiveChanges(now: Topology, goal: Topology): Topology {
+  const hosts = new Map(goal.hosts.map((host) => [host.id, host]));
+  const index = indexTopology(goal);
+  const placesOf = ({ failureDomain }: Host): string[] =>
+    domainChain(index, failureDomain).map(({ id }) => id);
+  const places = new Set(goal.failureDomains.map(({ id }) => id));
+  const cluster: Record<string, unknown> = { ...goal.cluster };
+  for (const key of settingsWith('running')) {
+    delete cluster[key];
+    if (now.cluster[key] !== undefined) cluster[key] = now.cluster[key];
+  }
+  return {
+    ...goal,
+    cluster: cluster as Cluster,
+    failureDomains: [
+      ...goal.failureDomains,
+      ...now.failureDomains.filter(({ id }) => !places.has(id)),
+    ],
+    hosts: now.hosts.map((host) => {
+      const wanted = hosts.get(host.id) ?? host;
+      const { failureDomain } = host;
+      // A domain that was missing before, or a rack in the same zone, is not another location.
+      if (failureDomain === undefined || placesOf(wanted).includes(failureDomain)) return wanted;
+      return { ...wanted, failureDomain };
+    }),
+    components: told(now.components, goal.components),
+    etcdClusters: now.etcdClusters.map((cluster) => {
+      const wanted = goal.etcdClusters.find(({ id }) => id === cluster.id);
+      return wanted === undefined ? cluster : { ...wanted, ...runningEtcd(cluster) };
+    }),
+    endpoints: told(now.endpoints, goal.endpoints),
+    links: now.links,
+  };
+}
+
+/** Returns the settings that affect a running etcd cluster, and its members. */
+function runningEtcd(cluster: EtcdCluster) {
+  const { placement, version, members, options } = cluster;
+  const { heartbeatInterval, electionTimeout, quotaBackendBytes } = cluster;
+  return {
+    placement,
+    version,
+    members,
+    options,
+    heartbeatInterval,
+    electionTimeout,
+    quotaBackendBytes,
+  };
+}
+
+/** Returns the running elements with their names and availabilities from the target design. */
+function told<T extends Component | Endpoint>(now: readonly T[], goal: readonly T[]): T[] {
+  const wanted = new Map(goal.map((element) => [element.id, element]));
+  return now.map((element) => {
+    const other = wanted.get(element.id);
+    if (other === undefined) return element;
+    const renamed: T = { ...element, name: other.name };
+    delete (renamed as { availability?: number }).availability;
+    return 'availability' in other ? { ...renamed, availability: other.availability } : renamed;
+  });
+}

@@ -1,0 +1,161 @@
+import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
+import type { Message } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
+import type { ChangeStep, PlanFiles, ClusterHealth } from './change-plan.ts';
+import { withoutEmptyPlaces } from './evolve.ts';
+import { Assessor } from './cluster-health.ts';
+import { takesApiAway, warningsOf } from './warnings.ts';
+
+/** A step without the states of the cluster, which the analysis adds. */
+export interface StepDraft extends Pick<
+  ChangeStep,
+  'kind' | 'title' | 'hosts' | 'run' | 'check' | 'undo'
+> {
+  /** The design after the step. Absent if it does not change. */
+  readonly after?: Topology;
+  /** For each critical moment of the step, the ids of everything that is down. */
+  readonly away?: readonly (readonly string[])[];
+  readonly warnings?: readonly Message[];
+  readonly noReturn?: boolean;
+  /** Whether clients lose the API although the design would still be available. */
+  readonly losesApi?: boolean;
+}
+
+/** Collects the steps of a plan, and the running design after them. */
+export class Draft {
+  readonly goal: Topology;
+  readonly start: ClusterHealth;
+  readonly steps: ChangeStep[] = [];
+  readonly files: PlanFiles[] = [];
+  /** The design whose files all hosts have. Workers do not matter to it. */
+  filesOnHosts: Topology;
+  /** Addresses, or else names, of lost hosts. Their successors may have the same ones. */
+  readonly lostAddresses: ReadonlySet<string>;
+  /** etcd members that kubeadm runs as pods. All others run as services. */
+  readonly pods: ReadonlySet<string>;
+  readonly #end: ClusterHealth;
+  readonly #dead: ReadonlySet<string>;
+  #index: TopologyIndex;
+  #assessor: Assessor;
+  #site: Site;
+
+  constructor(from: Topology, goal: Topology, dead: ReadonlySet<string>) {
+    this.goal = goal;
+    this.filesOnHosts = from;
+    this.#dead = dead;
+    this.#index = indexTopology(from);
+    this.#assessor = new Assessor(this.#index);
+    this.#site = buildSite(this.#index);
+    this.lostAddresses = new Set(
+      this.dead.flatMap((id) => this.at(id) ?? []).map(({ address, name }) => address ?? name),
+    );
+    this.start = this.#assessor.standing(this.dead);
+    const end = indexTopology(goal);
+    this.pods = new Set([...podMembers(this.#index), ...podMembers(end)]);
+    this.#end = new Assessor(end).standing([]);
+  }
+
+  get now(): Topology {
+    return this.#index.topology;
+  }
+
+  /** How many masters could answer now. */
+  get usableMasters(): number {
+    return this.#assessor.state(this.dead).usableControlPlanes.length;
+  }
+
+  /** Whether the API would be available in another design. */
+  wouldServe(topology: Topology): boolean {
+    return new Assessor(indexTopology(topology)).state(this.dead).api !== 'unavailable';
+  }
+
+  get index(): TopologyIndex {
+    return this.#index;
+  }
+
+  /** Ids of permanently lost hosts that still belong to the cluster. */
+  get dead(): readonly string[] {
+    return [...this.#dead].filter((id) => this.#index.hosts.has(id));
+  }
+
+  isDead(host: string): boolean {
+    return this.#dead.has(host);
+  }
+
+  /** Returns a host in the form that commands need, from the current design. */
+  at(host: string): SiteHost | undefined {
+    return this.#site.hostById.get(host);
+  }
+
+  get site(): Site {
+    return this.#site;
+  }
+
+  add({
+    after,
+    away = [],
+    warnings = [],
+    noReturn = false,
+    losesApi = false,
+    ...step
+  }: StepDraft): void {
+    const before = this.#assessor;
+    const moments = away.map((each) => [...this.dead, ...each]);
+    if (after !== undefined) this.#become(after);
+    const standing = this.#assessor.standing(this.dead);
+    // The moments are evaluated on the design before the step. If the API is unavailable only after
+    // the step, that state is the worst one.
+    const worst = moments.length === 0 ? standing : before.worst(moments);
+    const during = worst.api === 'unavailable' || standing.api !== 'unavailable' ? worst : standing;
+    this.steps.push({
+      ...step,
+      during,
+      after: standing,
+      losesApi: losesApi || takesApiAway(this.start, during),
+      noReturn,
+      warnings: [
+        ...warningsOf(this.#index, {
+          during,
+          after: standing,
+          start: this.start,
+          end: this.#end,
+          inTurns: moments.length > 1,
+        }),
+        ...warnings,
+      ],
+      topology: this.now,
+    });
+  }
+
+  /** Adopts changes that need no step: names, positions and hardware facts. */
+  adoptUnplannedChanges(topology: Topology): void {
+    this.#become(topology);
+  }
+
+  /** The folder that the files of a design are in, ended by a slash. */
+  folderOf(topology: Topology): string {
+    const known = this.files.find((files) => files.topology === topology);
+    if (known !== undefined) return `${known.folder}/`;
+    const folder = `files-${this.files.length + 1}`;
+    this.files.push({ folder, topology });
+    return `${folder}/`;
+  }
+
+  #become(topology: Topology): void {
+    this.#index = indexTopology(withoutEmptyPlaces(topology, this.goal));
+    this.#assessor = new Assessor(this.#index);
+    this.#site = buildSite(this.#index);
+  }
+}
+
+function podMembers({ topology, componentsOnHost, components }: TopologyIndex): string[] {
+  return topology.etcdClusters.flatMap(({ placement, members }) =>
+    placement === 'external'
+      ? []
+      : members.flatMap(({ component }) => {
+          const beside = componentsOnHost.get(components.get(component)?.host ?? '') ?? [];
+          return beside.some(({ kind }) => kind === 'control-plane') ? [component] : [];
+        }),
+  );
+}

@@ -1,0 +1,215 @@
+import { remove } from '../design/commands/remove.ts';
+import { domainChain, indexTopology } from '../design/graph/topology-index.ts';
+import { locationsOf } from '../design/model/outside-balancer.ts';
+import type { Component, Endpoint, EtcdCluster, Link, Topology } from '../design/model/topology.ts';
+
+/**
+ * This file has the intermediate designs between the running and the target design. Elements that
+ * stay have the same id in both. Every function returns a valid design that could run.
+ */
+
+type HasId = { readonly id: string };
+
+/** Returns the load balancers or masters that may hold a VIP. */
+export function holdersOf(endpoint: Endpoint | undefined): readonly string[] {
+  return endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip' ? endpoint.members : [];
+}
+
+/**
+ * Adds components and endpoints of the target design, with their hosts, memberships and links to
+ * existing elements. A VIP is added with its first load balancer.
+ */
+export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<string>): Topology {
+  const ids = new Set(arriving);
+  for (const endpoint of goal.endpoints) {
+    if (endpoint.kind === 'vip' && endpoint.members.some((id) => ids.has(id))) ids.add(endpoint.id);
+  }
+  const components = join(now.components, goal.components, ids);
+  const there = new Set(components.map(({ id }) => id));
+  const hosts = new Set(components.map(({ host }) => host));
+  const present = (all: readonly string[], members: readonly string[]): string[] => [
+    ...all.filter((id) => there.has(id)),
+    ...members.filter((id) => ids.has(id) && there.has(id) && !all.includes(id)),
+  ];
+  const endpoints = join(now.endpoints, goal.endpoints, ids).map((endpoint) => {
+    if (endpoint.kind !== 'vip' && endpoint.kind !== 'kube-vip') return endpoint;
+    const wanted = goal.endpoints.find(({ id }) => id === endpoint.id);
+    const isNew = !now.endpoints.includes(endpoint);
+    return {
+      ...endpoint,
+      members: isNew
+        ? endpoint.members.filter((id) => there.has(id))
+        : present(endpoint.members, holdersOf(wanted)),
+    };
+  });
+  const ends = new Set([...there, ...endpoints.map(({ id }) => id)]);
+  const etcdClusters = withMembers(now.etcdClusters, goal.etcdClusters, ids);
+  for (const { id } of etcdClusters) ends.add(id);
+  return {
+    ...now,
+    hosts: join(now.hosts, goal.hosts, hosts),
+    components,
+    etcdClusters,
+    endpoints,
+    links: [
+      ...join(
+        now.links,
+        goal.links,
+        new Set(
+          goal.links
+            .filter(
+              ({ from, to }) => ends.has(from) && ends.has(to) && (ids.has(from) || ids.has(to)),
+            )
+            .map(({ id }) => id),
+        ),
+      ),
+      ...betweenOldAndNew(now, goal, ids),
+    ],
+  };
+}
+
+/**
+ * Returns temporary links while old and new hosts coexist: from new load balancers to old masters,
+ * and from old endpoints and load balancers to new masters. Neither design contains these links.
+ */
+function betweenOldAndNew(now: Topology, goal: Topology, ids: ReadonlySet<string>): Link[] {
+  const wanted = new Set([...goal.components, ...goal.endpoints].map(({ id }) => id));
+  const there = new Set(now.components.map(({ id }) => id));
+  const isMaster = ({ kind }: Component): boolean => kind === 'control-plane';
+  const goes = ({ id }: HasId): boolean => !wanted.has(id);
+  const comes = ({ id }: HasId): boolean => ids.has(id) && !there.has(id);
+  const leading = new Set(
+    now.links.flatMap(({ kind, from }) => (kind === 'forwards' ? [from] : [])),
+  );
+  const oldWays = [...now.components, ...now.endpoints].filter(
+    (each) => goes(each) && leading.has(each.id),
+  );
+  const newWays = goal.components.filter((each) => each.kind === 'load-balancer' && comes(each));
+  const oldMasters = now.components.filter((each) => isMaster(each) && goes(each));
+  const newMasters = goal.components.filter((each) => isMaster(each) && comes(each));
+  const lead = (ways: readonly HasId[], masters: readonly HasId[]): Link[] =>
+    ways.flatMap(({ id: from }) =>
+      masters.map(({ id: to }): Link => ({
+        kind: 'forwards',
+        id: `${from}-to-${to}`,
+        from,
+        to,
+        mode: 'active',
+      })),
+    );
+  return [...lead(newWays, oldMasters), ...lead(oldWays, newMasters)];
+}
+
+function withMembers(
+  now: readonly EtcdCluster[],
+  goal: readonly EtcdCluster[],
+  ids: ReadonlySet<string>,
+): EtcdCluster[] {
+  const arriving = ({ members }: EtcdCluster): EtcdCluster['members'] =>
+    members.filter(({ component }) => ids.has(component));
+  const known = new Set(now.map(({ id }) => id));
+  return [
+    ...now.map((cluster) => {
+      const wanted = goal.find(({ id }) => id === cluster.id);
+      const more = wanted === undefined ? [] : arriving(wanted);
+      return more.length === 0 ? cluster : { ...cluster, members: [...cluster.members, ...more] };
+    }),
+    ...goal
+      .filter((cluster) => !known.has(cluster.id) && arriving(cluster).length > 0)
+      .map((cluster) => ({ ...cluster, members: arriving(cluster) })),
+  ];
+}
+
+/** Returns the first list, plus those elements of the second list that have one of the ids. */
+function join<T extends HasId>(
+  now: readonly T[],
+  goal: readonly T[],
+  ids: ReadonlySet<string>,
+): T[] {
+  const known = new Set(now.map(({ id }) => id));
+  return [...now, ...goal.filter(({ id }) => ids.has(id) && !known.has(id))];
+}
+
+/**
+ * Removes elements. Also removes hosts without components and VIPs without members, if the target
+ * design does not have them.
+ */
+export function without(now: Topology, goal: Topology, leaving: readonly string[]): Topology {
+  const there = new Set(
+    [now.components, now.endpoints, now.hosts].flatMap((list) => list.map(({ id }) => id)),
+  );
+  const rest = withoutIds(
+    now,
+    leaving.filter((id) => there.has(id)),
+  );
+  const wanted = new Set([...goal.hosts, ...goal.endpoints].map(({ id }) => id));
+  const used = new Set(rest.components.map(({ host }) => host));
+  const empty = [
+    ...rest.hosts.filter(({ id }) => !used.has(id)),
+    ...rest.endpoints.filter(
+      (endpoint) =>
+        (endpoint.kind === 'vip' || endpoint.kind === 'kube-vip') && endpoint.members.length === 0,
+    ),
+  ];
+  return withoutIds(
+    rest,
+    empty.flatMap(({ id }) => (wanted.has(id) ? [] : [id])),
+  );
+}
+
+function withoutIds(topology: Topology, ids: readonly string[]): Topology {
+  return remove.apply(topology, { type: 'remove', ids }, same);
+}
+
+const same = (topology: Topology): Topology => topology;
+
+/**
+ * Changes the links between existing elements to those of the target design, including their mode.
+ */
+export function withLinks(
+  now: Topology,
+  goal: Topology,
+  isMeant: (link: Link) => boolean,
+): Topology {
+  const ids = new Set(
+    [now.components, now.endpoints, now.etcdClusters].flatMap((list) => list.map(({ id }) => id)),
+  );
+  const wanted = new Map(goal.links.map((link) => [link.id, link]));
+  const known = new Set(
+    [goal.components, goal.endpoints, goal.etcdClusters].flatMap((list) =>
+      list.map(({ id }) => id),
+    ),
+  );
+  const kept = now.links.flatMap((link) => {
+    if (!isMeant(link) || !known.has(link.from) || !known.has(link.to)) return [link];
+    return wanted.get(link.id) ?? [];
+  });
+  const there = new Set(kept.map(({ id }) => id));
+  const come = goal.links.filter(
+    (link) => isMeant(link) && !there.has(link.id) && ids.has(link.from) && ids.has(link.to),
+  );
+  return { ...now, links: [...kept, ...come] };
+}
+
+/**
+ * Removes domains that the target design does not have, after their last host has left. If the
+ * target design has no location for a host, the host keeps its domain only as long as a cloud load
+ * balancer uses locations.
+ */
+export function withoutEmptyPlaces(now: Topology, goal: Topology): Topology {
+  const served = now.endpoints.flatMap(locationsOf);
+  const wanted = new Map(goal.hosts.map((host) => [host.id, host]));
+  const hosts = now.hosts.map((host) => {
+    const said = wanted.get(host.id);
+    const isOpen = said !== undefined && said.failureDomain === undefined && served.length === 0;
+    return isOpen && host.failureDomain !== undefined
+      ? { ...host, failureDomain: undefined }
+      : host;
+  });
+  const index = indexTopology(now);
+  const used = new Set(goal.failureDomains.map(({ id }) => id));
+  for (const place of [...served, ...hosts.map(({ failureDomain }) => failureDomain)]) {
+    for (const { id } of domainChain(index, place)) used.add(id);
+  }
+  return { ...now, hosts, failureDomains: now.failureDomains.filter(({ id }) => used.has(id)) };
+}

@@ -1,0 +1,37 @@
+import type { Topology } from '../design/model/topology.ts';
+import type { Draft } from './draft.ts';
+import { mainCluster } from './same-things.ts';
+import { withRunningVersions } from './upgrades.ts';
+
+/**
+ * Returns the design for generating the current config files, with the versions that run now.
+ * Members on masters and on separate hosts can temporarily form one etcd cluster. The files need
+ * two clusters for that: kubeadm runs the former members, and only the latter have their own files.
+ */
+export function filesDesign(draft: Draft, topology: Topology): Topology {
+  const files = withRunningVersions(topology, draft.now);
+  const [main, wanted] = [mainCluster(files), mainCluster(draft.goal)];
+  if (main === undefined || wanted?.placement !== 'external') return files;
+  const isPod = ({ component }: { readonly component: string }): boolean =>
+    draft.pods.has(component);
+  if (!main.members.some(isPod)) return files;
+  const members = main.members.filter((member) => !isPod(member));
+  if (main.placement === 'stacked') {
+    const stacked = { ...main, members: main.members.filter(isPod) };
+    const external = { ...wanted, id: `${wanted.id}-external`, members };
+    return {
+      ...files,
+      etcdClusters: [
+        ...files.etcdClusters.map((cluster) => (cluster.id === main.id ? stacked : cluster)),
+        ...(members.length === 0 ? [] : [external]),
+      ],
+    };
+  }
+  return {
+    ...files,
+    components: files.components.filter(({ id }) => !draft.pods.has(id)),
+    etcdClusters: files.etcdClusters.map((cluster) =>
+      cluster.id === main.id ? { ...cluster, members } : cluster,
+    ),
+  };
+}

@@ -1,0 +1,57 @@
+import type { Component } from '../design/model/topology.ts';
+import { removeWorkers } from './steps/remove-workers.ts';
+import type { Draft } from './draft.ts';
+
+/**
+ * This file knows what already runs on a host. A host cannot be two nodes, have two etcd members, or
+ * give one port to two programs. So what is in the way must leave before something else starts there.
+ */
+
+/**
+ * Returns the running components that must leave a host, or change their port, before the target
+ * design can start its components there. Those that stay as they are do not count.
+ */
+function inTheWay({ now, goal, index }: Draft, host: string): readonly Component[] {
+  const wanted = new Map(goal.components.map((component) => [component.id, component]));
+  const coming = goal.components.filter(
+    (component) => component.host === host && !index.components.has(component.id),
+  );
+  return (index.componentsOnHost.get(host) ?? []).filter(
+    (there) =>
+      !staysSo(there, wanted.get(there.id)) &&
+      coming.some((each) => conflict(there, each, now.cluster.apiServerPort)),
+  );
+}
+
+function staysSo(there: Component, wanted: Component | undefined): boolean {
+  if (there.kind !== 'load-balancer' || wanted?.kind !== there.kind) return wanted !== undefined;
+  return wanted.port === there.port;
+}
+
+function conflict(a: Component, b: Component, apiServerPort: number): boolean {
+  const isNode = ({ kind }: Component): boolean => kind === 'control-plane' || kind === 'worker';
+  if (isNode(a) && isNode(b)) return true;
+  if (a.kind === b.kind) return a.kind === 'etcd';
+  const balancer = [a, b].find((each) => each.kind === 'load-balancer');
+  return balancer?.port === apiServerPort && [a, b].some(({ kind }) => kind === 'control-plane');
+}
+
+/**
+ * Whether a host can get the components of the target design now. A worker is no obstacle, because
+ * {@link leaveAsWorker} removes it right before.
+ */
+export function isFree(draft: Draft, host: string): boolean {
+  return inTheWay(draft, host).every(({ kind }) => kind === 'worker');
+}
+
+/** Returns ids of the workers that leave their host so that it can become something else. */
+export function workersInTheWay(draft: Draft, host: string): readonly string[] {
+  return inTheWay(draft, host).flatMap(({ id, kind }) => (kind === 'worker' ? [id] : []));
+}
+
+/** Drains and resets a host that is a worker now and joins again in another role. */
+export function leaveAsWorker(draft: Draft, host: string): void {
+  const ids = new Set(workersInTheWay(draft, host));
+  const workers = draft.index.workers.filter(({ id }) => ids.has(id));
+  if (workers.length > 0) removeWorkers(draft, workers, true);
+}

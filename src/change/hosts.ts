@@ -1,0 +1,71 @@
+import type { Component } from '../design/model/topology.ts';
+import type { SiteHost } from '../design/site/site.ts';
+import type { Draft } from './draft.ts';
+
+/** Returns a working master, preferably one that stays. Undefined if there is none. */
+export function livingMaster(draft: Draft, except: readonly string[] = []): SiteHost | undefined {
+  const living = livingMasters(draft).filter(
+    ({ controlPlane }) => controlPlane === undefined || !except.includes(controlPlane.id),
+  );
+  return living.find((at) => stays(draft, at)) ?? living[0];
+}
+
+/** The masters on hosts that are not lost, in design order. */
+export function livingMasters(draft: Draft): readonly SiteHost[] {
+  return draft.site.controlPlanes.filter(({ host }) => !draft.isDead(host.id));
+}
+
+/** Whether a host has an etcd member that systemd runs, now or after the step. */
+export function hasEtcdService({ pods }: Draft, { etcd }: SiteHost): boolean {
+  return etcd !== undefined && !pods.has(etcd.id);
+}
+
+/** Whether the host is also a master in the target design. */
+export function stays(draft: Draft, { controlPlane }: SiteHost): boolean {
+  return draft.goal.components.some(({ id }) => id === controlPlane?.id);
+}
+
+/** Returns components of the target design that do not exist yet. */
+export function missing<K extends Component['kind']>(
+  draft: Draft,
+  kind: K,
+): Extract<Component, { kind: K }>[] {
+  return difference(draft.goal.components, draft.index.components, kind);
+}
+
+/** Returns components that the target design does not have. */
+export function surplus<K extends Component['kind']>(
+  draft: Draft,
+  kind: K,
+): Extract<Component, { kind: K }>[] {
+  const wanted = new Set(draft.goal.components.map(({ id }) => id));
+  return difference(draft.now.components, wanted, kind);
+}
+
+function difference<K extends Component['kind']>(
+  components: readonly Component[],
+  others: { readonly has: (id: string) => boolean },
+  kind: K,
+): Extract<Component, { kind: K }>[] {
+  return components.filter(
+    (component): component is Extract<Component, { kind: K }> =>
+      component.kind === kind && !others.has(component.id),
+  );
+}
+
+/** Groups hosts: those that affect the API one by one, then all with only workers together. */
+export function oneByOne<T extends { readonly id: string }>(
+  { now, goal }: Draft,
+  hosts: readonly T[],
+): readonly (readonly T[])[] {
+  const important = new Set(
+    [...now.components, ...goal.components].flatMap(({ kind, host }) =>
+      kind === 'worker' ? [] : [host],
+    ),
+  );
+  const workers = hosts.filter(({ id }) => !important.has(id));
+  return [
+    ...hosts.filter(({ id }) => important.has(id)).map((host) => [host]),
+    ...(workers.length === 0 ? [] : [workers]),
+  ];
+}

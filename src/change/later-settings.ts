@@ -1,0 +1,32 @@
+import { fieldLines, type KubeadmFields } from '../design/model/kubeadm-fields.ts';
+import { message, type Message } from '../design/model/message.ts';
+
+/** Settings that a restart of the masters does not apply. */
+const later =
+  /^(?:Kubelet|KubeProxy)Configuration |^ClusterConfiguration (?:dns|proxy|apiServer certSANs)\b/;
+
+/** Names the kept kubeadm settings of the target design that running programs do not get. */
+export function laterSettings(
+  now: KubeadmFields | undefined,
+  goal: KubeadmFields | undefined,
+): Message[] {
+  const valuesOf = (fields: KubeadmFields | undefined): Map<string, string> =>
+    new Map(
+      fieldLines(fields).map(({ path, name, value }) => [path.join(' '), `${name}: ${value}`]),
+    );
+  const [before, after] = [valuesOf(now), valuesOf(goal)];
+  const settings = [...new Set([...after.keys(), ...before.keys()])].flatMap((key) =>
+    later.test(key) && before.get(key) !== after.get(key)
+      ? [key.split(' ').slice(1).join('.')]
+      : [],
+  );
+  if (settings.length === 0) return [];
+  return [
+    message(
+      {
+        en: 'The plan does not apply these kubeadm settings to running nodes: {settings}. Follow “Reconfiguring a kubeadm cluster” in the Kubernetes documentation.',
+      },
+      { settings },
+    ),
+  ];
+}

@@ -1,0 +1,104 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { arbitraryDesign, arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
+import { arbitraryTopology } from '../testing/arbitrary-topology.ts';
+import { evaluateScenario } from '../verdict/analysis/evaluate.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import { findIntegrityIssues } from '../design/model/integrity.ts';
+import type { Topology } from '../design/model/topology.ts';
+import type { ChangePlan } from './change-plan.ts';
+import { differ } from './difference.ts';
+import { planChange } from './make-plan.ts';
+import { planReport } from './plan-report.ts';
+
+const anyDesign = fc.oneof(
+  { weight: 3, arbitrary: arbitrarySoundDesign },
+  { weight: 1, arbitrary: arbitraryDesign },
+);
+
+/** The last design of a plan. Undefined if it has no steps. */
+const end = ({ steps }: ChangePlan): Topology | undefined => steps.at(-1)?.topology;
+
+describe('planChange', () => {
+  it('reaches the target design through valid designs', () => {
+    let planned = 0;
+    fc.assert(
+      fc.property(anyDesign, anyDesign, (from, to) => {
+        const plan = planChange(from, to);
+        planned += plan.steps.length > 0 ? 1 : 0;
+        const last = end(plan) ?? plan.goal;
+        const asWanted = plan.obstacles.length + plan.notes.length > 0 || !differ(plan.goal, to);
+        expect([differ(last, plan.goal), asWanted]).toEqual([false, true]);
+        for (const { topology } of plan.steps) expect(findIntegrityIssues(topology)).toEqual([]);
+      }),
+    );
+    expect(planned).toBeGreaterThan(0);
+  });
+
+  it('keeps the quorum and the redundancy of both designs, or warns', () => {
+    fc.assert(
+      fc.property(arbitrarySoundDesign, arbitrarySoundDesign, (from, to) => {
+        const { start, steps } = planChange(from, to);
+        const least = Math.min(start.spareMembers, steps.at(-1)?.after.spareMembers ?? 0);
+        for (const { during, after, losesApi, warnings } of steps) {
+          expect(after.etcd?.quorum).toBe(true);
+          // One of two members that moves or restarts takes the quorum with it for that time.
+          const isAlone = losesApi && (during.etcd?.voters ?? 0) <= 2;
+          expect(during.etcd?.quorum === true || isAlone).toBe(true);
+          const spares = Math.min(during.spareMembers, after.spareMembers);
+          expect(spares >= least || warnings.length > 0).toBe(true);
+        }
+      }),
+    );
+  });
+
+  it('keeps the remaining quorum after a lost host, which is removed first', () => {
+    fc.assert(
+      fc.property(arbitrarySoundDesign, arbitrarySoundDesign, fc.nat(), (from, to, at) => {
+        const dead = from.hosts[at % from.hosts.length]?.id ?? '';
+        const { start, steps } = planChange(from, to, { dead: [dead] });
+        expect(steps.length === 0 || start.etcd?.quorum === true).toBe(true);
+        for (const { after } of steps) expect(after.etcd?.quorum).toBe(true);
+        const kinds = steps.map(({ kind }) => kind);
+        expect(kinds.indexOf('remove-dead-host')).toBeLessThanOrEqual(1);
+      }),
+    );
+  });
+
+  it('shows the state after each step', () => {
+    fc.assert(
+      fc.property(arbitrarySoundDesign, arbitrarySoundDesign, (from, to) => {
+        for (const { after, topology } of planChange(from, to).steps) {
+          const [state] = evaluateScenario(indexTopology(topology), { failed: [] });
+          expect(after.api).toBe(state?.api);
+          expect(state?.etcd).toContainEqual(after.etcd);
+        }
+      }),
+    );
+  });
+
+  it('handles any two designs', () => {
+    fc.assert(
+      fc.property(arbitraryTopology(), arbitraryTopology(), (from, to) => {
+        for (const [a, b] of [
+          [from, to],
+          [from, { ...to, components: from.components, hosts: from.hosts }],
+        ] as const) {
+          const names = { from: a.metadata.name, to: b.metadata.name };
+          expect(planReport({ ...planChange(a, b), problems: [] }, names, 'en')).toMatch(/^# /);
+        }
+      }),
+    );
+  });
+
+  it('is the same for the same designs, and empty for equal ones', () => {
+    fc.assert(
+      fc.property(anyDesign, anyDesign, (from, to) => {
+        expect(JSON.stringify(planChange(structuredClone(from), to))).toBe(
+          JSON.stringify(planChange(from, structuredClone(to))),
+        );
+        expect(planChange(from, structuredClone(from))).toMatchObject({ steps: [], obstacles: [] });
+      }),
+    );
+  });
+});

@@ -1,0 +1,54 @@
+import { bindAddress } from '../verdict/conditions/masters.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import { message, type Localized, type Message } from '../design/model/message.ts';
+import type { ProgramOption, Topology } from '../design/model/topology.ts';
+
+const left: Localized = {
+  en: 'The plan leaves out {options}, because kubeadm gives these flags to all masters, and only one of them has the address. That master keeps its flags until its next upgrade.',
+};
+
+/** The API server’s bind-address is reported without its name. */
+const usual = { program: 'kube-apiserver', option: 'bind-address', address: '' };
+
+/**
+ * Removes flags with the address of one master from designs with several ones. Otherwise, the masters
+ * that join would get the address of the first one.
+ * @param now the running design. Its first master has the flags, but new ones must not get them
+ */
+export function withoutOwnAddresses(
+  now: Topology,
+  goal: Topology,
+): { readonly now: Topology; readonly goal: Topology; readonly notes: readonly Message[] } {
+  const index = indexTopology(goal);
+  const found = [bindAddress(index, { index })].flat().flatMap((problem) => {
+    if (typeof problem !== 'object' || problem.says === undefined || problem.says === 'local') {
+      return [];
+    }
+    const { program, option, address } = { ...usual, ...problem.data };
+    return [{ program, option, address: String(address) }];
+  });
+  if (found.length === 0) return { now, goal, notes: [] };
+  const rest = (program: string, options: readonly ProgramOption[]): ProgramOption[] =>
+    options.filter(
+      ({ name }) => !found.some((each) => each.program === program && each.option === name),
+    );
+  const clean = (design: Topology): Topology => ({
+    ...design,
+    cluster: {
+      ...design.cluster,
+      apiServerOptions: rest('kube-apiserver', design.cluster.apiServerOptions),
+      controllerManagerOptions: rest(
+        'kube-controller-manager',
+        design.cluster.controllerManagerOptions,
+      ),
+      schedulerOptions: rest('kube-scheduler', design.cluster.schedulerOptions),
+    },
+    etcdClusters: design.etcdClusters.map((cluster) =>
+      cluster.placement === 'stacked'
+        ? { ...cluster, options: rest('etcd', cluster.options) }
+        : cluster,
+    ),
+  });
+  const options = found.map(({ program, option, address }) => `${program} ${option}=${address}`);
+  return { now: clean(now), goal: clean(goal), notes: [message(left, { options })] };
+}

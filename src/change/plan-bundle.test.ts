@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { addressed, stackedDesign } from '../testing/planned.ts';
+import { topology } from '../testing/topology-builder.ts';
+import { checkedPlan } from './checked-plan.ts';
+import { planBundle } from './plan-bundle.ts';
+
+it.each(['aws', 'other'] as const)('names only files that it contains (%s)', (provider) => {
+  const to = addressed(topology().stacked(3).cloudLoadBalancer(provider).build());
+  const files = planBundle(checkedPlan(stackedDesign(3), to), { from: 'a', to: 'b' }, 'en');
+  const [plan] = files;
+  const named = plan?.content.match(/files-\d+\/[\w./-]*/g) ?? [];
+  expect(named.length).toBeGreaterThan(3);
+  for (const path of named) {
+    expect(files.map((file) => file.path)).toContainEqual(expect.stringContaining(path));
+  }
+  expect(named.some((path) => path.endsWith('/cloud/'))).toBe(provider === 'aws');
+});

@@ -1,0 +1,217 @@
+import {
+  domainChain,
+  indexTopology,
+  votersOf,
+  type TopologyIndex,
+} from '../design/graph/topology-index.ts';
+import { message, type Localized } from '../design/model/message.ts';
+import type { Cluster, Topology } from '../design/model/topology.ts';
+import { factNames, isUnknown } from '../design/model/unknown.ts';
+import type { Obstacle } from './change-plan.ts';
+import { isOlder } from '../design/model/releases/release.ts';
+import { refusedUpgrade } from './refused-upgrade.ts';
+import { mainCluster, nodeName } from './same-things.ts';
+import { hasChanged, settingsWith, type SettingWith } from './settings.ts';
+
+const texts = {
+  podSubnets: {
+    en: 'The pod network stays {from}, because all node and pod addresses come from it and Kubernetes cannot renumber them. To use {to}, build a second cluster and move the workloads.',
+  },
+  serviceSubnets: {
+    en: 'The service network stays {from}, because the addresses of all Services, including DNS, come from it. To use {to}, build a second cluster and move the workloads.',
+  },
+  dnsDomain: {
+    en: 'The DNS domain stays {from}, because certificates, kubelets and running programs use names in it. To use {to}, build a second cluster and move the workloads.',
+  },
+  apiServerPort: {
+    en: 'kube-apiserver stays on port {from}. kubeadm sets the port when a master joins and cannot change it later. A load balancer can offer port {to} to clients.',
+  },
+  companyCa: {
+    en: 'The certificate authorities stay, because all certificates and kubeconfigs depend on them. To change “Company CA”, follow “Manual Rotation of CA Certificates” in the Kubernetes documentation, or build a second cluster. If the running design has the wrong setting, correct it there.',
+  },
+  kubernetes: {
+    en: 'Kubernetes stays at {from}, because you cannot downgrade a control plane to {to}. Only an etcd snapshot and the old packages bring an older version back.',
+  },
+  unknownVersion: {
+    en: 'Kubernetes is not upgraded to {to}, because the version that runs now is unknown. Enter it in the running design.',
+  },
+  assumed: {
+    en: 'Do not run the steps yet. They write values that nobody has confirmed: {facts}. Enter them in the target design, and plan again.',
+  },
+  etcd: {
+    en: 'etcd stays at {from}, because {to} may not be able to read its data. Only an earlier snapshot brings an older version back.',
+  },
+  stacked: {
+    en: 'etcd stays on its own hosts, because kubeadm adds a stacked member only when a master joins a cluster with stacked etcd. Build a second cluster and move the workloads.',
+  },
+  onlyMaster: {
+    en: '{host} stays at {from}. It is the only master or etcd member, so it cannot be removed and added again at {to}. Add other masters first, or give the new host another name.',
+  },
+} satisfies Record<string, Localized>;
+
+/**
+ * Returns the target design without changes that are impossible on a running cluster, and the
+ * reasons.
+ * @param from the running design, with the ids of `to` for elements that stay
+ */
+export function reachableGoal(
+  from: Topology,
+  to: Topology,
+  dead: ReadonlySet<string>,
+): { readonly goal: Topology; readonly obstacles: readonly Obstacle[] } {
+  const obstacles: Obstacle[] = [];
+  const refuse = (text: Localized, was: unknown, wanted: unknown, host = ''): void => {
+    const list = (value: unknown): string =>
+      Array.isArray(value) ? value.join(', ') : String(value);
+    obstacles.push({ message: message(text, { from: list(was), to: list(wanted), host }) });
+  };
+  const cluster: Cluster = { ...to.cluster };
+  const keep = <K extends SettingWith<'lasting'> | 'kubernetesVersion'>(key: K): void => {
+    if (from.cluster[key] === undefined) delete cluster[key];
+    else cluster[key] = from.cluster[key];
+  };
+  for (const key of settingsWith('lasting')) {
+    if (!hasChanged(key, from.cluster, to.cluster)) continue;
+    refuse(texts[key], from.cluster[key], to.cluster[key]);
+    keep(key);
+  }
+  const [running, next] = [from.cluster.kubernetesVersion, to.cluster.kubernetesVersion];
+  if (running !== next && isUnknown(from, 'kubernetes-version')) {
+    refuse(texts.unknownVersion, running, next);
+    keep('kubernetesVersion');
+  } else if (isOlder(next, running)) {
+    refuse(texts.kubernetes, running, next);
+    keep('kubernetesVersion');
+  }
+  let goal: Topology = { ...to, cluster };
+  const [old, wanted] = [mainCluster(from), mainCluster(to)];
+  if (old?.placement === 'external' && wanted?.placement === 'stacked') {
+    refuse(texts.stacked, '', '');
+    goal = withExternalEtcd(goal, from, dead);
+  } else if (old?.placement === 'external' && wanted !== undefined) {
+    if (isOlder(wanted.version, old.version)) {
+      refuse(texts.etcd, old.version, wanted.version);
+      const version = old.version;
+      goal = {
+        ...goal,
+        etcdClusters: goal.etcdClusters.map((each) =>
+          each.id === wanted.id ? { ...each, version } : each,
+        ),
+      };
+    }
+  }
+  const refused = isOlder(running, goal.cluster.kubernetesVersion)
+    ? refusedUpgrade(goal, running)
+    : undefined;
+  if (refused !== undefined) {
+    obstacles.push({ message: refused });
+    goal = { ...goal, cluster: { ...goal.cluster, kubernetesVersion: running } };
+  }
+  for (const [host, was] of stuckHosts(indexTopology(from), indexTopology(goal), dead)) {
+    const stuck = goal.hosts.find(({ id }) => id === host);
+    if (stuck === undefined) continue;
+    refuse(texts.onlyMaster, was.join(', '), stuck.addresses.join(', '), stuck.name);
+    goal = {
+      ...goal,
+      hosts: goal.hosts.map((each) => (each === stuck ? { ...each, addresses: was } : each)),
+    };
+  }
+  return { goal, obstacles };
+}
+
+/**
+ * Gives the running design the networks of the target, if nobody knows the running ones. An assumed
+ * network is no reason to refuse the real one.
+ */
+export function withLikelyNetworks(from: Topology, to: Topology): Topology {
+  const cluster = {
+    ...from.cluster,
+    ...(isUnknown(from, 'pod-network') && { podSubnets: to.cluster.podSubnets }),
+    ...(isUnknown(from, 'service-network') && { serviceSubnets: to.cluster.serviceSubnets }),
+  };
+  return { ...from, cluster };
+}
+
+/** Steps put these into certificates and into kubeadm's configuration, so a guess is not enough. */
+export function assumedValues(to: Topology): readonly Obstacle[] {
+  const written = ['kubernetes-version', 'pod-network', 'service-network', 'endpoint'] as const;
+  const facts = written.flatMap((fact) => (isUnknown(to, fact) ? [message(factNames[fact])] : []));
+  return facts.length === 0 ? [] : [{ message: message(texts.assumed, { facts }) }];
+}
+
+/** Returns the target design with the present external etcd instead of members on masters. */
+function withExternalEtcd(goal: Topology, from: Topology, dead: ReadonlySet<string>): Topology {
+  const [old, wanted] = [mainCluster(from), mainCluster(goal)];
+  if (old === undefined || wanted === undefined) return goal;
+  const gone = new Set(wanted.members.map(({ component }) => component));
+  const lost = new Set(from.components.flatMap(({ id, host }) => (dead.has(host) ? [id] : [])));
+  const living = old.members.filter(({ component }) => !lost.has(component));
+  const kept = new Set(living.map(({ component }) => component));
+  const members = from.components.filter(({ id }) => kept.has(id));
+  const hosts = new Set(members.map(({ host }) => host));
+  const known = new Set(goal.hosts.map(({ id }) => id));
+  const isFree = ({ id }: { readonly id: string }): boolean => !gone.has(id) && !kept.has(id);
+  const masters = goal.components.filter(({ kind }) => kind === 'control-plane');
+  const staying = from.hosts.filter(({ id }) => hosts.has(id) && !known.has(id));
+  const index = indexTopology(from);
+  const places = new Set(
+    staying.flatMap(({ failureDomain }) => domainChain(index, failureDomain).map(({ id }) => id)),
+  );
+  for (const { id } of goal.failureDomains) places.delete(id);
+  return {
+    ...goal,
+    failureDomains: [
+      ...goal.failureDomains,
+      ...from.failureDomains.filter(({ id }) => places.has(id)),
+    ],
+    hosts: [...goal.hosts, ...staying],
+    components: [...goal.components.filter(isFree), ...members],
+    etcdClusters: goal.etcdClusters.map((each) =>
+      each.id === wanted.id
+        ? { ...old, members: living }
+        : { ...each, members: each.members.filter(({ component }) => !kept.has(component)) },
+    ),
+    links: [
+      ...goal.links.filter(({ kind }) => kind !== 'stores-in'),
+      ...masters.map(
+        ({ id }) =>
+          from.links.find((link) => link.kind === 'stores-in' && link.from === id) ?? {
+            kind: 'stores-in' as const,
+            id: `${id}-stores-in-${old.id}`,
+            from: id,
+            to: old.id,
+          },
+      ),
+    ],
+  };
+}
+
+/**
+ * Returns hosts of the target design with the name, but not the address, of the only master or
+ * voter.
+ */
+function stuckHosts(
+  from: TopologyIndex,
+  goal: TopologyIndex,
+  dead: ReadonlySet<string>,
+): ReadonlyMap<string, string[]> {
+  const stuck = new Map<string, string[]>();
+  const carriers = (index: TopologyIndex): readonly (readonly string[])[] => {
+    const cluster = mainCluster(index.topology);
+    return [index.controlPlanes, cluster === undefined ? [] : votersOf(index, cluster)].map(
+      (components) => [...new Set(components.map(({ host }) => host))],
+    );
+  };
+  const [then, now] = [carriers(from), carriers(goal)];
+  then.forEach((hosts, kind) => {
+    const [only, ...others] = hosts.filter((id) => !dead.has(id) && from.hosts.has(id));
+    const old = from.hosts.get(only ?? '');
+    if (old === undefined || others.length > 0 || goal.hosts.has(old.id)) return;
+    const successor = [...goal.hosts.values()].find(
+      (host) => !from.hosts.has(host.id) && nodeName(old) === nodeName(host),
+    );
+    const helpers = (now[kind] ?? []).filter((id) => id !== successor?.id);
+    if (successor !== undefined && helpers.length === 0) stuck.set(successor.id, old.addresses);
+  });
+  return stuck;
+}

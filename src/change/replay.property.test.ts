@@ -1,0 +1,69 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
+import { arbitraryCast, castDesign } from '../testing/cast-design.ts';
+import { addressed } from '../testing/planned.ts';
+import { replayPlan } from '../testing/replay-plan.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { planChange } from './make-plan.ts';
+
+/** Designs whose hosts and endpoints have addresses, as those of running clusters have. */
+const running: fc.Arbitrary<Topology> = fc
+  .record({
+    design: arbitrarySoundDesign,
+    vip: fc.constantFrom('10.0.0.100', '10.0.0.101'),
+    name: fc.constantFrom('', 'api.example', 'new.example'),
+  })
+  .map(({ design, vip, name }) => {
+    const { endpoints, cluster } = addressed(design);
+    for (const endpoint of endpoints) if ('address' in endpoint) endpoint.address = vip;
+    cluster.endpoint = name;
+    return design;
+  });
+
+function inIpv6(design: Topology): Topology {
+  return JSON.parse(JSON.stringify(design).replaceAll('"10.0.0.', '"fd00::')) as Topology;
+}
+
+/** Carries out the plan between two designs, and returns its number of steps. */
+function carryOut(from: Topology, to: Topology): number {
+  const plan = planChange(from, to);
+  const [first, last] = [plan.start, plan.steps.at(-1)?.after];
+  // If the API is away for a while anyway, commands may have to wait for it.
+  if (first.api === 'unavailable' || last?.api === 'unavailable') return 0;
+  if (plan.steps.some(({ losesApi }) => losesApi)) return 0;
+  expect(replayPlan(from, plan)).toEqual([]);
+  // The target design is reached, or the plan says what is not.
+  return plan.steps.length;
+}
+
+it('every command of a plan finds what it needs', () => {
+  let carriedOut = 0;
+  fc.assert(
+    fc.property(running, running, fc.boolean(), (one, other, ipv6) => {
+      const [from, to] = ipv6 ? [inIpv6(one), inIpv6(other)] : [one, other];
+      carriedOut += carryOut(from, to);
+    }),
+    { numRuns: 200 },
+  );
+  expect(carriedOut).toBeGreaterThan(500);
+});
+
+it('every host can get every other role', () => {
+  let carriedOut = 0;
+  fc.assert(
+    fc.property(arbitraryCast, arbitraryCast, fc.boolean(), (one, other, shares) => {
+      // A load balancer can share the host of a master only with another port.
+      const port = shares ? 8443 : 6443;
+      const [from, to] = [one, other].map((roles) =>
+        castDesign(
+          roles.map((role) => (role === 'balancing master' && !shares ? 'master' : role)),
+          port,
+        ),
+      ) as [Topology, Topology];
+      carriedOut += carryOut(from, to);
+    }),
+    { numRuns: 200 },
+  );
+  expect(carriedOut).toBeGreaterThan(500);
+});

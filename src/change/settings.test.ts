@@ -1,0 +1,92 @@
+import { expect, it } from 'vitest';
+import { planned, stackedDesign } from '../testing/planned.ts';
+import { topology } from '../testing/topology-builder.ts';
+import type { Cluster, Topology } from '../design/model/topology.ts';
+import { treatments, type SettingWith } from './settings.ts';
+
+const flag = [{ name: 'v', value: '4' }];
+
+/** Another value for each setting that a host has. */
+const others: Required<Pick<Cluster, Exclude<keyof typeof treatments, SettingWith<'describes'>>>> =
+  {
+    kubernetesVersion: '1.35.2',
+    endpoint: 'other.example.com',
+    featureGates: { RootlessControlPlane: true },
+    apiServerOptions: flag,
+    controllerManagerOptions: flag,
+    schedulerOptions: flag,
+    kubeadm: { KubeletConfiguration: { maxPods: 50 } },
+    imageRegistry: 'registry.example.com',
+    registryMirrors: ['docker.io=https://mirror.example.com'],
+    httpProxy: 'http://proxy.example.com:3128',
+    noProxy: ['.example.com'],
+    auditLog: true,
+    encryptSecrets: true,
+    packageSource: 'https://mirror.example.com/kubernetes',
+    podSubnets: ['172.20.0.0/16'],
+    serviceSubnets: ['172.21.0.0/16'],
+    dnsDomain: 'other.local',
+    apiServerPort: 7443,
+    companyCa: true,
+    podNetwork: 'https://mirror.example.com/calico.yaml',
+    clusterName: 'other',
+    sshUser: 'ops',
+    sshPort: 2222,
+    sshJumpHost: 'bastion',
+  };
+
+function design(cluster: Partial<Cluster> = {}, network: Partial<Topology['network']> = {}) {
+  const base = stackedDesign(3);
+  return {
+    ...base,
+    cluster: { ...base.cluster, ...cluster },
+    network: { ...base.network, ...network },
+  };
+}
+
+it.each(Object.entries(others))('never ignores a change of %s', (key, value) => {
+  const [usual, other] = [design(), design({ [key]: value })];
+  for (const { plan } of [planned(usual, other), planned(other, usual)]) {
+    const steps = plan.steps.filter(({ kind }) => kind !== 'prepare');
+    expect([...steps, ...plan.obstacles, ...plan.notes]).not.toEqual([]);
+  }
+});
+
+it('keeps the authorities, and takes “off” for the same as nothing', () => {
+  const { plan, obstacles } = planned(design(), design({ companyCa: true }));
+  expect(obstacles).toEqual([expect.stringContaining('The certificate authorities stay')]);
+  expect(plan.goal.cluster).not.toHaveProperty('companyCa');
+  expect(planned(design(), design({ companyCa: false })).obstacles).toEqual([]);
+});
+
+it('changes the package source before an upgrade', () => {
+  const { packageSource, kubernetesVersion } = others;
+  const { plan, steps } = planned(design(), design({ packageSource, kubernetesVersion }));
+  expect(plan.steps[1]?.kind).toBe('change-package-source');
+  expect(steps('change-package-source')[0]).toMatchObject({
+    run: expect.stringContaining(`#${packageSource}/core:/stable:/`),
+    undo: expect.stringContaining('#https://pkgs.k8s.io/core:/stable:/'),
+  });
+});
+
+it('gives workers their mirrors, and removes old ones', () => {
+  const withMirror = (registry: string): Topology =>
+    topology()
+      .cluster({ registryMirrors: [`${registry}=https://mirror.example.com`] })
+      .stacked(1)
+      .workers(1)
+      .build();
+  const [step] = planned(withMirror('docker.io'), withMirror('quay.io')).steps('install-files');
+  expect(step?.run).toContain('./worker-1/install.sh');
+  expect(step?.run).toContain('rm -f /etc/containerd/certs.d/docker.io/hosts.toml');
+});
+
+it('loads and unloads firewall rules, and installs those of other subnets', () => {
+  const kinds = (from: Topology, to: Topology) =>
+    planned(from, to).plan.steps.map(({ kind }) => kind);
+  const open = design({}, { hostFirewall: false });
+  expect(kinds(open, design())).toEqual(['prepare', 'install-files']);
+  expect(kinds(design(), open)).toEqual(['prepare', 'remove-firewall', 'install-files']);
+  const wider = design({}, { hostSubnets: [{ cidr: '10.0.0.0/16', stretched: true }] });
+  expect(kinds(design(), wider)).toEqual(['prepare', 'install-files']);
+});

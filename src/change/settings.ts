@@ -1,0 +1,87 @@
+import { sameValue } from '../design/diff/same-value.ts';
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import type { clusterSchema } from '../design/model/schema/cluster.ts';
+import type { Cluster } from '../design/model/topology.ts';
+
+/**
+ * What a plan does if a cluster setting changes. A new setting does not compile without its row, so
+ * that no plan ignores one.
+ *
+ * - `running`: steps install files and restart programs.
+ * - `own-step`: a step applies it that needs no files.
+ * - `lasting`: a running cluster keeps it, and an obstacle says why.
+ * - `noted`: no step can apply it, and a note says what to do.
+ * - `describes`: no host has it.
+ */
+export const treatments = {
+  kubernetesVersion: 'running',
+  endpoint: 'running',
+  featureGates: 'running',
+  apiServerOptions: 'running',
+  controllerManagerOptions: 'running',
+  schedulerOptions: 'running',
+  kubeadm: 'running',
+  imageRegistry: 'running',
+  registryMirrors: 'running',
+  httpProxy: 'running',
+  noProxy: 'running',
+  auditLog: 'running',
+  encryptSecrets: 'running',
+  packageSource: 'own-step',
+  podSubnets: 'lasting',
+  serviceSubnets: 'lasting',
+  dnsDomain: 'lasting',
+  apiServerPort: 'lasting',
+  companyCa: 'lasting',
+  podNetwork: 'noted',
+  clusterName: 'noted',
+  sshUser: 'noted',
+  sshPort: 'noted',
+  sshJumpHost: 'noted',
+  environment: 'describes',
+  plannedNodes: 'describes',
+  controlPlaneCpus: 'describes',
+  eventsEtcd: 'describes',
+} as const satisfies Record<keyof typeof clusterSchema.shape, string>;
+
+type Treatments = typeof treatments;
+type Setting = keyof Treatments;
+export type SettingWith<T extends Treatments[Setting]> = {
+  [Key in Setting]: Treatments[Key] extends T ? Key : never;
+}[Setting];
+
+export function settingsWith<T extends Treatments[Setting]>(treatment: T): SettingWith<T>[] {
+  return (Object.keys(treatments) as Setting[]).filter(
+    (key): key is SettingWith<T> => treatments[key] === treatment,
+  );
+}
+
+/** Whether a setting differs. One that is off is the same as one that is not set. */
+export function hasChanged(key: Setting, from: Cluster, to: Cluster): boolean {
+  return !sameValue(from[key] || undefined, to[key] || undefined);
+}
+
+const texts = localizedTexts({
+  login:
+    'All commands use the ssh login of the target design. The plan does not set it up, so make it work on every host first.',
+  podNetwork:
+    'The plan does not replace the plug-in of the pod network, because all pods would lose their connections. Follow the migration guide of the new plug-in.',
+  clusterName:
+    'The plan does not rename the cluster. Existing kubeconfigs and running programs keep the name {from}.',
+});
+
+const notes = {
+  podNetwork: texts.podNetwork,
+  clusterName: texts.clusterName,
+  sshUser: texts.login,
+  sshPort: texts.login,
+  sshJumpHost: texts.login,
+} satisfies Record<SettingWith<'noted'>, unknown>;
+
+/** Says which changed settings the reader must apply. */
+export function settingNotes(from: Cluster, to: Cluster): Message[] {
+  const changed = settingsWith('noted').filter((key) => hasChanged(key, from, to));
+  return Array.from(new Set(changed.map((key) => notes[key])), (text) =>
+    message(text, { from: from.clusterName }),
+  );
+}

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
+
+it('joins the existing cluster as a learner that is promoted later', () => {
+  const steps = planned(externalDesign(3), externalDesign(5)).steps('add-etcd-member');
+  expect(steps.map(({ title }) => title)).toEqual([
+    'Add etcd member etcd-4',
+    'Add etcd member etcd-5',
+  ]);
+  const run = steps[0]?.run ?? '';
+  const order = ['STATE=existing', 'install.sh', 'member add etcd-4 --learner', 'member promote'];
+  expect(order.map((word) => run.indexOf(word)).toSorted((a, b) => a - b)).toEqual(
+    order.map((word) => run.indexOf(word)),
+  );
+  // The member list of that moment: etcd compares it with its own.
+  expect(run).toContain('etcd-4=https://10.0.0.34:2380|');
+  expect(steps[1]?.run).toContain('etcd-4=https://10.0.0.34:2380,etcd-5=https://10.0.0.35:2380|');
+});
+
+it('opens the firewalls between members on masters and on separate hosts', () => {
+  const [step] = planned(stackedDesign(3), externalDesign(3)).steps('add-etcd-member');
+  expect(step?.run).toContain('inet k8s_ha_master masters4');
+  expect(step?.run).toContain('10.0.0.21, 10.0.0.22, 10.0.0.23');
+  const to = externalDesign(3);
+  to.network.hostFirewall = false;
+  expect(planned(stackedDesign(3), to).steps('add-etcd-member')[0]?.run).not.toContain('nft');
+});
+
+it('adds the member only after its host has all programs and files', () => {
+  const [step] = planned(externalDesign(3), externalDesign(5)).steps('add-etcd-member');
+  const order = ['install.sh', 'member add', 'start --no-block etcd', 'member promote'];
+  const found = order.map((words) => step?.run.indexOf(words) ?? -1);
+  expect(found).toEqual(found.toSorted((a, b) => a - b));
+  // Pasted again, the block goes on with the member that is there.
+  expect(step?.run).toContain('{ [ -n "$id" ] || retry ssh');
+  expect(step?.undo).toContain('{ [ -z "$id" ] || ssh');
+});

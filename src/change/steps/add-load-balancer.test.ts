@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { planned, stackedDesign } from '../../testing/planned.ts';
+
+it('adds the second load balancer after updating the first one', () => {
+  const { titles, steps } = planned(stackedDesign(3, 1), stackedDesign(3));
+  expect(titles.slice(1)).toEqual([
+    'Prepare the existing hosts for the new ones',
+    'Add load balancer lb-2',
+  ]);
+  const [step] = steps('add-load-balancer');
+  expect(step?.run).toBe(
+    '$ scp -pr files-1/hosts/lb-2 root@10.0.0.12: && ssh root@10.0.0.12 ./lb-2/install.sh',
+  );
+  expect(step?.check).toContain('only one host shows the VIP');
+  expect(step?.undo).toContain('disable --now keepalived; systemctl disable --now haproxy');
+});
+
+it('copies the VRRP password to a new load balancer before keepalived starts', () => {
+  const [from, to] = [stackedDesign(3, 1), stackedDesign(3)];
+  for (const { endpoints } of [from, to])
+    Object.assign(endpoints[0]!, { authentication: true, vrrpVersion: 2 });
+  const [step] = planned(from, to).steps('add-load-balancer');
+  expect(step?.run).toMatch(
+    /ssh root@10\.0\.0\.11 'cat \S+vrrp-password' \| ssh root@10\.0\.0\.12 .*vrrp-password'\n.*install\.sh/,
+  );
+});

@@ -1,0 +1,47 @@
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { message } from '../../design/model/message.ts';
+import type { Topology, Worker } from '../../design/model/topology.ts';
+import { untilNodesReady } from '../../design/site/nodes.ts';
+import { joinNode } from '../../design/site/join-node.ts';
+import { installPrograms } from '../../design/site/programs.ts';
+import { buildSite } from '../../design/site/site.ts';
+import { commands, say } from '../change-plan.ts';
+import type { Draft } from '../draft.ts';
+import { withArrivals } from '../evolve.ts';
+import { hasEtcdService, livingMaster } from '../hosts.ts';
+import { forgetKey } from './forget-key.ts';
+
+/** Adds all workers in one step, because they do not affect the quorum. */
+export function addWorkers(draft: Draft, workers: readonly Worker[], files: Topology): void {
+  const ids = workers.map(({ id }) => id);
+  const after = withArrivals(draft.now, draft.goal, ids);
+  const site = buildSite(indexTopology(after));
+  const through = livingMaster(draft);
+  const hosts = [...new Set(workers.map(({ host }) => host))].flatMap((host) => {
+    const at = site.hostById.get(host);
+    return at === undefined || at.controlPlane !== undefined ? [] : [at];
+  });
+  if (through === undefined || hosts.length === 0) {
+    draft.adoptUnplannedChanges(after);
+    return;
+  }
+  const folder = draft.folderOf(files);
+  const programs = installPrograms(files.cluster.kubernetesVersion, hosts, folder);
+  const joins = hosts.map((at) =>
+    joinNode({ at, through, etcd: hasEtcdService(draft, at) ? 'service' : 'none', folder }),
+  );
+  draft.add({
+    kind: 'add-workers',
+    title: message({ en: 'Add {count} {count|worker|workers}' }, { count: hosts.length }),
+    hosts: hosts.map(({ host }) => host.id),
+    after,
+    run: [
+      ...hosts.flatMap((at) => forgetKey(draft, at)),
+      { text: programs.text },
+      commands(programs.command),
+      ...joins.flatMap(({ run }) => run),
+    ],
+    check: [say({ en: 'All nodes are Ready.' }), commands(untilNodesReady(through, hosts))],
+    undo: joins.flatMap(({ undo }) => undo),
+  });
+}

@@ -1,0 +1,67 @@
+import { message, type Message } from '../../design/model/message.ts';
+import type { Host } from '../../design/model/topology.ts';
+import { drain, untilNodesReady } from '../../design/site/nodes.ts';
+import { kubectl, onHost } from '../../design/site/remote.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { commands, say } from '../change-plan.ts';
+import type { Draft } from '../draft.ts';
+import { livingMaster } from '../hosts.ts';
+import { etcdTalk } from '../etcd-session.ts';
+
+/**
+ * Moves hosts to other racks or zones. Name, address and disks stay the same. The step has either
+ * one host that affects the API, or any number of workers.
+ */
+export function carryHosts(draft: Draft, hosts: readonly Host[]): void {
+  const wanted = new Map(hosts.map((host) => [host.id, host]));
+  const after = {
+    ...draft.now,
+    hosts: draft.now.hosts.map((each) => wanted.get(each.id) ?? each),
+  };
+  const components = hosts.flatMap(({ id }) => draft.index.componentsOnHost.get(id) ?? []);
+  const ids = components.map(({ id }) => id);
+  const machines = hosts.flatMap(({ id }) => draft.at(id) ?? []);
+  const [first] = machines;
+  if (first === undefined || components.length === 0) {
+    draft.adoptUnplannedChanges(after);
+    return;
+  }
+  const isNode = components.some(({ kind }) => kind === 'control-plane' || kind === 'worker');
+  const node = isNode ? livingMaster(draft, ids) : undefined;
+  const talk = etcdTalk(draft, ids);
+  draft.add({
+    kind: 'carry-host',
+    title: titleOf(draft, hosts, first),
+    hosts: hosts.map(({ id }) => id),
+    after,
+    away: hosts.map(({ id }) => [id]),
+    run: [
+      say({
+        en: 'The host keeps its name, address and disks, so this is the same host. It shuts down, you move it and start it again, and the commands continue when it responds. If you use new hardware instead, give it another name and address in the design. It is then added before this one is removed.',
+      }),
+      commands(
+        ...machines.flatMap((at) => [
+          ...(node === undefined ? [] : [onHost(node, drain(at.name))]),
+          onHost(at, 'systemctl poweroff'),
+          `sleep 60; until ${onHost(at, 'uptime')}; do sleep 10; done`,
+          ...(node === undefined ? [] : [onHost(node, `${kubectl} uncordon ${at.name}`)]),
+        ]),
+      ),
+    ],
+    check: [
+      say({ en: 'It is back, and everything on it is healthy. Then move the next host.' }),
+      ...(talk === undefined ? [] : [talk.block(talk.insist('endpoint health --cluster'))]),
+      ...(node === undefined ? [] : [commands(untilNodesReady(node, machines))]),
+    ],
+    undo: [say({ en: 'Move it back to where it was.' })],
+  });
+}
+
+function titleOf({ goal }: Draft, hosts: readonly Host[], { name }: SiteHost): Message {
+  const [host] = hosts;
+  if (hosts.length > 1) {
+    return message({ en: 'Move {count} workers, one at a time' }, { count: hosts.length });
+  }
+  const place = goal.failureDomains.find(({ id }) => id === host?.failureDomain)?.name ?? '';
+  return message({ en: 'Move {name} to {place}' }, { name, place });
+}

@@ -1,0 +1,150 @@
+import { message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { encryptionFileOf } from '../../design/site/api-server-settings.ts';
+import {
+  changeKeys,
+  countSecrets,
+  encryptionFile,
+  noneEncrypted,
+  restartApiServers,
+  rewriteSecrets,
+} from '../../design/site/encryption.ts';
+import { onHost } from '../../design/site/remote.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { commands, say, type PlanItem } from '../change-plan.ts';
+import type { Draft } from '../draft.ts';
+import { etcdTalk } from '../etcd-session.ts';
+import { livingMasters } from '../hosts.ts';
+
+/** The file with the keys before and after a change. Undefined if Secrets are not encrypted. */
+export interface KeyChange {
+  readonly from: string | undefined;
+  readonly to: string | undefined;
+}
+
+export function keyChange(before: Topology, after: Topology): KeyChange | undefined {
+  const [from, to] = [before, after].map(({ cluster }) => encryptionFileOf(cluster));
+  return from === to ? undefined : { from, to };
+}
+
+/** Stores all Secrets in plain text, before the API servers lose the keys. */
+export function decryptSecrets(draft: Draft, { from }: KeyChange): void {
+  const masters = livingMasters(draft);
+  const [first] = masters;
+  if (first === undefined || from === undefined) return;
+  const port = draft.now.cluster.apiServerPort;
+  const isOwn = from === encryptionFile;
+  draft.add({
+    kind: 'decrypt-secrets',
+    title: message({ en: 'Store Secrets without encryption' }),
+    hosts: masters.map(({ host }) => host.id),
+    away: oneApiServerAfterTheOther(masters),
+    run: [
+      say({
+        en: 'The next steps take the keys away. Secrets that are still encrypted then would be lost. So all of them are written again in plain text first.',
+      }),
+      ...(isOwn
+        ? []
+        : [
+            say(
+              {
+                en: 'In `{from}` on every master, make `identity: {}` the first provider, and keep the others below. Then run this:',
+              },
+              { from },
+            ),
+          ]),
+      commands(
+        ...(isOwn ? changeKeys(masters, 'decrypt') : []),
+        restartApiServers(masters, port),
+        rewriteSecrets(first),
+      ),
+      say({
+        en: 'This must find no encrypted Secret. Otherwise it fails: do not go on, but run the commands above again.',
+      }),
+      ...asked(draft, noneEncrypted),
+    ],
+    check: [say({ en: 'Every Secret is listed as `k8s`.' }), ...asked(draft, countSecrets)],
+    undo: [
+      say({ en: 'Make the encryption provider the first one again, and write all Secrets again.' }),
+      commands(
+        ...(isOwn ? changeKeys(masters, 'encrypt') : []),
+        restartApiServers(masters, port),
+        rewriteSecrets(first),
+      ),
+    ],
+  });
+}
+
+/** Gives every master the key, before an API server needs it. */
+export function prepareKeys(draft: Draft, { to }: KeyChange): void {
+  const masters = livingMasters(draft);
+  if (to !== encryptionFile || masters.length === 0) return;
+  draft.add({
+    kind: 'prepare-keys',
+    title: message({ en: 'Make the key for Secrets' }),
+    hosts: masters.map(({ host }) => host.id),
+    run: [
+      say({
+        en: 'All masters get the same key. They only read with it at first, because an API server without the key could not read what others write.',
+      }),
+      commands(...changeKeys(masters, 'prepare')),
+    ],
+    check: [
+      say({ en: 'The file is the same on every master.' }),
+      commands(...masters.map((at) => onHost(at, `sha256sum ${encryptionFile}`))),
+    ],
+    undo: [say({ en: 'Nothing uses the key yet, so it can stay.' })],
+  });
+}
+
+/** Encrypts the Secrets that exist, once all API servers can read the result. */
+export function encryptSecrets(draft: Draft, { to }: KeyChange): void {
+  const masters = livingMasters(draft);
+  const [first] = masters;
+  if (first === undefined || to === undefined) return;
+  const port = draft.now.cluster.apiServerPort;
+  const isOwn = to === encryptionFile;
+  draft.add({
+    kind: 'encrypt-secrets',
+    title: message({ en: 'Encrypt all Secrets' }),
+    hosts: masters.map(({ host }) => host.id),
+    ...(isOwn && { away: oneApiServerAfterTheOther(masters) }),
+    run: [
+      say({
+        en: 'The API servers encrypt only what they write. So every Secret is written again.',
+      }),
+      commands(
+        ...(isOwn ? [...changeKeys(masters, 'encrypt'), restartApiServers(masters, port)] : []),
+        rewriteSecrets(first),
+      ),
+      say(
+        {
+          en: 'Store a copy of `{to}` in a safe place, apart from the snapshots. Without the key, nobody can read the Secrets of a snapshot.',
+        },
+        { to },
+      ),
+    ],
+    check: [say({ en: 'Every Secret is listed as `k8s:enc`.' }), ...asked(draft, countSecrets)],
+    undo: [
+      say({ en: 'Write all Secrets in plain text again.' }),
+      commands(
+        ...(isOwn ? [...changeKeys(masters, 'decrypt'), restartApiServers(masters, port)] : []),
+        rewriteSecrets(first),
+      ),
+    ],
+  });
+}
+
+/** Asks etcd how it stores Secrets. */
+function asked(draft: Draft, words: string): PlanItem[] {
+  const talk = etcdTalk(draft);
+  if (talk === undefined) return [];
+  const ask = (each: string): string => onHost(talk.at, `${talk.etcdctl} ${each}`);
+  return [commands(ask('endpoint health'), ask(words))];
+}
+
+function oneApiServerAfterTheOther(masters: readonly SiteHost[]): string[][] {
+  return masters.flatMap(({ controlPlane }) =>
+    controlPlane === undefined ? [] : [[controlPlane.id]],
+  );
+}

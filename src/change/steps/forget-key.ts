@@ -1,0 +1,23 @@
+import { command } from '../../format/shell.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { knownAs } from '../../design/site/ssh.ts';
+import { commands, say, type PlanItem } from '../change-plan.ts';
+import type { Draft } from '../draft.ts';
+
+/**
+ * Returns the command that a host needs if it replaces a lost one at the same address. Every new
+ * machine has another ssh key, and ssh refuses it as long as it remembers the old one.
+ */
+export function forgetKey(draft: Draft, at: SiteHost): PlanItem[] {
+  const address = at.address ?? at.name;
+  if (!draft.lostAddresses.has(address)) return [];
+  return [
+    say(
+      {
+        en: '{host} has the address of a lost host, but another ssh key. Remove the old key from this machine:',
+      },
+      { host: at.name },
+    ),
+    commands(command('ssh-keygen', '-R', knownAs(at.access, address))),
+  ];
+}

@@ -1,0 +1,77 @@
+import { runsNodeProxy } from '../../design/graph/node-proxy.ts';
+import { message } from '../../design/model/message.ts';
+import { nodeProxyAddress } from '../../design/model/node-proxy.ts';
+import type { NodeProxy } from '../../design/model/topology.ts';
+import {
+  activeNodeProxyManifest,
+  askOnce,
+  nodeProxyManifest,
+  onHost,
+  retry,
+} from '../../design/site/remote.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { commands, say } from '../change-plan.ts';
+import type { Draft } from '../draft.ts';
+
+/** Starts the proxies whose files the workers already have, and lets their nodes use them. */
+export function startNodeProxies(draft: Draft): void {
+  const workers = draft.site.workers.filter(
+    ({ worker, host }) =>
+      worker !== undefined && runsNodeProxy(draft.index, worker) && !draft.isDead(host.id),
+  );
+  if (workers.length === 0) return;
+  const ready = `https://${nodeProxyAddress}:${draft.now.cluster.apiServerPort}/readyz`;
+  const again = (at: SiteHost): string => onHost(at, `./${at.name}/install.sh`);
+  draft.add({
+    kind: 'add-endpoint',
+    title: message({ en: 'Start a proxy on each node' }),
+    hosts: workers.map(({ host }) => host.id),
+    run: [
+      say({
+        en: 'The kubelet starts each proxy. Once it responds, install.sh makes the node resolve the API endpoint to it.',
+      }),
+      commands(
+        ...workers.flatMap((at) => [
+          onHost(at, `cp ${nodeProxyManifest} ${activeNodeProxyManifest}`),
+          retry(onHost(at, askOnce(ready))),
+          again(at),
+        ]),
+      ),
+    ],
+    check: [
+      say({ en: 'Each proxy returns `ok` from a master.' }),
+      commands(...workers.map((at) => onHost(at, askOnce(ready)))),
+    ],
+    undo: [
+      commands(
+        ...workers.flatMap((at) => [onHost(at, `rm ${activeNodeProxyManifest}`), again(at)]),
+      ),
+    ],
+  });
+}
+
+/** Stops the proxies once every node uses the new endpoint. */
+export function stopNodeProxies(draft: Draft, { name }: NodeProxy): void {
+  const withApiServer = new Set(draft.site.controlPlanes);
+  const workers = draft.site.workers.filter(
+    (at) => !withApiServer.has(at) && !draft.isDead(at.host.id),
+  );
+  if (workers.length === 0) return;
+  draft.add({
+    kind: 'remove-endpoint',
+    title: message({ en: 'Remove the old endpoint, {name}' }, { name }),
+    hosts: workers.map(({ host }) => host.id),
+    run: [
+      commands(...workers.map((at) => onHost(at, `rm -f ${activeNodeProxyManifest}`))),
+      say({
+        en: 'If another tool installed the proxies, delete its manifest in `/etc/kubernetes/manifests` of the workers instead.',
+      }),
+    ],
+    check: [say({ en: 'The API responds under the new name.' })],
+    undo: [
+      commands(
+        ...workers.map((at) => onHost(at, `cp ${nodeProxyManifest} ${activeNodeProxyManifest}`)),
+      ),
+    ],
+  });
+}

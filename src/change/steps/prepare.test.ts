@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
+
+it('saves a snapshot through a running member and checks all members', () => {
+  const [step] = planned(stackedDesign(3), stackedDesign(5), ['host-m1']).steps('prepare');
+  expect(step?.run).toContain('ssh root@10.0.0.22 "$etcdctl snapshot save ');
+  expect(step?.check).toMatch(/^All members except the failed one/);
+  const [other] = planned(externalDesign(3), externalDesign(5)).steps('prepare');
+  expect(other?.run).toContain('ssh root@10.0.0.31 "$etcdctl snapshot save ');
+  expect(other?.run).toContain('export `ETCDCTL_CACERT`');
+  expect(step?.run).not.toContain('ETCDCTL_CACERT');
+  expect(other?.run).toContain('ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 /usr/local/bin/etcdctl');
+});
+
+it('also shows the leader if a failed member makes the first check fail', () => {
+  const healthLine = (dead: readonly string[]): string | undefined =>
+    /endpoint health .*/.exec(
+      planned(stackedDesign(3), stackedDesign(5), dead).steps('prepare')[0]?.check ?? '',
+    )?.[0];
+  expect(healthLine([])).toBe('endpoint health --cluster" &&');
+  expect(healthLine(['host-m1'])).toBe('endpoint health --cluster"');
+});
+
+it('shows what would be replaced before anything changes', () => {
+  const to = stackedDesign(5);
+  const [step] = planned(stackedDesign(3), to).steps('prepare');
+  expect(step?.check).toContain('services in 10.96.0.0/16');
+  expect(step?.check).toContain(
+    '$ scp -pr files-1/hosts/lb-1 root@10.0.0.11: && ssh root@10.0.0.11 ./lb-1/install.sh --dry-run',
+  );
+  expect(step?.check).not.toContain('master-4');
+  to.cluster.kubernetesVersion = '1.35';
+  const upgrade = planned(to, { ...to, cluster: { ...to.cluster, kubernetesVersion: '1.35.1' } });
+  expect(upgrade.steps('prepare')[0]?.check).not.toContain('install.sh');
+});
+
+it('copies the images to a new registry before a host needs them', () => {
+  const to = stackedDesign(3);
+  to.cluster.imageRegistry = 'registry.example.com/k8s';
+  const copied = '"docker://registry.example.com/k8s/${image##*/}"';
+  expect(planned(stackedDesign(3), to).steps('prepare')[0]?.run).toContain(copied);
+  expect(
+    planned(to, { ...to, cluster: { ...to.cluster, auditLog: true } }).steps('prepare')[0]?.run,
+  ).not.toContain(copied);
+});

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { addressed, planned } from '../../testing/planned.ts';
+import { topology } from '../../testing/topology-builder.ts';
+
+it('stops kube-vip on every master after clients have another endpoint', () => {
+  const from = addressed(topology().stacked(3).kubeVip('10.0.0.101').build());
+  const to = addressed(topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build());
+  const { titles, steps } = planned(from, to);
+  expect(titles.at(-2)).toBe('Remove the old endpoint, kube-vip');
+  expect(steps('remove-endpoint')[0]?.run.match(/rm \S+kube-vip\.yaml/g)).toHaveLength(3);
+});

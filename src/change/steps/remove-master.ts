@@ -1,0 +1,68 @@
+import { message } from '../../design/model/message.ts';
+import type { ControlPlane } from '../../design/model/topology.ts';
+import { drain, resetNode } from '../../design/site/nodes.ts';
+import { kubectl, onHost } from '../../design/site/remote.ts';
+import { commands, say } from '../change-plan.ts';
+import type { Draft } from '../draft.ts';
+import { etcdTalk, handOver, healthOf, peerOf, stopBackup } from '../etcd-session.ts';
+import { without } from '../evolve.ts';
+import { hasEtcdService, livingMaster } from '../hosts.ts';
+import { removeTarget } from './outside-targets.ts';
+import { dropRules } from './firewall-rules.ts';
+
+/** Removes a healthy master, together with its stacked etcd member. */
+export function removeMaster(draft: Draft, master: ControlPlane): void {
+  const beside = (draft.index.componentsOnHost.get(master.host) ?? []).filter(
+    ({ id, kind }) =>
+      id === master.id ||
+      (kind === 'etcd' && draft.pods.has(id) && draft.index.clusterOfMember.has(id)) ||
+      kind === 'worker',
+  );
+  const member = beside.find((component) => component.kind === 'etcd');
+  const ids = beside.map(({ id }) => id);
+  const after = without(draft.now, draft.goal, ids);
+  const at = draft.at(master.host);
+  const through = livingMaster(draft, ids);
+  const talk = etcdTalk(draft, ids);
+  // The only master cannot go, and the plan says so.
+  if (at === undefined || through === undefined || through === at) return;
+  draft.add({
+    kind: 'remove-master',
+    title: message({ en: 'Remove master {name}' }, { name: at.name }),
+    hosts: [master.host],
+    after,
+    away: [[master.id]],
+    run: [
+      say({
+        en: 'Its pods move first, while its API server still runs. Then the API server stops gracefully, so that load balancers remove it before it closes connections.',
+      }),
+      commands(
+        onHost(through, `${drain(at.name)} && ${kubectl} delete node ${at.name}`),
+        onHost(
+          at,
+          `${member === undefined ? '' : `${stopBackup}; `}mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/; sleep 30`,
+        ),
+      ),
+      ...(member === undefined || talk === undefined
+        ? []
+        : [
+            ...handOver(draft, member, talk),
+            talk.block(talk.find(peerOf(draft, member)), talk.insist('member remove $id')),
+          ]),
+      commands(resetNode(at, hasEtcdService(draft, at)), ...dropRules(draft, at, 'master')),
+      ...removeTarget(draft.index, master, at),
+    ],
+    check: [
+      say({ en: 'The API responds, and the node and its etcd member are no longer listed.' }),
+      commands(onHost(through, `${kubectl} get nodes`)),
+      ...(member === undefined || talk === undefined
+        ? []
+        : [healthOf(talk, 'member list -w table')]),
+    ],
+    undo: [
+      say({
+        en: 'Before the node is deleted, `kubectl uncordon` brings it back. After that, it can only join as a new master. Never start its old etcd data again.',
+      }),
+    ],
+  });
+}

@@ -1,0 +1,54 @@
+import { message } from '../../design/model/message.ts';
+import type { Worker } from '../../design/model/topology.ts';
+import { removeWorker } from '../../design/site/nodes.ts';
+import { kubectl, onHost } from '../../design/site/remote.ts';
+import { commands, say } from '../change-plan.ts';
+import type { Draft } from '../draft.ts';
+import { without } from '../evolve.ts';
+import { livingMaster } from '../hosts.ts';
+
+/** @param isChange whether the hosts join again in another role */
+export function removeWorkers(draft: Draft, workers: readonly Worker[], isChange = false): void {
+  const after = without(
+    draft.now,
+    draft.goal,
+    workers.map(({ id }) => id),
+  );
+  const through = livingMaster(draft);
+  const hosts = [...new Set(workers.map(({ host }) => host))].flatMap((host) => {
+    const at = draft.at(host);
+    return at === undefined || at.controlPlane !== undefined ? [] : [at];
+  });
+  if (through === undefined || hosts.length === 0) {
+    draft.adoptUnplannedChanges(after);
+    return;
+  }
+  draft.add({
+    kind: 'remove-workers',
+    title: message({ en: 'Remove {count} {count|worker|workers}' }, { count: hosts.length }),
+    hosts: hosts.map(({ host }) => host.id),
+    after,
+    run: [
+      ...(isChange
+        ? [
+            say({
+              en: 'A node cannot change its role. The host leaves the cluster here and joins again in its new role in the next step.',
+            }),
+          ]
+        : []),
+      say({
+        en: 'Remove one worker at a time. Each step waits until its pods run elsewhere. Data in emptyDir volumes is lost.',
+      }),
+      commands(...hosts.map((at) => removeWorker(through, at))),
+    ],
+    check: [
+      say({ en: 'No pod is Pending.' }),
+      commands(onHost(through, `${kubectl} get pods -A --field-selector status.phase=Pending`)),
+    ],
+    undo: [
+      say({
+        en: 'Until the node is reset, `kubectl uncordon` brings it back. After that, it can only join as a new one.',
+      }),
+    ],
+  });
+}

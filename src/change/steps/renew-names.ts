@@ -1,0 +1,81 @@
+import { command, sh } from '../../format/shell.ts';
+import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
+import { message } from '../../design/model/message.ts';
+import { dnsName } from '../../design/site/api-endpoint.ts';
+import { onHost, untilReady } from '../../design/site/remote.ts';
+import { commands, say } from '../change-plan.ts';
+import type { Draft } from '../draft.ts';
+import { livingMasters } from '../hosts.ts';
+import { serverOf, type Front } from './move-clients.ts';
+
+const pki = '/etc/kubernetes/pki';
+
+/** Prints the names in the previous certificate, separated by commas. */
+const namesOfToday =
+  'openssl x509 -noout -ext subjectAltName -in /root/pki.before/apiserver.crt | tail -n 1 | sed "s/ *DNS://g; s/ *IP Address://g"';
+
+/**
+ * Renews the certificates of the API servers before a new name is used. They contain the new name
+ * and all old ones.
+ * @param names all names that clients may use, old and new
+ */
+export function renewNames(draft: Draft, front: Front, names: readonly string[]): void {
+  const masters = livingMasters(draft);
+  const { cluster } = draft.now;
+  if (masters.length === 0) return;
+  const { kubernetesVersion } = cluster;
+  const release =
+    kubernetesVersion.split('.').length < 3 ? `${kubernetesVersion}.0` : kubernetesVersion;
+  const make = command(
+    'kubeadm',
+    'init',
+    'phase',
+    'certs',
+    'apiserver',
+    // Without this flag, kubeadm looks up the newest version on the internet.
+    '--kubernetes-version',
+    `v${release}`,
+    '--control-plane-endpoint',
+    serverOf(front),
+    '--service-cidr',
+    cluster.serviceSubnets.flatMap((subnet) => parseCidr(subnet)?.text ?? []).join(','),
+    '--service-dns-domain',
+    dnsName(cluster.dnsDomain) ?? 'cluster.local',
+    '--apiserver-cert-extra-sans',
+    // Names that were added by hand are in no design.
+    { code: `"$(${namesOfToday}),"${sh(names.join(','))}` },
+  );
+  const { host = '' } = front;
+  const isIp = canonicalIp(host) !== undefined;
+  const has = `${command('openssl', 'x509', '-noout', isIp ? '-checkip' : '-checkhost', host, '-in', `${pki}/apiserver.crt`)} | grep "does match"`;
+  const restart =
+    'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sleep 30; mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/';
+  draft.add({
+    kind: 'renew-names',
+    title: message({ en: 'Add {name} to the API server certificates' }, { name: front.host ?? '' }),
+    hosts: masters.map(({ host }) => host.id),
+    away: masters.map(({ controlPlane }) => (controlPlane === undefined ? [] : [controlPlane.id])),
+    run: [
+      say({
+        en: 'Clients reject an API server whose certificate does not contain the name they use. Renew one master at a time. Masters whose certificate has the name are skipped. Each line waits until the master is ready again:',
+      }),
+      commands(
+        ...masters.map((at) =>
+          onHost(
+            at,
+            `${has} || { mkdir -p /root/pki.before && mv ${pki}/apiserver.crt ${pki}/apiserver.key /root/pki.before/ && ${make} ${command('--apiserver-advertise-address', at.address ?? at.name)} && ${restart}; }; ${untilReady(cluster.apiServerPort)}`,
+          ),
+        ),
+      ),
+    ],
+    check: [
+      say({ en: 'Every certificate contains the new name.' }),
+      commands(...masters.map((at) => onHost(at, has))),
+    ],
+    undo: [
+      say({
+        en: 'Put `apiserver.crt` and `apiserver.key` back from `/root/pki.before` and restart the API server in the same way.',
+      }),
+    ],
+  });
+}

@@ -1,0 +1,96 @@
+import { expect, it } from 'vitest';
+import { planned, stackedDesign } from '../../testing/planned.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+
+it('restarts one master at a time for new flags, and warns about failures', () => {
+  const to = stackedDesign(3);
+  to.cluster.apiServerOptions = [{ name: 'profiling', value: 'false' }];
+  const { titles, steps, plan } = planned(stackedDesign(3), to);
+  expect(titles.slice(1)).toEqual([
+    'Install the files of the target design',
+    'Restart the control plane with its new settings',
+  ]);
+  const [step] = steps('restart-masters');
+  expect(step?.run.match(/kubeadm upgrade node phase control-plane/g)).toHaveLength(3);
+  expect(step?.warnings).toEqual([expect.stringContaining('no etcd member may fail')]);
+  expect(plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
+});
+
+it('takes the API down if there is only one master', () => {
+  const to = stackedDesign(1);
+  to.etcdClusters[0]!.heartbeatInterval = 200;
+  const { plan } = planned(stackedDesign(1), to);
+  expect(plan.steps.map(({ losesApi }) => losesApi)).toEqual([false, false, true]);
+});
+
+it('gives masters the kubeadm settings that an import kept, if they differ', () => {
+  const withAlgorithm = (encryptionAlgorithm: string): Topology => {
+    const design = stackedDesign(3);
+    design.cluster.kubeadm = { ClusterConfiguration: { encryptionAlgorithm } };
+    return design;
+  };
+  const { titles, plan, steps } = planned(withAlgorithm('RSA-4096'), withAlgorithm('ECDSA-P256'));
+  expect(titles).toEqual([
+    'Save a snapshot and check the cluster',
+    'Install the files of the target design',
+    'Restart the control plane with its new settings',
+  ]);
+  expect(plan.files[0]?.topology.cluster.kubeadm).toEqual({
+    ClusterConfiguration: { encryptionAlgorithm: 'ECDSA-P256' },
+  });
+  expect(steps('prepare')[0]?.check).toContain('design: encryptionAlgorithm: ECDSA-P256. If one');
+});
+
+it('turns on the audit log after the policy is on every master', () => {
+  const to = stackedDesign(3);
+  to.cluster.auditLog = true;
+  expect(planned(stackedDesign(3), to).titles.slice(1)).toEqual([
+    'Install the files of the target design',
+    'Restart the control plane with its new settings',
+  ]);
+});
+
+it('pulls images from another registry, also those of an upgrade', () => {
+  const to = stackedDesign(3);
+  to.cluster.imageRegistry = 'registry.example.com/k8s';
+  const { titles, steps } = planned(stackedDesign(3), to);
+  expect(titles.slice(1)).toEqual([
+    'Install the files of the target design',
+    'Restart the control plane with its new settings',
+  ]);
+  expect(steps('prepare')[0]?.check).toContain('imageRepository: registry.example.com/k8s. If');
+  const newer = structuredClone(to);
+  to.cluster.kubernetesVersion = '1.33.13';
+  newer.cluster.kubernetesVersion = '1.34.9';
+  const upgrade = planned(to, newer).steps('upgrade-kubernetes')[0]?.run ?? '';
+  expect(upgrade).toContain('--kubernetes-version v1.34.9');
+  expect(upgrade.indexOf('skopeo copy')).toBeLessThan(upgrade.indexOf('kubeadm upgrade apply'));
+});
+
+it('names the kubeadm settings that a restart does not apply', () => {
+  const to = stackedDesign(3);
+  to.cluster.kubeadm = {
+    ClusterConfiguration: { encryptionAlgorithm: 'RSA-4096', dns: { imageTag: 'v1.11.1' } },
+    KubeletConfiguration: { maxPods: 200 },
+  };
+  const notes = planned(stackedDesign(3), to).plan.notes.map((note) => renderMessage(note, 'en'));
+  expect(notes).toEqual([expect.stringContaining('running nodes: dns.imageTag, maxPods. Follow')]);
+  expect(planned(to, to).plan.notes).toEqual([]);
+});
+
+it('applies the patches of each host again', () => {
+  const patched = (): Topology => {
+    const design = stackedDesign(3);
+    const directories = ['/etc/kubernetes/patches', '/tmp/$(reboot)'];
+    design.hosts.forEach((host, at) => {
+      const directory = directories[at];
+      if (directory !== undefined) host.kubeadm = { InitConfiguration: { patches: { directory } } };
+    });
+    return design;
+  };
+  const to = patched();
+  to.cluster.apiServerOptions = [{ name: 'profiling', value: 'false' }];
+  const [step] = planned(patched(), to).steps('restart-masters');
+  expect(step?.run.match(/--patches \S+/g)).toEqual(["--patches /etc/kubernetes/patches'"]);
+});

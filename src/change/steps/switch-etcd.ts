@@ -1,0 +1,68 @@
+import { command } from '../../format/shell.ts';
+import { message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { askOnce, onHost, ownEtcdUrl, untilReady } from '../../design/site/remote.ts';
+import { urlHost } from '../../design/site/site.ts';
+import { commands, say } from '../change-plan.ts';
+import type { Draft } from '../draft.ts';
+import { livingMasters } from '../hosts.ts';
+import { mainCluster } from '../same-things.ts';
+
+const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+
+/**
+ * Points every API server to the etcd members that stay, because the others can only be removed
+ * afterwards. In a change from stacked to external etcd, the masters also stop depending on their
+ * own members.
+ */
+export function switchEtcd(draft: Draft, after: Topology): void {
+  const wanted = mainCluster(draft.goal);
+  const masters = livingMasters(draft);
+  const staying = new Set(wanted?.members.map(({ component }) => component));
+  const urls = draft.index.etcdMembers
+    .filter(({ id }) => staying.has(id))
+    .map(({ host }) => {
+      const at = draft.at(host);
+      return `https://${urlHost(at?.address ?? at?.name ?? host)}:2379`;
+    });
+  if (masters.length === 0 || urls.length === 0) {
+    draft.adoptUnplannedChanges(after);
+    return;
+  }
+  const set = (servers: string): string =>
+    command('sed', '-i', `s#--etcd-servers=.*#--etcd-servers=${servers}#`, manifest);
+  const stacked = mainCluster(draft.now)?.placement === 'stacked';
+  const wait = `sleep 30; ${untilReady(draft.now.cluster.apiServerPort)}`;
+  draft.add({
+    kind: 'switch-etcd',
+    title: stacked
+      ? message({ en: 'Move the masters to the external etcd, one at a time' })
+      : message({ en: 'Update the list of etcd members on every master' }),
+    hosts: masters.map(({ host }) => host.id),
+    after,
+    away: masters.map(({ controlPlane }) => (controlPlane === undefined ? [] : [controlPlane.id])),
+    run: [
+      say({
+        en: 'The kubelet restarts the API server when its manifest changes. Each line waits until it is ready again. Do not continue before that.',
+      }),
+      commands(...masters.map((at) => onHost(at, `${set(urls.join(','))}; ${wait}`))),
+    ],
+    check: [
+      say({ en: 'Every API server lists the new members and is ready.' }),
+      commands(
+        ...masters.map((at) =>
+          onHost(
+            at,
+            `grep etcd-servers ${manifest} && ${askOnce(`https://localhost:${draft.now.cluster.apiServerPort}/readyz`)}`,
+          ),
+        ),
+      ),
+    ],
+    undo: stacked
+      ? [
+          say({ en: 'While the stacked members still exist, run this on one master at a time:' }),
+          commands(...masters.map((at) => onHost(at, `${set(ownEtcdUrl(at))}; ${wait}`))),
+        ]
+      : [say({ en: 'Restore the previous list in the same way, while its members still exist.' })],
+  });
+}

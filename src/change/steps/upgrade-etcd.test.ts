@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { externalDesign, planned } from '../../testing/planned.ts';
+import { newestEtcd } from '../../design/model/releases/etcd.ts';
+import type { Topology } from '../../design/model/topology.ts';
+
+const running = (version: string): Topology => {
+  const design = externalDesign(3);
+  design.etcdClusters[0]!.version = version;
+  return design;
+};
+
+it('includes the patch release that the next minor version requires', () => {
+  const { titles, steps } = planned(running('3.5.16'), running('3.6.14'));
+  expect(titles.slice(1, 3)).toEqual([
+    `Upgrade etcd to ${newestEtcd(5)}`,
+    'Upgrade etcd to 3.6.14',
+  ]);
+  expect(steps('upgrade-etcd')[1]?.run).toContain('etcd-v3.6.14-linux-amd64');
+});
+
+it('does not downgrade', () => {
+  const { titles, obstacles } = planned(running('3.6.14'), running('3.5.32'));
+  expect([titles, obstacles]).toEqual([[], [expect.stringContaining('etcd stays at 3.6.14')]]);
+});

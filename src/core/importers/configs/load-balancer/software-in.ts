@@ -1,7 +1,0 @@
-import type { LoadBalancer } from '../../../model/topology.ts';
-
-/** Returns the load balancer software that a text mentions. */
-export function softwareIn(text: string): LoadBalancer['software'] | undefined {
-  if (/haproxy/i.test(text)) return 'haproxy';
-  return /nginx/i.test(text) ? 'nginx' : undefined;
-}

@@ -1,0 +1,77 @@
+import { imagePrefix } from '../../format/image-name.ts';
+import { command } from '../../format/shell.ts';
+import { nodeProxyOf } from '../model/node-proxy.ts';
+import type { Cluster, Endpoint } from '../model/topology.ts';
+
+type Registry = Pick<Cluster, 'imageRegistry'>;
+
+export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.2.3';
+
+/** Images of the proxy on each node, by program. */
+export const nodeProxyImages = {
+  haproxy: 'docker.io/library/haproxy:3.2-alpine',
+  nginx: 'docker.io/library/nginx:1.28-alpine',
+} as const;
+
+/** Images that a cluster with these endpoints needs besides those of Kubernetes. */
+export function endpointImages(endpoints: readonly Endpoint[]): readonly string[] {
+  const proxy = nodeProxyOf(endpoints);
+  return [
+    ...(endpoints.some(({ kind }) => kind === 'kube-vip') ? [kubeVipImage] : []),
+    ...(proxy === undefined ? [] : [nodeProxyImages[proxy.software]]),
+  ];
+}
+
+/** Where the images of Kubernetes come from if the design does not say otherwise. */
+export const usualRegistry = 'registry.k8s.io';
+
+/** Public mirrors in folders of this name have only the images of Kubernetes itself. */
+const kubernetesOnly = /\/google_containers$/;
+
+/** The registry of the design. Undefined if there is none, or no valid one. */
+export function imageRegistry({ imageRegistry: text = '' }: Registry): string | undefined {
+  const registry = imagePrefix(text);
+  return registry === usualRegistry ? undefined : registry;
+}
+
+/** The registry, if it has the images of other programs, too. */
+export function fullRegistry(cluster: Registry): string | undefined {
+  const registry = imageRegistry(cluster);
+  return registry === undefined || kubernetesOnly.test(registry) ? undefined : registry;
+}
+
+/** The name under which the hosts get an image: in the registry of the design, or its own. */
+export function imageName(cluster: Registry, image: string): string {
+  const registry = fullRegistry(cluster);
+  return registry === undefined ? image : `${registry}/${image.slice(image.lastIndexOf('/') + 1)}`;
+}
+
+/** A version as kubeadm takes it. Without a patch version, it takes the newest one. */
+export function imageVersion(release: string): string {
+  return /^\d+\.\d+\.\d+$/.test(release) ? `v${release}` : `stable-${release}`;
+}
+
+/**
+ * Copies the images of a Kubernetes version, and others, to the registry. kubeadm expects them there
+ * without the folders that they have in the public registries.
+ * @param version with a `v`, or a placeholder
+ * @param others images, or commands that list them
+ */
+export function copyImages(registry: string, version: string, others: readonly string[]): string {
+  const list = command('kubeadm', 'config', 'images', 'list', '--kubernetes-version', version);
+  const copy = `skopeo copy --all "docker://$image" "docker://${registry}/\${image##*/}"`;
+  return `(for image in ${[`$(${list})`, ...others].join(' ')}; do ${copy} || exit; done)`;
+}
+
+/** Before an upgrade: the text, and the command that copies the new images. */
+export const newImages = {
+  text: {
+    en: 'First copy the images of the new version to {registry}, with kubeadm of that version:',
+  },
+  command: (registry: string, version: string) => copyImages(registry, version, []),
+};
+
+/** A URL at which every registry answers. */
+export function registryUrl(registry: string): string {
+  return `https://${registry.split('/', 1)[0]}/v2/`;
+}

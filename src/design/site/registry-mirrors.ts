@@ -1,0 +1,41 @@
+import { imagePrefix } from '../../format/image-name.ts';
+import { groupBy } from '../model/group-by.ts';
+import type { Cluster } from '../model/topology.ts';
+import { mirrorUrl } from './package-source.ts';
+
+/** containerd reads the mirrors of each registry from a folder in this one, at every pull. */
+export const mirrorsFolder = '/etc/containerd/certs.d';
+
+/** Stands for every registry without mirrors of its own. */
+export const anyRegistry = '_default';
+
+export interface RegistryMirror {
+  readonly registry: string;
+  readonly url: string;
+}
+
+/** Reads `docker.io=https://mirror.example.com`. Undefined for other text. */
+export function registryMirror(text: string): RegistryMirror | undefined {
+  const [, name = '', rest = ''] = /^([^=/[]*)=(.*)$/.exec(text) ?? [];
+  const registry = name.trim() === anyRegistry ? anyRegistry : imagePrefix(name);
+  const url = mirrorUrl(rest);
+  return registry === undefined || url === undefined ? undefined : { registry, url };
+}
+
+/** The URLs of the valid mirrors, by registry. */
+export function mirrorsOf({
+  registryMirrors = [],
+}: Pick<Cluster, 'registryMirrors'>): ReadonlyMap<string, readonly string[]> {
+  const valid = registryMirrors.flatMap((text) => registryMirror(text) ?? []);
+  return new Map(
+    Array.from(
+      groupBy(valid, ({ registry }) => registry),
+      ([registry, mirrors]) => [registry, [...new Set(mirrors.map(({ url }) => url))]],
+    ),
+  );
+}
+
+/** A port is written as `_5000_`, because Windows cannot unpack a name with a colon. */
+export function mirrorsFile(registry: string): `/${string}` {
+  return `${mirrorsFolder}/${registry.replace(/:(\d+)$/, '_$1_')}/hosts.toml`;
+}

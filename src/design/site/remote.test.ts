@@ -1,0 +1,90 @@
+import { spawnSync } from 'node:child_process';
+import { expect, it } from 'vitest';
+import { addressed, externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { buildBundle } from '../../bundle/bundle.ts';
+import type { Topology } from '../model/topology.ts';
+import { retry, withRetry } from './remote.ts';
+
+const runbookOf = (design: Topology): string =>
+  buildBundle(design, { language: 'en' }).files.find(({ path }) => path === 'RUNBOOK.md')
+    ?.content ?? '';
+
+/** Blocks of commands in the runbook of a design and in plans that change it. */
+function blocks(): string[] {
+  const runbook = runbookOf(addressed(topology().stacked(3).workers(1).loadBalancers(2).build()));
+  const upgraded = stackedDesign(3);
+  upgraded.cluster.kubernetesVersion = '1.35.1';
+  upgraded.cluster.endpoint = 'new.example';
+  const plans = [
+    planned(stackedDesign(3), stackedDesign(5)),
+    planned(stackedDesign(5), externalDesign(3)),
+    planned(stackedDesign(3), upgraded),
+  ];
+  return [
+    ...Array.from(runbook.matchAll(/^```sh\n(.*?)^```/gms), ([, block = '']) => block),
+    ...plans.flatMap(({ plan }) =>
+      plan.steps.flatMap(({ run, check }) =>
+        [...run, ...check].flatMap((item) =>
+          'commands' in item ? [item.commands.join('\n')] : [],
+        ),
+      ),
+    ),
+  ];
+}
+
+it('defines in each block what the block uses, and waits for a limited time', () => {
+  const waiting = blocks().filter((block) => /(?:^|[&|] )retry ssh /m.test(block));
+  expect(waiting.length).toBeGreaterThan(10);
+  for (const block of waiting) expect(block).toMatch(/^(?:\S+='.*' &&\n)?retry\(\) \{/);
+  const asking = blocks().flatMap((block) => block.match(/.{19}until curl/g) ?? []);
+  expect(new Set(asking)).toEqual(new Set([`timeout 300 sh -c "until curl`]));
+});
+
+it('gives up after 60 attempts, and stops what follows', () => {
+  const [define = ''] = withRetry([retry('false')]);
+  const count = 'count=0; sleep() { count=$((count + 1)); }';
+  const { stdout } = spawnSync(
+    'sh',
+    ['-c', `${count}\n${define}\nretry false && echo on; echo $count`],
+    {
+      encoding: 'utf8',
+    },
+  );
+  expect(stdout).toBe('59\n');
+});
+
+it('asks the API server of a master itself, not the endpoint', () => {
+  const readyz = blocks().flatMap((block) => block.match(/^ssh .*\/readyz\b.*/gm) ?? []);
+  expect(readyz.length).toBeGreaterThan(5);
+  for (const line of readyz) expect(line).not.toContain('admin.conf kubectl get --raw');
+});
+
+it('asks stacked etcd on the loopback address where it listens', () => {
+  const design = topology().stacked(3).build();
+  expect(runbookOf(design)).toContain('--endpoints="https://127.0.0.1:2379"');
+  design.hosts.forEach((host, at) => (host.addresses = [`fd00::${at + 1}`]));
+  const { files } = buildBundle(design, { language: 'en' });
+  const asking = files.filter(({ path }) => /RUNBOOK\.md|etcd-backup\.sh/.test(path));
+  expect(asking).toHaveLength(4);
+  for (const { content } of asking) {
+    expect(content).toContain('--endpoints="https://[::1]:2379"');
+    expect(content).not.toContain('127.0.0.1:2379');
+  }
+});
+
+it('drains nodes in the same way everywhere: also with emptyDir data, and for a limited time', () => {
+  const design = topology().stacked(3).workers(1).build();
+  const plans = planned(stackedDesign(5), stackedDesign(3))
+    .steps('remove-master')
+    .map(({ run }) => run);
+  const drains = [runbookOf(design), ...plans].flatMap((text) =>
+    Array.from(text.matchAll(/kubectl drain .*/g), ([line]) => line),
+  );
+  expect(drains.length).toBeGreaterThan(2);
+  for (const line of drains) {
+    expect(line).toMatch(
+      /^kubectl drain --ignore-daemonsets --delete-emptydir-data --timeout=10m /,
+    );
+  }
+});

@@ -1,0 +1,96 @@
+import { command, hereDocument, script } from '../../format/shell.ts';
+import { plainText } from '../../format/text.ts';
+import { renderMessage, verbatim, type Language, type Message } from '../model/message.ts';
+import type { Step } from './step.ts';
+
+/** A step with the number that it has in the text for people. */
+export interface Numbered {
+  readonly number: number;
+  readonly step: Step;
+}
+
+/**
+ * A script that runs the very commands of the page, block by block. It knows nothing of Kubernetes.
+ * @param page with the same steps for people, such as `RUNBOOK.md`
+ */
+export function stepScript(
+  header: string,
+  page: string,
+  steps: readonly Numbered[],
+  language: Language,
+): string {
+  const say = (said: Message): string => renderMessage(said, language);
+  return script(
+    [header, `Carries out ${page}, and stops at the first failure. Run it again to go on there.`],
+    [
+      `page=${page}`,
+      ...runner.split('\n'),
+      ...steps.flatMap(({ number, step }) => [
+        '',
+        command('step', number, say(verbatim(step.title))),
+        ...[...step.run, ...step.check].flatMap((item) => {
+          if ('list' in item) return [];
+          if ('text' in item)
+            return item.byHand ? hereDocument('by_hand', `${plainText(say(item.text))}\n`) : [];
+          return hereDocument(
+            item.asks ? 'block asks' : 'block logged',
+            `${item.commands.join('\n')}\n`,
+          );
+        }),
+      ]),
+      '',
+      '[ "$dry_run" = yes ] || echo "Done, after $(($(date +%s) - began)) s."',
+    ],
+  );
+}
+
+const runner = String.raw`cd "$(dirname -- "$0")"
+self=$(basename -- "$0") dry_run=no from='' began=$(date +%s)
+usage() { echo "usage: sh $self [--dry-run] [--from STEP]" >&2; exit 2; }
+while [ $# -gt 0 ]; do
+    case $1 in
+        --dry-run) dry_run=yes ;;
+        --from) cut -d' ' -f1,2 "$self" | grep -qxF "step ${'$'}{2:-}" || usage; from=$2; shift ;;
+        *) usage ;;
+    esac
+    shift
+done
+# What is done is noted here, apart for each version of this script.
+logs=logs/$(cksum <"$self" | cut -d' ' -f1)
+if [ "$dry_run" = no ]; then
+    # The logs can show details of the hosts.
+    (umask 077; mkdir -p "$logs")
+    [ -z "$from" ] || rm -f "$logs"/*.done "$logs"/*.told
+fi
+exec 3<&0
+step() { number=$1 part=0; echo "Step $1: $2"; }
+is_due() {
+    part=$((part + 1)) log=$logs/$number-$part
+    if [ -z "$from" ]; then [ ! -e "$log.done" ]; return; fi
+    [ "$number" -lt "$from" ] || return 0
+    [ "$dry_run" = yes ] || : >"$log.done"
+    return 1
+}
+by_hand() {
+    is_due || return 0
+    if [ "$dry_run" = no ] && [ -e "$log.told" ]; then mv "$log.told" "$log.done"; return; fi
+    printf '  Your turn: '; cat
+    [ "$dry_run" = no ] || return 0
+    : >"$log.told"
+    echo "  See step $number in $page. Then go on with: sh $self"
+    exit 3
+}
+block() {
+    commands=$(cat)
+    is_due || return 0
+    if [ "$dry_run" = yes ]; then printf '%s\n' "$commands" | sed 's/^/    /'; return; fi
+    since=$(date +%s) status=0
+    if [ "$1" = asks ]; then : >"$log"; sh -c "$commands" <&3 || status=$?; else sh -c "$commands" </dev/null >"$log" 2>&1 || status=$?; fi
+    if [ "$status" != 0 ]; then
+        tail -n 12 "$log" | sed 's/^/    /' >&2
+        echo "Step $number has failed. See $log, and this step in $page. Then go on with: sh $self" >&2
+        exit 1
+    fi
+    : >"$log.done"
+    echo "  block $part: $(($(date +%s) - since)) s"
+}`;

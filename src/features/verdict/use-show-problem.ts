@@ -1,8 +1,0 @@
-import type { Stop } from '../../core/conditions/stops.ts';
-import { useSession } from '../../platform/react/workspace.tsx';
-
-/** Returns a function that opens a problem in its panel. */
-export function useShowProblem(): (problem: Pick<Stop, 'rule' | 'about'>) => void {
-  const set = useSession((state) => state.set);
-  return ({ rule, about }) => set({ bottomPanel: 'problems', askedProblem: { rule, about } });
-}

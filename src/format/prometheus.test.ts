@@ -1,0 +1,44 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { awkwardText } from '../testing/awkward-text.ts';
+import { promqlString, regexpText, templateText } from './prometheus.ts';
+import { plainText } from './text.ts';
+
+/**
+ * Reads Go's text/template as far as the printer uses it: text, and actions that print a string.
+ */
+function rendered(template: string): string {
+  const actions = template.replaceAll('{{"{"}}', '\u0000');
+  if (actions.includes('{{')) throw new Error('an action');
+  return actions.replaceAll('\u0000', '{');
+}
+
+describe('text in alert rules', () => {
+  it('renders unchanged, whatever it contains', () => {
+    fc.assert(
+      fc.property(awkwardText(), (text) => {
+        expect(rendered(templateText(text))).toBe(plainText(text));
+        expect(templateText(text).endsWith('{')).toBe(false);
+      }),
+    );
+    expect(templateText('{{ query "up" }}')).toBe('{{"{"}}{{"{"}} query "up" }}');
+  });
+
+  it('is a single PromQL string', () => {
+    expect(promqlString('a"b\\c\nd')).toBe(String.raw`"a\"b\\c d"`);
+    fc.assert(
+      fc.property(awkwardText(), (text) => {
+        expect(promqlString(text)).toMatch(/^"(?:[^"\\\n]|\\["\\])*"$/u);
+      }),
+    );
+  });
+
+  it('is a regular expression that matches only itself', () => {
+    expect(regexpText('[fd00::1]:2379')).toBe(String.raw`\[fd00::1\]:2379`);
+    fc.assert(
+      fc.property(awkwardText(), (text) => {
+        expect(new RegExp(`^(?:${regexpText(text)})$`).test(text)).toBe(true);
+      }),
+    );
+  });
+});

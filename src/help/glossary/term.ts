@@ -1,0 +1,47 @@
+import type { Localized, WrittenText } from '../../design/model/message.ts';
+import type {
+  ComponentKind,
+  EndpointKind,
+  FailureDomainKind,
+} from '../../design/model/topology.ts';
+
+/** Elements use the id of their kind. The other terms are concepts of the analysis. */
+export type TermId =
+  | ComponentKind
+  | EndpointKind
+  | FailureDomainKind
+  | 'host'
+  | 'etcd-cluster'
+  | 'failure-domain'
+  | 'vrrp'
+  | 'forwards'
+  | 'stores-in'
+  | 'quorum'
+  | 'learner'
+  | 'tolerance'
+  | 'cut-set'
+  | 'availability';
+
+/** Further reading about a term. */
+export interface Source {
+  readonly title: string;
+  readonly address: string;
+}
+
+/** A term of Quorate, explained for beginners. */
+export interface Term<Text = Localized> {
+  readonly id: TermId;
+  /** As shown in lists. */
+  readonly name: Text;
+  readonly question: Text;
+  readonly what: Text;
+  /** What it has to do with the availability of the API. */
+  readonly matters: Text;
+  /** Effect of its loss. Absent for terms that cannot be lost. */
+  readonly lost?: Text;
+  readonly sources: readonly Source[];
+  readonly related: readonly TermId[];
+}
+
+/** A term as its file defines it. */
+export type WrittenTerm = Term<WrittenText>;

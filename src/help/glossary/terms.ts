@@ -1,0 +1,26 @@
+import { localizedTexts, type Localized } from '../../design/model/message.ts';
+import { endpointTerms } from './endpoints.ts';
+import { ideaTerms } from './ideas.ts';
+import { machineTerms } from './machines.ts';
+import { placeTerms } from './places.ts';
+import type { Term, WrittenTerm } from './term.ts';
+
+export interface TermGroup {
+  readonly id: string;
+  readonly name: Localized;
+  readonly terms: readonly Term[];
+}
+
+function localizedTerm({ id, sources, related, ...texts }: WrittenTerm): Term {
+  return { id, sources, related, ...localizedTexts(texts) };
+}
+
+/** All terms, in the order of the list. */
+export const termGroups: readonly TermGroup[] = [
+  { id: 'ideas', name: { en: 'What the verdict says' }, terms: ideaTerms.map(localizedTerm) },
+  { id: 'machines', name: { en: 'Components and hosts' }, terms: machineTerms.map(localizedTerm) },
+  { id: 'places', name: { en: 'Failure domains' }, terms: placeTerms.map(localizedTerm) },
+  { id: 'endpoints', name: { en: 'Endpoints and links' }, terms: endpointTerms.map(localizedTerm) },
+];
+
+export const terms: readonly Term[] = termGroups.flatMap((group) => group.terms);

@@ -1,0 +1,173 @@
+import { compareDesigns } from '../../verdict/advice/compare.ts';
+import { applyFix } from '../../verdict/diagnostics/fix.ts';
+import { ruleContext } from '../../verdict/diagnostics/context.ts';
+import {
+  findingKey,
+  severities,
+  type Diagnostic,
+  type Fix,
+  type Severity,
+} from '../../verdict/diagnostics/diagnostic.ts';
+import type { Rule } from '../../verdict/diagnostics/rule.ts';
+import { runDiagnostics, runRule } from '../../verdict/diagnostics/run.ts';
+import { describeDiff, type ChangeDescription } from '../../design/diff/describe-diff.ts';
+import { diffTopologies } from '../../design/diff/diff-topologies.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { Localized, MessageData } from '../../design/model/message.ts';
+import { releasesReadOn } from '../../design/model/releases/kubernetes.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
+
+export type FixKind = Fix['kind'] | 'none';
+
+/** A rule with the designs of its test table that have the problem. */
+export interface ProvenRule {
+  readonly rule: Rule;
+  readonly invalid: readonly {
+    readonly topology: Topology;
+    /** The kind of fix that is offered. */
+    readonly fix: FixKind;
+  }[];
+}
+
+/** The label of a fix, with data from the first design in the table that gets it. */
+export interface FixExample {
+  readonly kind: Fix['kind'];
+  readonly text: Localized;
+  readonly data: MessageData;
+}
+
+export interface DesignExample {
+  /** The design, encoded as in a share link. */
+  readonly design: string;
+  /** Ids of the shapes with the problem. In the good design, also of those that differ. */
+  readonly marked: readonly string[];
+}
+
+/** The parts of a rule's page that are not metadata. Plain data from the rule's test table. */
+export interface RuleExample {
+  readonly bad: DesignExample;
+  /** The same design after the fix. Null without a fix, or if the fix is not enough. */
+  readonly good: DesignExample | null;
+  /** What the fix changed. */
+  readonly changes: readonly ChangeDescription[];
+  /** Data of the first problem with each message, by message id. */
+  readonly messages: Readonly<Record<string, MessageData>>;
+  /** Severities of all problems in the table, highest first. */
+  readonly severities: readonly Severity[];
+  readonly fixes: readonly FixExample[];
+  /** Whether some problems in the table have no fix. */
+  readonly someUnfixed: boolean;
+}
+
+/** @throws if the table has no rejected design. */
+export function exampleOf(proven: ProvenRule): RuleExample {
+  const { rule, invalid } = proven;
+  const [first] = invalid;
+  if (first === undefined) throw new Error(`${rule.id} has no rejected design`);
+  const good = goodDesign(rule, first);
+  const changes = good === null ? [] : changesBetween(first.topology, good);
+  const targets = findings(rule, first.topology).flatMap((finding) =>
+    finding.targets.map(({ id }) => id),
+  );
+  return {
+    bad: designExample(first.topology, targets),
+    good: good && designExample(good, [...targets, ...changes.flatMap(({ id }) => id ?? [])]),
+    changes,
+    messages: firstMessages(proven),
+    severities: severitiesOf(proven),
+    fixes: fixesOf(proven),
+    someUnfixed: invalid.some(({ fix }) => fix === 'none'),
+  };
+}
+
+function changesBetween(before: Topology, after: Topology): readonly ChangeDescription[] {
+  const changes = describeDiff(diffTopologies(before, after), before, after);
+  // Links follow from their ends.
+  const elements = changes.filter(({ group }) => group !== 'links');
+  return elements.length === 0 ? changes : elements;
+}
+
+function designExample(topology: Topology, concerned: readonly string[]): DesignExample {
+  const { links, etcdClusters } = topology;
+  const marked = concerned.flatMap((id) => {
+    const link = links.find((each) => each.id === id);
+    const cluster = etcdClusters.find((each) => each.id === id);
+    if (link !== undefined) return [link.from, link.to];
+    return cluster?.members.map(({ component }) => component) ?? [id];
+  });
+  return { design: encodeTopology(topology), marked: [...new Set(marked)] };
+}
+
+/**
+ * Only a fix shows what the rule advises. An accepted design from the tests can be worse than the bad
+ * one: an isolated zone is no problem if all hosts are in one zone.
+ */
+function goodDesign(rule: Rule, bad: ProvenRule['invalid'][number]): Topology | null {
+  if (bad.fix === 'none') return null;
+  const fixed = fixEverything(rule, bad.topology);
+  return fixed !== undefined && isBetter(fixed, bad.topology) ? fixed : null;
+}
+
+/** Whether a design has no new problem, and survives at least as much. */
+function isBetter(fixed: Topology, bad: Topology): boolean {
+  const [before, after] = [indexTopology(bad), indexTopology(fixed)];
+  const known = new Set(runDiagnostics(before, { today: releasesReadOn }).map(findingKey));
+  return (
+    compareDesigns(before, after).regressions.length === 0 &&
+    runDiagnostics(after, { today: releasesReadOn }).every((each) => known.has(findingKey(each)))
+  );
+}
+
+/**
+ * Returns the design after all problems of the rule are fixed. Undefined if an edit is rejected.
+ */
+function fixEverything(rule: Rule, start: Topology): Topology | undefined {
+  let current = start;
+  const rounds = findings(rule, start).length;
+  for (let round = 0; round < rounds; round += 1) {
+    const [finding] = findings(rule, current);
+    if (finding === undefined) break;
+    const next = finding.fix && applyFix(current, finding.fix);
+    if (next === undefined) return undefined;
+    current = next;
+  }
+  return findings(rule, current).length === 0 ? current : undefined;
+}
+
+function findings(rule: Rule, topology: Topology): readonly Diagnostic[] {
+  return runRule(rule, ruleContext(indexTopology(topology), { today: releasesReadOn }));
+}
+
+function firstMessages({ rule, invalid }: ProvenRule): Record<string, MessageData> {
+  const shown: Record<string, MessageData> = {};
+  for (const { topology } of invalid) {
+    for (const { messageId, data } of findings(rule, topology)) shown[messageId] ??= data;
+  }
+  // In the order of the rule's definition.
+  return Object.fromEntries(
+    Object.keys(rule.says).flatMap((id) => {
+      const data = shown[id];
+      return data === undefined ? [] : [[id, data]];
+    }),
+  );
+}
+
+function severitiesOf({ rule, invalid }: ProvenRule): Severity[] {
+  const found = new Set(
+    invalid.flatMap(({ topology }) => findings(rule, topology).map(({ severity }) => severity)),
+  );
+  return severities.filter((severity) => found.has(severity));
+}
+
+function fixesOf({ rule, invalid }: ProvenRule): FixExample[] {
+  const labels = new Map<string, FixExample>();
+  for (const { topology } of invalid) {
+    for (const { fix } of findings(rule, topology)) {
+      if (fix === undefined || labels.has(fix.label.text.en)) continue;
+      const { text, data = {} } = fix.label;
+      labels.set(text.en, { kind: fix.kind, text, data });
+    }
+  }
+  return [...labels.values()];
+}

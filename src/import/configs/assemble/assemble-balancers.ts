@@ -1,0 +1,187 @@
+import { canonicalIp } from '../../../design/model/ip.ts';
+import { localizedTexts } from '../../../design/model/message.ts';
+import type { LoadBalancer } from '../../../design/model/topology.ts';
+import { isOnNode, type Evidence } from './evidence.ts';
+import type { Place, ProxyFact } from '../facts.ts';
+import { roleOfName } from '../text/role-of-name.ts';
+import { placeText, type Machine } from './machines.ts';
+
+const texts = localizedTexts({
+  oneMachine: 'No file says which host this load balancer runs on, so it gets its own host.',
+  second: '“{machine}” already has a load balancer ({place}), so this one is skipped.',
+  unseen:
+    'The files do not show what forwards to the masters on {machines}. A load balancer that forwards to all of them is assumed. Add its haproxy.cfg or nginx.conf.',
+  noMaster:
+    'No file names a master. Add the haproxy.cfg or nginx.conf from {machines}, an inventory, or the output of “kubectl get nodes -o json”.',
+  missing: 'master “{machine}” ({place}) is not a backend of this load balancer.',
+  itself:
+    'this backend is the VIP that keepalived moves ({place}), so the load balancer forwards to itself.',
+  only: 'the API endpoint {address} leads to this load balancer alone. Unless keepalived moves the address, its host is a single point of failure.',
+  twice: 'this backend is the same host as the one in {place}.',
+});
+
+/** A load balancer, with the host that it runs on. */
+export interface FoundBalancer {
+  readonly machine: Machine;
+  readonly settings: ProxyFact['settings'];
+  /** Masters behind it, each with its standby flag. */
+  readonly backends: ReadonlyMap<Machine, boolean>;
+  /** Empty if no file describes the load balancer itself. */
+  readonly places: readonly Place[];
+}
+
+/** Returns the load balancers from all files, one per host. */
+export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
+  const found = new Map<Machine, FoundBalancer>();
+  const put = (machine: Machine, proxy: ProxyFact): void => {
+    const before = found.get(machine);
+    if (before === undefined) found.set(machine, onMachine(evidence, machine, proxy));
+    else if (before.settings.port !== proxy.settings.port) {
+      const [place = proxy.at] = before.places;
+      evidence.note(proxy.at, texts.second, {
+        machine: evidence.nameOf(machine, 'lb'),
+        place: placeText(place),
+      });
+    }
+  };
+  const open: ProxyFact[] = [];
+  // The config of a program says more than an inventory, which does not even name the program.
+  const isVague = ({ settings }: ProxyFact): number => Number(settings.software === undefined);
+  for (const proxy of evidence.proxies.toSorted((a, b) => isVague(a) - isVague(b))) {
+    noteBackends(evidence, proxy);
+    const machine = evidence.machineOfProxy(proxy);
+    if (isOnNode(proxy)) continue;
+    if (machine === undefined) open.push(proxy);
+    else put(machine, proxy);
+  }
+  const waiting = hostsNeedingLoadBalancer(evidence).filter((machine) => !found.has(machine));
+  for (const [at, proxy] of open.entries()) {
+    // A single file applies to all of these hosts. Several files are assigned to the hosts in
+    // order.
+    const machines = open.length === 1 ? waiting : waiting.slice(at, at + 1);
+    for (const machine of machines) put(machine, proxy);
+    if (machines.length > 0) continue;
+    const named = hostOfEndpoint(evidence);
+    if (named !== undefined && open.length === 1) {
+      put(named, proxy);
+      continue;
+    }
+    const [address] = unexplainedEndpoints(evidence);
+    if (address === undefined) evidence.note(proxy.at, texts.oneMachine);
+    const addresses = address === undefined ? [] : [address];
+    put({ names: [], addresses, places: [proxy.at] }, proxy);
+  }
+  const unseen = waiting.filter((machine) => !found.has(machine));
+  for (const machine of unseen) found.set(machine, implied(evidence, machine));
+  // Assigns names in order, so that the numbers do not depend on which one is used first.
+  for (const machine of found.keys()) evidence.nameOf(machine, 'lb');
+  if (unseen.length > 0) {
+    evidence.assume([], evidence.masters.size === 0 ? texts.noMaster : texts.unseen, {
+      machines: unseen.map((each) => evidence.nameOf(each, 'lb')),
+    });
+  }
+  const [only, second] = found.values();
+  const address = evidence.clusters
+    .map(({ settings }) => settings.endpoint)
+    .find((each) => only?.machine.addresses.includes(each ?? ''));
+  const [place] = only?.places ?? [];
+  if (second === undefined && address !== undefined && place !== undefined)
+    evidence.note(place, texts.only, { address });
+  return [...found.values()];
+}
+
+/**
+ * Returns hosts that must have a load balancer: possible holders of the VIP, and those that an
+ * inventory lists as load balancers.
+ */
+function hostsNeedingLoadBalancer(evidence: Evidence): readonly Machine[] {
+  const holders = evidence.virtualAddresses.flatMap((fact) => {
+    const { by, machine, peers } = fact;
+    if (by !== 'keepalived' || evidence.isWithoutProxy(fact)) return [];
+    return [...(machine === undefined ? [] : [machine]), ...peers];
+  });
+  const named = evidence.machines.flatMap(({ machine, roles }) =>
+    roles.includes('load-balancer') ? [machine] : [],
+  );
+  return [...new Set([...holders, ...named].map((clue) => evidence.machineOf(clue)))];
+}
+
+/** Returns the host with the address of the API endpoint, if only a file like /etc/hosts has it. */
+function hostOfEndpoint(evidence: Evidence): Machine | undefined {
+  const [machine] = evidence.clusters.flatMap(
+    ({ settings }) => evidence.find(canonicalIp(settings.endpoint ?? '') ?? '') ?? [],
+  );
+  const lines = evidence.machines.filter((fact) => evidence.machineOf(fact.machine) === machine);
+  const isFree =
+    lines.length === machine?.places.length &&
+    lines.every(({ roles }) => roles.length === 0) &&
+    !machine.names.some((name) => roleOfName(name) === 'vip');
+  return isFree ? machine : undefined;
+}
+
+/** Returns addresses of API endpoints that no file assigns to a host or a VIP. */
+export function unexplainedEndpoints(evidence: Evidence): readonly string[] {
+  return evidence.clusters.flatMap(({ settings, endpointAddress }) => {
+    const address = canonicalIp(endpointAddress ?? settings.endpoint ?? '');
+    const isKnown =
+      address === undefined ||
+      evidence.find(address) !== undefined ||
+      evidence.virtual.has(address);
+    return isKnown ? [] : [address];
+  });
+}
+
+function onMachine(evidence: Evidence, machine: Machine, proxy: ProxyFact): FoundBalancer {
+  const backends = new Map<Machine, boolean>();
+  for (const { machine: clue, standby } of proxy.backends) {
+    const master = evidence.machineOf(clue);
+    if (!backends.has(master)) backends.set(master, standby);
+  }
+  const isBound = proxy.boundTo.some((each) => evidence.virtual.has(canonicalIp(each) ?? ''));
+  const settings = isBound ? { ...proxy.settings, bindTo: 'vip' as const } : proxy.settings;
+  return { machine, settings, backends, places: [proxy.at] };
+}
+
+function implied(evidence: Evidence, machine: Machine): FoundBalancer {
+  const own = evidence.virtualAddresses.find(
+    (fact) => fact.machine !== undefined && evidence.machineOf(fact.machine) === machine,
+  );
+  const port = evidence.clusters.find(({ endpointPort }) => endpointPort !== undefined);
+  const settings: Partial<LoadBalancer> = {
+    ...(own?.software === undefined ? {} : { software: own.software }),
+    // On a master, kube-apiserver has its own port.
+    port: port?.endpointPort ?? (evidence.masters.has(machine) ? 8443 : 6443),
+  };
+  const backends = new Map([...evidence.masters].map((master) => [master, false]));
+  return { machine, settings, backends, places: [] };
+}
+
+/** Adds notes on masters that a proxy does not know, and on servers that are the same host. */
+function noteBackends(evidence: Evidence, { at, backends }: ProxyFact): void {
+  const seen = new Map<Machine, Place>();
+  for (const { machine: clue, at: place } of backends) {
+    const machine = evidence.machineOf(clue);
+    const before = seen.get(machine);
+    if (before === undefined) seen.set(machine, place);
+    else evidence.note(place, texts.twice, { place: placeText(before) });
+    const moving = evidence.virtualAddresses.find(({ settings }) =>
+      clue.addresses.includes(canonicalIp(settings.address ?? '') ?? ''),
+    );
+    if (moving !== undefined) {
+      evidence.note(place, texts.itself, { place: placeText(moving.at) });
+    }
+  }
+  const named = evidence.etcd
+    .flatMap(({ members }) => members.map((clue) => evidence.machineOf(clue)))
+    .filter(({ names }) => names.some((name) => roleOfName(name) === 'control-plane'));
+  // An etcd member with the name of a master is one, if others of them are.
+  const likely = named.some((machine) => seen.has(machine)) ? named : [];
+  for (const master of new Set([...evidence.masters, ...likely])) {
+    const place = master.places.find(({ file }) => file !== at.file) ?? master.places[0];
+    if (seen.has(master) || seen.size === 0 || place === undefined) continue;
+    evidence.note(at, texts.missing, {
+      machine: evidence.nameOf(master, 'lb'),
+      place: placeText(place),
+    });
+  }
+}

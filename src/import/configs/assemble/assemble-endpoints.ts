@@ -1,0 +1,136 @@
+import { localizedTexts } from '../../../design/model/message.ts';
+import { cloudProviders, type Cluster } from '../../../design/model/topology.ts';
+import { unexplainedEndpoints, type FoundBalancer } from './assemble-balancers.ts';
+import type { FoundVips } from './assemble-vips.ts';
+import type { Evidence } from './evidence.ts';
+import type { CloudBalancerFact, Place } from '../facts.ts';
+import { keptFields } from './kubeadm-fields.ts';
+import type { Machine } from './machines.ts';
+
+const texts = localizedTexts({
+  endpoint: 'No file contains the API endpoint (controlPlaneEndpoint). {address} is assumed.',
+  noEndpoint:
+    'No file contains the API endpoint (controlPlaneEndpoint). Enter it in the cluster settings.',
+  certified:
+    'the API certificate also includes {names}, but no file gives their addresses. If they are masters, also import an inventory or the load balancer’s config.',
+  usual:
+    'No file contains {settings}. Common values are used. Correct them in the cluster settings.',
+  unseen:
+    'The files do not show what responds at {address}. The design shows it as a load balancer run by others. Add its haproxy.cfg and keepalived.conf.',
+});
+
+/** An API endpoint that is neither a VIP nor a load balancer of the design. */
+export interface FoundEntrance {
+  readonly kind: 'cloud-lb' | 'external-lb' | 'dns' | 'direct';
+  readonly name: string;
+  readonly address: string;
+  readonly port: number;
+  readonly masters: readonly Machine[];
+  readonly at: Place;
+  readonly settings?: CloudBalancerFact['settings'];
+}
+
+/**
+ * Merges the cluster settings from all files. If two files differ, the first one counts.
+ * @param hasNodeProxy nodes need no API endpoint then, because each has its own proxy
+ */
+export function clusterOf(
+  evidence: Evidence,
+  balancers: readonly FoundBalancer[],
+  { vips }: FoundVips,
+  hasNodeProxy: boolean,
+): Partial<Cluster> {
+  const settings: Record<string, unknown> = { apiServerPort: evidence.apiServerPort };
+  const told = new Set<string>();
+  for (const fact of evidence.clusters) {
+    for (const [key, value] of Object.entries(fact.settings)) {
+      if (value === '' || told.has(key)) continue;
+      told.add(key);
+      settings[key] = value;
+    }
+  }
+  for (const { at, certified = [] } of evidence.clusters) {
+    const names = certified.filter((name) => evidence.find(name) === undefined);
+    if (names.length > 0) evidence.note(at, texts.certified, { names });
+  }
+  const [balancer] = balancers;
+  const address =
+    vips[0]?.settings.address ??
+    evidence.cloudBalancers[0]?.settings.address ??
+    balancer?.machine.addresses[0] ??
+    (balancer === undefined ? undefined : evidence.nameOf(balancer.machine, 'lb'));
+  const isUnset = evidence.clusters.some(({ settings: { endpoint } }) => endpoint === '');
+  const isOpen = !told.has('endpoint') && !isUnset && !(hasNodeProxy && address === undefined);
+  if (isOpen && evidence.masters.size > 0) {
+    if (address === undefined) evidence.assume(['endpoint'], texts.noEndpoint);
+    else {
+      settings['endpoint'] = address;
+      evidence.assume(['endpoint'], texts.endpoint, { address });
+    }
+  }
+  const untold = usualWhereUntold.filter(({ key }) => !told.has(key));
+  if (untold.length > 0) {
+    const facts = untold.map(({ fact }) => fact);
+    evidence.assume(facts, texts.usual, { settings: untold.map(({ keyword }) => keyword) });
+  }
+  // containerd has one file for each registry.
+  const mirrors = evidence.clusters.flatMap((fact) => fact.settings.registryMirrors ?? []);
+  if (mirrors.length > 0) settings['registryMirrors'] = [...new Set(mirrors)];
+  return { ...settings, ...keptFields(evidence) };
+}
+
+/** Settings that differ between clusters, although every design has a value for them. */
+const usualWhereUntold = [
+  { key: 'kubernetesVersion', keyword: 'kubernetesVersion', fact: 'kubernetes-version' },
+  { key: 'podSubnets', keyword: 'podSubnet', fact: 'pod-network' },
+  { key: 'serviceSubnets', keyword: 'serviceSubnet', fact: 'service-network' },
+] as const;
+
+/**
+ * Returns the API endpoint if no file describes what is in front of the masters.
+ * @param hasNodeProxy only clients outside the cluster use it then
+ */
+export function entranceOf(
+  evidence: Evidence,
+  balancers: readonly FoundBalancer[],
+  { vips }: FoundVips,
+  hasNodeProxy: boolean,
+): FoundEntrance | undefined {
+  const [cloud] = evidence.cloudBalancers;
+  if (cloud !== undefined) {
+    const { at, name, settings, targets } = cloud;
+    const { address = '', port = evidence.apiServerPort } = settings;
+    const masters = targets?.map((clue) => evidence.machineOf(clue)) ?? [...evidence.masters];
+    return { kind: 'cloud-lb', name, address, port, masters, at, settings };
+  }
+  const fact = evidence.clusters.find(({ settings }) => (settings.endpoint ?? '') !== '');
+  if (fact === undefined) return undefined;
+  const { at, endpointAddress } = fact;
+  const name = fact.settings.endpoint ?? '';
+  const masters = [...evidence.masters];
+  const port = fact.endpointPort ?? evidence.apiServerPort;
+  if (balancers.length + vips.length > 0 || masters.length === 0) return undefined;
+  const address = unexplainedEndpoints(evidence)[0] ?? addressOfName(evidence, name);
+  if (address !== undefined) {
+    evidence.note(at, texts.unseen, { address });
+    const isCloud = evidence.clusters.some(({ settings: { environment = 'other' } }) =>
+      cloudProviders.some((provider) => provider !== 'other' && provider === environment),
+    );
+    return { kind: isCloud ? 'cloud-lb' : 'external-lb', name, address, port, masters, at };
+  }
+  // Each node resolves the name to itself.
+  if (hasNodeProxy) return undefined;
+  const master = evidence.find(endpointAddress ?? name);
+  return master !== undefined && evidence.masters.has(master)
+    ? { kind: 'direct', name, address: '', port, masters: [master], at }
+    : { kind: 'dns', name, address: '', port, masters, at };
+}
+
+/** Returns the address that /etc/hosts has for a name, unless it belongs to a host of the cluster. */
+function addressOfName(evidence: Evidence, name: string): string | undefined {
+  const machine = evidence.find(name);
+  if (machine === undefined || evidence.masters.has(machine)) return undefined;
+  const lines = evidence.machines.filter((fact) => evidence.machineOf(fact.machine) === machine);
+  const isHost = lines.some(({ roles, isNode }) => roles.length > 0 || isNode === true);
+  return lines.length === 0 || isHost ? undefined : machine.addresses[0];
+}

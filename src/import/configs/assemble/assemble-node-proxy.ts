@@ -1,0 +1,62 @@
+import type { NodeProxy } from '../../../design/model/topology.ts';
+import { isOnNode, type Evidence } from './evidence.ts';
+import type { Place } from '../facts.ts';
+import type { Machine } from './machines.ts';
+
+/** The proxy that each node has for itself, from the files of one or several nodes. */
+export interface FoundNodeProxy {
+  readonly settings: Partial<NodeProxy>;
+  /** Masters behind it, each with its standby flag. */
+  readonly backends: ReadonlyMap<Machine, boolean>;
+  /** The nodes whose files describe it. */
+  readonly machines: readonly Machine[];
+  readonly places: readonly Place[];
+}
+
+/**
+ * Returns the proxy of the nodes. The first file counts, and an inventory only without one.
+ * @param hasFront whether something else is in front of the masters. Installers then add no proxy
+ */
+export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodeProxy | undefined {
+  const found = evidence.proxies
+    .filter((proxy) => isOnNode(proxy) && !(proxy.isUsual === true && hasFront))
+    .toSorted((a, b) => Number(a.backends.length === 0) - Number(b.backends.length === 0));
+  const [first] = found;
+  if (first === undefined) return undefined;
+  const { software, port, healthCheck, checkInterval, checkFall, idleTimeout } = first.settings;
+  const { faults = [] } = first.settings;
+  const isUnchecked = faults.some(({ kind }) => kind === 'masters-unchecked');
+  const others = faults.filter(({ kind }) => kind !== 'masters-unchecked');
+  const settings = {
+    software,
+    port: port ?? evidence.apiServerPort,
+    // NGINX has none.
+    healthCheck: software === 'nginx' ? undefined : isUnchecked ? ('none' as const) : healthCheck,
+    checkInterval,
+    checkFall,
+    connectTimeout: first.connectTimeout,
+    idleTimeout,
+    faults: others.length === 0 ? undefined : others,
+  };
+  const backends = new Map<Machine, boolean>();
+  for (const { machine, standby } of first.backends) {
+    const master = evidence.machineOf(machine);
+    if (!backends.has(master)) backends.set(master, standby);
+  }
+  if (backends.size === 0) for (const master of evidence.masters) backends.set(master, false);
+  const listsWorkers = evidence.machines.some(({ roles }) => roles.includes('worker'));
+  const machines = found.flatMap((proxy): Machine[] => {
+    if (proxy.machine !== undefined) return [evidence.machineOf(proxy.machine)];
+    // The file is on some node.
+    const isOnly = proxy === first && proxy.backends.length > 0 && !listsWorkers;
+    return isOnly ? [{ names: [], addresses: [], places: [proxy.at] }] : [];
+  });
+  return {
+    settings: Object.fromEntries(
+      Object.entries(settings).filter(([, value]) => value !== undefined),
+    ),
+    backends,
+    machines,
+    places: found.map(({ at }) => at),
+  };
+}

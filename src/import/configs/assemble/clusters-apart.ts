@@ -1,0 +1,198 @@
+import { groupBy } from '../../../design/model/group-by.ts';
+import { canonicalIp, cidrContains } from '../../../design/model/ip.ts';
+import { oncePerPart } from '../../../design/model/once-per-part.ts';
+import type { Fact, HostReference } from '../facts.ts';
+import { isLoopback } from '../text/address-port.ts';
+
+/** What one reader found in one file, or in one block of a page. */
+export interface Source {
+  readonly file: string;
+  readonly reader: string;
+  readonly facts: readonly Fact[];
+}
+
+/**
+ * Sorts sources by the cluster that they describe. Two lists of all masters without a common address
+ * or name are two clusters, and so are masters with different API endpoints. A source that fits several
+ * clusters equally well is in none of them, unless it only adds to others.
+ */
+export function clustersApart<Each extends Source>(sources: readonly Each[]): (readonly Each[])[] {
+  const linked = joinedBy(
+    sources.map((source) => [source]),
+    addressesOf,
+  );
+  const aliases = new Map(
+    factsOf(sources).flatMap((fact) =>
+      fact.kind === 'machine' && fact.roles.length === 0
+        ? fact.machine.addresses.map((address) => [address, fact.machine.names] as const)
+        : [],
+    ),
+  );
+  const complete = merged(linked.filter(listsMasters), (one, other) =>
+    isSameByNames(one, other, aliases),
+  );
+  const partial = joinedBy(
+    linked.filter((group) => !listsMasters(group) && mastersOf(group).length > 0),
+    endpointsOf,
+  ).filter(
+    (group) =>
+      endpointsOf(group).length > 0 &&
+      complete.every((each) => endpointsOf(each).length > 0 && !shares(each, group, endpointsOf)),
+  );
+  const clusters = [...complete, ...partial];
+  if (clusters.length < 2) return [sources];
+  const placed = new Set(clusters.flat());
+  const members = clusters.map((cluster) => new Set(cluster));
+  for (const group of linked.filter((each) => !each.some((source) => placed.has(source)))) {
+    const scores = clusters.map((cluster) => nearness(group, cluster));
+    const nearest = members.filter((_, at) => scores[at] === Math.max(...scores));
+    if (nearest.length > 1 && !group.every(onlyAdds)) continue;
+    for (const cluster of nearest) for (const source of group) cluster.add(source);
+  }
+  const start = (cluster: ReadonlySet<Each>): number =>
+    sources.findIndex((each) => cluster.has(each) && placed.has(each));
+  return members
+    .toSorted((a, b) => start(a) - start(b))
+    .map((cluster) => sources.filter((source) => cluster.has(source)));
+}
+
+type Group = readonly Source[];
+
+/** Joins the groups that share a key. A folder can have thousands of files, so no pairs are compared. */
+function joinedBy<Each extends Source>(
+  groups: readonly (readonly Each[])[],
+  keysOf: (group: Group) => readonly string[],
+): Each[][] {
+  const keys = new Map(groups.map((group) => [group, keysOf(group)]));
+  const owners = groupBy(
+    [...keys].flatMap(([group, own]) => own.map((key) => ({ key, group }))),
+    ({ key }) => key,
+  );
+  const open = new Set(groups);
+  const all: Each[][] = [];
+  for (const first of open) {
+    const joined = new Set([first]);
+    for (const group of joined) {
+      open.delete(group);
+      for (const key of keys.get(group) ?? []) {
+        for (const owner of owners.get(key) ?? []) joined.add(owner.group);
+        owners.delete(key);
+      }
+    }
+    all.push([...joined].flat());
+  }
+  return all;
+}
+
+function merged<Each extends Source>(
+  groups: readonly (readonly Each[])[],
+  belong: (one: Group, other: Group) => boolean,
+): (readonly Each[])[] {
+  let all: (readonly Each[])[] = [];
+  for (const group of groups) {
+    const same = all.filter((each) => belong(each, group));
+    all = [...all.filter((each) => !same.includes(each)), [...same.flat(), ...group]];
+  }
+  return all;
+}
+
+function shares(one: Group, other: Group, keysOf: (group: Group) => readonly string[]): boolean {
+  const keys = new Set(keysOf(other));
+  return keys.size > 0 && keysOf(one).some((key) => keys.has(key));
+}
+
+const factsOf = (group: Group): Fact[] => group.flatMap(({ facts }) => facts);
+
+function mastersOf(group: Group, isOwnEnough = true): HostReference[] {
+  return factsOf(group).flatMap((fact) => {
+    if (fact.kind === 'proxy') return fact.backends.map(({ machine }) => machine);
+    const isMaster = fact.kind === 'machine' && fact.roles.includes('control-plane');
+    return isMaster && !fact.isPattern && (isOwnEnough || !fact.isOnlyOwn) ? [fact.machine] : [];
+  });
+}
+
+const masterAddresses = (group: Group): string[] =>
+  mastersOf(group, false)
+    .flatMap(({ addresses }) => addresses)
+    .filter((address) => !isLoopback(address));
+
+const listsMasters = (group: Group): boolean =>
+  masterAddresses(group).length > 0 ||
+  factsOf(group).some(
+    (fact) => fact.kind === 'machine' && fact.isNode && fact.roles.includes('control-plane'),
+  );
+
+const endpointsOf = (group: Group): string[] =>
+  factsOf(group).flatMap((fact) => (fact.kind === 'cluster' && fact.settings.endpoint) || []);
+
+/** Lines of /etc/hosts do not count, because several clusters can share that file. */
+const addressesOf = oncePerPart((group: Group): readonly string[] =>
+  factsOf(group)
+    .flatMap((fact): readonly (string | undefined)[] => {
+      switch (fact.kind) {
+        case 'machine':
+          return fact.roles.length === 0 ? [] : fact.machine.addresses;
+        case 'proxy':
+          return [...fact.boundTo, ...fact.backends.flatMap(({ machine }) => machine.addresses)];
+        case 'virtual-address':
+          return [
+            fact.settings.address,
+            ...[fact.machine, ...fact.peers].flatMap((each) => each?.addresses),
+          ];
+        case 'etcd':
+          return fact.members.flatMap(({ addresses }) => addresses);
+        case 'cluster':
+          return [fact.settings.endpoint, fact.endpointAddress];
+        default:
+          return [];
+      }
+    })
+    .flatMap((each) => canonicalIp(each ?? '') ?? [])
+    .filter((address) => !isLoopback(address)),
+);
+
+/**
+ * An inventory can have other addresses of the same hosts than a load balancer. But two inventories
+ * with the same names are two clusters.
+ */
+function isSameByNames(
+  one: Group,
+  other: Group,
+  aliases: ReadonlyMap<string, readonly string[]>,
+): boolean {
+  const names = (group: Group): string[] =>
+    mastersOf(group)
+      .flatMap((each) => [
+        ...each.names,
+        ...each.addresses.flatMap((address) => aliases.get(address) ?? []),
+      ])
+      .map((name) => name.toLowerCase().split('.')[0] ?? '');
+  const readers = (group: Group): string[] =>
+    group.flatMap((source) => (masterAddresses([source]).length > 0 ? [source.reader] : []));
+  return shares(one, other, names) && !shares(one, other, readers);
+}
+
+/** Common folders count most, then the same file, then the same network. */
+function nearness(group: Group, cluster: Group): number {
+  const depths = group.flatMap(({ file }) =>
+    cluster.map((other) => {
+      const [own, others] = [file.split('/'), other.file.split('/')];
+      const differs = own.findIndex((part, at) => part !== others[at]);
+      return differs < 0 ? own.length : differs;
+    }),
+  );
+  const [master = ''] = addressesOf(cluster);
+  const isNear = addressesOf(group).some((address) => cidrContains(`${master}/24`, address));
+  return 2 * depths.reduce((most, depth) => Math.max(most, depth), 0) + Number(isNear);
+}
+
+/** Whether a source says nothing without others, such as a script or /etc/hosts. */
+export function onlyAdds({ facts }: Pick<Source, 'facts'>): boolean {
+  return facts.every(
+    (fact) =>
+      fact.kind === 'script' ||
+      fact.kind === 'published-port' ||
+      fact.kind === 'isolated-keepalived' ||
+      (fact.kind === 'machine' && fact.roles.length === 0),
+  );
+}

@@ -1,0 +1,99 @@
+import { expect, it } from 'vitest';
+import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
+import { applyCommand } from '../../../design/commands/apply.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { renderMessage } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { decide, isUndecided, type Disagreement } from '../../disagreement.ts';
+import { importConfigs } from '../read-configs.ts';
+
+const kubeadm = (lines = '', port = 6443): string => `apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+controlPlaneEndpoint: 10.0.0.10:${port}
+${lines}
+`;
+
+const haproxy = (port: number): string => `frontend api
+  bind 10.0.0.10:${port}
+  mode tcp
+  default_backend masters
+backend masters
+  mode tcp
+  server master-1 10.0.0.21:6443 check
+  server master-2 10.0.0.22:6443 check
+  server master-3 10.0.0.23:6443 check
+`;
+
+async function read(files: Readonly<Record<string, string>>) {
+  const { result } = await importConfigs(
+    Object.entries(files).map(([file, text]) => ({ file, text })),
+  );
+  if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
+  return { disagreements: [], ...result.design };
+}
+
+function answered(topology: Topology, question: Disagreement | undefined, text: string): Topology {
+  const claim = question?.claims.find((each) => each.text === text);
+  if (question === undefined || claim === undefined) throw new Error(`no answer ${text}`);
+  expect(isUndecided(question, topology)).toBe(true);
+  const result = applyCommand(topology, decide(question, claim, topology));
+  if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));
+  expect(isUndecided(question, result.topology)).toBe(false);
+  return result.topology;
+}
+
+const apiOf = (topology: Topology) => computeVerdict(indexTopology(topology)).intact.api;
+
+it.each([6443, 8443])('asks for the port of the load balancer, and %i settles it', async (port) => {
+  const { topology, disagreements } = await read({
+    'kubeadm.yaml': kubeadm(),
+    'haproxy.cfg': haproxy(8443),
+  });
+  expect(disagreements).toMatchObject([
+    {
+      claims: [
+        { text: '8443', place: expect.stringMatching(/^haproxy\.cfg:/) },
+        { text: '6443', place: expect.stringMatching(/^kubeadm\.yaml:/) },
+      ],
+    },
+  ]);
+  expect(apiOf(topology)).toBe('unavailable');
+  const after = answered(topology, disagreements[0], String(port));
+  expect(indexTopology(after).loadBalancers).toMatchObject([{ port }]);
+  expect(apiOf(after)).not.toBe('unavailable');
+});
+
+it.each([
+  ['podSubnets', 'networking: { podSubnet: X }', '10.244.0.0/16', '10.32.0.0/12'],
+  ['serviceSubnets', 'networking: { serviceSubnet: X }', '10.96.0.0/12', '172.20.0.0/16'],
+  ['dnsDomain', 'networking: { dnsDomain: X }', 'cluster.local', 'corp.example'],
+  ['imageRegistry', 'imageRepository: X', 'registry.example/a', 'registry.example/b'],
+] as const)('asks once for %s, with each value once', async (about, line, first, second) => {
+  const { topology, disagreements, notes } = await read({
+    'a.yaml': kubeadm(line.replace('X', first)),
+    'b.yaml': kubeadm(line.replace('X', second)),
+    'c.yaml': kubeadm(line.replace('X', second)),
+    'haproxy.cfg': haproxy(6443),
+  });
+  expect(disagreements).toMatchObject([{ about, claims: [{ text: first }, { text: second }] }]);
+  expect(notes).toEqual(expect.arrayContaining([...(disagreements[0]?.notes ?? [])]));
+  expect(String(answered(topology, disagreements[0], second).cluster[about])).toBe(second);
+});
+
+it('asks nothing if the files agree', async () => {
+  const files = { 'kubeadm.yaml': kubeadm('', 8443), 'haproxy.cfg': haproxy(8443) };
+  expect((await read(files)).disagreements).toEqual([]);
+});
+
+it.each([
+  ['a master', '10.0.0.21', true],
+  ['a name', 'api.example', true],
+  ['a load balancer of others', '10.0.0.10', false],
+])('says if nothing is known to listen on the port of %s', async (_, endpoint, isSaid) => {
+  const { notes } = await read({
+    'kubeadm.yaml': kubeadm('', 8443).replace('10.0.0.10', endpoint),
+    'hosts.ini': '[kube_control_plane]\nm1 ansible_host=10.0.0.21\nm2 ansible_host=10.0.0.22\n',
+  });
+  const said = notes.map((note) => renderMessage(note, 'en')).join('\n');
+  expect(said.includes('no file shows what listens on 8443')).toBe(isSaid);
+});

@@ -1,0 +1,61 @@
+import { message, type Localized, type Message } from '../../../design/model/message.ts';
+import {
+  limits,
+  topologySchema,
+  type Topology,
+  type TopologyInput,
+} from '../../../design/model/topology.ts';
+
+const leftOut: Localized = {
+  en: '{setting} is {value} in these files, which a design cannot store. It is skipped.',
+};
+
+type Path = readonly PropertyKey[];
+
+/** Each pass fixes one nesting level: a list, one of its items, a property of that item. */
+const mostRounds = 8;
+
+/** Removes values that the schema rejects, such as a port of 99999, and truncates long names. */
+export function fittingTopology(document: TopologyInput): {
+  readonly topology: Topology;
+  readonly notes: readonly Message[];
+} {
+  const notes: Message[] = [];
+  let given: unknown = document;
+  for (let round = 0; round < mostRounds; round += 1) {
+    const read = topologySchema.safeParse(given);
+    if (read.success) return { topology: read.data, notes };
+    // In reverse order, so that the indices of earlier list items stay valid.
+    for (const { path } of read.error.issues.toReversed()) {
+      const value = valueAt(given, path);
+      if (typeof value === 'string' && value.length > limits.name) {
+        given = changed(given, path, value.slice(0, limits.name));
+      } else {
+        given = changed(given, path, undefined);
+        if (value !== undefined) {
+          const setting = String(path.findLast((key) => typeof key === 'string') ?? '');
+          const shown = String(value).slice(0, 40);
+          notes.push(message(leftOut, { setting, value: shown }));
+        }
+      }
+    }
+  }
+  return { topology: topologySchema.parse(given), notes };
+}
+
+function valueAt(value: unknown, [key, ...rest]: Path): unknown {
+  if (key === undefined || typeof value !== 'object' || value === null) return value;
+  return valueAt((value as Readonly<Record<PropertyKey, unknown>>)[key], rest);
+}
+
+/** Returns a copy with another value at a path, or without the value if `to` is undefined. */
+function changed(value: unknown, [key, ...rest]: Path, to: unknown): unknown {
+  if (key === undefined || typeof value !== 'object' || value === null) return to;
+  const inner = changed((value as Readonly<Record<PropertyKey, unknown>>)[key], rest, to);
+  if (Array.isArray(value)) {
+    const before = value.slice(0, Number(key));
+    return [...before, ...(inner === undefined ? [] : [inner]), ...value.slice(Number(key) + 1)];
+  }
+  const { [key]: _, ...others } = value as Record<PropertyKey, unknown>;
+  return inner === undefined ? others : { ...others, [key]: inner };
+}

@@ -1,0 +1,126 @@
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import {
+  fieldLines,
+  isTree,
+  type FieldTree,
+  type KubeadmFields,
+} from '../../../design/model/kubeadm-fields.ts';
+import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { drawnSans } from '../../../design/site/cert-sans.ts';
+import { controlPlanePrograms, extraVolumes } from '../../../design/site/extra-volumes.ts';
+import { buildSite } from '../../../design/site/site.ts';
+import { withApiServerSettings } from '../../../design/site/api-server-settings.ts';
+import { proxyException, proxyVariables } from '../../../design/site/proxy.ts';
+import { known } from '../text/known.ts';
+import { differs } from './disagreements.ts';
+import type { Evidence } from './evidence.ts';
+import { placeText } from './machines.ts';
+
+const texts = localizedTexts({
+  kept: 'The design has no properties for these kubeadm settings: {fields}. They are kept and exported unchanged.',
+});
+
+/** Merges the kept fields of all files. If two files differ, the first one counts. */
+export function keptFields(evidence: Evidence): { readonly kubeadm?: KubeadmFields } {
+  const first = new Map<string, (typeof evidence.clusters)[number]>();
+  const kubeadm: Record<string, FieldTree> = {};
+  for (const fact of evidence.clusters) {
+    for (const [kind, tree] of Object.entries(fact.kubeadm ?? {})) {
+      const known = first.get(kind);
+      if (known === undefined) {
+        first.set(kind, fact);
+        kubeadm[kind] = tree;
+        continue;
+      }
+      const others = fieldLines({ [kind]: tree });
+      for (const { name, value } of fieldLines({ [kind]: kubeadm[kind] ?? {} })) {
+        const other = others.find((line) => line.name === name)?.value;
+        if (other === undefined || other === value) continue;
+        const place = placeText(fact.at);
+        evidence.note(known.at, differs, { setting: name, value, other, place });
+      }
+    }
+  }
+  return first.size === 0 ? {} : { kubeadm };
+}
+
+/**
+ * Removes certificate names and volumes that follow from the design, and says which fields are
+ * kept.
+ */
+export function withoutDrawnFields(topology: Topology): {
+  readonly topology: Topology;
+  readonly notes: readonly Message[];
+} {
+  const { kubeadm, noProxy, ...cluster } = topology.cluster;
+  const exceptions = noProxy && withoutDrawnExceptions(noProxy, topology);
+  const left = kubeadm && withoutDrawn(kubeadm, topology);
+  const all = [left, ...topology.hosts.map((host) => host.kubeadm)].flatMap(fieldLines);
+  const fields = [...new Set(all.map(({ name }) => name))];
+  return {
+    topology: {
+      ...topology,
+      cluster: {
+        ...withApiServerSettings(cluster),
+        ...known({
+          kubeadm: left,
+          noProxy: exceptions?.length === 0 ? undefined : exceptions,
+        }),
+      },
+    },
+    notes: fields.length === 0 ? [] : [message(texts.kept, { fields })],
+  };
+}
+
+/** Removes exceptions from the proxy that every bundle has. */
+function withoutDrawnExceptions(exceptions: readonly string[], topology: Topology): string[] {
+  const index = indexTopology({
+    ...topology,
+    cluster: { ...topology.cluster, noProxy: undefined },
+  });
+  const written = proxyVariables(index, buildSite(index)).flatMap(({ value }) => value.split(','));
+  const usual = new Set([...written, '127.0.0.1']);
+  return exceptions.filter((each) => !usual.has(proxyException(each) ?? each));
+}
+
+function withoutDrawn(kubeadm: KubeadmFields, topology: Topology): KubeadmFields | undefined {
+  const index = indexTopology(topology);
+  const sans = drawnSans({ index, site: buildSite(index) });
+  // Without the kept volumes, the export would write all of these.
+  const bare = { ...topology.cluster, kubeadm: undefined };
+  const written: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+    Object.entries(controlPlanePrograms).map(([program, { part }]) => [
+      part,
+      extraVolumes(bare, program as keyof typeof controlPlanePrograms).map(sorted),
+    ]),
+  );
+  const { ClusterConfiguration: document = {}, ...others } = kubeadm;
+  const parts = Object.entries(document).flatMap(([part, value]): [string, unknown][] => {
+    if (!isTree(value) || !Object.hasOwn(written, part)) return [[part, value]];
+    const { certSANs, extraVolumes: volumes, ...rest } = value;
+    const lists = {
+      certSANs: itemsOf(certSANs).filter((name) => !sans.includes(String(name).toLowerCase())),
+      extraVolumes: itemsOf(volumes).filter((each) => !written[part]?.includes(sorted(each))),
+    };
+    const tree = {
+      ...rest,
+      ...Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)),
+    };
+    return Object.keys(tree).length === 0 ? [] : [[part, tree]];
+  });
+  const left = {
+    ...(parts.length === 0 ? {} : { ClusterConfiguration: Object.fromEntries(parts) }),
+    ...others,
+  };
+  return Object.keys(left).length === 0 ? undefined : left;
+}
+
+function itemsOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}
+
+/** The entries of an object in a fixed order, for comparing. */
+function sorted(value: unknown): string {
+  return JSON.stringify(isTree(value) ? Object.entries(value).toSorted() : value);
+}

@@ -1,0 +1,121 @@
+import { ipFamily } from '../../../design/model/ip.ts';
+import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import type { ConfigNote, HostReference, Place } from '../facts.ts';
+
+const texts = localizedTexts({
+  twoAddresses: '“{name}” is {address} here, but {known} in {place}.',
+  otherName:
+    '{address} is named “{name}” here, but in {place} that is another host. The address is used.',
+});
+
+/** One host, combined from all files. */
+export interface Machine {
+  /** As written, the most specific first. */
+  readonly names: string[];
+  readonly addresses: string[];
+  /** Locations that mention it, in file order. */
+  readonly places: Place[];
+}
+
+/** `haproxy.cfg:12` */
+export function placeText({ file, line }: Place): string {
+  return `${file}:${line}`;
+}
+
+/**
+ * Combines the clues from all files into hosts. Clues that share an address or a name mean the same
+ * host. But a shared name does not merge two hosts with different addresses, because programs use
+ * the address.
+ */
+export class Machines {
+  readonly notes: ConfigNote[] = [];
+  /** By `name` in lower case, and by address. */
+  readonly #known = new Map<string, Machine>();
+  /** For clues without a name or address, which belong to one file. */
+  readonly #nameless = new Map<HostReference, Machine>();
+  readonly #joined = new Map<Machine, Machine>();
+
+  /** Returns the host of a clue, and adds the clue's names and addresses to it. */
+  add(clue: HostReference, at: Place): Machine {
+    const byAddress = this.#find(clue.addresses);
+    const byName = this.#find(clue.names.map(nameKey));
+    const machine = byAddress ?? this.#nameless.get(clue) ?? byName ?? newMachine();
+    if (clue.names.length + clue.addresses.length === 0) this.#nameless.set(clue, machine);
+    const [known] = machine.places;
+    if (known !== undefined && byName === machine) this.#compare(machine, clue, at, known);
+    for (const key of clue.addresses) this.#tell(machine, key, machine.addresses, key);
+    for (const name of clue.names) {
+      const other = this.#find([nameKey(name)]);
+      const [place] = other?.places ?? [];
+      if (other !== undefined && other !== machine && place !== undefined) {
+        if (other.addresses.length > 0 && machine.addresses.length > 0) {
+          const data = { name, address: machine.addresses[0] ?? '', place: placeText(place) };
+          this.#note(at, message(texts.otherName, data));
+          continue;
+        }
+      }
+      this.#tell(machine, nameKey(name), machine.names, name);
+    }
+    machine.places.push(at);
+    return machine;
+  }
+
+  /** Returns the final host after all clues have been added, because hosts can be merged. */
+  now(machine: Machine): Machine {
+    const into = this.#joined.get(machine);
+    return into === undefined ? machine : this.now(into);
+  }
+
+  /** Returns the host with this address or name. */
+  find(text: string): Machine | undefined {
+    return this.#find([text, nameKey(text)]);
+  }
+
+  #find(keys: readonly string[]): Machine | undefined {
+    for (const key of keys) {
+      const found = this.#known.get(key);
+      if (found !== undefined) return this.now(found);
+    }
+    return undefined;
+  }
+
+  #tell(machine: Machine, key: string, list: string[], text: string): void {
+    const before = this.#find([key]);
+    if (before !== undefined && before !== machine) this.#join(before, machine);
+    this.#known.set(key, machine);
+    if (!list.some((each) => each.toLowerCase() === text.toLowerCase())) list.push(text);
+  }
+
+  #join(from: Machine, into: Machine): void {
+    this.#joined.set(from, into);
+    for (const key of ['names', 'addresses'] as const) {
+      into[key].push(...from[key].filter((each) => !into[key].includes(each)));
+    }
+    into.places.unshift(...from.places);
+  }
+
+  /** Adds a note if one name has two addresses, because one of the files may be wrong. */
+  #compare(machine: Machine, clue: HostReference, at: Place, place: Place): void {
+    for (const address of clue.addresses) {
+      const alike = machine.addresses.filter((each) => ipFamily(each) === ipFamily(address));
+      const [known] = alike;
+      if (known === undefined || alike.some((each) => clue.addresses.includes(each))) continue;
+      const [name = ''] = machine.names;
+      const data = { name, address, known, place: placeText(place) };
+      this.#note(at, message(texts.twoAddresses, data));
+      return;
+    }
+  }
+
+  #note(at: Place, said: Message): void {
+    this.notes.push({ at, message: said });
+  }
+}
+
+function newMachine(): Machine {
+  return { names: [], addresses: [], places: [] };
+}
+
+function nameKey(name: string): string {
+  return `name ${name.toLowerCase()}`;
+}

@@ -1,0 +1,38 @@
+import type { Fault } from '../../../design/model/faults.ts';
+import type { HostReference, Place } from '../facts.ts';
+import type { Evidence } from './evidence.ts';
+import { placeText, type Machine } from './machines.ts';
+
+/**
+ * Returns hosts that other files name as masters or etcd members, although the list of all nodes
+ * lacks them. Deleting a node removes neither its etcd member nor its entry in a load balancer.
+ */
+export function missingNodes(evidence: Evidence): ReadonlyMap<Machine, Fault<'not-a-node'>> {
+  const nodes = evidence.machines.filter(({ isNode }) => isNode);
+  const known = new Set(nodes.map(({ machine }) => evidence.machineOf(machine)));
+  const listed: readonly (readonly (readonly [HostReference, Place])[])[] = [
+    evidence.proxies.flatMap(({ backends }) =>
+      backends.map(({ machine, at }) => [machine, at] as const),
+    ),
+    evidence.etcd.flatMap(({ members, at }) => members.map((member) => [member, at] as const)),
+  ];
+  const missing = new Map<Machine, Fault<'not-a-node'>>();
+  for (const entries of listed) {
+    const machines = entries.map(([clue, at]) => [evidence.machineOf(clue), at] as const);
+    // Some clusters list no master as a node, and an external etcd has its own hosts.
+    const [node] = nodes.filter(({ machine }) =>
+      machines.some(([each]) => each === evidence.machineOf(machine)),
+    );
+    if (node === undefined) continue;
+    for (const [machine, at] of machines) {
+      if (known.has(machine) || missing.has(machine)) continue;
+      const about = evidence.nameOf(machine, 'etcd');
+      missing.set(machine, {
+        kind: 'not-a-node',
+        place: `${placeText(at)}, ${placeText(node.at)}`,
+        about,
+      });
+    }
+  }
+  return missing;
+}

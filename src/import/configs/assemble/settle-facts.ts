@@ -1,0 +1,197 @@
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import type { ConfigNote, Fact, HostReference, MachineFact, VirtualAddressFact } from '../facts.ts';
+import { known } from '../text/known.ts';
+import { roleOfName, type Role } from '../text/role-of-name.ts';
+import { Evidence } from './evidence.ts';
+import { isNameless, joinFolders } from './join-folders.ts';
+
+const texts = localizedTexts({
+  byName: 'no file gives the roles of {names}, so they are taken from the names. Check them.',
+});
+
+/** Decides what a fact means if that depends on the other files. */
+export function settleFacts(given: readonly Fact[]): {
+  readonly facts: readonly Fact[];
+  readonly notes: readonly ConfigNote[];
+} {
+  const named = withRolesOfNames(withPublishedPorts(joinFolders(withUsedNetworks(given))));
+  const facts = withEndpoint(withHolders(withoutPatterns(withoutPlanned(named.facts))));
+  return { facts, notes: named.notes };
+}
+
+/** Every inventory of kubespray has IPv6 networks, which are off by default. */
+function withUsedNetworks(facts: readonly Fact[]): readonly Fact[] {
+  if (facts.some((fact) => fact.kind === 'cluster' && fact.ipv6 === 'on')) return facts;
+  const used = (networks: readonly string[] | undefined): string[] | undefined => {
+    const left = networks?.filter((network) => !network.includes(':'));
+    return left?.length === 0 ? undefined : left;
+  };
+  return facts.map((fact) => {
+    if (fact.kind !== 'cluster' || fact.ipv6 === undefined) return fact;
+    const { podSubnets, serviceSubnets, ...others } = fact.settings;
+    const networks = known({ podSubnets: used(podSubnets), serviceSubnets: used(serviceSubnets) });
+    return { ...fact, settings: { ...others, ...networks } };
+  });
+}
+
+/** Clients reach a load balancer in a container at the port that its host publishes. */
+function withPublishedPorts(facts: readonly Fact[]): readonly Fact[] {
+  const ports = facts.filter((fact) => fact.kind === 'published-port');
+  return facts.map((fact) => {
+    if (fact.kind !== 'proxy') return fact;
+    const published = ports.filter(({ inside }) => inside === fact.settings.port);
+    const [port, other] = new Set(published.map(({ outside }) => outside));
+    return port === undefined || other !== undefined
+      ? fact
+      : { ...fact, settings: { ...fact.settings, port } };
+  });
+}
+
+/** Hosts without a role, as in /etc/hosts, get that of their name, unless a file lists such hosts. */
+function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts> {
+  const isBare = (fact: Fact): fact is MachineFact =>
+    fact.kind === 'machine' && fact.roles.length === 0;
+  if (!facts.some(isBare)) return { facts, notes: [] };
+  const evidence = new Evidence(facts);
+  const { machines, proxies, etcd, masters } = evidence;
+  const isListed = (role: Role): boolean =>
+    machines.some(({ roles, isOnlyOwn }) => roles.includes(role) && !isOnlyOwn);
+  const isOpen = {
+    'control-plane':
+      !isListed('control-plane') && proxies.every(({ backends }) => backends.length === 0),
+    etcd: !isListed('etcd') && etcd.length === 0,
+    'load-balancer':
+      !isListed('load-balancer') && proxies.every((proxy) => !evidence.machineOfProxy(proxy)),
+    worker: !isListed('worker'),
+  };
+  const roles = new Map<Fact, Role>();
+  for (const fact of machines.filter(isBare)) {
+    const { names } = fact.machine;
+    const role = names.map(roleOfName).find((each) => each !== undefined);
+    if (role === undefined || role === 'vip' || role === 'other' || !isOpen[role]) continue;
+    // A name such as `k8s-lb` without a number is as often that of the VIP.
+    if (role === 'load-balancer' && !/\d$/.test(names[0]?.split('.')[0] ?? '')) continue;
+    if (!masters.has(evidence.machineOf(fact.machine))) roles.set(fact, role);
+  }
+  const [first] = roles.keys();
+  // `node-1` is only a worker beside hosts that are masters.
+  const hasMasters = masters.size > 0 || [...roles.values()].includes('control-plane');
+  if (!hasMasters) return { facts, notes: [] };
+  const names = machines.flatMap((fact) => (roles.has(fact) ? fact.machine.names.slice(0, 1) : []));
+  const hasEntrance =
+    evidence.virtual.size > 0 || evidence.clusters.some(({ settings }) => settings.endpoint);
+  return {
+    facts: facts.map((fact): Fact => {
+      if (!isBare(fact)) return fact;
+      const { at, machine } = fact;
+      const [address] = machine.addresses;
+      const isVip = fact.isCalledVip ?? machine.names.map(roleOfName).includes('vip');
+      if (!hasEntrance && address !== undefined && isVip) {
+        return { kind: 'virtual-address', at, by: 'keepalived', peers: [], settings: { address } };
+      }
+      const role = roles.get(fact);
+      return role === undefined ? fact : { ...fact, roles: [role], isOnlyOwn: true };
+    }),
+    notes: first
+      ? [{ at: first.at, message: message(texts.byName, { names: [...new Set(names)] }) }]
+      : [],
+  };
+}
+
+/** If other files list the running masters, the planned hosts that none of them names are the same. */
+function withoutPlanned(facts: readonly Fact[]): readonly Fact[] {
+  const isPlanned = (fact: Fact): boolean => fact.kind === 'machine' && fact.isPlanned === true;
+  if (!facts.some(isPlanned)) return facts;
+  const running = new Evidence(facts.filter((fact) => !isPlanned(fact)));
+  const listed = new Set(
+    running.machines.flatMap(({ roles, isOnlyOwn }) => (isOnlyOwn ? [] : roles)),
+  );
+  if (running.proxies.some(({ backends }) => backends.length > 0)) listed.add('control-plane');
+  const isKnown = ({ names, addresses }: HostReference): boolean =>
+    [...addresses, ...names].some((each) => running.find(each) !== undefined);
+  const twice = new Set(
+    facts.flatMap((fact) =>
+      fact.kind === 'machine' &&
+      fact.isPlanned &&
+      fact.roles.some((role) => listed.has(role)) &&
+      !isKnown(fact.machine)
+        ? [fact.machine]
+        : [],
+    ),
+  );
+  return facts.flatMap((fact): Fact[] => {
+    if (fact.kind === 'machine') return twice.has(fact.machine) ? [] : [fact];
+    if (fact.kind !== 'cloud-balancer') return [fact];
+    const { targets = [], ...others } = fact;
+    return [targets.some((each) => twice.has(each)) ? others : fact];
+  });
+}
+
+/** A file for any host of a role adds one host, and none if other files name the hosts. */
+function withoutPatterns(facts: readonly Fact[]): readonly Fact[] {
+  const isPattern = (fact: Fact): boolean => fact.kind === 'machine' && fact.isPattern === true;
+  if (!facts.some(isPattern)) return facts;
+  const { machines, masters } = new Evidence(facts.filter((fact) => !isPattern(fact)));
+  const taken = new Set(machines.flatMap(({ roles }) => roles));
+  // Installers write a file for workers even if the cluster has none.
+  if (masters.size > 0) taken.add('control-plane').add('worker');
+  return facts.filter((fact) => {
+    if (fact.kind !== 'machine' || !fact.isPattern) return true;
+    const isNew = fact.roles.some((role) => !taken.has(role));
+    for (const role of fact.roles) taken.add(role);
+    return isNew;
+  });
+}
+
+/**
+ * The load balancers in a list of hosts are those that run keepalived, if its files do not say where
+ * they are. A VIP that nobody is known to hold is only the API endpoint.
+ */
+function withHolders(facts: readonly Fact[]): readonly Fact[] {
+  const isVip = (fact: Fact): fact is VirtualAddressFact =>
+    fact.kind === 'virtual-address' && fact.by === 'keepalived';
+  const vips = facts.filter(isVip);
+  if (vips.length === 0) return facts;
+  const evidence = new Evidence(facts);
+  const clues = [
+    ...new Set(vips.flatMap(({ machine, peers }) => [...(machine ? [machine] : []), ...peers])),
+  ];
+  const taken = new Set(clues.map((clue) => evidence.machineOf(clue)));
+  const listed = new Map(
+    evidence.machines
+      .filter(({ roles }) => roles.includes('load-balancer'))
+      .map(({ machine }) => [evidence.machineOf(machine), machine]),
+  );
+  const free = [...listed].flatMap(([machine, clue]) => (taken.has(machine) ? [] : [clue]));
+  const nameless = clues.filter(isNameless);
+  const hostOf = (clue: HostReference): HostReference => free[nameless.indexOf(clue)] ?? clue;
+  const rest = clues.every(isNameless) ? free.slice(nameless.length) : [];
+  return facts.flatMap((fact): Fact[] => {
+    if (fact.kind === 'proxy' && fact.machine) return [{ ...fact, machine: hostOf(fact.machine) }];
+    if (!isVip(fact)) return [fact];
+    const { at, machine, settings } = fact;
+    const peers = [...fact.peers.map(hostOf), ...rest];
+    if (machine !== undefined) return [{ ...fact, machine: hostOf(machine), peers }];
+    // A list can have further VIPs, which keepalived does not move.
+    const isMoved = vips.some((each) => each.machine && each.settings.address === settings.address);
+    if (fact.peers.length === 0 && clues.length > 0 && !isMoved) return [];
+    if (peers.length > 0 || clues.length > 0) return [{ ...fact, peers }];
+    return [{ kind: 'cluster', at, settings: { endpoint: settings.address ?? '' } }];
+  });
+}
+
+/** If one name in a certificate is that of no host, clients use it. */
+function withEndpoint(facts: readonly Fact[]): readonly Fact[] {
+  if (!facts.some((fact) => fact.kind === 'cluster' && fact.possibleEndpoints)) return facts;
+  const evidence = new Evidence(facts);
+  return facts.map((fact) => {
+    if (fact.kind !== 'cluster' || fact.possibleEndpoints === undefined) return fact;
+    const { endpointPort: _, ...others } = fact;
+    const open = fact.possibleEndpoints.filter((each) => evidence.find(each) === undefined);
+    const endpoint =
+      open.length === 1 && evidence.virtual.size === 0
+        ? open[0]
+        : open.find((each) => evidence.virtual.has(each));
+    return endpoint === undefined ? others : { ...fact, settings: { ...fact.settings, endpoint } };
+  });
+}

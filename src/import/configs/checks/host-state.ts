@@ -1,0 +1,143 @@
+import { canonicalIp } from '../../../design/model/ip.ts';
+import { isLoopback } from '../text/address-port.ts';
+
+/** A host with keepalived, as far as the files describe it. */
+export interface CheckedHost {
+  readonly addresses: readonly string[];
+  readonly vip: string;
+  /** Ports on which its load balancer listens. Undefined if no file describes the load balancer. */
+  readonly balancerPorts: readonly number[] | undefined;
+  /** `haproxy` or `nginx`. Undefined if it can be either. */
+  readonly software: string | undefined;
+  /** Port of its kube-apiserver. Undefined if it is not a master. */
+  readonly apiServerPort: number | undefined;
+  /** False for a keepalived in a container that does not see the processes of its host. */
+  readonly seesProcesses: boolean;
+}
+
+/** What works while the check runs. */
+export interface HostState {
+  /** The process of the load balancer runs. */
+  readonly balancer: boolean;
+  /** The masters answer. Without them, a load balancer accepts connections and answers none. */
+  readonly masters: boolean;
+  /** The kube-apiserver of this host answers. */
+  readonly apiServer: boolean;
+  /** Another host holds the VIP, and its load balancer answers. */
+  readonly vipElsewhere: boolean;
+}
+
+/** What happens to a connection. */
+export type Connection = 'refused' | 'silent' | 'answered';
+
+const processIds = { balancer: 101, apiServer: 102, keepalived: 103 } as const;
+export type ProcessName = keyof typeof processIds;
+
+/** Answers questions of the programs that a check calls. */
+export class SimulatedHost {
+  /** The last port that refused a connection although everything works. */
+  refusedPort: number | undefined;
+  /** The last process that was not found. */
+  missedProcess: string | undefined;
+  readonly stopped = new Set<ProcessName>();
+  readonly started = new Set<ProcessName>();
+  readonly host: CheckedHost;
+  readonly state: HostState;
+
+  constructor(host: CheckedHost, state: HostState) {
+    this.host = host;
+    this.state = state;
+  }
+
+  connect(name: string, port: number): Connection {
+    const address = canonicalIp(name.replace(/^\[|\]$/g, '')) ?? name;
+    const isVip = address === canonicalIp(this.host.vip);
+    if (isVip && this.state.vipElsewhere) return 'answered';
+    const isOwn = isVip || isLoopback(address) || this.host.addresses.includes(address);
+    if (!isOwn) return this.state.masters ? 'answered' : 'refused';
+    const found = this.#connectHere(port);
+    if (found === 'refused') this.refusedPort = port;
+    return found;
+  }
+
+  #connectHere(port: number): Connection {
+    const { balancerPorts, apiServerPort } = this.host;
+    const { balancer, masters, apiServer } = this.state;
+    const isBalancer = balancerPorts?.includes(port) ?? port !== apiServerPort;
+    if (isBalancer) return !balancer ? 'refused' : masters ? 'answered' : 'silent';
+    return port === apiServerPort && apiServer ? 'answered' : 'refused';
+  }
+
+  /** Whether the process runs that a text names. Undefined if the text names none that is known. */
+  runs(text: string): boolean | undefined {
+    const name = processIn(text);
+    if (name === undefined) return undefined;
+    const isRunning =
+      name === 'keepalived' ||
+      (this.host.seesProcesses &&
+        this.state[name] &&
+        (name !== 'balancer' || text.includes(this.host.software ?? '')));
+    if (!isRunning) this.missedProcess = text;
+    return isRunning;
+  }
+
+  runsId(id: string): boolean {
+    const name = processOfId(id);
+    return name === 'keepalived' || (name !== undefined && this.state[name]);
+  }
+
+  /** The running processes with their command lines. */
+  get processes(): readonly (readonly [id: number, command: string])[] {
+    const { software, seesProcesses, apiServerPort } = this.host;
+    const names = software === undefined ? ['haproxy', 'nginx'] : [software];
+    const balancer = names.map((name) => `/usr/sbin/${name} -c /etc/${name}`).join(' ');
+    return [
+      [1, '/sbin/init'],
+      [processIds.keepalived, '/usr/sbin/keepalived'],
+      ...(seesProcesses && this.state.balancer ? [[processIds.balancer, balancer] as const] : []),
+      ...(seesProcesses && this.state.apiServer && apiServerPort !== undefined
+        ? [[processIds.apiServer, 'kube-apiserver --secure-port'] as const]
+        : []),
+    ];
+  }
+
+  /** Ports on which a process listens. `mentioned` are those that the check looks for. */
+  listening(mentioned: readonly number[]): readonly number[] {
+    const { balancerPorts = mentioned, apiServerPort } = this.host;
+    return [
+      ...(this.state.balancer ? balancerPorts.filter((port) => port !== apiServerPort) : []),
+      ...(this.state.apiServer && apiServerPort !== undefined ? [apiServerPort] : []),
+    ];
+  }
+
+  stop(text: string): void {
+    const name = this.#installedIn(text);
+    if (name !== undefined) this.stopped.add(name);
+  }
+
+  start(text: string): void {
+    const name = this.#installedIn(text);
+    if (name !== undefined) this.started.add(name);
+  }
+
+  /** `systemctl stop nginx` does nothing to a host with HAProxy. */
+  #installedIn(text: string): ProcessName | undefined {
+    const name = processIn(text);
+    const { software = '' } = this.host;
+    return name === 'balancer' && !text.toLowerCase().includes(software) ? undefined : name;
+  }
+}
+
+export function processIn(text: string): ProcessName | undefined {
+  if (/haproxy|nginx/i.test(text)) return 'balancer';
+  if (/kube-?apiserver/i.test(text)) return 'apiServer';
+  return /keepalived/i.test(text) ? 'keepalived' : undefined;
+}
+
+export function idOf(name: ProcessName): string {
+  return String(processIds[name]);
+}
+
+export function processOfId(id: string): ProcessName | undefined {
+  return (Object.keys(processIds) as ProcessName[]).find((name) => idOf(name) === id);
+}

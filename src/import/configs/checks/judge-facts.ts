@@ -1,0 +1,129 @@
+import type { Fault, VipFault } from '../../../design/model/faults.ts';
+import type { VrrpCheck } from '../../../design/model/topology.ts';
+import { balancersOf, type FoundBalancer } from '../assemble/assemble-balancers.ts';
+import { Evidence } from '../assemble/evidence.ts';
+import { placeText } from '../assemble/machines.ts';
+import type { Fact, HostReference, Place, VirtualAddressFact } from '../facts.ts';
+import type { CheckedHost } from './host-state.ts';
+import { judgeCheck, mayStartBalancer, stopsBalancer, type JudgedCheck } from './judge-check.ts';
+
+/** What the health check of one file notices, and what is wrong with its commands. */
+export interface JudgedCommands {
+  readonly check?: VrrpCheck;
+  readonly faults: readonly Fault<VipFault>[];
+}
+
+/** Results by the fact that has the commands. */
+export type JudgedFacts = ReadonlyMap<Fact, JudgedCommands>;
+
+/** Runs the health checks and notify scripts of all keepalived files. */
+export async function judgeFacts(facts: readonly Fact[]): Promise<JudgedFacts> {
+  const judged = new Map<Fact, JudgedCommands>();
+  const isChecked = (fact: Fact): fact is VirtualAddressFact =>
+    fact.kind === 'virtual-address' && (fact.command ?? fact.onBackup) !== undefined;
+  const checked = facts.filter(isChecked);
+  if (checked.length === 0) return judged;
+  const evidence = new Evidence(facts);
+  const balancers = balancersOf(evidence);
+  // Many hosts have the same check.
+  const known = new Map<string, Promise<JudgedCheck>>();
+  for (const fact of checked) {
+    const host = hostOf(evidence, fact, balancers);
+    const { command, onBackup = [], onMaster = [], at } = fact;
+    const faults: Fault<VipFault>[] = [];
+    let check: VrrpCheck | undefined;
+    if (command !== undefined) {
+      const files = scriptsFor(command, at, evidence.scripts);
+      const key = JSON.stringify([command, files, host]);
+      const answer = known.get(key) ?? judgeCheck(command, files, host);
+      known.set(key, answer);
+      const { fault, ...found } = await answer;
+      ({ check } = found);
+      if (fault !== undefined) faults.push({ ...fault, place: placeText(at) });
+    }
+    for (const { line, option, command: notify } of onBackup) {
+      const files = scriptsFor(notify, at, evidence.scripts);
+      if ((await stopsBalancer(notify, files, host)) !== true) continue;
+      const place = placeText({ ...at, line });
+      const starts = await Promise.all(
+        [...onMaster, ...(command === undefined ? [] : [command])].map((each) =>
+          mayStartBalancer(each, scriptsFor(each, at, evidence.scripts), host),
+        ),
+      );
+      const isStopped = !starts.includes(true) && stopsStandby(fact, facts);
+      const kind = isStopped ? 'stopped-on-backup' : 'check-fails-on-backup';
+      faults.push({ kind, place, about: option });
+    }
+    judged.set(fact, { ...(check === undefined ? {} : { check }), faults });
+  }
+  return judged;
+}
+
+/** Whether a VIP has a standby with such commands. A file without partners stands for all hosts. */
+function stopsStandby(fact: VirtualAddressFact, facts: readonly Fact[]): boolean {
+  const [first, ...standbys] = facts
+    .filter(
+      (each): each is VirtualAddressFact =>
+        each.kind === 'virtual-address' && each.settings.address === fact.settings.address,
+    )
+    .toSorted((one, next) => (next.priority ?? 100) - (one.priority ?? 100));
+  return (standbys.length > 0 ? standbys : [first]).some((each) => each?.onBackup !== undefined);
+}
+
+function hostOf(
+  evidence: Evidence,
+  { machine, settings }: VirtualAddressFact,
+  balancers: readonly FoundBalancer[],
+): CheckedHost {
+  const holder = machine === undefined ? undefined : evidence.machineOf(machine);
+  const balancer = balancers.find((each) => each.machine === holder);
+  const isDescribed = balancer !== undefined && balancer.places.length > 0;
+  const isMaster = holder !== undefined && evidence.masters.has(holder);
+  const proxy = evidence.proxies.find(({ at }) => balancer?.places.includes(at));
+  const port = balancer?.settings.port;
+  return {
+    addresses: holder?.addresses ?? [],
+    vip: settings.address ?? '',
+    balancerPorts: isDescribed
+      ? [...new Set([...(port === undefined ? [] : [port]), ...(proxy?.openPorts ?? [])])]
+      : undefined,
+    software: isDescribed ? balancer.settings.software : undefined,
+    apiServerPort: isMaster ? evidence.apiServerPort : undefined,
+    seesProcesses: !isIsolated(evidence, machine),
+  };
+}
+
+/** Whether keepalived on a host runs in a container without the processes of the host. */
+function isIsolated(evidence: Evidence, machine: HostReference | undefined): boolean {
+  const holder = machine === undefined ? undefined : evidence.machineOf(machine);
+  return evidence.isolated.some(
+    ({ machine: own }) => own === undefined || evidence.machineOf(own) === holder,
+  );
+}
+
+/** The imported scripts that a command runs, directly or from another script, by their path. */
+function scriptsFor(
+  command: string,
+  at: Place,
+  scripts: Evidence['scripts'],
+): Readonly<Record<string, string>> {
+  const found: Record<string, string> = {};
+  const folder = at.file.replace(/(?<![^/\\])[^/\\]*$/, '');
+  const open = [command];
+  for (let text = open.pop(); text !== undefined; text = open.pop()) {
+    for (const [path] of text.matchAll(/\/[\w./-]+/g)) {
+      if (path in found) continue;
+      const name = path.split('/').at(-1);
+      // Each host has its own script, in the same folder as its keepalived.conf.
+      const [script] = scripts
+        .filter((each) => each.at.file.split(/[/\\]/).at(-1) === name)
+        .toSorted(
+          (a, b) => Number(b.at.file.startsWith(folder)) - Number(a.at.file.startsWith(folder)),
+        );
+      if (script === undefined) continue;
+      found[path] = script.text;
+      open.push(script.text);
+    }
+  }
+  return found;
+}

@@ -1,0 +1,214 @@
+import { canonicalIp } from '../../../design/model/ip.ts';
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import type { ConfigReader, Fact, MachineFact } from '../facts.ts';
+import { kubernetesRelease, subnetsOf } from '../kubernetes/kubernetes-values.ts';
+import { clueOf, readAddressPort } from '../text/address-port.ts';
+import { known } from '../text/known.ts';
+import { standsForAddress } from '../text/placeholder.ts';
+import { FileNotes } from '../text/notes.ts';
+import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
+import { otherInstaller } from './other-installer.ts';
+
+const texts = localizedTexts({
+  nothing:
+    'This file of {tool} contains no hosts. Import the file that was used to create the cluster.',
+});
+
+type Roles = MachineFact['roles'];
+
+interface ListedHost {
+  readonly line: number;
+  /** Address or name that leads to the host. */
+  readonly at: string | undefined;
+  readonly name?: string | undefined;
+  readonly roles: Roles;
+}
+
+/** A file that lists the hosts of a cluster, by the names that its installer uses. */
+interface HostList {
+  readonly tool: string;
+  /** All of them are in the file. */
+  readonly marks: readonly RegExp[];
+  readonly hosts: (document: ConfigValue) => readonly ListedHost[];
+  readonly version: (document: ConfigValue) => string | undefined;
+  readonly endpoint: (document: ConfigValue) => string | undefined;
+  /** The networks of pods, then those of services, each separated by commas. */
+  readonly networks?: (document: ConfigValue) => readonly (string | undefined)[];
+  /** A virtual IP that moves between the masters. */
+  readonly vip?: (document: ConfigValue) => string | undefined;
+  /** Whether the masters also run etcd without a role of its own. */
+  readonly isStacked: boolean;
+}
+
+const lists: readonly HostList[] = [
+  {
+    tool: 'k0sctl',
+    marks: [/^["']?apiVersion["']?\s*:\s*["']?k0sctl\.k0sproject\.io\//m],
+    hosts: (document) =>
+      itemsAt(document, 'spec', 'hosts').map((host) => {
+        const role = textAt(host, 'role') ?? '';
+        const ways = ['ssh', 'openSSH', 'winRM'].map((way) => textAt(host, way, 'address'));
+        return {
+          line: host.line,
+          at: textAt(host, 'privateAddress') ?? ways.find((way) => way !== undefined),
+          name: textAt(host, 'hostname'),
+          roles: [
+            ...(/controller|single/.test(role) ? (['control-plane'] as const) : []),
+            ...(/worker|single/.test(role) ? (['worker'] as const) : []),
+          ],
+        };
+      }),
+    version: (document) => textAt(document, 'spec', 'k0s', 'version'),
+    endpoint: (document) =>
+      textAt(document, 'spec', 'k0s', 'config', 'spec', 'api', 'externalAddress'),
+    networks: (document) =>
+      ['podCIDR', 'serviceCIDR'].map((key) =>
+        textAt(document, 'spec', 'k0s', 'config', 'spec', 'network', key),
+      ),
+    isStacked: true,
+  },
+  {
+    tool: 'RKE',
+    marks: [/^nodes:/m, /\brole:/, /\bcontrolplane\b/],
+    hosts: (document) =>
+      itemsAt(document, 'nodes').map((node) => {
+        const role = new Set(itemsAt(node, 'role').map((each) => each.text()));
+        return {
+          line: node.line,
+          at: textAt(node, 'internal_address') ?? textAt(node, 'address'),
+          name: textAt(node, 'hostname_override'),
+          roles: [
+            ...(role.has('controlplane') ? (['control-plane'] as const) : []),
+            ...(role.has('etcd') ? (['etcd'] as const) : []),
+            ...(role.has('worker') ? (['worker'] as const) : []),
+          ],
+        };
+      }),
+    version: (document) => textAt(document, 'kubernetes_version'),
+    endpoint: () => undefined,
+    isStacked: false,
+  },
+  {
+    tool: 'talhelper',
+    marks: [/^nodes:/m, /\bcontrolPlane: *true\b/],
+    hosts: (document) =>
+      itemsAt(document, 'nodes').map((node) => ({
+        line: node.line,
+        // With several addresses, the first one is the node's own.
+        at: textAt(node, 'ipAddress')?.split(',')[0],
+        name: textAt(node, 'hostname'),
+        roles: [textAt(node, 'controlPlane') === 'true' ? 'control-plane' : 'worker'] as const,
+      })),
+    version: (document) => textAt(document, 'kubernetesVersion'),
+    endpoint: (document) => readAddressPort(textAt(document, 'endpoint') ?? '').host,
+    networks: (document) =>
+      ['clusterPodNets', 'clusterSvcNets'].map((key) =>
+        itemsAt(document, key)
+          .map((each) => each.text())
+          .join(),
+      ),
+    vip: (document) =>
+      [document.at('controlPlane'), ...itemsAt(document, 'nodes')]
+        .flatMap((node) => itemsAt(node, 'networkInterfaces'))
+        .flatMap((device) => textAt(device, 'vip', 'ip') ?? [])
+        .at(0),
+    isStacked: true,
+  },
+  {
+    tool: 'sealos',
+    marks: [/^["']?apiVersion["']?\s*:\s*["']?(?:apps\.sealos\.io|sealer\.cloud)\//m],
+    hosts: (document) =>
+      itemsAt(document, 'spec', 'hosts').flatMap((group) => {
+        const isMaster = itemsAt(group, 'roles').some((role) => role.text() === 'master');
+        return itemsAt(group, 'ips').map((ip) => ({
+          line: ip.line,
+          at: readAddressPort(ip.text() ?? '').host,
+          roles: [isMaster ? 'control-plane' : 'worker'] as const,
+        }));
+      }),
+    version: (document) => {
+      const images = [document.at('spec', 'image')].flatMap(
+        (image) => image?.items() ?? image ?? [],
+      );
+      const image = images.find((each) => /\/?kubernetes(?:-[a-z]+)?:/.test(each.text() ?? ''));
+      return image?.text()?.split(':').at(-1);
+    },
+    // Each worker forwards this address to the masters itself.
+    endpoint: (document) =>
+      itemsAt(document, 'spec', 'env').flatMap(
+        (each) => /^defaultVIP=(.+)/.exec(each.text() ?? '')?.[1] ?? [],
+      )[0],
+    isStacked: true,
+  },
+];
+
+const listIn = (text: string): HostList | undefined =>
+  lists.find(({ marks }) => marks.every((mark) => mark.test(text)));
+
+/** The files of installers that list all hosts of a cluster. */
+export const hostListReader: ConfigReader = {
+  id: 'host-list',
+  name: 'k0sctl, RKE, talhelper and sealos',
+  canRead: (text) => !/^[ \t]*```/m.test(text) && listIn(text) !== undefined,
+  read: (text, file) => {
+    const notes = new FileNotes(file);
+    const read = readYamlFile(text, notes);
+    if (!read.ok) return read;
+    const list = listIn(text);
+    const document = read.documents.find((each) => (list?.hosts(each).length ?? 0) > 0);
+    if (list === undefined || document === undefined) {
+      return { ok: false, message: message(texts.nothing, { tool: list?.tool ?? '' }) };
+    }
+    const other = otherInstaller(list.tool, { file, line: document.line });
+    return { ok: true, facts: factsOf(list, document, file), notes: [other, ...notes.all] };
+  },
+};
+
+function factsOf(list: HostList, document: ConfigValue, file: string): Fact[] {
+  const machines = list.hosts(document).map(({ line, at, name, roles }): MachineFact => ({
+    kind: 'machine',
+    at: { file, line },
+    machine: clueOf(at ?? '', ...(name === undefined ? [] : [name])),
+    roles,
+  }));
+  const at = { file, line: document.line };
+  const masters = machines.filter(({ roles }) => roles.includes('control-plane'));
+  const endpoint = list.endpoint(document) ?? '';
+  const vip = canonicalIp(list.vip?.(document) ?? '');
+  const [pods, services] = list.networks?.(document) ?? [];
+  return [
+    ...machines,
+    {
+      kind: 'cluster',
+      at,
+      settings: known({
+        kubernetesVersion: kubernetesRelease(list.version(document)),
+        endpoint: endpoint === '' || standsForAddress(endpoint) ? undefined : endpoint,
+        podSubnets: subnetsOf(pods),
+        serviceSubnets: subnetsOf(services),
+      }),
+    },
+    ...(list.isStacked
+      ? [
+          {
+            kind: 'etcd' as const,
+            at,
+            members: masters.map(({ machine }) => machine),
+            placement: 'stacked' as const,
+            settings: {},
+          },
+        ]
+      : []),
+    ...(vip === undefined
+      ? []
+      : [
+          {
+            kind: 'virtual-address' as const,
+            at,
+            by: 'kube-vip' as const,
+            peers: [],
+            settings: { address: vip },
+          },
+        ]),
+  ];
+}

@@ -1,0 +1,139 @@
+import { canonicalIp } from '../../../design/model/ip.ts';
+import { message, type Localized } from '../../../design/model/message.ts';
+import type { ConfigReader, Fact, MachineFact } from '../facts.ts';
+import { kubernetesRelease, portOf, subnetsOf } from '../kubernetes/kubernetes-values.ts';
+import { placeLabels } from '../kubernetes/place-labels.ts';
+import { isLoopback, readAddressPort } from '../text/address-port.ts';
+import { known } from '../text/known.ts';
+import { FileNotes } from '../text/notes.ts';
+import { hasPlaceholder, standsForAddress } from '../text/placeholder.ts';
+import { roleOfName } from '../text/role-of-name.ts';
+import { templateFault } from '../text/template.ts';
+import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
+import { patched } from './json-patch.ts';
+import { otherInstaller } from './other-installer.ts';
+
+const nothing: Localized = {
+  en: 'This part of a Talos configuration names no host. Import the whole configuration of each host.',
+};
+
+/** The machine configuration of a Talos host, or a patch with its name and addresses. */
+export const talosReader: ConfigReader = {
+  id: 'talos',
+  name: 'Talos',
+  canRead: (text) =>
+    !/^[ \t]*```/m.test(text) &&
+    (/^[ -]+path: +["']?\/machine\/network\b/m.test(text) ||
+      /^kind: +(?:HostnameConfig|Layer2VIPConfig)\b/m.test(text) ||
+      (/^machine:/m.test(text) &&
+        /^ +(?:type: +["']?(?:controlplane|worker|init|join)\b|hostname:|interfaces:)/m.test(
+          text,
+        ))),
+  read: (text, file) => {
+    const notes = new FileNotes(file);
+    const read = readYamlFile(text, notes);
+    if (!read.ok) return templateFault(text) ?? read;
+    const facts = factsOf(read.documents.flatMap(patched), file);
+    const [first] = facts;
+    return first === undefined
+      ? (templateFault(text) ?? { ok: false, message: message(nothing) })
+      : { ok: true, facts, notes: [otherInstaller('Talos', first.at), ...notes.all] };
+  },
+};
+
+/** Newer versions move settings from the first document to documents of their own kinds. */
+function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
+  const ofKind = (kind: RegExp): ConfigValue[] =>
+    documents.filter((document) => kind.test(textAt(document, 'kind') ?? ''));
+  const main = documents.find((document) => document.at('machine') !== undefined);
+  const at = { file, line: (main?.at('machine') ?? documents[0])?.line ?? 1 };
+  const devices = itemsAt(main, 'machine', 'network', 'interfaces').flatMap((device) => [
+    device,
+    ...itemsAt(device, 'vlans'),
+  ]);
+  const addresses = [...devices, ...ofKind(/^(?:Link|Bond|Bridge|VLAN)Config$/)]
+    .flatMap((device) => itemsAt(device, 'addresses'))
+    .flatMap(
+      (each) =>
+        canonicalIp((each.text() ?? textAt(each, 'address') ?? '').split('/')[0] ?? '') ?? [],
+    );
+  const [vip] = [
+    ...devices.map((device) => textAt(device, 'vip', 'ip')),
+    ...ofKind(/VIPConfig$/).map((document) => textAt(document, 'name')),
+  ].flatMap((each) => canonicalIp(each ?? '') ?? []);
+  const names = [
+    textAt(main, 'machine', 'network', 'hostname'),
+    textAt(ofKind(/^HostnameConfig$/)[0], 'hostname'),
+  ].flatMap((name) => (name === undefined || hasPlaceholder(name) ? [] : [name]));
+  const roles = rolesOf(textAt(main, 'machine', 'type'), vip, names[0]);
+  const isPattern = names.length + addresses.length === 0;
+  if (isPattern && roles.length === 0) return [];
+  const labels = main?.at('machine', 'nodeLabels') ?? ofKind(/^KubeNodeConfig$/)[0]?.at('labels');
+  const cluster = main?.at('cluster');
+  const [own] = ofKind(/^KubeClusterConfig$/);
+  const url = textAt(cluster, 'controlPlane', 'endpoint') ?? textAt(own, 'endpoint') ?? '';
+  const { host, port } = readAddressPort(url.replace(/\/$/, ''));
+  const isEndpoint = host !== '' && !isLoopback(host) && !standsForAddress(host);
+  const image =
+    textAt(cluster, 'apiServer', 'image') ??
+    textAt(ofKind(/^KubeAPIServerConfig$/)[0], 'image') ??
+    textAt(main, 'machine', 'kubelet', 'image');
+  const networks = (key: string): string[] | undefined =>
+    subnetsOf(
+      itemsAt(cluster, 'network', key)
+        .map((each) => each.text())
+        .join(),
+    );
+  return [
+    {
+      kind: 'machine',
+      at,
+      machine: { names, addresses },
+      roles,
+      isOnlyOwn: true,
+      ...(isPattern && { isPattern }),
+      ...placeLabels(labels),
+    },
+    {
+      kind: 'cluster',
+      at: { file, line: (cluster ?? own ?? at).line },
+      settings: known({
+        clusterName: textAt(cluster, 'clusterName') ?? textAt(own, 'clusterName'),
+        kubernetesVersion: kubernetesRelease(/:(v1\.[\d.]+)/.exec(image ?? '')?.[1]),
+        dnsDomain: textAt(cluster, 'network', 'dnsDomain'),
+        podSubnets: networks('podSubnets'),
+        serviceSubnets: networks('serviceSubnets'),
+        apiServerPort: portOf(textAt(cluster, 'controlPlane', 'localAPIServerPort')),
+        endpoint: isEndpoint ? host : undefined,
+      }),
+      ...(isEndpoint && { endpointPort: port ?? 443 }),
+    },
+    // Talos always runs etcd on its masters.
+    { kind: 'etcd', at, members: [], placement: 'stacked', settings: {} },
+    // The masters elect the holder of the VIP in etcd, so it depends on the quorum like kube-vip.
+    ...(vip === undefined
+      ? []
+      : [
+          {
+            kind: 'virtual-address',
+            at,
+            by: 'kube-vip',
+            peers: [],
+            settings: { address: vip },
+          } as const,
+        ]),
+  ];
+}
+
+/** A patch has no type. Only masters can hold the VIP. */
+function rolesOf(
+  type: string | undefined,
+  vip: string | undefined,
+  name = '',
+): MachineFact['roles'] {
+  if (type === 'controlplane' || type === 'init') return ['control-plane'];
+  if (type === 'worker' || type === 'join') return ['worker'];
+  if (vip !== undefined) return ['control-plane'];
+  const role = roleOfName(name);
+  return role === 'control-plane' || (role === 'worker' && !/node/i.test(name)) ? [role] : [];
+}

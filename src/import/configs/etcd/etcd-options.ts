@@ -1,0 +1,219 @@
+import { localizedTexts } from '../../../design/model/message.ts';
+import type { EtcdCluster, ProgramOption } from '../../../design/model/topology.ts';
+import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
+import type { EtcdFact, HostReference, MachineFact } from '../facts.ts';
+import { optionsToKeep, wholeNumber } from '../kubernetes/kubernetes-values.ts';
+import type { GivenOption } from '../text/command-words.ts';
+import { known } from '../text/known.ts';
+import { machineOfPath } from '../text/machine-of-path.ts';
+import type { FileNotes } from '../text/notes.ts';
+import { hasPlaceholder } from '../text/placeholder.ts';
+
+const texts = localizedTexts({
+  unlisted: 'initial-cluster does not include this member, “{name}”, so etcd does not start.',
+  token: 'initial-cluster-token has a list of members, which belongs in initial-cluster.',
+  caFile: 'etcd no longer supports {option} and exits. Use {modern} instead.',
+  oldApi:
+    'etcd 3.6 no longer has enable-v2, and Kubernetes does not need it. Remove it before you upgrade.',
+  automatic:
+    '{option} has no effect here, because a certificate is already set or the URLs use plain HTTP.',
+});
+
+/** Flags that apply to a whole cluster and have no property in the design. */
+const ofCluster =
+  /^(?:(?:experimental|auto-compaction|compaction|backend|grpc-keepalive|warning|socket|bootstrap-defrag|compact-hash-check|corrupt-check|distributed-tracing|snapshot)-.*|max-(?:request-bytes|txn-ops|concurrent-streams|learners)|pre-vote|strict-reconfig-check|initial-election-tick-advance|feature-gates|watch-progress-notify-interval|downgrade-check-time|memory-mlock|unsafe-no-fsync|enable-v2|proxy)$/;
+
+/** Flags that kubeadm and the bundle set automatically. */
+const usual: Readonly<Record<string, string>> = {
+  'snapshot-count': '10000',
+  'feature-gates': 'InitialCorruptCheck=true',
+  'watch-progress-notify-interval': '5s',
+  'experimental-initial-corrupt-check': 'true',
+  'experimental-watch-progress-notify-interval': '5s',
+};
+
+/** Converts the options of one member to facts about its cluster and its host. */
+export function etcdFacts(
+  given: readonly GivenOption[],
+  file: string,
+  notes: FileNotes,
+): (EtcdFact | MachineFact)[] {
+  // If an option is repeated, the last one counts.
+  const options = new Map(given.map((option) => [option.name, option]));
+  const value = (name: string): string | undefined => options.get(name)?.value;
+  const list = options.get('initial-cluster');
+  const members = membersOf(list?.value ?? '');
+  const name = value('name');
+  const self = selfOf(options);
+  const found = members.find(
+    (member) =>
+      (name !== undefined && member.names.includes(name)) ||
+      self.addresses.some((address) => member.addresses.includes(address)),
+  );
+  const line = list?.line ?? given[0]?.line ?? 1;
+  const [first] = options.values();
+  if (first === undefined) return [];
+  if (list !== undefined && name !== undefined && members.length > 0) {
+    const isListed = hasPlaceholder(name) || members.some(({ names }) => names.includes(name));
+    if (!isListed) notes.add(list.line, texts.unlisted, { name });
+  }
+  noteUseless(options, notes);
+  const token = options.get('initial-cluster-token');
+  if (token?.value.includes('=http') === true) notes.add(token.line, texts.token);
+  const isKnown = self.names.length + self.addresses.length > 0;
+  const host = machineOfPath(file);
+  return [
+    {
+      kind: 'etcd',
+      at: { file, line },
+      members: members.length === 0 && isKnown ? [self] : members,
+      settings: etcdSettings(options),
+    },
+    // The folder of the file names the host, while etcd only names its member.
+    ...(host === undefined || (!isKnown && found === undefined)
+      ? []
+      : [
+          {
+            kind: 'machine' as const,
+            at: { file, line },
+            machine: {
+              names: host.names,
+              addresses: self.addresses.length > 0 ? self.addresses : (found?.addresses ?? []),
+            },
+            roles: ['etcd' as const],
+          },
+        ]),
+  ];
+}
+
+/** Adds notes on options that have no effect next to others, or that etcd no longer has. */
+function noteUseless(options: ReadonlyMap<string, GivenOption>, notes: FileNotes): void {
+  const oldApi = options.get('enable-v2');
+  if (oldApi?.value === 'true') notes.add(oldApi.line, texts.oldApi);
+  for (const prefix of ['', 'peer-']) {
+    const automatic = options.get(`${prefix}auto-tls`);
+    const urls =
+      options.get(prefix === '' ? 'listen-client-urls' : 'listen-peer-urls')?.value ?? '';
+    const isPlain = urls !== '' && urls.split(',').every((url) => url.trim().startsWith('http:'));
+    if (automatic?.value === 'true' && (isPlain || options.has(`${prefix}cert-file`))) {
+      notes.add(automatic.line, texts.automatic, { option: automatic.name });
+    }
+    const old = options.get(`${prefix}ca-file`);
+    const modern = `${prefix}trusted-ca-file`;
+    if (old !== undefined) notes.add(old.line, texts.caFile, { option: old.name, modern });
+  }
+}
+
+/** Converts the etcd URLs of an API server to a fact. */
+export function etcdEndpoints(urls: readonly string[]): Omit<EtcdFact, 'at'> {
+  return {
+    kind: 'etcd',
+    members: urls.map((url) => clueOf(hostOfUrl(url))),
+    settings: urls.some((url) => url.startsWith('http:'))
+      ? { options: [plainHttp('listen-client-urls', 2379)] }
+      : {},
+  };
+}
+
+/** `name=url,name=url`: a member with several URLs is listed several times. */
+function membersOf(list: string): HostReference[] {
+  const byName = new Map<string, HostReference>();
+  for (const entry of list.split(',')) {
+    const at = entry.indexOf('=');
+    const name = entry.slice(0, at).trim();
+    if (name === '' || hasPlaceholder(name)) continue;
+    const { names, addresses } = machineAt(entry.slice(at + 1).trim());
+    const known = byName.get(name) ?? { names: [name], addresses: [] };
+    byName.set(name, {
+      names: [...new Set([...known.names, ...names])],
+      addresses: [...new Set([...known.addresses, ...addresses])],
+    });
+  }
+  return [...byName.values()];
+}
+
+function machineAt(url: string): HostReference {
+  const host = hostOfUrl(url);
+  return host === '' || isLoopback(host) || hasPlaceholder(host)
+    ? { names: [], addresses: [] }
+    : clueOf(host);
+}
+
+/** Returns the address or name in a URL. Empty for a wildcard address and for an invalid URL. */
+export function hostOfUrl(url: string): string {
+  const [, place = ''] = /^(?:https?:\/\/)?([\w.:[\]-]+)\/?$/.exec(url.trim()) ?? [];
+  return readAddressPort(place).host;
+}
+
+/**
+ * Returns the member that the options belong to. `default` is etcd's name for a member without one.
+ */
+function selfOf(options: ReadonlyMap<string, GivenOption>): HostReference {
+  const name = options.get('name')?.value;
+  const urls = ['initial-advertise-peer-urls', 'advertise-client-urls', 'listen-peer-urls'];
+  const clues = urls.flatMap((option) =>
+    (options.get(option)?.value ?? '').split(',').map(machineAt),
+  );
+  const names = name === undefined || name === 'default' || hasPlaceholder(name) ? [] : [name];
+  return {
+    names: [...new Set([...names, ...clues.flatMap((clue) => clue.names)])],
+    addresses: [...new Set(clues.flatMap(({ addresses }) => addresses))],
+  };
+}
+
+/** Returns the settings that apply to all members, from options by name. */
+export function etcdSettings(options: ReadonlyMap<string, GivenOption>): Partial<EtcdCluster> {
+  const number = (name: string): number | undefined => wholeNumber(options.get(name)?.value);
+  const kept = [...optionsToKeep([...options.values()].filter(isOfCluster)), ...faults(options)];
+  return known({
+    heartbeatInterval: number('heartbeat-interval'),
+    electionTimeout: number('election-timeout'),
+    quotaBackendBytes: number('quota-backend-bytes'),
+    version: /^v?(3\.\d+\.\d+)/.exec(options.get('version')?.value ?? '')?.[1],
+    options: kept.length === 0 ? undefined : kept,
+  });
+}
+
+function isOfCluster({ name, value }: GivenOption): boolean {
+  return ofCluster.test(name) && usual[name] !== value && !hasPlaceholder(value);
+}
+
+/** Returns flags that record security problems, in a form that applies to every member. */
+function faults(options: ReadonlyMap<string, GivenOption>): ProgramOption[] {
+  const value = (name: string): string => options.get(name)?.value ?? '';
+  const isPlain = (name: string): boolean =>
+    value(name)
+      .split(',')
+      .some((url) => url.trim().startsWith('http:') && !isLoopback(hostOfUrl(url)));
+  // With an authority for clients, etcd demands their certificates, whatever the other flag says.
+  const isUnguarded = (certificate: string, guard: string, authority: string): boolean =>
+    value(certificate) !== '' && value(authority) === '' && !/^(?:1|t|true)$/i.test(value(guard));
+  const unreachable = ['advertise-client-urls', 'initial-advertise-peer-urls'].flatMap((name) =>
+    loopbackUrl(name, value(name).split(',')),
+  );
+  return [
+    ...(isPlain('listen-client-urls') || isPlain('advertise-client-urls')
+      ? [plainHttp('listen-client-urls', 2379)]
+      : []),
+    ...(isPlain('listen-peer-urls') || isPlain('initial-advertise-peer-urls')
+      ? [plainHttp('listen-peer-urls', 2380)]
+      : []),
+    ...(isUnguarded('cert-file', 'client-cert-auth', 'trusted-ca-file')
+      ? [{ name: 'client-cert-auth', value: 'false' }]
+      : []),
+    ...(isUnguarded('peer-cert-file', 'peer-client-cert-auth', 'peer-trusted-ca-file')
+      ? [{ name: 'peer-client-cert-auth', value: 'false' }]
+      : []),
+    ...unreachable,
+  ];
+}
+
+/** Returns the flag if one of its URLs leads every other host to itself. */
+export function loopbackUrl(name: string, urls: readonly string[]): ProgramOption[] {
+  const found = urls.find((url) => url !== '' && isLoopback(hostOfUrl(url)));
+  return found === undefined ? [] : [{ name, value: found.trim() }];
+}
+
+function plainHttp(name: string, port: number): ProgramOption {
+  return { name, value: `http://0.0.0.0:${port}` };
+}

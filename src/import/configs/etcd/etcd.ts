@@ -1,0 +1,146 @@
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import { clueOf, isLoopback } from '../text/address-port.ts';
+import { etcdCommands } from './etcd-command.ts';
+import { etcdFacts, hostOfUrl, loopbackUrl } from './etcd-options.ts';
+import type { ConfigReader, ConfigReading, Fact } from '../facts.ts';
+import type { GivenOption } from '../text/command-words.ts';
+import { machineOfPath } from '../text/machine-of-path.ts';
+import { FileNotes } from '../text/notes.ts';
+import { withoutShell, withVariables } from '../text/shell-text.ts';
+import { templateFault, unfilledValue } from '../text/template.ts';
+import { readYamlFile } from '../text/yaml-file.ts';
+
+const texts = localizedTexts({
+  elsewhere: 'This unit contains no settings. They are in {file}. Import that file too.',
+  nothing: 'This file contains no etcd member.',
+  oneMachine:
+    '{count} etcd members run here as containers on one host. If it fails, they all fail.',
+});
+
+const isMemberList = (text: string): boolean =>
+  /^\s*\{/.test(text) && text.includes('"members"') && text.includes('"peerURLs"');
+/** Keys of `etcd --config-file`, without indentation. */
+const configFile =
+  /^(?:initial-cluster|initial-advertise-peer-urls|advertise-client-urls|listen-client-urls)[ \t]*:/m;
+/** kubeadm's labels for the etcd member on a master. */
+const staticPod = /^kind: Pod$[\s\S]*^ {4}tier: control-plane$/m;
+const unit = /^ExecStart=(?:\S*\/)?etcd[ \t]*\r?$/m;
+
+/**
+ * Reads everything that starts an etcd member, with flags, variables or a config file, and the
+ * output of `etcdctl member list -w json`.
+ */
+export const etcdReader: ConfigReader = {
+  id: 'etcd',
+  name: 'etcd',
+  canRead: (text) => {
+    if (/^[ \t]*```/m.test(text) || /kubeadm\.k8s\.io\//.test(text)) return false;
+    if (isMemberList(text) || configFile.test(text) || unit.test(text)) return true;
+    return (
+      /-urls|_URLS|initial-cluster|INITIAL_CLUSTER/.test(text) && etcdCommands(text).length > 0
+    );
+  },
+  read: (text, file) => {
+    if (isMemberList(text)) return readMemberList(text, file);
+    if (configFile.test(text)) {
+      return readConfigFile(
+        withoutShell(text, (body) => configFile.test(body)),
+        file,
+      );
+    }
+    const commands = etcdCommands(withVariables(text));
+    const notes = new FileNotes(file);
+    const [first] = commands;
+    const [, settings] = /^EnvironmentFile=-?(\S+)/m.exec(text) ?? [];
+    if (first === undefined && settings !== undefined) {
+      const machine = machineOfPath(file);
+      if (machine === undefined) {
+        return { ok: false, message: message(texts.elsewhere, { file: settings }) };
+      }
+      const at = { file, line: 1 };
+      return { ok: true, facts: [{ kind: 'machine', at, machine, roles: ['etcd'] }], notes: [] };
+    }
+    if (commands.length > 1 && /^services:/m.test(text)) {
+      notes.add(first?.[0]?.line ?? 1, texts.oneMachine, { count: commands.length });
+    }
+    return readOptions(commands, text, notes, file);
+  },
+};
+
+function readOptions(
+  commands: readonly (readonly GivenOption[])[],
+  text: string,
+  notes: FileNotes,
+  file: string,
+): ConfigReading {
+  const facts = commands.flatMap((options) => etcdFacts(options, file, notes));
+  const hasMembers = facts.some((fact) => fact.kind === 'etcd' && fact.members.length > 0);
+  const fault = templateFault(text);
+  if (hasMembers) {
+    // A script has its own variables, but `{{…}}` must be replaced by another program.
+    if (fault !== undefined && text.includes('{{')) {
+      notes.add(fault.line ?? 1, fault.message.text, fault.message.data);
+    }
+    const isStacked = staticPod.test(text);
+    return {
+      ok: true,
+      facts: facts.map((fact) =>
+        fact.kind === 'etcd' && isStacked ? { ...fact, placement: 'stacked' } : fact,
+      ),
+      notes: notes.all,
+    };
+  }
+  const values = commands.flat().map((option) => ({ text: option.value, line: option.line }));
+  return fault ?? unfilledValue(values) ?? { ok: false, message: message(texts.nothing) };
+}
+
+function readConfigFile(text: string, file: string): ConfigReading {
+  const notes = new FileNotes(file);
+  const read = readYamlFile(text, notes);
+  if (!read.ok) return read;
+  const options = read.documents.flatMap((document) =>
+    document.entries().flatMap(([key, value]): GivenOption[] => {
+      const prefix = key === 'peer-transport-security' ? 'peer-' : '';
+      const inner = key.endsWith('-transport-security') ? value.entries() : [[key, value] as const];
+      return inner.flatMap(([name, each]) => {
+        const given = each.text();
+        const full = name.startsWith(prefix) ? name : prefix + name;
+        return given === undefined ? [] : [{ name: full, value: given, line: each.line }];
+      });
+    }),
+  );
+  return readOptions([options], text, notes, file);
+}
+
+function readMemberList(text: string, file: string): ConfigReading {
+  const notes = new FileNotes(file);
+  const read = readYamlFile(text, notes);
+  if (!read.ok) return read;
+  const list = read.documents[0]?.at('members');
+  const members = (list?.items() ?? []).map((member) => {
+    const name = member.at('name')?.text();
+    const hosts = ['peerURLs', 'clientURLs']
+      .flatMap((key) => member.at(key)?.items() ?? [])
+      .map((url) => hostOfUrl(url.text() ?? ''))
+      .filter((host) => host !== '' && !isLoopback(host));
+    const clues = [...new Set(hosts)].map((host) => clueOf(host));
+    return {
+      names: [...(name === undefined ? [] : [name]), ...clues.flatMap(({ names }) => names)],
+      addresses: clues.flatMap(({ addresses }) => addresses),
+      ...(member.at('isLearner')?.text() === 'true' ? { learner: true } : {}),
+    };
+  });
+  if (members.length === 0) return { ok: false, message: message(texts.nothing) };
+  const peerUrls = (list?.items() ?? []).flatMap((member) => member.at('peerURLs')?.items() ?? []);
+  const unreachable = loopbackUrl(
+    'initial-advertise-peer-urls',
+    peerUrls.map((url) => url.text() ?? ''),
+  );
+  const fact: Fact = {
+    kind: 'etcd',
+    at: { file, line: list?.line ?? 1 },
+    members,
+    settings: unreachable.length === 0 ? {} : { options: unreachable },
+  };
+  return { ok: true, facts: [fact], notes: notes.all };
+}

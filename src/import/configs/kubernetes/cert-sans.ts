@@ -1,0 +1,61 @@
+import { canonicalIp } from '../../../design/model/ip.ts';
+import { localizedTexts } from '../../../design/model/message.ts';
+import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
+import type { ClusterFact, MachineFact } from '../facts.ts';
+import type { KubeadmContext } from './kubeadm-context.ts';
+import type { ConfigValue } from '../text/yaml-file.ts';
+
+const texts = localizedTexts({
+  masters: 'the masters {names} are taken from the names in the certificates.',
+});
+
+/**
+ * Returns the masters in the certificates: two or more names that differ only by a number, each
+ * with an address. A name alone is not enough, because other files may have another name for the
+ * same host.
+ * @param endpoint the API endpoint, which is not a master
+ */
+export function mastersOfCertificate(
+  document: ConfigValue,
+  endpoint: string,
+  { file, notes }: KubeadmContext,
+): (MachineFact | ClusterFact)[] {
+  const lists = [
+    document.at('apiServer', 'certSANs') ?? document.at('apiServerCertSANs'),
+    // Stacked members run on the masters.
+    document.at('etcd', 'local', 'serverCertSANs'),
+    document.at('etcd', 'local', 'peerCertSANs'),
+  ].filter((each) => each !== undefined);
+  const [list] = lists;
+  const all = [
+    ...new Set(lists.flatMap((each) => each.items() ?? []).flatMap((item) => item.text() ?? [])),
+  ];
+  const numbered = all.filter((text) => canonicalIp(text) === undefined && /\d/.test(text));
+  const stem = (text: string): string => text.replace(/(?<!\d)\d+(?=\D*$)/, '#');
+  const names =
+    numbered
+      .map((first) => numbered.filter((text) => stem(text) === stem(first)))
+      .find((group) => group.length > 1) ?? [];
+  if (list === undefined || names.length === 0) return [];
+  const addresses = all.filter(
+    (text) => canonicalIp(text) !== undefined && !isLoopback(text) && text !== endpoint,
+  );
+  // If there are more addresses than names, only those that etcd also uses count.
+  const members = (document.at('etcd', 'endpoints')?.items() ?? []).map(
+    (item) => readAddressPort(item.text() ?? '').host,
+  );
+  const own =
+    addresses.length === names.length
+      ? addresses
+      : addresses.filter((address) => members.includes(address));
+  if (own.length !== names.length) {
+    return [{ kind: 'cluster', at: { file, line: list.line }, settings: {}, certified: names }];
+  }
+  notes.add(list.line, texts.masters, { names });
+  return names.map((name, at) => ({
+    kind: 'machine',
+    at: { file, line: list.line },
+    machine: clueOf(own[at] ?? '', name),
+    roles: ['control-plane'],
+  }));
+}

@@ -1,0 +1,67 @@
+import { localizedTexts } from '../../../design/model/message.ts';
+import { anyRegistry, registryMirror } from '../../../design/site/registry-mirrors.ts';
+import type { FileNotes } from '../text/notes.ts';
+
+const texts = localizedTexts({
+  noRegistry:
+    'The registry of these mirrors is unknown, so they were skipped. Import the file with its folder, such as certs.d/docker.io/hosts.toml.',
+  invalid: 'This mirror has no valid registry or URL and was skipped.',
+  access:
+    'A design has no certificates, passwords or exceptions from TLS for registries. Set them on the hosts again after an installation.',
+});
+
+/** A table of `hosts.toml`, or of the deprecated mirrors in `config.toml`. */
+export const mirrorTable =
+  /^[ \t]*\[(?:host\.["']([^"'\n]+)["']|plugins\.[^\]\s]*\.registry\.mirrors\.["']([^"'\n]+)["'])\]/m;
+
+const access =
+  /^[ \t]*(?:(?:insecure_)?skip_verify ?= ?true|(?:ca|client|ca_file|password|auth) ?=)/;
+
+/** Returns the mirrors in `config.toml` or in a `hosts.toml`, as the design has them. */
+export function mirrorsIn(text: string, file: string, notes: FileNotes): string[] {
+  const lines = text.split('\n').map((line) => line.replace(/(?:^|\s)#.*/, ''));
+  const own = registryOfFile(text, file);
+  const found: { line: number; registry: string | undefined; url: string }[] = [];
+  let listed: string | undefined;
+  for (const [at, content] of lines.entries()) {
+    const line = at + 1;
+    if (/^[ \t]*\[/.test(content)) {
+      const [, url, registry] = mirrorTable.exec(content) ?? [];
+      listed = registry === '*' ? anyRegistry : registry;
+      if (url !== undefined) found.push({ line, registry: own, url });
+    } else if (listed !== undefined) {
+      // The only key of such a table is the list of endpoints, which can have several lines.
+      for (const [, url = ''] of content.matchAll(/["']([^"']+)["']/g)) {
+        found.push({ line, registry: listed, url });
+      }
+    }
+  }
+  const unnamed = found.find(({ registry }) => registry === undefined);
+  if (unnamed !== undefined) notes.add(unnamed.line, texts.noRegistry);
+  const special = lines.findIndex((line) => access.test(line));
+  if (special >= 0) notes.add(special + 1, texts.access);
+  return found.flatMap(({ line, registry, url }) => {
+    if (registry === undefined) return [];
+    // A password stays on the host. Without a scheme, containerd uses https.
+    const plain = (url.includes('://') ? url : `https://${url}`).replace(/\/\/[^/]*@/, '//');
+    const mirror = registryMirror(`${registry}=${plain}`);
+    if (mirror === undefined) notes.add(line, texts.invalid);
+    return mirror === undefined || isItself(mirror) ? [] : [`${mirror.registry}=${mirror.url}`];
+  });
+}
+
+/** Docker Hub has another name than its images. */
+const dockerHub = 'registry-1.docker.io';
+
+function isItself({ registry, url }: { registry: string; url: string }): boolean {
+  return url === `https://${registry === 'docker.io' ? dockerHub : registry}`;
+}
+
+/** The folder of a `hosts.toml` has the name of the registry. If that is lost, `server` may have it. */
+function registryOfFile(text: string, file: string): string | undefined {
+  const folder = file.split('/').at(-2) ?? '';
+  if (folder !== 'certs.d' && (folder === anyRegistry || /[.:]|_\d+_$/.test(folder)))
+    return folder.replace(/_(\d+)_$/, ':$1');
+  const server = /^[ \t]*server ?= ?["']https?:\/\/([^"'/\s]+)/m.exec(text)?.[1];
+  return server === dockerHub ? 'docker.io' : server;
+}

@@ -1,0 +1,70 @@
+import {
+  fieldsToKeep,
+  isTree,
+  type FieldTree,
+  type KubeadmFields,
+  type KubeadmKind,
+} from '../../../design/model/kubeadm-fields.ts';
+import { localizedTexts } from '../../../design/model/message.ts';
+import { findSecrets, pathText, withoutSecrets } from '../../../design/model/secrets.ts';
+import type { KubeadmContext } from './kubeadm-context.ts';
+import type { ConfigValue } from '../text/yaml-file.ts';
+
+const texts = localizedTexts({
+  secret: 'secrets were not imported: {fields}.',
+  unreadable: '{kind} uses too many YAML aliases, so only some of its settings were imported.',
+  timeout:
+    'timeoutForControlPlane {value} was not imported. Set timeouts.controlPlaneComponentHealthCheck on each master.',
+});
+
+/** kubeadm's own value, which every stored configuration contains. */
+const usualTimeout = '4m0s';
+
+/** Returns the fields of a document that the design has no property for, by the document's kind. */
+export function keptFields(
+  kind: KubeadmKind,
+  document: ConfigValue,
+  { notes }: KubeadmContext,
+): { readonly kubeadm?: KubeadmFields } {
+  // Fields had other names then.
+  if (document.at('apiVersion')?.text()?.startsWith('kubeadm.k8s.io/v1alpha') === true) return {};
+  const data = document.data();
+  if (!isTree(data)) {
+    notes.add(document.line, texts.unreadable, { kind });
+    return {};
+  }
+  const secrets = findSecrets(data).map(({ path }) => pathText(path));
+  if (secrets.length > 0) notes.add(document.line, texts.secret, { fields: secrets });
+  const timeout = document.at('apiServer', 'timeoutForControlPlane');
+  const value = timeout?.text();
+  if (timeout !== undefined && value !== undefined && value !== usualTimeout) {
+    notes.add(timeout.line, texts.timeout, { value });
+  }
+  const tree = withoutSecrets(fieldsToKeep(kind, withPlainRegistration(data)), []) as FieldTree;
+  return Object.keys(tree).length === 0 ? {} : { kubeadm: { [kind]: tree } };
+}
+
+/**
+ * Removes what the design says of a node, and writes the kubelet's flags as a list, which kubeadm
+ * requires since v1beta4.
+ */
+function withPlainRegistration(document: FieldTree): FieldTree {
+  const { nodeRegistration: registration, ...others } = document;
+  if (!isTree(registration)) return document;
+  const { kubeletExtraArgs, taints, ...rest } = registration;
+  const flags = isTree(kubeletExtraArgs)
+    ? Object.entries(kubeletExtraArgs).map(([name, value]) => ({ name, value: String(value) }))
+    : itemsOf(kubeletExtraArgs);
+  const lists = {
+    kubeletExtraArgs: flags.filter((flag) => !isTree(flag) || flag['name'] !== 'node-ip'),
+    taints: itemsOf(taints).filter(
+      (taint) => !isTree(taint) || !/\/(?:control-plane|master)$/.test(String(taint['key'])),
+    ),
+  };
+  const left = Object.entries(lists).filter(([, list]) => list.length > 0);
+  return { ...others, nodeRegistration: { ...rest, ...Object.fromEntries(left) } };
+}
+
+function itemsOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}

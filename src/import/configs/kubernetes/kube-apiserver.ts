@@ -1,0 +1,93 @@
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
+import { commandWords, flagsOf, type GivenOption } from '../text/command-words.ts';
+import { etcdEndpoints } from '../etcd/etcd-options.ts';
+import type { ConfigReader, Fact } from '../facts.ts';
+import { known } from '../text/known.ts';
+import { kubernetesRelease, optionsToKeep, portOf, subnetsOf } from './kubernetes-values.ts';
+import { machineOfPath } from '../text/machine-of-path.ts';
+import { FileNotes } from '../text/notes.ts';
+import { podContainers } from './pod-containers.ts';
+import { templateFault } from '../text/template.ts';
+import { readYamlFile } from '../text/yaml-file.ts';
+
+const texts = localizedTexts({
+  nothing: 'No container of this pod starts kube-apiserver.',
+});
+
+const unit = /^ExecStart=\S*kube-apiserver\b/m;
+
+/** Flags that kubeadm sets by default, or that the design has as properties. */
+const notKept =
+  /^(?:advertise-address|allow-privileged|authorization-mode|client-ca-file|enable-admission-plugins|enable-bootstrap-token-auth|etcd-.*file|etcd-servers|insecure-port|kubelet-.*|proxy-client-.*|requestheader-.*|runtime-config|secure-port|service-account-.*|service-cluster-ip-range|service-node-port-range|logtostderr|v|tls-.*-file)$/;
+
+/** The static pod of kube-apiserver, as kubeadm writes it on a master, or its systemd unit. */
+export const kubeApiserverReader: ConfigReader = {
+  id: 'kube-apiserver',
+  name: 'kube-apiserver',
+  canRead: (text) =>
+    !/^[ \t]*```/m.test(text) &&
+    /--etcd-servers[=\s"',]/.test(text) &&
+    /\bkube-apiserver\b/.test(text) &&
+    (unit.test(text) || /\bkind["']?\s*:\s*["']?Pod\b/.test(text)),
+  read: (text, file) => {
+    const notes = new FileNotes(file);
+    if (unit.test(text)) {
+      const facts = factsOf(flagsOf(commandWords(text)), '', file);
+      return templateFault(text) ?? { ok: true, facts, notes: [] };
+    }
+    const read = readYamlFile(text, notes);
+    if (!read.ok) return read;
+    const servers = podContainers(read.documents).filter(({ words }) =>
+      words.some((word) => word.text.startsWith('--etcd-servers')),
+    );
+    return servers.length === 0
+      ? { ok: false, message: message(texts.nothing) }
+      : {
+          ok: true,
+          facts: servers.flatMap(({ words, image }) => factsOf(flagsOf(words), image, file)),
+          notes: notes.all,
+        };
+  },
+};
+
+function factsOf(options: readonly GivenOption[], image: string, file: string): Fact[] {
+  const option = (name: string): GivenOption | undefined =>
+    options.findLast((each) => each.name === name);
+  const line = options[0]?.line ?? 1;
+  const address = option('advertise-address')?.value ?? '';
+  const clue = clueOf(address);
+  const names = [...clue.names, ...(machineOfPath(file)?.names ?? [])];
+  const urls = (option('etcd-servers')?.value ?? '').split(',').filter(Boolean);
+  const remote = urls.filter((url) => !isLoopback(readAddressPort(url).host));
+  const kept = optionsToKeep(options.filter(({ name }) => !notKept.test(name)));
+  return [
+    ...(names.length + clue.addresses.length === 0
+      ? []
+      : [
+          {
+            kind: 'machine' as const,
+            at: { file, line: option('advertise-address')?.line ?? line },
+            machine: { names, addresses: clue.addresses },
+            roles: ['control-plane' as const],
+            isOnlyOwn: true as const,
+          },
+        ]),
+    {
+      kind: 'cluster',
+      at: { file, line },
+      settings: known({
+        kubernetesVersion: kubernetesRelease(/:(v?1\.[\d.]+)/.exec(image)?.[1]),
+        serviceSubnets: subnetsOf(option('service-cluster-ip-range')?.value),
+        apiServerPort: portOf(option('secure-port')?.value),
+        apiServerOptions: kept.length === 0 ? undefined : kept,
+      }),
+    },
+    {
+      ...etcdEndpoints(remote),
+      at: { file, line: option('etcd-servers')?.line ?? line },
+      // An API server that uses only the local etcd depends on that member.
+      placement: remote.length === 0 ? 'stacked' : 'external',
+    },
+  ];
+}

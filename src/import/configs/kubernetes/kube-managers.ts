@@ -1,0 +1,82 @@
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import { commandWords, flagsOf, type CommandWord } from '../text/command-words.ts';
+import type { ClusterFact, ConfigReader } from '../facts.ts';
+import { known } from '../text/known.ts';
+import { optionsToKeep, subnetsOf } from './kubernetes-values.ts';
+import { FileNotes } from '../text/notes.ts';
+import { podContainers } from './pod-containers.ts';
+import { templateFault } from '../text/template.ts';
+import { readYamlFile } from '../text/yaml-file.ts';
+
+const texts = localizedTexts({
+  nothing: 'No container of this pod starts kube-controller-manager or kube-scheduler.',
+});
+
+const managers = /\bkube-(?:controller-manager|scheduler)\b/;
+
+/** Flags that kubeadm sets by default, or that the design has as properties. */
+const notKept =
+  /^(?:allocate-node-cidrs|.*kubeconfig|.*-file|cluster-(?:cidr|name)|controllers|service-cluster-ip-range|use-service-account-credentials)$/;
+
+const usual: Readonly<Record<string, string>> = {
+  'bind-address': '127.0.0.1',
+  'leader-elect': 'true',
+};
+
+const unit = /^ExecStart=\S*kube-(?:controller-manager|scheduler)\b/m;
+
+/**
+ * The static pods of kube-controller-manager and kube-scheduler, as kubeadm writes them, or their
+ * systemd units.
+ */
+export const kubeManagersReader: ConfigReader = {
+  id: 'kube-managers',
+  name: 'kube-controller-manager',
+  canRead: (text) =>
+    !/^[ \t]*```/m.test(text) &&
+    /--(?:leader-elect|kubeconfig)\b/.test(text) &&
+    (unit.test(text) ||
+      (/\bkind["']?\s*:\s*["']?Pod\b/.test(text) &&
+        /^[ \t]*(?:-[ \t]+)?["']?kube-(?:controller-manager|scheduler)["']?,?[ \t]*$/m.test(text))),
+  read: (text, file) => {
+    const notes = new FileNotes(file);
+    if (unit.test(text)) {
+      return (
+        templateFault(text) ?? { ok: true, facts: factOf(commandWords(text), file), notes: [] }
+      );
+    }
+    const read = readYamlFile(text, notes);
+    if (!read.ok) return read;
+    const facts = podContainers(read.documents).flatMap(({ words }) => factOf(words, file));
+    return facts.length === 0
+      ? { ok: false, message: message(texts.nothing) }
+      : { ok: true, facts, notes: notes.all };
+  },
+};
+
+function factOf(words: readonly CommandWord[], file: string): ClusterFact[] {
+  const start = words.findIndex(({ text }) => managers.test(text));
+  const [program] = managers.exec(words[start]?.text ?? '') ?? [];
+  if (program === undefined) return [];
+  const options = flagsOf(words.slice(start));
+  const value = (name: string): string | undefined =>
+    options.findLast((option) => option.name === name)?.value;
+  const kept = optionsToKeep(
+    options.filter((option) => !notKept.test(option.name) && usual[option.name] !== option.value),
+  );
+  const own = kept.length === 0 ? undefined : kept;
+  const isScheduler = program === 'kube-scheduler';
+  return [
+    {
+      kind: 'cluster',
+      at: { file, line: words[start]?.line ?? 1 },
+      settings: known({
+        clusterName: value('cluster-name'),
+        podSubnets: subnetsOf(value('cluster-cidr')),
+        serviceSubnets: subnetsOf(value('service-cluster-ip-range')),
+        controllerManagerOptions: isScheduler ? undefined : own,
+        schedulerOptions: isScheduler ? own : undefined,
+      }),
+    },
+  ];
+}

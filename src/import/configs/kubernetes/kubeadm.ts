@@ -1,0 +1,158 @@
+import type { clusterKinds } from '../../../design/model/kubeadm-fields.ts';
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import type { ConfigReader } from '../facts.ts';
+import { clusterConfiguration, networksDiffer } from './kubeadm-cluster.ts';
+import type { KubeadmContext } from './kubeadm-context.ts';
+import { roomForOneNode } from './kubeadm-mistakes.ts';
+import { clusterStatus, nodeConfiguration } from './kubeadm-node.ts';
+import { keptFields } from './kept-fields.ts';
+import { FileNotes } from '../text/notes.ts';
+import { withoutShell } from '../text/shell-text.ts';
+import { templateFault, withPlainMarks, withProblems } from '../text/template.ts';
+import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
+
+const texts = localizedTexts({
+  oldApi: 'current kubeadm versions no longer read {api}. Its settings were imported anyway.',
+  list: '{api} needs {key} as a list of names and values. kubeadm rejects the mapping used here.',
+  mapping: '{api} needs {key} as a mapping of names to values. kubeadm rejects the list used here.',
+  mixed: 'the file mixes {versions}. Use one version, so that a newer kubeadm reads all documents.',
+  timeout:
+    'v1beta4 has no timeoutForControlPlane. Use timeouts.controlPlaneComponentHealthCheck in InitConfiguration.',
+  nothing:
+    'This file contains no kubeadm InitConfiguration, ClusterConfiguration or JoinConfiguration.',
+});
+
+/** What is wrong in a template whatever its marks become. */
+const mistakes = new Set([
+  texts.list,
+  texts.mapping,
+  texts.timeout,
+  networksDiffer,
+  roomForOneNode,
+]);
+
+const group = /^[ \t]*["']?apiVersion["']?[\s\u00A0]*:[\s\u00A0]*["']?kubeadm\.k8s\.io\//m;
+/** The ConfigMap of a running cluster: `kubectl -n kube-system get configmap kubeadm-config`. */
+const configMap = /^[ \t]*["']?name["']?[ \t]*:[ \t]*["']?kubeadm-config["']?/m;
+
+/**
+ * Reads files for `kubeadm init` and `join`, the output of `kubeadm config print`, the ConfigMap
+ * `kubeadm-config`, and scripts that write such files.
+ */
+export const kubeadmReader: ConfigReader = {
+  id: 'kubeadm',
+  name: 'kubeadm',
+  canRead: (text) => !/^[ \t]*```/m.test(text) && (group.test(text) || configMap.test(text)),
+  read: (text, file) => {
+    const notes = new FileNotes(file);
+    const config = withoutShell(text, (body) => group.test(body));
+    // In a script, placeholders are variables of the script.
+    const fault = config === text ? templateFault(text) : undefined;
+    if (fault !== undefined) {
+      const plain = withPlainMarks(text);
+      const reading = templateFault(plain) ?? kubeadmReader.read(plain, file);
+      const wrong = reading.ok
+        ? reading.notes.filter(({ message: { text: said } }) => mistakes.has(said))
+        : [];
+      return withProblems(fault, wrong);
+    }
+    const read = readYamlFile(config, notes);
+    if (!read.ok) return read;
+    const context: KubeadmContext = { file, facts: [], notes };
+    const known = read.documents
+      .flatMap((document) => unpacked(document, notes))
+      .filter((document) => readDocument(document, context));
+    const versions = new Set(
+      known.flatMap((each) => textAt(each, 'apiVersion')?.match(/^kubeadm\..*/) ?? []),
+    );
+    if (versions.size > 1 && config === text && !configMap.test(text))
+      notes.add(known[0]?.line ?? 1, texts.mixed, { versions: [...versions] });
+    return known.length === 0
+      ? { ok: false, message: message(texts.nothing) }
+      : { ok: true, facts: context.facts, notes: notes.all };
+  },
+};
+
+function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
+  const api = document.at('apiVersion')?.text() ?? '';
+  const kind = document.at('kind')?.text();
+  if (/^kube(?:let|proxy)\.config\.k8s\.io\//.test(api)) {
+    if (kind !== 'KubeletConfiguration' && kind !== 'KubeProxyConfiguration') return false;
+    keepForCluster(kind, document, context);
+    if (
+      textAt(document, 'mode') === 'ipvs' &&
+      itemsAt(document, 'ipvs', 'excludeCIDRs').length === 0
+    ) {
+      const at = { file: context.file, line: document.line };
+      context.facts.push({ kind: 'cluster', at, settings: {}, cleansIpvs: true });
+    }
+    return true;
+  }
+  if (!api.startsWith('kubeadm.k8s.io/')) return false;
+  switch (kind) {
+    case 'ClusterConfiguration':
+      clusterConfiguration(document, context);
+      keepForCluster(kind, document, context);
+      break;
+    case 'InitConfiguration':
+    case 'JoinConfiguration':
+      nodeConfiguration(document, context);
+      break;
+    case 'MasterConfiguration':
+      clusterConfiguration(document, context);
+      nodeConfiguration(document, context);
+      break;
+    case 'ClusterStatus':
+      clusterStatus(document, context);
+      break;
+    default:
+      return false;
+  }
+  noteRejectedSettings(document, api, context);
+  return true;
+}
+
+function keepForCluster(
+  kind: (typeof clusterKinds)[number],
+  document: ConfigValue,
+  context: KubeadmContext,
+): void {
+  const { kubeadm } = keptFields(kind, document, context);
+  if (kubeadm === undefined) return;
+  const at = { file: context.file, line: document.line };
+  context.facts.push({ kind: 'cluster', at, settings: {}, kubeadm });
+}
+
+/** Replaces a ConfigMap by the documents that it contains as text. */
+function unpacked(document: ConfigValue, notes: FileNotes): readonly ConfigValue[] {
+  if (document.at('kind')?.text() === 'List') {
+    return (document.at('items')?.items() ?? []).flatMap((item) => unpacked(item, notes));
+  }
+  if (document.at('kind')?.text() !== 'ConfigMap') return [document];
+  return (document.at('data')?.entries() ?? []).flatMap(([, value]) => {
+    // The text starts on the line after its key.
+    const inner = readYamlFile(value.text() ?? '', notes, value.line);
+    return inner.ok ? inner.documents : [];
+  });
+}
+
+/** Adds notes on settings that this version of the kubeadm API rejects. */
+function noteRejectedSettings(document: ConfigValue, api: string, { notes }: KubeadmContext): void {
+  if (api.includes('alpha')) return notes.add(document.line, texts.oldApi, { api });
+  const isNew = !/v1beta[123]$/.test(api);
+  const timeout = document.at('apiServer', 'timeoutForControlPlane');
+  if (isNew && timeout !== undefined) notes.add(timeout.line, texts.timeout);
+  for (const path of [
+    ['apiServer', 'extraArgs'],
+    ['controllerManager', 'extraArgs'],
+    ['scheduler', 'extraArgs'],
+    ['etcd', 'local', 'extraArgs'],
+    ['nodeRegistration', 'kubeletExtraArgs'],
+  ]) {
+    const args = document.at(...path);
+    if (args === undefined) continue;
+    const about = { api, key: path.join('.') };
+    if (isNew && args.entries().length > 0) notes.add(args.line, texts.list, about);
+    if (!isNew && (args.items() ?? []).length > 0) notes.add(args.line, texts.mapping, about);
+  }
+}

@@ -1,0 +1,147 @@
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import type { Cluster } from '../../../design/model/topology.ts';
+import { clueOf } from '../text/address-port.ts';
+import type { ConfigReader, Fact, MachineFact } from '../facts.ts';
+import { known } from '../text/known.ts';
+import { kubernetesRelease, oldestRelease } from './kubernetes-values.ts';
+import { isNodeTable, readNodeTable } from './kubectl-table.ts';
+import { FileNotes } from '../text/notes.ts';
+import { placeLabels } from './place-labels.ts';
+import { readYamlFile, type ConfigValue } from '../text/yaml-file.ts';
+
+const texts = localizedTexts({
+  notReady: 'node “{node}” was not ready when this list was created.',
+  noMasters:
+    'none of these nodes is a master. Managed clusters do not list them. Draw them, or choose a cloud load balancer as the endpoint.',
+  nothing: 'This file contains no nodes. Use the full output of “kubectl get nodes -o json”.',
+});
+
+const rolePrefix = 'node-role.kubernetes.io/';
+
+/** Prefixes of the provider ids that clouds assign to nodes. */
+const clouds: readonly (readonly [RegExp, Cluster['environment']])[] = [
+  [/^aws:/, 'aws'],
+  [/^gce:/, 'gcp'],
+  [/^azure:/, 'azure'],
+  [/^(?:alicloud:|[a-z]+-[a-z0-9-]+\.i-)/, 'alibaba'],
+  [/^qcloud:/, 'tencent'],
+];
+
+/** What `kubectl get nodes` prints, in any format. */
+export const kubectlNodesReader: ConfigReader = {
+  id: 'kubectl',
+  name: 'kubectl get nodes',
+  canRead: (text) =>
+    !/^[ \t]*```/m.test(text) &&
+    (isNodeTable(text) ||
+      (/["']?\bkind["']?\s*:\s*["']?(?:Node|NodeList)["']?\s*(?:,|\}|$)/m.test(text) &&
+        // Other resources can refer to the kind.
+        (!/^kind:/m.test(text) || /^kind:\s*["']?(?:Node|NodeList|List)\b/m.test(text)) &&
+        /\bapiVersion["']?\s*:\s*["']?v1\b/.test(text))),
+  read: (text, file) => {
+    const notes = new FileNotes(file);
+    if (isNodeTable(text)) return readNodeTable(text, file, notes);
+    const read = readYamlFile(text, notes);
+    if (!read.ok) return read;
+    const nodes = read.documents
+      .flatMap((document) => document.at('items')?.items() ?? [document])
+      .filter((node) => ['Node', undefined].includes(node.at('kind')?.text()))
+      .filter((node) => node.at('metadata', 'name') !== undefined);
+    const [first] = nodes;
+    if (first === undefined) return { ok: false, message: message(texts.nothing) };
+    const machines = nodes.map((node) => machineOf(node, file, notes));
+    const masters = machines.filter(({ roles }) => roles.includes('control-plane'));
+    if (masters.length === 0) notes.add(first.line, texts.noMasters);
+    const facts: Fact[] = [
+      ...machines,
+      {
+        kind: 'cluster',
+        at: { file, line: first.line },
+        settings: known({
+          kubernetesVersion: oldestRelease(
+            (masters.length > 0 ? masters : machines).map(({ version }) => version),
+          ),
+          environment: environmentOf(nodes),
+        }),
+      },
+    ];
+    return { ok: true, facts, notes: notes.all };
+  },
+};
+
+function environmentOf(nodes: readonly ConfigValue[]): Cluster['environment'] | undefined {
+  const id = nodes.flatMap((node) => node.at('spec', 'providerID')?.text() ?? []).at(0);
+  return id === undefined ? undefined : clouds.find(([pattern]) => pattern.test(id))?.[1];
+}
+
+function machineOf(node: ConfigValue, file: string, notes: FileNotes): MachineFact {
+  const name = node.at('metadata', 'name')?.text() ?? '';
+  const labels = node.at('metadata', 'labels');
+  const status = node.at('status');
+  const addresses = (status?.at('addresses')?.items() ?? []).flatMap((item) => {
+    // An external address is not an address of the host itself.
+    const isOwn = item.at('type')?.text() === 'InternalIP';
+    return isOwn ? clueOf(item.at('address')?.text() ?? '').addresses : [];
+  });
+  const ready = (status?.at('conditions')?.items() ?? []).find(
+    (condition) => condition.at('type')?.text() === 'Ready',
+  );
+  const line = (node.at('metadata', 'name') ?? node).line;
+  if (ready !== undefined && ready.at('status')?.text() !== 'True') {
+    notes.add(line, texts.notReady, { node: name });
+  }
+  const cpus = quantity(status?.at('capacity', 'cpu')?.text());
+  const memory = quantity(status?.at('capacity', 'memory')?.text());
+  return {
+    kind: 'machine',
+    at: { file, line },
+    machine: { names: [name], addresses },
+    roles: rolesOf(node, labels),
+    isNode: true,
+    settings: known({
+      cpus,
+      memoryGiB: memory === undefined ? undefined : Math.round(memory / 2 ** 30),
+    }),
+    ...known({ version: kubernetesRelease(status?.at('nodeInfo', 'kubeletVersion')?.text()) }),
+    ...placeLabels(labels),
+  };
+}
+
+/** Returns the roles from the node's labels. A master without a taint is also a worker. */
+function rolesOf(node: ConfigValue, labels: ConfigValue | undefined): MachineFact['roles'] {
+  const own = new Set(
+    (labels?.entries() ?? []).flatMap(([key]) =>
+      key.startsWith(rolePrefix) ? [key.slice(rolePrefix.length)] : [],
+    ),
+  );
+  const isMaster = ['control-plane', 'master', 'controlplane'].some((role) => own.has(role));
+  const isKept = (node.at('spec', 'taints')?.items() ?? []).some(
+    (taint) =>
+      taint.at('key')?.text()?.startsWith(rolePrefix) === true &&
+      taint.at('effect')?.text() !== 'PreferNoSchedule',
+  );
+  return [
+    ...(isMaster ? (['control-plane'] as const) : []),
+    ...(own.has('etcd') ? (['etcd'] as const) : []),
+    ...(isKept || (own.has('etcd') && !isMaster && own.size === 1) ? [] : (['worker'] as const)),
+  ];
+}
+
+const units: Readonly<Record<string, number>> = {
+  m: 1e-3,
+  k: 1e3,
+  M: 1e6,
+  G: 1e9,
+  T: 1e12,
+  Ki: 2 ** 10,
+  Mi: 2 ** 20,
+  Gi: 2 ** 30,
+  Ti: 2 ** 40,
+};
+
+/** A quantity of Kubernetes: `4`, `3920m`, `16393180Ki`. */
+function quantity(text: string | undefined): number | undefined {
+  const [, digits, unit = ''] = /^(\d+(?:\.\d+)?)([a-zA-Z]*)$/.exec(text ?? '') ?? [];
+  const factor = unit === '' ? 1 : units[unit];
+  return digits === undefined || factor === undefined ? undefined : Number(digits) * factor;
+}

@@ -1,0 +1,78 @@
+import { localizedTexts } from '../../../design/model/message.ts';
+import type { ConfigReading, MachineFact } from '../facts.ts';
+import { clueOf } from '../text/address-port.ts';
+import { known } from '../text/known.ts';
+import type { FileNotes } from '../text/notes.ts';
+import { kubernetesRelease, oldestRelease } from './kubernetes-values.ts';
+
+const texts = localizedTexts({
+  notReady: 'node “{node}” was not ready when this table was printed.',
+  less: 'This table lacks facts such as zones and sizes of hosts. “kubectl get nodes -o json” has them.',
+  noMasters:
+    'none of these nodes is a master. Managed clusters do not list them. Draw them, or choose a cloud load balancer as the endpoint.',
+});
+
+/** The first line of the output of `kubectl get nodes`, also with `-o wide`, `-L` and a context. */
+const head = /^[ \t\xA0]*NAME[ \t\xA0]+STATUS[ \t\xA0]+ROLES[ \t\xA0]+AGE[ \t\xA0]+VERSION\b.*$/m;
+
+export function isNodeTable(text: string): boolean {
+  return head.test(text);
+}
+
+/** Reads the table that `kubectl get nodes` prints. It has no sizes, and zones only with `-L`. */
+export function readNodeTable(text: string, file: string, notes: FileNotes): ConfigReading {
+  const lines = text.split('\n');
+  const from = lines.findIndex((line) => head.test(line));
+  const heads = cellsOf(lines[from] ?? '');
+  const machines: MachineFact[] = [];
+  for (const [at, line] of lines.slice(from + 1).entries()) {
+    const cells = cellsOf(line);
+    const cell = (name: string): string | undefined => {
+      const value = cells[heads.indexOf(name)];
+      return value === undefined || value.startsWith('<') ? undefined : value;
+    };
+    const [name = '', status = ''] = cells;
+    // The table ends where the next prompt begins.
+    if (!/^(?:Not)?Ready\b|^Unknown\b/.test(status)) break;
+    const place = { file, line: from + 2 + at };
+    if (!status.startsWith('Ready')) notes.add(place.line, texts.notReady, { node: name });
+    machines.push({
+      kind: 'machine',
+      at: place,
+      machine: { names: [name], addresses: clueOf(cell('INTERNAL-IP') ?? '').addresses },
+      roles: rolesIn(cell('ROLES')),
+      isNode: true,
+      ...known({
+        version: kubernetesRelease(cell('VERSION')),
+        region: cell('REGION'),
+        zone: cell('ZONE'),
+      }),
+    });
+  }
+  const line = from + 1;
+  const masters = machines.filter(({ roles }) => roles.includes('control-plane'));
+  if (masters.length === 0) notes.add(line, texts.noMasters);
+  notes.add(line, texts.less);
+  const running = (masters.length > 0 ? masters : machines).map(({ version }) => version);
+  const settings = known({ kubernetesVersion: oldestRelease(running) });
+  const facts = [...machines, { kind: 'cluster', at: { file, line }, settings } as const];
+  return { ok: true, facts, notes: notes.all };
+}
+
+/** Aligned columns have at least two spaces between them. A web page can leave only one. */
+function cellsOf(line: string): string[] {
+  const text = line.normalize('NFKC').trim();
+  return text.split(/ {2,}|\t/.test(text) ? /(?: {2,}|\t)\s*/ : / /);
+}
+
+/** The table does not show whether a master also runs other pods. By default, it does not. */
+function rolesIn(cell: string | undefined): MachineFact['roles'] {
+  const words = new Set((cell ?? '').split(','));
+  const isMaster = ['control-plane', 'master', 'controlplane'].some((word) => words.has(word));
+  const isEtcd = words.has('etcd');
+  return [
+    ...(isMaster ? (['control-plane'] as const) : []),
+    ...(isEtcd ? (['etcd'] as const) : []),
+    ...(isMaster || (isEtcd && words.size === 1) ? [] : (['worker'] as const)),
+  ];
+}

@@ -1,0 +1,99 @@
+import { canonicalIp } from '../../../design/model/ip.ts';
+import type { ConfigReader, Fact, HostReference, Place } from '../facts.ts';
+import { portOf, wholeNumber } from '../kubernetes/kubernetes-values.ts';
+import { podContainers } from '../kubernetes/pod-containers.ts';
+import { clueOf } from '../text/address-port.ts';
+import { known } from '../text/known.ts';
+import { machineOfPath } from '../text/machine-of-path.ts';
+import { FileNotes } from '../text/notes.ts';
+import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
+
+const image = /^[ \t]*(?:-[ \t]+)?["']?image["']?[ \t]*:[ \t]*["']?\S*keepalived/m;
+const proxyImage = /^[ \t]+image:[ \t]*["']?\S*(?:haproxy|nginx)/m;
+
+type Variables = ReadonlyMap<string, string | undefined>;
+
+/**
+ * A static pod or Compose file that runs keepalived or a load balancer: whether keepalived sees the
+ * host's processes, the VIP in its variables, and the ports that the host publishes.
+ */
+export const keepalivedContainerReader: ConfigReader = {
+  id: 'keepalived-container',
+  name: 'Compose',
+  canRead: (text) =>
+    !/^[ \t]*```/m.test(text) &&
+    (image.test(text) || (/^services:/m.test(text) && proxyImage.test(text) && /443\b/.test(text))),
+  read: (text, file) => {
+    const seesHost = /^[ \t]*(?:hostPID[ \t]*:[ \t]*true|pid[ \t]*:[ \t]*["']?host)\b/m.test(text);
+    const at = { file, line: text.slice(0, image.exec(text)?.index ?? 0).split('\n').length };
+    const machine = machineOfPath(file);
+    const read = readYamlFile(text, new FileNotes(file));
+    const documents = read.ok ? read.documents : [];
+    const services = documents.flatMap((each) => each.at('services')?.entries() ?? []);
+    const variables = [
+      ...services.map(([, service]) => variablesOf(service.at('environment'))),
+      ...podContainers(documents).map(
+        (container) =>
+          new Map([...container.variables].map(([name, value]) => [name, value.text()])),
+      ),
+    ];
+    const facts: Fact[] = [
+      ...(seesHost || !image.test(text)
+        ? []
+        : [{ kind: 'isolated-keepalived', at, ...known({ machine }) } as const]),
+      ...variables.flatMap((each) => virtualAddress(each, at, machine)),
+      ...services.flatMap(([, service]) => publishedPorts(service, file)),
+    ];
+    return { ok: true, facts, notes: [] };
+  },
+};
+
+/** Compose has a mapping, or a list of `NAME=value`. */
+function variablesOf(environment: ConfigValue | undefined): Variables {
+  return new Map([
+    ...(environment?.entries() ?? []).map(([name, value]) => [name, value.text()] as const),
+    ...itemsAt(environment).map((item) => {
+      const [name = '', ...value] = (item.text() ?? '').split('=');
+      return [name, value.join('=')] as const;
+    }),
+  ]);
+}
+
+/** The image osixia/keepalived writes its keepalived.conf from variables. It has no health check. */
+function virtualAddress(variables: Variables, at: Place, host: HostReference | undefined): Fact[] {
+  const value = (name: string): string | undefined => variables.get(`KEEPALIVED_${name}`);
+  const addresses = (name: string): string[] =>
+    (value(name) ?? '').split(/[\s,'"[\]/]+/).flatMap((word) => canonicalIp(word) ?? []);
+  const [address, ...alongside] = addresses('VIRTUAL_IPS');
+  if (address === undefined) return [];
+  const peers = addresses('UNICAST_PEERS').map((each) => clueOf(each));
+  return [
+    {
+      kind: 'virtual-address',
+      at,
+      by: 'keepalived',
+      // The list of peers usually is the same on all hosts, so it can include this one.
+      ...(host === undefined && peers.length > 1 ? {} : { machine: host ?? clueOf('') }),
+      peers,
+      alongside,
+      settings: {
+        address,
+        check: 'none',
+        ...known({ virtualRouterId: wholeNumber(value('ROUTER_ID')) }),
+      },
+      ...known({ priority: wholeNumber(value('PRIORITY')), interface: value('INTERFACE') }),
+    },
+  ];
+}
+
+/** `8443:6443`, `10.0.0.5:8443:6443/tcp`, or a mapping with `published` and `target`. */
+function publishedPorts(service: ConfigValue, file: string): Fact[] {
+  if (!/haproxy|nginx/.test(textAt(service, 'image') ?? '')) return [];
+  return itemsAt(service, 'ports').flatMap((item): Fact[] => {
+    const parts = (item.text() ?? '').replace(/\/tcp$/, '').split(':');
+    const inside = portOf(textAt(item, 'target') ?? parts.at(-1));
+    const outside = portOf(textAt(item, 'published') ?? parts.at(-2));
+    const at = { file, line: item.line };
+    return inside && outside ? [{ kind: 'published-port', at, inside, outside }] : [];
+  });
+}

@@ -1,0 +1,193 @@
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import { nginxClients } from '../../../design/model/nginx-connections.ts';
+import { clueOf, readAddressPort, type AddressPort } from '../text/address-port.ts';
+import { leadsToApiServers } from './api-server.ts';
+import type { ConfigReader, ProxyFact } from '../facts.ts';
+import { machineOfPath } from '../text/machine-of-path.ts';
+import { known } from '../text/known.ts';
+import { FileNotes } from '../text/notes.ts';
+import { parseNginx } from './nginx-syntax.ts';
+import { seconds } from './seconds.ts';
+import { allOf, lastOf, numberOf, valueOf, type Statement } from './statements.ts';
+import { isExpanded, withoutScript } from '../text/shell-text.ts';
+import { templateFault } from '../text/template.ts';
+
+const texts = localizedTexts({
+  nothing: 'This NGINX has no kube-apiserver as a backend, so it is not part of a control plane.',
+  elsewhere:
+    'This file has no kube-apiserver as a backend, but it includes {files}. Import those files too.',
+  more: 'this server also forwards to kube-apiservers. The design shows only the first one in the file.',
+  morePorts: 'the same server also listens on port {ports}, which the design does not show.',
+  methods: 'upstream “{name}” has {methods}. Only the last one applies.',
+  emptied:
+    'the shell replaces {variable} with nothing when it writes this file. Put the word after << in quotes.',
+  down: 'server {name} is marked as down and was skipped.',
+});
+
+/** A `server` block of NGINX with its backends. */
+interface Proxy {
+  readonly server: Statement;
+  readonly name: string;
+  readonly isHttp: boolean;
+  readonly upstream: Statement | undefined;
+  readonly backends: readonly Statement[];
+}
+
+/**
+ * `nginx.conf`, or a part of one. Only the first server that forwards to kube-apiservers counts.
+ */
+export const nginxReader: ConfigReader = {
+  id: 'nginx',
+  name: 'NGINX',
+  canRead: (text) =>
+    /^[ \t]*(?:stream|upstream[ \t]+\S+|server|http)[ \t\n]*\{/m.test(text) &&
+    /^(?:(?!#).)*\b(?:proxy_pass|listen|server)[ \t]+\S.*;/m.test(text),
+  read: (given, file) => {
+    const text = withoutScript(given, (body) => nginxReader.canRead(body, file));
+    const template = templateFault(text);
+    if (template !== undefined) return template;
+    const root = parseNginx(text);
+    const [proxy, ...others] = proxiesIn(root, [], false).filter(({ name, backends }) =>
+      leadsToApiServers(
+        backends.map((each) => target(each).port),
+        [name],
+      ),
+    );
+    if (proxy === undefined) {
+      const files = includesIn(root);
+      const said = files.length === 0 ? texts.nothing : texts.elsewhere;
+      return { ok: false, message: message(said, { files }) };
+    }
+    const notes = new FileNotes(file);
+    for (const { server } of others) notes.add(server.line, texts.more);
+    noteMethods(proxy, notes);
+    const key = lastOf(proxy.upstream?.block, 'hash');
+    if (key?.words[1]?.startsWith('$') === true && isExpanded(given, key.line)) {
+      notes.add(key.line, texts.emptied, { variable: key.words[1] });
+    }
+    return {
+      ok: true,
+      facts: [factOf(proxy, root, file, notes, text.includes('Quorate'))],
+      notes: notes.all,
+    };
+  },
+};
+
+/** @param upstreams upstreams of the enclosing blocks */
+function proxiesIn(
+  block: readonly Statement[],
+  upstreams: readonly Statement[],
+  isHttp: boolean,
+): Proxy[] {
+  const known = [...upstreams, ...allOf(block, 'upstream')];
+  return block.flatMap((statement) => {
+    const { words, block: inner } = statement;
+    if (inner === undefined || words[0] === 'upstream') return [];
+    if (words[0] !== 'server') return proxiesIn(inner, known, isHttp || words[0] === 'http');
+    // In `http`, `proxy_pass` is inside a location.
+    const pass = [...inner, ...allOf(inner, 'location').flatMap((each) => each.block ?? [])].find(
+      (each) => each.words[0] === 'proxy_pass',
+    );
+    const to = (pass?.words[1] ?? '').replace(/^https?:\/\//, '').replace(/\/.*/, '');
+    if (pass === undefined) return [];
+    const upstream = known.find((each) => each.words[1] === to);
+    const single: Statement = { words: ['server', to], line: pass.line };
+    const backends = upstream === undefined ? [single] : allOf(upstream.block, 'server');
+    return [{ server: statement, name: to, isHttp, upstream, backends }];
+  });
+}
+
+/** Returns included files that may have the missing configuration, but no modules or MIME types. */
+function includesIn(block: readonly Statement[]): string[] {
+  return block.flatMap(({ words: [keyword, file = ''], block: inner = [] }) =>
+    keyword === 'include' && !/module|mime\.types|params/.test(file) ? [file] : includesIn(inner),
+  );
+}
+
+function noteMethods({ upstream }: Proxy, notes: FileNotes): void {
+  const methods = (upstream?.block ?? []).flatMap(({ words: [word = ''] }) =>
+    /^(?:least_conn|hash|ip_hash|random|least_time)$/.test(word) ? [word] : [],
+  );
+  if (upstream === undefined || methods.length < 2) return;
+  notes.add(upstream.line, texts.methods, { name: upstream.words[1] ?? '', methods });
+}
+
+function target({ words }: Statement): AddressPort {
+  return readAddressPort(words[1] ?? '');
+}
+
+function openPortsIn(block: readonly Statement[]): number[] {
+  return block.flatMap(({ words: [keyword, text = ''], block: inner = [] }) => {
+    const port = /^\d+$/.test(text) ? Number(text) : readAddressPort(text).port;
+    return keyword === 'listen' && port !== undefined ? [port] : openPortsIn(inner);
+  });
+}
+
+function factOf(
+  { server, isHttp, backends }: Proxy,
+  root: readonly Statement[],
+  file: string,
+  notes: FileNotes,
+  isExported: boolean,
+): ProxyFact {
+  // Exported files keep connections in reserve. Other files need only one, for listening.
+  const clientsOf = isExported
+    ? nginxClients
+    : (all: number) => Math.max(1, Math.floor((all - 1) / 2));
+  const listens = allOf(server.block, 'listen').map(({ words: [, text = ''] }) =>
+    /^\d+$/.test(text) ? { host: '', port: Number(text) } : readAddressPort(text),
+  );
+  const port = listens[0]?.port;
+  const ports = new Set(listens.flatMap((each) => each.port ?? []));
+  if (port !== undefined) ports.delete(port);
+  if (ports.size > 0) notes.add(server.line, texts.morePorts, { ports: [...ports].map(String) });
+  const used = backends.filter((each) => {
+    const isDown = each.words.includes('down');
+    if (isDown) notes.add(each.line, texts.down, { name: each.words[1] ?? '' });
+    return !isDown;
+  });
+  const stream = root.find(({ words }) => words[0] === 'stream')?.block;
+  const timeout = valueOf(server.block, 'proxy_timeout') ?? valueOf(stream, 'proxy_timeout');
+  const events = root.find(({ words }) => words[0] === 'events')?.block;
+  const connections = numberOf(events, 'worker_connections');
+  const fileLimit = numberOf(root, 'worker_rlimit_nofile');
+  const machine = machineOfPath(file);
+  return {
+    kind: 'proxy',
+    at: { file, line: server.line },
+    ...(machine === undefined ? {} : { machine }),
+    ...(ports.size > 0 ? { otherPorts: [...ports] } : {}),
+    ...known({
+      connectTimeout: seconds(
+        valueOf(server.block, 'proxy_connect_timeout') ?? valueOf(stream, 'proxy_connect_timeout'),
+        's',
+      ),
+    }),
+    openPorts: openPortsIn(root),
+    boundTo: listens.every(({ host }) => host !== '') ? listens.map(({ host }) => host) : [],
+    settings: {
+      software: 'nginx',
+      ...(port === undefined ? {} : { port }),
+      ...(isHttp ? { mode: 'http' } : {}),
+      // NGINX has no active health checks. It only notices failed connections.
+      healthCheck: 'tcp',
+      // NGINX's defaults: ten minutes, or one minute in `http`.
+      ...known({ idleTimeout: seconds(timeout ?? (isHttp ? '60s' : '10m'), 's') }),
+      ...(connections === undefined
+        ? {}
+        : {
+            maxConnections: clientsOf(connections * (numberOf(root, 'worker_processes') ?? 1)),
+          }),
+      ...(fileLimit === undefined ? {} : { fileLimit }),
+    },
+    backends: used.map((each) => {
+      const { host, port: at } = target(each);
+      return {
+        at: { file, line: each.line },
+        machine: clueOf(host),
+        port: at ?? 6443,
+        standby: each.words.includes('backup'),
+      };
+    }),
+  };
+}

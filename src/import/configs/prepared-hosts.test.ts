@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { haproxyFile, imported, keepalivedFile } from '../../testing/imported.ts';
+import { applyFix } from '../../verdict/diagnostics/fix.ts';
+import { checkDesign } from '../../verdict/diagnostics/run.ts';
+import { questionOf } from '../../verdict/diagnostics/unknown/questions.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { Topology } from '../../design/model/topology.ts';
+
+const azure = `
+resource "azurerm_linux_virtual_machine" "master" { count = 3 }
+resource "azurerm_lb" "api" {
+  frontend_ip_configuration { subnet_id = var.subnet }
+}
+resource "azurerm_lb_rule" "api" {
+  loadbalancer_id = azurerm_lb.api.id
+  frontend_port   = 6443
+}`;
+
+describe.each<[string, string, Record<string, string>]>([
+  [
+    'lb/script-user',
+    'check-user',
+    { 'keepalived.conf': keepalivedFile({ script: '"pidof haproxy"\n  user watch' }) },
+  ],
+  [
+    'lb/vip-bind',
+    'nonlocal-bind',
+    {
+      'keepalived.conf': keepalivedFile(),
+      'haproxy.cfg': haproxyFile({ bind: '10.0.0.100:6443' }),
+    },
+  ],
+  [
+    'lb/node-proxy-port',
+    'master-access',
+    { 'haproxy.cfg': haproxyFile({ bind: '127.0.0.1:8443' }) },
+  ],
+  ['lb/hairpin', 'master-access', { 'main.tf': azure }],
+])('%s after an import', (rule, fact, files) => {
+  const open = (design: Topology) => {
+    const { findings, unknown } = checkDesign(indexTopology(design));
+    return {
+      isWrong: findings.some((each) => each.rule === rule && each.severity !== 'info'),
+      asked: unknown.filter((each) => each.fact === fact),
+    };
+  };
+
+  it('is one question, which each answer settles', async () => {
+    const { topology } = await imported(files);
+    const before = open(topology);
+    expect(before).toMatchObject({ isWrong: false, asked: [{ problem: { rule } }] });
+    const after = before.asked
+      .flatMap((each) => questionOf(indexTopology(topology), each)?.answers ?? [])
+      .map((answer) => open(applyFix(topology, answer) ?? topology));
+    expect(after).toEqual([
+      { isWrong: false, asked: [] },
+      { isWrong: true, asked: [] },
+    ]);
+  });
+});

@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { imported, keepalivedFile } from '../../testing/imported.ts';
+
+/** The notes of an import, or its refusal. */
+const said = (text: string): Promise<string> =>
+  imported({ file: text }).then(({ notes }) => notes, String);
+
+const password = (type: string, word: string): string =>
+  keepalivedFile({ more: `authentication {\n auth_type ${type}\n auth_pass ${word}\n}` });
+const template = (script: string, more = ''): string =>
+  keepalivedFile({ address: '{{ vip }}', script, more });
+const script = (peers: string): string =>
+  `${peers}\ncat > keepalived.conf <<EOF\n${keepalivedFile({ address: '${VIP}', more: 'unicast_peer {\n $PEERS\n }' })}EOF\n`;
+const kubeadm = (endpoint: string, more = ''): string => `apiVersion: kubeadm.k8s.io/v1beta3
+kind: ClusterConfiguration
+controlPlaneEndpoint: ${endpoint}
+networking:
+  podSubnet: 10.244.0.0/24
+${more}`;
+const mask = 'controllerManager:\n  extraArgs:\n    node-cidr-mask-size: "27"\n';
+const etcd = (v2: boolean): string => `ETCD_NAME=a
+ETCD_INITIAL_CLUSTER=a=https://10.0.0.1:2380
+ETCD_ENABLE_V2=${v2}
+`;
+
+it.each([
+  ['first 8', password('PASS;', 'much-too-long'), password('PASS;', 'short')],
+  ['outside ASCII', password('PASS', 'grün'), password('PASS', 'green')],
+  ['always succeeds', template('"ss -lt | grep 6443 | wc -l"'), template('"ss -lt | grep 6443"')],
+  [
+    'always succeeds',
+    template('"pgrep haproxy | head -1"'),
+    template('"test $(pgrep haproxy | wc -l) = 1"'),
+  ],
+  [
+    'never moves the VIP',
+    template('"pidof haproxy"\n weight -2', 'nopreempt'),
+    template('"pidof haproxy"', 'nopreempt'),
+  ],
+  ['unicast_peer is empty', script('PEERS=cat peers.txt'), script('PEERS=$(cat peers.txt)')],
+  ['only one node', kubeadm('${vip}:6443'), kubeadm('${vip}:6443', mask)],
+  ['only one node', kubeadm('api:6443'), kubeadm('api:6443', mask)],
+  ['no longer has enable-v2', etcd(true), etcd(false)],
+])('says “%s” only about the file with that fault', async (words, wrong, right) => {
+  expect(await said(wrong)).toContain(words);
+  expect(await said(right)).not.toContain(words);
+});

@@ -1,0 +1,39 @@
+import { canonicalIp } from '../../../design/model/ip.ts';
+import type { HostReference } from '../facts.ts';
+import { hasPlaceholder, standsForAddress } from './placeholder.ts';
+
+export interface AddressPort {
+  /** An address or a name. Empty for a wildcard address. */
+  readonly host: string;
+  readonly port: number | undefined;
+}
+
+/** Reads `10.0.0.1:6443`, `[::1]:6443`, `:::6443`, `*:6443`, `:6443`, `name:6443` and `name`. */
+export function readAddressPort(text: string): AddressPort {
+  const plain = text.replace(/^(?:ipv4|ipv6|ipv6only|udp|tcp)@/, '').replace(/^https?:\/\//, '');
+  if (canonicalIp(plain)?.includes(':') === true && !/^::+\d+$/.test(plain)) {
+    return { host: plain, port: undefined };
+  }
+  // The port can be a placeholder such as `<port>`.
+  const [, host = plain, port] = /^(.*):(?:(\d+)|<[^<>]*>)$/.exec(plain) ?? [];
+  const address = host.replace(/^\[(.*)\]$/, '$1');
+  const everywhere = ['', '*', '0.0.0.0', '::', ':'].includes(address);
+  return { host: everywhere ? '' : address, port: port === undefined ? undefined : Number(port) };
+}
+
+export function isLoopback(host: string): boolean {
+  return host === 'localhost' || host === '::1' || host.startsWith('127.');
+}
+
+/**
+ * Returns the clue for a host from its address or name, and further names. Marks that somebody must
+ * still replace are left out: five servers at `<IP>` are not one host.
+ */
+export function clueOf(host: string, ...names: readonly string[]): HostReference {
+  const address = canonicalIp(host);
+  const known = address === undefined && !standsForAddress(host) ? [...names, host] : names;
+  return {
+    names: [...new Set(known.filter((name) => name !== '' && !hasPlaceholder(name)))],
+    addresses: address === undefined ? [] : [address],
+  };
+}

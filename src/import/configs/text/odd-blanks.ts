@@ -1,0 +1,14 @@
+import type { Localized } from '../../../design/model/message.ts';
+import type { FileNotes } from './notes.ts';
+
+const said: Localized = {
+  en: 'from here on, the file has no-break spaces, as in text copied from a web page. Quorate reads them as spaces, but the program does not.',
+};
+
+/** Replaces no-break spaces by spaces, and adds a note if they are outside comments. */
+export function withPlainBlanks(text: string, notes: FileNotes, above = 0): string {
+  if (!text.includes('\u00A0')) return text;
+  const line = text.split('\n').findIndex((each) => /^[^#]*\u00A0/.test(each));
+  if (line >= 0) notes.add(above + line + 1, said);
+  return text.replaceAll('\u00A0', ' ');
+}

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { readConfig } from '../../../testing/read-config.ts';
+import { hostTableReader } from './host-table.ts';
+
+it('reads hosts with their roles and locations, and the virtual IP', () => {
+  const { of, notes } = readConfig(
+    hostTableReader,
+    `name;role;ip;zone
+m1;master, etcd;10.0.0.11;a
+lb1;haproxy;10.0.0.5/24;b
+api;VIP;10.0.0.100;
+nas;storage;10.0.0.9;
+f5;F5;10.0.0.8;`,
+  );
+  expect(of('machine')).toMatchObject([
+    {
+      at: { line: 2 },
+      machine: { names: ['m1'], addresses: ['10.0.0.11'] },
+      roles: ['control-plane', 'etcd'],
+      zone: 'a',
+    },
+    { machine: { names: ['lb1'], addresses: ['10.0.0.5'] }, roles: ['load-balancer'], zone: 'b' },
+    { machine: { names: ['nas'] }, roles: [] },
+  ]);
+  expect(of('virtual-address')).toMatchObject([{ settings: { address: '10.0.0.100' } }]);
+  expect(notes.join('\n')).toMatch(/“storage” of nas is unknown/);
+  expect(notes.join('\n')).toMatch(/f5 \(F5\) is neither/);
+});
+
+it.each([
+  ['prose', 'The master runs etcd. Its address is 10.0.0.1.'],
+  ['names alone', 'name,note\nm1,x\nm2,y'],
+  ['haproxy.cfg', 'backend masters\n  server m1 10.0.0.1:6443 check\n  server m2 10.0.0.2:6443'],
+  ['YAML', 'nodes:\n  - name: master\n    address: 10.0.0.1'],
+])('does not take %s for a table of hosts', (_what, text) => {
+  expect(hostTableReader.canRead(text, 'file')).toBe(false);
+});

@@ -1,0 +1,116 @@
+import { registryOf } from '../../../design/model/kubeadm-fields.ts';
+import type { Inventory, InventoryHost, Variables } from './ansible-inventory.ts';
+import type { ClusterFact, HostReference, Place, ProxyFact, VirtualAddressFact } from '../facts.ts';
+import { known } from '../text/known.ts';
+import {
+  kubernetesRelease,
+  portOf,
+  subnetsOf,
+  wholeNumber,
+} from '../kubernetes/kubernetes-values.ts';
+import { hasPlaceholder } from '../text/placeholder.ts';
+
+/** Variables that only kubeasz and the playbooks based on it have. */
+export const kubeaszVariables =
+  /^(?:K8S_VER|SERVICE_CIDR|SERVICE_CLUSTER_IP_RANGE|CLUSTER_CIDR|CLUSTER_DNS_DOMAIN|SECURE_PORT|MASTER_CERT_HOSTS|SANDBOX_IMAGE|ENABLE_CLUSTER_AUDIT)$/;
+
+/**
+ * Returns the registry of a pause image. kubeasz' own registry and folder on Docker Hub do not count,
+ * because they lack the images that kubeadm needs.
+ */
+export function registryOfPause(image: string | undefined): string | undefined {
+  const [, registry] = /^(\S+)\/pause(?:[:@]|$)/.exec(image ?? '') ?? [];
+  const isUsable = registry !== undefined && !hasPlaceholder(registry);
+  return isUsable && !/(?:^|\/)easzlab$/.test(registry) ? registryOf(registry) : undefined;
+}
+
+/** Returns the cluster settings from kubeasz' variables. */
+export function kubeaszFacts(variables: Variables, file: string): ClusterFact[] {
+  const text = textIn(variables);
+  const [[, first] = []] = [...variables].filter(([name]) => kubeaszVariables.test(name));
+  const settings = known({
+    kubernetesVersion: kubernetesRelease(text('K8S_VER')),
+    podSubnets: subnetsOf(text('CLUSTER_CIDR')),
+    serviceSubnets: subnetsOf(text('SERVICE_CIDR') ?? text('SERVICE_CLUSTER_IP_RANGE')),
+    dnsDomain: text('CLUSTER_DNS_DOMAIN')?.replace(/\.$/, ''),
+    apiServerPort: portOf(text('SECURE_PORT') ?? text('APISERVER_SECURE_PORT')),
+    // The tag is often a placeholder.
+    imageRegistry: registryOfPause(variables.get('SANDBOX_IMAGE')?.text()),
+    auditLog: /^(?:true|yes|on)$/i.test(text('ENABLE_CLUSTER_AUDIT') ?? '') || undefined,
+    // A bundle would install Flannel.
+    podNetwork: (text('CLUSTER_NETWORK') ?? 'flannel') === 'flannel' ? undefined : 'none',
+  });
+  if (first === undefined || Object.keys(settings).length === 0) return [];
+  return [{ kind: 'cluster', at: { file, line: first.line }, settings }];
+}
+
+/**
+ * Returns the load balancers in the group `ex_lb`. Each has a proxy for all masters, and keepalived
+ * moves a VIP between them.
+ */
+export function kubeaszLoadBalancers(
+  { variables }: Inventory,
+  balancers: readonly InventoryHost[],
+  masters: readonly InventoryHost[],
+  clueOfHost: (host: InventoryHost) => HostReference,
+  file: string,
+): (ProxyFact | VirtualAddressFact)[] {
+  const port = portOf(textIn(variables)('SECURE_PORT')) ?? 6443;
+  const backends = masters.map((master) => ({
+    at: { file, line: master.line },
+    machine: clueOfHost(master),
+    port,
+    standby: false,
+  }));
+  const [master] = masters;
+  const isKubeasz = [...variables.keys()].some((name) => kubeaszVariables.test(name));
+  if (balancers.length === 0 && isKubeasz && master !== undefined) {
+    // Then every node reaches the masters through its own proxy.
+    const at = { file, line: master.line };
+    return [
+      { kind: 'proxy', at, settings: { software: 'nginx' }, boundTo: ['127.0.0.1'], backends },
+    ];
+  }
+  return balancers.flatMap((host) => {
+    const text = textIn(host.variables);
+    const at: Place = { file, line: host.line };
+    const machine = clueOfHost(host);
+    const facts: (ProxyFact | VirtualAddressFact)[] = [];
+    const own = portOf(text('EX_APISERVER_PORT'));
+    if (own !== undefined) {
+      facts.push({
+        kind: 'proxy',
+        at,
+        machine,
+        settings: { port: own },
+        boundTo: [],
+        backends,
+      });
+    }
+    const address = text('EX_APISERVER_VIP') ?? text('EX_VIP');
+    if (address !== undefined) {
+      const role = (text('LB_ROLE') ?? text('ROLE'))?.toLowerCase();
+      facts.push({
+        kind: 'virtual-address',
+        at,
+        by: 'keepalived',
+        machine,
+        peers: balancers.filter((other) => other !== host).map(clueOfHost),
+        settings: { address, ...known({ virtualRouterId: wholeNumber(text('ROUTER_ID')) }) },
+        ...known({
+          // The priority of the master is fixed. The others get lower ones.
+          priority: wholeNumber(text('PRIORITY')) ?? (role === 'master' ? 120 : undefined),
+          interface: text('LB_IF'),
+        }),
+      });
+    }
+    return facts;
+  });
+}
+
+function textIn(variables: Variables): (name: string) => string | undefined {
+  return (name) => {
+    const value = variables.get(name)?.text();
+    return value === undefined || hasPlaceholder(value) ? undefined : value;
+  };
+}

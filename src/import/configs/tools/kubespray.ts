@@ -1,0 +1,130 @@
+import { registryOf } from '../../../design/model/kubeadm-fields.ts';
+import type { Variables } from './ansible-inventory.ts';
+import type { EtcdFact, Fact, Place } from '../facts.ts';
+import { readAddressPort } from '../text/address-port.ts';
+import { known } from '../text/known.ts';
+import {
+  kubernetesRelease,
+  portOf,
+  subnetsOf,
+  wholeNumber,
+} from '../kubernetes/kubernetes-values.ts';
+import { hasPlaceholder } from '../text/placeholder.ts';
+
+/** Variables that only kubespray has, or KubeSphere's installer, which is based on it. */
+export const kubesprayVariables =
+  /^(?:loadbalancer_apiserver(?:_localhost)?|apiserver_loadbalancer_domain_name|kube_(?:version|service_addresses|pods_subnet|network_plugin|apiserver_port|apiserver_endpoint|vip_enabled)|etcd_deployment_type)$/;
+
+/** What kubespray 2.2x writes into the configs of the proxies (`roles/kubernetes/node/templates`). */
+const localProxies = {
+  nginx: { settings: { software: 'nginx', idleTimeout: 600 }, connectTimeout: 1 },
+  haproxy: {
+    settings: { software: 'haproxy', checkInterval: 15, checkFall: 2 },
+    connectTimeout: 30,
+  },
+} as const;
+
+/** Returns the cluster settings from kubespray's variables. */
+export function kubesprayFacts(variables: Variables, file: string): Fact[] {
+  const text = (name: string): string | undefined => {
+    const value = variables.get(name)?.text();
+    return value === undefined || hasPlaceholder(value) ? undefined : value;
+  };
+  const placeOf = (...names: string[]): Place => {
+    const lines = names.flatMap((name) => variables.get(name)?.line ?? []);
+    return { file, line: lines[0] ?? 1 };
+  };
+  const networks = (...names: string[]): string[] | undefined => {
+    const found = names.flatMap((name) => subnetsOf(text(name)) ?? []);
+    return found.length === 0 ? undefined : found;
+  };
+  // Every inventory has networks of both families, and says which of them are used.
+  const isOn = (name: string): boolean | undefined => {
+    const value = text(name)?.toLowerCase();
+    return value === undefined ? undefined : ['true', 'yes', 'on'].includes(value);
+  };
+  const usesIpv6 = isOn('ipv6_stack') ?? isOn('enable_dual_stack_networks');
+  const families = [
+    ...(isOn('ipv4_stack') === false ? [] : ['']),
+    ...(usesIpv6 === false ? [] : ['_ipv6']),
+  ];
+  const balancer = variables.get('loadbalancer_apiserver');
+  const url = readAddressPort((text('kube_apiserver_endpoint') ?? '').replace(/(?<!\/)\/+$/, ''));
+  const address = balancer?.at('address')?.text();
+  const endpoint =
+    text('apiserver_loadbalancer_domain_name') ?? (url.host === '' ? address : url.host);
+  const settings = known({
+    kubernetesVersion: kubernetesRelease(text('kube_version')),
+    dnsDomain: text('dns_domain') ?? text('cluster_name'),
+    podSubnets: networks(...families.map((family) => `kube_pods_subnet${family}`)),
+    serviceSubnets: networks(...families.map((family) => `kube_service_addresses${family}`)),
+    apiServerPort: portOf(text('kube_apiserver_port')),
+    endpoint,
+    imageRegistry: registryOf(text('kube_image_repo')),
+    httpProxy: text('https_proxy') || text('http_proxy') || undefined,
+    noProxy: subnetsOf(text('additional_no_proxy') ?? text('no_proxy')),
+  });
+  const hasIpv6 = networks('kube_pods_subnet_ipv6', 'kube_service_addresses_ipv6') !== undefined;
+  const facts: Fact[] = [];
+  if (Object.keys(settings).length > 0 || usesIpv6 === true) {
+    facts.push({
+      kind: 'cluster',
+      at: placeOf('loadbalancer_apiserver', 'kube_version', 'kube_pods_subnet'),
+      settings,
+      ...(usesIpv6 === true ? { ipv6: 'on' } : hasIpv6 && { ipv6: 'if-on' }),
+      ...known({
+        endpointPort: portOf(balancer?.at('port')?.text()) ?? url.port,
+        endpointAddress: address === endpoint ? undefined : address,
+      }),
+    });
+  }
+  const isLocal = text('loadbalancer_apiserver_localhost')?.toLowerCase();
+  const isKubespray = [...variables.keys()].some((name) => kubesprayVariables.test(name));
+  if (isKubespray && isLocal !== 'false' && balancer === undefined) {
+    // Every node except the masters has its own proxy.
+    const software = text('loadbalancer_apiserver_type') === 'haproxy' ? 'haproxy' : 'nginx';
+    facts.push({
+      kind: 'proxy',
+      at: placeOf('loadbalancer_apiserver_localhost', 'kube_version', 'kube_network_plugin'),
+      ...(isLocal !== 'true' && { isUsual: true }),
+      ...localProxies[software],
+      boundTo: ['127.0.0.1'],
+      backends: [],
+    });
+  }
+  const etcd = etcdOf(text);
+  if (etcd !== undefined) {
+    facts.push({ kind: 'etcd', at: placeOf('etcd_deployment_type'), members: [], ...etcd });
+  }
+  const vip = text('kube_vip_address');
+  if (vip !== undefined && text('kube_vip_enabled')?.toLowerCase() === 'true') {
+    facts.push({
+      kind: 'virtual-address',
+      at: placeOf('kube_vip_address'),
+      by: 'kube-vip',
+      peers: [],
+      settings: { address: vip },
+      ...known({ interface: text('kube_vip_interface') }),
+    });
+  }
+  return facts;
+}
+
+/**
+ * All API servers use an etcd that runs as a service. An etcd in a static pod is only used by the
+ * API server on the same host.
+ */
+function etcdOf(
+  text: (name: string) => string | undefined,
+): Pick<EtcdFact, 'placement' | 'settings'> | undefined {
+  const type = text('etcd_deployment_type');
+  const settings = known({
+    heartbeatInterval: wholeNumber(text('etcd_heartbeat_interval')),
+    electionTimeout: wholeNumber(text('etcd_election_timeout')),
+    quotaBackendBytes: wholeNumber(text('etcd_quota_backend_bytes')),
+    version: /^v?(3\.\d+\.\d+)$/.exec(text('etcd_version') ?? '')?.[1],
+  });
+  if (type === undefined && Object.keys(settings).length === 0) return undefined;
+  const placement = type === 'kubeadm' ? ('stacked' as const) : ('external' as const);
+  return { ...(type === undefined ? {} : { placement }), settings };
+}

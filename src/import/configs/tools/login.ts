@@ -1,0 +1,55 @@
+import { localizedTexts } from '../../../design/model/message.ts';
+import { clusterSchema } from '../../../design/model/schema/cluster.ts';
+import type { Cluster } from '../../../design/model/topology.ts';
+import { usualAccess } from '../../../design/site/ssh.ts';
+import type { Fact } from '../facts.ts';
+import { portOf } from '../kubernetes/kubernetes-values.ts';
+import { known } from '../text/known.ts';
+import type { FileNotes } from '../text/notes.ts';
+import { hasPlaceholder } from '../text/placeholder.ts';
+
+const texts = localizedTexts({
+  logins:
+    'The hosts have different logins for ssh. A design has one for all hosts, so enter it in the settings.',
+});
+
+/** How an installer logs in to a host, as far as its file says so. */
+export interface GivenLogin {
+  readonly line: number;
+  readonly user: string | undefined;
+  readonly port: string | undefined;
+  readonly jumpHost?: string | undefined;
+}
+
+/** Returns the login that all hosts have. Nothing for the usual one. */
+export function loginFacts(logins: readonly GivenLogin[], file: string, notes: FileNotes): Fact[] {
+  const [first] = logins;
+  let differ = false;
+  const common = (part: 'user' | 'port' | 'jumpHost'): string | undefined => {
+    const [one, ...others] = new Set(logins.flatMap((login) => login[part] ?? []));
+    if (others.length > 0) differ = true;
+    return others.length > 0 || one === undefined || hasPlaceholder(one) ? undefined : one;
+  };
+  const user = common('user');
+  const port = portOf(common('port'));
+  const settings = known<Pick<Cluster, 'sshUser' | 'sshPort' | 'sshJumpHost'>>({
+    sshUser: user === usualAccess.sshUser ? undefined : valid('sshUser', user),
+    sshPort: port === usualAccess.sshPort ? undefined : port,
+    sshJumpHost: valid('sshJumpHost', common('jumpHost')),
+  });
+  if (differ) notes.add(first?.line ?? 1, texts.logins);
+  return Object.keys(settings).length === 0
+    ? []
+    : [{ kind: 'cluster', at: { file, line: first?.line ?? 1 }, settings }];
+}
+
+function valid(name: 'sshUser' | 'sshJumpHost', text: string | undefined): string | undefined {
+  return clusterSchema.shape[name].safeParse(text).success ? text : undefined;
+}
+
+/** Returns the jump host in options of ssh: `-J host` or `-o ProxyJump=host`. */
+export function jumpHostIn(options: string | undefined): string | undefined {
+  const words = (options ?? '').replaceAll(/["']/g, '').split(/[\s=]+/);
+  const at = words.findIndex((word) => /^(?:-J|(?:-o)?ProxyJump)$/i.test(word));
+  return at < 0 ? undefined : words[at + 1];
+}

@@ -1,0 +1,266 @@
+import { describe, expect, it } from 'vitest';
+import { haproxyFile, imported, keepalivedFile, seen } from '../../testing/imported.ts';
+import { importClusters, isConfig } from './read-configs.ts';
+
+const threeMasters = ['m1 10.0.0.11', 'm2 10.0.0.12', 'm3 10.0.0.13'];
+const inventory = (network: string, more = ''): string =>
+  `[kube_control_plane]\n${[1, 2, 3].map((n) => `m${n} ansible_host=${network}.1${n}\n`).join('')}${more}`;
+const clustersIn = async (files: Record<string, string>) =>
+  (await importClusters(Object.entries(files).map(([file, text]) => ({ file, text })))).map(seen);
+
+describe('files of two clusters', () => {
+  const files = {
+    'prod/hosts.ini': inventory('10.0.0'),
+    'prod/group_vars/all.yml': 'kube_version: v1.35.1\n',
+    'test/hosts.ini': inventory('10.9.0'),
+    'test/group_vars/all.yml': 'kube_version: v1.36.1\n',
+    'keepalived.conf': keepalivedFile({ address: '10.9.0.100' }),
+  };
+
+  it('give two designs, each with the files of its folder and its network', async () => {
+    const [prod, test] = await clustersIn(files);
+    expect(prod).toMatchObject({ masters: threeMasters, balancers: [] });
+    expect(prod?.topology.cluster.kubernetesVersion).toBe('1.35.1');
+    expect(test?.masters).toEqual(['m1 10.9.0.11', 'm2 10.9.0.12', 'm3 10.9.0.13']);
+    expect(test?.endpoints).toContain('vip 10.9.0.100');
+    expect(test?.notes).toMatch(/^.*2 clusters/);
+  });
+
+  it('give a question where one design is needed', async () => {
+    await expect(imported(files)).rejects.toThrow('Choose the files of one cluster');
+  });
+
+  it('are told apart by their API endpoints if each file has one host', async () => {
+    const config = (n: number): string =>
+      `kubeadm init --control-plane-endpoint api-${n}.example.com --apiserver-advertise-address 10.${n}.0.11\n`;
+    expect(await clustersIn({ 'a.sh': config(1), 'b.sh': config(2) })).toHaveLength(2);
+  });
+
+  const nodes = (...names: string[]): string =>
+    `NAME  STATUS  ROLES  AGE  VERSION\n${names.map((name) => `${name}  Ready  control-plane  1d  v1.35.1\n`).join('')}`;
+
+  it('are told apart by the names of their nodes', async () => {
+    const all = await clustersIn({
+      'a.txt': nodes('m1', 'm2'),
+      'b.txt': nodes('demo'),
+      'c.txt': nodes('m1'),
+    });
+    expect(all.map(({ masters }) => masters)).toEqual([['m1', 'm2'], ['demo']]);
+  });
+
+  it('are one cluster if /etc/hosts joins names and addresses', async () => {
+    const hosts = '127.0.0.1 localhost\n10.0.0.11 a\n10.0.0.12 b\n10.0.0.13 c\n';
+    const all = await clustersIn({
+      'nodes.txt': nodes('a', 'b', 'c'),
+      'haproxy.cfg': haproxyFile(),
+      hosts,
+    });
+    expect(all.map(({ masters }) => masters.length)).toEqual([3]);
+  });
+
+  it('are one cluster if an inventory has other addresses of the same hosts', async () => {
+    const all = await clustersIn({
+      'hosts.ini': inventory('192.0.2'),
+      'haproxy.cfg': haproxyFile(),
+    });
+    expect(all.map(({ masters }) => masters.length)).toEqual([3]);
+  });
+});
+
+describe('values in a neighbouring file', () => {
+  const servers = (mark: (name: string) => string): string =>
+    haproxyFile({ servers: [1, 2, 3].map((n) => `m${n} ${mark(`M${n}`)}:6443`) });
+  const shell = 'M1=10.0.0.11\nexport M2="10.0.0.12"\nM3=10.0.0.13 # new\n';
+
+  it.each([
+    ['.env', shell, (name: string) => `\${${name}}`],
+    ['env.sh', `#!/bin/sh\n${shell}`, (name: string) => `$${name}`],
+    ['env.sh', shell, (name: string) => `#${name}#`],
+    ['env.sh', shell, (name: string) => `__${name}__`],
+    [
+      'group_vars/all.yml',
+      'M1: 10.0.0.11\nM2: "10.0.0.12"\nM3: 10.0.0.13\n',
+      (name: string) => `{{ ${name} }}`,
+    ],
+  ])('are filled in from %s', async (file, text, mark) => {
+    expect(isConfig({ file, text })).toBe(true);
+    expect((await imported({ [file]: text, 'haproxy.cfg': servers(mark) })).masters).toEqual(
+      threeMasters,
+    );
+  });
+
+  it('are not filled in if two files differ', async () => {
+    const files = {
+      'a.env': shell,
+      'b.env': 'M1=10.9.0.11\n',
+      'haproxy.cfg': servers((name) => `$${name}`),
+    };
+    await expect(imported(files)).rejects.toThrow('unrendered template, with $M1');
+  });
+
+  it('are no design alone', async () => {
+    await expect(imported({ '.env': shell })).rejects.toThrow('only sets variables');
+  });
+});
+
+describe('/etc/hosts', () => {
+  const lines = [
+    'k8s-master01',
+    'k8s-master02',
+    'k8s-master03',
+    'k8s-node01',
+    'lb-1',
+    'lb-2',
+    'k8s-vip',
+    'mysql-master',
+  ];
+  const hosts = lines.map((name, at) => `10.0.0.1${at + 1} ${name}.example.com ${name}\n`).join('');
+
+  it.each([
+    ['hosts', `127.0.0.1 localhost\n${hosts}`],
+    ['clipboard', hosts],
+    ['setup.sh', `#!/bin/sh\ncat >>/etc/hosts <<EOF\n${hosts}EOF\n`],
+  ])('alone gives the roles of its names: %s', async (file, text) => {
+    const design = await imported({ [file]: text });
+    expect(design).toMatchObject({
+      masters: ['k8s-master01 10.0.0.11', 'k8s-master02 10.0.0.12', 'k8s-master03 10.0.0.13'],
+      workers: ['k8s-node01 10.0.0.14'],
+      balancers: ['lb-1 10.0.0.15', 'lb-2 10.0.0.16'],
+      endpoints: ['vip 10.0.0.17'],
+      alarms: [],
+    });
+    expect(design.notes).toContain('taken from the names');
+  });
+
+  it('adds no master to those of another file', async () => {
+    const design = await imported({
+      hosts: `${hosts}10.0.0.99 old-master\n`,
+      'haproxy.cfg': haproxyFile(),
+    });
+    expect(design.masters).toHaveLength(3);
+  });
+});
+
+describe('load balancers are counted once', () => {
+  it('if an inventory lists the hosts of one keepalived.conf', async () => {
+    const design = await imported({
+      'hosts.ini': inventory('10.0.0', '[lb]\na ansible_host=10.0.0.5\nb ansible_host=10.0.0.6\n'),
+      'keepalived.conf': keepalivedFile(),
+      'haproxy.cfg': haproxyFile(),
+    });
+    expect(design).toMatchObject({ balancers: ['a 10.0.0.5', 'b 10.0.0.6'], alarms: [] });
+  });
+
+  it('if a list has a further VIP', async () => {
+    const list = 'name,role,ip\nweb,vip,10.0.0.200\nm1,master,10.0.0.11\n';
+    const design = await imported({ list, 'keepalived.conf': keepalivedFile() });
+    expect(design.endpoints).toEqual(['vip 10.0.0.100']);
+  });
+
+  it('if a guide shows their file again', async () => {
+    const page = `# Guide\n\n\`\`\`\n${haproxyFile()}\`\`\`\n`;
+    expect(
+      (await imported({ 'README.md': page, 'haproxy.cfg': haproxyFile() })).balancers,
+    ).toHaveLength(1);
+  });
+
+  it('and get the names of their folders', async () => {
+    const files = ['edge-a', 'edge-b'].flatMap((host, at) => [
+      [`${host}/haproxy.cfg`, haproxyFile()],
+      [`${host}/keepalived.conf`, keepalivedFile({ priority: `10${at}` })],
+    ]);
+    expect((await imported(Object.fromEntries(files))).balancers).toEqual(['edge-a', 'edge-b']);
+  });
+});
+
+it('keeps two masters apart whose servers have the same label', async () => {
+  const servers = ['m1 10.0.0.11:6443', 'm2 10.0.0.12:6443', 'm2 10.0.0.13:6443'];
+  expect((await imported({ 'haproxy.cfg': haproxyFile({ servers }) })).masters).toHaveLength(3);
+});
+
+describe('tables', () => {
+  it.each([
+    [
+      'a page',
+      '# Hosts\n\n| Name | IP | Role |\n|---|---|---|\n| **m1** | `10.0.0.11` | Control plane + first |\n| m2 | 10.0.0.12 | master |\n| m3 | 10.0.0.13 | master |\n\n```\nls\n```\n',
+    ],
+    [
+      'roles under any head',
+      '主机名称,IP地址,说明\nm1,10.0.0.11,master节点\nm2,10.0.0.12,master节点\nm3,10.0.0.13,master节点\n',
+    ],
+    [
+      'a repeated head',
+      'name;role;ip\nm1;master;10.0.0.11\nm2;master;10.0.0.12\nname;role;ip\nm3;master;10.0.0.13\n',
+    ],
+    [
+      'colours',
+      `\u001B[1mNAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\u001B[0m\n${[1, 2, 3].map((n) => `m${n}  \u001B[32mReady\u001B[0m  control-plane  1d  v1.35.1  10.0.0.1${n}\n`).join('')}`,
+    ],
+  ])('are read with %s', async (_, text) => {
+    expect((await imported({ file: text })).masters).toEqual(threeMasters);
+  });
+
+  it.each([
+    ['merged cells', 'name,role,ip\nm1,master,10.0.0.11\nm2,,10.0.0.12\nm3,,10.0.0.13\n'],
+    [
+      'full-width letters',
+      'name,role,ip\nｍ１,ｍａｓｔｅｒ,10.0.0.11\nm2,master,10.0.0.12\nm3,master,10.0.0.13\n',
+    ],
+  ])('lose no master because of %s', async (_, text) => {
+    expect((await imported({ file: text })).masters).toEqual(threeMasters);
+  });
+
+  it('leave the number of masters open if a role is unknown', async () => {
+    const design = await imported({
+      file: 'name,role,ip\nm1,master,10.0.0.11\nm2,mastr,10.0.0.12\n',
+    });
+    expect(design).toMatchObject({ masters: ['m1 10.0.0.11'], alarms: [] });
+    expect(design.unknown).toContain('masters');
+  });
+
+  it('can have a range of addresses for each role, and a VIP without a name', async () => {
+    const design = await imported({
+      file: 'Role,IP range\nmaster,10.0.0.11 - 13\nhaproxy,10.0.0.5-10.0.0.6\nVIP,10.0.0.100\n',
+    });
+    expect(design).toMatchObject({
+      balancers: ['lb-1 10.0.0.5', 'lb-2 10.0.0.6'],
+      endpoints: ['vip 10.0.0.100'],
+      alarms: [],
+    });
+    expect(design.masters).toHaveLength(3);
+  });
+
+  it.each([
+    'talosctl --nodes 10.0.0.11 etcd status\n',
+    'talosctl -n 10.0.0.11 etcd members\nssh -t 10.0.0.12 etcd --version\n',
+    'ping 10.0.0.11 master\nping 10.0.0.12 master\n',
+  ])('are not commands: %j', (text) => {
+    expect(isConfig({ file: 'notes', text })).toBe(false);
+  });
+});
+
+describe('containers', () => {
+  it('give the VIP in the variables of keepalived', async () => {
+    const design = await imported({
+      'compose.yaml': `services:
+  vip:
+    image: osixia/keepalived:2.0.20
+    environment:
+      - KEEPALIVED_VIRTUAL_IPS=10.0.0.100
+      - "KEEPALIVED_UNICAST_PEERS=#PYTHON2BASH:['10.0.0.5', '10.0.0.6']"
+`,
+    });
+    expect(design).toMatchObject({
+      balancers: ['lb-1 10.0.0.5', 'lb-2 10.0.0.6'],
+      endpoints: ['vip 10.0.0.100'],
+    });
+    expect(design.alarms).toContain('lb/check-missing');
+  });
+
+  it('give the port that the host publishes for HAProxy', async () => {
+    const compose = 'services:\n  lb:\n    image: haproxy:3.2\n    ports: ["8443:6443"]\n';
+    const { topology } = await imported({ 'compose.yaml': compose, 'haproxy.cfg': haproxyFile() });
+    expect(topology.components[0]).toMatchObject({ kind: 'load-balancer', port: 8443 });
+    await expect(imported({ 'compose.yaml': compose })).rejects.toThrow('such as haproxy.cfg');
+  });
+});

@@ -1,0 +1,163 @@
+import { base64 } from '@scure/base';
+import { deflateSync, strToU8 } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { seen } from '../../testing/imported.ts';
+import { withPngText } from '../../format/png-text.ts';
+import { drawioIn, importDrawio } from './drawio-file.ts';
+
+const escaped = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
+
+function shape(
+  id: string,
+  value: string,
+  [x, y, width = 80, height = 40]: readonly number[],
+  style = '',
+  parent = '1',
+): string {
+  return `<mxCell id="${id}" value="${escaped(value)}" style="${style}" vertex="1" parent="${parent}"><mxGeometry x="${x}" y="${y}" width="${width}" height="${height}" as="geometry"/></mxCell>`;
+}
+const line = (source: string, target: string): string =>
+  `<mxCell id="${source}-${target}" edge="1" parent="1" source="${source}" target="${target}"/>`;
+const model = (cells: string): string =>
+  `<mxGraphModel><root><mxCell id="0"/><mxCell id="1" parent="0"/>${cells}</root></mxGraphModel>`;
+const file = (...pages: string[]): string =>
+  `<mxfile>${pages.map((page, at) => `<diagram name="Page ${at + 1}">${page}</diagram>`).join('')}</mxfile>`;
+const three = (draw: (n: number, x: number) => string): string =>
+  [1, 2, 3].map((n) => draw(n, 300 * n)).join('');
+
+const balancer = shape('lb', 'HAProxy 10.0.0.5', [600, 0]);
+const plain =
+  balancer +
+  three((n, x) => shape(`m${n}`, `master-${n} 10.0.0.1${n}`, [x, 200]) + line('lb', `m${n}`));
+
+function designsIn(content: string | Uint8Array) {
+  const xml = drawioIn(typeof content === 'string' ? strToU8(content) : content);
+  return importDrawio(xml ?? '', 'cluster.drawio').map(seen);
+}
+
+const cluster = {
+  masters: ['master-1 10.0.0.11', 'master-2 10.0.0.12', 'master-3 10.0.0.13'],
+  links: ['forwards', 'forwards', 'forwards'],
+};
+
+function clusterIn(content: string | Uint8Array) {
+  const [design] = designsIn(content);
+  return { masters: design?.masters, links: design?.topology.links.map(({ kind }) => kind) };
+}
+
+describe('as draw.io saves it', () => {
+  const png = Uint8Array.from([
+    0x89,
+    0x50,
+    0x4e,
+    0x47,
+    13,
+    10,
+    26,
+    10,
+    0,
+    0,
+    0,
+    13,
+    ...strToU8('IHDR'),
+    ...new Uint8Array(17),
+  ]);
+
+  it.each([
+    ['plain', file(model(plain))],
+    ['with a byte order mark', `\uFEFF<?xml version="1.0"?>\r\n${file(model(plain))}`],
+    ['copied', model(plain)],
+    ['compressed', file(base64.encode(deflateSync(strToU8(encodeURIComponent(model(plain))))))],
+    ['in an SVG picture', `<svg content="${escaped(file(model(plain)))}"><g/></svg>`],
+    ['in a PNG picture', withPngText(png, 'mxfile', encodeURIComponent(file(model(plain))))],
+  ])('%s', (_, content) => expect(clusterIn(content)).toEqual(cluster));
+
+  it('with one design for each page that has shapes', () => {
+    expect(
+      designsIn(file(model(plain), model(''), model(plain))).map(
+        ({ topology }) => topology.metadata.name,
+      ),
+    ).toEqual(['Page 1', 'Page 3']);
+  });
+});
+
+describe('as people draw', () => {
+  it.each<[string, (n: number, x: number) => string]>([
+    [
+      'labels with HTML',
+      (n, x) =>
+        shape(`m${n}`, `<div><b>master-${n}</b></div><div>10.0.0.1${n}&nbsp;</div>`, [x, 200]) +
+        line('lb', `m${n}`),
+    ],
+    [
+      'icons with texts below them',
+      (n, x) =>
+        shape(`m${n}`, '', [x, 200], 'shape=image') +
+        shape(`t${n}`, `master-${n}`, [x, 240, 80, 15], 'text;') +
+        shape(`a${n}`, `10.0.0.1${n}`, [x, 255, 80, 15], 'text;') +
+        line('lb', `m${n}`),
+    ],
+    [
+      'lines to groups',
+      (n, x) =>
+        shape(`g${n}`, '', [x, 200, 90, 50], 'group') +
+        shape(`m${n}`, `master-${n} 10.0.0.1${n}`, [0, 0], '', `g${n}`) +
+        line('lb', `g${n}`),
+    ],
+    [
+      'lines that end near a shape',
+      (n, x) =>
+        `${shape(`m${n}`, `master-${n} 10.0.0.1${n}`, [x, 200])}<mxCell id="e${n}" edge="1" parent="1" source="lb"><mxGeometry><mxPoint x="${x + 40}" y="195" as="targetPoint"/></mxGeometry></mxCell>`,
+    ],
+    [
+      'shapes with data',
+      (n, x) =>
+        `<object id="m${n}" label="master-${n} %ip%" ip="10.0.0.1${n}">${shape('', '', [x, 200]).replace('id="" ', '')}</object>${line('lb', `m${n}`)}`,
+    ],
+  ])('%s', (_, draw) => expect(clusterIn(model(balancer + three(draw)))).toEqual(cluster));
+
+  it('boxes behind shapes', () => {
+    const zones = three((n, x) => shape(`z${n}`, `Zone ${n}`, [x - 20, 150, 200, 200]));
+    const [design] = designsIn(model(zones + plain));
+    expect(design?.topology.hosts.map(({ failureDomain }) => failureDomain)).toEqual([
+      undefined,
+      'zone-1',
+      'zone-2',
+      'zone-3',
+    ]);
+  });
+
+  it('a hidden layer', () => {
+    expect(
+      clusterIn(
+        model(
+          `${plain}<mxCell id="old" parent="0" visible="0"/>${shape('m4', 'master-4', [0, 500], '', 'old')}`,
+        ),
+      ),
+    ).toEqual(cluster);
+  });
+
+  it('one shape for all masters', () => {
+    const [design] = designsIn(
+      model(balancer + shape('m', 'Control plane', [0, 200]) + line('lb', 'm')),
+    );
+    expect(design?.unknown).toContain('masters');
+  });
+});
+
+it.each([
+  [file('not Base64'), 'damaged'],
+  ['<mxfile><diagram></mxfile>', 'damaged'],
+  [file(model('')), 'no shapes'],
+  [
+    model(
+      Array.from({ length: 99 }, (_, n) => shape(`b${n}`, 'box', [0, 0, n + 1, n + 1])).join(''),
+    ),
+    'too large',
+  ],
+  [model(shape('a', 'Kitchen', [0, 0], '', 'a')), 'not about a control plane'],
+  [model(shape('a', 'x', [0, 0]).repeat(2_001)), 'more than 2'],
+])('refuses a drawing with its reason %#', (content, reason) => {
+  expect(() => designsIn(content)).toThrow(reason);
+});

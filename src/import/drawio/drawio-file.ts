@@ -1,0 +1,74 @@
+import { strFromU8 } from 'fflate';
+import { isPng, pngText } from '../../format/png-text.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { drawioFlowchart } from './drawio-flowchart.ts';
+import { drawioPages, type DrawioPage } from './drawio-pages.ts';
+import { flowchartLimits, type Flowchart } from '../mermaid/flowchart.ts';
+import type { ImportCandidate } from '../import-candidate.ts';
+import { baseName, readDrawing } from '../mermaid/mermaid-file.ts';
+import type { Correction } from '../mermaid/corrections.ts';
+
+const texts = localizedTexts({
+  damaged: 'This draw.io drawing is damaged or too large. Open it in draw.io and save it again.',
+  empty: 'This draw.io drawing has no shapes.',
+  tooMany: 'This page has more than {most} shapes and lines, and was not read.',
+});
+
+const mostPages = 50;
+
+/** Whether a text is a drawing of draw.io, or an SVG picture that includes one. */
+export function looksLikeDrawio(text: string): boolean {
+  const start = text.slice(0, 4_096);
+  return /^\s*</.test(start) && /<mxfile\b|<mxGraphModel\b|\scontent="&lt;mxfile\b/.test(start);
+}
+
+/** Returns the XML of a draw.io file, or of a picture that includes its drawing. */
+export function drawioIn(bytes: Uint8Array): string | undefined {
+  if (!isPng(bytes)) {
+    return looksLikeDrawio(strFromU8(bytes.subarray(0, 8_192))) ? strFromU8(bytes) : undefined;
+  }
+  const encoded = pngText(bytes, 'mxfile');
+  try {
+    return encoded && decodeURIComponent(encoded);
+  } catch {
+    return encoded;
+  }
+}
+
+/** Reads each page like a flowchart, so that the same corrections apply. At least one result. */
+export function importDrawio(
+  xml: string,
+  file: string,
+  corrections: readonly Correction[] = [],
+): readonly ImportCandidate[] {
+  const refusal = (title: string, said: Message): ImportCandidate => ({
+    title,
+    line: 1,
+    result: { ok: false, failure: { message: said } },
+  });
+  const all = drawioPages(xml);
+  if (all === undefined) return [refusal(file, message(texts.damaged))];
+  const hasShapes = ({ cells }: DrawioPage): boolean => cells.some(({ kind }) => kind === 'shape');
+  const pages = all.filter(hasShapes).slice(0, mostPages);
+  if (pages.length === 0) return [refusal(file, message(texts.empty))];
+  return pages.map(({ name, cells }) => {
+    const isNamed = pages.length > 1 && name !== '';
+    const title = isNamed ? `${file} · ${name}` : file;
+    const most = flowchartLimits.vertices;
+    if (cells.length > most) return refusal(title, message(texts.tooMany, { most }));
+    const flowchart = drawioFlowchart(cells);
+    if (depthOf(flowchart) > flowchartLimits.depth) return refusal(title, message(texts.damaged));
+    const drawing = { flowchart, name: (isNamed ? name : baseName(file)).slice(0, 200) };
+    return { ...readDrawing(drawing, 1, corrections), title, line: 1 };
+  });
+}
+
+/** The largest number of boxes inside each other. */
+function depthOf({ subgraphs }: Flowchart): number {
+  let depth = 0;
+  for (let level = subgraphs; level.length > 0; depth += 1) {
+    const parents = new Set(level.map(({ parent }) => parent));
+    level = level.filter(({ id }) => parents.has(id));
+  }
+  return depth;
+}

@@ -1,0 +1,186 @@
+import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../mermaid/flowchart.ts';
+import { plainLabel } from '../mermaid/from-mermaid-db.ts';
+import type { Cell, Point } from './drawio-pages.ts';
+
+/** A shape at its place on the page. */
+interface Shape extends Point {
+  readonly id: string;
+  readonly style: string;
+  readonly width: number;
+  readonly height: number;
+  label: string;
+}
+
+/** A text at most so far from a shape without a label is its caption, in pixels. */
+const captionGap = 30;
+/** A loose end of a line at most so far from a shape means that shape. */
+const lineGap = 12;
+
+/**
+ * Converts a page to what a person sees on it. People draw a box behind shapes instead of a
+ * container, put a text next to an icon instead of a label, and let lines end near a shape.
+ */
+export function drawioFlowchart(cells: readonly Cell[]): Flowchart {
+  const byId = new Map(cells.map((cell) => [cell.id, cell]));
+  const visible = cells.filter((cell) => ![cell, ...parentsOf(cell, byId)].some(isHidden));
+  const onPage = (cell: Cell, { x, y }: Point): Point =>
+    parentsOf(cell, byId).reduce((at, each) => ({ x: at.x + each.x, y: at.y + each.y }), { x, y });
+  const all = visible
+    .filter(({ kind, parent }) => kind === 'shape' && byId.get(parent)?.kind !== 'line')
+    .map((cell): Shape => ({ ...cell, ...onPage(cell, cell), label: labelOf(cell) }));
+  const drawn = all.filter(({ style }) => !/^group\b/.test(style));
+  const owners = captions(drawn);
+  for (const shape of drawn) shape.label ||= iconName(shape.style);
+  const shapes = drawn.filter(
+    (shape) =>
+      !owners.has(shape) && (shape.label !== '' || drawn.some((each) => holds(shape, each))),
+  );
+  const boxOf = new Map(
+    shapes.map((each) => [each, least(shapes.filter((box) => holds(box, each)))]),
+  );
+  const boxes = new Set(boxOf.values());
+  const endOf = (line: Cell, end: Cell['source']): string | undefined => {
+    if (typeof end !== 'string') {
+      const at = end && { ...onPage(line, end), width: 0, height: 0 };
+      return least(shapes.filter((shape) => at !== undefined && gap(shape, at) <= lineGap))?.id;
+    }
+    const shape = all.find(({ id }) => id === end);
+    if (shape === undefined || shapes.includes(shape)) return shape?.id;
+    // A group stands for its largest shape, and an icon without a name for the box around it.
+    const inside = shapes.filter((each) => gap(shape, each) === 0 && area(each) <= area(shape));
+    const around = least(shapes.filter((box) => holds(box, shape)));
+    return (owners.get(shape) ?? inside.toSorted((a, b) => area(b) - area(a))[0] ?? around)?.id;
+  };
+  return {
+    direction: 'TB',
+    vertices: shapes
+      .filter((shape) => !boxes.has(shape))
+      .map(({ id, label, style }) => ({ id, label, shape: formOf(style), classes: [] })),
+    subgraphs: shapes
+      .filter((shape) => boxes.has(shape))
+      .map((box) => {
+        const members = shapes.filter((each) => boxOf.get(each) === box).map(({ id }) => id);
+        const parent = boxOf.get(box)?.id;
+        return { id: box.id, title: box.label, members, ...(parent !== undefined && { parent }) };
+      }),
+    edges: visible.flatMap((line) => {
+      if (line.kind !== 'line') return [];
+      const labels = [line, ...visible.filter(({ parent }) => parent === line.id)].map(labelOf);
+      return edgeOf(line, endOf(line, line.source), endOf(line, line.target), labels);
+    }),
+  };
+}
+
+const isHidden = (cell: Cell): boolean => cell.isHidden;
+
+function parentsOf(cell: Cell, byId: ReadonlyMap<string, Cell>): Cell[] {
+  const found = new Set<Cell>();
+  for (let at = byId.get(cell.parent); at && !found.has(at); at = byId.get(at.parent))
+    found.add(at);
+  return [...found];
+}
+
+function labelOf({ value }: Cell): string {
+  const lines = value.slice(0, 8_000).replace(/<\/?(?:div|p|li|h\d|tr|br)\b[^<>]*>/gi, '\n');
+  return plainLabel(lines.replace(/<[^<>]*>/g, ''))
+    .split('\n')
+    .map((line) => line.replace(/\s+/g, ' ').trim())
+    .filter((line) => line !== '')
+    .join('\n');
+}
+
+/** Gives free texts to the shapes that they name. Returns the shape of each such text. */
+function captions(shapes: readonly Shape[]): ReadonlyMap<Shape, Shape> {
+  const isText = ({ style }: Shape): boolean => /^text\b/.test(style);
+  const others = shapes.filter((shape) => !isText(shape));
+  const bare = new Set(others.filter(({ label }) => label === ''));
+  const icons = others.filter((shape) => !others.some((each) => holds(shape, each)));
+  const owners = new Map<Shape, Shape>();
+  for (const text of shapes.filter(isText).toSorted((a, b) => a.y - b.y)) {
+    // Below a shape with a label, only an address belongs to it.
+    const isAddress = /^[\d.:/]{7,}$/.test(text.label);
+    const [near] = icons
+      .filter((icon) => (isAddress || bare.has(icon)) && gap(icon, text) <= captionGap)
+      .toSorted((a, b) => distance(a, text) - distance(b, text));
+    const box = least(others.filter((each) => holds(each, text)));
+    const owner = near ?? (box?.label === '' || isAddress ? box : undefined);
+    if (owner === undefined) continue;
+    owner.label = `${owner.label}\n${text.label}`.trim();
+    owners.set(text, owner);
+  }
+  return owners;
+}
+
+/** What the icons of draw.io's Kubernetes library show. */
+const icons: ReadonlyMap<string, string> = new Map([
+  ['master', 'master'],
+  ['control_plane', 'control plane'],
+  ['etcd', 'etcd'],
+  ['api', 'API server'],
+  ['c_m', 'controller manager'],
+  ['sched', 'scheduler'],
+  ['node', 'node'],
+  ['kubelet', 'kubelet'],
+]);
+
+function iconName(style: string): string {
+  return icons.get(/\bprIcon=(\w+)/.exec(style)?.[1] ?? '') ?? '';
+}
+
+function formOf(style: string): FlowchartVertex['shape'] {
+  if (/cylinder|datastore|database/.test(style)) return 'cylinder';
+  return /\brhombus\b|\.decision\b/.test(style) ? 'diamond' : 'rect';
+}
+
+function edgeOf(
+  { style }: Cell,
+  source: string | undefined,
+  target: string | undefined,
+  labels: readonly string[],
+): FlowchartEdge[] {
+  if (source === undefined || target === undefined || source === target) return [];
+  const forward = !/\bendArrow=none\b/.test(style);
+  const back = /\bstartArrow=(?!none\b)\w/.test(style);
+  const [from, to] = back && !forward ? [target, source] : [source, target];
+  const label = labels.join(' ').trim();
+  return [
+    {
+      from,
+      to,
+      ...(label !== '' && { label }),
+      stroke: /\bdashed=1\b/.test(style) ? 'dotted' : 'normal',
+      arrows: back && forward ? 'both' : back || forward ? 'to' : 'none',
+    },
+  ];
+}
+
+type Area = Pick<Shape, 'x' | 'y' | 'width' | 'height'>;
+
+const area = ({ width, height }: Area): number => width * height;
+
+function least(shapes: readonly Shape[]): Shape | undefined {
+  return shapes.toSorted((a, b) => area(a) - area(b))[0];
+}
+
+/** The width and height that two shapes share. Negative if they are apart. */
+function overlap(a: Area, b: Area): readonly [number, number] {
+  return [
+    Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x),
+    Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y),
+  ];
+}
+
+function gap(a: Area, b: Area): number {
+  return Math.max(0, -Math.min(...overlap(a, b)));
+}
+
+function distance(a: Area, b: Area): number {
+  return Math.hypot(a.x - b.x + (a.width - b.width) / 2, a.y - b.y + (a.height - b.height) / 2);
+}
+
+/** Whether a box has a smaller shape in it, which may stick out a little. */
+function holds(box: Shape, shape: Shape): boolean {
+  if (area(box) <= area(shape) || /^text\b/.test(box.style)) return false;
+  const [width, height] = overlap(box, shape);
+  return width > 0 && width * height > area(shape) * 0.75;
+}

@@ -1,0 +1,39 @@
+import type { Flowchart } from './mermaid/flowchart.ts';
+import type { Message } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
+import type { ImportedDesign, ImportFailure } from './importer.ts';
+
+/** A part of a file that may be a design: the whole file, or one block of a Markdown page. */
+export interface ImportCandidate {
+  /** File name, with the nearest heading of a block. */
+  readonly title: string;
+  /** First line in the file, from 1. */
+  readonly line: number;
+  readonly result:
+    | { readonly ok: true; readonly design: ImportedDesign }
+    | {
+        readonly ok: false;
+        readonly failure: ImportFailure;
+        /**
+         * The incomplete design from a diagram of something else, in case the user wants it anyway.
+         */
+        readonly design?: ImportedDesign;
+      };
+  /** For a published diagram that was edited: its design before, and the edits that do not fit. */
+  readonly edited?: { readonly from: Topology; readonly notes: readonly Message[] };
+  /** The parsed diagram, which can be read again with corrections. */
+  readonly drawing?: { readonly flowchart: Flowchart; readonly name: string };
+}
+
+/** Creates a candidate from a complete topology instead of a diagram. */
+export function wholeCandidate(title: string, topology: Topology): ImportCandidate {
+  const design = {
+    name: topology.metadata.name,
+    topology,
+    elements: [],
+    shapes: [],
+    notes: [],
+    kept: [],
+  };
+  return { title, line: 1, result: { ok: true, design } };
+}

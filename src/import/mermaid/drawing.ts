@@ -1,0 +1,43 @@
+import type { FailureDomainKind } from '../../design/model/topology.ts';
+import type { Flowchart } from './flowchart.ts';
+import type { Correction } from './corrections.ts';
+import { expanded, type Expansion } from './expand.ts';
+import { outlineOf, type Outline } from './outline.ts';
+import { unread, type Reading } from './reading.ts';
+import { readingsOf } from './readings.ts';
+import type { Role } from './roles.ts';
+
+/** A parsed flowchart, with the meaning of each shape and with all abbreviations expanded. */
+export interface Drawing {
+  /** The diagram as in the text. */
+  readonly original: Outline;
+  /** The expanded diagram, with one shape for each element. */
+  readonly outline: Outline;
+  /** By their ids in the text. */
+  readonly readings: ReadonlyMap<string, Reading>;
+  readonly expansion: Expansion;
+}
+
+export function drawingOf(flowchart: Flowchart, corrections: readonly Correction[]): Drawing {
+  const original = outlineOf(flowchart);
+  const readings = readingsOf(original, corrections);
+  const expansion = expanded(original, readings);
+  return { original, readings, expansion, outline: outlineOf(expansion.flowchart) };
+}
+
+/** Returns the original id in the text for a shape of the expanded diagram. */
+export function originOf({ expansion }: Drawing, id: string): string {
+  return expansion.originOf.get(id) ?? id;
+}
+
+export function readingOf(drawing: Drawing, id: string): Reading {
+  return drawing.readings.get(originOf(drawing, id)) ?? unread;
+}
+
+export function roleOf({ expansion }: Drawing, id: string): Role | undefined {
+  return expansion.roleOf.get(id);
+}
+
+export function domainOf(drawing: Drawing, box: string): FailureDomainKind | undefined {
+  return readingOf(drawing, box).domain;
+}

@@ -1,0 +1,68 @@
+import type { Message } from '../../design/model/message.ts';
+
+/** The content of a Mermaid flowchart, without its styles. Lists keep the order of the text. */
+export interface Flowchart {
+  readonly direction: string;
+  /** Shapes, without subgraphs. */
+  readonly vertices: readonly FlowchartVertex[];
+  readonly edges: readonly FlowchartEdge[];
+  readonly subgraphs: readonly FlowchartSubgraph[];
+}
+
+export interface FlowchartVertex {
+  readonly id: string;
+  /** Plain text, lines separated by LF. */
+  readonly label: string;
+  readonly shape: 'rect' | 'round' | 'stadium' | 'cylinder' | 'diamond' | 'other';
+  readonly classes: readonly string[];
+}
+
+export interface FlowchartEdge {
+  /** Ids of vertices or subgraphs. */
+  readonly from: string;
+  readonly to: string;
+  readonly label?: string;
+  readonly stroke: 'normal' | 'dotted' | 'thick';
+  readonly arrows: 'none' | 'to' | 'both';
+  /** The original edge in the text, if this is one of several copies. */
+  readonly drawn?: FlowchartEdge;
+}
+
+export interface FlowchartSubgraph {
+  readonly id: string;
+  readonly title: string;
+  /** Ids of the vertices and subgraphs directly inside. */
+  readonly members: readonly string[];
+  readonly parent?: string;
+}
+
+/** Limits that keep a hostile text from blocking the page. */
+export const flowchartLimits = {
+  characters: 200_000,
+  lines: 6_000,
+  /** For each word of a line, Mermaid's lexer searches the rest of that line. */
+  lineLength: 4_000,
+  vertices: 2_000,
+  edges: 2_000,
+  subgraphs: 500,
+  /** Maximum nesting depth of subgraphs. */
+  depth: 60,
+} as const;
+
+export type ParsedFlowchart =
+  | {
+      readonly ok: true;
+      readonly flowchart: Flowchart;
+      /** From the front matter. */
+      readonly title?: string;
+    }
+  | {
+      readonly ok: false;
+      /** Position in the original text, from 1. */
+      readonly line?: number;
+      readonly column?: number;
+      readonly message: Message;
+    };
+
+/** Reads Mermaid text with Mermaid itself. Never rejects, because errors are part of the result. */
+export type FlowchartParser = (text: string) => Promise<ParsedFlowchart>;

@@ -1,0 +1,101 @@
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { originOf, type Drawing } from './drawing.ts';
+import { otherCategoryOf, type OtherThing } from './other-categories.ts';
+import { isLayerSymbol, type Part } from './parts.ts';
+import { isComponent } from './places.ts';
+import type { Relations } from './relations.ts';
+import { oneLine } from './readings.ts';
+import { namesClusterTerms, namesKubernetes, wordsOf } from './roles.ts';
+
+const texts = localizedTexts({
+  nothing:
+    'This flowchart is not about a control plane. Its labels name no master, etcd member or load balancer of a Kubernetes cluster.',
+  procedure: 'This flowchart shows a procedure with decisions ({examples}), not a cluster.',
+  pipeline: 'This flowchart shows a deployment pipeline ({examples}), not the cluster itself.',
+  database: 'This flowchart shows a database cluster ({examples}), not a Kubernetes cluster.',
+  clusters:
+    'This flowchart shows several clusters ({examples}). A design has one. Import a diagram of one cluster.',
+  layers:
+    'This flowchart shows layers ({examples}), but neither their hosts nor the way from a load balancer to a master.',
+  program: 'This flowchart shows the parts of a program ({examples}), not the hosts of a cluster.',
+  application:
+    'This flowchart shows the requests of an application ({examples}), without a master or etcd member.',
+});
+
+/**
+ * Returns what a diagram shows if it is not a control plane, with examples. Undefined if it is one.
+ * The words "load balancer", "API server" and "database" alone prove nothing, because every web
+ * application has them.
+ */
+export function otherDiagramMessage(
+  drawing: Drawing,
+  parts: readonly Part[],
+  { forwards, vrrp }: Pick<Relations, 'forwards' | 'vrrp'>,
+): Message | undefined {
+  const { flowchart } = drawing.original;
+  const labels = flowchart.vertices.map(({ label }) => label);
+  const titles = flowchart.subgraphs.map(({ title }) => title);
+  const all = [...labels, ...titles];
+  const examples = (list: readonly string[]): { examples: readonly string[] } => ({
+    examples: list.slice(0, 3).map(oneLine),
+  });
+  const taken = new Set(parts.flatMap(({ shapes }) => shapes.map((id) => originOf(drawing, id))));
+  const others = flowchart.vertices.filter(({ id }) => !taken.has(id));
+  const named = (thing: OtherThing): string[] =>
+    others.flatMap(({ label }) => (otherCategoryOf(label) === thing ? [label] : []));
+
+  const toMasters = forwards.some(({ to }) => to.kind === 'control-plane');
+  const decisions = flowchart.vertices.filter(
+    ({ shape, id }) => shape === 'diamond' && !taken.has(id),
+  );
+  const answers = flowchart.edges.filter(({ label }) =>
+    / (?:yes|no|ok|fail(?:ed|s)?|true|false) |^ (?:是|否|不|对|成功|失败) $/.test(
+      wordsOf(label ?? ''),
+    ),
+  );
+  if (!toMasters && decisions.length > 0 && answers.length > 1 && named('pipeline').length < 2) {
+    return message(texts.procedure, examples(decisions.map(({ label }) => label)));
+  }
+  const core = parts.filter((part) => isComponent(part) && part.kind !== 'worker');
+  const masters = core.filter(({ kind }) => kind === 'control-plane');
+  const members = core.filter(({ kind }) => kind === 'etcd');
+  const pipeline = named('pipeline');
+  if (!toMasters && pipeline.length > 1 && pipeline.length >= masters.length + members.length) {
+    return message(texts.pipeline, examples(pipeline));
+  }
+  const clusters = others.filter(({ label }) =>
+    /^ (?:kubernetes |k 3 s )?cluster (?:\d+|[a-z]) $|^ (?:kubernetes ?)?集群 \d+ $/.test(
+      wordsOf(label),
+    ),
+  );
+  if (clusters.length > 1 && members.length === 0) {
+    return message(texts.clusters, examples(clusters.map(({ label }) => label)));
+  }
+  const program = titles.filter((title) =>
+    / (?:one|single) (?:binary|process|executable) /.test(wordsOf(title)),
+  );
+  if (program.length > 0 && masters.length < 2) return message(texts.program, examples(program));
+  const database = named('database');
+  // A pair of databases also has a "master".
+  const foreign = masters.length === 0 || (!toMasters && !all.some(namesKubernetes));
+  if (foreign && database.length > 0) {
+    const many = database.length >= named('application').length;
+    const list = many ? database : named('application');
+    return message(many ? texts.database : texts.application, examples(list));
+  }
+  const application = named('application');
+  if (foreign && members.length === 0 && application.length > 0) {
+    return message(texts.application, examples(application));
+  }
+  if (core.length === 0) return message(texts.nothing);
+  const hasEntrance = parts.some(({ kind }) => kind === 'load-balancer' || kind === 'cloud-lb');
+  if (isLayerSymbol(parts, 'control-plane') && hasEntrance && !toMasters) {
+    return message(
+      texts.layers,
+      examples(core.map(({ label }) => label).filter((label) => label !== '')),
+    );
+  }
+  return all.some(namesClusterTerms) || forwards.length > 0 || vrrp.length > 0
+    ? undefined
+    : message(texts.nothing);
+}

@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { topology } from '../../testing/topology-builder.ts';
+import { changeLine } from '../../design/diff/diff-report.ts';
+import { describeDiff } from '../../design/diff/describe-diff.ts';
+import { isEmptyDiff } from '../../design/diff/diff-topologies.ts';
+import { buildBundle } from '../../bundle/bundle.ts';
+import { isConfig, type GivenConfig } from '../configs/read-configs.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { templates } from '../../design/model/templates/registry.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { compareRunning } from './compare-running.ts';
+
+function filesOf(design: Topology): GivenConfig[] {
+  return buildBundle(design, { language: 'en' })
+    .files.filter(({ path }) => path.startsWith('hosts/'))
+    .map(({ path, content }) => ({ file: path.replace('hosts/', 'running/'), text: content }))
+    .filter((file) => isConfig(file));
+}
+
+async function told(design: Topology, files: readonly GivenConfig[]): Promise<string[]> {
+  const result = await compareRunning(design, files);
+  if (!result.ok) throw new Error(renderMessage(result.message, 'en'));
+  const items = describeDiff(result.diff, result.planned, result.running);
+  expect(items.length === 0).toBe(isEmptyDiff(result.diff));
+  return items.map((item) => `${item.change} ${changeLine(item, 'en')}`);
+}
+
+const pair = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+
+describe('a running cluster and its design', () => {
+  it.each(templates.map((template) => [template.id, template] as const))(
+    'are the same after the files of %s are installed',
+    async (_id, template) => {
+      const design = template.build();
+      expect(await told(design, filesOf(design))).toEqual([]);
+    },
+  );
+
+  it('differ in what somebody changed on a host', async () => {
+    const files = filesOf(pair).map(({ file, text }) => ({
+      file,
+      text: /lb-1.*haproxy\.cfg$/.test(file)
+        ? text.replace(/^.*server master-3 .*\n/m, '')
+        : text.replace(/virtual_router_id \d+/, 'virtual_router_id 77'),
+    }));
+    const found = (await told(pair, files)).join('\n');
+    expect(found).toContain('77');
+    expect(found).toMatch(/removed.*lb-1.*master-3/);
+  });
+
+  it('are not compared if the bundle has no such file', async () => {
+    const design = topology().stacked(3).kubeVip('10.0.0.100').build();
+    const other = filesOf(pair).filter(({ file }) => file.endsWith('haproxy.cfg'));
+    await expect(told(design, other)).rejects.toThrow(/^Nothing was compared/);
+  });
+
+  it('are compared only where files were collected', async () => {
+    const some = filesOf(pair).filter(({ file }) => /lb-2.*haproxy/.test(file));
+    expect(await told(pair, some)).toEqual([]);
+  });
+});

@@ -1,0 +1,111 @@
+import { strFromU8 } from 'fflate';
+import {
+  localizedTexts,
+  message,
+  type Localized,
+  type Message,
+} from '../../design/model/message.ts';
+
+const texts = localizedTexts({
+  refused: '{file} is {kind}. {bring}',
+  nodes:
+    'Quorate cannot read the hosts from it. Import the output of “kubectl get nodes -o json”, a table of the hosts, or the load balancer’s config.',
+  inventory: 'Import its inventory, together with the folder group_vars.',
+  files: 'Import the files that it uses or makes, such as haproxy.cfg and keepalived.conf.',
+  drawing:
+    'Quorate cannot read this kind of diagram. Import a table of the hosts, a draw.io drawing or a Mermaid diagram.',
+  workbook:
+    'Quorate reads only workbooks in the format .xlsx, without a password. Save it in that format, or copy the rows of the hosts and paste them.',
+  rows: 'Quorate cannot read it. If it has a table of the hosts, copy the rows and paste them.',
+});
+
+interface ForeignKind {
+  /** All of them are in the file. */
+  readonly marks: readonly RegExp[];
+  readonly kind: Localized;
+  readonly bring: Localized;
+}
+
+/** Files that people take for the description of a cluster, and that Quorate does not read. */
+const foreignKinds: readonly ForeignKind[] = [
+  {
+    marks: [/"type"\s*:\s*"excalidraw"/],
+    kind: { en: 'an Excalidraw drawing' },
+    bring: texts.drawing,
+  },
+  {
+    marks: [/^["']?apiVersion["']?\s*:\s*["']?(?:[a-z]+\.)?cluster\.x-k8s\.io\//m],
+    kind: { en: 'an object of Cluster API' },
+    bring: texts.nodes,
+  },
+  {
+    marks: [/^services:/m, /^[ \t]+image:/m],
+    kind: { en: 'a Compose file' },
+    bring: texts.files,
+  },
+  {
+    marks: [/^\s{0,9}Vagrant\.configure\b/m],
+    kind: { en: 'a Vagrantfile' },
+    bring: texts.nodes,
+  },
+  {
+    marks: [/^kind: Config$/m, /^clusters:/m],
+    kind: { en: 'a kubeconfig' },
+    bring: texts.nodes,
+  },
+  {
+    marks: [/^(?:- | {2})hosts:/m, /^ {2}(?:tasks|roles):/m],
+    kind: { en: 'an Ansible playbook' },
+    bring: texts.inventory,
+  },
+  {
+    marks: [/^masterHosts:/m, /^virtualIp:/m],
+    kind: { en: 'the input of dorycli' },
+    bring: texts.files,
+  },
+  {
+    marks: [/^apiVersion: (?!quorate)[\w./-]+$/m, /^kind: (?!Topology)[A-Z]\w+$/m],
+    kind: { en: 'a Kubernetes object that does not describe the control plane' },
+    bring: texts.nodes,
+  },
+];
+
+/** Says what a file is and what to import instead. Undefined for an unknown kind. */
+export function foreignKind(text: string, file: string): Message | undefined {
+  return refusalOf(foreignKinds, text.slice(0, 100_000).replaceAll('\r', ''), file);
+}
+
+/** Documents of office programs. A zip names its parts at its start and at its end. */
+const officeKinds: readonly ForeignKind[] = [
+  {
+    marks: [/^\xD0\xCF.\xE0\xA1\xB1/],
+    kind: { en: 'an old or encrypted Office document' },
+    bring: texts.workbook,
+  },
+  {
+    marks: [/^PK/, /mimetypeapplication\/vnd\.oasis\.opendocument\.spreadsheet/],
+    kind: { en: 'an OpenDocument spreadsheet' },
+    bring: texts.workbook,
+  },
+  {
+    marks: [/^PK/, /\[Content_Types\]\.xml/, /visio\/document\.xml/],
+    kind: { en: 'a Visio drawing' },
+    bring: texts.drawing,
+  },
+  {
+    marks: [/^PK/, /\[Content_Types\]\.xml/, /word\/document\.xml|ppt\/presentation\.xml/],
+    kind: { en: 'a Word or PowerPoint document' },
+    bring: texts.rows,
+  },
+];
+
+/** Like {@link foreignKind}, for files that are not text. */
+export function foreignBytes(bytes: Uint8Array, file: string): Message | undefined {
+  const ends = [bytes.subarray(0, 1_000), bytes.subarray(-50_000)];
+  return refusalOf(officeKinds, ends.map((part) => strFromU8(part, true)).join(''), file);
+}
+
+function refusalOf(kinds: readonly ForeignKind[], text: string, file: string): Message | undefined {
+  const found = kinds.find(({ marks }) => marks.every((mark) => mark.test(text)));
+  return found && message(texts.refused, { file, kind: found.kind, bring: found.bring });
+}

@@ -1,0 +1,44 @@
+import { strFromU8 } from 'fflate';
+import { isPng, pngText } from '../../format/png-text.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { readEncodedTopology } from '../../design/persistence/read-encoded-topology.ts';
+import type { ReadResult } from '../../design/persistence/read-document.ts';
+
+/** Picture and document formats that can contain a design. */
+export type PictureFileKind = 'png' | 'pdf' | 'svg' | 'html' | 'asciidoc';
+
+const texts = localizedTexts({
+  nothing:
+    '{file} contains no Quorate design. It was made with another program or without its design, or a site or editor removed the design. Open the topology file or the original picture.',
+});
+
+const pngKeyword = 'Quorate';
+/** Maximum number of designs in one page. */
+const mostDesigns = 50;
+
+/** Returns the format of a picture file from its first bytes, or for AsciiDoc from its name. */
+export function pictureFileKind(bytes: Uint8Array, name: string): PictureFileKind | undefined {
+  if (isPng(bytes)) return 'png';
+  const start = strFromU8(bytes.subarray(0, 4_096), true).replace(/^(?:\xef\xbb\xbf)?\s+/, '');
+  if (start.slice(0, 1_024).includes('%PDF-')) return 'pdf';
+  // A Markdown page may also start with HTML, so it is searched for diagrams.
+  if (/^(?:\xef\xbb\xbf)?</.test(start) && !/\.(?:md|markdown|mmd|mermaid)$/i.test(name)) {
+    if (/<(?:!doctype\s+html|html)\b/i.test(start)) return 'html';
+    if (/<svg\b/.test(start)) return 'svg';
+  }
+  return /\.(?:adoc|asciidoc)$/i.test(name) ? 'asciidoc' : undefined;
+}
+
+/**
+ * Returns the designs in a picture or page, without duplicates, or a single error. Never throws.
+ */
+export function readPictureFile(bytes: Uint8Array, name: string): readonly ReadResult[] {
+  const text = isPng(bytes) ? (pngText(bytes, pngKeyword) ?? '') : strFromU8(bytes, true);
+  // In a text, the encoded design continues over several comment lines.
+  const joined = text.replace(/\r?\n[ \t]*(?:%%|\/\/) quorate\d+\+/g, '');
+  const words = new Set(joined.match(/\bquorate\d+:[\w-]+/g));
+  if (words.size === 0) {
+    return [{ ok: false, message: message(texts.nothing, { file: name }), issues: [] }];
+  }
+  return [...words].slice(0, mostDesigns).map((word) => readEncodedTopology(word, name));
+}

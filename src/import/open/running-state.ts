@@ -1,0 +1,56 @@
+import { describeDiff } from '../../design/diff/describe-diff.ts';
+import { diffTopologies, type ElementChange } from '../../design/diff/diff-topologies.ts';
+import { withLinkIdsOf } from '../../design/diff/link-ids.ts';
+import { changesIn } from '../../design/diff/list-changes.ts';
+import { applyChanges } from '../../design/diff/take-changes.ts';
+import type { GivenConfig } from '../configs/read-configs.ts';
+import { idsIn, usedIds } from '../../design/model/ids.ts';
+import { findIntegrityIssues } from '../../design/model/integrity.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { withIdsOf } from '../../change/same-things.ts';
+import { compareRunning, onlyKnown } from './compare-running.ts';
+
+const texts = localizedTexts({
+  onlyFiles: 'Only what these files say is compared.',
+  unplaced: 'The files also differ in {element}: {details}',
+});
+
+/**
+ * The design with the values that the files of its running cluster have. Whatever the files do not say
+ * stays as designed. Undefined if the files do not fit the design.
+ */
+export async function runningState(
+  design: Topology,
+  given: readonly GivenConfig[],
+): Promise<{ readonly topology: Topology; readonly notes: readonly Message[] } | undefined> {
+  const compared = await compareRunning(design, given);
+  if (!compared.ok) return undefined;
+  const aligned = (read: Topology): Topology =>
+    withLinkIdsOf(withIdsOf(read, design, new Set()), design);
+  const planned = aligned(compared.planned);
+  const running = withinZonesOf(design, aligned(compared.running));
+  const diff = onlyKnown(diffTopologies(planned, running));
+  const designed = usedIds(design);
+  const fits = ({ id, change }: ElementChange): boolean =>
+    designed.has(id) !== (change === 'added');
+  const changes = changesIn({ ...diff, elements: diff.elements.filter(fits) });
+  const topology = applyChanges(design, running, changes);
+  if (findIntegrityIssues(topology).length > 0) return undefined;
+  // A file can describe a host without naming it, so that it has no counterpart in the design.
+  const elements = diff.elements.filter((each) => each.change === 'changed' && !fits(each));
+  const unplaced = describeDiff({ ...diff, elements, settings: [] }, planned, running).map(
+    ({ title, details }) => message(texts.unplaced, { element: title, details }),
+  );
+  return { topology, notes: [message(texts.onlyFiles), ...unplaced] };
+}
+
+/** The files may name a zone that the design lacks. A new host from there has no location. */
+function withinZonesOf({ failureDomains }: Topology, running: Topology): Topology {
+  const zones = idsIn(failureDomains);
+  const hosts = running.hosts.map((host) => {
+    const { failureDomain = '', ...unplaced } = host;
+    return zones.has(failureDomain) ? host : unplaced;
+  });
+  return { ...running, hosts };
+}

@@ -1,0 +1,64 @@
+import type { DropTarget } from '../../design/commands/command.ts';
+import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import type { Shape } from './comparison.ts';
+import { oneLine } from './labels.ts';
+import type { Plan } from './plan.ts';
+
+/** Maximum number of workers to add at once, in case of a typing error. */
+const mostAtOnce = 200;
+
+const texts = localizedTexts({
+  fewer:
+    '“{label}”: the number does not say which of the {count} to delete. Delete them on the canvas or in the outline.',
+  tooMany: '“{label}”: you can add at most {most} at once.',
+});
+
+/**
+ * Applies a changed number of workers, if the view shows them as one shape. New workers go to the
+ * location with the fewest. A smaller number is rejected, because it does not say which ones go.
+ * @param around the element that contains the shape
+ * @returns whether the labels are numbers of workers
+ */
+export function planCount(
+  plan: Plan,
+  was: Shape,
+  is: Shape,
+  around: ShapeMeaning | undefined,
+): boolean {
+  const [before, after] = [workersIn(was.label), workersIn(is.label)];
+  if (before === undefined || after === undefined) return false;
+  const label = oneLine(is.label);
+  if (after < before) {
+    plan.note(texts.fewer, { label, count: before });
+    return true;
+  }
+  if (after - before > mostAtOnce) {
+    plan.note(texts.tooMany, { label, most: mostAtOnce });
+    return true;
+  }
+  const domain = around?.elements.find((id) => plan.index.domains.has(id));
+  for (let n = before; n < after; n += 1) {
+    const failureDomain = domain ?? emptiestPlace(plan);
+    const target: DropTarget = failureDomain === undefined ? {} : { failureDomain };
+    if (plan.run({ type: 'add-component', kind: 'worker', target }, label) === undefined) break;
+  }
+  return true;
+}
+
+/** Returns the location with the fewest workers. Undefined for the open canvas. */
+function emptiestPlace({ index }: Plan): string | undefined {
+  const counts = new Map<string | undefined, number>();
+  for (const { host } of index.workers) {
+    const place = index.hosts.get(host)?.failureDomain;
+    counts.set(place, (counts.get(place) ?? 0) + 1);
+  }
+  const [fewest] = [...counts].toSorted(([, one], [, other]) => one - other);
+  return fewest?.[0];
+}
+
+/** The number of workers in a label, in any language, whether its texts are loaded or not. */
+function workersIn(label: string): number | undefined {
+  const [, count] = /^\s*(\d+)\s*(?:workers?|个工作节点)\s*$/.exec(label) ?? [];
+  return count === undefined ? undefined : Number(count);
+}

@@ -1,0 +1,185 @@
+import type { Command } from '../../design/commands/command.ts';
+import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import type { Comparison, Chart, Shape } from './comparison.ts';
+import { oneLine, stands } from './labels.ts';
+import type { Plan } from './plan.ts';
+
+const texts = localizedTexts({
+  part: '{shape} is part of the shape around it and cannot be moved out.',
+  nowhere: '{shape} was not moved, because it cannot be in {place}.',
+  canvas: 'the canvas',
+  partGone:
+    '{shape} is part of {owner} and cannot be deleted separately. Delete {owner} to remove both.',
+  summary: '“{shape}” only counts or groups elements on the canvas. Change them there.',
+  clusterStays: '{shape} was not deleted, because its members are still in the diagram.',
+});
+
+export interface PlaceEdit {
+  readonly plan: Plan;
+  readonly old: Chart;
+  readonly edited: Chart;
+  readonly comparison: Comparison;
+  readonly oldShapes: ReadonlyMap<string, ShapeMeaning>;
+  readonly shapes: ReadonlyMap<string, ShapeMeaning>;
+}
+
+/** Moves elements whose shapes are now in another subgraph. */
+export function planMoves(edit: PlaceEdit): void {
+  const { old, edited, comparison, shapes } = edit;
+  for (const shape of edited.shapes.values()) {
+    const was = old.shapes.get(comparison.before.get(shape.id) ?? '');
+    // Edges that still use the old id of a renamed box look like a shape outside all boxes.
+    if (was?.box === true && !shape.box) continue;
+    if (was === undefined || !isMoved(edit, was, shape)) continue;
+    planMove(edit, shape, shapes.get(shape.id), was);
+  }
+}
+
+function isMoved({ comparison, oldShapes, old }: PlaceEdit, was: Shape, is: Shape): boolean {
+  const place = is.parent === undefined ? undefined : (comparison.before.get(is.parent) ?? 'new');
+  if (place === was.parent) return false;
+  // The contents of a deleted domain move up automatically and keep their position on the canvas.
+  const removed = new Set(comparison.removed.map(({ id }) => id));
+  let outer = was.parent;
+  while (outer !== undefined && removed.has(outer) && oldShapes.has(outer)) {
+    outer = old.shapes.get(outer)?.parent;
+  }
+  return outer !== place;
+}
+
+function planMove(
+  { plan, edited, shapes }: PlaceEdit,
+  shape: Shape,
+  meaning: ShapeMeaning | undefined,
+  was: Shape,
+): void {
+  const label = oneLine(shape.label);
+  const { index } = plan;
+  if (meaning === undefined) {
+    plan.note(texts.summary, { shape: label });
+    return;
+  }
+  if (meaning.part) {
+    const owner = index.elements.get(meaning.elements[0] ?? '');
+    const stays = shape.parent === undefined ? undefined : shapes.get(shape.parent);
+    // The user may add or remove a box around the processes of a component.
+    if (owner === undefined || isIn(plan, owner.id, stays)) return;
+    plan.note(texts.part, { shape: label });
+    return;
+  }
+  const around = shape.parent === undefined ? undefined : shapes.get(shape.parent);
+  const find = (test: (id: string) => boolean): string | undefined => around?.elements.find(test);
+  const toHost = find((id) => index.hosts.has(id));
+  const toDomain = find((id) => index.domains.has(id));
+  const toCluster = find((id) => index.clusters.has(id));
+  const free = shape.parent === undefined;
+  const host = meaning.elements.find((id) => index.hosts.has(id));
+  const component = meaning.elements.find((id) => index.components.has(id));
+  const domain = meaning.elements.find((id) => index.domains.has(id));
+  const run = (command: Command): void => void plan.run(command, label);
+
+  if (domain !== undefined && (free || toDomain !== undefined)) {
+    run({ type: 'move-failure-domain', domain, parent: toDomain ?? null });
+  } else if (host !== undefined && (free || toDomain !== undefined)) {
+    run({ type: 'move-host', host, failureDomain: toDomain ?? null });
+  } else if (component !== undefined && toCluster !== undefined) {
+    if (!joinCluster(plan, component, toCluster, label)) {
+      plan.note(texts.nowhere, { shape: label, place: placeName(edited, shape) });
+    }
+  } else if (component !== undefined && toHost !== undefined) {
+    run({ type: 'move-component', component, target: { host: toHost } });
+  } else if (component !== undefined && toDomain !== undefined) {
+    run({ type: 'move-component', component, target: { failureDomain: toDomain } });
+  } else if (component !== undefined && free && was.parent !== undefined) {
+    run({ type: 'move-component', component, target: {} });
+  } else {
+    plan.note(texts.nowhere, { shape: label, place: placeName(edited, shape) });
+  }
+}
+
+/** Whether a shape represents an element or its host. */
+function isIn(plan: Plan, id: string, shape: ShapeMeaning | undefined): boolean {
+  const host = plan.index.components.get(id)?.host;
+  return shape?.elements.some((each) => each === id || each === host) ?? false;
+}
+
+function placeName(edited: Chart, shape: Shape): string {
+  const around = shape.parent === undefined ? undefined : edited.shapes.get(shape.parent);
+  return around === undefined ? '–' : oneLine(around.label);
+}
+
+/** Moves an etcd member from its cluster to another one. */
+function joinCluster(plan: Plan, component: string, to: string, label: string): boolean {
+  const { index } = plan;
+  const target = index.clusters.get(to);
+  if (index.components.get(component)?.kind !== 'etcd' || target === undefined) return false;
+  const from = index.clusterOfMember.get(component);
+  if (from === target) return true;
+  const entry = from?.members.find((member) => member.component === component);
+  const collection = 'etcdClusters';
+  if (from !== undefined) {
+    const members = from.members.filter((member) => member !== entry);
+    plan.run({ type: 'update-element', collection, id: from.id, patch: { members } }, label);
+  }
+  const members = [...target.members, { component, learner: entry?.learner ?? false }];
+  plan.run({ type: 'update-element', collection, id: to, patch: { members } }, label);
+  return true;
+}
+
+/**
+ * Removes the elements of deleted shapes in one step, after everything that stays has moved out.
+ */
+export function planRemovals({ plan, comparison, old, oldShapes, edited }: PlaceEdit): void {
+  const ids = new Set<string>();
+  const partsOf = new Set(
+    [...edited.shapes.keys()].flatMap((id) => {
+      const meaning = oldShapes.get(comparison.before.get(id) ?? '');
+      return meaning?.part === true ? meaning.elements : [];
+    }),
+  );
+  const kept = new Set(comparison.before.values());
+  for (const shape of comparison.removed) {
+    const meaning = oldShapes.get(shape.id);
+    const label = oneLine(shape.label);
+    if (meaning === undefined) plan.note(texts.summary, { shape: label });
+    else if (!meaning.part && !meaning.elements.some((id) => partsOf.has(id))) {
+      if (mayGo(plan, meaning, comparison, oldShapes))
+        for (const id of meaning.elements) ids.add(id);
+      else plan.note(texts.clusterStays, { shape: label });
+    }
+  }
+  for (const shape of comparison.removed) {
+    const meaning = oldShapes.get(shape.id);
+    const [owner = ''] = meaning?.elements ?? [];
+    const component = plan.index.components.get(owner);
+    if (meaning?.part !== true || component === undefined) continue;
+    if (ids.has(owner) || ids.has(component.host)) continue;
+    // If the surrounding box was replaced, missing processes mean nothing.
+    const outer = shape.parent === undefined || kept.has(shape.parent);
+    if (outer && edited.shapes.size > 0) {
+      plan.note(texts.partGone, { shape: oneLine(shape.label), owner: component.name });
+    }
+  }
+  const present = [...ids].filter((id) => stands(plan, id));
+  const names = present.length === 1 ? (present[0] ?? '') : String(present.length);
+  if (present.length > 0)
+    plan.run({ type: 'remove', ids: present }, old.shapes.get(names)?.label ?? names);
+}
+
+/**
+ * Removing a cluster also removes its members, so this is allowed only if they were deleted too.
+ */
+function mayGo(
+  plan: Plan,
+  meaning: ShapeMeaning,
+  { before }: Comparison,
+  oldShapes: ReadonlyMap<string, ShapeMeaning>,
+): boolean {
+  const members = meaning.elements.flatMap((id) =>
+    (plan.index.clusters.get(id)?.members ?? []).map(({ component }) => component),
+  );
+  if (members.length === 0) return true;
+  const drawn = new Set([...before.values()].flatMap((id) => oldShapes.get(id)?.elements ?? []));
+  return !members.some((member) => drawn.has(member));
+}

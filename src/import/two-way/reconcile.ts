@@ -1,0 +1,87 @@
+import type { Command } from '../../design/commands/command.ts';
+import type { ShapeMeaning, ViewId, ViewOptions } from '../../picture/mermaid/view.ts';
+import type { Flowchart } from '../mermaid/flowchart.ts';
+import type { Message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { chartOf, compareCharts } from './comparison.ts';
+import { planCount } from './counts.ts';
+import { planEdges } from './edges.ts';
+import { planLabel } from './labels.ts';
+import { planNewShapes } from './new-shapes.ts';
+import { planMoves, planRemovals } from './places.ts';
+import { Plan } from './plan.ts';
+
+/** A Mermaid text from the time when it matched the canvas. */
+export interface KnownText {
+  readonly flowchart: Flowchart;
+  /** The elements of its shapes, by shape id. */
+  readonly shapes: ReadonlyMap<string, ShapeMeaning>;
+}
+
+export interface Reconciled {
+  /** In order of execution. Each command is valid after the previous ones. */
+  readonly commands: readonly Command[];
+  /** Parts of the text that the design cannot express, with the reasons. */
+  readonly notes: readonly Message[];
+  /** The design after the commands. */
+  readonly topology: Topology;
+}
+
+/**
+ * Returns the commands that apply the edits of a Mermaid text to its design. Only differences
+ * between the two texts count, so everything that a view does not show or Mermaid cannot express
+ * stays unchanged. An unchanged text gives no commands.
+ * @param base the current design, which may be newer than `known`
+ */
+export function reconcile(
+  base: Topology,
+  view: ViewId,
+  known: KnownText,
+  text: Flowchart,
+): Reconciled {
+  const plan = new Plan(base);
+  const old = chartOf(known.flowchart);
+  const edited = chartOf(text);
+  const comparison = compareCharts(old, edited);
+  const shapes = new Map<string, ShapeMeaning>();
+  for (const [id, before] of comparison.before) {
+    const meaning = known.shapes.get(before);
+    if (meaning !== undefined) shapes.set(id, meaning);
+  }
+  const made = new Set<string>();
+  const added = new Set(comparison.added.map(({ id }) => id));
+  const places = { plan, old, edited, comparison, oldShapes: known.shapes, shapes };
+
+  planNewShapes({ plan, view, edited, added, shapes, made });
+  planMoves(places);
+  const changed = [...edited.shapes.values()].flatMap((is) => {
+    const was = old.shapes.get(comparison.before.get(is.id) ?? '');
+    return was === undefined || was.label === is.label ? [] : [{ was, is }];
+  });
+  const relabelled = new Set(changed.map(({ is }) => shapes.get(is.id)?.elements[0] ?? ''));
+  for (const { was, is } of changed) {
+    const meaning = shapes.get(is.id);
+    const isCount = meaning === undefined && planCount(plan, was, is, shapes.get(is.parent ?? ''));
+    if (!isCount) planLabel(plan, meaning, was, is, relabelled);
+  }
+  planRemovals(places);
+  planEdges({
+    plan,
+    old,
+    edited,
+    before: comparison.before,
+    shapes,
+    oldShapes: known.shapes,
+    made,
+  });
+  const direction = directionOf(text.direction);
+  if (direction !== directionOf(known.flowchart.direction)) {
+    const patch = { [view]: { ...base.views[view], direction } };
+    plan.run({ type: 'update-settings', part: 'views', patch }, text.direction);
+  }
+  return { commands: plan.commands, notes: plan.notes, topology: plan.topology };
+}
+
+function directionOf(direction: string): NonNullable<ViewOptions['direction']> {
+  return direction === 'LR' || direction === 'RL' ? 'LR' : 'TD';
+}

@@ -1,0 +1,52 @@
+import { hasContent } from '../../../design/model/has-content.ts';
+import { localizedTexts, type Localized } from '../../../design/model/message.ts';
+import type { Need } from '../../platform/react/actions.tsx';
+import type { Workspace } from '../../platform/react/workspace.tsx';
+import { onlyReading } from '../../store/document-store.ts';
+import type { OpenDialog } from '../../store/open-dialog.ts';
+
+export const reasons = localizedTexts({
+  simulating: 'Exit the simulation to edit the design.',
+  comparing: 'Close the changes (Escape) to edit the design.',
+  nothingSelected: 'Select something on the canvas first.',
+  emptyDesign: 'The design is empty. Open a template or drag something from the palette.',
+  nothingToUndo: 'Nothing to undo.',
+  noComponents: 'The design has no load balancer, master, etcd member or worker yet.',
+});
+
+/** A condition that is met if `test` returns true. */
+export function need(test: (workspace: Workspace) => boolean, reason: Localized): Need {
+  return (workspace) => (test(workspace) ? undefined : reason);
+}
+
+/** During a simulation or comparison, the design cannot be edited. */
+export const editing: Need = ({ document, session }) => {
+  if (document.getState().readOnly) return onlyReading;
+  const { mode } = session.getState();
+  if (mode.kind === 'compare') return reasons.comparing;
+  return mode.kind === 'simulate' ? reasons.simulating : undefined;
+};
+
+export function canEdit(workspace: Workspace): boolean {
+  return editing(workspace) === undefined;
+}
+
+export const selection = need(
+  ({ session }) => session.getState().selection.size > 0,
+  reasons.nothingSelected,
+);
+
+export const content = need(
+  ({ document }) => hasContent(document.getState().topology),
+  reasons.emptyDesign,
+);
+
+export const components = need(
+  ({ document }) => document.getState().topology.components.length > 0,
+  reasons.noComponents,
+);
+
+/** Returns the `run` of an action that opens a dialog. */
+export function opens(id: OpenDialog['id']) {
+  return ({ session }: Workspace): void => session.getState().set({ dialog: { id } });
+}

@@ -1,0 +1,25 @@
+import { changeIds, type ChangeId } from '../../../verdict/advice/topology-changes/change-ids.ts';
+import type { ActionRow } from '../../platform/react/actions.tsx';
+import { editing, need } from './action-helpers.ts';
+
+const masters = need(
+  ({ document }) =>
+    document.getState().topology.components.some(({ kind }) => kind === 'control-plane'),
+  { en: 'The design has no masters yet.' },
+);
+
+/** One action for each change of topology. “Spread hosts across zones” includes `spread`. */
+export const change = Object.fromEntries(
+  changeIds
+    .filter((id) => id !== 'spread')
+    .map((id): [string, ActionRow] => [
+      `change-${id}`,
+      {
+        needs: [editing, masters],
+        run: async (workspace) => {
+          const { changeTopology } = await import('../change-topology.ts');
+          changeTopology(workspace, id);
+        },
+      },
+    ]),
+) as Record<`change-${Exclude<ChangeId, 'spread'>}`, ActionRow>;

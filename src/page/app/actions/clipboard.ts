@@ -1,0 +1,90 @@
+import { copyPart, isEmptyPart } from '../../../design/commands/parts/copy-part.ts';
+import { pastedRoots, planDuplicate } from '../../../design/commands/parts/plan-paste.ts';
+import { layoutTopology } from '../../../design/layout/layout-topology.ts';
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import type { Part } from '../../../design/model/part.ts';
+import { writePart } from '../../../design/persistence/write-part.ts';
+import { writeClipboard } from '../../platform/clipboard.ts';
+import { deleteElements } from '../../platform/react/edit.ts';
+import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
+import { existingIds } from '../../store/membership.ts';
+
+const texts = localizedTexts({
+  notWritten: 'The browser blocked copying. Press Ctrl/Cmd+C (or X) on the canvas instead.',
+  notRead:
+    'The browser blocked access to the clipboard. Press Ctrl/Cmd+V on the canvas instead, or allow it in the site settings.',
+  copied: '{count} {count|element|elements} copied.',
+});
+
+/** The selected part of the design. Undefined if nothing in it can be copied. */
+function selectedPart({ document, session }: Workspace): Part | undefined {
+  const { topology } = document.getState();
+  const index = topologyIndex(topology);
+  const ids = existingIds(topology, session.getState().selection);
+  const part = copyPart(index, layoutTopology(index), ids);
+  return isEmptyPart(part) ? undefined : part;
+}
+
+/** The selection as clipboard text. Undefined if nothing in it can be copied. */
+export function selectedText(workspace: Workspace): string | undefined {
+  const part = selectedPart(workspace);
+  return part === undefined ? undefined : writePart(part);
+}
+
+/**
+ * Deletes the selection and stores the design before the cut, to restore the links when the text is
+ * pasted.
+ */
+export function cutAs(workspace: Workspace, text: string): void {
+  const { topology } = workspace.document.getState();
+  const { selection, set } = workspace.session.getState();
+  set({ cut: { text, from: topology } });
+  deleteElements(workspace, selection);
+}
+
+/** Copies the selection and returns its text. Undefined if nothing was copied. */
+export async function copy(workspace: Workspace): Promise<string | undefined> {
+  const part = selectedPart(workspace);
+  if (part === undefined) return undefined;
+  const { notify } = workspace.session.getState();
+  const text = writePart(part);
+  try {
+    await writeClipboard(text);
+    const { hosts, components, endpoints, failureDomains } = part.topology;
+    const count = hosts.length + components.length + endpoints.length + failureDomains.length;
+    notify('ok', message(texts.copied, { count }));
+    return text;
+  } catch {
+    notify('warning', message(texts.notWritten));
+    return undefined;
+  }
+}
+
+export async function paste(workspace: Workspace): Promise<void> {
+  let text: string;
+  try {
+    text = await navigator.clipboard.readText();
+  } catch {
+    workspace.session.getState().notify('warning', message(texts.notRead));
+    return;
+  }
+  const { pasteText } = await import('../paste-text.ts');
+  await pasteText(workspace, text);
+}
+
+export function duplicate({ document, session }: Workspace): void {
+  const { topology: before, dispatch } = document.getState();
+  const index = topologyIndex(before);
+  const ids = existingIds(before, session.getState().selection);
+  const command = planDuplicate(index, layoutTopology(index), ids);
+  if (command === undefined) return;
+  const result = dispatch(command);
+  const { notify, select, requestView } = session.getState();
+  if (!result.ok) {
+    notify('warning', result.reason);
+    return;
+  }
+  const made = pastedRoots(before, result.topology);
+  select(made);
+  requestView('reveal', made);
+}

@@ -1,0 +1,123 @@
+import {
+  BookmarkPlus,
+  CopyPlus,
+  FileInput,
+  FilePlus2,
+  FolderOpen,
+  GitCompareArrows,
+  Goal,
+  LayoutTemplate,
+  Library,
+  ListOrdered,
+  Save,
+  SaveAll,
+} from 'lucide-react';
+import { fileSlug } from '../../../format/slug.ts';
+import { blankTopology } from '../../../design/model/blank-topology.ts';
+import { message, renderMessage } from '../../../design/model/message.ts';
+import { namedAs } from '../../../design/model/named-as.ts';
+import { writeDocument } from '../../../design/persistence/write-document.ts';
+import { pickFiles } from '../../platform/disk/file-pickers.ts';
+import { chooseFiles, saveFile } from '../../platform/files.ts';
+import type { ActionRows } from '../../platform/react/actions.tsx';
+import type { Workspace } from '../../platform/react/workspace.tsx';
+import { now, type Comparison } from '../../store/comparison.ts';
+import { comparisonIn } from '../../store/mode.ts';
+import type { Services } from '../services.ts';
+import { components, content, need, opens } from './action-helpers.ts';
+
+const noChooser = {
+  en: 'The browser opens its file dialog only after a click or key press. Click anywhere and try again, or drop a file here.',
+};
+
+const copyOf = { en: '{name} (copy)' };
+
+export const design = ({ disk }: Services) =>
+  ({
+    'new-design': { icon: FilePlus2, run: ({ openDesign }) => openDesign(blankTopology()) },
+    'open-file': { icon: FolderOpen, shortcuts: ['Mod+O'], run: openFile },
+    'import-text': {
+      icon: FileInput,
+      searchWords: ['existing cluster', 'haproxy', 'keepalived', 'nginx', 'kubeadm', '现有集群'],
+      run: opens('import'),
+    },
+    // Saves the design to its file. Downloads it if the browser cannot write to files.
+    'save-file': {
+      icon: Save,
+      shortcuts: ['Mod+S'],
+      worksInText: true,
+      run: async ({ document, session }) => {
+        if (disk !== null) return disk.save();
+        const { topology } = document.getState();
+        const name = fileSlug(topology.metadata.name, 'design');
+        saveFile(`${name}.topology.json`, writeDocument(topology), 'application/json');
+        session.getState().set({ inFile: topology });
+      },
+    },
+    // Saves the design to another file and uses that file from now on.
+    'save-file-as': {
+      icon: SaveAll,
+      needs: [
+        need(() => disk !== null, {
+          en: 'This browser does not let pages write to files. “Save to file” downloads a copy.',
+        }),
+      ],
+      run: async () => {
+        await disk?.saveAs();
+      },
+    },
+    'duplicate-design': {
+      icon: CopyPlus,
+      searchWords: ['variant', 'copy', '方案', '副本'],
+      needs: [content],
+      run: ({ document, session, openDesign }) => {
+        const { topology } = document.getState();
+        const name = renderMessage(
+          message(copyOf, { name: topology.metadata.name }),
+          session.getState().language,
+        );
+        openDesign(namedAs(topology, name));
+      },
+    },
+    'show-starters': { icon: LayoutTemplate, run: opens('starters') },
+    'find-design': {
+      icon: Goal,
+      searchWords: ['goal', 'survive', 'requirements', '目标', '需求'],
+      run: opens('goal'),
+    },
+    'show-library': { icon: Library, run: opens('library') },
+    'compare-designs': {
+      icon: GitCompareArrows,
+      shortcuts: ['Shift+D', 'Shift+H'],
+      searchWords: ['compare', 'diff', 'versions', 'restore', 'history', '比较', '版本', '恢复'],
+      run: showsChanges('changes'),
+    },
+    'plan-change': {
+      icon: ListOrdered,
+      searchWords: ['upgrade', 'migrate', '升级', '迁移'],
+      needs: [components],
+      run: showsChanges('steps'),
+    },
+    'save-version': { icon: BookmarkPlus, shortcuts: ['Shift+S'], run: opens('save-version') },
+  }) satisfies ActionRows;
+
+/** Without a comparison, the panel chooses the earlier state once it has read the versions. */
+function showsChanges(tab: NonNullable<Comparison['tab']>) {
+  return ({ session }: Workspace): void => {
+    const comparison = comparisonIn(session.getState()) ?? { before: now, after: now };
+    session.getState().compare({ ...comparison, tab });
+  };
+}
+
+async function openFile(workspace: Workspace): Promise<void> {
+  // Undefined in browsers without `userActivation`.
+  const activation = navigator.userActivation as UserActivation | undefined;
+  if (activation?.isActive === false) {
+    workspace.session.getState().notify('warning', message(noChooser));
+    return;
+  }
+  const picked = await pickFiles();
+  const files = picked === undefined ? await chooseFiles() : [...picked.keys()];
+  const { openFiles } = await import('../open-files.ts');
+  await openFiles(workspace, files, picked);
+}

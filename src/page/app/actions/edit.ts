@@ -1,0 +1,202 @@
+import {
+  ClipboardPaste,
+  Copy,
+  CopyPlus,
+  FlaskConical,
+  FolderInput,
+  Network,
+  Redo2,
+  Scissors,
+  Spline,
+  TableRowsSplit,
+  TextCursorInput,
+  Trash2,
+  Undo2,
+  Wrench,
+} from 'lucide-react';
+import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
+import type { Localized, Message } from '../../../design/model/message.ts';
+import type { ActionRow, ActionRows } from '../../platform/react/actions.tsx';
+import { deleteElements } from '../../platform/react/edit.ts';
+import { kindOf } from '../../platform/react/kind-icon.tsx';
+import { isNarrow } from '../../platform/react/narrow.ts';
+import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
+import { describeStep } from '../../store/describe-step.ts';
+import { beginSimulation, stepBack, stepForward } from '../../store/simulation.ts';
+import { isApplePlatform } from '../../ui/shortcut.ts';
+import { components, editing, need, opens, reasons, selection } from './action-helpers.ts';
+import { copy, cutAs, duplicate, paste } from './clipboard.ts';
+import { comparisonIn, isSimulating, simulationIn } from '../../store/mode.ts';
+
+const shapes = need(hasSelectedShape, reasons.nothingSelected);
+
+export const edit = {
+  undo: {
+    icon: Undo2,
+    shortcuts: ['Mod+Z'],
+    ...stepping('undo', reasons.nothingToUndo),
+  },
+  redo: {
+    icon: Redo2,
+    // On a Mac, Cmd+Y opens the browser history.
+    shortcuts: isApplePlatform() ? ['Mod+Shift+Z'] : ['Mod+Shift+Z', 'Mod+Y'],
+    ...stepping('redo', { en: 'Nothing to redo.' }),
+  },
+  'copy-selection': {
+    icon: Copy,
+    shortcuts: ['Mod+C'],
+    byBrowser: true,
+    needs: [shapes],
+    run: async (workspace) => {
+      await copy(workspace);
+    },
+  },
+  'cut-selection': {
+    icon: Scissors,
+    shortcuts: ['Mod+X'],
+    byBrowser: true,
+    needs: [editing, shapes],
+    run: async (workspace) => {
+      // Delete only what was copied successfully.
+      const text = await copy(workspace);
+      if (text !== undefined) cutAs(workspace, text);
+    },
+  },
+  paste: {
+    icon: ClipboardPaste,
+    shortcuts: ['Mod+V'],
+    byBrowser: true,
+    needs: [editing],
+    run: paste,
+  },
+  'paste-rows': {
+    icon: TableRowsSplit,
+    needs: [editing],
+    run: opens('paste-rows'),
+  },
+  'duplicate-selection': {
+    icon: CopyPlus,
+    shortcuts: ['Mod+D'],
+    needs: [editing, shapes],
+    run: duplicate,
+  },
+  'delete-selection': {
+    icon: Trash2,
+    shortcuts: ['Delete', 'Backspace'],
+    needs: [editing, selection],
+    run: (workspace) => {
+      deleteElements(workspace, workspace.session.getState().selection);
+    },
+  },
+  'rename-selection': {
+    icon: TextCursorInput,
+    shortcuts: ['F2'],
+    needs: [
+      editing,
+      need(({ session }) => session.getState().selection.size === 1, {
+        en: 'Select one element first.',
+      }),
+    ],
+    run: ({ session }) => {
+      const [only] = session.getState().selection;
+      if (only !== undefined) session.getState().set({ renaming: only });
+    },
+  },
+  'connect-to': {
+    icon: Spline,
+    shortcuts: ['C'],
+    needs: [editing, selection],
+    run: opens('connect'),
+  },
+  'move-to': {
+    icon: FolderInput,
+    shortcuts: ['M'],
+    needs: [editing, selection],
+    run: opens('move'),
+  },
+  'assign-addresses': {
+    icon: Network,
+    needs: [
+      editing,
+      need(({ document }) => document.getState().topology.hosts.length > 0, {
+        en: 'The design has no hosts yet. Add one from the palette.',
+      }),
+    ],
+    run: opens('addresses'),
+  },
+  'fix-all-safe': {
+    icon: Wrench,
+    shortcuts: ['Shift+F'],
+    needs: [editing, need(hasSafeFix, { en: 'No problem has a safe fix.' })],
+    run: opens('fix-all'),
+  },
+  'toggle-simulation': {
+    icon: FlaskConical,
+    shortcuts: ['7'],
+    needs: [components],
+    isChecked: ({ session }) => isSimulating(session.getState()),
+    run: ({ session }) => {
+      const { mode, enter, leave, set } = session.getState();
+      if (mode.kind === 'simulate') return leave('simulate');
+      enter({ kind: 'simulate', simulation: beginSimulation() });
+      if (isNarrow()) set({ sheet: 'what-if' });
+    },
+  },
+} satisfies ActionRows;
+
+/** Whether a shape is selected, not only links. */
+function hasSelectedShape({ document, session }: Workspace): boolean {
+  const index = topologyIndex(document.getState().topology);
+  return [...session.getState().selection].some((id) => kindOf(index, id) !== undefined);
+}
+
+function hasSafeFix({ session }: Workspace): boolean {
+  const diagnostics = session.getState().assessment?.diagnostics ?? [];
+  return diagnostics.some(({ fix }) => fix?.kind === 'safe');
+}
+
+/**
+ * The step that undo or redo would apply. During a simulation, it is one of the simulation, because
+ * the canvas would not show that an edit was undone.
+ */
+function nextStep({ document, session }: Workspace, way: 'undo' | 'redo'): Message | undefined {
+  const { topology, history } = document.getState();
+  const comparison = comparisonIn(session.getState());
+  if (comparison !== null) {
+    const { label, isEdit = false } = (way === 'undo' && comparison.decided) || {};
+    // The design may have been edited since, for example in another tab.
+    return isEdit && history.past.at(-1)?.label !== label ? undefined : label;
+  }
+  const simulation = simulationIn(session.getState());
+  if (simulation === null) {
+    return (way === 'undo' ? history.past.at(-1) : history.future.at(0))?.label;
+  }
+  const step = simulation.steps[simulation.cursor - (way === 'undo' ? 1 : 0)];
+  return step && describeStep(topologyIndex(topology), step);
+}
+
+/** What undo and redo have in common. `none` says that there is no step. */
+function stepping(way: 'undo' | 'redo', none: Localized) {
+  return {
+    needs: [need((workspace) => nextStep(workspace, way) !== undefined, none)],
+    labelData: (workspace) => ({ step: nextStep(workspace, way) ?? '' }),
+    run: ({ document, session }) => {
+      const { mode, simulate, select, enter } = session.getState();
+      if (mode.kind === 'compare' && mode.comparison.decided !== undefined) {
+        const { isEdit, previous } = mode.comparison.decided;
+        if (isEdit) document.getState().undo();
+        enter({ kind: 'compare', comparison: previous });
+        return;
+      }
+      if (mode.kind === 'simulate') {
+        simulate(way === 'undo' ? stepBack : stepForward);
+        return;
+      }
+      const { topology: before } = document.getState();
+      document.getState()[way]();
+      // Select the elements that reappear.
+      const back = pastedRoots(before, document.getState().topology);
+      if (back.length > 0) select(back);
+    },
+  } satisfies ActionRow;
+}

@@ -1,0 +1,31 @@
+import type { Localized } from '../../../design/model/message.ts';
+import type { LongTask, SessionStore } from '../../store/session-store.ts';
+
+/**
+ * Runs a computation that can take long. The canvas shows its progress, with a button to cancel it.
+ * The next one cancels it too.
+ * @param run receives a function that takes the finished share from 0 to 1
+ */
+export async function runTask(
+  session: SessionStore,
+  text: Localized,
+  run: (signal: AbortSignal, onProgress: (share: number) => void) => Promise<void>,
+): Promise<void> {
+  const { task: last, set } = session.getState();
+  last?.stop();
+  const controller = new AbortController();
+  let task: LongTask = { text, share: null, stop: () => controller.abort() };
+  const show = (next: LongTask | null): void => {
+    if (session.getState().task === task) set({ task: next });
+  };
+  set({ task });
+  try {
+    await run(controller.signal, (share) => {
+      const next = { ...task, share };
+      show(next);
+      task = next;
+    });
+  } finally {
+    show(null);
+  }
+}

@@ -1,0 +1,56 @@
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { createJobClient, noWorker } from '../platform/jobs/client.ts';
+import type { Workspace } from '../platform/react/workspace.tsx';
+import { goesOnTyping, typingPause } from '../store/calm-design.ts';
+import { hasSameAssessment } from '../store/has-same-assessment.ts';
+
+const texts = localizedTexts({
+  noWorker:
+    'This browser does not support web workers. You can draw and save, but nothing is checked. Use a current browser for everything else.',
+  stopped: 'The check failed: {error}. It runs again after your next edit.',
+});
+
+/** Assesses the design in a worker, now and after relevant edits. Returns a function that stops. */
+export function assessContinuously({ document, session }: Workspace): () => void {
+  let asking: ReturnType<typeof setTimeout> | undefined;
+  const assessor = createJobClient('assess', {
+    onStart: () => session.getState().set({ assessing: true }),
+    onEarly: (early) =>
+      session.setState(({ assessment }) =>
+        assessment === null ? {} : { assessment: { ...assessment, ...early } },
+      ),
+    onResult: (result) => {
+      const { assessment: last, set } = session.getState();
+      // For another object, the canvas would look at all shapes and links again.
+      const isSame = JSON.stringify(last?.stopped) === JSON.stringify(result.stopped);
+      const assessment = last !== null && isSame ? { ...result, stopped: last.stopped } : result;
+      set({ assessment, assessing: asking !== undefined, assessmentError: null });
+    },
+    onError: (error) => {
+      const fault =
+        error === noWorker ? message(texts.noWorker) : message(texts.stopped, { error });
+      session.getState().set({ assessing: false, assessmentError: fault });
+    },
+  });
+  const assess = (): void => {
+    clearTimeout(asking);
+    asking = undefined;
+    const { topology, revision } = document.getState();
+    assessor.ask({ topology, revision, today: new Date().toISOString().slice(0, 10) });
+  };
+  const unsubscribe = document.subscribe((state, previous) => {
+    if (state.revision === previous.revision) return;
+    // Moving shapes does not change the assessment.
+    if (hasSameAssessment(previous.topology, state.topology)) return;
+    session.getState().set({ assessing: true });
+    // Asked at once, the worker computes while the page draws the edit.
+    if (goesOnTyping(state, previous)) asking ??= setTimeout(assess, typingPause);
+    else assess();
+  });
+  assess();
+  return () => {
+    unsubscribe();
+    clearTimeout(asking);
+    assessor.dispose();
+  };
+}

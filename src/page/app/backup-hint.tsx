@@ -1,0 +1,61 @@
+import { useEffect } from 'react';
+import { hasContent } from '../../design/model/has-content.ts';
+import { requestPersistenceQuietly } from '../platform/design-storage.ts';
+import { useActions } from '../platform/react/actions.tsx';
+import { useSession, useWorkspace, type Workspace } from '../platform/react/workspace.tsx';
+import { useTexts } from '../platform/react/use-texts.ts';
+import { backupInterval } from '../store/preferences-store.ts';
+import { useToasts } from '../ui/toast.tsx';
+import { texts } from './texts.ts';
+
+/** Milliseconds of work after which a backup is recommended. */
+const worthIt = 10 * 60_000;
+/** The same in Safari, which deletes the designs of a user who does not come back within a week. */
+const worthItInSafari = 60_000;
+
+/** Whether this is Safari, or a browser with its engine. Chrome names that engine, too. */
+function isSafari(): boolean {
+  return /AppleWebKit(?!.*Chrom)/.test(navigator.userAgent);
+}
+
+/**
+ * Recommends a backup from time to time, if the design is in no file and the browser may delete its
+ * storage.
+ */
+export function BackupHint(): null {
+  const t = useTexts(texts);
+  const toasts = useToasts();
+  const workspace = useWorkspace();
+  const saveFile = useActions()['save-file'];
+  const inBrowserOnly = useSession(({ saveState, disk }) => saveState === 'saved' && disk === null);
+  useEffect(() => {
+    const work = isSafari() ? worthItInSafari : worthIt;
+    if (!inBrowserOnly || !isBackupDue(workspace, Date.now(), work)) return;
+    void requestPersistenceQuietly().then((promised) => {
+      if (promised) return;
+      toasts.show({
+        id: 'backup',
+        severity: 'info',
+        title: t('backup.title'),
+        text: t('backup.text'),
+        action: { label: t('backup.save'), onSelect: () => void saveFile.run(workspace) },
+        duration: 0,
+      });
+    });
+  }, [inBrowserOnly, workspace, saveFile, toasts, t]);
+  return null;
+}
+
+/** Whether a backup is due, first after some work. If so, schedules the next one. */
+export function isBackupDue(
+  { document, preferences }: Workspace,
+  now: number,
+  work: number,
+): boolean {
+  if (!hasContent(document.getState().topology)) return false;
+  const { backupDue, set } = preferences.getState();
+  const due = backupDue !== null && now >= backupDue;
+  if (due) set({ backupDue: now + backupInterval });
+  else if (backupDue === null) set({ backupDue: now + work });
+  return due;
+}

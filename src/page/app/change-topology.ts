@@ -1,0 +1,29 @@
+import type { ChangeId } from '../../verdict/advice/topology-changes/change-ids.ts';
+import { topologyChanges } from '../../verdict/advice/topology-changes/topology-changes.ts';
+import { pastedRoots } from '../../design/commands/parts/plan-paste.ts';
+import { message } from '../../design/model/message.ts';
+import { askForNewAddress } from '../platform/react/ask-for-address.ts';
+import { topologyIndex, type Workspace } from '../platform/react/workspace.tsx';
+
+const unfit = { en: 'This change does not fit the design.' };
+
+/** Changes what is selected, otherwise the first element that the change fits. */
+export function changeTopology({ document, session }: Workspace, id: ChangeId): void {
+  const { topology: before, dispatch } = document.getState();
+  const { selection, select, requestView, notify } = session.getState();
+  const index = topologyIndex(before);
+  const [found] = topologyChanges(index, [...selection, ...index.elements.keys()], id);
+  if (found === undefined) {
+    notify('info', message(unfit));
+    return;
+  }
+  const result = dispatch(found.command);
+  if (!result.ok) {
+    notify('warning', result.reason);
+    return;
+  }
+  const made = pastedRoots(before, result.topology);
+  select(made);
+  requestView('reveal', made);
+  askForNewAddress(session, before, result.topology);
+}

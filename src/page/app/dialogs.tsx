@@ -1,0 +1,78 @@
+import type { ComponentType, FunctionComponent, ReactNode } from 'react';
+import type { Topology } from '../../design/model/topology.ts';
+import { forgetSteps } from '../platform/history-storage.ts';
+import { useSession, useWorkspace } from '../platform/react/workspace.tsx';
+import type { DialogId } from '../store/open-dialog.ts';
+import { lazyDialog } from './lazy-dialog.tsx';
+import { showDesign } from './open-design.ts';
+import type { Services } from './services.ts';
+
+/** What a dialog can ask for as a prop. */
+interface DialogProps extends Pick<Services, 'storage' | 'versions' | 'disk'> {
+  /** Handles a text as if it were pasted on the canvas. */
+  readonly onText: (text: string) => void;
+  /** Opens a stored design and keeps its id. */
+  readonly onOpen: (id: string, topology: Topology) => void;
+  /** Deletes other stored data of a permanently deleted design. */
+  readonly onRemove: (id: string) => Promise<void>;
+}
+
+const palette = () => import('../features/command-palette/command-palette.tsx');
+const exports = async () => (await import('../features/export/export-dialog.tsx')).ExportDialog;
+const chooser = () => import('../features/command-palette/choose-target.tsx');
+
+/** Loads each dialog when it opens. */
+export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<DialogProps>>>> = {
+  starters: async () => (await import('../features/starters/starters-dialog.tsx')).StartersDialog,
+  goal: async () => (await import('../features/goal/goal-dialog.tsx')).GoalDialog,
+  library: async () => (await import('../features/library/library-dialog.tsx')).LibraryDialog,
+  import: async () => (await import('../features/import/import-source.tsx')).ImportSource,
+  'save-version': async () =>
+    (await import('../features/changes/save-version-dialog.tsx')).SaveVersionDialog,
+  present: async () => (await import('../features/presentation/present-dialog.tsx')).PresentDialog,
+  presentation: async () =>
+    (await import('../features/presentation/presentation.tsx')).Presentation,
+  export: exports,
+  share: exports,
+  'paste-rows': async () => (await import('../features/outline/paste-dialog.tsx')).PasteDialog,
+  addresses: async () =>
+    (await import('../features/addresses/assign-addresses-dialog.tsx')).AssignAddressesDialog,
+  'fix-all': async () => (await import('../features/problems/fix-all-dialog.tsx')).FixAllDialog,
+  connect: async () => (await chooser()).ConnectTo,
+  move: async () => (await chooser()).MoveTo,
+  commands: async () => (await palette()).CommandPalette,
+  find: async () => (await palette()).FindElement,
+  shortcuts: async () => (await import('./shortcuts-dialog.tsx')).ShortcutsDialog,
+  parted: async () => (await import('./edit-conflict-dialog.tsx')).EditConflictDialog,
+  'disk-changed': async () => (await import('./disk-changed-dialog.tsx')).DiskChangedDialog,
+  rules: async () => (await import('../features/rules/rules-dialog.tsx')).RulesDialog,
+  glossary: async () => (await import('../features/help/glossary-dialog.tsx')).GlossaryDialog,
+};
+
+const components = Object.fromEntries(
+  Object.entries(dialogs).map(([id, load]) => [id, lazyDialog(load)]),
+) as Readonly<Record<DialogId, FunctionComponent<DialogProps>>>;
+
+export function Dialogs({ services }: { services: Services }): ReactNode {
+  const { storage, versions, disk } = services;
+  const workspace = useWorkspace();
+  const { document, session } = workspace;
+  const id = useSession((state) => state.dialog?.id);
+  const Dialog = id === undefined ? null : components[id];
+  return (
+    Dialog && (
+      <Dialog
+        storage={storage}
+        versions={versions}
+        disk={disk}
+        onText={(text) => {
+          void import('./paste-text.ts').then(({ pasteText }) => pasteText(workspace, text));
+        }}
+        onOpen={(design, topology) => showDesign(document, session, design, topology)}
+        onRemove={async (design) => {
+          await Promise.all([disk?.forget(design), forgetSteps(design)]);
+        }}
+      />
+    )
+  );
+}

@@ -1,0 +1,246 @@
+import { sameValue } from '../../design/diff/same-value.ts';
+import { fileSlug } from '../../format/slug.ts';
+import {
+  localizedTexts,
+  message,
+  renderMessage,
+  type Language,
+} from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { holdSameDesign } from '../../design/persistence/canonical-text.ts';
+import { writeOwnText } from '../../design/persistence/own-text.ts';
+import { writeDocument } from '../../design/persistence/write-document.ts';
+import { fileLinkIn } from '../../design/working-copy/file-protocol.ts';
+import type { DesignStorage } from '../platform/design-storage.ts';
+import { openDiskFileStorage } from '../platform/disk/disk-file-storage.ts';
+import { diskFault } from '../platform/disk/disk-fault.ts';
+import type { DiskEvents, DiskSaves } from '../platform/disk/disk-saves.ts';
+import { canWriteFiles, hasFilePermission, pickTarget } from '../platform/disk/file-pickers.ts';
+import { saveFile } from '../platform/files.ts';
+import { newVersion } from '../platform/new-version.ts';
+import { isNarrow } from '../platform/react/narrow.ts';
+import { readStoredDesign } from '../platform/stored-design.ts';
+import type { VersionStorage } from '../platform/version-storage.ts';
+import { now } from '../store/comparison.ts';
+import type { DocumentStore } from '../store/document-store.ts';
+import { comparisonIn } from '../store/mode.ts';
+import type { DiskState, SessionStore } from '../store/session-store.ts';
+import { showDesign } from './open-design.ts';
+
+const texts = localizedTexts({
+  failed: 'Could not save {file}: {error}',
+  notOpened: 'Could not open the file: {error}',
+  waiting:
+    'Edits cannot be saved to {file} right now, and wait in this browser. Press Ctrl/Cmd+S to see why.',
+  replaced: 'Before {file} changed',
+  known: 'Opened “{name}”, which is saved in {file}.',
+});
+
+const files = openDiskFileStorage();
+
+/** Stores designs in files of the user, if the browser supports it. */
+export interface Disk {
+  /** Saves the open design to its file. Asks for a file if it has none. */
+  save(): Promise<void>;
+  /** Lets the user choose another file for the open design. False if the choice was cancelled. */
+  saveAs(): Promise<boolean>;
+  /**
+   * Opens the design that is already saved in this file. If there is none, calls `showNew`, which
+   * opens the content as a new design, and saves that design to the file from now on.
+   */
+  open(handle: FileSystemFileHandle, showNew: () => void): Promise<void>;
+  /** Whether a design is saved in this file. */
+  knows(handle: FileSystemFileHandle): Promise<boolean>;
+  settle: DiskSaves['resolveConflict'];
+  /** Forgets the file of a deleted design. The file itself stays. */
+  forget(designId: string): Promise<void>;
+}
+
+export interface DiskParts {
+  readonly document: DocumentStore;
+  readonly session: SessionStore;
+  readonly designs: DesignStorage;
+  readonly versions: VersionStorage;
+  readonly language: () => Language;
+}
+
+/** Looks up the file of each opened design and saves edits to it. */
+export function startDisk(parts: DiskParts): Disk {
+  const { document, session, designs } = parts;
+  let starting: Promise<DiskSaves> | undefined;
+  // Loaded on demand, because most designs have no file.
+  const saves = (): Promise<DiskSaves> =>
+    (starting ??= import('../platform/disk/disk-saves.ts').then(({ startDiskSaves }) =>
+      startDiskSaves(document, files, eventsOf(parts)),
+    ));
+  const startIfNeeded = async (): Promise<void> => {
+    const { designId } = document.getState();
+    if (starting === undefined && (await files.load(designId)) !== undefined) await saves();
+  };
+  const look = (): void => void startIfNeeded().catch(() => undefined);
+  document.subscribe((state, previous) => {
+    if (state.designId !== previous.designId) look();
+  });
+
+  const saveAs = async (): Promise<boolean> => {
+    const { topology } = document.getState();
+    const name = `${fileSlug(topology.metadata.name, 'design')}.topology.json`;
+    // Such a browser writes only the files of `quorate open`.
+    if (!canWriteFiles()) {
+      saveFile(name, writeDocument(topology), 'application/json');
+      session.getState().set({ inFile: topology });
+      return true;
+    }
+    const handle = await pickTarget(name);
+    if (handle !== undefined) await (await saves()).saveTo(handle);
+    return handle !== undefined;
+  };
+  const showStored = async (id: string | undefined): Promise<boolean> => {
+    const stored = id === undefined ? undefined : await designs.load(id);
+    if (stored === undefined || stored.trashedAt !== undefined) return false;
+    const reading = await readStoredDesign(stored);
+    if (!reading.ok) return false;
+    if (stored.id !== document.getState().designId) {
+      showDesign(document, session, stored.id, reading.topology);
+    }
+    return true;
+  };
+  const reopen = async (handle: FileSystemFileHandle): Promise<boolean> => {
+    if (!(await showStored(await files.designOf(handle).catch(() => undefined)))) return false;
+    const data = { name: document.getState().topology.metadata.name, file: handle.name };
+    session.getState().notify('info', message(texts.known, data));
+    return true;
+  };
+
+  const link = fileLinkIn(location.hash);
+  if (link === undefined) look();
+  else {
+    // The token must not get into bookmarks and screenshots. A reload finds the stored design.
+    history.replaceState(history.state, '', location.pathname + location.search);
+    import('./disk-link.ts')
+      .then(({ openLink }) => openLink(link, { document, session, files, saves, showStored }))
+      .catch((error: unknown) =>
+        session.getState().notify('error', message(texts.notOpened, { error: diskFault(error) })),
+      )
+      .finally(look);
+  }
+  askWhileSaving(session, () => void saves().then(({ resume }) => resume()));
+  return {
+    saveAs,
+    async save() {
+      const state = session.getState().disk?.state;
+      if (needsChoice(state)) session.getState().set({ dialog: { id: 'disk-changed' } });
+      else if (state === 'failed' || !(await (await saves()).save())) await saveAs();
+    },
+    async open(handle, showNew) {
+      // The choice of a file allows only reading. Ask at once, while the browser still lets us.
+      const asked = hasFilePermission(handle, 'readwrite', true).catch(() => false);
+      if (!(await reopen(handle))) {
+        showNew();
+        await (await saves()).saveTo(handle);
+      }
+      if (await asked) await (await saves()).resume();
+    },
+    knows: async (handle) => (await files.designOf(handle).catch(() => undefined)) !== undefined,
+    forget: (designId) => files.remove(designId),
+    async settle(choice) {
+      const { topology: mine } = document.getState();
+      const reading = await (await saves()).resolveConflict(choice);
+      // Own edits that the file lacks can be brought back one by one.
+      if (choice === 'theirs' && reading?.ok === true) {
+        showChanges(session, session.getState().disk?.file ?? '', mine);
+      }
+      return reading;
+    },
+  };
+}
+
+function showChanges(session: SessionStore, file: string, before: Topology): void {
+  const name = message(texts.replaced, { file });
+  session.getState().compare({ before: { id: 'disk', name, topology: before }, after: now });
+}
+
+/** Whether only the user can say what happens to the file. */
+function needsChoice(state: DiskState['state'] | undefined): boolean {
+  return state === 'changed' || state === 'unreadable' || state === 'gone' || state === 'closed';
+}
+
+/** A closing page cannot write its file. The edit would be in the browser, but not in the commit. */
+function askWhileSaving(session: SessionStore, saveNow: () => void): void {
+  const ask = (event: BeforeUnloadEvent): void => {
+    saveNow();
+    event.preventDefault();
+    // Browsers from before 2024 need this, too.
+    event.returnValue = true;
+  };
+  session.subscribe(({ disk }) => {
+    if (disk?.state === 'saving') addEventListener('beforeunload', ask);
+    else removeEventListener('beforeunload', ask);
+  });
+}
+
+/** Longest time in milliseconds for which a file waits for the browser's storage. */
+const storageLimit = 2_000;
+
+async function isStored({ document, session, designs }: DiskParts): Promise<boolean> {
+  const isSaving = (): boolean => session.getState().saveState === 'saving';
+  for (const end = Date.now() + storageLimit; isSaving() && Date.now() < end;) {
+    await new Promise((resolve) => setTimeout(resolve, 25));
+  }
+  const { designId, topology } = document.getState();
+  // Without storage, tabs share nothing, and the file is all the more important.
+  if (session.getState().saveState === 'failed') return true;
+  const stored = await designs.load(designId).catch(() => undefined);
+  return stored === undefined || holdSameDesign(stored.text, writeOwnText(topology));
+}
+
+function eventsOf(parts: DiskParts): DiskEvents {
+  const { document, session, versions, language } = parts;
+  let complained = false;
+  const keep = (file: string, topology: Topology): Promise<void> => {
+    const name = renderMessage(message(texts.replaced, { file }), language());
+    const words = { name, note: '', origin: 'restore' } as const;
+    return versions.add(newVersion(document.getState().designId, topology, words));
+  };
+  return {
+    onState(disk) {
+      const { disk: before, dialog, inFile, set } = session.getState();
+      // A served file is looked at twice a second.
+      if (!sameValue(disk, before)) set({ disk });
+      if (disk?.state === 'saved') {
+        complained = false;
+        const { topology } = document.getState();
+        if (inFile !== topology) set({ inFile: topology });
+      }
+      // A narrow page, for example next to a terminal, does not show the state.
+      const isWaiting = needsChoice(disk?.state) && inFile !== document.getState().topology;
+      if (disk !== null && disk.state !== 'changed' && isWaiting && isNarrow() && !complained) {
+        complained = true;
+        session.getState().notify('warning', message(texts.waiting, { file: disk.file }));
+      }
+      const news = disk?.state === 'changed' && before?.state !== 'changed';
+      if (news && dialog === null) set({ dialog: { id: 'disk-changed' } });
+      // The file is whole again, or has the same design.
+      if (dialog?.id === 'disk-changed' && !needsChoice(disk?.state)) set({ dialog: null });
+    },
+    onError(file, error) {
+      if (complained) return;
+      complained = true;
+      session.getState().notify('error', message(texts.failed, { file, error: diskFault(error) }));
+    },
+    onFollowed(file, topology) {
+      const { compare } = session.getState();
+      const shown = comparisonIn(session.getState());
+      // Several changes in a row, as an agent makes them, are one proposal.
+      if (shown?.before.id === 'disk' && shown.after === now) {
+        compare({ before: shown.before, after: now });
+        return;
+      }
+      // The design follows its file even without storage, and Undo still brings it back.
+      keep(file, topology).catch(() => undefined);
+      showChanges(session, file, topology);
+    },
+    onReplace: keep,
+    isStored: () => isStored(parts),
+  };
+}

@@ -1,0 +1,49 @@
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { wordOfLink } from '../../design/share/word-of-link.ts';
+import type { DesignStorage } from '../platform/design-storage.ts';
+import { isPhone } from '../platform/react/narrow.ts';
+import type { Workspace } from '../platform/react/workspace.tsx';
+import { openToRead } from './open-to-read.ts';
+
+export const texts = localizedTexts({
+  link: 'Shared link',
+  offline:
+    'The link was not opened, because part of the page did not load. Check the connection and open the link again.',
+});
+
+/**
+ * Opens the design in the URL, now and whenever the URL changes. The fragment is removed from
+ * the URL, so that a reload restores the edited design instead of the link.
+ */
+export function followLinks(workspace: Workspace, storage: DesignStorage): Promise<void> {
+  const follow = async (): Promise<void> => {
+    const word = wordOfLink(location.hash);
+    if (word === undefined) return;
+    history.replaceState(history.state, '', location.pathname + location.search);
+    const { notify } = workspace.session.getState();
+    try {
+      await openWord(workspace, storage, word);
+    } catch {
+      notify('error', message(texts.offline));
+    }
+  };
+  addEventListener('hashchange', () => void follow());
+  return follow();
+}
+
+async function openWord(workspace: Workspace, storage: DesignStorage, word: string): Promise<void> {
+  const [{ readLink }, { receiveDesign }] = await Promise.all([
+    import('../../design/share/read-link.ts'),
+    import('./receive-design.ts'),
+  ]);
+  const reading = readLink(word);
+  if (!reading.ok) {
+    workspace.session.getState().notify('error', reading.message);
+    return;
+  }
+  const openDesign: Workspace['openDesign'] = isPhone()
+    ? (topology) => openToRead(workspace, topology, word)
+    : workspace.openDesign;
+  const name = message(texts.link);
+  await receiveDesign({ ...workspace, openDesign }, storage, reading.topology, { name });
+}

@@ -1,0 +1,72 @@
+import '../ui/theme.css';
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { hasContent } from '../../design/model/has-content.ts';
+import { keepLook } from '../platform/first-look/keep.ts';
+import { initialLanguage } from '../platform/initial-language.ts';
+import { followKeyboard } from '../platform/keyboard.ts';
+import { followUpdates } from '../platform/offline/app-updates.ts';
+import { preferenceStorage } from '../platform/text-storage.ts';
+import { resolveTheme } from '../platform/react/theme.ts';
+import { enforceTrustedTypes } from '../platform/trusted-types.ts';
+import { openVersionStorage } from '../platform/version-storage.ts';
+import { createPreferencesStore } from '../store/preferences-store.ts';
+import { App } from './app.tsx';
+import { followLanguage } from './follow-language.ts';
+import { loadFirstTexts } from './languages.ts';
+import { reportLoadErrors } from './report-load-errors.ts';
+import { catchLostFocus } from './lost-focus.ts';
+import { announceChanges } from './announce-changes.ts';
+import { startWorkspace } from './start.ts';
+import { createActions } from './actions/registry.ts';
+import type { Services } from './services.ts';
+
+enforceTrustedTypes();
+
+const root = document.getElementById('root');
+if (root === null) throw new Error('index.html has no #root');
+
+const preferences = createPreferencesStore(preferenceStorage);
+const language = () => initialLanguage(preferences.getState().language, navigator.languages);
+const versions = openVersionStorage();
+const [{ workspace, storage, disk, saveNow }] = await Promise.all([
+  startWorkspace(preferences, versions, language),
+  loadFirstTexts(language()),
+]);
+workspace.session.getState().set({ language: language() });
+announceChanges(workspace, language);
+reportLoadErrors(workspace);
+const theme = () => resolveTheme(preferences.getState().theme);
+// Not in development, where files change all the time.
+const updates = import.meta.env.PROD ? followUpdates(import.meta.url) : null;
+const services: Services = {
+  workspace,
+  storage,
+  versions,
+  disk,
+  updates,
+  saveNow,
+  language,
+  theme,
+};
+
+const follow = (): void => {
+  document.documentElement.dataset['theme'] = theme();
+  void followLanguage(language, workspace);
+};
+preferences.subscribe(follow);
+matchMedia('(prefers-color-scheme: dark)').addEventListener('change', follow);
+follow();
+followKeyboard();
+catchLostFocus();
+keepLook(root, () => {
+  const { designId, topology } = workspace.document.getState();
+  const { mode } = workspace.session.getState();
+  return { design: designId, lasting: mode.kind === 'edit' && hasContent(topology) };
+});
+
+createRoot(root).render(
+  <StrictMode>
+    <App services={services} actions={createActions(services)} />
+  </StrictMode>,
+);

@@ -1,0 +1,41 @@
+import { hasContent } from '../../design/model/has-content.ts';
+import { message, type Localized } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import type { DocumentStore } from '../store/document-store.ts';
+import type { SessionStore } from '../store/session-store.ts';
+
+const opened: Localized = {
+  en: 'Opened “{name}”. The previous design is under Menu › Recent designs.',
+};
+
+/** Opens a topology as a new design. Stored designs do not change. */
+export function openAsNew(
+  document: DocumentStore,
+  session: SessionStore,
+  designId: string,
+  topology: Topology,
+): void {
+  const hadWork = hasContent(document.getState().topology);
+  showDesign(document, session, designId, topology);
+  if (hadWork) {
+    session.getState().notify('info', message(opened, { name: topology.metadata.name }));
+  }
+}
+
+/**
+ * Opens a stored design with its own id and resets selection, simulation and other state of the
+ * previous design.
+ */
+export function showDesign(
+  document: DocumentStore,
+  session: SessionStore,
+  designId: string,
+  topology: Topology,
+): void {
+  document.getState().open(designId, topology);
+  const { select, set, requestView, bottomPanel } = session.getState();
+  select([]);
+  set({ dialog: null, renaming: null, cut: null, imported: null });
+  if (bottomPanel === 'import') set({ bottomPanel: null });
+  requestView('fit');
+}

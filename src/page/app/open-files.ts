@@ -1,0 +1,230 @@
+import {
+  importClusters,
+  importConfigs,
+  isConfig,
+  type GivenConfig,
+} from '../../import/configs/read-configs.ts';
+import { wholeCandidate, type ImportCandidate } from '../../import/import-candidate.ts';
+import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { candidatesOf, readAnyFile, type FileReading } from '../../import/open/read-any-file.ts';
+import { isClusterOf } from '../../import/open/same-design.ts';
+import { readForeignText } from '../../design/persistence/read-text.ts';
+import type { ChosenFiles } from '../features/changes/use-sources.ts';
+import { showReading } from '../features/import/show-reading.ts';
+import type { FilesOnDisk } from '../platform/disk/file-pickers.ts';
+import { parseFlowchart } from '../platform/mermaid-parser.ts';
+import type { Origin, Workspace } from '../platform/react/workspace.tsx';
+import { givenState, now } from '../store/comparison.ts';
+
+const texts = localizedTexts({
+  tooLarge: '{file} was not opened, because it is larger than 20 MB.',
+  unreadable:
+    '{file} could not be read. It may have been moved, or you may not have access. Choose it again.',
+  refused: '{first} Also not opened: {files}',
+  aside: 'Skipped {count} {count|file|files} in the folder that cannot be opened, such as {file}.',
+  running: 'Running cluster',
+  config: '{place}: {reason}',
+});
+
+const maxFileBytes = 20_000_000;
+
+/** Maximum number of file names in an error message. */
+const named = 8;
+
+/**
+ * Opens files: topologies, bundles, texts with Mermaid diagrams, and pictures that contain their
+ * design. All config files together are one design. A design that this browser has, and the files of
+ * the open design's cluster, show their changes. Spreadsheets open the paste dialog. A file that cannot
+ * be read changes nothing.
+ * @param handles writable files. A design is then also saved to its file.
+ * @param again whether the files replace those of the last import
+ */
+export async function openFiles(
+  workspace: Workspace,
+  files: readonly File[],
+  handles: FilesOnDisk = new Map(),
+  again = false,
+): Promise<void> {
+  const session = workspace.session.getState();
+  const candidates: ImportCandidate[] = [];
+  const refused: { readonly file: string; readonly message: Message }[] = [];
+  const configs: GivenConfig[] = [];
+  const designs: { file: string; topology: Topology; origin?: Origin }[] = [];
+  for (const file of files) {
+    const { name } = file;
+    const reading = await readFile(file);
+    const rows = files.length === 1 ? await rowsIn(file, reading) : undefined;
+    if (rows !== undefined) {
+      session.set({ dialog: { id: 'paste-rows', text: rows } });
+      return;
+    }
+    if (!reading.ok) refused.push({ file: name, message: reading.message });
+    else if ('config' in reading) configs.push(reading.config);
+    else if ('topology' in reading) {
+      const handle = reading.text === undefined ? undefined : (handles.get(file) ?? undefined);
+      designs.push({ file: name, topology: reading.topology, origin: { handle } });
+    } else {
+      const whole = wholeDesign(reading.candidates);
+      const failure = failureOf(reading.candidates);
+      if (failure !== undefined) refused.push({ file: name, message: failure });
+      else if (whole === undefined) candidates.push(...reading.candidates);
+      else designs.push({ file: name, ...whole });
+    }
+  }
+  for (const cluster of configs.length > 0 ? await importClusters(configs) : []) {
+    const { title, line, result } = cluster;
+    if (result.ok) candidates.push(cluster);
+    else {
+      const place = line > 1 ? `${title}:${line}` : title;
+      const reason = message(texts.config, { place, reason: result.failure.message });
+      refused.push(...configs.map(({ file }) => ({ file, message: reason })));
+    }
+  }
+  // In a dropped folder, files that cannot be read are expected, so report them only as a note.
+  const isAside = ({ file }: { readonly file: string }): boolean =>
+    file.includes('/') && designs.length + candidates.length > 0;
+  const aside = refused.filter(isAside);
+  const [example] = aside;
+  if (example !== undefined) {
+    session.notify('info', message(texts.aside, { count: aside.length, file: example.file }));
+  }
+  const [first, ...others] = refused.filter((each) => !isAside(each));
+  if (first !== undefined) {
+    session.notify(
+      'error',
+      others.length === 0
+        ? first.message
+        : message(texts.refused, { first: first.message, files: namesOf(others) }),
+    );
+  }
+  const [only] = designs;
+  if (only !== undefined && designs.length === 1 && candidates.length === 0) {
+    workspace.openDesign(only.topology, { ...only.origin, name: verbatim(only.file) });
+    return;
+  }
+  const all = [
+    ...designs.map(({ file, topology }) => wholeCandidate(file, topology)),
+    ...candidates,
+  ];
+  if (all.length === 0) return;
+  const chosen = firstToShow(all);
+  const open = (): void =>
+    showReading(workspace, { files, candidates: all }, { chosen, corrections: new Map() }, again);
+  const { topology: design } = workspace.document.getState();
+  const running = again || all.length > 1 ? undefined : await runningIn(design, all[0], configs);
+  if (running === undefined) {
+    open();
+    return;
+  }
+  const after = givenState(message(texts.running), running.topology);
+  session.compare({ before: now, after, notes: running.notes, openApart: open });
+}
+
+/** A page can begin with a diagram of the load balancers alone, or of something else. */
+function firstToShow(candidates: readonly ImportCandidate[]): number {
+  const worth = candidates.map(({ result: { ok, design } }): number => {
+    if (design === undefined) return 0;
+    if (!ok) return 1;
+    const isWhole = design.elements.length === 0;
+    return isWhole || design.topology.components.some(({ kind }) => kind === 'control-plane')
+      ? 3
+      : 2;
+  });
+  return worth.indexOf(Math.max(...worth));
+}
+
+/** The design as it runs, if the config files are those of its cluster. */
+async function runningIn(
+  design: Topology,
+  cluster: ImportCandidate | undefined,
+  configs: readonly GivenConfig[],
+) {
+  if (configs.length === 0 || cluster?.result.ok !== true) return undefined;
+  if (!isClusterOf(design, cluster.result.design.topology)) return undefined;
+  return (await import('../../import/open/running-state.ts')).runningState(design, configs);
+}
+
+/** Reads the designs of files for a comparison, without opening them. */
+export async function readCompared(design: Topology, files: readonly File[]): Promise<ChosenFiles> {
+  const candidates: ImportCandidate[] = [];
+  const configs: GivenConfig[] = [];
+  for (const file of files) {
+    const reading = await readFile(file);
+    if (!reading.ok) return reading;
+    if ('config' in reading) configs.push(reading.config);
+    else candidates.push(...(await candidatesOf(reading, file.name)));
+  }
+  if (configs.length > 0) {
+    const cluster = await importConfigs(configs);
+    const running = candidates.length > 0 ? undefined : await runningIn(design, cluster, configs);
+    if (running === undefined) candidates.push(cluster);
+    else return { ok: true, designs: [{ ...running, name: cluster.title }], notes: running.notes };
+  }
+  const designs = candidates.flatMap(({ title, result }) =>
+    result.ok ? [{ name: title, topology: result.design.topology }] : [],
+  );
+  const failed = candidates[0]?.result;
+  return designs.length === 0 && failed?.ok === false
+    ? { ok: false, message: failed.failure.message }
+    : { ok: true, designs };
+}
+
+/** Why no diagram of a file can be read, or corrected until it can. */
+function failureOf(candidates: readonly ImportCandidate[]): Message | undefined {
+  const [first] = candidates;
+  if (first?.result.ok !== false || candidates.some(({ result }) => result.design))
+    return undefined;
+  const { line, column = 1, message: reason } = first.result.failure;
+  const place = line === undefined ? first.title : `${first.title}:${line}:${column}`;
+  return message(texts.config, { place, reason });
+}
+
+function namesOf(files: readonly { readonly file: string }[]): string {
+  const names = files.slice(0, named).map(({ file }) => file);
+  return names.join(', ') + (files.length > named ? ' …' : '');
+}
+
+/** The design of a file that contains one design and nothing to review. Undefined otherwise. */
+function wholeDesign(
+  candidates: readonly ImportCandidate[],
+): { readonly topology: Topology; readonly origin: Origin } | undefined {
+  const [only, ...others] = candidates;
+  if (only?.result.ok !== true || others.length > 0) return undefined;
+  const { topology, elements, notes } = only.result.design;
+  const isWhole = only.edited !== undefined || elements.length + notes.length === 0;
+  return isWhole ? { topology, origin: { edited: only.edited } } : undefined;
+}
+
+/** Reads a single file. Returns the reason if it cannot be read. */
+export async function readFile(file: File): Promise<FileReading> {
+  const content = await readContent(file);
+  return content.ok ? readAnyFile(content.bytes, file.name, parseFlowchart) : content;
+}
+
+/** The rows of a spreadsheet, which are looked at before they are applied. */
+async function rowsIn(file: File, reading: FileReading): Promise<string | undefined> {
+  if (reading.ok) {
+    const isTable = 'config' in reading && isConfig(reading.config, 'table');
+    // Pasted text has a final line break by now, which the dialog would show as an empty row.
+    return isTable ? reading.config.text.replace(/\n$/, '') : undefined;
+  }
+  // Names alone are no table of hosts, but a file for spreadsheets has rows.
+  if (!/\.[ct]sv$/i.test(file.name)) return undefined;
+  const content = await readContent(file);
+  const text = content.ok ? readForeignText(content.bytes, file.name) : content;
+  return text.ok ? text.text : undefined;
+}
+
+async function readContent(
+  file: File,
+): Promise<{ ok: true; bytes: Uint8Array } | { ok: false; message: Message }> {
+  if (file.size > maxFileBytes) {
+    return { ok: false, message: message(texts.tooLarge, { file: file.name }) };
+  }
+  try {
+    return { ok: true, bytes: new Uint8Array(await file.arrayBuffer()) };
+  } catch {
+    return { ok: false, message: message(texts.unreadable, { file: file.name }) };
+  }
+}

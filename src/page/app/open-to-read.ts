@@ -1,0 +1,35 @@
+import type { Topology } from '../../design/model/topology.ts';
+import { newId } from '../platform/new-id.ts';
+import type { Workspace } from '../platform/react/workspace.tsx';
+
+/**
+ * Shows the design of a link without saving it, so that a stray finger changes nothing. The link
+ * stays in the address bar until another design or a copy is opened: a reload needs it.
+ */
+export function openToRead(
+  { document, session }: Pick<Workspace, 'document' | 'session'>,
+  topology: Topology,
+  word: string,
+): void {
+  const page = location.pathname + location.search;
+  document.getState().open(newId(), topology, 'read-only');
+  const { select, set, requestView } = session.getState();
+  select([]);
+  set({ dialog: null, renaming: null, cut: null, sheet: null, bottomPanel: null });
+  requestView('fit');
+  history.replaceState(history.state, '', `${page}#${word}`);
+  const stop = document.subscribe((state, previous) => {
+    if (state.designId === previous.designId) return;
+    stop();
+    history.replaceState(history.state, '', page);
+  });
+}
+
+/** Makes the design that is being read one of this browser's own. */
+export function editCopy({ document, session }: Workspace): void {
+  const { topology, open } = document.getState();
+  const { leave, set } = session.getState();
+  leave('simulate');
+  set({ sheet: null });
+  open(newId(), topology);
+}

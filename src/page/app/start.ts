@@ -1,0 +1,150 @@
+import { hasContent } from '../../design/model/has-content.ts';
+import {
+  localizedTexts,
+  message,
+  type Language,
+  type Message,
+} from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { startAutosave, type Autosave, type AutosaveEvents } from '../platform/autosave.ts';
+import {
+  openDesignStorage,
+  requestPersistenceQuietly,
+  type DesignStorage,
+} from '../platform/design-storage.ts';
+import { newId } from '../platform/new-id.ts';
+import { storageFault } from '../platform/storage-fault.ts';
+import type { StoredDesign } from '../platform/stored-design.ts';
+import { tabDesignStorage } from '../platform/text-storage.ts';
+import type { VersionStorage } from '../platform/version-storage.ts';
+import { askBeforeClosing } from './ask-before-closing.ts';
+import { diskAccess } from './disk-access.ts';
+import type { Disk } from './disk.ts';
+import { firstDesign } from './first-design.ts';
+import { followLinks } from './follow-links.ts';
+import { keepHistory } from './keep-history.ts';
+import { keepImported } from './keep-imported.ts';
+import { keepSelection } from './keep-selection.ts';
+import { keepSimulation } from './keep-simulation.ts';
+import { openAsNew } from './open-design.ts';
+import { loadSimulatorOnDemand } from './load-simulator-on-demand.ts';
+import { isNarrow } from '../platform/react/narrow.ts';
+import type { Origin, Workspace } from '../platform/react/workspace.tsx';
+import { createDocumentStore, type DocumentStore } from '../store/document-store.ts';
+import type { PreferencesStore } from '../store/preferences-store.ts';
+import { createSessionStore } from '../store/session-store.ts';
+
+const texts = localizedTexts({
+  followed:
+    'This design was changed in another tab, and the new version is shown here too. You can undo this.',
+  removed: '“{name}” was deleted in another tab. Edit it here to restore it.',
+  parted:
+    '“{name}” was changed in two tabs at the same time. Both versions are saved. The other one is under Menu › Recent designs.',
+  saveFailed:
+    'Your latest edits could not be saved in this browser ({error}). Save to a file (Ctrl/Cmd+S).',
+});
+
+export interface Started {
+  readonly workspace: Workspace;
+  readonly storage: DesignStorage;
+  readonly disk: Disk | null;
+  /** Saves pending edits. Resolves to false if the browser does not store them. */
+  readonly saveNow: () => Promise<boolean>;
+}
+
+/** Opens the first design, creates the stores and starts saving. */
+export async function startWorkspace(
+  preferences: PreferencesStore,
+  versions: VersionStorage,
+  language: () => Language,
+): Promise<Started> {
+  const session = createSessionStore();
+  // On a narrow page, the panel would cover half of the canvas.
+  if (isNarrow()) session.getState().set({ bottomPanel: null });
+  const storage = openDesignStorage(({ name }) =>
+    session.getState().notify('warning', message(texts.parted, { name })),
+  );
+  const { id, topology, stored } = await firstDesign(storage, session, tabDesignStorage.read());
+  const document = createDocumentStore(id, topology);
+  const disk = diskAccess({ document, session, designs: storage, versions, language });
+  const openDesign: Workspace['openDesign'] = (next, origin = {}) => {
+    const { name, handle } = origin;
+    const show = (): void => openAsNew(document, session, newId(), next);
+    if (name !== undefined) void receive(next, { ...origin, name });
+    else if (handle === undefined || disk === null) show();
+    else void disk.open(handle, show);
+  };
+  const receive = async (next: Topology, origin: Origin & { name: Message }): Promise<void> => {
+    const { handle } = origin;
+    // The design that is saved in a file follows it, also if its name was changed there.
+    if (handle !== undefined && (await disk?.knows(handle))) return openDesign(next, { handle });
+    await (await import('./receive-design.ts')).receiveDesign(workspace, storage, next, origin);
+  };
+  const workspace: Workspace = { document, session, preferences, openDesign };
+  rememberInTab(document);
+  const { flush, losesEdits } = autosave(workspace, storage, stored);
+  askBeforeClosing(workspace, losesEdits);
+  const saveNow = async (): Promise<boolean> => {
+    await flush();
+    return session.getState().saveState !== 'failed';
+  };
+  keepHistory(document);
+  keepImported(session, versions);
+  keepSelection(workspace);
+  keepSimulation(workspace);
+  loadSimulatorOnDemand(session);
+  await followLinks(workspace, storage);
+  return { workspace, storage, disk, saveNow };
+}
+
+/**
+ * Remembers the open design of this tab, so that a reload restores it even if other tabs edit
+ * others.
+ */
+function rememberInTab(document: DocumentStore): void {
+  const remember = (): void => tabDesignStorage.write(document.getState().designId);
+  remember();
+  document.subscribe((state, previous) => {
+    if (state.designId !== previous.designId) remember();
+  });
+}
+
+/** @param stored whether the storage could be read. If not, the user was already told. */
+function autosave(
+  { document, session }: Workspace,
+  storage: DesignStorage,
+  stored: boolean,
+): Autosave {
+  let asked = false;
+  let complained = !stored;
+  if (!stored) session.getState().set({ saveState: 'failed' });
+  let followed = false;
+  const onState: AutosaveEvents['onState'] = (saveState, error) => {
+    session.getState().set({ saveState });
+    if (saveState === 'saved') complained = false;
+    // Browsers agree more often once there is something to protect.
+    if (saveState === 'saved' && !asked && hasContent(document.getState().topology)) {
+      asked = true;
+      void requestPersistenceQuietly();
+    }
+    if (saveState === 'failed' && !complained) {
+      complained = true;
+      session.getState().notify('error', message(texts.saveFailed, { error: storageFault(error) }));
+    }
+  };
+  const onFollowed = (): void => {
+    const { set, leave, notify } = session.getState();
+    leave('preview');
+    set({ renaming: null });
+    if (!followed) notify('info', message(texts.followed));
+    followed = true;
+  };
+  const onRemoved = (forGood: boolean): void => {
+    const { name } = document.getState().topology.metadata;
+    session.getState().notify('warning', message(texts.removed, { name }));
+    if (forGood) session.getState().set({ saveState: 'failed' });
+  };
+  const onParted = ({ id }: StoredDesign): void =>
+    session.getState().set({ conflictOriginal: id, dialog: { id: 'parted' } });
+  return startAutosave(document, storage, { onState, onFollowed, onRemoved, onParted });
+}

@@ -1,0 +1,59 @@
+import { severities, type Severity } from '../../verdict/diagnostics/diagnostic.ts';
+import { addressIn } from '../../design/graph/api-entrance.ts';
+import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { ElementKind } from '../../design/model/kind-names.ts';
+import type { DrawnDesign } from '../../picture/drawn/draw-picture.ts';
+
+export type Severities = ReadonlyMap<string, Severity>;
+
+type Area = NonNullable<ReturnType<DrawnDesign['areas']['get']>>;
+
+/** An element in the list for screen readers. */
+export interface ListedElement {
+  readonly id: string;
+  readonly kind: ElementKind;
+  readonly name: string;
+  /** Null if this kind has no address. */
+  readonly address: string | null;
+}
+
+export function listedElements(index: TopologyIndex): readonly ListedElement[] {
+  const { failureDomains, hosts, components, endpoints, cluster } = index.topology;
+  return [
+    ...failureDomains.map(({ id, kind, name }) => ({ id, kind, name, address: null })),
+    ...hosts.map((host) => ({
+      id: host.id,
+      kind: 'host' as const,
+      name: host.name,
+      address: nodeAddress(host) ?? '',
+    })),
+    ...components.map(({ id, kind, name }) => ({ id, kind, name, address: null })),
+    ...endpoints.map((endpoint) => ({
+      id: endpoint.id,
+      kind: endpoint.kind,
+      name: endpoint.name,
+      address: addressIn(endpoint) ?? cluster.endpoint,
+    })),
+  ];
+}
+
+export interface Badge {
+  readonly area: Area;
+  readonly severity: Severity;
+}
+
+/** One badge for each shape that has problems. It shows the worst one. */
+export function badgesOf(areas: DrawnDesign['areas'], severityOf: Severities): readonly Badge[] {
+  const badges = new Map<string, Badge>();
+  for (const [id, severity] of severityOf) {
+    const area = areas.get(id);
+    if (area === undefined) continue;
+    // A host with one component has the same shape as the component.
+    const key = `${area.x} ${area.y}`;
+    const known = badges.get(key)?.severity;
+    if (known === undefined || severities.indexOf(severity) < severities.indexOf(known)) {
+      badges.set(key, { area, severity });
+    }
+  }
+  return [...badges.values()];
+}

@@ -1,0 +1,62 @@
+import { message, type Message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { readOwnText } from '../../design/persistence/own-text.ts';
+import { carriedPrefix, unpackWord } from '../../design/persistence/encoded-topology.ts';
+import { wordOfLink } from '../../design/share/word-of-link.ts';
+import { texts } from './texts.ts';
+
+export type Loaded =
+  | { readonly ok: true; readonly topology: Topology }
+  | { readonly ok: false; readonly message: Message };
+
+const maxBytes = 20_000_000;
+
+/** Loads the design for the page: from the fragment of the URL, or from the file at `src`. */
+export async function loadDesign(hash: string, src: string | null): Promise<Loaded> {
+  const word = wordOfLink(hash);
+  if (word !== undefined) return readWord(word);
+  const no = (text: (typeof texts)[keyof typeof texts], data = {}): Loaded => ({
+    ok: false,
+    message: message(text, { src: src ?? '', ...data }),
+  });
+  if (src === null) return no(texts.none);
+  const url = addressOf(src);
+  if (url?.origin !== location.origin) return no(texts.foreign);
+  try {
+    const answer = await fetch(url);
+    if (!answer.ok) return no(texts.missing, { reason: `HTTP ${answer.status}` });
+    const bytes = await answer.arrayBuffer();
+    if (bytes.byteLength > maxBytes) return no(texts.tooLarge);
+    const text = new TextDecoder().decode(bytes);
+    const topology = text.includes('\uFFFD') ? undefined : readOwnText(text);
+    if (topology !== undefined) return { ok: true, topology };
+    const [{ readText }, { readDocument }] = await Promise.all([
+      import('../../design/persistence/read-text.ts'),
+      import('../../design/persistence/read-document.ts'),
+    ]);
+    const content = readText(new Uint8Array(bytes), src);
+    return content.ok ? readDocument(content.text, src) : content;
+  } catch (error) {
+    return no(texts.missing, { reason: error instanceof Error ? error.message : String(error) });
+  }
+}
+
+function addressOf(src: string): URL | undefined {
+  try {
+    return new URL(src, location.href);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Reads the design in a link. The reader that supports all formats and explains errors is loaded
+ * only if our own format does not match.
+ */
+async function readWord(word: string): Promise<Loaded> {
+  const unpacked =
+    word.startsWith(carriedPrefix) && unpackWord(word.slice(carriedPrefix.length), maxBytes);
+  const topology = typeof unpacked === 'object' ? readOwnText(unpacked.text) : undefined;
+  if (topology !== undefined) return { ok: true, topology };
+  return (await import('../../design/share/read-link.ts')).readLink(word);
+}

@@ -1,0 +1,48 @@
+import '../ui/theme.css';
+import { createRoot } from 'react-dom/client';
+import { addTranslations, languageTags } from '../../design/model/message.ts';
+import { loadTranslations } from '../../locales/load-translations.ts';
+import { enforceTrustedTypes } from '../platform/trusted-types.ts';
+import { Embed } from './embed.tsx';
+import { loadDesign, type Loaded } from './load-design.ts';
+import { speechOf } from './texts.ts';
+import { wishesOf } from './embed-options.ts';
+
+enforceTrustedTypes();
+
+const root = document.getElementById('root');
+if (root === null) throw new Error('embed.html has no #root');
+
+const wishes = wishesOf(location.search, navigator.languages);
+const speech = speechOf(wishes.language);
+if (wishes.language === 'zh') {
+  addTranslations('zh', (await import('../../locales/zh.json?for=embed/main.tsx')).default);
+}
+const dark = matchMedia('(prefers-color-scheme: dark)');
+document.documentElement.lang = languageTags[wishes.language];
+
+const shown = createRoot(root);
+let newest = 0;
+let loaded: Loaded | undefined;
+const paint = (): void => {
+  const theme = wishes.theme ?? (dark.matches ? 'dark' : 'light');
+  document.documentElement.dataset['theme'] = theme;
+  if (loaded === undefined) return;
+  // A new key resets view and verdict of the previous design.
+  shown.render(<Embed key={newest} loaded={loaded} theme={theme} speech={speech} />);
+};
+dark.addEventListener('change', paint);
+paint();
+
+const show = async (): Promise<void> => {
+  newest += 1;
+  const turn = newest;
+  const next = await loadDesign(location.hash, wishes.src);
+  // The code that explains a damaged file loads later, and so do its texts.
+  if (!next.ok) await loadTranslations(wishes.language);
+  if (turn !== newest) return;
+  loaded = next;
+  paint();
+};
+addEventListener('hashchange', () => void show());
+await show();

@@ -1,0 +1,169 @@
+/* oxlint-disable jsx-a11y/no-noninteractive-tabindex -- what is moved has to be reachable by keyboard */
+/* oxlint-disable jsx-a11y/no-noninteractive-element-interactions -- zoom and pan, besides the buttons */
+import { Maximize, Minus, Plus } from 'lucide-react';
+import { memo, useMemo, useRef, type KeyboardEvent, type ReactNode } from 'react';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { kindNames } from '../../design/model/kind-names.ts';
+import { pictureColours } from '../../picture/drawn/colours.ts';
+import { drawWithAreas, type DrawnDesign } from '../../picture/drawn/draw-picture.ts';
+import { useMedia } from '../platform/react/media.ts';
+import { svgNode } from '../platform/react/svg-node.ts';
+import { cx } from '../ui/cx.ts';
+import { SeverityIcon } from '../ui/severity-icon.tsx';
+import hidden from '../ui/visually-hidden.module.css';
+import {
+  badgesOf,
+  listedElements,
+  type Badge,
+  type ListedElement,
+  type Severities,
+} from './elements.ts';
+import styles from './embed.module.css';
+import { severityTexts, texts, type Translator } from './texts.ts';
+import { usePan } from './use-pan.ts';
+import { useView } from './use-view.ts';
+
+/** On a phone held upright, the text of a narrow picture is larger. */
+const uprightWidth = 400;
+const zoomStep = 1.2;
+/** Distance that an arrow key moves the drawing, in CSS pixels. */
+const panStep = 60;
+
+export interface PictureProps {
+  readonly index: TopologyIndex;
+  readonly theme: 'light' | 'dark';
+  readonly severities: Severities;
+  readonly speech: Translator;
+}
+
+/**
+ * A read-only picture of the design. Pan by dragging or arrow keys, zoom by keys, buttons, pinch or
+ * wheel.
+ */
+export function Picture({ index, theme, severities, speech }: PictureProps): ReactNode {
+  const { pick, language } = speech;
+  const frame = useRef<HTMLElement>(null);
+  const upright = useMedia('(width < 600px) and (orientation: portrait)');
+  const { picture, areas } = useMemo(
+    () =>
+      drawWithAreas(index, {
+        language,
+        theme,
+        title: false,
+        ...(upright && { width: uprightWidth }),
+      }),
+    [index, language, theme, upright],
+  );
+  const { width, height } = picture.attributes;
+  const { view, move, zoom, showAll } = useView(frame, Number(width), Number(height));
+  const elements = useMemo(() => listedElements(index), [index]);
+  const badges = useMemo(() => badgesOf(areas, severities), [areas, severities]);
+  const dragging = usePan(frame, move, zoom);
+  const press = (event: KeyboardEvent): void => {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const act = {
+      ArrowLeft: () => move(panStep, 0),
+      ArrowRight: () => move(-panStep, 0),
+      ArrowUp: () => move(0, panStep),
+      ArrowDown: () => move(0, -panStep),
+      '+': () => zoom(zoomStep),
+      '=': () => zoom(zoomStep),
+      '-': () => zoom(1 / zoomStep),
+      '0': showAll,
+    }[event.key];
+    if (act === undefined) return;
+    event.preventDefault();
+    act();
+  };
+  const buttons = [
+    { label: pick(texts.zoomIn), Icon: Plus, act: () => zoom(zoomStep) },
+    { label: pick(texts.zoomOut), Icon: Minus, act: () => zoom(1 / zoomStep) },
+    { label: pick(texts.fit), Icon: Maximize, act: showAll },
+  ];
+  return (
+    <main className={styles['stage']}>
+      <section
+        ref={frame}
+        className={cx(styles['frame'], dragging && styles['dragging'])}
+        aria-label={pick(texts.design, { name: index.topology.metadata.name })}
+        aria-describedby="keys"
+        tabIndex={0}
+        style={{ background: pictureColours[theme].ground }}
+        onKeyDown={press}
+      >
+        <div
+          className={styles['world']}
+          style={
+            view === null
+              ? { visibility: 'hidden' }
+              : { transform: `translate(${view.x}px, ${view.y}px) scale(${view.scale})` }
+          }
+        >
+          <Drawing picture={picture} />
+          <Elements elements={elements} areas={areas} severities={severities} speech={speech} />
+          <Badges badges={badges} />
+        </div>
+      </section>
+      <p id="keys" className={hidden['hidden']}>
+        {pick(texts.keys)}
+      </p>
+      <div className={styles['buttons']} role="toolbar" aria-label={pick(texts.view)}>
+        {buttons.map(({ label, Icon, act }) => (
+          <button key={label} type="button" title={label} aria-label={label} onClick={act}>
+            <Icon size={15} aria-hidden />
+          </button>
+        ))}
+      </div>
+    </main>
+  );
+}
+
+/** Hidden from screen readers, which read the list of elements. */
+const Drawing = memo(function Drawing({ picture }: Pick<DrawnDesign, 'picture'>): ReactNode {
+  return <div aria-hidden>{svgNode(picture)}</div>;
+});
+
+interface ElementsProps {
+  readonly elements: readonly ListedElement[];
+  readonly areas: DrawnDesign['areas'];
+  readonly severities: Severities;
+  readonly speech: Translator;
+}
+
+/** The list for screen readers. Each element is where the picture shows it. */
+const Elements = memo(function Elements(props: ElementsProps): ReactNode {
+  const { elements, areas, severities, speech } = props;
+  const { pick } = speech;
+  return (
+    <ul className={styles['elements']} aria-label={pick(texts.elements)}>
+      {elements.map(({ id, kind, name, address }) => {
+        const area = areas.get(id);
+        const severity = severities.get(id);
+        const words = [
+          pick(kindNames[kind]),
+          name,
+          address === '' ? pick(texts.noAddress) : address,
+          severity && pick(severityTexts[severity]),
+        ];
+        return (
+          <li
+            key={id}
+            title={pick(kindNames[kind])}
+            className={area === undefined ? hidden['hidden'] : undefined}
+            style={area && { left: area.x, top: area.y, width: area.width, height: area.height }}
+          >
+            <span className={hidden['hidden']}>{words.filter(Boolean).join(' ')}</span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+});
+
+function Badges({ badges }: { readonly badges: readonly Badge[] }): ReactNode {
+  return badges.map(({ area: { x, y, width }, severity }) => (
+    <span key={`${x} ${y}`} className={styles['badge']} style={{ left: x + width, top: y }}>
+      <SeverityIcon severity={severity} size={14} />
+    </span>
+  ));
+}

@@ -1,0 +1,204 @@
+import { AlignStartVertical, FlaskConical, Plus, Spline } from 'lucide-react';
+import { nameOf } from '../../../design/graph/name-of.ts';
+import { soleComponent } from '../../../design/layout/layout-topology.ts';
+import type { Position } from '../../../design/layout/rect.ts';
+import { useAction, type ActionId, type ActionView } from '../../platform/react/actions.tsx';
+import { useEdit } from '../../platform/react/edit.ts';
+import { useWorkspace } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { failing } from '../../store/simulation.ts';
+import { paletteItems, placeItem } from '../../store/place-item.ts';
+import type { MenuItem } from '../../ui/menu-items.tsx';
+import { dropCommand } from './interaction/drop.ts';
+import type { Scene } from './scene/use-scene.ts';
+import { useAdditions } from './use-additions.ts';
+import { texts } from './texts.ts';
+
+/** More links would make the menu longer than the page. */
+const mostLinks = 20;
+
+/** Where the menu was opened: on an element, or at a point of the canvas. */
+export interface MenuPlace {
+  readonly id: string | undefined;
+  readonly point: Position;
+}
+
+/** The menu items for an element or for the canvas. Empty while the menu is closed. */
+export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly MenuItem[] {
+  const t = useTexts(texts);
+  const { session } = useWorkspace();
+  const edit = useEdit();
+  const { index, layout } = scene;
+  const additions = useAdditions(scene);
+  const rename = useActionItem('rename-selection');
+  const connect = useActionItem('connect-to');
+  const move = useActionItem('move-to');
+  const remove = useActionItem('delete-selection');
+  const frame = useActionItem('zoom-to-selection');
+  const copy = useActionItem('copy-selection');
+  const cut = useActionItem('cut-selection');
+  const paste = useActionItem('paste');
+  const duplicate = useActionItem('duplicate-selection');
+  const lock = useActionItem('toggle-lock');
+  const ungroup = useActionItem('ungroup');
+  const spread = useActionItem('spread-over-zones');
+  const addresses = useActionItem('assign-addresses');
+  const arrange = [
+    useActionItem('align-left'),
+    useActionItem('align-centre'),
+    useActionItem('align-right'),
+    useActionItem('align-top'),
+    useActionItem('align-middle'),
+    useActionItem('align-bottom'),
+    useActionItem('distribute-horizontal'),
+    useActionItem('distribute-vertical'),
+    useActionItem('tidy-layout'),
+    useActionItem('arrange-by-links'),
+  ];
+  const whole = [
+    useActionItem('select-all'),
+    useActionItem('fit-view'),
+    useActionItem('tidy-layout'),
+    useActionItem('arrange-by-links'),
+    useActionItem('place-freely'),
+    useActionItem('undo'),
+    useActionItem('redo'),
+  ];
+
+  if (place === null) return [];
+  const { id, point } = place;
+
+  const submenu = (items: readonly MenuItem[]): MenuItem[] =>
+    items.length === 0
+      ? []
+      : [{ kind: 'submenu', id: 'add', icon: Plus, label: t('menu.add'), items }];
+
+  if (id === undefined) {
+    return [
+      ...submenu(additions(paletteItems, (item) => dropCommand(index, layout, item, {}, point))),
+      paste,
+      { kind: 'separator', id: 'after-add' },
+      ...whole,
+    ];
+  }
+  const link = index.topology.links.find((each) => each.id === id);
+  const host = index.hosts.has(id) ? id : undefined;
+  const domain = index.domains.has(id) ? id : undefined;
+  const children =
+    host !== undefined
+      ? additions(
+          paletteItems.filter(({ make }) => make === 'component'),
+          (item) => placeItem(item, { host }),
+        )
+      : domain !== undefined
+        ? additions(
+            paletteItems.filter(({ make }) => make !== 'endpoint'),
+            (item) => dropCommand(index, layout, item, { domain }, point),
+          )
+        : [];
+  const modes: MenuItem[] =
+    link?.kind !== 'forwards'
+      ? []
+      : [
+          {
+            kind: 'radio-group',
+            id: 'mode',
+            value: link.mode,
+            options: (['active', 'standby'] as const).map((mode) => ({
+              id: mode,
+              label: t(`menu.${mode}`),
+            })),
+            onValueChange: (mode) =>
+              edit({ type: 'update-element', collection: 'links', id, patch: { mode } }),
+          },
+          { kind: 'separator', id: 'after-mode' },
+        ];
+  const named = index.elements.has(id) && link === undefined;
+  const canFail = named && !index.clusters.has(id);
+  const whatIf: MenuItem[] = canFail
+    ? [
+        {
+          id: 'what-if',
+          label: t('menu.whatIf', { name: nameOf(index, id) }),
+          icon: FlaskConical,
+          onSelect: () => session.getState().enter({ kind: 'simulate', simulation: failing(id) }),
+        },
+        { kind: 'separator', id: 'after-what-if' },
+      ]
+    : [];
+  const movable = named && !index.endpoints.has(id) && !index.clusters.has(id);
+  // A host with one component is one shape, so its menu has the links of the component.
+  const sole = soleComponent(index, id);
+  const ids = [id, ...(sole === undefined ? [] : [sole.id])];
+  const links = linkItems(scene, ids, (chosen) => session.getState().select([chosen]));
+  return [
+    ...whatIf,
+    ...submenu(children),
+    ...modes,
+    ...(named && domain === undefined ? [connect] : []),
+    ...(links.length === 0
+      ? []
+      : [
+          {
+            kind: 'submenu' as const,
+            id: 'links',
+            icon: Spline,
+            label: t('menu.links'),
+            items: links,
+          },
+        ]),
+    ...(movable ? [move] : []),
+    ...(named ? [rename, cut, copy, duplicate] : []),
+    ...(host !== undefined || domain !== undefined ? [paste] : []),
+    ...(named ? [lock] : []),
+    ...(domain === undefined ? [] : [ungroup]),
+    ...(session.getState().selection.size > 1
+      ? [
+          {
+            kind: 'submenu' as const,
+            id: 'arrange',
+            icon: AlignStartVertical,
+            label: t('menu.arrange'),
+            items: arrange,
+          },
+          spread,
+          addresses,
+        ]
+      : []),
+    frame,
+    { kind: 'separator', id: 'before-delete' },
+    remove,
+  ];
+}
+
+/** Menu items that select the links of a shape. By keyboard, this is the only way to a link. */
+function linkItems(
+  { links }: Scene,
+  ids: readonly string[],
+  onSelect: (link: string) => void,
+): readonly MenuItem[] {
+  return links
+    .filter(
+      ({ selectable, source, target }) =>
+        selectable === true && (ids.includes(source) || ids.includes(target)),
+    )
+    .slice(0, mostLinks)
+    .map((link) => ({
+      id: link.id,
+      label: link.ariaLabel ?? link.id,
+      onSelect: () => onSelect(link.id),
+    }));
+}
+
+function useActionItem(id: ActionId): MenuItem {
+  const action: ActionView = useAction(id);
+  return {
+    id,
+    label: action.label,
+    icon: action.icon,
+    shortcut: action.shortcut,
+    disabled: !action.enabled,
+    destructive: id === 'delete-selection',
+    onSelect: action.run,
+  };
+}

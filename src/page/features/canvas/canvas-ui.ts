@@ -1,0 +1,51 @@
+import { createContext, useContext } from 'react';
+import { useStore } from 'zustand';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Guide } from '../../../design/layout/snap.ts';
+import type { Message } from '../../../design/model/message.ts';
+import type { Hint } from './interaction/hint.ts';
+
+/** State of a drag in progress. Only the canvas uses it. */
+export interface CanvasUi {
+  /** The shape that will contain the dragged one. */
+  readonly target: string | undefined;
+  readonly hint: Hint | undefined;
+  /** Why the drop would be refused. */
+  readonly refusal: Message | undefined;
+  /** Lines that show the alignment of the dragged shape. */
+  readonly guides: readonly Guide[];
+  /** Pointer position relative to the upper left corner of the canvas, in CSS pixels. */
+  readonly pointer: { readonly x: number; readonly y: number };
+  /** The shape from which a link is being drawn. */
+  readonly linkFrom: string | undefined;
+}
+
+export type CanvasUiStore = StoreApi<CanvasUi>;
+
+export const noGuides: readonly Guide[] = [];
+const idle = { target: undefined, hint: undefined, refusal: undefined, guides: noGuides };
+
+export function createCanvasUi(): CanvasUiStore {
+  return createStore<CanvasUi>()(() => ({
+    ...idle,
+    pointer: { x: 0, y: 0 },
+    linkFrom: undefined,
+  }));
+}
+
+/** Clears the state of the drag. */
+export function clearDrag(ui: CanvasUiStore): void {
+  ui.setState(idle);
+}
+
+export const CanvasUiContext = createContext<CanvasUiStore | null>(null);
+
+export function useCanvasUiStore(): CanvasUiStore {
+  const ui = useContext(CanvasUiContext);
+  if (ui === null) throw new Error('CanvasUiContext is missing');
+  return ui;
+}
+
+export function useCanvasUi<T>(selector: (state: CanvasUi) => T): T {
+  return useStore(useCanvasUiStore(), selector);
+}

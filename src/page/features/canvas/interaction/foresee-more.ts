@@ -1,0 +1,35 @@
+import { oneMore } from '../../../../verdict/advice/topology-changes/count-layer.ts';
+import { computeVerdict } from '../../../../verdict/analysis/compute-verdict.ts';
+import { verdictHeadline } from '../../../../verdict/analysis/verdict-sentence.ts';
+import { applyCommand } from '../../../../design/commands/apply.ts';
+import type { Command } from '../../../../design/commands/command.ts';
+import { assumptionOf } from '../../../../verdict/diagnostics/unknown/assumption.ts';
+import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
+
+const texts = localizedTexts({
+  'load-balancer': 'With {count|one more load balancer|{count} more load balancers}: {verdict}',
+  'control-plane': 'With {count|one more master|{count} more masters}: {verdict}',
+  etcd: 'With {count|one more etcd member|{count} more etcd members}: {verdict}',
+});
+
+/** The verdict of a larger design would keep the pointer waiting. */
+const mostElements = 500;
+
+/** The edit of the + beside a layer, and the verdict after it. */
+export function foreseeMore(
+  index: TopologyIndex,
+  members: readonly string[],
+): { readonly commands: readonly Command[]; readonly verdict: Message | undefined } | undefined {
+  const kind = index.components.get(members[0] ?? '')?.kind;
+  if (kind === undefined || kind === 'worker' || index.elements.size > mostElements)
+    return undefined;
+  const command = oneMore(index, members);
+  const result = command && applyCommand(index.topology, command);
+  if (command === undefined || result?.ok !== true) return undefined;
+  const after = indexTopology(result.topology);
+  const verdict =
+    assumptionOf(after)?.sentence ?? verdictHeadline(after, computeVerdict(after))?.sentence;
+  const count = after.hosts.size - index.hosts.size;
+  return { commands: [command], verdict: verdict && message(texts[kind], { count, verdict }) };
+}

@@ -1,0 +1,94 @@
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import type { ComponentKind } from '../../../../design/model/topology.ts';
+import type { ElementKind } from '../../../platform/react/kind-icon.tsx';
+import type { PaletteItem } from '../../../store/session-store.ts';
+import type { Moved } from './spot.ts';
+import type { texts } from '../texts.ts';
+import { spotTarget, type Spot } from './spot.ts';
+
+/** Describes what a drop will do: a text key below `hints` and its data. */
+export interface Hint {
+  readonly key: keyof (typeof texts)['hints'];
+  /** Kind of the added or moved element. */
+  readonly kind?: ElementKind;
+  readonly name?: string;
+  readonly place?: string;
+  /** Number of shapes, if there are several. */
+  readonly count?: number;
+  /** A second text key, for the components that will share the host. */
+  readonly beside?: 'stackedMaster' | 'stackedEtcd' | 'sharesMaster' | 'bringsEtcd';
+}
+
+export function hintForItem(index: TopologyIndex, item: PaletteItem, spot: Spot): Hint {
+  const kind: ElementKind = item.make === 'host' ? 'host' : item.kind;
+  const place = nameOf(index, spotTarget(spot));
+  if (item.make !== 'component') {
+    return place === undefined ? { key: 'add', kind } : { key: 'addIn', kind, place };
+  }
+  const beside = {
+    ...(item.kind === 'control-plane' && isStacked(index) && { beside: 'bringsEtcd' as const }),
+    ...(spot.host !== undefined && besideOn(index, item.kind, spot.host)),
+  };
+  if (place === undefined) return { key: 'addWithHost', kind, ...beside };
+  return { key: spot.host === undefined ? 'addWithHostIn' : 'addOn', kind, place, ...beside };
+}
+
+function isStacked({ topology }: TopologyIndex): boolean {
+  return topology.etcdClusters.some(({ placement }) => placement === 'stacked');
+}
+
+/** Undefined if the drop changes only positions. */
+export function hintForMove(index: TopologyIndex, id: string, spot: Spot): Hint | undefined {
+  const name = nameOf(index, id);
+  if (name === undefined) return undefined;
+  const component = index.components.get(id);
+  const place = nameOf(index, spotTarget(spot));
+  if (component !== undefined) {
+    if (spot.host === component.host) return undefined;
+    if (place === undefined) return { key: 'moveToOwnHost', name };
+    return spot.host === undefined
+      ? { key: 'moveToOwnHostIn', name, place }
+      : { key: 'moveOn', name, place, ...besideOn(index, component.kind, spot.host) };
+  }
+  const container = index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent;
+  if (container === spot.domain) return undefined;
+  return place === undefined
+    ? { key: 'moveOut', name, place: nameOf(index, container) ?? '' }
+    : { key: 'moveIn', name, place };
+}
+
+/** Like {@link hintForMove}, for several shapes. */
+export function hintForMoves(index: TopologyIndex, moved: readonly Moved[]): Hint | undefined {
+  const going = moved.flatMap(({ id, spot }) => {
+    const hint = hintForMove(index, id, spot);
+    return hint === undefined ? [] : [{ hint, place: nameOf(index, spotTarget(spot)) }];
+  });
+  const [first] = going;
+  if (first === undefined || going.length === 1) return first?.hint;
+  const count = going.length;
+  return first.place === undefined
+    ? { key: 'moveManyOut', count }
+    : { key: 'moveManyIn', count, place: first.place };
+}
+
+/** Describes a drop with the copy key held. */
+export function hintForCopies(index: TopologyIndex, moved: readonly Moved[]): Hint | undefined {
+  const [first] = moved;
+  if (first === undefined) return undefined;
+  return moved.length > 1
+    ? { key: 'copyMany', count: moved.length }
+    : { key: 'copy', name: nameOf(index, first.id) ?? '' };
+}
+
+function besideOn(index: TopologyIndex, kind: ComponentKind, host: string): Pick<Hint, 'beside'> {
+  const there = new Set(index.componentsOnHost.get(host)?.map((each) => each.kind));
+  if (kind === 'etcd' && there.has('control-plane')) return { beside: 'stackedMaster' };
+  if (kind === 'control-plane' && there.has('etcd')) return { beside: 'stackedEtcd' };
+  if (kind === 'load-balancer' && there.has('control-plane')) return { beside: 'sharesMaster' };
+  return {};
+}
+
+function nameOf(index: TopologyIndex, id: string | undefined): string | undefined {
+  const element = id === undefined ? undefined : index.elements.get(id);
+  return element !== undefined && 'name' in element ? String(element.name) : undefined;
+}

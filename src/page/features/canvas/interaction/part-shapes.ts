@@ -1,0 +1,34 @@
+import { applyCommand } from '../../../../design/commands/apply.ts';
+import type { Command } from '../../../../design/commands/command.ts';
+import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
+import { toRelative } from '../../../../design/layout/hit.ts';
+import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Places } from '../scene/with-dragged.ts';
+
+/**
+ * Positions of the shapes that make room for a dragged one. Only for a new order: if a shape goes to
+ * another location, that one is highlighted instead.
+ */
+export function partedPlaces(
+  index: TopologyIndex,
+  layout: Layout,
+  command: Command | undefined,
+): Places {
+  const places = new Map<string, { x: number; y: number }>();
+  if (command?.type !== 'reorder') return places;
+  const result = applyCommand(index.topology, command);
+  if (!result.ok) return places;
+  const layOut = layout.isColumn === true ? layoutInColumn : layoutTopology;
+  const next = layOut(indexTopology(result.topology));
+  for (const { id, parent, rect } of next.shapes.values()) {
+    const before = layout.shapes.get(id);
+    if (id === command.id || before === undefined) continue;
+    const [was, is] = [
+      toRelative(layout, parent, before.rect),
+      toRelative(next, parent, rect),
+    ] as const;
+    if (was.x !== is.x || was.y !== is.y) places.set(id, is);
+  }
+  return places;
+}

@@ -1,0 +1,154 @@
+import { diffTopologies, type TopologyDiff } from '../../../../design/diff/diff-topologies.ts';
+import { withLinkIdsOf } from '../../../../design/diff/link-ids.ts';
+import { membersOf, unionOf } from '../../../../design/diff/union.ts';
+import {
+  indexTopology,
+  nodeAddress,
+  type TopologyIndex,
+} from '../../../../design/graph/topology-index.ts';
+import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Rect } from '../../../../design/layout/rect.ts';
+import type { Endpoint, Host, Link, Topology } from '../../../../design/model/topology.ts';
+import { membershipId } from '../../../store/membership.ts';
+import type { Mark } from './preview.ts';
+
+/** An element that moved, with the shape that stands for its previous location. */
+export interface ComparedMove {
+  readonly id: string;
+  readonly from: string;
+}
+
+export interface ComparedScene {
+  /** The later state, together with elements that only the earlier one has. */
+  readonly index: TopologyIndex;
+  readonly layout: Layout;
+  readonly marks: ReadonlyMap<string, Mark>;
+  readonly moves: readonly ComparedMove[];
+  /** The earlier address or name of each shape that has another one now. */
+  readonly formerly: ReadonlyMap<string, string>;
+}
+
+/**
+ * Two versions of a design as one picture.
+ * @param traces for the list of changes: a moved host is also drawn where it was, and a link is marked
+ * only if it is a change in that list
+ */
+export function compareScene(given: Topology, after: Topology, traces = false): ComparedScene {
+  const before = withLinkIdsOf(given, after);
+  const whole = diffTopologies(before, after);
+  const diff = traces ? withoutImpliedLinks(whole) : whole;
+  const moved = diff.elements.filter(
+    ({ collection, place }) => traces && collection === 'hosts' && place?.from != null,
+  );
+  const ids = new Set(moved.map(({ id }) => id));
+  const { index, layout } = laidOut(withTraces(unionOf(before, after, diff), before, ids), after);
+  const traced = [...index.hosts.keys(), ...index.components.keys()].filter(isTrace);
+  return {
+    index,
+    layout,
+    marks: new Map([...marksOf(diff), ...traced.map((id) => [id, 'former'] as const)]),
+    moves: diff.elements.flatMap(({ id, place }) => {
+      const from = ids.has(id) ? traceOf(id) : place?.from;
+      return from != null && layout.shapes.has(from) ? [{ id, from }] : [];
+    }),
+    formerly: formerValues(diff),
+  };
+}
+
+/** Links that come or go with an element share their lines with others, which have not changed. */
+function withoutImpliedLinks(diff: TopologyDiff): TopologyDiff {
+  const swapped = new Set(
+    diff.elements.flatMap(({ id, before, after }) => (before && after ? [] : [id])),
+  );
+  const isImplied = (link: Link): boolean => swapped.has(link.from) || swapped.has(link.to);
+  const elements = diff.elements.filter(
+    (each) => each.collection !== 'links' || !isImplied((each.after ?? each.before) as Link),
+  );
+  return { ...diff, elements };
+}
+
+/** No id of a design has a space. */
+const traceOf = (id: string): string => `former ${id}`;
+const isTrace = (id: string): boolean => id.startsWith(traceOf(''));
+
+/** Adds an unconnected copy of each of these hosts, in its earlier location. */
+function withTraces(union: Topology, before: Topology, ids: ReadonlySet<string>): Topology {
+  if (ids.size === 0) return union;
+  const zones = new Set(union.failureDomains.map(({ id }) => id));
+  const hosts = before.hosts.filter(
+    (host) => ids.has(host.id) && zones.has(host.failureDomain ?? ''),
+  );
+  const copied = new Set(hosts.map(({ id }) => id));
+  const places = Object.entries(before.layout).filter(([id]) => copied.has(id));
+  return {
+    ...union,
+    hosts: [...union.hosts, ...hosts.map((host) => ({ ...host, id: traceOf(host.id) }))],
+    components: [
+      ...union.components,
+      ...before.components
+        .filter(({ host }) => copied.has(host))
+        .map((each) => ({ ...each, id: traceOf(each.id), host: traceOf(each.host) })),
+    ],
+    layout: { ...union.layout, ...Object.fromEntries(places.map(([id, at]) => [traceOf(id), at])) },
+  };
+}
+
+function formerValues({ elements }: TopologyDiff): ReadonlyMap<string, string> {
+  const values = new Map<string, string>();
+  for (const { id, collection, before, after } of elements) {
+    if (before === null || after === null) continue;
+    const [was, is] = [before, after].map((element) => [
+      collection === 'hosts' ? nodeAddress(element as Host) : element['address'],
+      element['name'],
+    ]);
+    const value = was?.find((each, at) => each !== is?.[at]);
+    if (typeof value === 'string' && value !== '') values.set(id, value);
+  }
+  return values;
+}
+
+function marksOf({ elements }: TopologyDiff): ReadonlyMap<string, Mark> {
+  const marks = new Map<string, Mark>();
+  for (const { id, change, before, after } of elements) {
+    // If another kind of element now has the same id, mark the new element.
+    if (change !== 'removed' || !marks.has(id)) marks.set(id, change);
+    const [old, now] = [before, after].map((each) => membersOf((each ?? undefined) as Endpoint));
+    for (const member of now ?? []) {
+      if (!old?.includes(member)) marks.set(membershipId(id, member), 'added');
+    }
+    for (const member of old ?? []) {
+      if (!now?.includes(member)) marks.set(membershipId(id, member), 'removed');
+    }
+  }
+  return marks;
+}
+
+/**
+ * Lays out the combined design. Deleted elements move aside if something else is now in their
+ * place.
+ */
+function laidOut(union: Topology, after: Topology): { index: TopologyIndex; layout: Layout } {
+  const index = indexTopology(union);
+  const layout = layoutTopology(index);
+  const there = new Set(
+    [...after.failureDomains, ...after.hosts, ...after.endpoints].map(({ id }) => id),
+  );
+  const shapes = [...layout.shapes.values()].filter(({ kind }) => kind !== 'component');
+  const covered = shapes.filter(
+    ({ id, rect, parent }) =>
+      !there.has(id) &&
+      Object.hasOwn(union.layout, id) &&
+      shapes.some(
+        (other) => other.id !== id && other.parent === parent && overlap(other.rect, rect),
+      ),
+  );
+  if (covered.length === 0) return { index, layout };
+  const kept = { ...union.layout };
+  for (const { id } of covered) delete kept[id];
+  const moved = indexTopology({ ...union, layout: kept });
+  return { index: moved, layout: layoutTopology(moved) };
+}
+
+function overlap(a: Rect, b: Rect): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}

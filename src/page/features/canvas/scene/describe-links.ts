@@ -1,0 +1,33 @@
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import type { Texts } from '../texts.ts';
+
+/** Maximum number of names to read aloud. The rest is a count. */
+const mostNames = 5;
+
+/** Describes the links of a shape: `reached from lb-1, lb-2`. */
+export function describeLinks(index: TopologyIndex, id: string, t: Texts): string[] {
+  const from = index.linksFrom.get(id) ?? [];
+  const to = index.linksTo.get(id) ?? [];
+  const endpoint = index.endpoints.get(id);
+  const ends = {
+    reachedFrom: to.flatMap((link) => (link.kind === 'forwards' ? [link.from] : [])),
+    forwardsTo: from.flatMap((link) => (link.kind === 'forwards' ? [link.to] : [])),
+    storesIn: from.flatMap((link) => (link.kind === 'stores-in' ? [link.to] : [])),
+    usedBy: to.flatMap((link) => (link.kind === 'stores-in' ? [link.from] : [])),
+    heldBy: endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip' ? endpoint.members : [],
+    mayHold: (index.vipsOf.get(id) ?? []).map((vip) => vip.id),
+  };
+  return (Object.keys(ends) as (keyof typeof ends)[]).flatMap((how) => {
+    const ids: readonly string[] = ends[how];
+    return ids.length === 0 ? [] : [t(`aria.${how}`, { names: namesOf(index, ids, t) })];
+  });
+}
+
+function namesOf(index: TopologyIndex, ids: readonly string[], t: Texts): string {
+  const names = ids.slice(0, mostNames).map((id) => {
+    const element = index.elements.get(id);
+    return element !== undefined && 'name' in element ? String(element.name) : id;
+  });
+  const more = ids.length - names.length;
+  return [...names, ...(more > 0 ? [t('aria.more', { count: more })] : [])].join(t('aria.listed'));
+}

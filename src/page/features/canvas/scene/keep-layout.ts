@@ -1,0 +1,55 @@
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { cardWidthOf } from '../../../../design/layout/card-width.ts';
+import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Topology } from '../../../../design/model/topology.ts';
+
+/** Creates a layout function that reuses the last layout if nothing relevant changed. */
+export function createLayouter(
+  layOut: (index: TopologyIndex) => Layout = layoutTopology,
+): (index: TopologyIndex) => Layout {
+  let last: { readonly index: TopologyIndex; readonly layout: Layout } | undefined;
+  return (index) => {
+    const layout =
+      last !== undefined &&
+      hasSameLayout(last.index.topology, index.topology) &&
+      cardWidthOf(last.index) === cardWidthOf(index)
+        ? last.layout
+        : layOut(index);
+    last = { index, layout };
+    return layout;
+  };
+}
+
+/** Whether two designs have the same elements in the same containers. */
+export function hasSameLayout(a: Topology, b: Topology): boolean {
+  return (
+    a.layout === b.layout &&
+    alike(
+      a.failureDomains,
+      b.failureDomains,
+      (one, two) => one.parent === two.parent && one.name === two.name,
+    ) &&
+    alike(a.hosts, b.hosts, (one, two) => one.failureDomain === two.failureDomain) &&
+    alike(
+      a.components,
+      b.components,
+      (one, two) => one.host === two.host && one.kind === two.kind,
+    ) &&
+    alike(a.endpoints, b.endpoints, () => true)
+  );
+}
+
+function alike<T extends { readonly id: string }>(
+  a: readonly T[],
+  b: readonly T[],
+  same: (one: T, two: T) => boolean,
+): boolean {
+  return (
+    a === b ||
+    (a.length === b.length &&
+      a.every((one, at) => {
+        const two = b[at];
+        return one === two || (two !== undefined && one.id === two.id && same(one, two));
+      }))
+  );
+}

@@ -1,0 +1,152 @@
+import { membersUsedBy, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { LinkLane } from '../../../../design/layout/link-path.ts';
+import { canvasLanes } from '../../../../picture/drawn/canvas-lanes.ts';
+import { flowsOf, holdersOf } from '../../../../picture/drawn/flows.ts';
+import { balancersFormOne } from '../../../../picture/drawn/joined-balancers.ts';
+import { scopeOf } from '../../../../picture/drawn/scope.ts';
+import type { Spot } from '../../../../picture/drawn/table.ts';
+import { membershipId } from '../../../store/membership.ts';
+
+/**
+ * Kinds of links:
+ * - `forwards`: requests
+ * - `stores-in`: API server to etcd
+ * - `member`: between the members of an etcd cluster
+ * - `peer`: between load balancers that all reach all masters
+ * - `vrrp`, `kube-vip`: an endpoint and the members that can hold its address
+ * - `move`: a VIP that moves to another holder
+ */
+export type LinkKind = 'forwards' | 'stores-in' | 'member' | 'peer' | 'vrrp' | 'kube-vip';
+
+/** A line between two shapes. A link to a cluster has a line to each member. */
+export interface Line {
+  readonly id: string;
+  /** The link or membership that is selected with the line. */
+  readonly element: string;
+  readonly kind: LinkKind;
+  readonly from: string;
+  readonly to: string;
+  readonly standby: boolean;
+  /** Not stored as a link in the design, so it cannot be selected or deleted. */
+  readonly derived: boolean;
+  /**
+   * Drawn only while one of its ends is selected, because it is inside a card, or because another
+   * line says the same.
+   */
+  readonly quiet?: boolean;
+}
+
+/** All lines of a design, and the lanes of those that run from row to row. */
+export interface DrawnLines {
+  readonly lines: readonly Line[];
+  readonly lanes: ReadonlyMap<string, LinkLane>;
+}
+
+/** Cached, because the selection changes more often than the design. */
+const known = new WeakMap<Layout, { readonly index: TopologyIndex; readonly drawn: DrawnLines }>();
+
+export function drawnLines(index: TopologyIndex, layout: Layout): DrawnLines {
+  const last = known.get(layout);
+  if (last?.index === index) return last.drawn;
+  const { shapes } = layout;
+  const lines = [
+    ...linkLines(index),
+    ...membershipLines(index),
+    ...peerLines(index, layout),
+  ].filter(({ from, to }) => shapes.has(from) && shapes.has(to));
+  const drawn = { lines, lanes: lanesOf(index, layout, lines) };
+  known.set(layout, { index, drawn });
+  return drawn;
+}
+
+function linkLines(index: TopologyIndex): Line[] {
+  const balancers = joinedBalancers(index);
+  return index.topology.links.flatMap((link): Line[] => {
+    const { id, kind, from, to } = link;
+    const standby = kind === 'forwards' && link.mode === 'standby';
+    const base = { element: id, kind, from, standby, derived: false };
+    const host = index.components.get(from)?.host;
+    const isInside = (target: string): boolean =>
+      host !== undefined && index.components.get(target)?.host === host;
+    if (kind === 'forwards' || !index.clusters.has(to)) {
+      return [{ ...base, id, to, quiet: isInside(to) || balancers.includes(from) }];
+    }
+    return membersUsedBy(index, link)
+      .filter((member) => !isInside(member))
+      .map((member) => ({ ...base, id: `${id} ${member}`, to: member }));
+  });
+}
+
+function membershipLines(index: TopologyIndex): Line[] {
+  return index.topology.endpoints.flatMap((endpoint) =>
+    holdersOf(index, endpoint).map(({ id: member }, turn): Line => {
+      const id = membershipId(endpoint.id, member);
+      return {
+        id,
+        element: id,
+        kind: endpoint.kind === 'vip' ? 'vrrp' : 'kube-vip',
+        from: endpoint.id,
+        to: member,
+        // One holds the address, and the others take it over.
+        standby: turn > 0,
+        derived: false,
+      };
+    }),
+  );
+}
+
+/** Joins the members of each cluster, and load balancers on masters that all reach all masters. */
+function peerLines(index: TopologyIndex, { shapes }: Layout): Line[] {
+  const groups = [
+    ...index.topology.etcdClusters.map(({ id, members }) => ({
+      id,
+      kind: 'member' as const,
+      peers: members.map(({ component }) => component),
+    })),
+    { id: 'balancers', kind: 'peer' as const, peers: joinedBalancers(index) },
+  ];
+  return groups.flatMap(({ id, kind, peers }) => {
+    const ordered = peers
+      .flatMap((peer) => shapes.get(peer) ?? [])
+      .toSorted((a, b) => a.rect.y - b.rect.y || a.rect.x - b.rect.x);
+    return ordered.slice(1).flatMap(({ id: to, rect }, at): Line[] => {
+      const from = ordered[at];
+      // Only neighbours in a row are joined.
+      if (from === undefined || Math.abs(from.rect.y - rect.y) >= rect.height) return [];
+      const line = `cluster:${id}:${to}`;
+      return [{ id: line, element: line, kind, from: from.id, to, standby: false, derived: true }];
+    });
+  });
+}
+
+function joinedBalancers(index: TopologyIndex): readonly string[] {
+  const hosts = new Set(index.controlPlanes.map(({ host }) => host));
+  const balancers = index.loadBalancers.filter(({ host }) => hosts.has(host));
+  if (balancers.length < 2) return [];
+  const scope = scopeOf(index, {});
+  const rows = index.topology.hosts.filter(({ id }) => hosts.has(id));
+  const areJoined = balancersFormOne(index, scope, flowsOf(index, scope), rows);
+  return areJoined ? balancers.map(({ id }) => id) : [];
+}
+
+/** The lanes of the links that run from row to row. */
+function lanesOf(
+  index: TopologyIndex,
+  layout: Layout,
+  lines: readonly Line[],
+): ReadonlyMap<string, LinkLane> {
+  const cardOf = (id: string): Spot | undefined => {
+    const card = index.components.get(id)?.host ?? id;
+    const rect = layout.shapes.get(card)?.rect;
+    return rect && { id: card, box: rect };
+  };
+  return canvasLanes(
+    lines.flatMap(({ id, kind, from, to, standby }) => {
+      const [source, target] = [cardOf(from), cardOf(to)];
+      if (kind === 'member' || kind === 'peer') return [];
+      if (source === undefined || target === undefined || source.id === target.id) return [];
+      return [{ id, source, target, standby, kind: kind === 'stores-in' ? 'etcd' : 'request' }];
+    }),
+  );
+}

@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import { indexTopology } from '../../../../design/graph/topology-index.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import { templateById } from '../../../../design/model/templates/registry.ts';
+import type { Topology } from '../../../../design/model/topology.ts';
+import { membershipId } from '../../../store/membership.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { elementOfLine, projectLinks, type CanvasLink } from './links.ts';
+
+function linksOf(document: Topology, ...selected: string[]): CanvasLink[] {
+  const index = indexTopology(document);
+  const layout = layoutTopology(index);
+  return projectLinks({
+    index,
+    layout,
+    selection: new Set(selected),
+    marks: new Map(),
+    played: undefined,
+    describe: (from, to) => `${from} ${to}`,
+  });
+}
+
+const kinds = (links: readonly CanvasLink[]): Record<string, number> => {
+  const counts: Record<string, number> = {};
+  for (const { data } of links) {
+    if (data !== undefined) counts[data.kind] = (counts[data.kind] ?? 0) + 1;
+  }
+  return counts;
+};
+
+describe('projectLinks', () => {
+  it('draws forwarding links and VIP members, but no link inside a host', () => {
+    const links = linksOf(
+      topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build(),
+    );
+    expect(kinds(links)).toEqual({ forwards: 6, vrrp: 2, member: 2 });
+    expect(links.find(({ id }) => id === membershipId('vip', 'lb1'))).toMatchObject({
+      source: 'vip',
+      target: 'lb1',
+      selectable: true,
+    });
+  });
+
+  it('connects masters to each member of an external cluster, and these to each other', () => {
+    const links = linksOf(topology().controlPlanes(2).externalEtcd(3).build(), 'm1-etcd');
+    expect(kinds(links)).toEqual({ 'stores-in': 6, member: 2 });
+    const selected = links.filter((link) => link.selected === true);
+    expect(selected.map(({ source, target }) => `${source} ${target}`)).toEqual([
+      'm1 e1',
+      'm1 e2',
+      'm1 e3',
+    ]);
+    expect(new Set(selected.map(({ id }) => elementOfLine(id)))).toEqual(new Set(['m1-etcd']));
+  });
+
+  it('draws links from row to row on one line', () => {
+    const links = linksOf(topology().controlPlanes(3).loadBalancers(2).build());
+    const heights = links.map(({ data }) => data?.lane?.y);
+    expect(new Set(heights).size).toBe(1);
+    expect(heights[0]).toBeGreaterThan(0);
+  });
+
+  it('joins load balancers on masters, and draws their links only for a selected one', () => {
+    const document = templateById('lb-on-masters')!.build();
+    expect(kinds(linksOf(document))).toEqual({ vrrp: 3, member: 2, peer: 2 });
+    const [balancer] = document.components.filter(({ kind }) => kind === 'load-balancer');
+    expect(kinds(linksOf(document, balancer!.id))['forwards']).toBe(3);
+  });
+
+  it('emphasises the links of the selected component or host', () => {
+    const document = topology().controlPlanes(2).loadBalancers(1).build();
+    const active = (selected: string): string[] =>
+      linksOf(document, selected)
+        .filter(({ data }) => data?.active)
+        .map(({ id }) => id);
+    expect(active('m1')).toEqual(['lb1-m1']);
+    expect(active('host-m2')).toEqual(['lb1-m2']);
+    expect(active('lb1-m2')).toEqual(['lb1-m2']);
+  });
+
+  it('returns the row of an end in its host', () => {
+    const [link] = linksOf(topology().stacked(1).loadBalancers(1).build());
+    expect(link?.data?.target).toEqual({ host: 'host-m1', first: true, last: false });
+  });
+});

@@ -1,0 +1,116 @@
+import type { Edge } from '@xyflow/react';
+import type {
+  PlayedLink,
+  PlayedScene,
+} from '../../../../verdict/analysis/scenario/played-scene.ts';
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { componentRows, type Layout } from '../../../../design/layout/layout-topology.ts';
+import type { LinkLane } from '../../../../design/layout/link-path.ts';
+import { depthOf } from './depth-of.ts';
+import { drawnLines, type LinkKind } from './lines.ts';
+import type { Mark } from './preview.ts';
+
+export type LinkData = {
+  kind: LinkKind;
+  /** The link or membership that is selected with this line. */
+  element: string;
+  /** Undefined if the link needs its own curve. */
+  lane: LinkLane | undefined;
+  standby: boolean;
+  mark: Mark | undefined;
+  played: PlayedLink | undefined;
+  /** Whether an end is selected or highlighted, which emphasises the link. */
+  active: boolean;
+  /** Whether there are so many links of this kind that they would hide each other. */
+  dense: boolean;
+  /** Hosts that contain the ends, and whether an end is the first or last row there. */
+  source: LinkEnd;
+  target: LinkEnd;
+};
+
+/** The link or membership that a line on the canvas belongs to. */
+export function elementOfLine(id: string): string {
+  return id.split(' ', 1)[0] ?? id;
+}
+
+export type LinkEnd = { host: string | undefined; first: boolean; last: boolean };
+
+export type CanvasLink = Edge<LinkData, 'link'>;
+
+/** With this many links of one kind, they are drawn faintly until an end is selected. */
+const denseFrom = 13;
+
+/** Screen readers would meet all links before the first shape, whose description names its own. */
+const unread = { 'aria-hidden': true } as const;
+
+export interface LinkInput {
+  readonly index: TopologyIndex;
+  readonly layout: Layout;
+  readonly selection: ReadonlySet<string>;
+  readonly marks: ReadonlyMap<string, Mark>;
+  readonly played: PlayedScene | undefined;
+  /** Returns the accessible name of a link. */
+  readonly describe: (from: string, to: string) => string;
+}
+
+export function projectLinks(input: LinkInput): CanvasLink[] {
+  const { lines, lanes } = drawnLines(input.index, input.layout);
+  const counts = new Map<LinkKind, number>();
+  for (const { id, kind } of lines) {
+    if (!lanes.has(id)) counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  }
+  return lines.flatMap((line): CanvasLink[] => {
+    const { element } = line;
+    const selected = input.selection.has(element);
+    const active =
+      selected ||
+      [line.from, line.to].some(
+        (end) =>
+          input.selection.has(end) ||
+          input.selection.has(input.layout.shapes.get(end)?.parent ?? ''),
+      );
+    const played = input.played?.link({ ...line, id: element, process: processOf(line.kind) });
+    const mark = input.marks.get(element);
+    if (line.quiet === true && !active && mark === undefined && played === undefined) return [];
+    return [
+      {
+        id: line.id,
+        type: 'link',
+        source: line.from,
+        target: line.to,
+        selected,
+        selectable: !line.derived,
+        focusable: false,
+        ariaLabel: input.describe(line.from, line.to),
+        domAttributes: unread,
+        zIndex: active ? depthOf.activeLink : depthOf.link,
+        data: {
+          kind: line.kind,
+          element,
+          lane: lanes.get(line.id),
+          standby: line.standby,
+          mark,
+          played,
+          active,
+          dense: !lanes.has(line.id) && (counts.get(line.kind) ?? 0) >= denseFrom,
+          source: endOf(input, line.from),
+          target: endOf(input, line.to),
+        },
+      },
+    ];
+  });
+}
+
+/** The process on the member that holds the address of an endpoint. */
+function processOf(kind: LinkKind): 'keepalived' | 'kube-vip' | undefined {
+  return kind === 'vrrp' ? 'keepalived' : kind === 'kube-vip' ? 'kube-vip' : undefined;
+}
+
+function endOf({ index, layout }: LinkInput, id: string): LinkEnd {
+  const host = index.components.get(id)?.host;
+  if (host === undefined || !layout.shapes.has(host)) {
+    return { host: undefined, first: true, last: true };
+  }
+  const rows = componentRows(index, host);
+  return { host, first: rows[0]?.id === id, last: rows.at(-1)?.id === id };
+}

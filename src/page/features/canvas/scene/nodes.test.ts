@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest';
+import { indexTopology } from '../../../../design/graph/topology-index.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import type { Topology } from '../../../../design/model/topology.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { layerLabels } from '../../../../picture/drawn/layer-labels.ts';
+import { keepSame } from './keep-same.ts';
+import {
+  createNodeMaker,
+  projectNodes,
+  type CanvasNode,
+  type MakeNode,
+  type NodeInput,
+} from './nodes.ts';
+import { withDragged } from './with-dragged.ts';
+import { dimmed } from './with-focus.ts';
+
+function project(
+  document: Topology,
+  patch: Partial<NodeInput> = {},
+  make?: MakeNode,
+): CanvasNode[] {
+  const index = indexTopology(document);
+  const layout = layoutTopology(index);
+  const input: NodeInput = {
+    index,
+    layout,
+    language: 'en',
+    labels: layerLabels(index, layout, 'en', []),
+    selection: new Set(),
+    severities: new Map(),
+    findings: new Map(),
+    marks: new Map(),
+    played: undefined,
+    ...patch,
+  };
+  return projectNodes(input, make);
+}
+
+const document = topology()
+  .domain('region', 'north')
+  .zones(2, 'north')
+  .stacked(2)
+  .loadBalancers(1)
+  .vip('10.0.0.100')
+  .build();
+
+describe('projectNodes', () => {
+  it('lists every parent before its children', () => {
+    const nodes = project(document);
+    const at = new Map(nodes.map(({ id }, position) => [id, position]));
+    const early = nodes.filter(
+      ({ id, parentId }) =>
+        parentId !== undefined && (at.get(parentId) ?? Infinity) > (at.get(id) ?? -1),
+    );
+    expect(early).toEqual([]);
+    expect(nodes.find(({ id }) => id === 'm1')?.parentId).toBe('host-m1');
+    expect(nodes.find(({ id }) => id === 'host-m1')?.parentId).toBe('zone-a');
+  });
+
+  it('contains the nesting level, because all shapes are siblings in the page', () => {
+    const levels = new Map(
+      project(document).map(({ id, domAttributes }) => [id, domAttributes?.['aria-level']]),
+    );
+    const chain = ['north', 'zone-a', 'host-m1', 'm1'].map((id) => levels.get(id));
+    expect(chain).toEqual([1, 2, 3, 4]);
+  });
+
+  it('invites a drop onto an empty host, but not onto one that a preview removes', () => {
+    const spare = topology().host('spare').build();
+    const marks = new Map([['host-spare', 'removed' as const]]);
+    expect(project(spare)[0]?.data).toMatchObject({ empty: true });
+    expect(project(spare, { marks })[0]?.data).toMatchObject({ empty: false });
+  });
+
+  it('positions shapes relative to their parents', () => {
+    const layout = layoutTopology(indexTopology(document));
+    const nodes = new Map(project(document).map((node) => [node.id, node]));
+    for (const { id, rect, parent } of layout.shapes.values()) {
+      const outer = parent === undefined ? { x: 0, y: 0 } : layout.shapes.get(parent)?.rect;
+      expect(nodes.get(id)?.position).toEqual({
+        x: rect.x - (outer?.x ?? 0),
+        y: rect.y - (outer?.y ?? 0),
+      });
+    }
+  });
+
+  it('reuses a node only while it would look the same', () => {
+    const make = createNodeMaker();
+    const plain = topology().workers(1).build();
+    const host = plain.hosts[0]?.id ?? '';
+    const wide = { ...plain, layout: { [host]: { x: 0, y: 0, width: 400 } } };
+    const drawn = project(wide, {}, make);
+    expect(project(wide, {}, make).every((node, at) => node === drawn[at])).toBe(true);
+    // Only the card around the component shrinks. Its links must follow.
+    expect(project(plain, {}, make)).toEqual(project(plain));
+  });
+
+  it('keeps the data of shapes that a longer name only moves', () => {
+    const make = createNodeMaker();
+    const other = (design: Topology) =>
+      project(design, {}, make).find(({ id }) => id === 'host-m2');
+    const before = other(document);
+    const hosts = document.hosts.map((host) =>
+      host.id === 'host-m1' ? { ...host, name: 'a-name-that-needs-a-wider-card' } : host,
+    );
+    const after = other({ ...document, hosts });
+    expect(after?.width).toBeGreaterThan(before?.width ?? Infinity);
+    expect(after?.data).toBe(before?.data);
+  });
+
+  it('dims unrelated shapes in focus mode', () => {
+    const nodes = project(document, { related: new Set(['host-m1']) });
+    expect(nodes.filter((node) => node.className !== dimmed)).toMatchObject([{ id: 'host-m1' }]);
+  });
+
+  it('lets a finger drag only selected shapes', () => {
+    const nodes = project(document, { isTouch: true, selection: new Set(['host-m1']) });
+    expect(nodes.filter((node) => node.draggable !== false)).toMatchObject([{ id: 'host-m1' }]);
+  });
+
+  it('moves dragged shapes to the pointer and above the others', () => {
+    const nodes = project(document);
+    const dragged = withDragged(nodes, new Map([['host-m1', { x: 5, y: 7 }]]));
+    const node = dragged.find(({ id }) => id === 'host-m1');
+    const other = dragged.find(({ id }) => id === 'host-m2');
+    expect(node?.position).toEqual({ x: 5, y: 7 });
+    expect(node?.zIndex ?? 0).toBeGreaterThan(other?.zIndex ?? 0);
+    expect(dragged.filter((each, at) => each !== nodes[at]).map(({ id }) => id)).toEqual([
+      'host-m1',
+      'm1',
+      'e1',
+    ]);
+    expect(withDragged(nodes, new Map())).toBe(nodes);
+  });
+
+  it('draws a cluster in the margin, where it cannot be moved', () => {
+    const nodes = project(topology().controlPlanes(3).externalEtcd(3).build());
+    expect(nodes.find(({ type }) => type === 'cluster')).toMatchObject({
+      id: 'etcd',
+      draggable: false,
+      data: { title: 'etcd', needs: 'needs 2 of 3' },
+    });
+  });
+
+  it('renders only the shapes that an edit changed', () => {
+    const before = project(document);
+    const renamed = structuredClone(document);
+    const host = renamed.hosts.find(({ id }) => id === 'host-m1');
+    if (host !== undefined) host.name = 'other';
+    const after = keepSame(before, project(renamed));
+    expect(after.filter((node, at) => node !== before[at]).map(({ id }) => id)).toEqual([
+      'host-m1',
+      // It had the name of its host, and was drawn with its role.
+      'm1',
+    ]);
+  });
+});

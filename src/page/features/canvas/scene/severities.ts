@@ -1,0 +1,60 @@
+import {
+  severities,
+  type Diagnostic,
+  type Severity,
+} from '../../../../verdict/diagnostics/diagnostic.ts';
+
+/**
+ * The worst severity of each element. A note marks only its main element. Warnings and errors mark
+ * all elements involved, for example both hosts that share an address.
+ */
+export function severitiesByElement(
+  diagnostics: readonly Diagnostic[],
+): ReadonlyMap<string, Severity> {
+  const worst = new Map<string, Severity>();
+  for (const { severity, targets } of diagnostics) {
+    for (const { id } of severity === 'info' ? targets.slice(0, 1) : targets) {
+      const known = worst.get(id);
+      if (known === undefined || severities.indexOf(severity) < severities.indexOf(known)) {
+        worst.set(id, severity);
+      }
+    }
+  }
+  return worst;
+}
+
+/** Number of problems that mention an element. */
+export function findingCounts(diagnostics: readonly Diagnostic[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const { targets } of diagnostics) {
+    for (const id of new Set(targets.map((target) => target.id))) {
+      counts.set(id, (counts.get(id) ?? 0) + 1);
+    }
+  }
+  return counts;
+}
+
+export interface ProblemMarks {
+  readonly severities: ReadonlyMap<string, Severity>;
+  readonly findings: ReadonlyMap<string, number>;
+}
+
+/**
+ * Creates a function that returns its last result while the signs on all shapes stay the same. Each
+ * edit is followed by an assessment, which would otherwise make the canvas look at all shapes again.
+ */
+export function createProblemMarks(): (diagnostics: readonly Diagnostic[]) => ProblemMarks {
+  let last: ProblemMarks = { severities: new Map(), findings: new Map() };
+  return (diagnostics) => {
+    const worst = severitiesByElement(diagnostics);
+    const findings = findingCounts(diagnostics);
+    if (!sameMap(last.severities, worst) || !sameMap(last.findings, findings)) {
+      last = { severities: worst, findings };
+    }
+    return last;
+  };
+}
+
+function sameMap<T>(a: ReadonlyMap<string, T>, b: ReadonlyMap<string, T>): boolean {
+  return a.size === b.size && [...a].every(([key, value]) => b.get(key) === value);
+}

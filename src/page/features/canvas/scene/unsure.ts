@@ -1,0 +1,77 @@
+import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { isPlacedFreely } from '../../../../design/layout/card-width.ts';
+import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
+import type { Component, Host } from '../../../../design/model/topology.ts';
+import { isUnknown } from '../../../../design/model/unknown.ts';
+
+/** The place of something that may exist, but that no file and no person has confirmed. */
+export interface Unsure {
+  readonly fact: 'load-balancers' | 'masters' | 'zones';
+  readonly rect: Rect;
+}
+
+/** Between the hosts and the frame that asks for their zones. */
+const around = 8;
+
+/**
+ * Lays out a design with room for one more host in each layer that may have more.
+ */
+export function layoutWithUnsure<Laid extends { readonly layout: Layout }>(
+  index: TopologyIndex,
+  layoutOf: (index: TopologyIndex) => Laid,
+): Laid & { readonly unsure: readonly Unsure[] } {
+  const { topology, loadBalancers, controlPlanes } = index;
+  if (topology.checks.unknown === undefined || isPlacedFreely(topology)) {
+    return { ...layoutOf(index), unsure: [] };
+  }
+  // With two load balancers, the question is whether they share a VIP.
+  const layers = [
+    ['load-balancers', loadBalancers.length === 1 ? loadBalancers[0] : undefined],
+    ['masters', controlPlanes.at(-1)],
+  ] as const;
+  const others = layers.flatMap(([fact, like]) => {
+    const beside = index.hosts.get(like?.host ?? '');
+    if (like === undefined || beside === undefined || !isUnknown(topology, fact)) return [];
+    const host: Host = { ...beside, id: `unsure ${fact}`, name: '' };
+    // A copy of each component, so that the card is as high as its neighbour.
+    const parts = (index.componentsOnHost.get(beside.id) ?? [])
+      .filter((part) => fact === 'masters' || part === like)
+      .map((part): Component => ({ ...part, id: `${host.id} ${part.id}`, host: host.id }));
+    return [{ fact, host, parts }];
+  });
+  const laid = layoutOf(
+    others.length === 0
+      ? index
+      : indexTopology({
+          ...topology,
+          hosts: [...topology.hosts, ...others.map(({ host }) => host)],
+          components: [...topology.components, ...others.flatMap(({ parts }) => parts)],
+        }),
+  );
+  const { shapes: all, isColumn } = laid.layout;
+  const unsure = others.flatMap(({ fact, host }): Unsure[] => {
+    const rect = all.get(host.id)?.rect;
+    return rect === undefined ? [] : [{ fact, rect }];
+  });
+  const cards = [...all.values()].flatMap(({ kind, rect }) => (kind === 'host' ? [rect] : []));
+  if (
+    isUnknown(topology, 'zones') &&
+    index.domains.size === 0 &&
+    cards.length > 0 &&
+    isColumn !== true
+  ) {
+    const { x, y, width, height } = boundsOf(cards);
+    const rect = {
+      x: x - around,
+      y: y - 2 * around,
+      width: width + 2 * around,
+      height: height + 3 * around,
+    };
+    unsure.push({ fact: 'zones', rect });
+  }
+  if (others.length === 0) return { ...laid, unsure };
+  const shapes = new Map(all);
+  for (const { host, parts } of others) for (const { id } of [host, ...parts]) shapes.delete(id);
+  return { ...laid, layout: { ...laid.layout, shapes }, unsure };
+}

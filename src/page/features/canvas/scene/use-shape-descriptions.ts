@@ -1,0 +1,55 @@
+import { useMemo } from 'react';
+import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-scene.ts';
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { soleComponent } from '../../../../design/layout/layout-topology.ts';
+import { useText } from '../../../platform/react/workspace.tsx';
+import { describePlayed, describeShape, type Found } from './describe.ts';
+import type { Mark } from './preview.ts';
+import type { Texts } from '../texts.ts';
+
+/** Returns the accessible name of a shape. */
+export type Say = (id: string) => string;
+
+interface Told {
+  readonly index: TopologyIndex;
+  /** The previewed design, for elements that it still contains. */
+  readonly preview: TopologyIndex | undefined;
+  readonly found: Found;
+  readonly played: ReadonlyMap<string, PlayedShape> | undefined;
+  /** Changes of shapes between two compared states. Undefined without a comparison. */
+  readonly compared: ReadonlyMap<string, Mark> | undefined;
+}
+
+/** Describes shapes on request: when zoomed out, few descriptions are needed. */
+export function useShapeDescriptions(
+  t: Texts,
+  { index, preview, found, played, compared }: Told,
+): Say {
+  const { pick, say } = useText();
+  return useMemo(
+    () =>
+      saidOnce((id) => {
+        const only = index.hosts.has(id) ? soleComponent(index, id)?.id : undefined;
+        const mark = compared?.get(id) ?? compared?.get(only ?? '');
+        const [own, part] = [played?.get(id), played?.get(only ?? '')];
+        const shape = own === undefined ? part : { ...part, ...own };
+        return [
+          describeShape(preview?.elements.has(id) === true ? preview : index, found, id, t, pick),
+          mark === undefined ? '' : t(`compared.${mark}`),
+          shape === undefined ? '' : describePlayed(shape, t, say),
+        ]
+          .filter((part) => part !== '')
+          .join(t('aria.separator'));
+      }),
+    [index, preview, found, played, compared, t, say, pick],
+  );
+}
+
+function saidOnce(say: Say): Say {
+  const told = new Map<string, string>();
+  return (id) => {
+    const known = told.get(id) ?? say(id);
+    told.set(id, known);
+    return known;
+  };
+}

@@ -1,0 +1,209 @@
+import { useStoreApi, type OnNodeDrag, type Transform } from '@xyflow/react';
+import { useCallback, useEffect, useRef, useState } from 'react';
+import { applyCommand } from '../../../design/commands/apply.ts';
+import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
+import type { Position } from '../../../design/layout/rect.ts';
+import { useEdit } from '../../platform/react/edit.ts';
+import { useWorkspace } from '../../platform/react/workspace.tsx';
+import { viewOf } from './canvas-view.ts';
+import { clearDrag, noGuides, type CanvasUiStore } from './canvas-ui.ts';
+import { createCarrier, type Carrier } from './interaction/carrier.ts';
+import { copyCommand } from './interaction/copy.ts';
+import { movedShapes } from './interaction/dragged.ts';
+import { hintForCopies, hintForMoves } from './interaction/hint.ts';
+import { moveCommand } from './interaction/move.ts';
+import { partedPlaces } from './interaction/part-shapes.ts';
+import { createSnapper, type Snapper } from './interaction/snapper.ts';
+import { spotForShape, spotTarget, type Moved } from './interaction/spot.ts';
+import { farZoom, manyShapes } from './overview/use-large-canvas.ts';
+import type { CanvasNode } from './scene/nodes.ts';
+import type { Scene } from './scene/use-scene.ts';
+import type { Parted, Places } from './scene/with-dragged.ts';
+
+const still: Places = new Map();
+
+/** The last positions that React drew, and what moves the shapes from there. */
+interface Lifted {
+  /** Position of the held shape. */
+  readonly from: Position;
+  readonly transform: Transform;
+  carrier: Carrier | 'react' | undefined;
+}
+
+function putBack(lifted: Lifted | undefined): void {
+  if (lifted?.carrier !== 'react') lifted?.carrier?.putDown();
+}
+
+export interface ShapeDrag {
+  /** Current positions of the dragged shapes. */
+  readonly dragged: Places;
+  readonly parted: Parted | undefined;
+  readonly onDragStart: OnNodeDrag<CanvasNode>;
+  readonly onDrag: OnNodeDrag<CanvasNode>;
+  readonly onDrop: OnNodeDrag<CanvasNode>;
+}
+
+/**
+ * Handles dragging of shapes. In a table, the others make room. Shapes that are placed by hand snap
+ * to others, unless Ctrl or Cmd is held. Escape cancels. Alt leaves the originals and drops copies.
+ */
+export function useShapeDrag(
+  scene: Scene,
+  ui: CanvasUiStore,
+  toCanvas: (event: { clientX: number; clientY: number }) => Position,
+): ShapeDrag {
+  // The positions stay in this state during the drag. The design changes only once, at the end.
+  const [dragged, setDragged] = useState<Places>(still);
+  const [parted, setParted] = useState<Parted | undefined>(undefined);
+  const order = useRef('');
+  const flow = useStoreApi();
+  const edit = useEdit();
+  const { preferences, session } = useWorkspace();
+  const snapper = useRef<Snapper | undefined>(undefined);
+  const moved = useRef<readonly Moved[]>([]);
+  const shown = useRef<string | undefined>(undefined);
+  const escape = useRef<AbortController | undefined>(undefined);
+  const { index, layout } = scene;
+  const latest = useRef(scene);
+  useEffect(() => {
+    latest.current = scene;
+  });
+  const lifted = useRef<Lifted | undefined>(undefined);
+
+  /** Shows the dragged shapes at their new positions. */
+  const show = useCallback(
+    (held: Position, places: Places): void => {
+      const { domNode, transform } = flow.getState();
+      const { nodes, links } = latest.current;
+      const last = lifted.current;
+      const painted = nodes.length > manyShapes && transform[2] < farZoom;
+      // After the view has moved, React Flow decides again which shapes need an element.
+      if (last !== undefined && last.transform === transform && !painted) {
+        last.carrier ??= createCarrier(domNode, nodes, links, new Set(places.keys()));
+        if (last.carrier !== 'react') {
+          last.carrier.carry({ x: held.x - last.from.x, y: held.y - last.from.y });
+          return;
+        }
+      }
+      putBack(last);
+      const carrier = last?.carrier === 'react' ? last.carrier : undefined;
+      lifted.current = { from: held, transform, carrier };
+      setDragged(places);
+    },
+    [flow],
+  );
+
+  const putDown = useCallback(() => {
+    putBack(lifted.current);
+    lifted.current = undefined;
+    moved.current = [];
+    shown.current = undefined;
+    order.current = '';
+    clearDrag(ui);
+    setDragged(still);
+    setParted(undefined);
+  }, [ui]);
+
+  const onDragStart = useCallback<OnNodeDrag<CanvasNode>>(
+    (_event, node, nodes) => {
+      const given = new AbortController();
+      escape.current = given;
+      const onKeyDown = (event: KeyboardEvent): void => {
+        if (event.key !== 'Escape') return;
+        // Escape cancels only the drag and keeps the selection.
+        event.preventDefault();
+        event.stopPropagation();
+        given.abort();
+        putDown();
+      };
+      addEventListener('keydown', onKeyDown, { capture: true, signal: given.signal });
+      // A component becomes a row in a host, so there is no position to snap to.
+      snapper.current =
+        node.type === 'component'
+          ? undefined
+          : createSnapper(layout, node.id, new Set(nodes.map(({ id }) => id)));
+    },
+    [layout, putDown],
+  );
+
+  const onDrag = useCallback<OnNodeDrag<CanvasNode>>(
+    (event, node, nodes) => {
+      if (escape.current?.signal.aborted === true) return;
+      const pointer = pointOf(event);
+      const at = toCanvas(pointer);
+      const origin = ({ parentId }: CanvasNode): Position =>
+        layout.shapes.get(parentId ?? '')?.rect ?? { x: 0, y: 0 };
+      const corner = { x: origin(node).x + node.position.x, y: origin(node).y + node.position.y };
+      const free =
+        layout.isTable || event.ctrlKey || event.metaKey || !preferences.getState().snapping;
+      const { domain } = spotForShape(index, layout, node.id, at);
+      const snapped = free ? undefined : snapper.current?.(corner, domain, viewOf(flow.getState()));
+      const by = {
+        x: (snapped?.corner.x ?? corner.x) - corner.x,
+        y: (snapped?.corner.y ?? corner.y) - corner.y,
+      };
+      const places = nodes.map(
+        ({ id, position: { x, y } }) => [id, { x: x + by.x, y: y + by.y }] as const,
+      );
+      show({ x: node.position.x + by.x, y: node.position.y + by.y }, new Map(places));
+      const corners = nodes.map((each, n): [string, Position] => {
+        const { x, y } = places[n]?.[1] ?? each.position;
+        return [each.id, { x: origin(each).x + x, y: origin(each).y + y }];
+      });
+      moved.current = movedShapes(index, layout, node.id, new Map(corners), at);
+      if (layout.isTable && latest.current.nodes.length <= manyShapes) {
+        const change = event.altKey ? undefined : moveCommand(index, layout, moved.current);
+        const now = JSON.stringify(change ?? null);
+        if (now !== order.current) {
+          order.current = now;
+          const ids = new Set(nodes.map(({ id }) => id));
+          setParted({ places: partedPlaces(index, layout, change), dragged: ids });
+        }
+      }
+
+      const hint = (event.altKey ? hintForCopies : hintForMoves)(index, moved.current);
+      const target = hint && spotTarget(moved.current.find(({ id }) => id === node.id)?.spot ?? {});
+      ui.setState({ pointer, guides: snapped?.guides ?? noGuides });
+      const key = hint && `${hint.key} ${target}`;
+      if (key === shown.current) return;
+      shown.current = key;
+      const plan = event.altKey ? copyCommand : moveCommand;
+      const command = hint && plan(index, layout, moved.current);
+      const result = command && applyCommand(index.topology, command);
+      ui.setState({ target, hint, refusal: result?.ok === false ? result.reason : undefined });
+    },
+    [toCanvas, index, layout, ui, flow, preferences, show],
+  );
+
+  const onDrop = useCallback<OnNodeDrag<CanvasNode>>(
+    (event) => {
+      escape.current?.abort();
+      const copying = event.altKey;
+      const command = (copying ? copyCommand : moveCommand)(index, layout, moved.current);
+      // The shape glides from the pointer to its place.
+      if (layout.isTable) session.getState().set({ isLayoutAnimated: true });
+      const result = command && edit(command);
+      if (copying && result?.ok === true) {
+        session.getState().select(pastedRoots(index.topology, result.topology));
+      }
+      putDown();
+    },
+    [index, layout, edit, session, putDown],
+  );
+
+  return { dragged, parted, onDragStart, onDrag, onDrop };
+}
+
+function pointOf(event: unknown): { clientX: number; clientY: number; x: number; y: number } {
+  const at = firstTouch(event as MouseEvent | TouchEvent);
+  return { clientX: at.clientX, clientY: at.clientY, x: at.clientX, y: at.clientY };
+}
+
+/**
+ * Checks for the property, because Firefox and Safari have no `TouchEvent` class on devices without
+ * a touch screen.
+ */
+function firstTouch(event: MouseEvent | TouchEvent): MouseEvent | Touch {
+  if (!('touches' in event)) return event;
+  return (event.touches[0] ?? event.changedTouches[0]) as Touch;
+}

@@ -1,0 +1,52 @@
+import { useCallback, type KeyboardEvent } from 'react';
+import { message, type Localized } from '../../../design/model/message.ts';
+import { useAction } from '../../platform/react/actions.tsx';
+import { useWorkspace } from '../../platform/react/workspace.tsx';
+import { simulationIn } from '../../store/mode.ts';
+import { beginSimulation } from '../../store/simulation.ts';
+import { simulateClick } from './interaction/simulate.ts';
+import type { Scene } from './scene/use-scene.ts';
+import { shapeUnder } from './use-canvas-keys.ts';
+
+const noFailure: Localized = {
+  en: 'An address cannot fail. Fail the host or load balancer that holds it.',
+};
+
+export interface Simulating {
+  /** Handles a click on a shape or link: fails or restores it. */
+  readonly press: (id: string) => void;
+  /** Enter, Space and X do the same on a focused shape. */
+  readonly onKeys: (event: KeyboardEvent) => void;
+}
+
+/** Handles clicks and keys on the canvas during a simulation, or starts one. */
+export function useSimulate({ index }: Scene): Simulating {
+  const { session } = useWorkspace();
+  const { run: escape } = useAction('clear-selection');
+  const press = useCallback(
+    (id: string) => {
+      const { enter, simulate, notify } = session.getState();
+      const running = simulationIn(session.getState());
+      const next = simulateClick(index, running ?? beginSimulation(), id);
+      if (next === undefined) notify('info', message(noFailure));
+      else if (running === null) enter({ kind: 'simulate', simulation: next });
+      else simulate(() => next);
+    },
+    [index, session],
+  );
+  const onKeys = useCallback(
+    (event: KeyboardEvent) => {
+      const id = shapeUnder(event.target);
+      if (id === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (!['Enter', ' ', 'x', 'X', 'Escape'].includes(event.key)) return;
+      // React Flow would pan on Space, select on Enter, and deselect on Escape before the page can
+      // decide what Escape closes.
+      event.preventDefault();
+      event.stopPropagation();
+      if (event.key === 'Escape') escape();
+      else if (!event.repeat) press(id);
+    },
+    [press, escape],
+  );
+  return { press, onKeys };
+}

@@ -1,0 +1,58 @@
+import { Panel, useStore } from '@xyflow/react';
+import { memo, type ReactElement } from 'react';
+import type { Rect } from '../../../../design/layout/rect.ts';
+import { useAction, type ActionId } from '../../../platform/react/actions.tsx';
+import { useTexts } from '../../../platform/react/use-texts.ts';
+import { IconButton } from '../../../ui/icon-button.tsx';
+import { Toolbar } from '../../../ui/toolbar.tsx';
+import styles from '../canvas.module.css';
+import { texts } from '../texts.ts';
+
+/**
+ * The zoom, in the lower left corner of the canvas.
+ * @param column a design that fills the width. The controls would cover it, so they appear only when
+ *   it has left its place.
+ */
+export const CanvasControls = memo(function CanvasControls({
+  column,
+}: {
+  column: Rect | undefined;
+}): ReactElement | null {
+  const t = useTexts(texts);
+  const zoom = useStore((state) => Math.round(state.transform[2] * 100));
+  const isInPlace = useStore(({ width, height, transform: [x, y, scale] }) => {
+    if (column === undefined) return false;
+    const [left, top] = [column.x * scale + x, column.y * scale + y];
+    const fills = left >= 0 && left + column.width * scale <= width && scale > 0.8;
+    return fills && top < height && top + column.height * scale > 0;
+  });
+  return isInPlace ? null : (
+    <Panel position="bottom-left" className={styles['controls'] ?? ''}>
+      <Toolbar label={t('controls')}>
+        <ActionButton id="zoom-out" />
+        <span className={styles['zoom']} title={t('zoom', { percent: zoom })}>
+          {zoom}%
+        </span>
+        <ActionButton id="zoom-in" />
+        <ActionButton id="fit-view" />
+      </Toolbar>
+    </Panel>
+  );
+});
+
+function ActionButton({ id }: { id: ActionId }): ReactElement | null {
+  const action = useAction(id);
+  if (action.icon === undefined) return null;
+  return (
+    <IconButton
+      icon={action.icon}
+      label={action.label}
+      shortcut={action.shortcut}
+      pressed={action.checked}
+      disabled={!action.enabled}
+      size="s"
+      tooltipSide="top"
+      onClick={action.run}
+    />
+  );
+}

@@ -1,0 +1,76 @@
+import { ViewportPortal } from '@xyflow/react';
+import { memo, type ReactElement } from 'react';
+import type { LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
+import { useTexts } from '../../../platform/react/use-texts.ts';
+import { useWorkspace } from '../../../platform/react/workspace.tsx';
+import { cx } from '../../../ui/cx.ts';
+import { texts } from '../texts.ts';
+import styles from './canvas-margin.module.css';
+
+/** An endpoint further away has no arrow. */
+const mostArrow = 240;
+
+function Arrow({ from, to }: { from: number; to: number }): ReactElement {
+  const end = to - 2;
+  return (
+    <svg className={styles['arrow']} width={to} height={8}>
+      <path d={`M${from} 4H${end - 6}`} />
+      <path d={`M${end} 4l-7 -4v8z`} />
+    </svg>
+  );
+}
+
+/** The name of a layer, and how many of it the API needs. */
+export function LayerWords({ title, needs }: { title: string; needs: string }): ReactElement {
+  return (
+    <span className={styles['words']}>
+      <b title={title}>{title}</b>
+      {needs !== '' && <span>{needs}</span>}
+    </span>
+  );
+}
+
+/**
+ * The names of the rows, left of the design. Each selects its row, so that the inspector can change
+ * it. Clusters and regions are shapes and draw their own.
+ */
+export const CanvasMargin = memo(function CanvasMargin({
+  labels,
+  readOnly,
+}: {
+  labels: readonly LayerLabel[];
+  readOnly: boolean;
+}): ReactElement {
+  const t = useTexts(texts);
+  const { session } = useWorkspace();
+  const select = (ids: readonly string[]): void => {
+    session.getState().select(ids);
+    session.getState().set({ inspecting: true });
+  };
+  return (
+    <ViewportPortal>
+      {labels.map(({ key, name, needs, element, members, arrow, rect }) =>
+        element === undefined ? (
+          <button
+            key={key}
+            type="button"
+            className={cx(styles['label'], 'nopan')}
+            style={{
+              transform: `translate(${rect.x}px, ${rect.y}px)`,
+              width: rect.width,
+              height: rect.height,
+            }}
+            title={t('changeLayer')}
+            disabled={readOnly}
+            onClick={() => select(members)}
+          >
+            <LayerWords title={name} needs={needs} />
+            {arrow !== undefined && arrow - rect.x < mostArrow && (
+              <Arrow from={100} to={arrow - rect.x} />
+            )}
+          </button>
+        ) : null,
+      )}
+    </ViewportPortal>
+  );
+});

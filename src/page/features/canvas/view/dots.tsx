@@ -1,0 +1,41 @@
+import { useStoreApi, type ReactFlowState } from '@xyflow/react';
+import { useLayoutEffect, useRef, type CSSProperties, type ReactElement } from 'react';
+import { gridStep } from '../../../../design/layout/metrics.ts';
+import styles from './dots.module.css';
+
+/** Canvas units between dots: every third snap position. */
+const gap = 3 * gridStep;
+/** For the first rendering, before the view is known. */
+const atFirst = { '--step': `${gap}px` } as CSSProperties;
+/** Minimum distance in pixels. Closer dots would look like a grey surface. */
+const closest = 5;
+
+/**
+ * The dotted background of the canvas. It moves as a painted layer. React Flow's own background is
+ * repainted on each movement, which takes as long as the rest of the frame.
+ */
+export function Dots(): ReactElement {
+  const flow = useStoreApi();
+  const ground = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    let shown = 0;
+    const follow = ({ transform: [x, y, zoom] }: ReactFlowState): void => {
+      const { style } = ground.current ?? {};
+      if (style === undefined) return;
+      const step = gap * zoom;
+      if (zoom !== shown) {
+        shown = zoom;
+        style.setProperty('--step', `${step}px`);
+        style.visibility = step < closest ? 'hidden' : 'visible';
+      }
+      style.transform = `translate(${x % step}px, ${y % step}px)`;
+    };
+    follow(flow.getState());
+    return flow.subscribe(follow);
+  }, [flow]);
+  return (
+    <div className={styles['frame']} aria-hidden>
+      <div ref={ground} className={styles['dots']} style={atFirst} />
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+import { CircleAlert, Scissors, TriangleAlert } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { describeCut, describeFate } from '../scene/describe.ts';
+import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-scene.ts';
+import { useTexts } from '../../../platform/react/use-texts.ts';
+import styles from './played.module.css';
+import { texts } from '../texts.ts';
+
+const fateIcons = {
+  unusable: TriangleAlert,
+  impaired: CircleAlert,
+};
+
+/** Warns of a shape that runs, but not as it should. What has failed is struck out. */
+export function PlayedMark(props: {
+  played: PlayedShape;
+  fate: NonNullable<PlayedShape['fate']>;
+}): ReactElement | null {
+  const t = useTexts(texts);
+  const { fate } = props;
+  if (fate === 'failed' || fate === 'dead') return null;
+  const Icon = fateIcons[fate];
+  return (
+    <span className={styles['mark']} title={describeFate(props.played, t)}>
+      <Icon size={15} aria-hidden />
+    </span>
+  );
+}
+
+/** The address that a shape has taken over, and when. */
+export function HeldAddress({ played }: { played: PlayedShape }): ReactElement | null {
+  const t = useTexts(texts);
+  const { holds, took, takes } = played;
+  if (holds === undefined || took !== true) return null;
+  return (
+    <span className={styles['address']}>
+      {takes === undefined
+        ? holds
+        : t('simulation.holdsAfter', { names: holds, time: Math.ceil(takes.max) })}
+    </span>
+  );
+}
+
+/** Marks a location that cannot reach others. */
+export function PlayedCut({ cutFrom }: { cutFrom: string }): ReactElement {
+  const t = useTexts(texts);
+  const text = describeCut(cutFrom, t);
+  return (
+    <span className={styles['cut']} title={text}>
+      <Scissors size={12} aria-hidden />
+      <span>{text}</span>
+    </span>
+  );
+}

@@ -1,0 +1,134 @@
+import { useNodeId } from '@xyflow/react';
+import { ArrowRightLeft, CircleMinus, CirclePlus, Lock, PencilLine } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import type { Severity } from '../../../../verdict/diagnostics/diagnostic.ts';
+import { soleComponent } from '../../../../design/layout/layout-topology.ts';
+import {
+  topologyIndex,
+  useSession,
+  useText,
+  useWorkspace,
+} from '../../../platform/react/workspace.tsx';
+import { useTexts } from '../../../platform/react/use-texts.ts';
+import type { ExplainedDiagnostic } from '../../../store/assessment.ts';
+import { SeverityIcon } from '../../../ui/severity-icon.tsx';
+import type { CanvasNode } from '../scene/nodes.ts';
+import type { Mark } from '../scene/preview.ts';
+import { HeatMark } from './heat-mark.tsx';
+import { PlayedCut, PlayedMark } from './played-parts.tsx';
+import styles from './shapes.module.css';
+import { texts } from '../texts.ts';
+
+/**
+ * Icons and badges of a shape. Most shapes have none, and there can be hundreds, so each is
+ * rendered only if it shows something.
+ */
+export function ShapeMarks({ data }: { data: CanvasNode['data'] }): ReactElement {
+  const { locked, mark, heat = 0, severity, findings, played } = data;
+  return (
+    <>
+      {played?.cutFrom !== undefined && <PlayedCut cutFrom={played.cutFrom} />}
+      {locked && <LockMark />}
+      {mark !== undefined && <PreviewMark mark={mark} data={data} />}
+      {heat > 0 && <HeatMark share={heat} />}
+      {severity !== undefined && <StateBadge severity={severity} count={findings} />}
+      {played?.fate !== undefined && severity === undefined && (
+        <PlayedMark played={played} fate={played.fate} />
+      )}
+    </>
+  );
+}
+
+/** The tooltip of a sign says so many problems. */
+const mostSaid = 4;
+
+/**
+ * The worst problem of a shape. Its tooltip says the problems, and a click opens the worst one. By
+ * keyboard, the inspector has them.
+ */
+function StateBadge({ severity, count }: { severity: Severity; count: number }): ReactElement {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const { document, session } = useWorkspace();
+  const id = useNodeId() ?? '';
+  const [said, setSaid] = useState('');
+  // Only on request, because hundreds of shapes can have a sign.
+  const problems = (): readonly ExplainedDiagnostic[] => {
+    const part = soleComponent(topologyIndex(document.getState().topology), id)?.id;
+    return (session.getState().assessment?.diagnostics ?? []).filter(({ targets }) =>
+      targets.some((target) => target.id === id || target.id === part),
+    );
+  };
+  return (
+    <button
+      type="button"
+      aria-hidden
+      tabIndex={-1}
+      className={styles['badge']}
+      title={[t(`aria.${severity}`, { count }), said].join('\n').trim()}
+      data-severity={severity}
+      onPointerEnter={() =>
+        setSaid(
+          problems()
+            .slice(0, mostSaid)
+            .map((each) => say(each.texts.message))
+            .join('\n'),
+        )
+      }
+      onClick={(event) => {
+        const [worst] = problems();
+        if (worst === undefined) return;
+        event.stopPropagation();
+        const askedProblem = { rule: worst.rule, about: worst.targets[0].id };
+        session.getState().set({ bottomPanel: 'problems', askedProblem });
+      }}
+    >
+      <SeverityIcon severity={severity} size={15} />
+    </button>
+  );
+}
+
+const markIcons = {
+  added: CirclePlus,
+  changed: PencilLine,
+  removed: CircleMinus,
+  moved: ArrowRightLeft,
+};
+
+/** How a shape changes in a preview, or between two compared states. */
+function PreviewMark({
+  mark,
+  data,
+}: {
+  mark: Mark;
+  data: CanvasNode['data'];
+}): ReactElement | null {
+  const t = useTexts(texts);
+  const comparing = useSession((state) => state.mode.kind === 'compare');
+  if (mark === 'former') return null;
+  // Rows inside a card and labels in the margin have no room for words.
+  if (comparing && !('shared' in data) && !('needs' in data)) {
+    const { formerly: value } = data;
+    const said = mark === 'changed' && value !== undefined ? t('was', { value }) : undefined;
+    return <span className={styles['changeNote']}>{said ?? t(`compared.${mark}`)}</span>;
+  }
+  const Icon = markIcons[mark];
+  return (
+    <span
+      className={styles['previewMark']}
+      title={t(comparing ? `compared.${mark}` : `marks.${mark}`)}
+    >
+      <Icon size={14} aria-hidden />
+    </span>
+  );
+}
+
+/** Marks a shape with a locked position. */
+function LockMark(): ReactElement {
+  const t = useTexts(texts);
+  return (
+    <span className={styles['lock']} title={t('locked')}>
+      <Lock size={12} aria-hidden />
+    </span>
+  );
+}

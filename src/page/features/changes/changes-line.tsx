@@ -1,0 +1,115 @@
+import { ArrowRight, CircleHelp } from 'lucide-react';
+import { useEffect, type ReactNode } from 'react';
+import type { Stance } from '../../../verdict/advice/consequences.ts';
+import { useNarrow } from '../../platform/react/narrow.ts';
+import { useJob } from '../../platform/react/use-job.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import type { VersionStorage } from '../../platform/version-storage.ts';
+import { announce } from '../../ui/announce.ts';
+import { Button } from '../../ui/button.tsx';
+import { SeverityIcon } from '../../ui/severity-icon.tsx';
+import { testIds } from '../../ui/test-ids.ts';
+import styles from './changes-line.module.css';
+import { decide } from './decide.ts';
+import { texts } from './texts.ts';
+import { useCompared, type Compared } from './use-compared.ts';
+
+/** The verdict before and after, above the canvas, with the decision about all changes. */
+export function ChangesLine({ versions }: { readonly versions: VersionStorage }): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const compared = useCompared();
+  const narrow = useNarrow();
+  const { result, error } = useJob(
+    'verdicts',
+    compared && { before: compared.start, after: compared.after },
+  );
+  const told =
+    result &&
+    t('verdicts', { before: say(result.before.sentence), after: say(result.after.sentence) });
+  useEffect(() => {
+    if (told !== null) announce(told);
+  }, [told]);
+  if (compared === null) return null;
+  return (
+    <section
+      className={styles['line']}
+      aria-label={t('line')}
+      aria-busy={result === null && error === null}
+      data-testid={testIds.changesLine}
+      data-region
+    >
+      {result === null ? (
+        <span className={styles['before']}>
+          {error === null ? t('judging') : t('notJudged', { error })}
+        </span>
+      ) : (
+        <>
+          <Verdict stance={result.before} side="before" />
+          <ArrowRight size={16} className={styles['arrow']} aria-label={t('becomes')} />
+          <Verdict stance={result.after} side="after" />
+        </>
+      )}
+      {!narrow && (
+        <DecideAll compared={compared} versions={versions} isSafe={result?.isWorse === false} />
+      )}
+    </section>
+  );
+}
+
+function Verdict({ stance, side }: { stance: Stance; side: 'before' | 'after' }): ReactNode {
+  const { say } = useText();
+  const { tone } = stance;
+  const sentence = say(stance.sentence);
+  return (
+    <span className={styles[side]} data-tone={tone} title={sentence}>
+      {tone === 'open' ? (
+        <CircleHelp size={17} className={styles['open']} aria-hidden />
+      ) : (
+        <SeverityIcon severity={tone === 'holds' ? 'ok' : 'error'} size={17} />
+      )}
+      <span>{sentence}</span>
+    </span>
+  );
+}
+
+interface DecideAllProps {
+  readonly compared: Compared;
+  readonly versions: VersionStorage;
+  /** Accepting is suggested only if the design is known to be no worse. */
+  readonly isSafe?: boolean;
+}
+
+export function DecideAll({ compared, versions, isSafe = false }: DecideAllProps): ReactNode {
+  const t = useTexts(texts);
+  const workspace = useWorkspace();
+  const { length } = compared.changes;
+  if (!compared.canDecide || length === 0) return null;
+  const amount = length === 1 ? 'one' : length === 2 ? 'both' : 'all';
+  return (
+    <span className={styles['decide']}>
+      <Button size="s" onClick={() => decide(workspace, versions, 'undo')}>
+        {t(`undoAll.${amount}`)}
+      </Button>
+      <Button
+        size="s"
+        variant={isSafe ? 'primary' : 'default'}
+        onClick={() => decide(workspace, versions, 'accept')}
+      >
+        {t(`acceptAll.${amount}`)}
+      </Button>
+    </span>
+  );
+}
+
+/** Stands beside the name of the design while changes from outside are not decided. */
+export function ChangesNote(): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const compared = useCompared();
+  if (compared === null) return null;
+  const { before, after } = compared.comparison;
+  const name = say((after.topology === null ? before : after).name);
+  return t('withChanges', { count: compared.changes.length, name });
+}

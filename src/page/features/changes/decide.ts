@@ -1,0 +1,86 @@
+import { takeChange } from '../../../design/diff/take-changes.ts';
+import {
+  localizedTexts,
+  message,
+  renderMessage,
+  type Message,
+} from '../../../design/model/message.ts';
+import { newVersion } from '../../platform/new-version.ts';
+import type { Workspace } from '../../platform/react/workspace.tsx';
+import { storageFault } from '../../platform/storage-fault.ts';
+import type { VersionStorage } from '../../platform/version-storage.ts';
+import type { Comparison } from '../../store/comparison.ts';
+import { comparisonIn } from '../../store/mode.ts';
+import { comparedIn } from './use-compared.ts';
+
+const texts = localizedTexts({
+  accept: 'Accept the change of {name}',
+  undo: 'Undo the change of {name}',
+  acceptAll: 'Accept the changes from {name}',
+  undoAll: 'Go back to {name}',
+  beforeAccept: 'Before the changes from “{name}”',
+  beforeUndo: 'Before restoring “{name}”',
+  along:
+    '{count} more {count|change|changes} {count|was|were} decided with it, because one is impossible without the other.',
+  notKept:
+    'The previous state could not be saved as a version ({error}). Undo still brings it back.',
+});
+
+export type Decision = 'accept' | 'undo';
+
+/**
+ * Accepts or undoes one change, or all. The design becomes a version before its first edit. The
+ * comparison ends with the last decision.
+ */
+export function decide(
+  { document, session }: Pick<Workspace, 'document' | 'session'>,
+  versions: VersionStorage,
+  decision: Decision,
+  change?: { readonly key: string; readonly name: Message },
+): void {
+  const { notify, leave, enter, language } = session.getState();
+  const comparison = comparisonIn(session.getState());
+  if (comparison === null) return;
+  const { designId, topology: design, dispatch } = document.getState();
+  const { start, before, after } = comparedIn(comparison, design);
+  const accepts = decision === 'accept';
+  const [target, source] = accepts ? [before, after] : [after, before];
+  const side = accepts ? 'before' : 'after';
+  const { name } = accepts ? comparison.after : comparison.before;
+  const { topology, along, isAll } =
+    change === undefined
+      ? { topology: source, along: 0, isAll: true }
+      : takeChange(target, source, change.key);
+  const label =
+    change === undefined
+      ? message(texts[`${decision}All`], { name })
+      : message(texts[decision], { name: change.name });
+  const isEdit = comparison[side].topology === null;
+  if (isEdit) {
+    const result = dispatch({ type: 'restore-version', label, topology });
+    if (!result.ok) {
+      notify('warning', result.reason);
+      return;
+    }
+    if (!hasEdited(comparison)) {
+      const title = message(accepts ? texts.beforeAccept : texts.beforeUndo, { name });
+      const words = { name: renderMessage(title, language), note: '', origin: 'restore' } as const;
+      versions.add(newVersion(designId, design, words)).catch((error: unknown) => {
+        notify('warning', message(texts.notKept, { error: storageFault(error) }));
+      });
+    }
+  }
+  comparison.onDecided?.();
+  if (along > 0) notify('info', message(texts.along, { count: along }));
+  if (isAll) {
+    leave('compare');
+    return;
+  }
+  const decided = { label, previous: comparison, isEdit, start };
+  const state = isEdit ? comparison[side] : { ...comparison[side], topology };
+  enter({ kind: 'compare', comparison: { ...comparison, [side]: state, decided } });
+}
+
+function hasEdited({ decided }: Comparison): boolean {
+  return decided !== undefined && (decided.isEdit || hasEdited(decided.previous));
+}

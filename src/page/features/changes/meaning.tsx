@@ -1,0 +1,166 @@
+import { CircleHelp, Copy } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { assumptionSentences, compareReport } from '../../../verdict/advice/compare-report.ts';
+import {
+  downtimeOf,
+  type DesignComparison,
+  type DesignSummary,
+  type Trend,
+} from '../../../verdict/advice/comparison.ts';
+import type { Outcome } from '../../../verdict/advice/consequences.ts';
+import { describeRow } from '../../../verdict/advice/describe-comparison.ts';
+import { ownDowntimeText } from '../../../verdict/analysis/exact/availability-text.ts';
+import { message, type Localized } from '../../../design/model/message.ts';
+import { useCopyText } from '../../platform/react/copy-text.ts';
+import { useJob } from '../../platform/react/use-job.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useText } from '../../platform/react/workspace.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Failure } from '../../ui/failure.tsx';
+import { SeverityIcon } from '../../ui/severity-icon.tsx';
+import { Spinner } from '../../ui/spinner.tsx';
+import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
+import styles from './changes.module.css';
+import { texts } from './texts.ts';
+import type { Compared } from './use-compared.ts';
+
+const copied: Localized = { en: 'The comparison was copied as Markdown.' };
+
+/** What each state survives, its downtime and size, and the problems that come or go. */
+export function Meaning({ compared }: { readonly compared: Compared }): ReactNode {
+  const t = useTexts(texts);
+  const { say, language } = useText();
+  const copy = useCopyText();
+  const { result, error } = useJob('meaning', { before: compared.start, after: compared.after });
+  if (result === null) {
+    return (
+      <div className={styles['section']} aria-busy={error === null}>
+        {error === null ? <Spinner label={t('judging')} showLabel /> : <Failure>{error}</Failure>}
+      </div>
+    );
+  }
+  const { comparison, losses } = result;
+  const { before, after } = compared.comparison;
+  const names = { a: say(before.name), b: say(after.name) };
+  return (
+    <>
+      <Table first={t('ifLost')}>
+        {losses.map((loss, at) => (
+          // oxlint-disable-next-line react/no-array-index-key -- two zones can have the same name
+          <tr key={at} data-differs={loss.before !== loss.after || undefined}>
+            <th scope="row">{say(loss.name)}</th>
+            <OutcomeCell outcome={loss.before} />
+            <OutcomeCell outcome={loss.after} />
+          </tr>
+        ))}
+        <Figures comparison={comparison} />
+      </Table>
+      <Problems comparison={comparison} />
+      <div className={styles['section']}>
+        {[...assumptionSentences(comparison, language, names), t('model')].map((sentence) => (
+          <p key={sentence} className={styles['note']}>
+            {sentence}
+          </p>
+        ))}
+        <Button
+          icon={Copy}
+          onClick={() => copy(compareReport(comparison, language, names), message(copied))}
+        >
+          {t('copy')}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+/** @param props.counts whether the cells have only small numbers */
+function Table(props: { first: string; counts?: true; children: ReactNode }): ReactNode {
+  const { first, counts, children } = props;
+  const t = useTexts(texts);
+  return (
+    <table className={styles['table']} aria-label={first} data-counts={counts}>
+      <thead>
+        <tr>
+          <th scope="col">{first}</th>
+          <th scope="col">{t('before')}</th>
+          <th scope="col">{t('after')}</th>
+        </tr>
+      </thead>
+      <tbody>{children}</tbody>
+    </table>
+  );
+}
+
+const severities = { works: 'ok', partly: 'warning', stops: 'error' } as const;
+
+function OutcomeCell({ outcome }: { readonly outcome: Outcome }): ReactNode {
+  const t = useTexts(texts);
+  return (
+    <td data-outcome={outcome}>
+      {outcome === 'open' && <CircleHelp size={14} aria-hidden />}
+      {outcome !== 'open' && outcome !== null && (
+        <SeverityIcon severity={severities[outcome]} size={14} />
+      )}
+      {t(`outcomes.${outcome ?? 'absent'}`)}
+    </td>
+  );
+}
+
+/** Downtime and hosts always, other measures if they differ. */
+function Figures({ comparison }: { readonly comparison: DesignComparison }): ReactNode {
+  const t = useTexts(texts);
+  const { say, pick } = useText();
+  const downtime = (summary: DesignSummary): string => {
+    const own = downtimeOf(summary, 'api-writable')?.own;
+    return own === undefined ? t('unknown') : say(ownDowntimeText(own));
+  };
+  return comparison.rows.flatMap((row) => {
+    const { measure, trend, name, a, b } = describeRow(comparison, row);
+    const key = Object.values(measure).join(' ');
+    if (measure.of === 'downtime') {
+      if (measure.service !== 'api-writable') return [];
+      const [was, is] = [downtime(comparison.a), downtime(comparison.b)];
+      const shown = was === is ? 'equal' : trend;
+      return <Figure key={key} name={t('downtime')} a={was} b={is} trend={shown} />;
+    }
+    if (measure.of === 'findings' || (trend === 'equal' && measure.of !== 'hosts')) return [];
+    return <Figure key={key} name={pick(name)} a={say(a)} b={say(b)} trend={trend} />;
+  });
+}
+
+function Problems({ comparison }: { readonly comparison: DesignComparison }): ReactNode {
+  const t = useTexts(texts);
+  const { pick } = useText();
+  const rows = comparison.rules.filter(({ trend }) => trend !== 'equal');
+  if (rows.length === 0) return null;
+  return (
+    <Table first={t('problems')} counts>
+      {rows.map(({ rule, title, severity, a, b, trend }) => {
+        const name = (
+          <>
+            <SeverityIcon severity={severity} label={t(`severity.${severity}`)} size={14} />
+            {pick(title)}
+          </>
+        );
+        return <Figure key={rule} name={name} a={a} b={b} trend={trend} />;
+      })}
+    </Table>
+  );
+}
+
+function Figure(props: { name: ReactNode; a: ReactNode; b: ReactNode; trend: Trend }): ReactNode {
+  const t = useTexts(texts);
+  const { name, a, b, trend } = props;
+  return (
+    <tr data-differs={trend !== 'equal' || undefined}>
+      <th scope="row">{name}</th>
+      <td>{a}</td>
+      <td data-trend={trend}>
+        {b}
+        {(trend === 'better' || trend === 'worse') && (
+          <VisuallyHidden>{` (${t(trend)})`}</VisuallyHidden>
+        )}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,109 @@
+import { ChevronRight, Copy } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { colon, message, type Localized, type Message } from '../../../design/model/message.ts';
+import type { ChangeStep, PlanItem } from '../../../change/change-plan.ts';
+import { describeStanding, hasWorseMoment } from '../../../change/describe-health.ts';
+import { partsOf, planTexts } from '../../../change/plan-report.ts';
+import { useCopyText } from '../../platform/react/copy-text.ts';
+import { useText } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { Badge } from '../../ui/badge.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { SeverityIcon } from '../../ui/severity-icon.tsx';
+import styles from './plan.module.css';
+import { texts } from './texts.ts';
+
+/** One step of a plan: its effect on etcd is always visible, the commands after a click. */
+export function PlanStep({ step, number }: { step: ChangeStep; number: number }): ReactNode {
+  const t = useTexts(texts);
+  const { say, pick } = useText();
+  const { title, during, after, warnings, losesApi, noReturn, run, check, undo } = step;
+  const isWorse = hasWorseMoment(step);
+  return (
+    <li>
+      <details className={styles['step']}>
+        <summary>
+          <ChevronRight size={14} aria-hidden className={styles['chevron']} />
+          <span className={styles['number']}>{number}</span>
+          <span className={styles['words']}>
+            <span className={styles['title']}>
+              {say(title)}
+              {noReturn && <Badge tone="warning">{t('plan.noReturn')}</Badge>}
+            </span>
+            {isWorse && (
+              <span className={styles['standing']}>
+                {pick(planTexts.during)}
+                {pick(colon)}
+                {say(describeStanding(during))}
+              </span>
+            )}
+            <span className={styles['standing']}>
+              {isWorse && `${pick(planTexts.after)}${pick(colon)}`}
+              {say(describeStanding(after))}
+            </span>
+            {warnings.map((warning) => (
+              <span key={say(warning)} className={styles['warning']}>
+                <SeverityIcon severity={losesApi ? 'error' : 'warning'} size={13} />
+                <span>{say(warning)}</span>
+              </span>
+            ))}
+          </span>
+        </summary>
+        <div className={styles['body']}>
+          <Part title={planTexts.run} items={run} />
+          <Part title={planTexts.check} items={check} />
+          <Part title={planTexts.undo} items={undo} />
+        </div>
+      </details>
+    </li>
+  );
+}
+
+function Part({ title, items }: { title: Localized; items: readonly PlanItem[] }): ReactNode {
+  const { pick } = useText();
+  return (
+    <section>
+      <h4>{pick(title)}</h4>
+      {items.map((item, at) => (
+        // oxlint-disable-next-line react/no-array-index-key -- items have no identity but their place
+        <Item key={at} item={item} />
+      ))}
+    </section>
+  );
+}
+
+const copied: Localized = { en: 'The commands were copied.' };
+
+function Item({ item }: { item: PlanItem }): ReactNode {
+  const t = useTexts(texts);
+  const copy = useCopyText();
+  if ('text' in item) return <Words text={item.text} />;
+  const commands = item.commands.join('\n');
+  return (
+    <div className={styles['commands']}>
+      <pre>
+        {item.commands.map((line) => (
+          <code key={line}>{`${line}\n`}</code>
+        ))}
+      </pre>
+      <IconButton
+        icon={Copy}
+        size="s"
+        label={t('plan.copyCommands')}
+        onClick={() => copy(`${commands}\n`, message(copied))}
+      />
+    </div>
+  );
+}
+
+function Words({ text }: { text: Message }): ReactNode {
+  const { language } = useText();
+  return (
+    <p>
+      {partsOf(text, language).map((part, at) =>
+        // oxlint-disable-next-line react/no-array-index-key -- parts have no identity but their place
+        part.code ? <code key={at}>{part.text}</code> : part.text,
+      )}
+    </p>
+  );
+}

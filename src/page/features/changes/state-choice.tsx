@@ -1,0 +1,132 @@
+import { ArrowUpDown, FolderOpen } from 'lucide-react';
+import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
+import { verbatim, type Message } from '../../../design/model/message.ts';
+import { comparableTo } from '../../../import/open/same-design.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import {
+  givenState,
+  isGiven,
+  now,
+  type ComparedState,
+  type Comparison,
+} from '../../store/comparison.ts';
+import { comparisonIn } from '../../store/mode.ts';
+import { Failure } from '../../ui/failure.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { BareSelect } from '../../ui/select.tsx';
+import styles from './changes.module.css';
+import { texts } from './texts.ts';
+import { sourceOf, useSources, versionId, type Places, type Source } from './use-sources.ts';
+import { useVersions } from './use-versions.ts';
+import { VersionDetails } from './version-details.tsx';
+
+const sides = ['before', 'after'] as const;
+type Side = (typeof sides)[number];
+
+type Reading = Awaited<ReturnType<Source['read']>>;
+
+const chooser = 'choose a file';
+
+/** “From” and “To”: each is the open design, a version, an earlier state, another design or a file. */
+export function StateChoice(props: { comparison: Comparison; places: Places }): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const { document, session } = useWorkspace();
+  const { comparison, places } = props;
+  const versions = useVersions(places.versions);
+  const known = useSources(places.storage, versions.list);
+  const [files, setFiles] = useState<readonly ComparedState[]>([]);
+  const [problem, setProblem] = useState<Message | null>(null);
+  // What a file, a link or a text brought stays in the list while the user looks at something else.
+  const unlisted = sides
+    .map((side) => comparison[side])
+    .filter(isGiven)
+    .filter(({ id }) => !files.some((file) => file.id === id));
+  if (unlisted.length > 0) setFiles([...files, ...unlisted]);
+  const listed = [...(known ?? [sourceOf(now)]), ...files.map((file) => sourceOf(file))];
+
+  const put = (side: Side, state: ComparedState, notes: readonly Message[] = []): void => {
+    const shown = comparisonIn(session.getState());
+    if (shown === null) return;
+    const { before, after, tab = 'changes' } = shown;
+    const design = document.getState().topology;
+    const topology = state.topology && comparableTo(state.topology, design);
+    setProblem(null);
+    session.getState().compare({ before, after, tab, notes, [side]: { ...state, topology } });
+  };
+  const take = (side: Side, { id, name }: Source, reading: Reading): void => {
+    if (reading.ok) put(side, { id, name, topology: reading.topology });
+    else setProblem(reading.message);
+  };
+  const addFiles = async (side: Side): Promise<void> => {
+    const chosen = await places.chooseFiles(document.getState().topology);
+    if (chosen?.ok === false) setProblem(chosen.message);
+    if (chosen?.ok !== true) return;
+    const added = chosen.designs.map(({ name, topology }) => givenState(verbatim(name), topology));
+    setFiles([...files, ...added]);
+    if (added[0] !== undefined) put(side, added[0], chosen.notes);
+  };
+  const chooseFirst = useEffectEvent(() => {
+    const first = known?.[1];
+    const isUnchosen = sides.every((side) => comparison[side] === now);
+    if (first === undefined || !isUnchosen) return;
+    void first.read().then((reading) => take('before', first, reading));
+  });
+  const isRead = known !== null;
+  useEffect(() => {
+    if (isRead) chooseFirst();
+  }, [isRead]);
+
+  const version = versions.list?.find((each) =>
+    sides.some((side) => comparison[side].id === versionId(each)),
+  );
+  const swap = (): void => {
+    const { before, after, decided: _, ...rest } = comparison;
+    session.getState().compare({ ...rest, before: after, after: before });
+  };
+  return (
+    <div className={styles['states']} aria-busy={!isRead}>
+      {sides.map((side) => {
+        const shown = comparison[side];
+        const all = listed.some(({ id }) => id === shown.id)
+          ? listed
+          : [...listed, sourceOf(shown)];
+        return (
+          <div key={side} className={styles['state']}>
+            <span aria-hidden>{t(side)}</span>
+            <BareSelect
+              label={t(side)}
+              value={shown.id}
+              options={[
+                ...all.map(({ id, name, icon, note }) => ({
+                  value: id,
+                  label: say(name),
+                  icon,
+                  note,
+                })),
+                { value: chooser, label: t('addFile'), icon: FolderOpen },
+              ]}
+              onChange={(id) => {
+                const source = all.find((each) => each.id === id);
+                if (source === undefined) void addFiles(side);
+                else void source.read().then((reading) => take(side, source, reading));
+              }}
+            />
+          </div>
+        );
+      })}
+      <IconButton
+        icon={ArrowUpDown}
+        size="s"
+        className={styles['swap']}
+        label={t('swap')}
+        onClick={swap}
+      />
+      <div className={styles['below']}>
+        {problem !== null && <Failure>{say(problem)}</Failure>}
+        <VersionDetails version={version} versions={versions} />
+      </div>
+    </div>
+  );
+}

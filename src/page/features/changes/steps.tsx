@@ -1,0 +1,75 @@
+import { Copy, Download } from 'lucide-react';
+import { useState, type ReactNode } from 'react';
+import { fileSlug } from '../../../format/slug.ts';
+import { message, type Localized } from '../../../design/model/message.ts';
+import { planReport } from '../../../change/plan-report.ts';
+import { saveFile } from '../../platform/files.ts';
+import { runJob } from '../../platform/jobs/client.ts';
+import { useCopyText } from '../../platform/react/copy-text.ts';
+import { useJob } from '../../platform/react/use-job.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useText } from '../../platform/react/workspace.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Failure } from '../../ui/failure.tsx';
+import styles from './changes.module.css';
+import { PlanView } from './plan-view.tsx';
+import { texts } from './texts.ts';
+import type { Compared } from './use-compared.ts';
+
+const copied: Localized = { en: 'The plan was copied as Markdown.' };
+
+/** The steps that safely take a cluster from the earlier state to the later one. */
+export function Steps({ compared }: { readonly compared: Compared }): ReactNode {
+  const t = useTexts(texts);
+  const { say, language } = useText();
+  const copy = useCopyText();
+  const { comparison, start: from, after: to } = compared;
+  const [dead, setDead] = useState<readonly string[]>([]);
+  const { result: plan, error } = useJob('plan', { from, to, dead });
+  const [writing, setWriting] = useState(false);
+  const [failure, setFailure] = useState<string | null>(null);
+  // A version is named only by its time or occasion, so add the name of the design.
+  const named = (design: string, state: string): string =>
+    design === state ? design : `${design} (${state})`;
+  const names = {
+    from: named(from.metadata.name, say(comparison.before.name)),
+    to: named(to.metadata.name, say(comparison.after.name)),
+  };
+  const download = async (): Promise<void> => {
+    setWriting(true);
+    setFailure(null);
+    try {
+      const zip = await runJob('planZip', { from, to, dead, names, language });
+      saveFile(`quorate-plan-${fileSlug(to.metadata.name, 'design')}.zip`, zip, 'application/zip');
+    } catch (reason) {
+      setFailure(t('plan.failed', { error: String(reason) }));
+    }
+    setWriting(false);
+  };
+  return (
+    <div className={styles['section']} aria-busy={plan === null && error === null}>
+      <p className={styles['note']}>
+        {t('plan.description', { name: say(comparison.before.name) })}
+      </p>
+      {error === null ? (
+        <PlanView from={from} plan={plan} dead={dead} onDead={setDead} />
+      ) : (
+        <Failure>{error}</Failure>
+      )}
+      {failure !== null && <Failure>{failure}</Failure>}
+      {plan !== null && plan.steps.length > 0 && (
+        <>
+          <Button icon={Download} disabled={writing} onClick={() => void download()}>
+            {t(writing ? 'plan.downloading' : 'plan.download')}
+          </Button>
+          <Button
+            icon={Copy}
+            onClick={() => copy(planReport(plan, names, language), message(copied))}
+          >
+            {t('copy')}
+          </Button>
+        </>
+      )}
+    </div>
+  );
+}

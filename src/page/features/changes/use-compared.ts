@@ -1,0 +1,49 @@
+import { listChanges, type Change } from '../../../design/diff/list-changes.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { useDocument, useSession } from '../../platform/react/workspace.tsx';
+import type { Comparison } from '../../store/comparison.ts';
+import { comparisonIn } from '../../store/mode.ts';
+
+export interface Compared {
+  readonly comparison: Comparison;
+  /** The earlier state before any change was accepted. */
+  readonly start: Topology;
+  readonly before: Topology;
+  readonly after: Topology;
+  /** The changes that are not decided yet. */
+  readonly changes: readonly Change[];
+  /** Whether one side is the open design, so that a decision has an effect. */
+  readonly canDecide: boolean;
+}
+
+/** The line, the panel and the top bar all need the list. */
+const lists = new WeakMap<Topology, { after: Topology; changes: readonly Change[] }>();
+
+export function comparedIn(comparison: Comparison, design: Topology): Compared {
+  const before = comparison.before.topology ?? design;
+  const after = comparison.after.topology ?? design;
+  const known = lists.get(before);
+  const changes =
+    known?.after === after ? known.changes : structureFirst(listChanges(before, after));
+  lists.set(before, { after, changes });
+  const canDecide = comparison.before.topology === null || comparison.after.topology === null;
+  const start = comparison.decided?.start ?? before;
+  return { comparison, start, before, after, changes, canDecide };
+}
+
+/**
+ * Puts added, removed and moved elements first. They decide what a design survives, and a phone has
+ * room for one change.
+ */
+function structureFirst(changes: readonly Change[]): readonly Change[] {
+  const rank = (change: Change): number =>
+    change.of === 'element' || (change.of === 'property' && change.parts[0]?.place != null) ? 0 : 1;
+  return changes.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** The comparison on the canvas. Null if there is none. */
+export function useCompared(): Compared | null {
+  const comparison = useSession(comparisonIn);
+  const design = useDocument((state) => state.topology);
+  return comparison && comparedIn(comparison, design);
+}

@@ -1,0 +1,76 @@
+import { useCallback, useEffect, useState } from 'react';
+import type { Topology } from '../../../design/model/topology.ts';
+import { newVersion } from '../../platform/new-version.ts';
+import { useDocument, useText } from '../../platform/react/workspace.tsx';
+import { storageFault } from '../../platform/storage-fault.ts';
+import {
+  TooManyVersionsError,
+  versionLimits,
+  type StoredVersion,
+  type VersionStorage,
+} from '../../platform/version-storage.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { texts } from './texts.ts';
+
+/** In characters. */
+export const longest = { name: 120, note: 2000 } as const;
+
+type Words = Pick<StoredVersion, 'name' | 'note'>;
+
+export interface Versions {
+  /** Newest first. Null while loading. */
+  readonly list: readonly StoredVersion[] | null;
+  /** Why they cannot be read or changed. Undefined if they can. */
+  readonly problem: string | null;
+  /** Saves a state as a version. Resolves to an error message or, on success, to null. */
+  readonly keep: (topology: Topology, words: Words) => Promise<string | null>;
+  readonly describe: (version: StoredVersion, words: Words) => void;
+  readonly remove: (version: StoredVersion) => void;
+  /** Restores a deleted version. */
+  readonly putBack: (version: StoredVersion) => void;
+}
+
+/** The versions of the open design. */
+export function useVersions(storage: VersionStorage): Versions {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const designId = useDocument((state) => state.designId);
+  const [list, setList] = useState<readonly StoredVersion[] | null>(null);
+  const [problem, setProblem] = useState<string | null>(null);
+  const reload = useCallback(
+    () =>
+      storage.list(designId).then(setList, (error: unknown) => {
+        setList([]);
+        setProblem(t('version.unreadable', { error: say(storageFault(error)) }));
+      }),
+    [storage, designId, t, say],
+  );
+  useEffect(() => void reload(), [reload]);
+  const change = (made: Promise<void>): void => {
+    setProblem(null);
+    void made
+      .catch((error: unknown) =>
+        setProblem(t('version.unchanged', { error: say(storageFault(error)) })),
+      )
+      .then(reload);
+  };
+  const keep: Versions['keep'] = async (topology, words) => {
+    try {
+      await storage.add(newVersion(designId, topology, { ...words, origin: 'user' }));
+      await reload();
+      return null;
+    } catch (error) {
+      return error instanceof TooManyVersionsError
+        ? t('version.tooMany', { count: versionLimits.byHand })
+        : t('version.notKept', { error: say(storageFault(error)) });
+    }
+  };
+  return {
+    list,
+    problem,
+    keep,
+    describe: ({ id }, words) => change(storage.describe(id, words)),
+    remove: ({ id }) => change(storage.remove(id)),
+    putBack: (version) => change(storage.add(version)),
+  };
+}

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { topology } from '../../../testing/topology-builder.ts';
+import { findSettings } from './find-settings.ts';
+
+const design = topology().cluster({ kubernetesVersion: '1.35.1' }).stacked(3).build();
+const names = (query: string): string[] =>
+  findSettings(design, query, 'en').map(({ label }) => label);
+
+it('finds settings by name, the best match first, with their values', () => {
+  expect(findSettings(design, 'kubernetes version', 'en')[0]).toMatchObject({
+    setting: { part: 'cluster', name: 'kubernetesVersion' },
+    value: '1.35.1',
+  });
+  expect(names('endpoint')[0]).toBe('API endpoint');
+  expect(names('firewall')).toEqual(
+    expect.arrayContaining(['Firewalls', 'Firewall rules on hosts']),
+  );
+});
+
+it('finds settings in Chinese, and by other words', () => {
+  expect(names('防火墙')).toContain('Firewalls');
+  expect(names('packet filter')).toContain('Firewalls');
+});
+
+it('lists none without a query, and none that has no field', () => {
+  expect(names('')).toEqual([]);
+  expect(names('waivers')).toEqual([]);
+  expect(names('other kubeadm settings')).toEqual([]);
+});

@@ -1,0 +1,38 @@
+import type { Term } from '../../../help/glossary/term.ts';
+import { terms } from '../../../help/glossary/terms.ts';
+import { inLanguage, languages, type Language } from '../../../design/model/message.ts';
+import { fuzzyMatch, type TextRange } from '../../ui/fuzzy.ts';
+import { withOtherWords } from './other-words.ts';
+
+export interface FoundTerm {
+  readonly term: Term;
+  /**
+   * Lower than for an action or element that matches equally well, because most users want to do
+   * something.
+   */
+  readonly score: number;
+  /** Parts of the question that match the query. */
+  readonly ranges: readonly TextRange[];
+}
+
+const weight = 0.5;
+
+/** Finds glossary terms by question or name in either language, best matches first. */
+export function findTerms(query: string, language: Language): readonly FoundTerm[] {
+  if (query.trim() === '') return [];
+  return terms
+    .flatMap((term) => {
+      const question = fuzzyMatch(query, inLanguage(term.question, language));
+      const best = Math.max(
+        question?.score ?? 0,
+        ...withOtherWords(
+          languages.flatMap((spoken) => [
+            inLanguage(term.name, spoken),
+            inLanguage(term.question, spoken),
+          ]),
+        ).map((text) => fuzzyMatch(query, text)?.score ?? 0),
+      );
+      return best > 0 ? [{ term, score: weight * best, ranges: question?.ranges ?? [] }] : [];
+    })
+    .toSorted((a, b) => b.score - a.score);
+}

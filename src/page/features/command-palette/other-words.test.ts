@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest';
+import { languages } from '../../../design/model/message.ts';
+import { translate } from '../../../locales/text-table.ts';
+import { actionTexts } from '../../platform/react/action-texts.ts';
+import type { ActionId } from '../../platform/react/actions.tsx';
+import { findActions } from './find-actions.ts';
+import { findTerms } from './find-terms.ts';
+import { actionWords } from './other-words.ts';
+
+const entries = (Object.keys(actionTexts.actions) as ActionId[]).map((id) => {
+  const [label = '', ...others] = languages.map((language) =>
+    translate(actionTexts, language)(`actions.${id}`),
+  );
+  return {
+    id,
+    group: 'edit' as const,
+    label,
+    otherLabels: actionWords(id, [label, ...others]),
+    groupLabels: [],
+    enabled: true,
+  };
+});
+
+it.each([
+  ['starter', 'show-starters'],
+  ['起始模板', 'show-starters'],
+  ['findings', 'show-problems'],
+  ['图表', 'show-diagram'],
+  ['packet filter', 'show-configs'],
+  ['virtual IP', 'add-vip'],
+  ['address', 'assign-addresses'],
+  ['地址', 'assign-addresses'],
+  ['虚拟化宿主机', 'add-hypervisor'],
+  ['save topology', 'save-file-as'],
+  ['cidr', 'assign-addresses'],
+  ['fix all', 'fix-all-safe'],
+])('finds actions by words that their labels no longer have: %s', (query, id) => {
+  expect(findActions(entries, query, []).flatMap((found) => found.entries)[0]?.entry.id).toBe(id);
+});
+
+it('finds terms by other words too', () => {
+  expect(findTerms('virtual IP', 'en')[0]?.term.id).toBe('vip');
+  expect(findTerms('混合部署', 'zh')[0]?.term.id).toBe('etcd-cluster');
+});

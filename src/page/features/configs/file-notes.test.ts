@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { buildBundle } from '../../../bundle/bundle.ts';
+import { renderMessage } from '../../../design/model/message.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { notesOf } from './file-notes.ts';
+
+const bundle = buildBundle(
+  topology()
+    .zones(2)
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .with(({ components }) => {
+      for (const each of components) if (each.kind === 'load-balancer') each.software = 'nginx';
+    })
+    .build(),
+  { language: 'en' },
+);
+const say = (path: string, what: 'notes' | 'limits'): string =>
+  notesOf(bundle, path)
+    [what].map(({ message }) => renderMessage(message, 'en'))
+    .join('\n');
+
+it('shows the notes of a file, but not those of others', () => {
+  expect(say('hosts/lb-1/etc/nginx/nginx.conf', 'notes')).toMatch(/“lb-1”.*no active health check/);
+  expect(say('hosts/lb-1/etc/nginx/nginx.conf', 'notes')).not.toContain('lb-2');
+  expect(say('hosts/master-1/install.sh', 'notes')).toBe('');
+});
+
+it('shows the limits of a tool with each of its files', () => {
+  const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
+  expect(say(vars, 'limits')).toContain('do not install keepalived');
+  expect(say('tools/kubeasz/hosts', 'limits')).not.toContain('do not install keepalived');
+  expect(say('README.md', 'limits')).toBe('');
+});

@@ -1,0 +1,61 @@
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { svgMarkup } from '../../../format/svg-element.ts';
+import { drawnJob } from '../../../picture/files/drawn/drawn-job.ts';
+import { browserPainter } from '../../platform/browser-painter.ts';
+import { useSession, useTopologyIndex } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import styles from './export.module.css';
+import { texts } from './texts.ts';
+import type { PictureChoices } from '../../platform/react/drawn-options.ts';
+
+export interface PublishedPreviewProps {
+  readonly options: PictureChoices;
+  /** As in CSS. Its own width by default. */
+  readonly width?: number | string;
+}
+
+/** The design as readers of a document see it. */
+export function PublishedPreview({ options, width }: PublishedPreviewProps): ReactNode {
+  const t = useTexts(texts);
+  const url = useImageUrl(useDrawing(options));
+  return (
+    url !== null && (
+      <img className={styles['picture']} src={url} alt={t('picture.preview')} style={{ width }} />
+    )
+  );
+}
+
+function useDrawing(options: PictureChoices): string {
+  const index = useTopologyIndex();
+  const known = useSession((state) => state.assessment?.verdict);
+  return useMemo(() => {
+    // The page computes the verdict in a worker, and draws the picture again when it is there.
+    const job = drawnJob(index, { ...options, carry: false }, browserPainter, known ?? null);
+    return svgMarkup(job.draw(options.theme));
+  }, [index, options, known]);
+}
+
+/**
+ * The address of a picture as an image, because an SVG image can neither run scripts nor style the
+ * page. Keeps the previous one until the next is ready.
+ */
+function useImageUrl(svg: string): string | null {
+  const [shown, setShown] = useState<string | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+    const image = new Image();
+    image.src = url;
+    const show = (): void => {
+      if (isWanted) setShown(url);
+      else URL.revokeObjectURL(url);
+    };
+    // If the browser cannot decode the image in advance, it still shows it.
+    void image.decode().then(show, show);
+    return () => {
+      isWanted = false;
+    };
+  }, [svg]);
+  useEffect(() => (shown === null ? undefined : () => URL.revokeObjectURL(shown)), [shown]);
+  return shown;
+}

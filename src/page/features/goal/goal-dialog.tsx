@@ -1,0 +1,71 @@
+import { X } from 'lucide-react';
+import { useRef, useState, type ReactElement } from 'react';
+import { goalOfDesign } from '../../../verdict/goal/goal-of-design.ts';
+import { hasContent } from '../../../design/model/has-content.ts';
+import { useJob } from '../../platform/react/use-job.ts';
+import { useDocument, useSession, useText } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { dialogData } from '../../store/open-dialog.ts';
+import { FullWindow } from '../../ui/full-window.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { Designs } from './answer.tsx';
+import styles from './goal.module.css';
+import { NoDesign } from './no-design.tsx';
+import { OwnDesign } from './own-design.tsx';
+import { Questions } from './questions.tsx';
+import { texts } from './texts.ts';
+
+/** Asks what the control plane must survive, and shows the smallest designs that do. */
+export function GoalDialog(): ReactElement {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const set = useSession((state) => state.set);
+  const close = (): void => set({ dialog: null });
+  const topology = useDocument((state) => state.topology);
+  const survive = useSession(({ dialog }) => dialogData(dialog, 'goal')?.survive);
+  const [goal, setGoal] = useState(() => ({
+    ...goalOfDesign(topology),
+    ...(survive && { survive }),
+  }));
+  const { latest, error } = useJob('designs', goal);
+  const result = useRef<HTMLElement>(null);
+  // The last answer stays until the next one is there, so that nothing jumps.
+  const answer = latest?.result;
+  const heading = answer === undefined ? t('computing') : say(answer.heading);
+  return (
+    <FullWindow title={t('title')} onClose={close}>
+      <div className={styles['page']}>
+        <header className={styles['head']}>
+          <h1>{t('title')}</h1>
+          <IconButton icon={X} label={t('close')} shortcut="Escape" onClick={close} />
+        </header>
+        <div className={styles['columns']}>
+          <Questions goal={goal} onChange={setGoal} />
+          <section ref={result} className={styles['answer']} aria-busy={latest?.input !== goal}>
+            {hasContent(topology) && (
+              <>
+                <OwnDesign goal={goal} topology={topology} />
+                <p className={styles['again']}>{t('own.again')}</p>
+              </>
+            )}
+            <h2 aria-live="polite">{heading}</h2>
+            {error !== null && <p role="alert">{t('failed')}</p>}
+            {answer?.impossible === undefined ? (
+              answer !== undefined && <Designs answer={answer} />
+            ) : (
+              <NoDesign impossible={answer.impossible} onChange={setGoal} />
+            )}
+          </section>
+        </div>
+      </div>
+      <button
+        type="button"
+        className={styles['toAnswer']}
+        aria-label={t('toAnswer', { heading })}
+        onClick={() => result.current?.scrollIntoView({ behavior: 'smooth' })}
+      >
+        {heading}
+      </button>
+    </FullWindow>
+  );
+}

@@ -1,0 +1,75 @@
+import type { ReactElement } from 'react';
+import { canShareNetwork, mostGoalHosts } from '../../../verdict/goal/goal.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { Checkbox } from '../../ui/checkbox.tsx';
+import { ChoiceChips } from '../../ui/chips.tsx';
+import { NumberField } from '../../ui/number-field.tsx';
+import styles from './goal.module.css';
+import { Question, useZoneWords, type QuestionProps } from './question.tsx';
+import { RoundTrip } from './round-trip.tsx';
+import { texts } from './texts.ts';
+
+const minutes = { tenMinutes: 10, oneHour: 60, anyTime: Infinity } as const;
+const durations = Object.keys(minutes) as readonly (keyof typeof minutes)[];
+
+/** Questions that most people need not answer. */
+export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
+  const t = useTexts(texts);
+  const { mostMinutes, nodes, zones, sharedNetwork } = goal;
+  const words = useZoneWords(goal.kind);
+  return (
+    <details className={styles['limits']}>
+      <summary>{t('limits.title')}</summary>
+      <Question title={t('limits.minutes')}>
+        <ChoiceChips
+          label={t('limits.minutes')}
+          choices={durations.map((value) => ({ value, label: t(`limits.${value}`) }))}
+          value={durations.find((each) => minutes[each] === mostMinutes) ?? null}
+          onChange={(value) => onChange({ ...goal, mostMinutes: minutes[value] })}
+        />
+      </Question>
+      <NumberField
+        label={t('limits.nodes')}
+        value={nodes}
+        min={1}
+        max={5000}
+        notANumber={t('notANumber')}
+        onChange={(next) =>
+          next !== null && onChange({ ...goal, nodes: within(Math.round(next), 1, 1e6) })
+        }
+      />
+      {zones.length > 1 && (
+        <>
+          {goal.kind !== 'region' && <RoundTrip goal={goal} onChange={onChange} />}
+          {canShareNetwork(goal) && (
+            <Checkbox
+              label={t('limits.network', words)}
+              hint={t('limits.networkHelp')}
+              checked={sharedNetwork}
+              onChange={(next) => onChange({ ...goal, sharedNetwork: next })}
+            />
+          )}
+          {zones.map((zone, at) => (
+            <NumberField
+              // oxlint-disable-next-line react/no-array-index-key -- a name changes while it is typed
+              key={at}
+              label={t('limits.room', { zone: zone.name })}
+              value={zone.room === mostGoalHosts ? null : zone.room}
+              placeholder={t('limits.anyRoom')}
+              min={0}
+              max={mostGoalHosts}
+              notANumber={t('notANumber')}
+              onChange={(next) => {
+                const room = within(Math.round(next ?? mostGoalHosts), 0, mostGoalHosts);
+                onChange({ ...goal, zones: zones.with(at, { ...zone, room }) });
+              }}
+            />
+          ))}
+        </>
+      )}
+    </details>
+  );
+}
+
+const within = (value: number, least: number, most: number): number =>
+  Math.min(most, Math.max(least, value));

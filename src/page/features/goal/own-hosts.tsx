@@ -1,0 +1,44 @@
+import { useState, type ReactElement } from 'react';
+import { zonesNamed } from '../../../verdict/goal/goal.ts';
+import { withPastedHosts } from '../../../verdict/goal/pasted-hosts.ts';
+import type { Message } from '../../../design/model/message.ts';
+import { useText } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { TextField } from '../../ui/text-field.tsx';
+import styles from './goal.module.css';
+import type { QuestionProps } from './question.tsx';
+import { texts } from './texts.ts';
+
+/** A field for hosts that exist. The answer then uses them by name. */
+export function OwnHosts({ goal, onChange }: QuestionProps): ReactElement {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const [text, setText] = useState('');
+  const [problem, setProblem] = useState<Message | null>(null);
+  const read = (next: string): void => {
+    setText(next);
+    if (next.trim() === '') {
+      setProblem(null);
+      onChange({ ...goal, zones: zonesNamed(goal.zones.map(({ name }) => name)) });
+      return;
+    }
+    const pasted = withPastedHosts(goal, next);
+    setProblem(pasted.ok ? null : pasted.message);
+    if (pasted.ok) onChange(pasted.goal);
+  };
+  return (
+    <details className={styles['limits']}>
+      <summary>{t('own.hosts')}</summary>
+      <TextField
+        label={t('own.list')}
+        hint={t('own.listHelp')}
+        error={problem === null ? undefined : say(problem)}
+        rows={5}
+        mono
+        placeholder="ber-01  10.4.0.11  berlin"
+        value={text}
+        onChange={read}
+      />
+    </details>
+  );
+}

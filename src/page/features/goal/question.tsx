@@ -1,0 +1,26 @@
+import type { ReactElement, ReactNode } from 'react';
+import type { Goal } from '../../../verdict/goal/goal.ts';
+import { zoneNoun } from '../../../verdict/goal/words.ts';
+import type { ZoneKind } from '../../../design/model/demand.ts';
+import { useText } from '../../platform/react/workspace.tsx';
+import styles from './goal.module.css';
+
+export interface QuestionProps {
+  readonly goal: Goal;
+  readonly onChange: (goal: Goal) => void;
+}
+
+export function Question(props: { title: string; children: ReactNode }): ReactElement {
+  return (
+    <fieldset className={styles['question']}>
+      <legend>{props.title}</legend>
+      {props.children}
+    </fieldset>
+  );
+}
+
+/** What the texts call one and several zones of a kind. */
+export function useZoneWords(kind: ZoneKind): { readonly zone: string; readonly zones: string } {
+  const { pick } = useText();
+  return { zone: pick(zoneNoun(kind)), zones: pick(zoneNoun(kind, 2)) };
+}

@@ -1,0 +1,130 @@
+import { Minus, Plus } from 'lucide-react';
+import type { ReactElement } from 'react';
+import type { Survival, ZoneKind } from '../../../design/model/demand.ts';
+import { mostGoalHosts, withKind, type Goal } from '../../../verdict/goal/goal.ts';
+import { cluster } from '../../../design/model/properties/settings.ts';
+import { environments, zoneKinds } from '../../../design/model/topology.ts';
+import { useText } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { Chip, Chips, ChoiceChips } from '../../ui/chips.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { NumberField } from '../../ui/number-field.tsx';
+import styles from './goal.module.css';
+import { MoreLimits } from './more-limits.tsx';
+import { OwnHosts } from './own-hosts.tsx';
+import { Question, useZoneWords, type QuestionProps } from './question.tsx';
+import { Regions } from './round-trip.tsx';
+import { texts } from './texts.ts';
+import { ZoneNames } from './zone-names.tsx';
+
+/** The demand. Each change gives a new answer, so there is no button to search. */
+export function Questions({ goal, onChange }: QuestionProps): ReactElement {
+  const t = useTexts(texts);
+  const { pick } = useText();
+  const set = (patch: Partial<Goal>): void => onChange({ ...goal, ...patch });
+  const words = useZoneWords(goal.kind);
+  const choices = cluster.rows.environment.choices;
+  return (
+    <form className={styles['questions']} onSubmit={(event) => event.preventDefault()}>
+      <Question title={t('fail.question')}>
+        <Failures
+          kind={goal.kind}
+          survive={goal.survive}
+          onChange={(survive) => set({ survive })}
+        />
+      </Question>
+      <Question title={t('zones.question', words)}>
+        <div className={styles['kinds']}>
+          <ChoiceChips
+            label={t('zones.kind')}
+            choices={zoneKinds.map((value) => ({ value, label: t(`zones.kinds.${value}`) }))}
+            value={goal.kind}
+            onChange={(kind) => onChange(withKind(goal, kind))}
+          />
+        </div>
+        <ZoneNames goal={goal} onChange={onChange} />
+        {goal.kind === 'region' && <Regions goal={goal} onChange={onChange} />}
+        <OwnHosts goal={goal} onChange={onChange} />
+      </Question>
+      <Question title={t('hosts.question')}>
+        <MostHosts value={goal.mostHosts} onChange={(mostHosts) => set({ mostHosts })} />
+      </Question>
+      <Question title={t('environment')}>
+        <ChoiceChips
+          label={t('environment')}
+          choices={environments.map((value) => ({ value, label: pick(choices[value].label) }))}
+          value={goal.environment}
+          onChange={(environment) => set({ environment })}
+        />
+      </Question>
+      <MoreLimits goal={goal} onChange={onChange} />
+    </form>
+  );
+}
+
+function Failures(props: {
+  kind: ZoneKind;
+  survive: Survival;
+  onChange: (survive: Survival) => void;
+}): ReactElement {
+  const t = useTexts(texts);
+  const words = useZoneWords(props.kind);
+  const { hosts, zones, hostToo } = props.survive;
+  const set = (patch: Partial<Survival>): void => props.onChange({ ...props.survive, ...patch });
+  const chip = (label: string, pressed: boolean, on: Partial<Survival>, off: Partial<Survival>) => (
+    <Chip label={label} pressed={pressed} onChange={(next) => set(next ? on : off)} />
+  );
+  return (
+    <Chips>
+      {chip(t('fail.host'), hosts === 1, { hosts: 1 }, { hosts: 0 })}
+      {chip(
+        t('fail.zone', words),
+        zones > 0 && !hostToo,
+        { zones: 1, hostToo: false },
+        { zones: 0, hostToo: false },
+      )}
+      {chip(t('fail.hosts'), hosts > 1, { hosts: 2 }, { hosts: 0 })}
+      {chip(
+        t('fail.both', words),
+        hostToo,
+        { zones: 1, hostToo: true },
+        { zones: 0, hostToo: false },
+      )}
+    </Chips>
+  );
+}
+
+function MostHosts(props: { value: number; onChange: (value: number) => void }): ReactElement {
+  const t = useTexts(texts);
+  const { value, onChange } = props;
+  const set = (next: number): void =>
+    onChange(Math.min(mostGoalHosts, Math.max(1, Math.round(next))));
+  return (
+    <>
+      <div className={styles['stepper']}>
+        <IconButton
+          icon={Minus}
+          label={t('hosts.fewer')}
+          disabled={value <= 1}
+          onClick={() => set(value - 1)}
+        />
+        <NumberField
+          label={t('hosts.question')}
+          layout="bare"
+          value={value}
+          min={1}
+          max={mostGoalHosts}
+          notANumber={t('notANumber')}
+          onChange={(next) => next !== null && set(next)}
+        />
+        <IconButton
+          icon={Plus}
+          label={t('hosts.more')}
+          disabled={value >= mostGoalHosts}
+          onClick={() => set(value + 1)}
+        />
+      </div>
+      <p className={styles['help']}>{t('hosts.help')}</p>
+    </>
+  );
+}

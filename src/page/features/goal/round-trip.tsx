@@ -1,0 +1,71 @@
+import type { ReactElement } from 'react';
+import { azureRegions } from '../../../verdict/goal/azure-regions.ts';
+import { isUnnamed, mostGoalZones, zonesNamed } from '../../../verdict/goal/goal.ts';
+import { roundTripRange } from '../../../verdict/goal/round-trips.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { Button } from '../../ui/button.tsx';
+import { Menu, MenuEntries } from '../../ui/menu.tsx';
+import { NumberField } from '../../ui/number-field.tsx';
+import styles from './goal.module.css';
+import { useZoneWords, type QuestionProps } from './question.tsx';
+import { texts } from './texts.ts';
+
+/** An empty field shows the figures that the answer uses instead. */
+export function RoundTrip({ goal, onChange }: QuestionProps): ReactElement {
+  const t = useTexts(texts);
+  const range = roundTripRange({ ...goal, roundTrip: undefined });
+  return (
+    <NumberField
+      label={t('limits.roundTrip', useZoneWords(goal.kind))}
+      value={goal.roundTrip ?? null}
+      placeholder={range === undefined ? t('limits.unknown') : [...new Set(range)].join('–')}
+      min={0}
+      max={1000}
+      unit="ms"
+      step={0.1}
+      notANumber={t('notANumber')}
+      onChange={(next) =>
+        onChange({
+          ...goal,
+          roundTrip: next === null ? undefined : Math.min(60_000, Math.max(0, next)),
+        })
+      }
+    />
+  );
+}
+
+/** Between regions, the round trip decides. It is entered, or follows from the chosen regions. */
+export function Regions({ goal, onChange }: QuestionProps): ReactElement {
+  const t = useTexts(texts);
+  const { zones, environment } = goal;
+  const unnamed = zones.findIndex(isUnnamed);
+  const choose = (name: string): void =>
+    onChange({
+      ...goal,
+      zones:
+        unnamed < 0
+          ? [...zones, ...zonesNamed([name])]
+          : zones.with(unnamed, { ...zones[unnamed]!, name }),
+    });
+  const free = azureRegions.filter((name) => !zones.some((zone) => zone.name === name));
+  return (
+    <div className={styles['regions']}>
+      {environment === 'azure' && (
+        <Menu
+          trigger={<Button opensMenu>{t('zones.azure')}</Button>}
+          menu={
+            <MenuEntries
+              items={free.toSorted().map((name) => ({
+                id: name,
+                label: name,
+                disabled: unnamed < 0 && zones.length >= mostGoalZones,
+                onSelect: () => choose(name),
+              }))}
+            />
+          }
+        />
+      )}
+      {zones.length > 1 && <RoundTrip goal={goal} onChange={onChange} />}
+    </div>
+  );
+}

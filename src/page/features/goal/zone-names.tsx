@@ -1,0 +1,62 @@
+import { Plus, X } from 'lucide-react';
+import { useRef, type ReactElement } from 'react';
+import { freeZoneName, mostGoalZones, zonesNamed } from '../../../verdict/goal/goal.ts';
+import { limits } from '../../../design/model/topology.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { Button } from '../../ui/button.tsx';
+import styles from './goal.module.css';
+import { useZoneWords, type QuestionProps } from './question.tsx';
+import { texts } from './texts.ts';
+
+/** The zones, each with its name in a field. */
+export function ZoneNames({ goal, onChange }: QuestionProps): ReactElement {
+  const t = useTexts(texts);
+  const list = useRef<HTMLDivElement>(null);
+  const { zones, kind } = goal;
+  const words = useZoneWords(kind);
+  const add = (): void =>
+    onChange({ ...goal, zones: [...zones, ...zonesNamed([freeZoneName(goal)])] });
+  const remove = (at: number): void => {
+    onChange({ ...goal, zones: zones.toSpliced(at, 1) });
+    // The button with the focus goes away.
+    list.current?.querySelectorAll('input')[Math.max(0, at - 1)]?.focus();
+  };
+  return (
+    <>
+      <div className={styles['zones']} ref={list}>
+        {zones.map((zone, at) => (
+          // oxlint-disable-next-line react/no-array-index-key -- a name changes while it is typed
+          <span key={at} className={styles['zone']}>
+            <input
+              type="text"
+              aria-label={t('zones.name', { ...words, number: at + 1 })}
+              value={zone.name}
+              maxLength={limits.name}
+              size={Math.min(16, Math.max(5, zone.name.length))}
+              spellCheck={false}
+              autoComplete="off"
+              onChange={({ target }) =>
+                onChange({ ...goal, zones: zones.with(at, { ...zone, name: target.value }) })
+              }
+            />
+            {zones.length > 1 && (
+              <button
+                type="button"
+                aria-label={t('zones.remove', { name: zone.name })}
+                onClick={() => remove(at)}
+              >
+                <X size={12} aria-hidden />
+              </button>
+            )}
+          </span>
+        ))}
+        {zones.length < mostGoalZones && (
+          <Button icon={Plus} aria-label={t('zones.addNamed', words)} onClick={add}>
+            {t('zones.add')}
+          </Button>
+        )}
+      </div>
+      <p className={styles['help']}>{t(`zones.help.${kind}`)}</p>
+    </>
+  );
+}

@@ -1,0 +1,53 @@
+import { SearchX } from 'lucide-react';
+import { useMemo, useState, type ReactNode } from 'react';
+import { terms } from '../../../help/glossary/terms.ts';
+import { useSession, useText } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { EmptyState } from '../../ui/empty-state.tsx';
+import { ReaderDialog } from '../../ui/reader-dialog.tsx';
+import { searchTerms } from './search-terms.ts';
+import { TermIcon } from './term-icon.tsx';
+import { TermPage } from './term-page.tsx';
+import { texts } from './texts.ts';
+import { dialogData } from '../../store/open-dialog.ts';
+
+/** The glossary: a list of all terms and the page of the selected one. */
+export function GlossaryDialog(): ReactNode {
+  const t = useTexts(texts);
+  const { pick } = useText();
+  const chosen = useSession(({ dialog }) => dialogData(dialog, 'glossary')?.term);
+  const set = useSession((state) => state.set);
+  const [query, setQuery] = useState('');
+  const groups = useMemo(() => searchTerms(query), [query]);
+  return (
+    <ReaderDialog
+      title={t('title')}
+      description={t('description')}
+      searchLabel={t('search')}
+      listLabel={t('list')}
+      query={query}
+      onQueryChange={setQuery}
+      groups={groups.map((group) => ({
+        id: group.id,
+        label: pick(group.name),
+        items: group.terms.map(({ id, name }) => ({
+          id,
+          content: (
+            <>
+              <TermIcon id={id} />
+              {pick(name)}
+            </>
+          ),
+        })),
+      }))}
+      nothing={<EmptyState icon={SearchX} title={t('noMatch')} text={t('noMatchText')} />}
+      chosen={chosen ?? ''}
+      onChoose={(id) =>
+        set({ dialog: { id: 'glossary', term: terms.find((each) => each.id === id)?.id } })
+      }
+      onClose={() => set({ dialog: null })}
+    >
+      {(id) => terms.map((term) => term.id === id && <TermPage key={id} term={term} />)}
+    </ReaderDialog>
+  );
+}

@@ -1,0 +1,86 @@
+import { useState, type ReactNode } from 'react';
+import { looksLikeTable } from '../../../design/commands/table/read-table.ts';
+import type { ImportFailure } from '../../../import/importer.ts';
+import { candidatesOf, isKnownText, readAnyFile } from '../../../import/open/read-any-file.ts';
+import { parseFlowchart } from '../../platform/mermaid-parser.ts';
+import { useSession, useText } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { Button } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { TextField } from '../../ui/text-field.tsx';
+import styles from './import.module.css';
+import { texts } from './texts.ts';
+
+/** Asks for a text or a link, and names the place of an error in it. */
+export function ImportSource({ onText }: { onText: (text: string) => void }): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const set = useSession((state) => state.set);
+  const onClose = (): void => set({ dialog: null });
+  const [text, setText] = useState('');
+  const [error, setError] = useState<ImportFailure | 'none' | null>(null);
+  const [reading, setReading] = useState(false);
+  const read = async (): Promise<void> => {
+    setReading(true);
+    setError(null);
+    const problem = await problemIn(text, t('pasted'));
+    setReading(false);
+    setError(problem);
+    if (problem !== null) return;
+    onClose();
+    onText(text);
+  };
+  const said = (): string | undefined => {
+    if (error === null) return undefined;
+    if (error === 'none') return t('noDiagram');
+    const { message, line, column } = error;
+    return line === undefined
+      ? say(message)
+      : `${t('place', { line, column: column ?? 1 })} ${say(message)}`;
+  };
+  return (
+    <Dialog
+      size="l"
+      onClose={onClose}
+      title={t('sourceTitle')}
+      description={t('sourceDescription')}
+      footer={
+        <>
+          <Button onClick={onClose}>{t('cancel')}</Button>
+          <Button
+            variant="primary"
+            disabled={text.trim() === '' || reading}
+            onClick={() => void read()}
+          >
+            {reading ? t('reading') : t('read')}
+          </Button>
+        </>
+      }
+    >
+      <div className={styles['source']}>
+        <TextField
+          label={t('sourceText')}
+          hint={t('sourceHint')}
+          error={said()}
+          value={text}
+          onChange={setText}
+          rows={14}
+          mono
+        />
+      </div>
+    </Dialog>
+  );
+}
+
+/** Why a text gives no design. Null if it gives one, or can be corrected until it does. */
+async function problemIn(given: string, name: string): Promise<ImportFailure | 'none' | null> {
+  // Copied text often lacks the final line break, which some programs require.
+  const text = `${given.trimEnd()}\n`;
+  if (!isKnownText(text, '')) return looksLikeTable(text) ? null : 'none';
+  const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchart);
+  if (!reading.ok) return { message: reading.message };
+  const results = (await candidatesOf(reading, name)).map(({ result }) => result);
+  const [first] = results;
+  if (results.some(({ design }) => design !== undefined)) return null;
+  return first?.ok === false ? first.failure : 'none';
+}

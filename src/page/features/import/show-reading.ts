@@ -1,0 +1,55 @@
+import { withKeptNotes } from '../../../import/kept-notes.ts';
+import { readDrawing } from '../../../import/mermaid/mermaid-file.ts';
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import type { Workspace } from '../../platform/react/workspace.tsx';
+import type { Imported, Reading } from '../../store/imported.ts';
+
+const texts = localizedTexts({ step: 'Read {file} again' });
+
+type Files = Pick<Imported, 'files' | 'candidates'>;
+
+/** The reading that the open design still is. Undefined if the design was edited since. */
+export function uneditedReading({ document, session }: Workspace): Reading | undefined {
+  const { topology } = document.getState();
+  return session.getState().imported?.readings.find((each) => each.topology === topology);
+}
+
+/**
+ * Shows a design from files on the canvas, and beside it how the files were read.
+ * @param again replaces the last reading of the files as one undo step. A design that was edited since
+ * is never replaced.
+ */
+export function showReading(
+  workspace: Workspace,
+  { files, candidates }: Files,
+  { chosen, corrections }: Pick<Reading, 'chosen' | 'corrections'>,
+  again: boolean,
+): void {
+  const { document, session, openDesign } = workspace;
+  const { imported, language, set, requestView, leave } = session.getState();
+  const original = candidates[chosen];
+  if (original === undefined) return;
+  const { drawing, line, title: file } = original;
+  const candidate =
+    drawing === undefined || corrections.size === 0
+      ? original
+      : { ...original, ...readDrawing(drawing, line, [...corrections.values()]) };
+  const { design } = candidate.result;
+  if (design === undefined) return;
+  const topology = withKeptNotes(design, language);
+  const label = message(texts.step, { file });
+  const replaces =
+    again &&
+    uneditedReading(workspace) !== undefined &&
+    document.getState().dispatch({ type: 'restore-version', label, topology }).ok;
+  if (replaces) requestView('fit');
+  else openDesign(topology);
+  leave('compare');
+  const { designId, topology: opened } = document.getState();
+  const earlier = replaces && imported?.candidates === candidates ? imported.readings : [];
+  const readings = [
+    ...earlier.filter((each) => each.topology !== opened),
+    { chosen, corrections, candidate, topology: opened },
+  ];
+  set({ imported: { designId, files, candidates, readings }, bottomPanel: 'import' });
+}

@@ -1,0 +1,42 @@
+import { Trash2 } from 'lucide-react';
+import type { ReactElement } from 'react';
+import {
+  fieldLines,
+  withoutField,
+  type KubeadmFields,
+} from '../../../design/model/kubeadm-fields.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { useCommon, type ControlProps } from './controls.tsx';
+import styles from './inspector.module.css';
+import { texts } from './texts.ts';
+
+/** Fields of kubeadm's documents that an import kept. They can only be removed. */
+export function KeptFields(props: ControlProps): ReactElement | null {
+  const t = useTexts(texts);
+  const { label, hint } = useCommon(props);
+  const fields = props.subject.elements[0]?.[props.name] as KubeadmFields | undefined;
+  const lines = fieldLines(fields);
+  if (fields === undefined || lines.length === 0) return null;
+  return (
+    <fieldset className={styles['group']} data-testid="kept-fields">
+      <legend className={styles['label']}>{label}</legend>
+      <p className={styles['fact']}>{hint}</p>
+      {lines.map(({ path, name, value }) => (
+        <div key={path.join(' ')} className={styles['row']}>
+          <div className={styles['rowFields']}>
+            <code className={styles['keptField']}>
+              {name}: {value}
+            </code>
+          </div>
+          <IconButton
+            icon={Trash2}
+            size="s"
+            label={t('removeValue', { value: name })}
+            onClick={() => void props.subject.write(props.name, withoutField(fields, path))}
+          />
+        </div>
+      ))}
+    </fieldset>
+  );
+}

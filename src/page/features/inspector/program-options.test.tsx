@@ -1,0 +1,67 @@
+// @vitest-environment jsdom
+import { act, useState, type ReactElement } from 'react';
+import { expect, it } from 'vitest';
+import { emptyTopology, type ProgramOption } from '../../../design/model/topology.ts';
+import { click, type as enter, type Mounted } from '../../ui/testing/mount.ts';
+import { ProgramOptions } from './program-options.tsx';
+import { showInWorkspace } from '../../app/testing/show-in-workspace.tsx';
+
+let stored: readonly ProgramOption[] = [];
+
+function Held({ start }: { start: readonly ProgramOption[] }): ReactElement {
+  const [value, setValue] = useState(start);
+  return (
+    <ProgramOptions
+      label="Options"
+      value={value}
+      write={(next) => {
+        stored = next;
+        setValue(next);
+        return undefined;
+      }}
+    />
+  );
+}
+
+function show(start: readonly ProgramOption[]): Mounted {
+  stored = start;
+  return showInWorkspace(emptyTopology('one'), () => <Held start={start} />);
+}
+
+const button = (shown: Mounted, name: string): HTMLElement => {
+  const found = shown
+    .all('button')
+    .find((each) => (each.getAttribute('aria-label') ?? each.textContent) === name);
+  if (found === undefined) throw new Error(`no button ${name}`);
+  return found;
+};
+
+it('stores a new flag once it has a name, and keeps the focus while typing', () => {
+  const shown = show([]);
+  click(button(shown, 'Add flag'));
+  expect(stored).toEqual([]);
+  const input = shown.get('input');
+  act(() => input.focus());
+  enter(input, '--s');
+  enter(shown.get('input'), 'snapshot-count');
+  expect(stored).toEqual([{ name: 'snapshot-count', value: '' }]);
+  expect(document.activeElement).toBe(input);
+  enter(shown.all('input')[1]!, '10000');
+  expect(stored).toEqual([{ name: 'snapshot-count', value: '10000' }]);
+});
+
+it('explains the format of a name, and refuses others', () => {
+  const shown = show([{ name: 'pre-vote', value: 'true' }]);
+  enter(shown.get('input'), 'ETCD_PRE_VOTE');
+  expect(stored).toEqual([{ name: 'pre-vote', value: 'true' }]);
+  expect(shown.container.textContent).toContain('Use lower-case letters, digits and dashes');
+});
+
+it('removes one of several flags', () => {
+  const shown = show([
+    { name: 'a', value: '1' },
+    { name: 'b', value: '2' },
+  ]);
+  click(button(shown, 'Remove a'));
+  expect(stored).toEqual([{ name: 'b', value: '2' }]);
+});

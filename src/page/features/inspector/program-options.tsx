@@ -1,0 +1,83 @@
+import { Plus, Trash2 } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import { message } from '../../../design/model/message.ts';
+import type { ProgramOption } from '../../../design/model/topology.ts';
+import type { WriteResult } from '../../platform/react/draft.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import type { ExplainedDiagnostic } from '../../store/assessment.ts';
+import { Button } from '../../ui/button.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { TextProperty } from './fields.tsx';
+import styles from './inspector.module.css';
+import { FindingTexts } from './parts.tsx';
+import { texts } from './texts.ts';
+
+export interface ProgramOptionsProps {
+  readonly label: string;
+  readonly hint?: string | undefined;
+  readonly value: readonly ProgramOption[];
+  readonly findings?: readonly ExplainedDiagnostic[] | undefined;
+  readonly write: (next: ProgramOption[]) => WriteResult;
+}
+
+const notAName = message({ en: 'Use lower-case letters, digits and dashes, e.g. snapshot-count.' });
+
+/** Flags of a program by name and value, one row each. A new row is stored when it has a name. */
+export function ProgramOptions(props: ProgramOptionsProps): ReactElement {
+  const t = useTexts(texts);
+  const { value, write } = props;
+  const [adding, setAdding] = useState(false);
+  const rows = adding ? [...value, { name: '', value: '' }] : value;
+  const change = (at: number, next: ProgramOption): WriteResult => {
+    // Remove the dashes of flags pasted from a command line.
+    const name = next.name.trim().replace(/^-+/, '');
+    if (!/^[a-z][a-z0-9-]*$/.test(name)) return notAName;
+    const problem = write(value.toSpliced(at, 1, { ...next, name }));
+    if (problem === undefined && at === value.length) setAdding(false);
+    return problem;
+  };
+  const remove = (at: number): void => {
+    if (at === value.length) setAdding(false);
+    else void write(value.toSpliced(at, 1));
+  };
+  return (
+    <fieldset className={styles['group']}>
+      <legend className={styles['label']}>{props.label}</legend>
+      {props.hint !== undefined && <p className={styles['fact']}>{props.hint}</p>}
+      {rows.map((option, at) => (
+        // Rows have no id, so use the index. A new row keeps it when it is stored.
+        // oxlint-disable-next-line react/no-array-index-key
+        <div key={at} className={styles['row']}>
+          <div className={styles['rowFields']}>
+            <TextProperty
+              label={t('fields.optionName')}
+              mono
+              value={option.name}
+              write={(name) => change(at, { ...option, name })}
+            />
+            {at < value.length && (
+              <TextProperty
+                label={t('fields.optionValue')}
+                mono
+                value={option.value}
+                write={(text) => change(at, { ...option, value: text })}
+              />
+            )}
+          </div>
+          <IconButton
+            icon={Trash2}
+            size="s"
+            label={t('removeValue', { value: option.name })}
+            onClick={() => remove(at)}
+          />
+        </div>
+      ))}
+      <FindingTexts findings={props.findings ?? []} />
+      <div>
+        <Button size="s" icon={Plus} disabled={adding} onClick={() => setAdding(true)}>
+          {t('addOption')}
+        </Button>
+      </div>
+    </fieldset>
+  );
+}

@@ -1,0 +1,138 @@
+import type { ReactElement, ReactNode } from 'react';
+import { toPercent } from '../../../verdict/analysis/exact/availability-text.ts';
+import type { Language } from '../../../design/model/message.ts';
+import {
+  inWords,
+  properties,
+  propertyOf,
+  valueText,
+  valueType,
+  type Group,
+  type Property,
+} from '../../../design/model/properties.ts';
+import { useSession, useText } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { controls } from './controls.tsx';
+import styles from './inspector.module.css';
+import { Section } from './parts.tsx';
+import { gibibyte, specialControls } from './special-controls.tsx';
+import { commonValue, shownRows, type Subject } from './subject.ts';
+import { texts } from './texts.ts';
+
+/** The field of a property. Its type and limits come from the schema, its words from the table. */
+function PropertyField({ subject, name }: { subject: Subject; name: string }): ReactElement | null {
+  const property = propertyOf(subject.owner, name);
+  if (property === undefined) return null;
+  const Control =
+    property.control === undefined
+      ? controls[valueType(subject.owner, name).type]
+      : specialControls[property.control];
+  return Control === undefined ? null : (
+    <div className={styles['property']} data-property={`${subject.owner}.${name}`}>
+      <Control subject={subject} name={name} property={property} />
+    </div>
+  );
+}
+
+/** The properties of a group. Without a group, those that come first in the form. */
+function rowsOf({ owner, elements }: Subject, group?: Group) {
+  return shownRows(owner, elements).filter(
+    ([, row]) => row.group === group && row.control !== 'none',
+  );
+}
+
+/** Whether there are properties to edit before those of the groups. */
+export function hasFields(subject: Subject): boolean {
+  return rowsOf(subject).length > 0;
+}
+
+export interface PropertyFieldsProps {
+  readonly subject: Subject;
+  readonly group?: Group;
+  readonly without?: readonly string[];
+}
+
+export function PropertyFields({
+  subject,
+  group,
+  without = [],
+}: PropertyFieldsProps): ReactElement {
+  return (
+    <>
+      {rowsOf(subject, group).map(
+        ([name]) =>
+          !without.includes(name) && <PropertyField key={name} subject={subject} name={name} />,
+      )}
+    </>
+  );
+}
+
+export interface PropertySectionProps {
+  readonly group: Group;
+  /** Elements that are edited together, such as a host and its only component. */
+  readonly subjects: readonly Subject[];
+  /** Goes before the title, where several kinds have such a section. */
+  readonly of?: string | undefined;
+  /** Replaces the values beside the title. */
+  readonly value?: string;
+  /** Fields before those of the group. */
+  readonly children?: ReactNode;
+}
+
+/**
+ * A section that is closed at first and tells its values beside the title. It opens for a problem,
+ * and for a setting that was searched for.
+ */
+export function PropertySection({
+  group,
+  subjects,
+  of,
+  value,
+  children,
+}: PropertySectionProps): ReactElement | null {
+  const t = useTexts(texts);
+  const { language } = useText();
+  const asked = useSession((state) => state.askedSetting);
+  const rows = subjects.flatMap((subject) =>
+    rowsOf(subject, group).map(([name, property]) => ({ subject, name, property })),
+  );
+  if (rows.length === 0 && children === undefined) return null;
+  const told = rows.flatMap(({ subject, name, property }) => {
+    const common = commonValue(subject, name, false);
+    if (common === properties[subject.owner].usual[name]) return [];
+    return (common === null ? t('mixed') : shortText(property, common, language)) ?? [];
+  });
+  const title = t(`sections.${group}`);
+  return (
+    <Section
+      title={of === undefined ? title : t('sectionOf', { of, title })}
+      value={
+        (value ?? [...new Set(told)].join(', ')) ||
+        (group === 'hardware' ? t('notSet') : t('assumed'))
+      }
+      closed={
+        !rows.some(
+          ({ subject, name }) =>
+            subject.findings.has(name) || (asked?.part === subject.owner && asked.name === name),
+        )
+      }
+    >
+      {children}
+      {subjects.map((subject) => (
+        <PropertyFields key={subject.owner} subject={subject} group={group} />
+      ))}
+    </Section>
+  );
+}
+
+/** A value without its name. A boolean is told by its name, if it is true. */
+function shortText(property: Property, value: unknown, language: Language): string | undefined {
+  if (property.control === 'percent' && typeof value === 'number') return `${toPercent(value)}%`;
+  if (property.control === 'gibibytes' && typeof value === 'number') {
+    return value === 0 ? undefined : `${value / gibibyte} GiB`;
+  }
+  if (typeof value === 'boolean' && property.choices === undefined) {
+    return value ? inWords(property.label, language) : undefined;
+  }
+  return valueText(property, value, language);
+}

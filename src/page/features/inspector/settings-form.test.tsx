@@ -1,0 +1,109 @@
+// @vitest-environment jsdom
+import { act } from 'react';
+import { expect, it } from 'vitest';
+import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
+import { click, press, type as enter } from '../../ui/testing/mount.ts';
+import { SettingsForm } from './settings-form.tsx';
+import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
+
+let page: ShownPart;
+
+const showNetwork = (design: TopologyBuilder) => {
+  page = showInWorkspace(design.build(), () => <SettingsForm />);
+  const section = page.all('h3 > button').find((each) => each.textContent?.startsWith('Network'));
+  if (section !== undefined) click(section);
+  return () => page.now().network;
+};
+
+function button(text: string): HTMLElement {
+  const found = page.all('button').find(({ textContent }) => textContent === text);
+  if (found === undefined) throw new Error(`no button ${text}`);
+  return found;
+}
+
+function field(placeholder: string): HTMLElement {
+  return page.get(`input[placeholder="${placeholder}"]`);
+}
+
+it('puts a firewall around a domain and lists the allowed traffic', () => {
+  const network = showNetwork(topology().zones(2).stacked(2));
+  click(button('Add firewall'));
+  expect(network().firewalls).toEqual([{ failureDomain: 'zone-a', allow: [] }]);
+  enter(field('tcp/6443'), 'tcp/2379-2380');
+  press(field('tcp/6443'), 'Enter');
+  expect(network().firewalls[0]?.allow).toEqual(['tcp/2379-2380']);
+});
+
+it('reports an invalid firewall entry, but stores it', () => {
+  const network = showNetwork(
+    topology()
+      .zones(1)
+      .with((design) =>
+        design.network.firewalls.push({ failureDomain: 'zone-a', allow: ['https'] }),
+      ),
+  );
+  expect(page.container.textContent).toContain('https is not valid. Use tcp/PORT');
+  click(page.get('[aria-label="Remove firewall"]'));
+  expect(network().firewalls).toEqual([]);
+});
+
+it('offers no firewall without a domain', () => {
+  showNetwork(topology().stacked(1));
+  expect(page.container.textContent).toContain('Draw a failure domain first');
+});
+
+it('removes the firewall rules from the hosts', () => {
+  const network = showNetwork(topology().stacked(1));
+  click(page.get('[role=switch]'));
+  expect(network().hostFirewall).toBe(false);
+});
+
+it('stores DHCP ranges and DNS servers', () => {
+  const network = showNetwork(topology().stacked(1));
+  enter(field('10.0.0.100-10.0.0.199'), '10.0.0.50-10.0.0.99');
+  press(field('10.0.0.100-10.0.0.199'), 'Enter');
+  enter(field('10.0.0.53'), '10.0.0.2');
+  press(field('10.0.0.53'), 'Enter');
+  expect(network()).toMatchObject({
+    dhcpRanges: ['10.0.0.50-10.0.0.99'],
+    dnsServers: ['10.0.0.2'],
+  });
+});
+
+it('lists the kubeadm settings of an import, and removes one', () => {
+  const kubeadm = {
+    ClusterConfiguration: { imageRepository: 'registry.example.com', dns: { imageTag: 'v1' } },
+  };
+  page = showInWorkspace(
+    topology()
+      .with(({ cluster }) => Object.assign(cluster, { kubeadm }))
+      .build(),
+    () => <SettingsForm />,
+  );
+  const section = page.all('h3 > button').find(({ textContent }) => textContent?.includes('dns.'));
+  if (section !== undefined) click(section);
+  const list = page.get('[data-testid="kept-fields"]');
+  expect(list.textContent).toContain('imageRepository: registry.example.com');
+  const remove = (): HTMLElement => page.get('[data-testid="kept-fields"] button');
+  click(remove());
+  expect(page.now().cluster.kubeadm).toEqual({
+    ClusterConfiguration: { dns: { imageTag: 'v1' } },
+  });
+  click(remove());
+  expect(page.now().cluster.kubeadm).toBeUndefined();
+});
+
+it.each([
+  ['cluster', 'kubernetesVersion'],
+  ['cluster', 'featureGates'],
+  ['network', 'hostFirewall'],
+  ['network', 'dnsServers'],
+] as const)('opens the section of a setting that was searched for: %s.%s', (part, name) => {
+  // jsdom has no layout.
+  Element.prototype.scrollIntoView = () => undefined;
+  page = showInWorkspace(topology().stacked(1).build(), () => <SettingsForm />);
+  act(() => page.session.getState().set({ askedSetting: { part, name } }));
+  const field = page.get(`[data-property="${part}.${name}"]`);
+  expect(field.contains(document.activeElement)).toBe(true);
+  expect(page.session.getState().askedSetting).toBeNull();
+});

@@ -1,0 +1,164 @@
+import { useCallback, useEffect, useState } from 'react';
+import { blankTopology } from '../../../design/model/blank-topology.ts';
+import { message, renderMessage, type Localized } from '../../../design/model/message.ts';
+import { writeOwnText } from '../../../design/persistence/own-text.ts';
+import type { DesignStorage } from '../../platform/design-storage.ts';
+import { newId } from '../../platform/new-id.ts';
+import { storageFault } from '../../platform/storage-fault.ts';
+import { forgetExport } from '../../platform/react/last-export.ts';
+import { useSession, useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import { readStoredDesign, type StoredDesign } from '../../platform/stored-design.ts';
+import type { VersionStorage } from '../../platform/version-storage.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { copyName } from './copy-name.ts';
+import { texts } from './texts.ts';
+
+const rescuedText: Localized = {
+  en: 'These are the readable parts of “{name}”. {count} damaged {count|part is|parts are} missing. Check the design before you rely on it. The damaged original stays under Menu › Designs….',
+};
+
+/** Result of the last action, shown below the list. `undo` reverts it. */
+export interface LibraryNote {
+  readonly tone: 'ok' | 'error';
+  readonly text: string;
+  readonly undo?: () => void;
+}
+
+export interface Library {
+  /** Newest first, including the trash. Null while loading. */
+  readonly designs: readonly StoredDesign[] | null;
+  readonly note: LibraryNote | null;
+  readonly tell: (note: LibraryNote | null) => void;
+  readonly reload: () => Promise<void>;
+  readonly rename: (design: StoredDesign, name: string) => void;
+  readonly duplicate: (design: StoredDesign) => void;
+  /** Opens the readable parts of a damaged design as a new one. The damaged one stays. */
+  readonly rescue: (design: StoredDesign) => void;
+  readonly trash: (design: StoredDesign) => void;
+  readonly restore: (design: StoredDesign) => void;
+  /** Deletes designs permanently, with their versions and last exports. */
+  readonly remove: (designs: readonly StoredDesign[]) => void;
+}
+
+/** All designs in this browser, with the actions for them. */
+export function useLibrary(
+  storage: DesignStorage,
+  versions: VersionStorage,
+  onRemove: (id: string) => Promise<void>,
+): Library {
+  const t = useTexts(texts);
+  const { language, say } = useText();
+  const { document, session, openDesign } = useWorkspace();
+  const [designs, setDesigns] = useState<readonly StoredDesign[] | null>(null);
+  const [note, tell] = useState<LibraryNote | null>(null);
+  const saveState = useSession((state) => state.saveState);
+  const reload = useCallback(
+    () =>
+      storage.list().then(setDesigns, (error: unknown) => {
+        setDesigns([]);
+        tell({ tone: 'error', text: t('unreadable', { error: say(storageFault(error)) }) });
+      }),
+    [storage, t, say],
+  );
+  // Saving the open design changes the list.
+  useEffect(() => void reload(), [reload, saveState]);
+  useEffect(() => storage.onChange(() => void reload()), [storage, reload]);
+
+  const change = (make: () => Promise<LibraryNote | null>): void => {
+    tell(null);
+    void make()
+      .catch((error: unknown): LibraryNote => ({
+        tone: 'error',
+        text: t('unchanged', { error: say(storageFault(error)) }),
+      }))
+      .then((told) => {
+        tell(told);
+        return reload();
+      });
+  };
+  /** The text of a design with another name. Throws if the design cannot be read. */
+  const textNamed = async (design: StoredDesign, name: string): Promise<string> => {
+    const reading = await readStoredDesign(design);
+    if (!reading.ok) throw new Error(renderMessage(reading.message, language));
+    const { topology } = reading;
+    return writeOwnText({ ...topology, metadata: { ...topology.metadata, name } });
+  };
+  const named = ({ name }: StoredDesign) => ({ name: name || t('unnamed') });
+  const restore = (design: StoredDesign): void =>
+    change(async () => {
+      await storage.change(design.id, (now) => ({ ...now, trashedAt: undefined }));
+      return { tone: 'ok', text: t('restored', named(design)) };
+    });
+
+  return {
+    designs,
+    note,
+    tell,
+    reload,
+    restore,
+    rename(design, name) {
+      if (document.getState().designId === design.id) {
+        document
+          .getState()
+          .dispatch({ type: 'update-settings', part: 'metadata', patch: { name } });
+        return;
+      }
+      change(async () => {
+        const text = await textNamed(design, name);
+        // If another tab changed the design in the meantime, keep that version and its name.
+        await storage.change(design.id, (now) =>
+          now.text === design.text ? { ...now, name, text } : now,
+        );
+        return null;
+      });
+    },
+    duplicate(design) {
+      change(async () => {
+        const taken = new Set((designs ?? []).map((other) => other.name));
+        const name = copyName(design.name, taken, (base, number) =>
+          number === 1 ? t('copyOf', { name: base }) : t('furtherCopyOf', { name: base, number }),
+        );
+        const text = await textNamed(design, name);
+        // Keep the original date, so that the open design stays the newest.
+        await storage.add([{ id: newId(), name, savedAt: design.savedAt, text }]);
+        return { tone: 'ok', text: t('duplicated', { name }) };
+      });
+    },
+    rescue(design) {
+      change(async () => {
+        const { rescueText } = await import('../../../design/persistence/rescue-text.ts');
+        const rescued = rescueText(design.text);
+        if (rescued === undefined) return { tone: 'error', text: t('notRescued', named(design)) };
+        openDesign(rescued.topology);
+        const data = { name: named(design).name, count: rescued.leftOut };
+        session.getState().notify('warning', message(rescuedText, data));
+        return null;
+      });
+    },
+    trash(design) {
+      change(async () => {
+        if (document.getState().designId === design.id) leave();
+        await storage.change(design.id, (now) => ({ ...now, trashedAt: Date.now() }));
+        return { tone: 'ok', text: t('trashed', named(design)), undo: () => restore(design) };
+      });
+    },
+    remove(gone) {
+      change(async () => {
+        await storage.remove(gone.map(({ id }) => id));
+        for (const { id } of gone) {
+          for (const version of await versions.list(id)) await versions.remove(version.id);
+          await forgetExport(id);
+          await onRemove(id);
+        }
+        return { tone: 'ok', text: t('removed', { count: gone.length }) };
+      });
+    },
+  };
+
+  /** Replaces the open design with an empty one. Its last edits are saved first. */
+  function leave(): void {
+    document.getState().open(newId(), blankTopology());
+    session.getState().select([]);
+    session.getState().requestView('fit');
+  }
+}

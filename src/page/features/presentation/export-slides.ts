@@ -1,0 +1,64 @@
+import { zipSync } from 'fflate';
+import { fileSlug, uniqueNames } from '../../../format/slug.ts';
+import { svgMarkup } from '../../../format/svg-element.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { renderMessage, type Language, type Message } from '../../../design/model/message.ts';
+import { slidePicture } from '../../../picture/slides/slide-picture.ts';
+import type { ToldSlide } from '../../../picture/slides/tell-slide.ts';
+import { pictureColours } from '../../../picture/drawn/colours.ts';
+import { svgToPng } from '../../platform/svg-to-png.ts';
+
+export interface ExportInput {
+  readonly index: TopologyIndex;
+  readonly slides: readonly ToldSlide[];
+  readonly format: 'svg' | 'png';
+  readonly theme: 'light' | 'dark';
+  readonly language: Language;
+}
+
+export type ExportResult =
+  | { readonly ok: true; readonly zip: Uint8Array<ArrayBuffer> }
+  | { readonly ok: false; readonly message: Message };
+
+/** File names of the pictures. They are numbered, so that they sort in the order of the slides. */
+export function pictureNames(
+  slides: readonly ToldSlide[],
+  format: string,
+  language: Language,
+): readonly string[] {
+  const digits = Math.max(2, String(slides.length).length);
+  return uniqueNames(
+    slides.map(({ title }, at) => {
+      const number = String(at + 1).padStart(digits, '0');
+      return `${number}-${fileSlug(renderMessage(title, language), 'slide')}`;
+    }),
+    (name) => fileSlug(name, 'slide'),
+  ).map((name) => `${name}.${format}`);
+}
+
+/**
+ * Exports each slide as a picture, all in one zip.
+ * @param onPicture called before each picture with its number, starting at 1
+ */
+export async function exportSlides(
+  { index, slides, format, theme, language }: ExportInput,
+  onPicture: (number: number) => void,
+): Promise<ExportResult> {
+  const names = pictureNames(slides, format, language);
+  const design = index.topology.metadata.name;
+  const files: Record<string, Uint8Array> = {};
+  for (const [at, told] of slides.entries()) {
+    onPicture(at + 1);
+    const place = { number: at + 1, of: slides.length, design };
+    const picture = svgMarkup(slidePicture(index, told, place, { theme, language }));
+    const name = names[at] ?? '';
+    if (format === 'svg') files[name] = new TextEncoder().encode(picture);
+    else {
+      const made = await svgToPng(picture, pictureColours[theme].ground);
+      if (!made.ok) return made;
+      files[name] = new Uint8Array(await made.png.arrayBuffer());
+    }
+  }
+  // A bitmap is already compressed.
+  return { ok: true, zip: new Uint8Array(zipSync(files, { level: format === 'png' ? 0 : 6 })) };
+}

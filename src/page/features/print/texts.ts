@@ -1,0 +1,37 @@
+import type { TextTable } from '../../../locales/text-table.ts';
+
+export const texts = {
+  unnamed: '(no name)',
+  printed: 'Printed {date} from topology {hash}',
+  picture: 'Picture of the whole design',
+  survives: 'What it survives',
+  available: 'Available {percent}, down {time}, based on the assumptions below.',
+  failuresOf: 'Kind',
+  inDesign: 'Elements',
+  survivesAny: 'Failure tolerance',
+  tooMuch: 'Smallest set that takes the API down',
+  atLeast: 'at least {count}',
+  none: 'none',
+  kinds: {
+    component: 'components',
+    host: 'hosts',
+    hypervisor: 'hypervisors',
+    rack: 'racks',
+    power: 'power domains',
+    switch: 'switches',
+    zone: 'zones',
+    region: 'regions',
+  },
+  findings: 'Problems',
+  noFindings: 'No problems found.',
+  severity: { error: 'Error', warning: 'Warning', info: 'Note' },
+  waived: 'Waived',
+  assumptions: 'Assumptions',
+  assumed:
+    'Elements fail independently and take down everything that runs on them. This is a model, not a guarantee.',
+  what: 'What',
+  upByItself: 'Own availability',
+  source: 'Source',
+  own: 'set in the design',
+  overrides: '{count} {count|element has its|elements have their} own {count|value|values}.',
+} satisfies TextTable;

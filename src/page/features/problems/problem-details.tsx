@@ -1,0 +1,123 @@
+import { BookOpen, Pencil, ShieldOff, Undo2 } from 'lucide-react';
+import { Fragment, type ReactNode } from 'react';
+import { parseReference } from '../../../verdict/diagnostics/reference.ts';
+import type { Target } from '../../../verdict/diagnostics/diagnostic.ts';
+import { useText, usePositionFreeIndex, useWorkspace } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import type { ExplainedDiagnostic } from '../../store/assessment.ts';
+import { Button } from '../../ui/button.tsx';
+import { FixPreview } from './fix-preview.tsx';
+import styles from './problems.module.css';
+import { useRemoveWaiver } from './use-remove-waiver.ts';
+import { texts } from './texts.ts';
+
+export interface ProblemDetailsProps {
+  readonly finding: ExplainedDiagnostic;
+  readonly onWaive: () => void;
+}
+
+/** Details of a problem: why it matters, how to solve it, and the available actions. */
+export function ProblemDetails({ finding, onWaive }: ProblemDetailsProps): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const { session } = useWorkspace();
+  const takeBack = useRemoveWaiver();
+  const { fix, waiver, texts: said } = finding;
+  return (
+    <div className={styles['details']} ref={bringIntoView}>
+      {fix !== undefined && <FixPreview fix={fix} />}
+      {waiver !== undefined && (
+        <p>
+          <strong>{t('graded', { grade: t(`one.${waiver.from}`) })}</strong> {waiver.reason}
+        </p>
+      )}
+      <p>{say(said.rationale)}</p>
+      <p>
+        <strong>{t('whatToDo')}</strong> {say(said.remediation)}
+      </p>
+      <TargetList targets={finding.targets} />
+      <p className={styles['sources']}>
+        {t('source')} <References references={said.references} />
+      </p>
+      <div className={styles['actions']}>
+        <Button
+          size="s"
+          icon={BookOpen}
+          onClick={() => session.getState().set({ dialog: { id: 'rules', rule: finding.rule } })}
+        >
+          {t('about')}
+        </Button>
+        <Button size="s" icon={waiver === undefined ? ShieldOff : Pencil} onClick={onWaive}>
+          {t(waiver === undefined ? 'waive' : 'changeWaiver')}
+        </Button>
+        {waiver !== undefined && (
+          <Button size="s" icon={Undo2} onClick={() => takeBack(finding)}>
+            {t('takeBack')}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Scrolls to opened details. If they do not fit below their row, the row moves to the top. */
+function bringIntoView(details: HTMLElement | null): void {
+  const row = details?.closest('li');
+  const list = row?.closest('[data-scrolls]');
+  if (row == null || list == null) return;
+  const { top, bottom } = row.getBoundingClientRect();
+  const view = list.getBoundingClientRect();
+  // Leave room for the sticky heading of the group.
+  const first = view.top + parseFloat(getComputedStyle(list).scrollPaddingTop || '0');
+  if (top < first) list.scrollBy(0, top - first);
+  else if (bottom > view.bottom) list.scrollBy(0, Math.min(top - first, bottom - view.bottom));
+}
+
+/** Sources of a rule. URLs become links. */
+function References({ references }: { references: readonly string[] }): ReactNode {
+  return references.map((reference, position) => {
+    const { title, address } = parseReference(reference);
+    return (
+      <Fragment key={reference}>
+        {position > 0 && ' · '}
+        {address === undefined ? (
+          title
+        ) : (
+          <a href={address} target="_blank" rel="noreferrer">
+            {title}
+          </a>
+        )}
+      </Fragment>
+    );
+  });
+}
+
+function TargetList({ targets }: { targets: readonly Target[] }): ReactNode {
+  const t = useTexts(texts);
+  const { elements } = usePositionFreeIndex();
+  const { session } = useWorkspace();
+  const named = targets.flatMap(({ id }) => {
+    const element = elements.get(id);
+    return element === undefined
+      ? []
+      : [{ id, name: 'name' in element ? String(element.name) : id }];
+  });
+  if (named.length === 0) return null;
+  return (
+    <p className={styles['targets']}>
+      {t('elements')}
+      {named.map(({ id, name }) => (
+        <Button
+          key={id}
+          size="s"
+          onClick={() => {
+            session.getState().select([id]);
+            session.getState().requestView('reveal', [id]);
+          }}
+        >
+          {name}
+        </Button>
+      ))}
+    </p>
+  );
+}

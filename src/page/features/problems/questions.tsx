@@ -1,0 +1,109 @@
+import { CircleHelp } from 'lucide-react';
+import { useId, useState, type ReactNode } from 'react';
+import type { Message } from '../../../design/model/message.ts';
+import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import type { OpenFact } from '../../store/assessment.ts';
+import { Button } from '../../ui/button.tsx';
+import { FixButton } from './fix-button.tsx';
+import styles from './questions.module.css';
+import { texts } from './texts.ts';
+
+/** Number of facts without a question that are shown at first, and added by each “more”. */
+const portion = { first: 8, next: 100 } as const;
+
+export interface QuestionsProps {
+  readonly facts: readonly OpenFact[];
+  readonly assumption: Message | null;
+}
+
+/**
+ * What nobody knows. A question has its answers beside it. Any other fact leads to the element whose
+ * property says it.
+ */
+export function Questions({ facts, assumption }: QuestionsProps): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const [most, setMost] = useState<number>(portion.first);
+  const others = facts.filter(({ question }) => question === null);
+  const shown = others.slice(0, most);
+  return (
+    <section className={styles['questions']} aria-label={t('questions')} data-scrolls>
+      {assumption !== null && (
+        <p className={styles['assumption']}>
+          <CircleHelp size={16} aria-hidden />
+          {say(assumption)}
+        </p>
+      )}
+      <ul>
+        {facts.map((fact) => fact.question !== null && <Question key={fact.key} fact={fact} />)}
+      </ul>
+      {others.length > 0 && (
+        <p className={styles['unstated']}>
+          {t('unstated')}
+          {shown.map((fact) => (
+            <Unstated key={fact.key} fact={fact} />
+          ))}
+          {shown.length < others.length && (
+            <Button size="s" onClick={() => setMost(most + portion.next)}>
+              {t('unstatedMore', {
+                count: Math.min(portion.next, others.length - shown.length),
+              })}
+            </Button>
+          )}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function Question({ fact }: { fact: OpenFact }): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const show = useShow(fact);
+  const { question, answers } = fact;
+  const id = useId();
+  return (
+    <li className={styles['question']}>
+      <span id={id}>{question !== null && say(question)}</span>
+      <span className={styles['answers']}>
+        {answers.map((answer) => (
+          <FixButton
+            key={say(answer.label)}
+            fix={answer}
+            shown={false}
+            tabIndex={0}
+            aria-describedby={id}
+          />
+        ))}
+        {answers.length === 1 && (
+          <Button size="s" aria-describedby={id} onClick={show}>
+            {t('enter')}
+          </Button>
+        )}
+      </span>
+    </li>
+  );
+}
+
+function Unstated({ fact }: { fact: OpenFact }): ReactNode {
+  const { say } = useText();
+  const show = useShow(fact);
+  return (
+    <Button size="s" onClick={show}>
+      {say(fact.name)}
+    </Button>
+  );
+}
+
+/** Selects the element whose property says a fact. */
+function useShow({ element }: OpenFact): () => void {
+  const { session } = useWorkspace();
+  const ids = element === null ? [] : [element];
+  return () => {
+    // Without a selection, the inspector has the settings of the cluster.
+    const { select, requestView } = session.getState();
+    select(ids);
+    if (ids.length > 0) requestView('reveal', ids);
+  };
+}

@@ -1,0 +1,21 @@
+import { useCallback } from 'react';
+import { removeWaiverCommand } from '../../../verdict/diagnostics/waive.ts';
+import { waiverOf } from '../../../design/model/waivers.ts';
+import { useEdit } from '../../platform/react/edit.ts';
+import { useWorkspace } from '../../platform/react/workspace.tsx';
+import type { ExplainedDiagnostic } from '../../store/assessment.ts';
+
+/** Returns a function that removes the waiver of a problem, as one undo step. */
+export function useRemoveWaiver(): (finding: ExplainedDiagnostic) => void {
+  const { document } = useWorkspace();
+  const edit = useEdit();
+  return useCallback(
+    (finding) => {
+      const { topology } = document.getState();
+      const waiver = waiverOf(topology.checks.waivers, finding);
+      if (waiver === undefined) return;
+      edit(removeWaiverCommand(topology, waiver, finding.texts.title));
+    },
+    [document, edit],
+  );
+}

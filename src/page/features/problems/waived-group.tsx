@@ -1,0 +1,127 @@
+import { ShieldOff, Undo2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { removeWaiverCommand } from '../../../verdict/diagnostics/waive.ts';
+import { waiverOf } from '../../../design/model/waivers.ts';
+import { useEdit } from '../../platform/react/edit.ts';
+import { useDocument, useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import type { Assessment, ExplainedDiagnostic } from '../../store/assessment.ts';
+import { Badge } from '../../ui/badge.tsx';
+import { Button } from '../../ui/button.tsx';
+import { SeverityIcon } from '../../ui/severity-icon.tsx';
+import type { Listed } from './findings.ts';
+import styles from './problems.module.css';
+import { useElementName } from './use-element-name.ts';
+import { useRemoveWaiver } from './use-remove-waiver.ts';
+import { texts } from './texts.ts';
+
+export interface WaivedRowsProps {
+  readonly waived: readonly Listed[];
+  readonly unused: Assessment['unusedWaivers'];
+  /** Key of the row that is the tab stop. */
+  readonly tabbable: string | null;
+}
+
+/** Waived problems with their reasons, and waivers that match no problem. */
+export function WaivedRows({ waived, unused, tabbable }: WaivedRowsProps): ReactNode {
+  const t = useTexts(texts);
+  return (
+    <ul aria-label={t('waived', { count: waived.length })}>
+      {waived.map(({ key, finding }) => (
+        <WaivedRow key={key} row={`waived ${key}`} finding={finding} tabbable={tabbable} />
+      ))}
+      {unused.map((each) => (
+        <UnusedRow key={unusedKey(each)} row={unusedKey(each)} unused={each} tabbable={tabbable} />
+      ))}
+    </ul>
+  );
+}
+
+export function unusedKey({ waiver }: Assessment['unusedWaivers'][number]): string {
+  return `unused ${waiver.rule} ${waiver.element ?? ''}`;
+}
+
+interface RowProps {
+  readonly row: string;
+  readonly tabbable: string | null;
+}
+
+function WaivedRow({
+  row,
+  finding,
+  tabbable,
+}: RowProps & { finding: ExplainedDiagnostic }): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const { session } = useWorkspace();
+  const waivers = useDocument((state) => state.topology.checks.waivers);
+  const takeBack = useRemoveWaiver();
+  const ofRule = waiverOf(waivers, finding)?.element === undefined;
+  const tabIndex = tabbable === row ? 0 : -1;
+  const ids = finding.targets.map(({ id }) => id);
+  return (
+    <li className={styles['row']} data-row={row}>
+      <div className={styles['head']}>
+        <button
+          type="button"
+          data-walk={row}
+          tabIndex={tabIndex}
+          className={styles['main']}
+          onClick={() => {
+            session.getState().select(ids);
+            session.getState().requestView('reveal', ids);
+          }}
+        >
+          <SeverityIcon severity={finding.severity} label={t(`one.${finding.severity}`)} />
+          <span className={styles['message']}>
+            {say(finding.texts.message)}
+            <span className={styles['why']}>
+              {t('reason', { reason: finding.waiver?.reason ?? '' })}
+            </span>
+          </span>
+          {ofRule && <Badge title={t('wholeRuleText')}>{t('wholeRule')}</Badge>}
+          <span className={styles['rule']}>{finding.rule}</span>
+        </button>
+        <Button size="s" icon={Undo2} tabIndex={tabIndex} onClick={() => takeBack(finding)}>
+          {t('takeBack')}
+        </Button>
+      </div>
+    </li>
+  );
+}
+
+function UnusedRow({
+  row,
+  unused: { waiver, title },
+  tabbable,
+}: RowProps & { unused: Assessment['unusedWaivers'][number] }): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const { document } = useWorkspace();
+  const edit = useEdit();
+  const nameOf = useElementName();
+  const tabIndex = tabbable === row ? 0 : -1;
+  const about = waiver.element === undefined ? t('waiver.rule') : nameOf(waiver.element);
+  return (
+    <li className={styles['row']} data-row={row}>
+      <div className={styles['head']}>
+        <button type="button" data-walk={row} tabIndex={tabIndex} className={styles['main']}>
+          <ShieldOff size={15} aria-hidden />
+          <span className={styles['message']}>
+            {t('unused', { rule: say(title), about })}
+            <span className={styles['why']}>{t('reason', { reason: waiver.reason })}</span>
+          </span>
+          <span className={styles['rule']}>{waiver.rule}</span>
+        </button>
+        <Button
+          size="s"
+          icon={Undo2}
+          tabIndex={tabIndex}
+          onClick={() => edit(removeWaiverCommand(document.getState().topology, waiver, title))}
+        >
+          {t('takeBack')}
+        </Button>
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,24 @@
+import { describe, expect, it } from 'vitest';
+import { rules } from '../../../verdict/diagnostics/registry.ts';
+import { searchRules } from './search-rules.ts';
+
+const idsOf = (query: string, language: 'en' | 'zh' = 'en'): string[] =>
+  searchRules(rules, query, language).flatMap((found) => found.rules.map((rule) => rule.id));
+
+describe('searchRules', () => {
+  it('lists all rules by group for an empty query', () => {
+    expect(idsOf('  ').toSorted()).toEqual(rules.map((rule) => rule.id).toSorted());
+  });
+
+  it('finds rules by id, title and group, ignoring case, by all words', () => {
+    expect(idsOf('VRID-range')).toContain('lb/vrid-range');
+    expect(idsOf('election heartbeats')).toContain('etcd/election-ratio');
+    expect(idsOf('election heartbeats lb')).toEqual([]);
+    expect(idsOf('load balancing and vips')).toContain('lb/vip-missing');
+  });
+
+  it('looks in the language of the page', () => {
+    expect(idsOf('选举', 'zh')).toContain('etcd/election-ratio');
+    expect(idsOf('选举', 'en')).toEqual([]);
+  });
+});

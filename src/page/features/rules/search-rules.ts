@@ -1,0 +1,33 @@
+import { groupOf, ruleGroupIds, ruleGroups } from '../../../verdict/diagnostics/groups.ts';
+import type { Rule, RuleGroup } from '../../../verdict/diagnostics/rule.ts';
+import { inLanguage, type Language } from '../../../design/model/message.ts';
+
+export interface FoundGroup {
+  readonly group: RuleGroup;
+  readonly rules: readonly Rule[];
+}
+
+/**
+ * Finds rules whose id, group or texts contain all words of the query, ignoring case. Keeps the
+ * groups and leaves out empty ones.
+ */
+export function searchRules(
+  rules: readonly Rule[],
+  query: string,
+  language: Language,
+): readonly FoundGroup[] {
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  const found = rules.filter((rule) => {
+    const text = textOf(rule, language);
+    return words.every((word) => text.includes(word));
+  });
+  return ruleGroupIds
+    .map((group) => ({ group, rules: found.filter((rule) => groupOf(rule) === group) }))
+    .filter((each) => each.rules.length > 0);
+}
+
+function textOf(rule: Rule, language: Language): string {
+  const { id, title, says, why } = rule;
+  const texts = [title, ruleGroups[groupOf(rule)], ...Object.values(says), why];
+  return [id, ...texts.map((text) => inLanguage(text, language))].join(' ').toLowerCase();
+}

@@ -1,0 +1,106 @@
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
+import { verdictHeadline, type Headline } from '../../../verdict/analysis/verdict-sentence.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { templates, type Template } from '../../../design/model/templates/registry.ts';
+import { namedAs } from '../../../design/model/named-as.ts';
+import { DesignPicture } from '../../platform/react/design-picture.tsx';
+import { useSession, useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { Button } from '../../ui/button.tsx';
+import { cx } from '../../ui/cx.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { SeverityIcon } from '../../ui/severity-icon.tsx';
+import { testIds } from '../../ui/test-ids.ts';
+import styles from './starters.module.css';
+import { texts } from './texts.ts';
+
+/** A list of templates, each with its picture and verdict. */
+export function StartersDialog(): ReactNode {
+  const t = useTexts(texts);
+  const set = useSession((state) => state.set);
+  const close = (): void => set({ dialog: null });
+  const good = templates.filter((template) => template.teaches === undefined);
+  const bad = templates.filter((template) => template.teaches !== undefined);
+  return (
+    <Dialog flush size="xl" onClose={close} title={t('title')} description={t('description')}>
+      <div className={styles['body']}>
+        <Group title={t('good')} templates={good} />
+        <Group title={t('bad')} templates={bad} />
+      </div>
+    </Dialog>
+  );
+}
+
+function Group(props: { title: string; templates: readonly Template[] }): ReactNode {
+  return (
+    <section>
+      <h3 className={styles['heading']}>{props.title}</h3>
+      <ul className={styles['grid']}>
+        {props.templates.map((template) => (
+          <StarterCard key={template.id} template={template} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function StarterCard({ template }: { template: Template }): ReactNode {
+  const t = useTexts(texts);
+  const { pick } = useText();
+  const { openDesign } = useWorkspace();
+  const topology = useMemo(() => template.build(), [template]);
+  return (
+    <li
+      className={cx(styles['card'], template.teaches !== undefined && styles['bad'])}
+      data-testid={testIds.template(template.id)}
+    >
+      <DesignPicture topology={topology} className={styles['picture']} />
+      <div className={styles['words']}>
+        <h4>{pick(template.title)}</h4>
+        <p>{pick(template.description)}</p>
+        {template.teaches !== undefined && (
+          <p className={styles['teaches']}>{pick(template.teaches)}</p>
+        )}
+        <StarterVerdict template={template} />
+      </div>
+      <Button
+        aria-label={t('useNamed', { name: pick(template.title) })}
+        onClick={() => openDesign(namedAs(topology, pick(template.title)))}
+      >
+        {t('use')}
+      </Button>
+    </li>
+  );
+}
+
+/**
+ * What a template survives, in the words of the verdict line. Computed after the first paint, one
+ * template per task, so that the page stays responsive. A template without all parts has no verdict.
+ */
+function StarterVerdict({ template }: { template: Template }): ReactNode {
+  const { say } = useText();
+  const [headline, setHeadline] = useState<Headline | null>();
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      const index = indexTopology(template.build());
+      const verdict = computeVerdict(index);
+      const isWhole = verdict.intact.api !== 'unavailable';
+      setHeadline(isWhole ? verdictHeadline(index, verdict) : null);
+    });
+    return () => clearTimeout(timer);
+  }, [template]);
+  if (headline === null) return null;
+  return (
+    <p className={styles['verdict']} data-testid={testIds.templateVerdict}>
+      {headline === undefined ? (
+        '…'
+      ) : (
+        <>
+          <SeverityIcon severity={headline.holds ? 'ok' : 'error'} size={13} />
+          {say(headline.sentence)}
+        </>
+      )}
+    </p>
+  );
+}

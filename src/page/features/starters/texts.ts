@@ -1,0 +1,10 @@
+import type { TextTable } from '../../../locales/text-table.ts';
+
+export const texts = {
+  title: 'Start from a template',
+  description: 'Opens as a new design. Your current one stays under Menu › Recent designs.',
+  good: 'Templates',
+  bad: 'Common mistakes',
+  use: 'Use template',
+  useNamed: 'Use template: {name}',
+} satisfies TextTable;

@@ -1,0 +1,85 @@
+import type { ReactNode } from 'react';
+import type { ServiceAvailability } from '../../../verdict/analysis/exact/analysis.ts';
+import {
+  availabilityAndDowntime,
+  roughDowntime,
+  toPercent,
+} from '../../../verdict/analysis/exact/availability-text.ts';
+import { availabilityFigure } from '../../../verdict/analysis/exact/figures.ts';
+import { lacksZones } from '../../../verdict/analysis/exact/downtime-notes.ts';
+import type { FigureKey, Topology } from '../../../design/model/topology.ts';
+import { useDocument, useSession, useText } from '../../platform/react/workspace.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { testIds } from '../../ui/test-ids.ts';
+import { Tooltip } from '../../ui/tooltip.tsx';
+import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
+import styles from './verdict.module.css';
+import { texts } from './texts.ts';
+
+/** Availability of API writes. A click opens the details. */
+export function AvailabilityChip(props: { availability: ServiceAvailability }): ReactNode {
+  const { say } = useText();
+  const t = useTexts(texts);
+  const set = useSession((state) => state.set);
+  const isWithoutZones = useDocument((state) => lacksZones(state.topology));
+  const { own } = props.availability;
+  return (
+    <Tooltip content={<Explanation exact={say(availabilityAndDowntime(own.unavailability))} />}>
+      <button
+        type="button"
+        className={styles['availability']}
+        data-testid={testIds.availabilityChip}
+        onClick={() => set({ bottomPanel: 'analysis', analysisSection: 'downtime' })}
+      >
+        {say(roughDowntime(own))}
+        {isWithoutZones && own.isMeasured && t('availability.withoutZones')}
+        <VisuallyHidden>{` (${say(availabilityAndDowntime(own.unavailability))})`}</VisuallyHidden>
+      </button>
+    </Tooltip>
+  );
+}
+
+/** The most important assumptions, if the design has such elements. */
+const mainFigures = [
+  'zone',
+  'host',
+  'cloud-lb',
+  'external-lb',
+  'load-balancer',
+  'control-plane',
+  'etcd',
+] as const;
+
+function has(topology: Topology, key: (typeof mainFigures)[number]): boolean {
+  if (key === 'zone') return topology.failureDomains.some(({ kind }) => kind === key);
+  if (key === 'host') return topology.hosts.length > 0;
+  if (key === 'cloud-lb' || key === 'external-lb') {
+    return topology.endpoints.some(({ kind }) => kind === key);
+  }
+  return topology.components.some(({ kind }) => kind === key);
+}
+
+function Explanation({ exact }: { exact: string }): ReactNode {
+  const t = useTexts(texts);
+  const figures = useDocument(({ topology }) =>
+    mainFigures.flatMap((key: FigureKey & (typeof mainFigures)[number]) =>
+      has(topology, key)
+        ? [
+            t('availability.figure', {
+              what: t(`availability.${key}`),
+              percent: toPercent(availabilityFigure(topology, key)),
+            }),
+          ]
+        : [],
+    ),
+  );
+  return (
+    <span className={styles['explanation']}>
+      <b>{exact}</b>
+      <span>{t('availability.text')}</span>
+      <span>{t('availability.figures', { figures: figures.join(t('comma')) })}</span>
+      <span>{t('availability.promise')}</span>
+      <span className={styles['hint']}>{t('availability.press')}</span>
+    </span>
+  );
+}

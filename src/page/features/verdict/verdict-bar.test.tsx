@@ -1,0 +1,243 @@
+// @vitest-environment jsdom
+import { act } from 'react';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
+import { message } from '../../../design/model/message.ts';
+import { templateById } from '../../../design/model/templates/registry.ts';
+import { emptyTopology, type Topology } from '../../../design/model/topology.ts';
+import { ActionsProvider, type Actions } from '../../platform/react/actions.tsx';
+import { WorkspaceProvider, type Workspace } from '../../platform/react/workspace.tsx';
+import { createDocumentStore } from '../../store/document-store.ts';
+import { createPreferencesStore } from '../../store/preferences-store.ts';
+import { createSessionStore } from '../../store/session-store.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { onAnnounce } from '../../ui/announce.ts';
+import { testIds } from '../../ui/test-ids.ts';
+import { click, mount, type Mounted } from '../../ui/testing/mount.ts';
+import { TooltipProvider } from '../../ui/tooltip.tsx';
+import { VerdictBar } from './verdict-bar.tsx';
+
+/** Every action, without effect. The page has the real ones. */
+const ran: string[] = [];
+const actions = new Proxy({} as Actions, {
+  get: (_, id) => ({ id, group: 'view', run: () => void ran.push(String(id)) }),
+});
+
+vi.stubGlobal('matchMedia', () => ({
+  matches: false,
+  addEventListener: () => undefined,
+  removeEventListener: () => undefined,
+}));
+
+let page: Mounted | undefined;
+beforeEach(() => vi.useFakeTimers());
+afterEach(() => {
+  page?.unmount();
+  page = undefined;
+  vi.useRealTimers();
+});
+
+function starter(id: string): Topology {
+  const template = templateById(id);
+  if (template === undefined) throw new Error(`no starter ${id}`);
+  return template.build();
+}
+
+const availability = {
+  service: 'api-writable',
+  unavailability: 1.8e-4,
+  minutesPerYear: 94.6,
+  own: {
+    unavailability: 1.8e-4,
+    minutesPerYear: 94.6,
+    region: null,
+    regionMinutesPerYear: 0,
+    isMeasured: true,
+  },
+} as const;
+
+/** The bar for a design, and a way to show another one. */
+function show(design: Topology) {
+  const workspace: Workspace = {
+    document: createDocumentStore('one', design),
+    session: createSessionStore(),
+    preferences: createPreferencesStore({ read: () => null, write: () => undefined }),
+    openDesign: () => undefined,
+  };
+  const judge = (judged: Topology): void =>
+    act(() => {
+      const verdict = computeVerdict(indexTopology(judged));
+      workspace.session.getState().set({
+        assessment: {
+          revision: 0,
+          verdict,
+          availability,
+          diagnostics: [],
+          waived: [],
+          unknown: [],
+          assumption: null,
+          question: null,
+          remedy: null,
+          unusedWaivers: [],
+        },
+      });
+    });
+  page = mount(
+    <WorkspaceProvider workspace={workspace}>
+      <ActionsProvider actions={actions}>
+        <TooltipProvider>
+          <VerdictBar />
+        </TooltipProvider>
+      </ActionsProvider>
+    </WorkspaceProvider>,
+  );
+  return { page, judge, session: workspace.session, document: workspace.document };
+}
+
+const sentence = `[data-testid="${testIds.verdictSentence}"]`;
+
+describe('VerdictBar', () => {
+  it('is absent while the canvas is empty', () => {
+    const { page: bar } = show(emptyTopology('new'));
+    expect(bar.container.textContent).toBe('');
+  });
+
+  it('says what an unfinished design needs next, and adds it', () => {
+    const design = topology().controlPlanes(3).loadBalancers(1).build();
+    const { page: bar, document } = show(design);
+    expect(bar.container.textContent).toContain('give each master an etcd member');
+    click(bar.get('button'));
+    expect(document.getState().topology.components).toHaveLength(design.components.length + 3);
+  });
+
+  it('is not green before the API has an address, and leads to the problem', () => {
+    const design = topology().stacked(3).loadBalancers(2).vip('').build();
+    const { page: bar, judge, session } = show(design);
+    judge(design);
+    expect(bar.get('svg').getAttribute('aria-label')).toBe('Not complete:');
+    expect(bar.container.textContent).toMatch(/^Survives any one host, once vip has an address/);
+    click(bar.get(`[data-testid="${testIds.verdictSentence}"]`));
+    expect(session.getState().askedProblem).toEqual({ rule: 'lb/vip-missing', about: 'vip' });
+  });
+
+  it('names the zone that must not fail first, and selects and highlights it', () => {
+    const design = starter('bad-two-zones-2-1');
+    const { page: bar, judge, session } = show(design);
+    judge(design);
+    expect(bar.container.textContent).toMatch(
+      /Fails if zone-a is lost: only 1 of 3 etcd members is left.*Survives any one host/,
+    );
+
+    click(bar.get(sentence));
+    const { selection, viewRequest } = session.getState();
+    expect([...selection]).toEqual(['zone-a']);
+    expect([viewRequest.kind, viewRequest.ids]).toEqual(['reveal', ['zone-a']]);
+
+    act(() => bar.get(sentence).focus());
+    expect([...session.getState().highlighted]).toEqual(['zone-a']);
+    act(() => bar.get(sentence).blur());
+    expect(session.getState().highlighted.size).toBe(0);
+  });
+
+  it('says why the cluster cannot be installed, and opens the problem', () => {
+    const design = starter('stacked-3-zones');
+    design.cluster.serviceSubnets = ['10.96.0.0/30'];
+    const { page: bar, judge, session } = show(design);
+    judge(design);
+    const cause = bar.get(sentence);
+    expect(cause.textContent).toMatch(/^Cannot be installed: the service network .* is too small/);
+    click(cause);
+    expect(session.getState()).toMatchObject({
+      bottomPanel: 'problems',
+      askedProblem: { rule: 'network/service-small', about: 'cluster' },
+    });
+  });
+
+  it('keeps the previous verdict while the new one is computed', () => {
+    const design = starter('bad-two-zones-2-1');
+    const { page: bar, judge, session } = show(design);
+    judge(design);
+    act(() => session.getState().set({ assessing: true }));
+    expect(bar.get(sentence).textContent).toContain('zone-a');
+  });
+
+  it('announces a changed verdict once it is stable', () => {
+    const said: string[] = [];
+    const stop = onAnnounce(({ text, urgent }) => said.push(`${urgent} ${text}`));
+    const design = starter('bad-two-zones-2-1');
+    const { judge } = show(design);
+    judge(design);
+    act(() => vi.advanceTimersByTime(5000));
+    const before = said.length;
+    judge({ ...design, endpoints: [], links: [] });
+    act(() => vi.advanceTimersByTime(500));
+    expect(said.length).toBe(before);
+    act(() => vi.advanceTimersByTime(5000));
+    stop();
+    expect(said.slice(before)).toHaveLength(1);
+    expect(said.at(-1)).toMatch(/^false No request reaches a working API/);
+  });
+
+  it('asks for the fact on which the verdict depends, and writes the answer', () => {
+    const design = starter('stacked-3-zones');
+    const { page: bar, judge, session, document } = show(design);
+    judge(design);
+    const answer = (en: string, name: string): Fix => ({
+      kind: 'suggestion',
+      label: message({ en }),
+      commands: [{ type: 'update-settings', part: 'metadata', patch: { name } }],
+    });
+    act(() => {
+      const { assessment, set } = session.getState();
+      const question = {
+        condition: message({ en: 'both share a subnet' }),
+        survives: message({ en: 'any one zone' }),
+        fails: null,
+        answers: [answer('They do', 'yes'), answer('They don’t', 'no')],
+      };
+      set({ assessment: assessment && { ...assessment, question } });
+    });
+    expect(bar.get(sentence).textContent).toBe('Survives any one zone, if both share a subnet');
+    const no = bar.all('button').find(({ textContent }) => textContent === 'They don’t');
+    if (no !== undefined) click(no);
+    expect(document.getState().topology.metadata.name).toBe('no');
+  });
+
+  it('opens the views of the design', () => {
+    const design = starter('bad-two-zones-2-1');
+    const { page: bar, judge } = show(design);
+    judge(design);
+    ran.length = 0;
+    for (const view of bar.all('nav button')) click(view);
+    expect(ran).toEqual([
+      'show-problems',
+      'show-analysis',
+      'show-outline',
+      'show-configs',
+      'show-diagram',
+      'show-settings',
+    ]);
+  });
+
+  it('shows the downtime in round figures, and opens the analysis after a click', () => {
+    const design = starter('bad-two-zones-2-1');
+    const { page: bar, judge, session } = show(design);
+    judge(design);
+    const figure = bar.get(`[data-testid="${testIds.availabilityChip}"]`);
+    expect(figure.textContent).toBe('About 2 hours down a year (99.982% ≈ 95 min/year)');
+    click(figure);
+    expect(session.getState()).toMatchObject({
+      bottomPanel: 'analysis',
+      analysisSection: 'downtime',
+    });
+  });
+
+  it('shows no availability if the API is down without a failure', () => {
+    const design = starter('bad-two-zones-2-1');
+    const { page: bar, judge } = show(design);
+    judge({ ...design, endpoints: [], links: [] });
+    expect(bar.all(`[data-testid="${testIds.availabilityChip}"]`)).toEqual([]);
+  });
+});

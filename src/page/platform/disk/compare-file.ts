@@ -1,0 +1,29 @@
+import type { Topology } from '../../../design/model/topology.ts';
+import {
+  fileStanding,
+  type FileComparison,
+  type KeptFile,
+} from '../../../design/persistence/file-comparison.ts';
+import { readDocument } from '../../../design/persistence/read-document.ts';
+import { mergeDesigns } from '../../../design/working-copy/merge-designs.ts';
+import { noWorker, runJob } from '../jobs/client.ts';
+
+/** Runs in a worker, because comparing a large YAML file takes seconds. */
+export async function compareInWorker(file: KeptFile): Promise<FileComparison> {
+  try {
+    return await runJob('fileStanding', file);
+  } catch (error) {
+    if (!(error instanceof Error) || error.message !== noWorker) throw error;
+    // Without workers, compare in the page.
+    return fileStanding(file);
+  }
+}
+
+/** The design with the changes of its file, too. Undefined if the two contradict each other. */
+export function mergedWithFile({ name, text, known, topology }: KeptFile): Topology | undefined {
+  const [common, another] = known;
+  // After a crash during a write, nobody knows from which of two texts the file comes.
+  if (common === undefined || another !== undefined) return undefined;
+  const [base, theirs] = [readDocument(common, name), readDocument(text, name)];
+  return base.ok && theirs.ok ? mergeDesigns(base.topology, topology, theirs.topology) : undefined;
+}

@@ -1,0 +1,354 @@
+import type { Command } from '../../../design/commands/command.ts';
+import { sameValue } from '../../../design/diff/same-value.ts';
+import { message, type Localized } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import type { FileComparison, KeptFile } from '../../../design/persistence/file-comparison.ts';
+import { readDocument, type ReadResult } from '../../../design/persistence/read-document.ts';
+import { EarlierTexts } from '../../../design/working-copy/earlier-texts.ts';
+import type { DocumentStore } from '../../store/document-store.ts';
+import type { DiskState } from '../../store/session-store.ts';
+import { compareInWorker, mergedWithFile } from './compare-file.ts';
+import { diskFault } from './disk-fault.ts';
+import type { DiskFile, DiskFileStorage } from './disk-file-storage.ts';
+import {
+  isFault,
+  mayUse,
+  readFile,
+  writeFile,
+  type FileHandle,
+  type FileText,
+} from './file-handle.ts';
+import { oneTabAtATime } from './one-tab.ts';
+
+/** Longest time in milliseconds until an edit is written to its file. */
+export const diskDelay = 1_000;
+
+/**
+ * Milliseconds for which a file changed by others must stay the same before its content counts.
+ * Editors and git leave it empty, cut off or missing for a moment.
+ */
+export const steadyDelay = 300;
+
+/** Milliseconds between two looks at a file of `quorate open`, while the page is visible. */
+const watchDelay = 500;
+
+const unreadable: Localized = { en: 'Reason: {error}' };
+const load: Localized = { en: 'Load {file}' };
+
+export interface DiskEvents {
+  /** Null: the open design is not saved in a file. */
+  readonly onState: (state: DiskState | null) => void;
+  readonly onError: (file: string, error: unknown) => void;
+  /** Another program changed the file, and the design took over its content. */
+  readonly onFollowed: (file: string, before: Topology) => void;
+  /** Called before edited content, here or in the file, is replaced. */
+  readonly onReplace: (file: string, topology: Topology) => Promise<void>;
+  /**
+   * Waits until the browser has stored the open design. False if another tab has stored a newer
+   * state, which this one is about to show.
+   */
+  readonly isStored: () => Promise<boolean>;
+}
+
+export interface DiskSaves {
+  /**
+   * Saves the open design in this file from now on.
+   * @param text what the design was read from. By default, the design replaces the file.
+   */
+  saveTo(handle: FileHandle, text?: string): Promise<void>;
+  /**
+   * Saves at once, and asks the user for permission if necessary. Returns false if the design has
+   * no file. Call it in the handler of a click or key.
+   */
+  save(): Promise<boolean>;
+  /** Saves the edits that waited for a permission. */
+  resume(): Promise<void>;
+  /** Resolves a conflict: keeps the design (`mine`) or the content of the file (`theirs`). */
+  resolveConflict(choice: 'mine' | 'theirs'): Promise<ReadResult | undefined>;
+  dispose(): void;
+}
+
+/** What this tab knows about the file of the open design. */
+interface Memory {
+  /** The text of the file and the design that it contained, when both were last the same. */
+  synced?: { readonly text: string; readonly topology: Topology };
+  /** What the file contained at the last look, if others wrote it, or why it could not be read. */
+  seen?: string | undefined;
+  /** The design for which {@link seen} was already reported as a problem. */
+  reported?: Topology | undefined;
+  readonly earlier: EarlierTexts;
+}
+
+/**
+ * Saves the open design to its file, if it has one, at most {@link diskDelay} after an edit. Writes
+ * run one at a time and keep the format of the file (JSON or YAML). Changes by other programs are
+ * never overwritten. They are shown, unless they contradict edits here. Then the user is asked. A
+ * file that cannot be read changes nothing, and is read again until it can.
+ */
+export function startDiskSaves(
+  documentStore: DocumentStore,
+  storage: DiskFileStorage,
+  events: DiskEvents,
+  compare: (file: KeptFile) => Promise<FileComparison> = compareInWorker,
+): DiskSaves {
+  const { onError, onFollowed, onReplace, isStored } = events;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let running: Promise<void> | undefined;
+  let again = false;
+  let current: DiskFile | undefined;
+  let told: DiskState | null = null;
+  let memory: Memory = { earlier: new EarlierTexts() };
+
+  const onState = (state: DiskState | null): void => events.onState((told = state));
+  const remember = async (file: DiskFile): Promise<void> => {
+    current = file;
+    // Without browser storage, the file is remembered only until the page closes.
+    await storage.save(file).catch(() => undefined);
+  };
+  const fileOf = async (designId: string): Promise<DiskFile | undefined> => {
+    const known = current?.designId === designId ? current : undefined;
+    // Another tab may have written to it since then.
+    return (await storage.load(designId).catch(() => undefined)) ?? known;
+  };
+  const write = async (file: DiskFile, { text, tag }: FileText, next: string): Promise<void> => {
+    // Remember both texts: after a crash, the file can contain either.
+    await remember({ ...file, texts: [text, next] });
+    try {
+      await writeFile(file.handle, next, tag);
+    } catch (error) {
+      // Without an answer, the file can contain either, too.
+      if (!isFault(error, 'NetworkError')) await remember({ ...file, texts: [text] });
+      throw error;
+    }
+    await remember({ ...file, texts: [next] });
+  };
+  /** The design is stored first. Otherwise another tab would take its old state for an edit. */
+  const follow = async (file: DiskFile, text: string, topology: Topology): Promise<void> => {
+    documentStore.getState().dispatch(loading(file.handle.name, topology));
+    await isStored();
+    await remember({ ...file, texts: [text] });
+  };
+
+  const sync = async (designId: string): Promise<void> => {
+    const own = memory;
+    const isLeft = (): boolean => documentStore.getState().designId !== designId;
+    current = await fileOf(designId);
+    if (isLeft()) return;
+    if (current === undefined) return onState(null);
+    const file = current;
+    const { handle } = file;
+    const { name } = handle;
+    if (!(await mayUse(handle, 'read'))) return onState({ file: name, state: 'asks' });
+    const found = await readFile(handle).catch((error: unknown) => ({ text: undefined, error }));
+    if (isLeft()) return;
+    const { topology } = documentStore.getState();
+    const content = found.text ?? String(found.error);
+    if (found.text !== undefined && file.texts.includes(found.text)) own.seen = undefined;
+    else if (own.seen !== content) {
+      own.seen = content;
+      own.reported = undefined;
+      return lookAgain(steadyDelay);
+    } else if (own.reported === topology) return lookAgain(diskDelay);
+    /** Until the file changes, or the user decides. */
+    const report = (problem: Pick<DiskState, 'state' | 'reason'>): void => {
+      own.reported = topology;
+      lookAgain(diskDelay);
+      onState({ file: name, ...problem });
+    };
+    if (found.text === undefined) {
+      const problem = problemOf(
+        handle,
+        found.error,
+        own.synced !== undefined && own.synced.topology !== topology,
+      );
+      report(problem);
+      if (problem.state === 'failed') onError(name, found.error);
+      return;
+    }
+    const { text } = found;
+    const agree = (saved: string): void => {
+      if (own.synced?.text !== saved) own.earlier.add(topology, saved);
+      own.synced = { text: saved, topology };
+      const isLast = documentStore.getState().topology === topology;
+      if (!isLeft()) onState({ file: name, state: isLast ? 'saved' : 'saving' });
+    };
+    // Nothing changed, for example when the user only returned to this tab.
+    if (own.synced?.topology === topology && own.synced.text === text) return agree(text);
+    if (!(await isStored()) || documentStore.getState().topology !== topology) {
+      return lookAgain(steadyDelay);
+    }
+    const kept = { name, text, known: file.texts, topology };
+    const standing = await compare(kept);
+    if (isLeft()) return;
+    if (standing.kind === 'unreadable')
+      return report({ state: 'unreadable', reason: standing.message });
+    if (standing.kind === 'same') {
+      if (!sameValue(file.texts, [text])) await remember({ ...file, texts: [text] });
+      // Another tab of this browser was the first to load a change from outside.
+      const { synced } = own;
+      const isNews = found.isByPage === false && synced !== undefined && synced.text !== text;
+      if (isNews && !sameValue(synced.topology, topology)) onFollowed(name, synced.topology);
+      return agree(text);
+    }
+    // The design was edited during the comparison, so compare again.
+    const isEdited = documentStore.getState().topology !== topology;
+    if (standing.kind === 'behind') {
+      if (!(await mayUse(handle, 'readwrite'))) return onState({ file: name, state: 'asks' });
+      onState({ file: name, state: 'saving' });
+      const next = own.earlier.textFor(topology, standing.next);
+      await write(file, found, next);
+      return agree(next);
+    }
+    if (!isEdited) {
+      const next = standing.kind === 'ahead' ? standing.topology : mergedWithFile(kept);
+      if (next === undefined) return report({ state: 'changed' });
+      delete own.synced;
+      const followed = follow(file, text, next);
+      if (standing.kind === 'ahead') {
+        own.synced = { text, topology: documentStore.getState().topology };
+        own.earlier.add(next, text);
+      }
+      // Who edits on a second page needs no proposal for each edit.
+      if (found.isByPage !== true && !sameValue(next, topology)) onFollowed(name, topology);
+      await followed;
+    }
+    again = true;
+  };
+  const lookAgain = (delay: number): void => {
+    timer ??= setTimeout(() => void run(), delay);
+  };
+  const run = (): Promise<void> => {
+    clearTimeout(timer);
+    timer = undefined;
+    again = true;
+    running ??= (async () => {
+      while (again) {
+        again = false;
+        const { designId } = documentStore.getState();
+        try {
+          await oneTabAtATime(designId, () => sync(designId));
+        } catch (error) {
+          // Somebody else wrote first, or `quorate open` has stopped. The next look shows which.
+          const isServed = current?.handle.kind === 'served';
+          if (
+            isServed &&
+            (isFault(error, 'InvalidModificationError') || isFault(error, 'NetworkError'))
+          ) {
+            lookAgain(steadyDelay);
+          } else {
+            const file = current?.handle.name ?? '';
+            onState({ file, state: 'failed' });
+            onError(file, error);
+          }
+        }
+      }
+      running = undefined;
+    })();
+    return running;
+  };
+
+  const unsubscribe = documentStore.subscribe((state, previous) => {
+    if (state.designId !== previous.designId) {
+      memory = { earlier: new EarlierTexts() };
+      onState(null);
+      void run();
+    } else if (state.topology !== previous.topology && current !== undefined) {
+      if (told?.state === 'saved') onState({ ...told, state: 'saving' });
+      lookAgain(diskDelay);
+    }
+  });
+  const look = (): void => {
+    if (current !== undefined) void run();
+  };
+  // On return, the file may have changed. On leaving, the last edits must be saved.
+  const moments = [
+    [window, 'focus'],
+    [window, 'blur'],
+    [document, 'visibilitychange'],
+  ] as const;
+  for (const [target, moment] of moments) target.addEventListener(moment, look);
+  const watch = setInterval(() => {
+    const isIdle = timer === undefined && running === undefined && told?.state !== 'failed';
+    if (current?.handle.kind === 'served' && isIdle && !document.hidden) void run();
+  }, watchDelay);
+  void run();
+
+  const settle = async (
+    file: DiskFile,
+    choice: 'mine' | 'theirs',
+  ): Promise<ReadResult | undefined> => {
+    const { name } = file.handle;
+    const found = await readFile(file.handle).catch((error: unknown) => {
+      const isGone = file.handle.kind === 'served' && isFault(error, 'NotFoundError');
+      if (!isGone || choice === 'theirs') throw error;
+      return undefined;
+    });
+    const { topology } = documentStore.getState();
+    const result = found && readDocument(found.text, name);
+    if (found === undefined || result?.ok !== true) {
+      if (choice === 'theirs') return result;
+      // The last whole text has the format and the comments. The edits follow with the next look.
+      const whole = file.texts.findLast((text) => readDocument(text, name).ok);
+      if (whole !== undefined) await writeFile(file.handle, whole, found?.tag);
+      await remember({ ...file, texts: [whole ?? found?.text ?? ''] });
+    } else if (choice === 'theirs') {
+      await onReplace(name, topology);
+      await follow(file, found.text, result.topology);
+    } else {
+      await onReplace(name, result.topology);
+      await remember({ ...file, texts: [found.text] });
+    }
+    delete memory.synced;
+    return result;
+  };
+
+  return {
+    async saveTo(handle, text) {
+      const { designId } = documentStore.getState();
+      const texts = [text ?? (await readFile(handle)).text];
+      await oneTabAtATime(designId, () => remember({ designId, handle, texts }));
+      memory = { earlier: new EarlierTexts() };
+      await run();
+    },
+    async save() {
+      // After a page load, the file may not have been looked up yet.
+      if (current === undefined) await run();
+      if (current === undefined) return false;
+      await mayUse(current.handle, 'readwrite', true);
+      await run();
+      return true;
+    },
+    resume: run,
+    async resolveConflict(choice) {
+      const { designId } = documentStore.getState();
+      const result = await oneTabAtATime(designId, async () => {
+        const file = await fileOf(designId);
+        return file && settle(file, choice);
+      });
+      await run();
+      return result;
+    },
+    dispose() {
+      unsubscribe();
+      clearTimeout(timer);
+      clearInterval(watch);
+      for (const [target, moment] of moments) target.removeEventListener(moment, look);
+    },
+  };
+}
+
+function loading(file: string, topology: Topology): Command {
+  return { type: 'restore-version', label: message(load, { file }), topology };
+}
+
+/** The state of a file that cannot be read. */
+function problemOf(
+  { kind }: FileHandle,
+  error: unknown,
+  hasEdits: boolean,
+): Pick<DiskState, 'state' | 'reason'> {
+  if (kind === 'served' && isFault(error, 'NotFoundError')) return { state: 'gone' };
+  if (kind === 'served' && isFault(error, 'NetworkError')) return { state: 'closed' };
+  if (hasEdits) return { state: 'failed' };
+  return { state: 'unreadable', reason: message(unreadable, { error: diskFault(error) }) };
+}

@@ -1,0 +1,79 @@
+import {
+  fileHeaders,
+  filePath,
+  goneTag,
+  type FileLink,
+} from '../../../design/working-copy/file-protocol.ts';
+
+/** A file that `quorate open` serves. Plain data, so that the browser can store it. */
+export interface ServedFile extends FileLink {
+  readonly kind: 'served';
+  readonly name: string;
+}
+
+/** What a file contained at one moment. */
+export interface ServedContent {
+  readonly name: string;
+  /** Undefined if the file is gone. */
+  readonly bytes: Uint8Array | undefined;
+  /** A write names it, so that it never replaces what the page has not seen. */
+  readonly tag: string;
+  /** Whether another page wrote it, and not git, an editor or an agent. */
+  readonly isByPage: boolean;
+}
+
+/** Names of errors in the File System standard, so that all files have the same messages. */
+const faults: Readonly<Record<number, string>> = {
+  412: 'InvalidModificationError',
+  423: 'NoModificationAllowedError',
+  507: 'QuotaExceededError',
+};
+
+/** Milliseconds after which a server counts as stopped, for example with Ctrl+Z. */
+const patience = 15_000;
+
+/** The page asks twice a second, so the server sends only content that has changed. */
+let last: (ServedContent & { readonly id: string }) | undefined;
+
+/** Rejects with a `NetworkError` if `quorate open` does not serve the file any longer. */
+export async function readServed(link: FileLink): Promise<ServedContent> {
+  const known = last?.id === link.id ? last : undefined;
+  const { status, headers, bytes } = await ask(link, 'GET', {
+    'if-none-match': known?.tag ?? '""',
+  });
+  if (status === 304 && known !== undefined) return known;
+  const tag = headers.get('etag') ?? '';
+  last = {
+    id: link.id,
+    name: decodeURIComponent(headers.get(fileHeaders.name) ?? ''),
+    bytes: tag === goneTag ? undefined : bytes,
+    tag,
+    isByPage: headers.get(fileHeaders.byPage) === 'true',
+  };
+  return last;
+}
+
+/** Rejects with an `InvalidModificationError` if the file no longer has the tag. */
+export async function writeServed(link: FileLink, text: string, tag: string): Promise<void> {
+  await ask(link, 'PUT', { 'if-match': tag }, text);
+}
+
+async function ask({ id, token }: FileLink, method: string, more: HeadersInit, body?: string) {
+  const headers = new Headers(more);
+  headers.set(fileHeaders.token, token);
+  const signal = AbortSignal.timeout(patience);
+  const answer = await fetch(filePath(id), { method, headers, body: body ?? null, signal })
+    .then(async (response) => ({
+      status: response.status,
+      headers: response.headers,
+      bytes: new Uint8Array(await response.arrayBuffer()),
+    }))
+    .catch(() => undefined);
+  // Another program can answer on the same port, also with “200 OK”.
+  if (answer?.headers.has(fileHeaders.name) !== true) {
+    throw new DOMException('quorate open does not respond', 'NetworkError');
+  }
+  const { status } = answer;
+  if (status >= 400) throw new DOMException(`HTTP ${status}`, faults[status]);
+  return answer;
+}

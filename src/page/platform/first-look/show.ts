@@ -1,0 +1,81 @@
+/**
+ * Shows something before the program has loaded: the page as it was left, or on a first visit the
+ * one that the build prepared. Then starts the program, which `data-program` of the script names.
+ */
+import { languageTags, type Language } from '../../../design/model/message.ts';
+import { initialLanguage } from '../initial-language.ts';
+import { preferenceStorage, tabDesignStorage } from '../text-storage.ts';
+import { build } from './drawn-tree.ts';
+import { firstLookId } from './leave.ts';
+import { readLook, windowSize } from './kept-look.ts';
+
+interface Known {
+  readonly language?: Language | null;
+  readonly theme?: string;
+  /** Null until something is drawn. */
+  readonly backupDue?: number | null;
+}
+
+function readPreferences(): Known {
+  try {
+    return (JSON.parse(preferenceStorage.read() ?? '{}') as Known | null) ?? {};
+  } catch {
+    return {};
+  }
+}
+
+const { language = null, theme = 'system', backupDue = null } = readPreferences();
+const shownLanguage = initialLanguage(language, navigator.languages);
+document.documentElement.lang = languageTags[shownLanguage];
+const dark = matchMedia('(prefers-color-scheme: dark)').matches;
+const shownTheme = theme === 'system' ? (dark ? 'dark' : 'light') : theme;
+document.documentElement.dataset['theme'] = shownTheme;
+
+/** The page as it was left, if it shows the design that opens now. */
+function keptPage(): HTMLElement | undefined {
+  const kept = readLook();
+  if (kept === null || (tabDesignStorage.read() ?? kept.design) !== kept.design) return undefined;
+  if (kept.size !== windowSize()) return undefined;
+  const style = document.createElement('style');
+  style.textContent = kept.styles;
+  const host = covering(style, build(kept.page));
+  host.dataset['design'] = kept.design;
+  return host;
+}
+
+/** The page of a first visit. */
+function preparedPage(): HTMLElement | undefined {
+  if (backupDue !== null || readLook() !== null) return undefined;
+  const prepared = Array.from(document.querySelectorAll<HTMLTemplateElement>('template[data-for]'));
+  const fitting = prepared.find(
+    ({ lang, dataset }) => lang === shownLanguage && matchMedia(dataset['for'] ?? '').matches,
+  );
+  const styles = document.querySelectorAll('head style');
+  return fitting && covering(...[...styles, fitting.content].map((node) => node.cloneNode(true)));
+}
+
+function covering(...nodes: readonly Node[]): HTMLElement {
+  const host = document.createElement('div');
+  host.id = firstLookId;
+  host.dataset['theme'] = shownTheme;
+  // Nobody can use it, and screen readers wait for the page itself.
+  host.inert = true;
+  // Closed, so that the program does not take its elements for those of the page.
+  host.attachShadow({ mode: 'closed' }).append(...nodes);
+  return host;
+}
+
+// A link with a design opens another one than the last.
+const look = location.hash === '' ? (keptPage() ?? preparedPage()) : undefined;
+if (look !== undefined) document.body.append(look);
+
+const program = document.currentScript?.dataset['program'];
+if (program !== undefined) {
+  const start = (): void => {
+    // Without the program, the page must not look usable.
+    import(/* @vite-ignore */ program).catch(() => look?.remove());
+  };
+  // The browser paints first. It does not in the background.
+  if (look === undefined || document.hidden) start();
+  else requestAnimationFrame(() => setTimeout(start));
+}

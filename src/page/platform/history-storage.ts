@@ -1,0 +1,87 @@
+import type { DBSchema } from 'idb';
+import type { History } from '../../design/commands/history.ts';
+import { message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { holdSameDesign } from '../../design/persistence/canonical-text.ts';
+import { readOwnText, writeOwnText } from '../../design/persistence/own-text.ts';
+import { lazyDatabase } from './database.ts';
+
+/** The undo and redo steps of a design. */
+export type Steps = Pick<History, 'past' | 'future'>;
+
+interface Row extends Steps {
+  readonly designId: string;
+  /** Milliseconds since 1970. */
+  readonly savedAt: number;
+  /** The design that the steps belong to. */
+  readonly topology: Topology;
+}
+
+interface HistorySchema extends DBSchema {
+  steps: { key: string; value: Row; indexes: { savedAt: number } };
+}
+
+/** Number of designs whose steps are stored, and of steps in each direction. */
+const most = { designs: 10, steps: 50 };
+
+const database = lazyDatabase<HistorySchema>('quorate-history', (db) => {
+  db.createObjectStore('steps', { keyPath: 'designId' }).createIndex('savedAt', 'savedAt');
+});
+
+/**
+ * Stores the undo steps of a design in this browser. IndexedDB keeps the parts that steps share only
+ * once, so 50 steps are little larger than the design.
+ */
+export async function saveSteps(
+  designId: string,
+  topology: Topology,
+  { past, future }: Steps,
+): Promise<void> {
+  const transaction = (await database()).transaction('steps', 'readwrite');
+  const { store } = transaction;
+  await store.put({
+    designId,
+    savedAt: Date.now(),
+    topology,
+    past: past.slice(-most.steps),
+    future: future.slice(0, most.steps),
+  });
+  const oldest = await store.index('savedAt').getAllKeys();
+  await Promise.all(oldest.slice(0, -most.designs).map((key) => store.delete(key)));
+  await transaction.done;
+}
+
+/** Returns the steps of a design with this stored text. */
+export async function loadSteps(designId: string, text: string): Promise<Steps | undefined> {
+  const row = await (await database()).get('steps', designId);
+  return row && stepsTo(text, row);
+}
+
+const latest = message({ en: 'Latest edits' });
+
+/**
+ * Returns steps that lead to a stored text. If the page closed before it stored its last steps, one
+ * step stands for them.
+ */
+export function stepsTo(
+  text: string,
+  { topology, past, future }: Steps & Pick<Row, 'topology'>,
+): Steps | undefined {
+  const isWhole = writeOwnText(topology) === text;
+  const steps = isWhole
+    ? { past, future }
+    : { past: [...past, { topology, label: latest }], future: [] };
+  const states = [steps.past[0], steps.past.at(-1), steps.future[0]];
+  return states.every((step) => step === undefined || isCurrent(step.topology)) ? steps : undefined;
+}
+
+export async function forgetSteps(designId: string): Promise<void> {
+  await (await database()).delete('steps', designId);
+}
+
+/** Whether a design has all properties that this version expects, so that it can be shown as is. */
+function isCurrent(topology: Topology): boolean {
+  const text = writeOwnText(topology);
+  const read = readOwnText(text);
+  return read !== undefined && holdSameDesign(text, writeOwnText(read));
+}

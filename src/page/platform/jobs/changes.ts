@@ -1,0 +1,22 @@
+import { compareDesigns } from '../../../verdict/advice/compare.ts';
+import { compareLosses, compareVerdicts, effectsOf } from '../../../verdict/advice/consequences.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+
+interface States {
+  readonly before: Topology;
+  readonly after: Topology;
+}
+
+export function verdicts({ before, after }: States) {
+  return compareVerdicts(before, after);
+}
+
+export function effects({ before, after, keys }: States & { readonly keys: readonly string[] }) {
+  return effectsOf(before, after, keys);
+}
+
+export function meaning({ before, after }: States) {
+  const [a, b] = [indexTopology(before), indexTopology(after)];
+  return { comparison: compareDesigns(a, b), losses: compareLosses(a, b) };
+}

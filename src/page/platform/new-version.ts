@@ -1,0 +1,13 @@
+import type { Topology } from '../../design/model/topology.ts';
+import { writeDocument } from '../../design/persistence/write-document.ts';
+import { newId } from './new-id.ts';
+import type { StoredVersion } from './version-storage.ts';
+
+/** A state of a design as a version that is saved now. */
+export function newVersion(
+  designId: string,
+  topology: Topology,
+  words: Pick<StoredVersion, 'name' | 'note' | 'origin'>,
+): StoredVersion {
+  return { ...words, id: newId(), designId, savedAt: Date.now(), text: writeDocument(topology) };
+}

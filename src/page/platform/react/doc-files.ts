@@ -1,0 +1,109 @@
+import { useState } from 'react';
+import { fileSlug } from '../../../format/slug.ts';
+import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { PictureError } from '../../../picture/files/painter.ts';
+import { fileTypeOf, type FileFormat } from '../../../picture/files/registry.ts';
+import type { PageDocFile } from '../doc-file.ts';
+import { saveFile } from '../files.ts';
+import { writePicture } from '../picture-clipboard.ts';
+import { notifyCopyResult, useCopyText } from './copy-text.ts';
+import { useWorkspace } from './workspace.tsx';
+
+const texts = localizedTexts({
+  copied: 'Copied.',
+  pictureRefused: 'This browser cannot copy the picture. Download the PNG instead.',
+  failed: 'The file could not be created: {detail}. Try again, or choose SVG.',
+});
+
+/** Preferences that all formats share. */
+interface FileChoices {
+  /** Whether Quorate can open the file as a design. */
+  readonly carry: boolean;
+  readonly scale?: number;
+}
+
+/** Creates a file of the current design, even if the picture on the page is older. */
+type MakeFile<Format> = (
+  topology: Topology,
+  format: Format,
+  choices: FileChoices,
+) => Promise<PageDocFile>;
+
+export interface DocFiles<Format> {
+  /** The format that is being created. */
+  readonly busy: Format | null;
+  readonly copy: (format: Format) => void;
+  /** Copies the PNG as a picture, for documents and chats. */
+  readonly copyPicture: () => void;
+  readonly download: (format: Format) => Promise<void>;
+}
+
+/**
+ * Copies and downloads files for documents. Reports the result as a toast.
+ * @param view added to the design's name in the file name
+ */
+export function useDocFiles<Format extends FileFormat>(
+  makeFile: MakeFile<Format | 'png'>,
+  view?: string,
+): DocFiles<Format | 'png'> {
+  const { document, session, preferences } = useWorkspace();
+  const copyText = useCopyText();
+  const [busy, setBusy] = useState<Format | 'png' | null>(null);
+
+  const make = async (format: Format | 'png'): Promise<PageDocFile | undefined> => {
+    const { notify } = session.getState();
+    const { carryDesign, pictureScale } = preferences.getState();
+    setBusy(format);
+    try {
+      // A PDF page has a fixed scale for printing.
+      const scale = format === 'png' && { scale: pictureScale };
+      const { topology } = document.getState();
+      const file = await makeFile(topology, format, { carry: carryDesign, ...scale });
+      for (const lack of file.lacks) notify('warning', lack);
+      return file;
+    } catch (error) {
+      notify('error', reasonOf(error));
+      return undefined;
+    } finally {
+      setBusy(null);
+    }
+  };
+  /** Content for the clipboard. Throws if there is none, after `make` has shown the reason. */
+  const contentOf = async (format: Format | 'png'): Promise<PageDocFile['content']> => {
+    const file = await make(format);
+    if (file === undefined) throw new Error('told already');
+    return file.content;
+  };
+  return {
+    busy,
+    copy(format) {
+      copyText(
+        contentOf(format).then((content) => content.toString()),
+        message(texts.copied),
+      );
+    },
+    copyPicture() {
+      const made = contentOf('png');
+      void notifyCopyResult(session.getState().notify, writePicture(made), {
+        made,
+        done: message(texts.copied),
+        refused: message(texts.pictureRefused),
+      });
+    },
+    async download(format) {
+      const file = await make(format);
+      if (file === undefined) return;
+      const { extension, mediaType } = fileTypeOf(format);
+      const name = fileSlug(document.getState().topology.metadata.name, 'design');
+      const whole = view === undefined ? name : `${name}-${view}`;
+      saveFile(`${whole}.${extension}`, file.content, mediaType);
+    },
+  };
+}
+
+function reasonOf(error: unknown): Message {
+  if (error instanceof PictureError) return error.reason;
+  const detail = error instanceof Error ? error.message : String(error);
+  return message(texts.failed, { detail: detail.replace(/\s+/g, ' ').slice(0, 200) });
+}

@@ -1,0 +1,33 @@
+import { useMemo } from 'react';
+import type { DrawnOptions } from '../../../picture/files/drawn/drawn-job.ts';
+import { runSimulation } from './run-simulation.ts';
+import { useLanguage, usePreferences, useSession, useTopologyIndex } from './workspace.tsx';
+import { simulationIn } from '../../store/mode.ts';
+
+export type PictureChoices = Omit<DrawnOptions, 'carry'>;
+
+/**
+ * Options of the drawn picture: the user's choices and the simulated scenario.
+ * @param onlySelection whether the picture shows only the selection
+ * @param withFailures whether it shows the simulation
+ */
+export function useDrawnOptions(onlySelection = false, withFailures = true): PictureChoices {
+  const language = useLanguage();
+  const chosen = usePreferences((state) => state.drawnPicture);
+  const selection = useSession((state) => (onlySelection ? state.selection : undefined));
+  const simulation = useSession(simulationIn);
+  const index = useTopologyIndex();
+  return useMemo(() => {
+    const { title, ...parts } = chosen;
+    return {
+      language,
+      ...(title ? {} : { title: false }),
+      ...parts,
+      only: selection === undefined || selection.size === 0 ? undefined : [...selection],
+      played:
+        !withFailures || simulation === null || simulation.cursor === 0
+          ? undefined
+          : { ...runSimulation(index, simulation), example: simulation.example },
+    };
+  }, [language, chosen, selection, simulation, index, withFailures]);
+}

@@ -1,0 +1,21 @@
+import { createElement, type ReactNode } from 'react';
+import type { SvgElement } from '../../../format/svg-element.ts';
+
+/** Turns a drawn element, or a text in it, into a React element. */
+export function svgNode(drawn: SvgElement | string, key?: number): ReactNode {
+  if (typeof drawn === 'string') return drawn;
+  const { name, children } = drawn;
+  return createElement(name, { key, ...propsOf(drawn) }, ...children.map(svgNode));
+}
+
+/** React has its own names for attributes: `strokeWidth` for `stroke-width`. */
+function propsOf({ attributes }: SvgElement): Readonly<Record<string, string | number>> {
+  return Object.fromEntries(
+    Object.entries(attributes).map(([name, value]) => [
+      name === 'class'
+        ? 'className'
+        : name.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase()),
+      value,
+    ]),
+  );
+}

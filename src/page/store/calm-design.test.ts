@@ -1,0 +1,55 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { topology } from '../../testing/topology-builder.ts';
+import { calmDesign, nudgeKey, typingPause } from './calm-design.ts';
+import { createDocumentStore, type DocumentStore } from './document-store.ts';
+
+let document: DocumentStore;
+
+const rename = (name: string, mergeKey?: string): void => {
+  document
+    .getState()
+    .dispatch(
+      { type: 'update-settings', part: 'metadata', patch: { name } },
+      mergeKey === undefined ? {} : { mergeKey },
+    );
+};
+const shown = (): string => calmDesign(document).getState().metadata.name;
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  document = createDocumentStore('d', topology().build());
+  calmDesign(document);
+});
+afterEach(() => vi.useRealTimers());
+
+it('follows typing with pauses, and all else at once', () => {
+  rename('a', 'name');
+  expect(shown()).toBe('a');
+  rename('ab', 'name');
+  rename('abc', 'name');
+  expect(shown()).toBe('a');
+  vi.advanceTimersByTime(typingPause);
+  expect(shown()).toBe('abc');
+  rename('abcd', 'name');
+  rename('other');
+  expect(shown()).toBe('other');
+});
+
+it('follows the first undo at once, and the next ones with pauses', () => {
+  for (const name of ['a', 'b', 'c']) rename(name);
+  vi.advanceTimersByTime(typingPause);
+  document.getState().undo();
+  expect(shown()).toBe('b');
+  document.getState().undo();
+  document.getState().redo();
+  document.getState().undo();
+  expect(shown()).toBe('b');
+  vi.advanceTimersByTime(typingPause);
+  expect(shown()).toBe('a');
+});
+
+it('follows each move with the arrow keys', () => {
+  rename('a', nudgeKey(['h1']));
+  rename('b', nudgeKey(['h1']));
+  expect(shown()).toBe('b');
+});

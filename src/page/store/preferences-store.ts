@@ -1,0 +1,91 @@
+import { number, text, whole } from '../../design/model/schema/primitives.ts';
+import { pictureThemes } from '../../design/model/schema/views.ts';
+import { z } from '../../design/model/schema/z.ts';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { languages } from '../../design/model/message.ts';
+
+export const themes = ['system', 'light', 'dark'] as const;
+
+/** Number of actions that are remembered. */
+export const mostRecent = 6;
+
+/** Milliseconds between two reminders to back up. */
+export const backupInterval = 30 * 24 * 3_600_000;
+
+const preferencesSchema = z.object({
+  /** `null` until the user chooses. Then the browser's language applies. */
+  language: z.catch(z.nullable(z.enum(languages)), null),
+  theme: z.catch(z.enum(themes), 'system'),
+  paletteOpen: z.catch(z.boolean(), true),
+  /** CSS pixels. */
+  inspectorWidth: z.catch(number(240, 560), 320),
+  /** Width of a view with a table, picture or file, which users widen more often than a form. */
+  viewWidth: z.catch(number(320, 900), 320),
+  /** Whether a single letter, digit or sign, without a modifier, is a shortcut. */
+  singleKeys: z.catch(z.boolean(), true),
+  minimap: z.catch(z.boolean(), true),
+  /** Whether dragged shapes snap to the grid and to other shapes. */
+  snapping: z.catch(z.boolean(), true),
+  /** Pixels per unit of a downloaded picture. */
+  pictureScale: z.catch(whole(1, 4), 2),
+  /** What the drawn picture of a design shows. */
+  drawnPicture: z.catch(
+    z.object({
+      /** `both`: as the reader prefers. */
+      theme: z.catch(z.enum(pictureThemes), 'light'),
+      title: z.catch(z.boolean(), true),
+      legend: z.catch(z.boolean(), true),
+      addresses: z.catch(z.boolean(), true),
+      workers: z.catch(z.boolean(), true),
+      ports: z.catch(z.boolean(), false),
+    }),
+    { theme: 'light', title: true, legend: true, addresses: true, workers: true, ports: false },
+  ),
+  /** Whether copied and downloaded diagrams contain the design, so that Quorate can open them. */
+  carryDesign: z.catch(z.boolean(), true),
+  /** Ids of the actions chosen in the command palette, newest first. */
+  recentActions: z.catch(z.array(text(64)).check(z.maxLength(mostRecent)), []),
+  /**
+   * When to remind the user that the browser may delete its storage, in milliseconds since 1970.
+   * Null until something is drawn.
+   */
+  backupDue: z.catch(z.nullable(z.number()), null),
+  /** How the files in the Configs panel are grouped. */
+  filesBy: z.catch(z.enum(['host', 'kind']), 'host'),
+  /** Whether the Configs panel explains the open file. */
+  fileReasons: z.catch(z.boolean(), true),
+});
+
+export type Preferences = z.infer<typeof preferencesSchema>;
+
+export interface PreferencesState extends Preferences {
+  set(patch: Partial<Preferences>): void;
+}
+
+export type PreferencesStore = StoreApi<PreferencesState>;
+
+/** Text storage that may reject values (private mode, quota). */
+export interface TextStorage {
+  read(): string | null;
+  write(text: string): void;
+}
+
+/** Preferences of the user: stored on this device, not in a design. */
+export function createPreferencesStore(storage: TextStorage): PreferencesStore {
+  const store = createStore<PreferencesState>()((set) => ({
+    ...readPreferences(storage),
+    set: (patch) => set(patch),
+  }));
+  store.subscribe((state) => storage.write(JSON.stringify(preferencesSchema.parse(state))));
+  return store;
+}
+
+function readPreferences(storage: TextStorage): Preferences {
+  let stored: unknown = {};
+  try {
+    stored = JSON.parse(storage.read() ?? '{}');
+  } catch {
+    // A damaged preferences file must not stop the app. Fall back to the defaults.
+  }
+  return preferencesSchema.parse(typeof stored === 'object' && stored !== null ? stored : {});
+}

@@ -1,0 +1,313 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Point } from '../../design/commands/command.ts';
+import type { ViewId } from '../../picture/mermaid/view.ts';
+import type { Language, Localized, Message } from '../../design/model/message.ts';
+import type { PropertyOwner } from '../../design/model/properties.ts';
+import type {
+  ComponentKind,
+  EndpointKind,
+  FailureDomainKind,
+  Topology,
+} from '../../design/model/topology.ts';
+import type { AnalysisState, Assessment } from './assessment.ts';
+import type { Comparison } from './comparison.ts';
+import type { Imported } from './imported.ts';
+import { editing, isReadOnly, type Mode } from './mode.ts';
+import type { OpenDialog } from './open-dialog.ts';
+import type { Simulation } from './simulation.ts';
+
+/** What a palette entry adds to the design. */
+export type PaletteItem =
+  | { readonly make: 'failure-domain'; readonly kind: FailureDomainKind }
+  | { readonly make: 'host' }
+  | { readonly make: 'component'; readonly kind: ComponentKind }
+  | { readonly make: 'endpoint'; readonly kind: EndpointKind };
+
+export const bottomPanels = ['problems', 'outline', 'analysis', 'diagram', 'configs'] as const;
+/** `import` says how files were read, and exists only after an import. */
+export type BottomPanel = (typeof bottomPanels)[number] | 'import';
+
+/** Sections of the analysis panel. */
+export const analysisSections = [
+  'failures',
+  'downtime',
+  'next-changes',
+  'tolerances',
+  'cut-sets',
+  'importance',
+] as const;
+export type AnalysisSection = (typeof analysisSections)[number];
+
+/**
+ * Asks the canvas to move its view. `request` increases, so that the same request can be repeated.
+ * - `frame` zooms and moves to fit the elements.
+ * - `reveal` only moves, and only if the elements are out of view.
+ * - `centre` moves the elements to the middle and focuses the first one.
+ */
+export interface ViewRequest {
+  readonly kind: 'fit' | 'zoom-in' | 'zoom-out' | 'frame' | 'reveal' | 'centre';
+  /** Elements to bring into view, for `frame`, `reveal` and `centre`. */
+  readonly ids: readonly string[];
+  readonly request: number;
+}
+
+/** A point on the canvas, in canvas units, and the elements under it. */
+export interface PointerTarget {
+  readonly point: Point;
+  /** The same position in the viewport, in CSS pixels. */
+  readonly client: Point;
+  readonly host?: string | undefined;
+  readonly domain?: string | undefined;
+}
+
+/** A short message to the user, shown as a toast. */
+export interface Notice {
+  readonly id: number;
+  readonly tone: 'info' | 'ok' | 'warning' | 'error';
+  readonly message: Message;
+}
+
+/** A computation that can take long, shown over the canvas. */
+export interface LongTask {
+  readonly text: Localized;
+  /** The finished share from 0 to 1, if it is known. */
+  readonly share: number | null;
+  readonly stop: () => void;
+}
+
+/** State of the file on disk in which the open design is also saved. */
+export interface DiskState {
+  /** File name. */
+  readonly file: string;
+  /**
+   * - `asks`: the browser needs permission again.
+   * - `changed`: both file and design changed.
+   * - `unreadable`: the file is missing or contains no design, perhaps only for a moment.
+   * - `gone`, `closed`: a file of `quorate open` was deleted, or the command has stopped.
+   */
+  readonly state:
+    | 'saved'
+    | 'saving'
+    | 'asks'
+    | 'changed'
+    | 'unreadable'
+    | 'gone'
+    | 'closed'
+    | 'failed';
+  /** Why the file is unreadable. */
+  readonly reason?: Message;
+}
+
+/** State that lasts as long as the page. It is neither saved nor undone. */
+interface SessionData {
+  /** The language of the page. Its texts are there. */
+  readonly language: Language;
+  readonly selection: ReadonlySet<string>;
+  /** Latest request to move the view of the canvas. */
+  readonly viewRequest: ViewRequest;
+  /** Elements to emphasise, for example while the pointer is over their problem. */
+  readonly highlighted: ReadonlySet<string>;
+  readonly renaming: string | null;
+  /**
+   * The entry being dragged out of the palette. A drag event reveals its data only on drop, too
+   * late to show where the entry will go.
+   */
+  readonly draggedItem: PaletteItem | null;
+  readonly bottomPanel: BottomPanel | null;
+  /**
+   * Whether the inspector is shown instead of the panel. On a wide page, it opens with a selection
+   * on the canvas, and the panel returns after it.
+   */
+  readonly inspecting: boolean;
+  /** The view that was open last. */
+  readonly lastPanel: BottomPanel;
+  readonly analysisSection: AnalysisSection;
+  /** Whether the panel covers the canvas and hides palette and inspector. */
+  readonly bottomMaximised: boolean;
+  /** The side panel that is open on a narrow page, which has room for only one. */
+  readonly sheet: 'palette' | 'inspector' | 'what-if' | null;
+  /** The Mermaid view that is shown and copied. Its options are stored in the design. */
+  readonly diagramView: ViewId;
+  readonly dialog: OpenDialog | null;
+  readonly mode: Mode;
+  /** Null unless the open design was imported since the page was loaded. */
+  readonly imported: Imported | null;
+  /** The problem that the panel will open. */
+  readonly askedProblem: { readonly rule: string; readonly about: string } | null;
+  /** The property whose field in the inspector takes the focus. */
+  readonly askedSetting: { readonly part: PropertyOwner; readonly name: string } | null;
+  /** The latest complete assessment. It can be older than the design. */
+  readonly assessment: Assessment | null;
+  readonly assessing: boolean;
+  /** Why the last assessment failed, if it did. */
+  readonly assessmentError: Message | null;
+  readonly analysis: AnalysisState;
+  /** Whether shapes are moving to their new positions after “Arrange”. */
+  readonly isLayoutAnimated: boolean;
+  /** Whether the canvas dims everything unrelated to the selection. */
+  readonly dimsUnrelated: boolean;
+  /** Whether the list of elements to add at the pointer is open. */
+  readonly quickAdd: boolean;
+  /** Null if none is running. */
+  readonly task: LongTask | null;
+  readonly notices: readonly Notice[];
+  readonly saveState: 'saved' | 'saving' | 'failed';
+  /** Null for a design without a file on disk. */
+  readonly disk: DiskState | null;
+  /** The design as it was last written to a file of the user. */
+  readonly inFile: Topology | null;
+  /** Id of the original, if the open design is a copy made after two tabs edited it at once. */
+  readonly conflictOriginal: string | null;
+  /** Keys pressed for a dialog that is still loading. */
+  readonly earlyKeys: readonly string[];
+  /** Elements that were cut and not pasted yet, and the design before the cut. */
+  readonly cut: { readonly text: string; readonly from: Topology } | null;
+  /**
+   * Returns the position of the pointer on the canvas, or undefined if it is elsewhere. Null while
+   * there is no canvas.
+   */
+  readonly pointer: (() => PointerTarget | undefined) | null;
+}
+
+/** Data that only the functions of {@link SessionState} change. */
+type Guarded = 'selection' | 'viewRequest' | 'lastPanel' | 'analysis' | 'mode' | 'notices';
+
+export interface SessionState extends SessionData, SessionCommands {}
+
+export interface SessionCommands {
+  notify(tone: Notice['tone'], message: Message): void;
+  dismissNotice(id: number): void;
+  select(ids: Iterable<string>): void;
+  requestView(kind: ViewRequest['kind'], ids?: readonly string[]): void;
+  /** Updates some fields of the analysis state. */
+  setAnalysis(patch: Partial<AnalysisState>): void;
+  /**
+   * Shows something else on the canvas. A simulation or comparison closes whatever belongs to
+   * editing. A preview or heat map does not replace these two.
+   */
+  enter(mode: Mode): void;
+  /** Shows the changes between two states, and all of them on the canvas. */
+  compare(comparison: Comparison): void;
+  /** Returns to editing, if the canvas is in this mode. */
+  leave(kind: Mode['kind']): void;
+  /** Updates the running simulation. Does nothing if there is none. */
+  simulate(change: (simulation: Simulation) => Simulation): void;
+  set(patch: Partial<Omit<SessionData, Guarded>>): void;
+}
+
+/** What is open beside the canvas: the inspector, a view, or nothing. */
+export function shownPanel({
+  bottomPanel,
+  inspecting,
+}: Pick<SessionState, 'bottomPanel' | 'inspecting'>): BottomPanel | 'inspector' | null {
+  return inspecting ? 'inspector' : bottomPanel;
+}
+
+/** Nothing selected. An inspector that showed the selection closes, and does not show the settings. */
+function withoutSelection(state: SessionState): Partial<SessionState> {
+  const selection = new Set<string>();
+  if (state.selection.size === 0) return { selection };
+  const sheet = state.sheet === 'inspector' ? null : state.sheet;
+  return { selection, inspecting: false, sheet };
+}
+
+export type SessionStore = StoreApi<SessionState>;
+
+export function createSessionStore(): SessionStore {
+  return createStore<SessionState>()((set, get) => ({
+    language: 'en',
+    selection: new Set(),
+    viewRequest: { kind: 'fit', ids: [], request: 0 },
+    highlighted: new Set(),
+    renaming: null,
+    draggedItem: null,
+    bottomPanel: null,
+    inspecting: false,
+    lastPanel: 'problems',
+    analysisSection: 'failures',
+    bottomMaximised: false,
+    sheet: null,
+    diagramView: 'cluster',
+    dialog: null,
+    earlyKeys: [],
+    imported: null,
+    askedProblem: null,
+    askedSetting: null,
+    assessment: null,
+    assessing: false,
+    assessmentError: null,
+    analysis: { analysis: null, changes: null },
+    isLayoutAnimated: false,
+    mode: editing,
+    dimsUnrelated: false,
+    quickAdd: false,
+    task: null,
+    notices: [],
+    saveState: 'saved',
+    disk: null,
+    inFile: null,
+    conflictOriginal: null,
+    cut: null,
+    pointer: null,
+    notify: (tone, message) =>
+      set(({ notices }) => ({
+        notices: [...notices, { id: (notices.at(-1)?.id ?? 0) + 1, tone, message }],
+      })),
+    dismissNotice: (id) =>
+      set(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) })),
+    select: (ids) =>
+      set(({ bottomPanel, inspecting }) => {
+        const selection = new Set(ids);
+        // A selection in a panel, such as that of a problem, does not hide the panel.
+        const opens = inspecting || bottomPanel === null;
+        return { selection, inspecting: selection.size > 0 && opens };
+      }),
+    requestView: (kind, ids = []) =>
+      set(({ viewRequest }) => ({
+        viewRequest: { kind, ids, request: viewRequest.request + 1 },
+        // A request to see something on the canvas needs the canvas to be visible.
+        bottomMaximised: false,
+      })),
+    setAnalysis: (patch) => set(({ analysis }) => ({ analysis: { ...analysis, ...patch } })),
+    enter: (mode) =>
+      set((state) => {
+        if (!isReadOnly({ mode })) return isReadOnly(state) ? state : { mode };
+        const dialog = mode.kind === 'compare' ? null : state.dialog;
+        return { ...withoutSelection(state), mode, dialog, renaming: null, bottomMaximised: false };
+      }),
+    compare: (comparison) => {
+      get().enter({ kind: 'compare', comparison });
+      get().requestView('fit');
+    },
+    leave: (kind) =>
+      set((state) =>
+        state.mode.kind === kind
+          ? { mode: editing, sheet: state.sheet === 'what-if' ? null : state.sheet }
+          : state,
+      ),
+    simulate: (change) =>
+      set((state) =>
+        state.mode.kind === 'simulate'
+          ? { mode: { kind: 'simulate', simulation: change(state.mode.simulation) } }
+          : state,
+      ),
+    set: (patch) =>
+      set((state) => {
+        const changes: Partial<SessionState> = {
+          // On a narrow page, only the panel that was opened last is shown.
+          ...(typeof patch.sheet === 'string' && { bottomPanel: null }),
+          ...(typeof patch.bottomPanel === 'string' && {
+            sheet: null,
+            inspecting: false,
+            lastPanel: patch.bottomPanel === 'import' ? state.lastPanel : patch.bottomPanel,
+          }),
+          ...patch,
+        };
+        // Do not notify subscribers if nothing changed: every edit sets `saveState` again.
+        const changed = Object.entries(changes).some(
+          ([key, value]) => state[key as keyof SessionState] !== value,
+        );
+        return changed ? changes : state;
+      }),
+  }));
+}

@@ -1,0 +1,26 @@
+import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
+import type { Scope } from './scope.ts';
+import { texts } from './words.ts';
+
+/**
+ * What a host or place cannot reach in the simulation, itself or because of a place around it.
+ * Empty if it can reach everything.
+ */
+export function cutText(
+  index: TopologyIndex,
+  { scene }: Scope,
+  id: string,
+  language: Language,
+): string {
+  if (scene === undefined) return '';
+  const above = index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent;
+  const ids = [id, ...domainChain(index, above).map((domain) => domain.id)];
+  const names = ids
+    .map((each) => scene.shapes.get(each)?.cutFrom)
+    .find((each) => each !== undefined);
+  if (names === undefined) return '';
+  return names === ''
+    ? inLanguage(texts.isolated, language)
+    : renderMessage(message(texts.disconnected, { names }), language);
+}

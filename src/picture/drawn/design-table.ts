@@ -1,0 +1,138 @@
+import { portOf } from '../../design/graph/flows.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { Host } from '../../design/model/topology.ts';
+import { canvasOrder } from './canvas-order.ts';
+import { CardWriter, rowOf, type RowFacts } from './cards.ts';
+import { columnsOf, placeFinder, regionsAround } from './columns.ts';
+import { barOf, entranceWithoutEndpoint, missingBar } from './endpoints.ts';
+import { flowsOf, type Flow } from './flows.ts';
+import { balancersFormOne } from './joined-balancers.ts';
+import { layerKeyOf, layerOrder, layerWords, type LayerWords } from './layers.ts';
+import { nameOf } from './names.ts';
+import type { ContentOptions } from './options.ts';
+import { scopeOf, type Scope } from './scope.ts';
+import type { Bar, Card, CardLink, DesignTable, LayerKey, Row, Slot } from './table.ts';
+
+const noWords: LayerWords = { name: '', needs: '', lacks: false };
+
+/** Reads a design as a table. The boxes are still empty. */
+export function designTable(index: TopologyIndex, options: ContentOptions): DesignTable {
+  const { language, small = false, regionFrame = false } = options;
+  const scope = scopeOf(index, options);
+  const order = canvasOrder(index);
+  const finder = placeFinder(index);
+  const flows = flowsOf(index, scope);
+  const keys = layerOrder(index);
+
+  const isPlaced = ({ failureDomain }: Host): boolean =>
+    finder.placeOf(failureDomain) !== undefined;
+  const hostsOf = new Map<LayerKey, Host[]>(keys.map((key) => [key, []]));
+  for (const host of scope.hosts) hostsOf.get(rowOf(index, scope, host))?.push(host);
+  const balancers = hostsOf.get('load-balancer') ?? [];
+  // If all load balancers are outside the places, they get a row above them.
+  const above = balancers.length > 0 && !balancers.some(isPlaced) && scope.hosts.some(isPlaced);
+  const inColumns = above ? scope.hosts.filter((host) => !balancers.includes(host)) : scope.hosts;
+  const { columns, columnOf } = columnsOf(index, finder, scope, order, inColumns, options);
+
+  const wordsOf = (key: LayerKey): LayerWords =>
+    small ? noWords : layerWords(index, scope, key, language);
+  const writer = new CardWriter(index, scope, flows, options, keys);
+  const rows = keys.flatMap((key): Row[] => {
+    const hosts = order(hostsOf.get(key) ?? []);
+    if (hosts.length === 0) return [];
+    const over = above && key === 'load-balancer';
+    const inside = hosts.some((host) => scope.componentsOn(host).length > 1);
+    const joinedBalancers = balancersFormOne(index, scope, flows, hosts);
+    // Lines from the load balancers end at the masters.
+    const namesTargets = key !== 'load-balancer' && !joinedBalancers;
+    const facts: RowFacts = { key, inside, namesTargets };
+    const cards = hosts.map((host) => writer.card(host, over ? undefined : columnOf(host), facts));
+    const slots = keys.flatMap((slot) => {
+      const turns = cards.flatMap(({ parts }) =>
+        parts.flatMap((part) => (part.slot === slot ? [part.turn] : [])),
+      );
+      const told = slot !== key && (slot.startsWith('etcd:') || slot === 'load-balancer');
+      const words = told ? wordsOf(slot) : noWords;
+      const joined = slot.startsWith('etcd:')
+        ? 'etcdLine'
+        : slot === 'load-balancer' && joinedBalancers
+          ? 'line'
+          : undefined;
+      return Array.from({ length: Math.max(-1, ...turns) + 1 }, (_, turn): Slot => {
+        if (turn === 0) return { key: slot, turn, ...words, joined };
+        return { key: slot, turn, ...noWords, joined: undefined };
+      });
+    });
+    return [{ key, ...wordsOf(key), above: over, slots, cards }];
+  });
+
+  const bars = order(scope.endpoints).map((each) => barOf(index, scope, each, options));
+  const missing =
+    scope.whole && index.topology.endpoints.length === 0 ? missingBar(index, language) : undefined;
+  const endpoints = (missing === undefined ? bars : [missing]).map((bar) =>
+    small ? { ...bar, name: '', address: '', note: '' } : bar,
+  );
+  const around = regionsAround(columns);
+  return {
+    columns,
+    rows,
+    endpoints,
+    links: cardLinks(index, scope, [...flows, ...directFlow(index, scope, missing)], {
+      rows,
+      bars: endpoints,
+      ports: options.ports === true,
+    }),
+    regions: around.length > 1 || regionFrame ? around : [],
+    region: around.length === 1 && around[0] !== undefined && !small ? nameOf(around[0]) : '',
+    framed: columns.some(({ place }) => place !== undefined),
+  };
+}
+
+/** What clients reach if the design has no endpoint. */
+function directFlow(index: TopologyIndex, scope: Scope, bar: Bar | undefined): Flow[] {
+  const entrance = entranceWithoutEndpoint(index);
+  if (bar === undefined || entrance === undefined || !scope.works(entrance.id)) return [];
+  return [{ from: bar.id, to: entrance.id, colour: 'line', standby: false }];
+}
+
+/** Links from card to card, each once. Those inside a card are left out. */
+function cardLinks(
+  index: TopologyIndex,
+  scope: Scope,
+  flows: readonly Flow[],
+  { rows, bars, ports }: { rows: readonly Row[]; bars: readonly Bar[]; ports: boolean },
+): readonly CardLink[] {
+  const cardOf = new Map<string, Card>();
+  for (const card of rows.flatMap(({ cards }) => cards)) {
+    for (const host of card.hosts) {
+      for (const { id } of scope.componentsOn(host)) cardOf.set(id, card);
+    }
+  }
+  const barOfId = new Map(bars.map((bar) => [bar.id, bar]));
+  const links = new Map<string, CardLink>();
+  const add = (link: CardLink): void => {
+    const key = `${link.from.id} ${link.to.id} ${link.colour}`;
+    if (link.from !== link.to && !links.has(key)) links.set(key, link);
+  };
+  for (const { from, to, colour, standby } of flows) {
+    const [source, target] = [barOfId.get(from) ?? cardOf.get(from), cardOf.get(to)];
+    if (source === undefined || target === undefined) continue;
+    const port = ports ? portOf(index, index.components.get(to)) : undefined;
+    add({ from: source, to: target, colour, standby, peers: false, port });
+  }
+  // Members of one cluster are also joined if they are in two rows.
+  for (const { id, kind } of index.topology.components) {
+    const upper = cardOf.get(id);
+    const cluster = index.clusterOfMember.get(id);
+    if (kind !== 'etcd' || upper?.row !== 'control-plane' || cluster === undefined) continue;
+    if (!scope.works(id)) continue;
+    for (const { component } of cluster.members) {
+      const lower = cardOf.get(component);
+      const member = index.components.get(component);
+      if (lower === undefined || member === undefined || !scope.works(component)) continue;
+      if (lower.row !== layerKeyOf(index, member)) continue;
+      add({ from: upper, to: lower, colour: 'etcdLine', standby: false, peers: true });
+    }
+  }
+  return [...links.values()];
+}

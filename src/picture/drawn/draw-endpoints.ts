@@ -1,0 +1,116 @@
+import { barWidth, edge, left } from './place-columns.ts';
+import { dashes, type LineOptions, type Sheet } from './sheet.ts';
+import { drawLabel, layerLabel } from './draw-labels.ts';
+import { rightOf, type Bar, type DesignTable } from './table.ts';
+import { widthOf, wrap } from '../../design/layout/text-size.ts';
+import { clientWords } from './words.ts';
+import { inLanguage } from '../../design/model/message.ts';
+
+const nameStyle = { size: 13, bold: true };
+
+/**
+ * Places the endpoints. Returns whether each one is directly above its targets, so that its lines
+ * are straight.
+ */
+export function placeEndpoints(table: DesignTable, right: number): boolean {
+  const { endpoints } = table;
+  const near = new Map(endpoints.map((bar) => [bar, placeBar(table, bar, right)]));
+  const order = endpoints.toSorted((a, b) => a.box.x - b.box.x);
+  const apart = order.every((bar, at) => {
+    const before = order[at - 1];
+    return near.get(bar) === true && (before === undefined || rightOf(before) + 8 <= bar.box.x);
+  });
+  if (endpoints.length === 1 || apart) return true;
+  // They share the width. Those with longer lines come first.
+  const shared = [
+    ...endpoints.filter((bar) => !near.get(bar)),
+    ...endpoints.filter((bar) => near.get(bar)),
+  ];
+  const width = (right - left + 12) / shared.length - 12;
+  shared.forEach(({ box }, at) => {
+    box.x = left + at * (width + 12);
+    box.width = width;
+  });
+  return false;
+}
+
+/** Places an endpoint above its targets. Returns whether they are all in the first row. */
+function placeBar({ links, rows, framed }: DesignTable, bar: Bar, right: number): boolean {
+  const reached = links.flatMap(({ from, to }) => (from === bar ? [to] : []));
+  const spots = reached.map((card) => (framed && card.column !== undefined ? card.column : card));
+  const from = Math.min(right, ...spots.map(({ box }) => box.x));
+  const to = Math.max(left, ...spots.map(rightOf));
+  const least = Math.min(right - left, barWidth(bar));
+  bar.box.width = Math.max(spots.length === 0 ? right - left : to - from, least);
+  bar.box.x = Math.max(left, Math.min(right - bar.box.width, from));
+  return reached.every(({ row }) => row === rows[0]?.key);
+}
+
+/** Draws the bars at the height of the sheet, and moves it below them. */
+export function drawEndpoints(sheet: Sheet, endpoints: readonly Bar[]): void {
+  if (endpoints.length === 0) return;
+  const short = endpoints.every((bar) => barWidth(bar) <= bar.box.width);
+  const lines = endpoints.map((bar) => (short ? [] : linesOf(sheet, bar)));
+  const most = Math.max(...lines.map(({ length }) => length));
+  const height = short ? sheet.sizes.endpoint : 16 + 15 * most;
+  endpoints.forEach((bar, at) => {
+    bar.box.y = sheet.y;
+    bar.box.height = height;
+    drawBar(sheet, bar, lines[at] ?? []);
+  });
+  sheet.y += height;
+}
+
+/** Writes left of the endpoints who uses them. */
+export function drawClients(sheet: Sheet, endpoints: readonly Bar[]): void {
+  const [first, second] = endpoints;
+  if (first === undefined) return;
+  const middle = first.box.y + first.box.height / 2;
+  const [name, more] = clientWords(endpoints);
+  drawLabel(
+    sheet,
+    middle - 3,
+    layerLabel(inLanguage(name, sheet.language), inLanguage(more, sheet.language)),
+  );
+  if (second === undefined && first.state !== 'down') {
+    const from = edge + 74;
+    sheet.keepFree({ x: from, y: middle - 8, width: 0, height: 16 });
+    sheet.path('labels', `M${from} ${middle}H${Math.round(first.box.x - 6)}`, sheet.colours.line);
+    sheet.arrow('labels', first.box.x - 1, middle);
+  }
+}
+
+type Words = readonly [text: string, fill: string, options: LineOptions];
+
+function linesOf({ colours }: Sheet, { name, address, box }: Bar): readonly Words[] {
+  const room = box.width - 56;
+  return [
+    ...wrap(name, room, nameStyle).map((text): Words => [text, colours.text, nameStyle]),
+    ...wrap(address, room, { size: 11 }).map((text): Words => [text, colours.muted, { size: 11 }]),
+  ];
+}
+
+function drawBar(sheet: Sheet, bar: Bar, lines: readonly Words[]): void {
+  const { id, box, kind, name, address, note, state } = bar;
+  const { text, muted, cards } = sheet.colours;
+  const { ink, fill, edge: rim } = cards[state === 'up' ? 'endpoint' : state];
+  const middle = box.y + box.height / 2;
+  sheet.shape('cards', [id], box, Math.min(23, box.height / 2), fill, rim, {
+    'stroke-dasharray': state === 'missing' ? dashes : undefined,
+  });
+  if (name === '') return;
+  sheet.icon(kind, box.x + 16, middle - 8, 16, ink);
+  if (lines.length > 0) {
+    lines.forEach(([words, colour, options], at) =>
+      sheet.text('cards', words, box.x + 40, box.y + 20 + 15 * at, colour, options),
+    );
+    return;
+  }
+  sheet.text('cards', name, box.x + 40, middle + 4.5, text, nameStyle);
+  const after = box.x + 52 + widthOf(name, nameStyle);
+  sheet.text('cards', address, after, middle + 4.5, muted);
+  if (barWidth(bar) + widthOf(note, { size: 11 }) + 20 < box.width) {
+    const end = { size: 11, anchor: 'end' } as const;
+    sheet.text('cards', note, box.x + box.width - 20, middle + 4, ink, end);
+  }
+}

@@ -1,0 +1,82 @@
+import { tenth } from '../../format/svg-element.ts';
+import { plainText } from '../../format/text.ts';
+import { widthOf, wrap, type TextStyle } from '../../design/layout/text-size.ts';
+import { evenLines } from './even-lines.ts';
+import type { PictureOptions, Sign } from './options.ts';
+import { edge } from './place-columns.ts';
+import type { Sheet } from './sheet.ts';
+
+const titleStyle = { size: 18, bold: true };
+const signStyle = { size: 14, bold: true };
+const signHeight = 24;
+const signGap = 6;
+const mostDescriptionLines = 3;
+
+/** Lines, because not every font has these signs. Each begins at the left middle of its square. */
+const marks: Readonly<Record<Sign['state'], string>> = {
+  good: 'm0 0.5l3.5 3.5l6.5 -8',
+  bad: 'm1 -4l8 8m0 -8l-8 8',
+  open: 'm1.5 -3c0 -4.5 7 -4.5 7 -0.5c0 3 -3.5 2.5 -3.5 5.5m0 3v0.5',
+};
+
+/** Draws title, description and verdict, and beside the title what the design survives. */
+export function drawHead(
+  sheet: Sheet,
+  title: string,
+  options: PictureOptions,
+  width: number,
+): void {
+  const { heading = title, description = '', verdict = '', signs = [] } = options;
+  const { text, muted } = sheet.colours;
+  const room = width - 2 * edge;
+  const write = (lines: readonly string[], style: TextStyle, fill: string): void => {
+    for (const line of lines) {
+      sheet.text('titles', line, edge, sheet.y + style.size - 2, fill, style);
+      sheet.y += style.size + 5;
+    }
+  };
+  const run = signs.reduce((sum, sign) => sum + signWidth(sign) + signGap, -signGap);
+  const beside = widthOf(heading, titleStyle) + 16 + run <= room;
+  if (beside) drawSigns(sheet, signs, width - edge - run, sheet.y - 3, width);
+  write(evenLines(plainText(heading), room, titleStyle), titleStyle, text);
+  if (beside && signs.length > 0) sheet.y += 4;
+  write(describedIn(plainText(description), room), { size: 12 }, muted);
+  write(evenLines(plainText(verdict), room, { size: 14 }), { size: 14 }, text);
+  if (!beside && signs.length > 0) sheet.y = drawSigns(sheet, signs, edge, sheet.y + 3, width);
+  sheet.y += 14;
+}
+
+function describedIn(description: string, room: number): readonly string[] {
+  const lines = wrap(description, room - 14, { size: 12 });
+  if (lines.length <= mostDescriptionLines) return lines;
+  const last = mostDescriptionLines - 1;
+  return [...lines.slice(0, last), `${lines[last] ?? ''}…`];
+}
+
+function signWidth({ text }: Sign): number {
+  return Math.round(widthOf(text, signStyle)) + 36;
+}
+
+/** Returns the bottom of the signs. */
+function drawSigns(
+  sheet: Sheet,
+  signs: readonly Sign[],
+  start: number,
+  top: number,
+  width: number,
+): number {
+  let [x, y] = [start, top];
+  for (const sign of signs) {
+    const colour = sheet.colours[sign.state];
+    const own = signWidth(sign);
+    if (x > start && x + own > width - edge + 1) [x, y] = [start, y + signHeight + signGap];
+    sheet.rect('signs', { x, y, width: own, height: signHeight }, signHeight / 2, 'none', colour);
+    sheet.path('signs', `M${tenth(x + 10)} ${tenth(y + 12)}${marks[sign.state]}`, colour, 2, {
+      fill: 'none',
+      'stroke-linecap': 'round',
+    });
+    sheet.text('signs', sign.text, x + 25, y + 17, colour, signStyle);
+    x += own + signGap;
+  }
+  return y + signHeight;
+}

@@ -1,0 +1,102 @@
+import { flowPorts } from '../../design/graph/flows.ts';
+import { widthOf, wrap } from '../../design/layout/text-size.ts';
+import {
+  message,
+  renderMessage,
+  type Localized,
+  type MessageData,
+} from '../../design/model/message.ts';
+import type { LinkLines } from './link-lines.ts';
+import { edge } from './place-columns.ts';
+import { dashes, type Sheet } from './sheet.ts';
+import type { DesignTable, LineColour } from './table.ts';
+import { texts } from './words.ts';
+
+type Sample = 'arrow' | 'dashes' | 'thick' | 'gap' | 'none';
+
+interface Item {
+  readonly sample: Sample;
+  readonly words: string;
+  readonly colour: LineColour;
+}
+
+/** What a picture has. */
+export interface Explained {
+  readonly table: DesignTable;
+  readonly lines: LinkLines;
+  /** What the names of hosts lack. */
+  readonly endings: readonly string[];
+  readonly ports?: boolean;
+}
+
+const style = { size: 11 };
+
+/** Explains what the picture has, and nothing else. */
+export function drawLegend(sheet: Sheet, explained: Explained, width: number): void {
+  let x = edge;
+  itemsOf(sheet, explained).forEach((item, at) => {
+    const indent = item.sample === 'none' ? 0 : 34;
+    const needed = indent + widthOf(item.words, style);
+    if (at === 0) sheet.y += 24;
+    else if (x + needed > width - edge) {
+      x = edge;
+      sheet.y += 18;
+    }
+    drawSample(sheet, item, Math.round(x));
+    wrap(item.words, width - 2 * edge - indent, style).forEach((line, below) => {
+      if (below > 0) sheet.y += 14;
+      sheet.text('legend', line, x + indent, sheet.y, sheet.colours.muted, style);
+    });
+    x += needed + 20;
+  });
+}
+
+function itemsOf(sheet: Sheet, { table, lines, endings, ports = false }: Explained): Item[] {
+  const items: Item[] = [];
+  const add = (
+    sample: Sample,
+    text: Localized,
+    colour: LineColour = 'line',
+    data?: MessageData,
+  ) => {
+    items.push({ sample, colour, words: renderMessage(message(text, data), sheet.language) });
+  };
+  const joins = (colour: LineColour): boolean =>
+    sheet.layers.joins.some(({ attributes }) => attributes['stroke'] === sheet.colours[colour]);
+  if (lines.hasArrows('line')) add('arrow', texts.requests);
+  if (lines.dashed) add('dashes', texts.takesOver);
+  if (lines.hasBalancerBus || joins('line')) add('thick', texts.eachToEach);
+  if (lines.hasArrows('etcdLine')) add('arrow', texts.toEtcd, 'etcdLine');
+  if (joins('etcdLine') || table.links.some(({ peers }) => peers)) {
+    add('thick', ports ? texts.replicateOn : texts.replicate, 'etcdLine', {
+      port: String(flowPorts.etcdPeers),
+    });
+  }
+  if (lines.crossed) add('gap', texts.noMeeting);
+  const needs = table.rows
+    .flatMap((row) => [row, ...row.slots])
+    .find(({ key, needs: text }) => key.startsWith('etcd:') && text !== '')?.needs;
+  if (needs !== undefined) {
+    add('none', texts.explainNeeds, 'line', { needs: needs.split(' · ')[0] ?? needs });
+  }
+  const cards = table.rows.flatMap((row) => row.cards);
+  if (cards.some(({ dashed, parts }) => dashed || parts.some(({ learner }) => learner))) {
+    add('none', texts.explainLearner);
+  }
+  if (endings.length > 0) add('none', texts.withoutEndings, 'line', { endings });
+  return items;
+}
+
+function drawSample(sheet: Sheet, { sample, colour }: Item, x: number): void {
+  if (sample === 'none') return;
+  const stroke = sheet.colours[colour];
+  const at = `M${x} ${sheet.y - 4}`;
+  sheet.keepFree({ x, y: sheet.y - 11, width: 27, height: 14 });
+  if (sample === 'gap') sheet.path('legend', `${at}h9m8 0h9M${x + 13} ${sheet.y - 11}v14`, stroke);
+  else if (sample === 'thick') sheet.path('legend', `${at}h27`, stroke, 3);
+  else {
+    const dashed = sample === 'dashes' ? dashes : undefined;
+    sheet.path('legend', `${at}h20`, stroke, 1.5, { 'stroke-dasharray': dashed });
+    sheet.arrow('legend', x + 27, sheet.y - 4, stroke);
+  }
+}

@@ -1,0 +1,221 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
+import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { pictureDesigns } from '../../testing/picture-designs.ts';
+import { coincide, crosses, overlap, shapesOf, type Area } from '../../testing/picture-shapes.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { svgMarkup, type SvgElement } from '../../format/svg-element.ts';
+import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';
+import type { Scenario } from '../../verdict/analysis/verdict.ts';
+import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { drawPicture } from './draw-picture.ts';
+import type { PictureOptions } from './options.ts';
+import { showScenario } from './show-scenario.ts';
+
+const english: PictureOptions = { language: 'en', theme: 'light' };
+
+const textsOf = (design: Topology, options: Partial<PictureOptions> = {}): readonly string[] =>
+  shapesOf(drawPicture(indexTopology(design), { ...english, ...options })).texts.map(
+    ({ text }) => text,
+  );
+
+const playing = (
+  index: TopologyIndex,
+  scenario: Scenario = { failed: [] },
+): ReturnType<typeof showScenario> =>
+  showScenario(index, { scenario, report: explainScenario(index, scenario) });
+
+describe.each(Object.entries(pictureDesigns))('%s', (_, { design, scenario }) => {
+  describe.each(['en', 'zh'] as const)('in %s', (language) => {
+    const index = indexTopology(design);
+    const picture = drawPicture(index, { language, theme: 'light', ...playing(index, scenario) });
+    const { lines, cards, texts } = shapesOf(picture);
+
+    it('has lines, unless nothing is linked or works', () => {
+      const sides = scenario === undefined ? [] : explainScenario(index, scenario).sides;
+      const works =
+        sides.length === 0 || sides.some(({ state }) => state.usableControlPlanes.length > 0);
+      expect(lines.length > 0).toBe(works && design.links.length + design.endpoints.length > 0);
+    });
+
+    it('has no line through a card or a text', () => {
+      const hits = lines.flatMap((line) => [
+        ...cards.filter((card) => crosses(line, card)),
+        ...texts.filter(({ area }) => crosses(line, area)).map(({ text }) => text),
+      ]);
+      expect(hits).toEqual([]);
+    });
+
+    it('has no two lines on each other', () => {
+      const hits = lines.flatMap((line, at) =>
+        lines.slice(at + 1).filter((other) => coincide(line, other)),
+      );
+      expect(hits).toEqual([]);
+    });
+
+    it('has all texts beside each other, and inside the picture', () => {
+      const { width = 0, height = 0 } = picture.attributes;
+      const whole: Area = [0, 0, Number(width), Number(height)];
+      const hits = texts.flatMap(({ text, area }, at) => [
+        ...texts
+          .slice(at + 1)
+          .filter((other) => overlap(area, other.area))
+          .map((other) => [text, other.text]),
+        ...(area[0] < whole[0] || area[2] > whole[2] || area[3] > whole[3] ? [text] : []),
+      ]);
+      expect(hits).toEqual([]);
+    });
+
+    it('has every text of a card inside it', () => {
+      const hits = texts.filter(
+        ({ area, layer }) =>
+          layer === 'cards' &&
+          !cards.some(
+            ([x1, y1, x2, y2]) =>
+              x1 <= area[0] && y1 <= area[1] && area[2] <= x2 + 0.5 && area[3] <= y2,
+          ),
+      );
+      expect(hits.map(({ text }) => text)).toEqual([]);
+    });
+  });
+});
+
+it('keeps the order of the canvas', () => {
+  const swapped = topology()
+    .zones(2)
+    .stacked(2)
+    .with((design) => {
+      design.layout = { 'zone-a': { x: 500, y: 9 }, 'zone-b': { x: 0, y: 0 } };
+    })
+    .build();
+  const x = (name: string): number =>
+    shapesOf(drawPicture(indexTopology(swapped), english)).texts.find(({ text }) => text === name)
+      ?.area[0] ?? 0;
+  expect(x('zone-b')).toBeLessThan(x('zone-a'));
+  expect(x('master-2')).toBeLessThan(x('master-1'));
+});
+
+it('says how many of each layer the API needs, and how many are up', () => {
+  const design = topology().loadBalancers(2).stacked(5).vip('10.0.0.100').build();
+  expect(textsOf(design)).toEqual(
+    expect.arrayContaining(['needs 1 of 2', 'needs 1 of 5', 'needs 3 of 5']),
+  );
+  expect(textsOf(design, { failed: ['host-m1', 'e2'] })).toEqual(
+    expect.arrayContaining(['needs 1 of 5 · 4 up', 'needs 3 of 5 · 3 up', 'etcd-2 · down']),
+  );
+  expect(textsOf(design, { language: 'zh' })).toContain('至少 3/5 可用');
+});
+
+describe('in a scenario', () => {
+  const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
+  const index = indexTopology(design);
+  const draw = (scenario: Scenario): SvgElement =>
+    drawPicture(index, { ...english, ...playing(index, scenario) });
+  const told = (scenario: Scenario): readonly string[] =>
+    shapesOf(draw(scenario)).texts.map(({ text }) => text);
+
+  it('is the same as before if nothing has failed', () => {
+    expect(draw({ failed: [] })).toEqual(drawPicture(index, english));
+  });
+
+  it('says who holds the VIP now', () => {
+    expect(told({ failed: ['host-lb1'] })).toContain('vip · moved to lb-2');
+    expect(told({ failed: ['lb1:keepalived'] })).toContain('vip · moved to lb-2');
+    expect(told({ failed: ['host-m1'] })).toContain('vip');
+  });
+
+  it('says what is isolated, and draws no requests to it', () => {
+    const scenario = { failed: [], cuts: [['zone-c']] };
+    expect(told(scenario)).toEqual(
+      expect.arrayContaining(['zone-c · isolated', 'etcd-3 · unusable', 'needs 2 of 3 · 2 up']),
+    );
+    const lines = (picture: SvgElement): number => shapesOf(picture).lines.length;
+    expect(lines(draw(scenario))).toBeLessThan(lines(draw({ failed: [] })));
+    expect(told({ failed: [], cuts: [['host-m3']] })).toContain('isolated');
+    expect(told({ failed: [], cuts: [['zone-a', 'zone-b']] }).join(' ')).toContain(
+      'disconnected from zone-b',
+    );
+  });
+
+  it('says what runs in vain without a quorum', () => {
+    const texts = told({ failed: ['host-m1', 'host-m2'] });
+    expect(texts).toEqual(
+      expect.arrayContaining(['API server · unusable', 'etcd-3 · unusable', 'vip · unusable']),
+    );
+  });
+});
+
+it('draws equal zones as one column if there are too many', () => {
+  const design = topology().zones(10).loadBalancers(2).stacked(7).workers(10).vip('10.0.0.100');
+  const picture = drawPicture(indexTopology(design.build()), english);
+  expect(Number(picture.attributes['width'])).toBeLessThanOrEqual(700);
+  const told = shapesOf(picture).texts.map(({ text }) => text);
+  expect(told.join(' ')).toContain('5 zones: zone-c … zone-g');
+  expect(told).toEqual(expect.arrayContaining(['zone-b', '5 masters', '5 workers', '3 workers']));
+});
+
+it('joins the members of an external etcd cluster', () => {
+  const design = topology().controlPlanes(3).externalEtcd(3).vip('10.0.0.100').build();
+  const joins = (failed: readonly string[]): number =>
+    drawPicture(indexTopology(design), { ...english, failed })
+      .children.flatMap((child) => (typeof child === 'string' ? [] : child.children))
+      .flatMap((layer) =>
+        typeof layer !== 'string' && layer.attributes['class'] === 'joins' ? layer.children : [],
+      ).length;
+  expect(joins([])).toBe(2);
+  expect(joins(['e2'])).toBe(1);
+});
+
+it('leaves out what is turned off', () => {
+  const design = topology('ha').zones(2).stacked(2).workers(2).kubeVip('10.0.0.100').build();
+  const bare = { title: false, legend: false, addresses: false, workers: false } as const;
+  const all = textsOf(design);
+  const less = textsOf(design, bare);
+  const gone = all.filter((text) => !less.includes(text));
+  expect(gone).toEqual(expect.arrayContaining(['ha', '10.0.0.100:6443', '10.0.0.11', 'worker-1']));
+  expect(gone.some((text) => text.startsWith('“needs'))).toBe(true);
+  expect(less).toContain('master-1');
+});
+
+it('draws a selection with everything in it, and the numbers of the whole design', () => {
+  const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
+  const drawn = textsOf(design, { only: ['zone-a', 'm2', 'vip'] });
+  expect(drawn).toEqual(
+    expect.arrayContaining(['vip', 'lb-1', 'master-1', 'master-2', 'needs 2 of 3']),
+  );
+  expect(drawn).not.toContain('master-3');
+  expect(drawn).not.toContain('lb-2');
+});
+
+it('keeps lines, cards and texts of any small design apart', () => {
+  fc.assert(
+    fc.property(arbitraryDesign, (design) => {
+      const { lines, cards, texts } = shapesOf(drawPicture(indexTopology(design), english));
+      lines.forEach((line, at) => {
+        expect(cards.some((card) => crosses(line, card))).toBe(false);
+        expect(texts.some(({ area }) => crosses(line, area))).toBe(false);
+        expect(lines.slice(at + 1).some((other) => coincide(line, other))).toBe(false);
+      });
+      texts.forEach(({ area }, at) => {
+        expect(texts.slice(at + 1).some((other) => overlap(area, other.area))).toBe(false);
+      });
+    }),
+  );
+});
+
+it('draws any design, always the same, and never markup from names', () => {
+  fc.assert(
+    fc.property(arbitraryTopology(), fc.constantFrom('en', 'zh'), (design, language) => {
+      const draw = (): string =>
+        svgMarkup(drawPicture(indexTopology(design), { language, theme: 'auto' }));
+      const markup = draw();
+      expect(draw()).toBe(markup);
+      const names = new Set(Array.from(markup.matchAll(/<\/?([^\s/>]+)/g), ([, name]) => name));
+      const known = new Set(['svg', 'title', 'desc', 'style', 'g', 'rect', 'path', 'text']);
+      expect([...names].filter((name) => !known.has(name ?? ''))).toEqual([]);
+      expect(markup).not.toMatch(/NaN|Infinity|undefined/);
+    }),
+  );
+});

@@ -1,0 +1,118 @@
+import { nameOf } from './names.ts';
+import { evenLines } from './even-lines.ts';
+import { edge, margin, regionPadding } from './place-columns.ts';
+import type { Sheet } from './sheet.ts';
+import type { Column, DesignTable } from './table.ts';
+import { widthOf, wrap } from '../../design/layout/text-size.ts';
+
+const nameStyle = { size: 12, bold: true };
+
+/** Where the places begin, and whether their names are there. */
+export interface PlacesTop {
+  readonly top: number;
+  readonly named: boolean;
+}
+
+/**
+ * Begins the places at the height of the sheet, and moves it to their first cards. If a line would
+ * cross a name, all names go to the bottom, so that the lines stay in the middle of their cards.
+ * @param entrances where lines come down
+ */
+export function beginPlaces(
+  sheet: Sheet,
+  { columns, region }: DesignTable,
+  entrances: readonly number[],
+): PlacesTop {
+  const top = sheet.y;
+  const named = columns.every((column) => {
+    const start = column.box.x + indentOf(column);
+    const widths = linesOf(column).map((line) => widthOf(line, nameStyle));
+    return widths.every((width) =>
+      entrances.every((x) => x < column.box.x || x > start + width + 4),
+    );
+  });
+  if (widthOf(region, { size: 11 }) < margin - 12) {
+    sheet.text('labels', region, edge, top + 17, sheet.colours.muted, { size: 11 });
+  }
+  sheet.y += sheet.sizes.placeHead + (named ? drawNames(sheet, columns, top + 19) : -4);
+  return { top, named };
+}
+
+/** As the cards, which have less room around them in narrow places. */
+function indentOf({ box }: Column): number {
+  return box.width < 120 ? 7 : 10;
+}
+
+function linesOf(column: Column): readonly string[] {
+  return evenLines(column.name, column.box.width - 2 * indentOf(column), nameStyle);
+}
+
+/** Returns the height of the lines after the first one. */
+function drawNames(sheet: Sheet, columns: readonly Column[], y: number): number {
+  const { bad, muted } = sheet.colours;
+  const heights = columns.map((column) => {
+    const lines = linesOf(column);
+    const fill = column.down || column.cut ? bad : muted;
+    lines.forEach((line, at) =>
+      sheet.text('labels', line, column.box.x + indentOf(column), y + 14 * at, fill, nameStyle),
+    );
+    return 14 * (lines.length - 1);
+  });
+  return Math.max(0, ...heights);
+}
+
+/** Draws the frames of places and regions from their top down to the height of the sheet. */
+export function drawPlaces(
+  sheet: Sheet,
+  { columns, regions }: DesignTable,
+  { top, named }: PlacesTop,
+): void {
+  const { bad, frame, region: ground, zone } = sheet.colours;
+  if (!named) sheet.y += 16 + drawNames(sheet, columns, sheet.y + 19);
+  sheet.y += sheet.sizes.placeFoot;
+  const height = sheet.y - top;
+  // Lines enter a region from above, so its name is at the bottom.
+  const names = regions.map((region) => {
+    const own = columns.filter((column) => column.region === region);
+    const x = Math.min(...own.map(({ box }) => box.x)) - regionPadding;
+    const right = Math.max(...own.map(({ box }) => box.x + box.width)) + regionPadding;
+    return {
+      id: region.id,
+      x,
+      width: right - x,
+      lines: sheet.small ? [] : wrap(nameOf(region), right - x - 12, nameStyle),
+    };
+  });
+  const below =
+    names.length === 0
+      ? 0
+      : sheet.small
+        ? 6
+        : 12 + 14 * Math.max(...names.map(({ lines }) => lines.length));
+  for (const { id, x, width, lines } of names) {
+    const around = { x, y: top - 6, width, height: height + 6 + below };
+    sheet.shape('places', [id], around, 10, ground, frame);
+    lines.forEach((line, at) =>
+      sheet.text('labels', line, x + width / 2, sheet.y + 18 + 14 * at, sheet.colours.text, {
+        bold: true,
+        anchor: 'middle',
+      }),
+    );
+  }
+  for (const { elements, box, down, cut, place } of columns) {
+    const { x, width } = box;
+    sheet.shape(
+      'places',
+      elements,
+      { x, y: top, width, height },
+      8,
+      zone,
+      down || cut ? bad : frame,
+      {
+        'stroke-width': down || cut ? 2 : undefined,
+        'stroke-dasharray': place === undefined || cut ? '5 4' : undefined,
+      },
+    );
+  }
+  sheet.y += below;
+}

@@ -1,0 +1,42 @@
+import { svgElement, tenth, type SvgElement } from '../../format/svg-element.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { pictureColours } from './colours.ts';
+import { designTable } from './design-table.ts';
+import { drawTable } from './draw-table.ts';
+import { edge, left, placeColumns } from './place-columns.ts';
+import { Sheet } from './sheet.ts';
+import { smallSizes } from './sizes.ts';
+
+export interface ThumbnailOptions {
+  readonly theme: 'light' | 'dark';
+  /** Ids of elements to emphasise. All others are pale. */
+  readonly marked?: ReadonlySet<string> | undefined;
+}
+
+/** Small designs are not enlarged, so that all pictures in a list have the same scale. */
+const usual = { width: 338, height: 196 };
+/** Around the drawing. */
+const space = 6;
+
+/** Draws a design as a small picture without text. The page gives it its size. */
+export function drawThumbnail(
+  index: TopologyIndex,
+  { theme, marked }: ThumbnailOptions,
+): SvgElement {
+  const regionFrame = index.topology.failureDomains.some(
+    ({ id, kind }) => kind === 'region' && marked?.has(id) === true,
+  );
+  const table = designTable(index, { language: 'en', small: true, regionFrame });
+  const placed = placeColumns(table, left + usual.width - 2 * space + edge, smallSizes, 'en');
+  const sheet = new Sheet(pictureColours[theme], 'en', {
+    small: true,
+    marked: marked && { ids: marked },
+  });
+  const lines = drawTable(sheet, placed);
+  const from = Math.min(left, lines.left);
+  const own = { width: placed.right - from, height: sheet.y - edge };
+  const width = Math.max(usual.width, own.width + 2 * space);
+  const height = Math.max(usual.height, own.height + 2 * space);
+  const box = [from - (width - own.width) / 2, edge - (height - own.height) / 2, width, height];
+  return svgElement('svg', { viewBox: box.map(tenth).join(' ') }, ...sheet.elements());
+}

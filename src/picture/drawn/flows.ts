@@ -1,0 +1,82 @@
+import type { PlayedLine } from '../../verdict/analysis/scenario/played-scene.ts';
+import {
+  backendsOf,
+  membersUsedBy,
+  storesInLinks,
+  vipMembers,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
+import type { Component, Endpoint } from '../../design/model/topology.ts';
+import type { Scope } from './scope.ts';
+import type { LineColour } from './table.ts';
+
+/** A request from an endpoint or component to a component. Both are up. */
+export interface Flow {
+  readonly from: string;
+  readonly to: string;
+  readonly colour: LineColour;
+  readonly standby: boolean;
+}
+
+/** What passes between endpoints, load balancers, masters and etcd, without what has failed. */
+export function flowsOf(index: TopologyIndex, scope: Scope): readonly Flow[] {
+  const { components, endpoints } = index.topology;
+  return [
+    ...endpoints
+      .filter(({ id }) => scope.works(id))
+      .flatMap((each) => fromEndpoint(index, scope, each)),
+    ...components
+      .filter(({ id }) => scope.works(id))
+      .flatMap((each) => fromComponent(index, scope, each)),
+  ];
+}
+
+function fromEndpoint(index: TopologyIndex, scope: Scope, endpoint: Endpoint): Flow[] {
+  const { id: from, kind } = endpoint;
+  const process = kind === 'vip' ? 'keepalived' : 'kube-vip';
+  const holders = holdersOf(index, endpoint).filter(({ id }) => scope.works(id));
+  return [
+    // One holds the address, and the next ones take it over in this order.
+    ...holders.flatMap(({ id: to }, at): Flow[] => {
+      const state = scope.scene?.link({ id: `${from} ${to}`, from, to, process });
+      if (state === 'failed') return [];
+      const standby = scope.scene === undefined ? at > 0 : state !== 'carries';
+      return [{ from, to, colour: 'line', standby }];
+    }),
+    ...forwards(index, scope, from),
+  ];
+}
+
+/** The components that may hold the address of an endpoint, the first one first. */
+export function holdersOf(index: TopologyIndex, endpoint: Endpoint): readonly Component[] {
+  if (endpoint.kind === 'vip') return vipMembers(index, endpoint);
+  if (endpoint.kind !== 'kube-vip') return [];
+  return endpoint.members.flatMap((id) => index.components.get(id) ?? []);
+}
+
+function forwards(index: TopologyIndex, scope: Scope, from: string): Flow[] {
+  return backendsOf(index, from)
+    .filter(({ component, link }) => scope.works(component.id) && carries(scope, link))
+    .map(({ component, link }) => ({
+      from,
+      to: component.id,
+      colour: 'line',
+      standby: link.mode === 'standby',
+    }));
+}
+
+/** Whether requests can pass a link: it has not failed, and its ends can reach each other. */
+function carries(scope: Scope, link: PlayedLine): boolean {
+  return !scope.isDown(link.id) && scope.scene?.link(link) !== 'cut';
+}
+
+function fromComponent(index: TopologyIndex, scope: Scope, { id, kind }: Component): Flow[] {
+  if (kind !== 'control-plane') return forwards(index, scope, id);
+  return storesInLinks(index, id).flatMap((link) =>
+    membersUsedBy(index, link)
+      .filter(
+        (to) => index.components.has(to) && scope.works(to) && carries(scope, { ...link, to }),
+      )
+      .map((to): Flow => ({ from: id, to, colour: 'etcdLine', standby: false })),
+  );
+}

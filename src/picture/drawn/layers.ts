@@ -1,0 +1,76 @@
+import { quorumSize, votersOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
+import type { Component } from '../../design/model/topology.ts';
+import { nameOf } from './names.ts';
+import type { Scope } from './scope.ts';
+import type { LayerKey } from './table.ts';
+import { layerNames, texts } from './words.ts';
+
+/** The layer of a component: its kind, and of etcd the cluster. */
+export function layerKeyOf(index: TopologyIndex, { id, kind }: Component): LayerKey {
+  return kind === 'etcd' ? `etcd:${index.clusterOfMember.get(id)?.id ?? ''}` : kind;
+}
+
+/** All layers in the order that a request passes them. */
+export function layerOrder({ topology }: TopologyIndex): readonly LayerKey[] {
+  return [
+    'load-balancer',
+    'control-plane',
+    ...topology.etcdClusters.map(({ id }): LayerKey => `etcd:${id}`),
+    'etcd:',
+    'worker',
+    'empty',
+  ];
+}
+
+export interface LayerWords {
+  readonly name: string;
+  /**
+   * How many components of the layer the API needs, such as `needs 2 of 3`. Empty if it needs none.
+   */
+  readonly needs: string;
+  /** The two numbers in `needs`. */
+  readonly needed?: number;
+  readonly count?: number;
+  /** Whether fewer are up. */
+  readonly lacks: boolean;
+}
+
+/** Counts the whole design, also if only a part of it is drawn. */
+export function layerWords(
+  index: TopologyIndex,
+  scope: Scope,
+  key: LayerKey,
+  language: Language,
+): LayerWords {
+  const cluster = key.startsWith('etcd:') ? index.clusters.get(key.slice(5)) : undefined;
+  const parts: readonly Component[] =
+    cluster !== undefined
+      ? votersOf(index, cluster)
+      : key === 'load-balancer'
+        ? index.loadBalancers
+        : key === 'control-plane'
+          ? index.controlPlanes
+          : [];
+  const standing = parts.filter(({ host }) => index.hosts.has(host));
+  const count = standing.length;
+  const running = standing.filter(({ id }) => !scope.isDown(id)).length;
+  // In a partition, only members that reach each other count.
+  const up = (cluster && scope.scene?.shapes.get(cluster.id)?.up) ?? running;
+  const needed = cluster === undefined ? 1 : quorumSize(count);
+  const text = up < count ? texts.needsNow : texts.needs;
+  const several = index.clusters.size > 1 && cluster !== undefined;
+  return {
+    name: several ? nameOf(cluster) : inLanguage(layerNames[plainKey(key)], language),
+    needs: count === 0 ? '' : renderMessage(message(text, { needed, count, up }), language),
+    needed,
+    count,
+    lacks: up < Math.min(needed, count),
+  };
+}
+
+function plainKey(key: LayerKey): keyof typeof layerNames {
+  return key === 'load-balancer' || key === 'control-plane' || key === 'worker' || key === 'empty'
+    ? key
+    : 'etcd';
+}

@@ -1,0 +1,58 @@
+import {
+  comma,
+  inLanguage,
+  message,
+  renderMessage,
+  type Language,
+} from '../../design/model/message.ts';
+import { groupedBy } from './link-groups.ts';
+import { cardLooks, mergedCard, withCards } from './merge-hosts.ts';
+import { spanOf } from './names.ts';
+import { emptyBox, type Card, type Column, type DesignTable } from './table.ts';
+import { placeCounts, texts } from './words.ts';
+
+/** The table with equal places as one column. Equal places have equal hosts. */
+export function mergeEqualColumns(table: DesignTable, language: Language): DesignTable {
+  const lookOf = cardLooks(table);
+  const cardsIn = (column: Column): readonly Card[] =>
+    table.rows.flatMap(({ cards }) => cards.filter((card) => card.column === column));
+  const groups = groupedBy(table.columns, (column) => {
+    const { place, region, down, cut } = column;
+    const cards = cardsIn(column).map((card) => `${card.row} ${lookOf(card)}`);
+    return [place?.kind, region?.id, down, cut, ...cards.toSorted()].join('\n');
+  });
+  const now = new Map<Card, Card>();
+  const columns = Array.from(groups.values(), (equal) => {
+    const merged = mergedColumn(equal, language);
+    if (equal.length === 1) return merged;
+    const alike = groupedBy(equal.flatMap(cardsIn), (card) => `${card.row} ${lookOf(card)}`);
+    for (const cards of alike.values()) {
+      const card = { ...mergedCard(cards, language), column: merged };
+      for (const each of cards) now.set(each, card);
+    }
+    return merged;
+  });
+  return { ...withCards(table, now), columns };
+}
+
+function mergedColumn(columns: readonly Column[], language: Language): Column {
+  const [first] = columns;
+  if (first === undefined) throw new Error('A group of columns is never empty.');
+  const { place, name } = first;
+  if (columns.length === 1 || place === undefined) return first;
+  const names = spanOf(
+    columns.map((column) => column.name),
+    inLanguage(comma, language),
+  );
+  const count = renderMessage(
+    message(placeCounts[place.kind], { count: columns.length }),
+    language,
+  );
+  return {
+    ...first,
+    elements: columns.flatMap(({ elements }) => elements),
+    name:
+      name === '' ? '' : renderMessage(message(texts.countedPlaces, { count, names }), language),
+    box: emptyBox(),
+  };
+}

@@ -1,0 +1,40 @@
+import { plainText } from '../../format/text.ts';
+import { message, renderMessage, type Language } from '../../design/model/message.ts';
+import { texts } from './words.ts';
+
+/** The name of an element as one printable line, or its id if it has none. */
+export function nameOf({ id, name }: { readonly id: string; readonly name: string }): string {
+  return plainText(name) || id;
+}
+
+/** The name with what has happened to the element, such as `zone-a · down`. */
+export function withState(name: string, state: string, language: Language): string {
+  return state === ''
+    ? name
+    : renderMessage(message(texts.nameAndState, { name, state }), language);
+}
+
+/** Whether two names differ at most in case. */
+export function isSameName(a: string, b: string): boolean {
+  return a.toLowerCase() === b.toLowerCase();
+}
+
+/** All names. Of many the first and the last if they count up without a gap, else the first two. */
+export function spanOf(names: readonly string[], separator: string): string {
+  if (names.length < 4) return names.join(separator);
+  const isRange = names.every((name, at) => at === 0 || follows(name, names[at - 1] ?? ''));
+  return isRange
+    ? `${names[0] ?? ''} … ${names.at(-1) ?? ''}`
+    : [...names.slice(0, 2), '…'].join(separator);
+}
+
+/** `worker-10` follows `worker-9`, and `zone-b` follows `zone-a`. */
+function follows(name: string, before: string): boolean {
+  let at = 0;
+  while (at < name.length && name[at] === before[at]) at += 1;
+  while (/\d/.test(name[at - 1] ?? '')) at -= 1;
+  const [next, last] = [name.slice(at), before.slice(at)];
+  const step = Number.parseInt(next, 10) - Number.parseInt(last, 10);
+  const isLetter = next.length === 1 && next.charCodeAt(0) - last.charCodeAt(0) === 1;
+  return step === 1 || isLetter;
+}

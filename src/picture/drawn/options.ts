@@ -1,0 +1,56 @@
+import type { PlayedScene } from '../../verdict/analysis/scenario/played-scene.ts';
+import type { Language } from '../../design/model/message.ts';
+
+/** What a picture shows. */
+export interface ContentOptions {
+  readonly language: Language;
+  /** Leaves out all text, for a picture that is too small for it. */
+  readonly small?: boolean;
+  /** Each one is shown unless it is false. */
+  readonly addresses?: boolean;
+  readonly workers?: boolean;
+  /** Writes the port beside each arrow. */
+  readonly ports?: boolean;
+  /** Names the racks, hypervisors and the like inside the places. */
+  readonly racks?: boolean;
+  /** Draws a frame around a single region, too. */
+  readonly regionFrame?: boolean;
+  /** Ids of the elements to draw, each with everything in it. If absent, the whole design. */
+  readonly only?: readonly string[] | undefined;
+  /** Ids of elements that have failed. */
+  readonly failed?: readonly string[];
+  /** The effects of the failures: who holds each address, and what can still serve requests. */
+  readonly scene?: PlayedScene | undefined;
+}
+
+/** Elements to outline. */
+export interface Marks {
+  readonly ids: ReadonlySet<string>;
+  /** Whether the outline says that they are wrong or right. Without it, all others are pale. */
+  readonly tone?: 'bad' | 'good';
+}
+
+/** Whether the API survives the loss of something, such as `zone` or `2 hosts`. */
+export interface Sign {
+  readonly text: string;
+  readonly state: 'good' | 'bad' | 'open';
+}
+
+export interface PictureOptions extends Omit<ContentOptions, 'small' | 'regionFrame'> {
+  /** `auto` follows the reader's setting. */
+  readonly theme: 'light' | 'dark' | 'auto';
+  /** Title of the picture. False for none. */
+  readonly title?: string | false;
+  /** Shown instead of the title, which then only names the file. */
+  readonly heading?: string | undefined;
+  /** What the author says about the design. */
+  readonly description?: string | undefined;
+  readonly signs?: readonly Sign[] | undefined;
+  /** What the analysis says about the design, below the title. The picture never works it out. */
+  readonly verdict?: string;
+  /** Drawn unless it is false. */
+  readonly legend?: boolean;
+  readonly marked?: Marks | undefined;
+  /** Pixels that the picture may be wide. It gets wider only if the cards do not fit. */
+  readonly width?: number;
+}

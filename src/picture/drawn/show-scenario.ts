@@ -1,0 +1,15 @@
+import type { PlayedScenario } from '../../verdict/analysis/scenario/scenario-report.ts';
+import { simulateScene } from '../../verdict/analysis/scenario/simulate-scene.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { ContentOptions } from './options.ts';
+
+/** Options that show a scenario in a picture. None if nothing has failed in it. */
+export function showScenario(
+  index: TopologyIndex,
+  played: PlayedScenario | undefined,
+): Pick<ContentOptions, 'failed' | 'scene'> {
+  if (played === undefined) return {};
+  const { failed, cuts = [], partition = [] } = played.scenario;
+  if (failed.length + cuts.length + partition.length === 0) return {};
+  return { failed, scene: simulateScene(index, played.scenario, played.report) };
+}

@@ -1,0 +1,151 @@
+import type {
+  ComponentKind,
+  EndpointKind,
+  FailureDomain,
+  Host,
+} from '../../design/model/topology.ts';
+
+/**
+ * A design as a table: places are columns, layers are rows, hosts are cards. Later steps set the
+ * boxes. Everything else is fixed.
+ */
+export interface DesignTable {
+  readonly columns: readonly Column[];
+  readonly rows: readonly Row[];
+  readonly endpoints: readonly Bar[];
+  readonly links: readonly CardLink[];
+  /** Regions with a frame: all if there are several, otherwise none. */
+  readonly regions: readonly FailureDomain[];
+  /** Name of the region. Empty if there is not exactly one. */
+  readonly region: string;
+  /** Whether the columns are places. Otherwise there is one column without a frame. */
+  readonly framed: boolean;
+}
+
+/** Position and size in the picture, in pixels. */
+export interface Box {
+  x: number;
+  y: number;
+  width: number;
+  height: number;
+}
+
+export const emptyBox = (): Box => ({ x: 0, y: 0, width: 0, height: 0 });
+export const middleOf = ({ box }: Spot): number => box.x + box.width / 2;
+export const rightOf = ({ box }: Spot): number => box.x + box.width;
+export const bottomOf = ({ box }: Spot): number => box.y + box.height;
+
+/** Something that has a box. */
+export interface Spot {
+  readonly id: string;
+  readonly box: Box;
+}
+
+export interface Column extends Spot {
+  /** Ids of the places. More than one if equal places are drawn as one. */
+  readonly elements: readonly string[];
+  readonly name: string;
+  /** Undefined for hosts outside all places. */
+  readonly place: FailureDomain | undefined;
+  /** The region around it. */
+  readonly region: FailureDomain | undefined;
+  readonly down: boolean;
+  /** Whether other places cannot reach it. */
+  readonly cut: boolean;
+}
+
+/** A kind of component, or `etcd:` with the id of a cluster. `empty` is for hosts without any. */
+export type LayerKey = ComponentKind | 'empty' | `etcd:${string}`;
+
+export interface Row {
+  readonly key: LayerKey;
+  readonly name: string;
+  /** For example `needs 2 of 3`. Empty if the API does not need the layer. */
+  readonly needs: string;
+  /** Whether fewer are up. */
+  readonly lacks: boolean;
+  /** Whether the row is above the places, across their whole width. */
+  readonly above: boolean;
+  /** Layers inside the cards, from the top. Empty if each host has one component. */
+  readonly slots: readonly Slot[];
+  readonly cards: readonly Card[];
+}
+
+export interface Slot {
+  readonly key: LayerKey;
+  /** Counts the slots of a layer, for hosts with several components of it. */
+  readonly turn: number;
+  /** Empty if the name of the row says it. */
+  readonly name: string;
+  readonly needs: string;
+  readonly lacks: boolean;
+  /** Colour of the line between its cards. Undefined if there is none. */
+  readonly joined: LineColour | undefined;
+}
+
+export interface Card extends Spot {
+  readonly row: LayerKey;
+  /** Undefined in a row above the places. */
+  readonly column: Column | undefined;
+  /** More than one if equal hosts are drawn as one. */
+  readonly hosts: readonly Host[];
+  /** Ids of the hosts, and of their components if these have no part of the card. */
+  readonly elements: readonly string[];
+  readonly kind: ComponentKind | 'host';
+  readonly name: string;
+  /** Small lines below the name. */
+  readonly details: readonly string[];
+  readonly parts: readonly Part[];
+  readonly down: boolean;
+  /** Whether it runs, but cannot serve requests. */
+  readonly unusable: boolean;
+  readonly dashed: boolean;
+}
+
+export function isInSlot(part: Part, { key, turn }: Slot): boolean {
+  return part.slot === key && part.turn === turn;
+}
+
+/** A component inside a card. */
+export interface Part {
+  readonly id: string;
+  /** Its id, and those of the same parts of the other hosts of the card. */
+  readonly elements: readonly string[];
+  readonly kind: ComponentKind;
+  readonly slot: LayerKey;
+  /** Counts the components of that layer on the host. */
+  readonly turn: number;
+  readonly text: string;
+  /** Used where {@link text} needs more than one line. */
+  readonly short: string;
+  readonly learner: boolean;
+  readonly down: boolean;
+  /** Whether it runs, but cannot serve requests. */
+  readonly unusable: boolean;
+}
+
+/** An API endpoint: a bar above everything that it reaches. */
+export interface Bar extends Spot {
+  readonly kind: EndpointKind;
+  readonly name: string;
+  /** With its port. Can be empty. */
+  readonly address: string;
+  /** What the endpoint is, at its right end. */
+  readonly note: string;
+  /** `missing`: the design has no endpoint, and the bar says what clients use. */
+  readonly state: 'up' | 'down' | 'missing';
+}
+
+export type LineColour = 'line' | 'etcdLine';
+
+export interface CardLink {
+  readonly from: Card | Bar;
+  readonly to: Card;
+  readonly colour: LineColour;
+  /** Takes over if the others fail. */
+  readonly standby: boolean;
+  /** Where it arrives. Undefined if ports are not shown. */
+  readonly port?: number | undefined;
+  /** Members of one cluster: a line without an arrow. */
+  readonly peers: boolean;
+}

@@ -1,0 +1,111 @@
+import { localizedTexts, type Localized } from '../../design/model/message.ts';
+import type {
+  ComponentKind,
+  EndpointKind,
+  FailureDomainKind,
+} from '../../design/model/topology.ts';
+
+/** Names of the rows. Each cluster of etcd has its own name if there are several. */
+export const layerNames = {
+  'load-balancer': { en: 'Load balancers' },
+  'control-plane': { en: 'Masters' },
+  etcd: { en: 'etcd' },
+  worker: { en: 'Workers' },
+  empty: { en: 'Other hosts' },
+} satisfies Record<ComponentKind | 'empty', Localized>;
+
+/** Names of parts that have the name of their host. */
+export const roleNames = {
+  'load-balancer': { en: 'load balancer' },
+  'control-plane': { en: 'API server' },
+  etcd: { en: 'etcd' },
+  worker: { en: 'worker' },
+} satisfies Record<ComponentKind, Localized>;
+
+/** Short forms for narrow cards. */
+export const shortRoleNames = {
+  'load-balancer': { en: 'LB' },
+  'control-plane': { en: 'API' },
+  etcd: { en: 'etcd' },
+  worker: { en: 'worker' },
+} satisfies Record<ComponentKind, Localized>;
+
+/** `12 workers`: hosts that are drawn as one card. */
+export const hostCounts = {
+  'load-balancer': { en: '{count} load balancers' },
+  'control-plane': { en: '{count} masters' },
+  etcd: { en: '{count} etcd members' },
+  worker: { en: '{count} workers' },
+  empty: { en: '{count} hosts' },
+} satisfies Record<ComponentKind | 'empty', Localized>;
+
+/** `5 zones`: places that are drawn as one. */
+export const placeCounts = {
+  region: { en: '{count} regions' },
+  zone: { en: '{count} zones' },
+  rack: { en: '{count} racks' },
+  hypervisor: { en: '{count} hypervisors' },
+  power: { en: '{count} power domains' },
+  switch: { en: '{count} switches' },
+} satisfies Record<FailureDomainKind, Localized>;
+
+export const apiServerCount: Localized = { en: '{count} API servers' };
+
+export const texts = localizedTexts({
+  missing: '{name}{address}.',
+  untitled: 'Control plane',
+  needs: 'needs {needed} of {count}',
+  needsNow: 'needs {needed} of {count} · {up} up',
+  clients: 'Clients',
+  andWorkers: 'and workers',
+  workers: 'Workers',
+  oneEach: 'one each',
+  noZone: 'no zone',
+  countedPlaces: '{count}: {names}',
+  elsewhere: 'elsewhere',
+  down: 'down',
+  unusable: 'unusable',
+  isolated: 'isolated',
+  disconnected: 'disconnected from {names}',
+  nameAndState: '{name} · {state}',
+  movedTo: 'moved to {holder}',
+  onHost: 'on {host}',
+  learner: 'learner',
+  learnerPart: '{name} learner',
+  noRequests: 'no requests',
+  forwardsTo: 'to {masters}',
+  partForwardsTo: '{name} to {masters}',
+  allMasters: 'all masters',
+  heldByBalancer: 'held by one load balancer',
+  heldByMaster: 'held by one master',
+  providerBalancer: '{provider} load balancer',
+  cloudBalancer: 'cloud load balancer',
+  dnsName: 'DNS name',
+  noEndpoint: 'No API endpoint',
+  usesDirectly: 'clients use {name}',
+  nothing: 'Nothing is drawn yet',
+  requests: { en: 'requests', as: 'legend' },
+  eachToEach: 'each load balancer to each API server on the line',
+  toEtcd: 'API server to etcd',
+  replicate: 'etcd members replicate',
+  replicateOn: 'etcd members replicate (port {port})',
+  withoutEndings: 'Host names are shown without {endings}',
+  takesOver: 'takes over',
+  noMeeting: 'lines that do not meet',
+  explainNeeds: '“{needs}”: how many must be up for the API to work',
+  explainLearner: 'learner: has a copy of the data, but no vote',
+  reach: 'Clients and workers reach {name}{address}.',
+  reachOwn: 'Each worker reaches the masters through its own proxy, {name}{address}.',
+  rowOfCards: '{row}{needs}: {cards}.',
+  inBrackets: ' ({text})',
+  cardsIn: '{cards} in {place}',
+});
+
+/** Who uses the endpoints, in two lines. Only the worker itself reaches its proxy. */
+export function clientWords(
+  endpoints: readonly { readonly kind: EndpointKind }[],
+): readonly [name: Localized, more: Localized] {
+  return endpoints.every(({ kind }) => kind === 'node-proxy')
+    ? [texts.workers, texts.oneEach]
+    : [texts.clients, texts.andWorkers];
+}

@@ -1,0 +1,53 @@
+import type { Diagram } from '../mermaid/view.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { designLines, withDesign } from '../mermaid/design-comment.ts';
+import type { DocJob } from './doc-format.ts';
+import { pageText, widelyKnown } from './page-text.ts';
+
+/** Lengths of a diagram up to which Gitea draws it, and GitLab without being asked. */
+const siteLimits = { gitea: 5_000, gitlab: 2_000 } as const;
+
+const texts = localizedTexts({
+  gitlab:
+    'The diagram has {count} characters. GitLab draws more than {gitlab} only on request. Choose the detail “roles”, another view or SVG for a shorter page.',
+  long: 'The diagram has {count} characters. Gitea does not draw more than {gitea}, and GitLab draws more than {gitlab} only on request. Choose the detail “roles”, another view or SVG for a shorter page.',
+});
+
+/**
+ * Returns the Mermaid text of a job for a separate file, with the design in comments if format and
+ * size allow it.
+ */
+export function mermaidToKeep({ diagram, carried }: DocJob): Pick<Diagram, 'text' | 'notes'> {
+  const text = widelyKnown(diagram.text);
+  if (carried === undefined) return { text, notes: diagram.notes };
+  return withDesign({ ...diagram, text }, carried.word, carried.drawn);
+}
+
+/** A diagram for a page, and its design for a comment after it. */
+export interface PageDiagram {
+  readonly text: string;
+  /** Lines for a comment of the page. Empty if the design is not included. */
+  readonly design: readonly string[];
+  readonly notes: readonly Message[];
+}
+
+/**
+ * Returns the Mermaid text of a job for a page and the design as lines for a comment after it.
+ * Inside the diagram it would count as its text, and sites refuse long ones.
+ */
+export function diagramForPage(job: DocJob): PageDiagram {
+  const text = pageText(job);
+  const { notes } = job.diagram;
+  const count = text.length;
+  return {
+    text,
+    design: job.carried === undefined ? [] : designLines(job.carried.word, job.carried.drawn),
+    notes:
+      count <= siteLimits.gitlab
+        ? notes
+        : [
+            ...notes,
+            message(count > siteLimits.gitea ? texts.long : texts.gitlab, { count, ...siteLimits }),
+          ],
+  };
+}

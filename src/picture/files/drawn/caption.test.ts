@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest';
+import { topology } from '../../../testing/topology-builder.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { templateById } from '../../../design/model/templates/registry.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { captionOf } from './caption.ts';
+
+const template = (id: string): Topology => templateById(id)!.build();
+const caption = (design: Topology) => captionOf(indexTopology(design), { language: 'en' });
+const signs = (design: Topology) =>
+  caption(design).signs?.map(({ text, state }) => `${text} ${state}`);
+
+it.each([
+  ['stacked-3-zones', 'Three masters in three zones'],
+  ['external-5-5-3-zones', 'Five masters with external etcd in three zones'],
+  ['seed-stacked', 'Three masters'],
+  ['single-master', 'One master'],
+])('gives the template %s a title for people', (id, heading) => {
+  expect(caption(template(id)).heading).toBe(heading);
+});
+
+it('keeps a name of the user, and describes a changed template as it is now', () => {
+  expect(caption(topology('Payments').stacked(3).build()).heading).toBe('Payments');
+  expect(caption(topology('stacked-3-zones').stacked(5).build()).heading).toBe('Five masters');
+});
+
+it('has a sign for hosts and for each kind of location', () => {
+  expect(signs(template('stacked-5-2-2-1'))).toEqual(['2 hosts good', '1 zone good']);
+  expect(signs(template('bad-two-zones-2-1'))).toEqual(['1 host good', '1 zone bad']);
+});
+
+it('promises nothing that depends on an open question', () => {
+  const design = template('stacked-3-zones');
+  design.network.hostSubnets = [];
+  design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
+  expect(caption(design).verdict).toMatch(/, if zone-a and zone-b share a subnet\.$/);
+  expect(signs(design)).toEqual(['1 host open', '1 zone open']);
+});
+
+it('draws a part of a cluster without a verdict', () => {
+  const { verdict, scene } = caption(template('seed-load-balanced-masters'));
+  expect(verdict).toBe('');
+  expect(scene).toBeUndefined();
+});
+
+it('says why no request works, and marks what is unusable', () => {
+  const design = { ...template('external-5-5-3-zones'), links: [] };
+  const { verdict, scene } = caption(design);
+  expect(verdict).toContain('No request reaches');
+  expect(signs(design)).toEqual([]);
+  const master = design.components.find(({ kind }) => kind === 'control-plane');
+  expect(scene?.shapes.get(master?.id ?? '')?.fate).toBe('unusable');
+});
+
+it('shows the description, unless the design seems to contain a secret', () => {
+  const design = template('stacked-3-zones');
+  design.metadata.description = 'For payments';
+  expect(caption(design).description).toBe('For payments');
+  design.metadata.description = `join with --token ${'abc123'}.${'0123456789abcdef'.split('').toReversed().join('')}`;
+  expect(caption(design).description).toBe('');
+});

@@ -1,0 +1,308 @@
+import {
+  DrawioPage,
+  type DrawioShape,
+  type DrawioStyle,
+  type LabelLine,
+} from '../../../format/drawio.ts';
+import type { SvgElement } from '../../../format/svg-element.ts';
+import { inLanguage, type Localized } from '../../../design/model/message.ts';
+import { areaOf } from '../../drawn/any-font.ts';
+import { pictureColours, type CardColours, type PictureColours } from '../../drawn/colours.ts';
+import { drawWithAreas, type DrawnDesign } from '../../drawn/draw-picture.ts';
+import { groupLinks } from '../../drawn/link-groups.ts';
+import { nameOf } from '../../drawn/names.ts';
+import { left } from '../../drawn/place-columns.ts';
+import { isInSlot, middleOf, type Bar, type Card, type Part, type Row } from '../../drawn/table.ts';
+import { oneTheme } from '../draw-svg.ts';
+import type { DrawnJob } from './drawn-job.ts';
+
+const notesLayer: Localized = { en: 'Title and legend' };
+
+/** The picture as shapes of draw.io: zones hold their hosts, and lines stay attached. */
+export function writeDrawio(job: DrawnJob): string {
+  const theme = oneTheme(job.theme);
+  const colours = pictureColours[theme];
+  const page = new DrawioPage();
+  const drawn = drawWithAreas(job.index, { ...job.shown, theme });
+  new Converter(page, drawn, colours).convert(inLanguage(notesLayer, job.language));
+  return page.print(job.title, colours.ground, { quorate: job.carried?.word });
+}
+
+const rounded = (radius: number): DrawioStyle => ({
+  rounded: 1,
+  absoluteArcSize: 1,
+  arcSize: 2 * radius,
+  whiteSpace: 'wrap',
+});
+const holds: DrawioStyle = { container: 1, collapsible: 0 };
+
+class Converter {
+  readonly #page: DrawioPage;
+  readonly #drawn: DrawnDesign;
+  readonly #colours: PictureColours;
+  readonly #shapes = new Map<object, DrawioShape>();
+
+  constructor(page: DrawioPage, drawn: DrawnDesign, colours: PictureColours) {
+    this.#page = page;
+    this.#drawn = drawn;
+    this.#colours = colours;
+  }
+
+  convert(layer: string): void {
+    const { endpoints, rows } = this.#drawn.table;
+    this.#places();
+    for (const bar of endpoints) this.#bar(bar);
+    for (const card of rows.flatMap(({ cards }) => cards)) this.#card(card);
+    this.#links();
+    for (const row of rows) this.#joins(row);
+    this.#page.beginLayer(layer);
+    this.#rest();
+  }
+
+  #places(): void {
+    const { table, areas, picture } = this.#drawn;
+    const { zone, region, frame, bad, muted, text } = this.#colours;
+    for (const each of table.regions) {
+      const area = areas.get(each.id);
+      if (area === undefined) continue;
+      const style = {
+        ...rounded(10),
+        ...holds,
+        fillColor: region,
+        strokeColor: frame,
+        fontColor: text,
+        verticalAlign: 'bottom',
+      };
+      this.#shapes.set(each, this.#page.shape(area, [{ text: nameOf(each), bold: true }], style));
+    }
+    const names = layerOf(picture, 'labels').filter(
+      (each) => each.name === 'text' && each.attributes['font-weight'] === 'bold',
+    );
+    const frames = layerOf(picture, 'places').slice(table.regions.length);
+    table.columns.forEach((column, at) => {
+      const { x, y, width, height } = numbersOf(frames[at]);
+      if (!table.framed || frames[at] === undefined) return;
+      const name = names.map(numbersOf).find((each) => each.x > x && each.x < x + width);
+      const failed = column.down || column.cut;
+      const style = {
+        ...rounded(8),
+        ...holds,
+        fillColor: zone,
+        strokeColor: failed ? bad : frame,
+        fontColor: failed ? bad : muted,
+        dashed: column.place === undefined || column.cut ? 1 : undefined,
+        align: 'left',
+        spacingLeft: 6,
+        verticalAlign: (name?.y ?? y) < y + height / 2 ? 'top' : 'bottom',
+      };
+      const around = column.region && this.#shapes.get(column.region);
+      this.#shapes.set(
+        column,
+        this.#page.shape(
+          { x, y, width, height },
+          [{ text: column.name, bold: true }],
+          style,
+          around,
+        ),
+      );
+    });
+  }
+
+  #look({ fill, edge }: CardColours, fontColor: string, dashed: boolean): DrawioStyle {
+    return { fillColor: fill, strokeColor: edge, fontColor, dashed: dashed ? 1 : undefined };
+  }
+
+  #bar(bar: Bar): void {
+    const { cards, text } = this.#colours;
+    const look = this.#look(
+      cards[bar.state === 'up' ? 'endpoint' : bar.state],
+      text,
+      bar.state === 'missing',
+    );
+    const label = linesOf(bar.name, [bar.address]);
+    this.#shapes.set(bar, this.#page.shape(bar.box, label, { ...rounded(18), ...look }));
+  }
+
+  #card(card: Card): void {
+    const { cards, text } = this.#colours;
+    const { kind, down, unusable, dashed, parts, column } = card;
+    const own = cards[down ? 'down' : unusable ? 'missing' : kind];
+    const style = {
+      ...rounded(5),
+      ...(parts.length > 0 && holds),
+      ...this.#look(own, own === cards.etcd ? own.ink : text, dashed || unusable),
+      align: 'left',
+      verticalAlign: 'top',
+      spacingLeft: 4,
+      spacingTop: 2,
+    };
+    const shape = this.#page.shape(
+      card.box,
+      linesOf(card.name, card.details),
+      style,
+      column && this.#shapes.get(column),
+    );
+    this.#shapes.set(card, shape);
+    for (const part of parts) {
+      const area = this.#drawn.areas.get(part.id);
+      if (area === undefined) continue;
+      const colours = cards[down || part.down ? 'down' : part.unusable ? 'missing' : part.kind];
+      const look = {
+        ...rounded(4),
+        ...this.#look(colours, colours.ink, part.learner || part.unusable),
+        align: 'left',
+        spacingLeft: 3,
+      };
+      this.#shapes.set(part, this.#page.shape(area, [{ text: part.text }], look, shape));
+    }
+  }
+
+  /** Lines with equal targets may lie on each other as in the picture. Others stay straight. */
+  #links(): void {
+    const { links, rows } = this.#drawn.table;
+    const rowOf = (spot: Bar | Card): number =>
+      'row' in spot ? rows.findIndex(({ key }) => key === spot.row) : -1;
+    const shared = rows.map(
+      ({ key }) => groupLinks(links.filter(({ to }) => to.row === key)).length === 1,
+    );
+    const named = new Set<Card>();
+    for (const { from, to, colour, standby, peers, port } of links) {
+      const [source, target] = [this.#shapes.get(from), this.#shapes.get(to)];
+      // Inside a row, the thick line or the text of a part says the same.
+      if (source === undefined || target === undefined || rowOf(to) <= rowOf(from)) continue;
+      const along = (middleOf(to) - from.box.x) / from.box.width;
+      const exitX = 'row' in from || along < 0 || along > 1 ? 0.5 : Math.round(along * 1000) / 1000;
+      const isBus = shared[rowOf(to)] === true && rowOf(to) === rowOf(from) + 1;
+      const label = port === undefined || named.has(to) ? [] : [{ text: String(port) }];
+      named.add(to);
+      this.#page.line(source, target, label, {
+        ...(isBus && { edgeStyle: 'elbowEdgeStyle', elbow: 'vertical' }),
+        exitX,
+        exitY: 1,
+        entryX: 0.5,
+        entryY: 0,
+        rounded: 0,
+        strokeColor: this.#colours[colour],
+        strokeWidth: 1.5,
+        fontColor: this.#colours.muted,
+        labelBackgroundColor: 'none',
+        dashed: standby ? 1 : undefined,
+        endArrow: peers ? 'none' : 'block',
+      });
+    }
+  }
+
+  /** The thick lines between parts or cards that work together. */
+  #joins({ key, cards, slots }: Row): void {
+    const works = ({ down, unusable }: Card | Part): boolean => !down && !unusable;
+    const fromLeft = cards.filter(works).toSorted((a, b) => a.box.x - b.box.x);
+    const chains =
+      slots.length === 0 && key.startsWith('etcd:')
+        ? [{ joined: 'etcdLine' as const, own: fromLeft }]
+        : slots.map((slot) => ({
+            joined: slot.joined,
+            own: fromLeft.flatMap(({ parts }) =>
+              parts.filter((part) => isInSlot(part, slot) && works(part)),
+            ),
+          }));
+    for (const { joined, own } of chains) {
+      const shapes = own.flatMap((each) => this.#shapes.get(each) ?? []);
+      shapes.slice(1).forEach((shape, at) => {
+        const before = shapes[at];
+        if (before === undefined || joined === undefined) return;
+        this.#page.line(before, shape, [], {
+          strokeColor: this.#colours[joined],
+          strokeWidth: 3,
+          endArrow: 'none',
+        });
+      });
+    }
+  }
+
+  /** Title, signs, margin and legend, as they are in the picture. */
+  #rest(): void {
+    const { picture, table } = this.#drawn;
+    const margin = layerOf(picture, 'labels').filter(
+      (each) => each.name === 'text' && numbersOf(each).x < left,
+    );
+    const legend = layerOf(picture, 'legend');
+    for (const each of [...layerOf(picture, 'titles'), ...margin, ...legend]) {
+      if (each.name === 'text') this.#text(each);
+    }
+    const signs = layerOf(picture, 'signs');
+    signs.forEach((each, at) => {
+      if (each.name !== 'rect') return;
+      const colour = each.attributes['stroke'];
+      const { good, bad } = this.#colours;
+      const text = `${colour === good ? '✓' : colour === bad ? '✗' : '?'} ${signs[at + 2]?.children.join('') ?? ''}`;
+      const style = {
+        ...rounded(12),
+        whiteSpace: undefined,
+        fillColor: 'none',
+        strokeColor: colour,
+        fontColor: colour,
+        fontSize: 14,
+      };
+      this.#page.shape(numbersOf(each), [{ text, bold: true }], style);
+    });
+    for (const { attributes } of legend) {
+      const [, x, y, length] =
+        /^M([\d.]+) ([\d.]+)h(\d+)/.exec(String(attributes['d']))?.map(Number) ?? [];
+      if (x === undefined || y === undefined) continue;
+      this.#page.line({ x, y }, { x: x + 27, y }, [], {
+        strokeColor: attributes['stroke'],
+        strokeWidth: attributes['stroke-width'],
+        dashed: attributes['stroke-dasharray'] === undefined ? undefined : 1,
+        endArrow: length === 20 ? 'block' : 'none',
+      });
+    }
+    const [only, second] = table.endpoints;
+    const target = only && this.#shapes.get(only);
+    if (only === undefined || target === undefined || second !== undefined || only.state === 'down')
+      return;
+    const start = { x: left - 30, y: only.box.y + only.box.height / 2 };
+    this.#page.line(start, target, [], {
+      strokeColor: this.#colours.line,
+      strokeWidth: 1.5,
+      endArrow: 'block',
+    });
+  }
+
+  #text(element: SvgElement): void {
+    const { attributes, children } = element;
+    const size = Number(attributes['font-size'] ?? 12);
+    const [text, bold] = [children.join(''), attributes['font-weight'] === 'bold'];
+    const { x, y, width } = areaOf({ ...numbersOf(element), words: text, size, bold });
+    const style = {
+      text: '',
+      fillColor: 'none',
+      strokeColor: 'none',
+      align: 'left',
+      spacing: 0,
+      fontSize: size,
+      fontColor: attributes['fill'],
+    };
+    this.#page.shape({ x, y: y - 0.3 * size, width, height: 1.3 * size }, [{ text, bold }], style);
+  }
+}
+
+function linesOf(name: string, details: readonly string[]): readonly LabelLine[] {
+  return [
+    { text: name, bold: true, size: 13 },
+    ...details.filter((text) => text !== '').map((text) => ({ text, size: 11 })),
+  ];
+}
+
+function layerOf(parent: SvgElement, layer: string): readonly SvgElement[] {
+  const elements = parent.children.filter((child) => typeof child !== 'string');
+  return parent.attributes['class'] === layer
+    ? elements
+    : elements.flatMap((child) => layerOf(child, layer));
+}
+
+function numbersOf(element: SvgElement | undefined): DrawioShape['area'] {
+  const [x = 0, y = 0, width = 0, height = 0] = ['x', 'y', 'width', 'height'].map((name) =>
+    Number(element?.attributes[name] ?? 0),
+  );
+  return { x, y, width, height };
+}

@@ -1,0 +1,63 @@
+import type { PlayedScenario } from '../../../verdict/analysis/scenario/scenario-report.ts';
+import type { Verdict } from '../../../verdict/analysis/verdict.ts';
+import type { SvgElement } from '../../../format/svg-element.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import type { Language, Message } from '../../../design/model/message.ts';
+import { drawPicture } from '../../drawn/draw-picture.ts';
+import type { PictureOptions } from '../../drawn/options.ts';
+import type { CarriedDesign, PictureTheme } from '../doc-format.ts';
+import { carriedDesign } from '../job.ts';
+import type { Painter } from '../painter.ts';
+import { captionOf, type Caption } from './caption.ts';
+
+export interface DrawnOptions extends Omit<
+  PictureOptions,
+  'theme' | Exclude<keyof Caption, 'title'>
+> {
+  /** The simulated scenario. */
+  readonly played?: PlayedScenario | undefined;
+  readonly theme: PictureTheme;
+  /** Pixels per unit of the picture, from 1 to 4. By default, the format decides. */
+  readonly scale?: number | undefined;
+  /** Whether the file can be opened as a design again. */
+  readonly carry: boolean;
+}
+
+/** A design as drawn on the canvas, to be written in some format. */
+export interface DrawnJob extends Pick<Caption, 'title' | 'heading' | 'verdict'> {
+  readonly index: TopologyIndex;
+  readonly language: Language;
+  readonly theme: PictureTheme;
+  readonly scale?: number | undefined;
+  /** What the picture shows. */
+  readonly shown: Omit<PictureOptions, 'theme'>;
+  readonly draw: (theme: PictureTheme) => SvgElement;
+  readonly carried?: Pick<CarriedDesign, 'word' | 'document'> | undefined;
+  readonly notes: readonly Message[];
+  readonly painter: Pick<Painter, 'png' | 'fonts'>;
+}
+
+/** @param known see {@link captionOf} */
+export function drawnJob(
+  index: TopologyIndex,
+  { theme, scale, carry, played, ...options }: DrawnOptions,
+  painter: DrawnJob['painter'],
+  known?: Verdict | null,
+): DrawnJob {
+  const caption = captionOf(index, { ...options, played }, known);
+  const { title, heading, verdict } = caption;
+  const shown = { ...options, ...caption, title: options.title === false ? options.title : title };
+  return {
+    index,
+    title,
+    heading,
+    verdict,
+    language: options.language,
+    theme,
+    scale,
+    shown,
+    draw: (wanted) => drawPicture(index, { ...shown, theme: wanted === 'both' ? 'auto' : wanted }),
+    ...carriedDesign(index.topology, carry),
+    painter,
+  };
+}

@@ -1,0 +1,49 @@
+import { describeCounts } from '../../mermaid/summary.ts';
+import { localizedTexts, message, renderMessage } from '../../../design/model/message.ts';
+import { asciidocImage, asciidocLink } from '../../../format/asciidoc.ts';
+import { hugoFigure } from '../../../format/hugo.ts';
+import { markdownImage, markdownLink } from '../../../format/markdown.ts';
+import type { FormatId } from '../doc-format.ts';
+import type { DrawnJob } from './drawn-job.ts';
+
+const texts = localizedTexts({ sentence: '{one}.' });
+
+/** Formats of pages that link to the picture in a separate file. */
+export const linkingFormats = [
+  'markdown',
+  'hugo',
+  'asciidoc',
+] as const satisfies readonly FormatId[];
+export type LinkingFormat = (typeof linkingFormats)[number];
+
+const writers: Readonly<Record<LinkingFormat, (file: string, alternative: string) => string>> = {
+  markdown: markdownImage,
+  hugo: hugoFigure,
+  asciidoc: asciidocImage,
+};
+
+/**
+ * The line of a page that shows the picture.
+ * @param file of the picture, relative to the page
+ */
+export function linkPicture(
+  format: LinkingFormat,
+  {
+    index,
+    heading,
+    verdict,
+    language,
+  }: Pick<DrawnJob, 'index' | 'heading' | 'verdict' | 'language'>,
+  file: string,
+): string {
+  const counts = describeCounts(index, language);
+  const sentence = (one: string): string =>
+    renderMessage(message(texts.sentence, { one }), language);
+  const parts = [sentence(heading), verdict, counts === '' ? '' : sentence(counts)];
+  return `${writers[format](file, parts.filter((part) => part !== '').join(' '))}\n`;
+}
+
+/** The line of a page that opens the design. */
+export function linkDesign(format: LinkingFormat, label: string, url: string): string {
+  return `${(format === 'asciidoc' ? asciidocLink : markdownLink)(label, url)}\n`;
+}

@@ -1,0 +1,100 @@
+import { PDFArray, PDFDict, PDFDocument, PDFName, PDFRawStream, decodePDFRawStream } from 'pdf-lib';
+import { expect, it } from 'vitest';
+import { hostileDesign, quickPainter } from '../../../testing/doc-job.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { explainScenario } from '../../../verdict/analysis/scenario/explain-scenario.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { readPictureFile } from '../../../import/open/picture-file.ts';
+import { parseSvg } from '../../../format/svg-tree.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { readFont } from '../pdf/font-reader.ts';
+import { drawnJob, type DrawnJob, type DrawnOptions } from './drawn-job.ts';
+import { drawnFormats, writeDrawn } from './write-drawn.ts';
+
+const jobOf = (design: Topology, options: Partial<DrawnOptions> = {}): DrawnJob =>
+  drawnJob(
+    indexTopology(design),
+    { language: 'en', theme: 'light', carry: true, ...options },
+    quickPainter,
+  );
+
+it.each(drawnFormats)('%s opens as the same design, and is always the same', async (format) => {
+  const { content, notes } = await writeDrawn(format, jobOf(hostileDesign));
+  expect(notes).toEqual([]);
+  expect((await writeDrawn(format, jobOf(hostileDesign))).content).toEqual(content);
+  const bytes = Uint8Array.from(Buffer.from(content as Uint8Array));
+  expect(readPictureFile(bytes, `x.${format}`)).toMatchObject([
+    { ok: true, topology: hostileDesign },
+  ]);
+  const bare = await writeDrawn(format, jobOf(hostileDesign, { carry: false }));
+  expect(Buffer.from(bare.content as Uint8Array).toString('latin1')).not.toContain('quorate1:');
+});
+
+it('is SVG that any reader can parse, without anything that runs or loads', async () => {
+  for (const theme of ['light', 'dark', 'both'] as const) {
+    const { content } = await writeDrawn('svg', jobOf(hostileDesign, { theme }));
+    expect(parseSvg(content.toString())).toBeDefined();
+    expect(content.toString()).not.toMatch(/<(?:script|img|image|a|foreignObject)\b|\son\w+=/i);
+  }
+});
+
+it('says in a simulation what is left', () => {
+  const design = topology().loadBalancers(2).stacked(3).vip('10.0.0.100').build();
+  expect(jobOf(design).verdict).toBe('Survives any one host.');
+  const after = (...failed: string[]): string => {
+    const scenario = { failed };
+    const report = explainScenario(indexTopology(design), scenario);
+    return jobOf(design, { played: { scenario, report } }).verdict;
+  };
+  expect(after('host-m1')).toBe('Until master-1 returns, the next failure can stop the API.');
+  expect(after('host-m1', 'host-m2')).toMatch(/^It is back when one of them returns/);
+});
+
+/** The content of the first page of a PDF, as its operators. */
+async function operatorsOf(content: string | Uint8Array): Promise<string> {
+  const pdf = await PDFDocument.load(content);
+  const streams = pdf.getPage(0).node.Contents();
+  const refs = streams instanceof PDFArray ? streams.asArray() : [];
+  return refs
+    .map((ref) => pdf.context.lookup(ref))
+    .flatMap((stream) => (stream instanceof PDFRawStream ? [stream] : []))
+    .map((stream) => Buffer.from(decodePDFRawStream(stream).decode()).toString('latin1'))
+    .join('\n');
+}
+
+it('has a title in an empty design without a name', () => {
+  expect(jobOf(topology('').build())).toMatchObject({ title: 'Control plane', verdict: '' });
+});
+
+it('has text and lines in PDF, and pixels only for names that its fonts lack', async () => {
+  const design = topology().zones(2).stacked(2).kubeVip('10.0.0.100').build();
+  const plain = await writeDrawn('pdf', jobOf(design));
+  const operators = await operatorsOf(plain.content);
+  expect(operators).toMatch(/<[\dA-F]{32}> Tj/i);
+  expect(operators).not.toMatch(/\bDo\b/);
+
+  for (const host of design.hosts) host.name = `主机 ${host.name}`;
+  const chinese = await writeDrawn('pdf', jobOf(design));
+  expect(await operatorsOf(chinese.content)).toMatch(/\bDo\b/);
+  const pdf = await PDFDocument.load(chinese.content);
+  const fonts = pdf.getPage(0).node.Resources()?.lookup(PDFName.of('Font'));
+  expect(fonts?.toString()).toContain('/Hidden0');
+});
+
+it('has its fonts in the PDF, with whole glyphs', async () => {
+  const design = topology().zones(2).stacked(2).kubeVip('10.0.0.100').build();
+  const { context } = await PDFDocument.load((await writeDrawn('pdf', jobOf(design))).content);
+  const embedded = context.enumerateIndirectObjects().flatMap(([, object]) => {
+    const file = object instanceof PDFDict ? object.lookup(PDFName.of('FontFile2')) : undefined;
+    return file instanceof PDFRawStream ? [readFont(decodePDFRawStream(file).decode())] : [];
+  });
+  expect(embedded).toHaveLength(2);
+  const shapes = embedded.flatMap((font) =>
+    Array.from({ length: font.numGlyphs }, (_, id) => font.getGlyph(id).path.toSVG()),
+  );
+  const { bold } = await quickPainter.fonts();
+  const wanted = readFont(bold)
+    .glyphsForString('master-12')
+    .map(({ path }) => path.toSVG());
+  expect(shapes).toEqual(expect.arrayContaining(wanted));
+});

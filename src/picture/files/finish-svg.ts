@@ -1,0 +1,69 @@
+import { svg, svgText } from '../../format/svg.ts';
+import { grounds, type PaintTheme } from './mermaid-look.ts';
+
+export interface SvgParts {
+  /** The picture as drawn, in one theme or in both. Each element has its own line. */
+  readonly drawn: Partial<Record<PaintTheme, string>>;
+  readonly title: string;
+  /** A sentence that describes the picture. Can be empty. */
+  readonly description: string;
+  /** The design that travels in the picture. */
+  readonly carried?: string | undefined;
+}
+
+/**
+ * Completes an SVG for saving. Adds the title, the description, a background on which its colours
+ * are readable, and the design as metadata. With both themes, the reader's preference decides which
+ * one is shown.
+ */
+export function finishSvg({ drawn, title, description, carried }: SvgParts): string {
+  const theme: PaintTheme = drawn.light === undefined ? 'dark' : 'light';
+  const [head = '', ...lines] = withGround(drawn[theme] ?? '', theme);
+  const second = theme === 'light' && drawn.dark !== undefined ? drawn.dark : undefined;
+  const both =
+    second === undefined
+      ? { lines: [head, ...lines], styles: [] }
+      : inBothThemes([head, ...lines], withGround(second, 'dark'));
+  const [first = '', ...rest] = both.lines;
+  return [
+    first.replace(/^<svg\b/, '<svg role="img"'),
+    svg('title', {}, svgText(title)).markup,
+    ...(description === '' ? [] : [svg('desc', {}, svgText(description)).markup]),
+    ...(carried === undefined ? [] : [svg('metadata', {}, svgText(carried)).markup]),
+    ...both.styles,
+    ...rest,
+  ].join('\n');
+}
+
+/** The lines of a picture, with a background after the first one. */
+function withGround(picture: string, theme: PaintTheme): string[] {
+  const [head = '', ...lines] = picture.split('\n');
+  const [x, y, width, height] = /\sviewBox="([^"]*)"/.exec(head)?.[1]?.split(/\s+/) ?? [];
+  return [head, svg('rect', { x, y, width, height, fill: grounds[theme] }).markup, ...lines];
+}
+
+const colour = /\s(fill|stroke)="(#[\da-f]{3,8})"/g;
+
+/**
+ * Gives each element whose colour differs in the dark theme a class with that colour. The names of
+ * the classes say what they do, so pictures in one page cannot disturb each other.
+ */
+function inBothThemes(
+  light: readonly string[],
+  dark: readonly string[],
+): { readonly lines: readonly string[]; readonly styles: readonly string[] } {
+  const rules = new Map<string, string>();
+  const lines = light.map((line, at) => {
+    const before = new Map([...line.matchAll(colour)].map(([, name, value]) => [name, value]));
+    const classes = [...(dark[at] ?? '').matchAll(colour)].flatMap(([, name = '', value = '']) => {
+      if (before.get(name) === undefined || before.get(name) === value) return [];
+      const className = `dark-${name}-${value.slice(1)}`;
+      rules.set(className, `.${className}{${name}:${value}}`);
+      return [className];
+    });
+    if (classes.length === 0) return line;
+    return line.replace(/^<[a-z]+/, (start) => `${start} class="${classes.join(' ')}"`);
+  });
+  const sheet = ['<style>@media (prefers-color-scheme: dark){', ...rules.values(), '}</style>'];
+  return { lines, styles: rules.size === 0 ? [] : sheet };
+}

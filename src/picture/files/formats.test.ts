@@ -1,0 +1,107 @@
+// @vitest-environment jsdom
+import { describe, expect, it } from 'vitest';
+import { hostileDesign, quickJob } from '../../testing/doc-job.ts';
+import { mermaidDb } from '../../testing/mermaid-graph.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
+import { withoutDesign } from '../../testing/without-design.ts';
+import { readDesignComment } from '../mermaid/design-comment.ts';
+import { formatIds, type DocJob, type FormatId } from './doc-format.ts';
+import { pageText } from './page-text.ts';
+import { docFormats } from './registry.ts';
+
+async function text(format: FormatId, from: DocJob): Promise<string> {
+  const { content } = await docFormats[format].write(from);
+  return typeof content === 'string' ? content : Buffer.from(content).toString('latin1');
+}
+
+it.each(formatIds)('%s has its own name as id', (id) => {
+  expect(docFormats[id].id).toBe(id);
+});
+
+describe('text for pages', () => {
+  it('is the diagram inside the markup of its format', async () => {
+    const from = quickJob(hostileDesign);
+    const plain = await text('mermaid', from);
+    expect(withoutDesign(plain)).toBe(from.diagram.text);
+    const back = readDesignComment(plain, 'x.mmd')?.design;
+    expect(back?.ok === true && encodeTopology(back.topology)).toBe(from.carried?.word);
+    const page = pageText(from);
+    const design = plain.slice(from.diagram.text.length).trimEnd().replace(/^%% /gm, '');
+    expect(await text('markdown', from)).toBe(
+      `\`\`\`mermaid\n${page}\`\`\`\n<!-- ${design}\n-->\n`,
+    );
+    expect(await text('asciidoc', from)).toBe(
+      `[mermaid]\n....\n${page}....\n${design.replace(/^/gm, '// ')}\n`,
+    );
+    const hugo = await text('hugo', from);
+    expect(hugo.startsWith(`{{< mermaid >}}\n${page}%% quorate1-view:`)).toBe(true);
+    expect(hugo.endsWith('\n{{< /mermaid >}}\n')).toBe(true);
+    expect((await mermaidDb(plain)).getVertices().size).toBeGreaterThan(4);
+  });
+
+  it('contains nothing that starts or ends a shortcode, fence or block', async () => {
+    const lines = (await text('mermaid', quickJob(hostileDesign))).split('\n');
+    for (const line of lines) {
+      expect(line).not.toMatch(/\{\{|\}\}|^\.{4}|```|<(?!br\/>)/);
+    }
+  });
+
+  it('omits the design if the text would be too long to draw, and says so', async () => {
+    const large = topology().stacked(3).workers(2).build();
+    large.metadata.description = Array.from({ length: 40_000 }, (_, n) => `${n * 7919}`).join(' ');
+    const { content, notes } = await docFormats.mermaid.write(quickJob(large));
+    expect(content.toString().includes('quorate1:')).toBe(false);
+    expect(notes.map((note) => renderMessage(note, 'en')).join()).toContain(
+      'does not include the design',
+    );
+  });
+});
+
+it.each([
+  [3, ''],
+  [11, 'GitLab'],
+  [31, 'Gitea'],
+])('says which sites do not draw a diagram with %i masters', async (masters, site) => {
+  const from = quickJob(topology().stacked(masters).loadBalancers(2).build());
+  const { notes } = await docFormats.markdown.write(from);
+  const said = notes.map((note) => renderMessage(note, 'en')).join();
+  expect(/(?:Gitea|GitLab)/.exec(said)?.[0] ?? '').toBe(site);
+});
+
+describe('svg', () => {
+  it("follows the reader's theme if it contains both", async () => {
+    const both = await text('svg', quickJob(hostileDesign, { theme: 'both' }));
+    expect(both).toMatch(
+      /<style>@media \(prefers-color-scheme: dark\)\{\s*\.dark-fill-eeeeee\{fill:#eeeeee\}\s*\.dark-fill-14171f\{fill:#14171f\}/,
+    );
+    expect(both).toMatch(/^<svg [^>]*class="dark-fill-eeeeee"[^>]* fill="#111111"/);
+    expect(both).toMatch(/<rect class="dark-fill-14171f"[^>]* fill="#ffffff"/);
+    const dark = await text('svg', quickJob(hostileDesign, { theme: 'dark' }));
+    expect(dark).not.toContain('@media');
+    expect(dark).toMatch(/<rect [^>]*fill="#14171f"/);
+  });
+
+  it('is well-formed, has a title and a ground', async () => {
+    const svg = await text('svg', quickJob(hostileDesign));
+    const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml');
+    expect(parsed.querySelector('parsererror')).toBeNull();
+    expect(parsed.querySelector('title')?.textContent).toContain('<script>alert(1)</script>');
+    expect(parsed.querySelectorAll('script')).toHaveLength(0);
+    expect(parsed.querySelector('rect')?.getAttribute('width')).toBe('100');
+  });
+});
+
+it('html runs no scripts and loads nothing, whatever the names', async () => {
+  const html = await text('html', quickJob(hostileDesign, { theme: 'both' }));
+  const page = new DOMParser().parseFromString(html, 'text/html');
+  expect(page.querySelectorAll('script, iframe, img, link, object, [onload], [href]')).toHaveLength(
+    0,
+  );
+  expect(page.querySelector('meta[http-equiv]')?.getAttribute('content')).toContain(
+    "default-src 'none'",
+  );
+  expect(page.title).toContain('<script>alert(1)</script>');
+  expect(page.querySelectorAll('figure > svg')).toHaveLength(1);
+});

@@ -1,0 +1,22 @@
+import { markdownFence } from '../../../format/markdown.ts';
+import { fileText } from '../../../format/text.ts';
+import { diagramForPage, mermaidToKeep } from '../carried-comment.ts';
+import type { DocFormat } from '../doc-format.ts';
+import { pageText } from '../page-text.ts';
+
+/** A fenced block, as GitHub and GitLab draw it, with the design in an HTML comment after it. */
+export const markdownFormat: DocFormat = {
+  id: 'markdown',
+  extension: 'md',
+  mediaType: 'text/markdown',
+  themes: [],
+  async write(job) {
+    if (job.noComment === true) {
+      const inside = mermaidToKeep({ ...job, diagram: { ...job.diagram, text: pageText(job) } });
+      return { content: fileText([markdownFence(inside.text, 'mermaid')]), notes: inside.notes };
+    }
+    const { text, design, notes } = diagramForPage(job);
+    const comment = design.length === 0 ? [] : [`<!-- ${design.join('\n')}`, '-->'];
+    return { content: fileText([markdownFence(text, 'mermaid'), ...comment]), notes };
+  },
+};

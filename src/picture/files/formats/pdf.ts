@@ -1,0 +1,25 @@
+import { parseSvg } from '../../../format/svg-tree.ts';
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import type { DocFormat } from '../doc-format.ts';
+import { drawSvg, oneTheme } from '../draw-svg.ts';
+import { PictureError } from '../painter.ts';
+import { writePdf } from '../pdf/write-pdf.ts';
+
+const texts = localizedTexts({
+  unread: 'The diagram cannot be a PDF. Use SVG instead.',
+});
+
+/** One page with the size of the picture. */
+export const pdfFormat: DocFormat = {
+  id: 'pdf',
+  extension: 'pdf',
+  mediaType: 'application/pdf',
+  themes: ['light', 'dark'],
+  scale: 3,
+  async write(job) {
+    const picture = parseSvg(await drawSvg({ ...job, carried: undefined }, oneTheme(job.theme)));
+    if (picture === undefined) throw new PictureError(message(texts.unread));
+    const { content, notes } = await writePdf({ ...job, picture, description: job.summary.text });
+    return { content, notes: [...job.diagram.notes, ...notes] };
+  },
+};

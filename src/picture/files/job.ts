@@ -1,0 +1,77 @@
+import { drawView, viewOf } from '../mermaid/registry.ts';
+import { describeCounts } from '../mermaid/summary.ts';
+import { viewOptions, type AskedOptions } from '../mermaid/view-options.ts';
+import type { ViewId } from '../mermaid/view.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { inLanguage, localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { findSecrets, pathText } from '../../design/model/secrets.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
+import { writeDocument } from '../../design/persistence/write-document.ts';
+import type { CarriedDesign, DocJob, PictureTheme } from './doc-format.ts';
+import type { Painter } from './painter.ts';
+
+export interface JobOptions extends AskedOptions {
+  readonly theme?: PictureTheme;
+  readonly scale?: number | undefined;
+  /** Whether the file can be opened as a design again. */
+  readonly carry: boolean;
+  /** See {@link DocJob.noComment}. */
+  readonly noComment?: boolean;
+  /** Theme if neither the caller nor the design sets one. */
+  readonly readerTheme?: PictureTheme;
+}
+
+const texts = localizedTexts({
+  secret:
+    'The file does not include the design, because the design seems to contain a secret, at {place}. Remove it (Problems has a fix), replace the secret wherever it is used, and export again.',
+});
+
+/** Prepares a view of a design for any format. */
+export function docJob(
+  index: TopologyIndex,
+  view: ViewId,
+  { theme, scale, carry, noComment, readerTheme = 'light', ...asked }: JobOptions,
+  painter: Painter,
+): DocJob {
+  const { topology } = index;
+  const options = viewOptions(index, viewOf(view), asked);
+  const { language } = options;
+  const { carried, notes } = carriedDesign(topology, carry);
+  return {
+    title: `${topology.metadata.name} · ${inLanguage(viewOf(view).title, language)}`,
+    summary: {
+      title: inLanguage(viewOf(view).title, language),
+      text: describeCounts(index, language),
+    },
+    diagram: drawView(index, view, asked),
+    language,
+    theme: theme ?? topology.views[view]?.theme ?? readerTheme,
+    scale,
+    noComment,
+    carried: carried && { ...carried, drawn: { view, options } },
+    notes,
+    painter,
+  };
+}
+
+/**
+ * The design as files carry it, or a note why it is left out. One that seems to contain a secret is
+ * not embedded, because pictures are passed on to others.
+ */
+export function carriedDesign(
+  topology: Topology,
+  carry: boolean,
+): {
+  readonly carried: Pick<CarriedDesign, 'word' | 'document'> | undefined;
+  readonly notes: readonly Message[];
+} {
+  if (!carry) return { carried: undefined, notes: [] };
+  const [secret] = findSecrets(topology);
+  if (secret !== undefined) {
+    const notes = [message(texts.secret, { place: pathText(secret.path) })];
+    return { carried: undefined, notes };
+  }
+  const carried = { word: encodeTopology(topology), document: writeDocument(topology) };
+  return { carried, notes: [] };
+}

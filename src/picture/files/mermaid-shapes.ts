@@ -1,0 +1,102 @@
+import type { SvgElement } from '../../format/svg-tree.ts';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The numbers of a path or of points, in pairs. */
+export function pointsOf(text: string): Point[] {
+  const numbers = text.match(/-?(?:\d+\.?\d*|\.\d+)(?:e-?\d+)?/gi)?.map(Number) ?? [];
+  return Array.from({ length: Math.floor(numbers.length / 2) }, (_, at) => ({
+    x: numbers[2 * at] ?? 0,
+    y: numbers[2 * at + 1] ?? 0,
+  }));
+}
+
+export interface Pill {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/**
+ * The box of an outline that is a rectangle with half circles at both ends. Mermaid draws it as
+ * hundreds of curves. Undefined for any other outline.
+ */
+export function pillOf(path: string): Pill | undefined {
+  const points = pointsOf(path);
+  if (points.length < 50 || /[a-z]/.test(path.replace(/e-/g, ''))) return undefined;
+  const xs = points.map(({ x }) => x);
+  const ys = points.map(({ y }) => y);
+  const [x, y] = [Math.min(...xs), Math.min(...ys)];
+  const [width, height] = [Math.max(...xs) - x, Math.max(...ys) - y];
+  const radius = height / 2;
+  if (width < height) return undefined;
+  const isOn = (point: Point): boolean => {
+    const nearest = Math.min(Math.max(point.x, x + radius), x + width - radius);
+    return Math.abs(Math.hypot(point.x - nearest, point.y - y - radius) - radius) < 1;
+  };
+  return points.every(isOn) ? { x, y, width, height } : undefined;
+}
+
+/** The head of an arrow, as a path in the coordinates of its line. */
+export interface ArrowHead {
+  readonly path: string;
+  readonly open: boolean;
+  readonly width: number;
+}
+
+/**
+ * Draws a marker at an end of a line. Without references to markers, a picture needs no ids, which
+ * would collide with those of other pictures in a page.
+ * @param end the end of the line, and a point of the line before it
+ */
+export function headAt(
+  marker: SvgElement,
+  { end, before }: { readonly end: Point; readonly before: Point },
+): ArrowHead | undefined {
+  const { viewBox = '', refX, refY, markerWidth } = marker.attributes;
+  const [, , width = 10] = viewBox.split(/\s+/).map(Number);
+  const scale = Number(markerWidth ?? width) / width;
+  const angle = Math.atan2(end.y - before.y, end.x - before.x);
+  const placed = (x: number, y: number): string => {
+    const [dx, dy] = [scale * (x - Number(refX ?? 0)), scale * (y - Number(refY ?? 0))];
+    const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+    return `${tenth(end.x + dx * cos - dy * sin)} ${tenth(end.y + dx * sin + dy * cos)}`;
+  };
+  const shape = marker.children.find((child) => typeof child !== 'string');
+  if (shape === undefined || typeof shape === 'string') return undefined;
+  const { cx, cy, r, d = '', points, style = '' } = shape.attributes;
+  const line = scale * Number(/stroke-width:\s*([\d.]+)/.exec(style)?.[1] ?? 1);
+  if (shape.name === 'circle') {
+    const [x, y, radius] = [Number(cx), Number(cy), Number(r)];
+    const [size, left, right] = [
+      tenth(scale * radius),
+      placed(x - radius, y),
+      placed(x + radius, y),
+    ];
+    const path = `M${left}A${size} ${size} 0 1 1 ${right}A${size} ${size} 0 1 1 ${left}Z`;
+    return { path, open: false, width: line };
+  }
+  if (points !== undefined) {
+    const path = `M${pointsOf(points)
+      .map(({ x, y }) => placed(x, y))
+      .join('L')}Z`;
+    return { path, open: false, width: line };
+  }
+  let [x, y] = [0, 0];
+  const path = [...d.matchAll(/([MLl])\s*([^MLlz]*)/g)].map(([, command, pair = '']) => {
+    const [to = { x: 0, y: 0 }] = pointsOf(pair);
+    [x, y] = command === 'l' ? [x + to.x, y + to.y] : [to.x, to.y];
+    return `${command === 'M' ? 'M' : 'L'}${placed(x, y)}`;
+  });
+  const closed = /z\s*$/i.test(d);
+  return { path: `${path.join('')}${closed ? 'Z' : ''}`, open: !closed, width: line };
+}
+
+export function tenth(value: number): number {
+  // Without a negative zero, which would be a difference.
+  return Math.round(value * 10) / 10 || 0;
+}

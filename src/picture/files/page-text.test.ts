@@ -1,0 +1,50 @@
+// @vitest-environment jsdom
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { quickJob } from '../../testing/doc-job.ts';
+import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { drawView } from '../mermaid/registry.ts';
+import { viewIds } from '../mermaid/view.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { pageText, widelyKnown } from './page-text.ts';
+
+it('tells screen readers what the diagram shows', () => {
+  const design = topology().loadBalancers(2).stacked(1).build();
+  const text = pageText(quickJob(design));
+  expect(text).toMatch(
+    /^flowchart LR\n {4}accTitle: Cluster\n {4}accDescr: 2 load balancers, 1 master, 1 etcd member\n/,
+  );
+  expect(pageText(quickJob(design, { language: 'zh' }))).toContain(
+    'accDescr: 2 台负载均衡器、1 个 master、1 个 etcd 成员\n',
+  );
+  expect(pageText(quickJob(topology().build()))).not.toContain('accDescr');
+});
+
+it('keeps shapes in order with links that every Mermaid knows and does not draw', async () => {
+  const text = [
+    'flowchart TD',
+    '    x["a --- b"]',
+    '    a & b -.->|"vrrp"| c & d',
+    '    subgraph e',
+    '        f ~~~ g ~~~ h',
+    '    end',
+    '    a ==> f',
+    '',
+  ].join('\n');
+  const known = widelyKnown(text);
+  expect(known).toContain('        f --- g --- h\n');
+  expect(known).toMatch(/ {4}a ==> f\n {4}linkStyle 4,5 stroke:none\n$/);
+  expect(await flowchartOf(known)).toEqual(await flowchartOf(text));
+});
+
+it('means the same as the diagram of any design', async () => {
+  await fc.assert(
+    fc.asyncProperty(arbitraryTopology(), fc.constantFrom(...viewIds), async (design, view) => {
+      const { text } = drawView(indexTopology(design), view, {});
+      expect(widelyKnown(text)).not.toContain('~~~');
+      expect(await flowchartOf(widelyKnown(text))).toEqual(await flowchartOf(text));
+    }),
+  );
+});

@@ -1,0 +1,190 @@
+import type { PDFDocument, PDFFont, PDFPage } from 'pdf-lib';
+import { svgElement, type SvgElement } from '../../../format/svg-element.ts';
+import { widthOf } from '../../../design/layout/text-size.ts';
+import { HiddenText } from './hidden-text.ts';
+
+/** Points of a pixel. */
+export const point = 0.75;
+
+/** How an element and those in it are drawn. */
+interface Pen {
+  readonly x: number;
+  readonly y: number;
+  readonly scale: number;
+  readonly attributes: SvgElement['attributes'];
+}
+
+/**
+ * Adds a page with a published picture. Lines are vectors, and text uses the given fonts.
+ * Returns the texts that these fonts cannot write. They are on the page as invisible text
+ * for search and copying, so the caller must draw them over it as an image.
+ */
+export function addPicturePage(
+  lib: typeof import('pdf-lib'),
+  pdf: PDFDocument,
+  picture: SvgElement,
+  fonts: { readonly regular: PDFFont; readonly bold: PDFFont },
+): { readonly page: PDFPage; readonly unwritten: readonly SvgElement[] } {
+  const box = String(picture.attributes['viewBox'] ?? '').split(/\s+/);
+  const [left = 0, top = 0, width = 0, height = 0] = box.map(Number);
+  const page = pdf.addPage([width * point, height * point]);
+  const painter = new PagePainter(lib, pdf, page, fonts);
+  painter.draw(picture, { x: -left, y: -top, scale: 1, attributes: {} });
+  return { page, unwritten: painter.finish() };
+}
+
+function numberOf({ attributes }: Pick<SvgElement, 'attributes'>, name: string): number {
+  return Number(attributes[name] ?? 0);
+}
+
+class PagePainter {
+  readonly #lib: typeof import('pdf-lib');
+  readonly #page: PDFPage;
+  readonly #fonts: { readonly regular: PDFFont; readonly bold: PDFFont };
+  readonly #covered: ReadonlySet<number>;
+  readonly #hidden: HiddenText;
+  readonly #unwritten: SvgElement[] = [];
+
+  constructor(
+    lib: typeof import('pdf-lib'),
+    pdf: PDFDocument,
+    page: PDFPage,
+    fonts: { readonly regular: PDFFont; readonly bold: PDFFont },
+  ) {
+    this.#lib = lib;
+    this.#page = page;
+    this.#fonts = fonts;
+    // pdf-lib cannot mix the directions of a line, so Hebrew counts as missing.
+    this.#covered = new Set(
+      fonts.regular
+        .getCharacterSet()
+        .filter((code) => code < 0x5_90 || (code >= 0x1e_00 && code < 0xfb_1d)),
+    );
+    this.#hidden = new HiddenText(lib, pdf);
+    page.pushOperators(lib.setLineJoin(lib.LineJoinStyle.Round));
+  }
+
+  finish(): readonly SvgElement[] {
+    this.#hidden.addFonts(this.#page);
+    return this.#unwritten;
+  }
+
+  draw(element: SvgElement, outer: Pen): void {
+    const pen = penOf(element, outer);
+    switch (element.name) {
+      case 'svg':
+      case 'g':
+        for (const child of element.children) if (typeof child !== 'string') this.draw(child, pen);
+        return;
+      case 'text':
+        this.#text(element, pen);
+        return;
+      default: {
+        const d = outlineOf(element);
+        if (d !== undefined) this.#path(d, pen);
+      }
+    }
+  }
+
+  #path(d: string, { x, y, scale, attributes }: Pen): void {
+    const [fill, stroke] = [attributes['fill'], attributes['stroke']].map((colour) =>
+      colour === undefined || colour === 'none' ? undefined : this.#colour(String(colour)),
+    );
+    const dashes = attributes['stroke-dasharray'];
+    const rounded = attributes['stroke-linecap'] === 'round';
+    this.#page.drawSvgPath(d, {
+      x: x * point,
+      y: this.#page.getHeight() - y * point,
+      scale: scale * point,
+      ...(fill !== undefined && { color: fill }),
+      ...(stroke !== undefined && {
+        borderColor: stroke,
+        borderWidth: Number(attributes['stroke-width'] ?? 1),
+      }),
+      ...(dashes !== undefined && { borderDashArray: String(dashes).split(' ').map(Number) }),
+      ...(attributes['opacity'] !== undefined && { opacity: Number(attributes['opacity']) }),
+      ...(rounded && { borderLineCap: this.#lib.LineCapStyle.Round }),
+    });
+  }
+
+  #text(element: SvgElement, { x, y, attributes }: Pen): void {
+    const text = element.children.join('');
+    const size = Number(attributes['font-size'] ?? 12) * point;
+    const font = this.#fonts[attributes['font-weight'] === 'bold' ? 'bold' : 'regular'];
+    const left = (x + numberOf(element, 'x')) * point;
+    const base = this.#page.getHeight() - (y + numberOf(element, 'y')) * point;
+    const share = { middle: 0.5, end: 1 }[String(attributes['text-anchor'])] ?? 0;
+    if ([...text].every((character) => this.#covered.has(character.codePointAt(0) ?? 0))) {
+      this.#page.drawText(text, {
+        x: left - share * font.widthOfTextAtSize(text, size),
+        y: base,
+        size,
+        font,
+        color: this.#colour(String(attributes['fill'] ?? '#000000')),
+      });
+      return;
+    }
+    const start = left - share * widthOf(text, { size });
+    this.#page.pushOperators(...this.#hidden.write(text, start, base, size));
+    const shifted = { x: x + numberOf(element, 'x'), y: y + numberOf(element, 'y') };
+    this.#unwritten.push(
+      svgElement('text', { ...element.attributes, ...shifted }, ...element.children),
+    );
+  }
+
+  /** @param hex three or six digits. Other values are black */
+  #colour(hex: string) {
+    const digits = /^#[\da-f]{3}$/i.test(hex) ? hex.replace(/[\da-f]/gi, '$&$&') : hex;
+    const [red = 0, green = 0, blue = 0] = [1, 3, 5].map(
+      (at) => (Number.parseInt(digits.slice(at, at + 2), 16) || 0) / 255,
+    );
+    return this.#lib.rgb(red, green, blue);
+  }
+}
+
+/** Returns the pen inside an element. Its own attributes override inherited ones. */
+function penOf({ attributes }: SvgElement, outer: Pen): Pen {
+  const transform = String(attributes['transform'] ?? '');
+  const [, x = 0, y = 0] = /translate\((\S+) (\S+)\)/.exec(transform)?.map(Number) ?? [];
+  const [, scale = 1] = /scale\((\S+)\)/.exec(transform)?.map(Number) ?? [];
+  return {
+    x: outer.x + outer.scale * x,
+    y: outer.y + outer.scale * y,
+    scale: outer.scale * scale,
+    attributes: { ...outer.attributes, ...attributes },
+  };
+}
+
+/** The outline of a shape as path data. */
+function outlineOf(shape: SvgElement): string | undefined {
+  const number = (name: string): number => numberOf(shape, name);
+  switch (shape.name) {
+    case 'path':
+      return String(shape.attributes['d'] ?? '');
+    case 'rect':
+      return rectPath(shape);
+    case 'polygon':
+      return `M${String(shape.attributes['points'] ?? '')}z`;
+    case 'line':
+      return `M${number('x1')} ${number('y1')}L${number('x2')} ${number('y2')}`;
+    case 'circle':
+    case 'ellipse': {
+      const [rx, ry] = [number('r') || number('rx'), number('r') || number('ry')];
+      const half = `a${rx} ${ry} 0 1 0`;
+      return `M${number('cx') - rx} ${number('cy')}${half} ${2 * rx} 0${half} ${-2 * rx} 0z`;
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** A rectangle with round corners. */
+function rectPath(rect: SvgElement): string {
+  const [x, y, width, height] = ['x', 'y', 'width', 'height'].map((name) => numberOf(rect, name));
+  const radius = Math.min(numberOf(rect, 'rx'), (width ?? 0) / 2, (height ?? 0) / 2);
+  const [across, down] = [(width ?? 0) - 2 * radius, (height ?? 0) - 2 * radius];
+  if (radius === 0) return `M${x} ${y}h${across}v${down}h${-across}z`;
+  const corner = (dx: number, dy: number): string =>
+    `a${radius} ${radius} 0 0 1 ${dx * radius} ${dy * radius}`;
+  return `M${(x ?? 0) + radius} ${y}h${across}${corner(1, 1)}v${down}${corner(-1, 1)}h${-across}${corner(-1, -1)}v${-down}${corner(1, -1)}z`;
+}

@@ -1,0 +1,302 @@
+import { svg, svgText, type SvgAttributes } from '../../format/svg.ts';
+import { parseSvg, textOf, type SvgElement } from '../../format/svg-tree.ts';
+import { showCodes } from './label-codes.ts';
+import { pictureColours, type PaintTheme } from './mermaid-look.ts';
+import { headAt, pillOf, pointsOf, tenth } from './mermaid-shapes.ts';
+
+/** In pixels. Mermaid's themes use this size. */
+const fontSize = 16;
+
+/** What an element belongs to, which decides its colours. */
+type Part = 'node' | 'box' | 'line' | 'words';
+
+interface Place {
+  /** Distance from the group around it in the new picture. */
+  readonly x: number;
+  readonly y: number;
+  readonly part: Part;
+  /** The middle of the title's box. */
+  readonly centre?: number;
+}
+
+/**
+ * Rewrites an SVG from Mermaid so that it looks the same in every program. Shapes have their own
+ * colours instead of a style sheet, each line of text is one element, and there are no ids. Each
+ * element is on its own line, so that two versions can be compared and merged. An unreadable SVG is
+ * returned unchanged.
+ */
+export function plainSvg(drawn: string, theme: PaintTheme, fontFamily: string): string {
+  const tree = parseSvg(drawn);
+  const box = tree?.attributes['viewBox']?.split(/\s+/).map(Number);
+  if (tree === undefined || box === undefined || box.length !== 4 || !box.every(Number.isFinite)) {
+    return drawn;
+  }
+  const [left = 0, top = 0, width = 0, height = 0] = box;
+  const [x, y] = [Math.floor(left), Math.floor(top)];
+  const [right, bottom] = [Math.ceil(left + width), Math.ceil(top + height)];
+  const lines = new PlainPicture(tree, theme).lines();
+  const head = svg('svg', {
+    xmlns: 'http://www.w3.org/2000/svg',
+    width: right - x,
+    height: bottom - y,
+    viewBox: `${x} ${y} ${right - x} ${bottom - y}`,
+    'font-family': fontFamily.replaceAll('"', ''),
+    'font-size': fontSize,
+    'text-anchor': 'middle',
+    fill: pictureColours[theme].text,
+  }).markup.replace(/\/>$/, '>');
+  return `${[head, ...lines, '</svg>'].join('\n')}\n`;
+}
+
+class PlainPicture {
+  readonly #tree: SvgElement;
+  readonly #colours: (typeof pictureColours)[PaintTheme];
+  readonly #markers = new Map<string, SvgElement>();
+
+  constructor(tree: SvgElement, theme: PaintTheme) {
+    this.#tree = tree;
+    this.#colours = pictureColours[theme];
+    this.#collectMarkers(tree);
+  }
+
+  lines(): string[] {
+    return this.#inside(this.#tree, { x: 0, y: 0, part: 'node' });
+  }
+
+  #collectMarkers(element: SvgElement): void {
+    for (const child of elementsIn(element)) {
+      if (child.name === 'marker') this.#markers.set(child.attributes['id'] ?? '', child);
+      else this.#collectMarkers(child);
+    }
+  }
+
+  #inside(element: SvgElement, place: Place): string[] {
+    const children = elementsIn(element);
+    const outline = outlineOf(children);
+    if (outline !== undefined) return this.#shape(outline, place);
+    return children.flatMap((child) => this.#element(child, place));
+  }
+
+  #element(element: SvgElement, place: Place): string[] {
+    switch (element.name) {
+      case 'g':
+        return this.#group(element, place);
+      case 'text':
+        return this.#text(element, place);
+      case 'path':
+        return place.part === 'line' ? this.#line(element, place) : this.#shape(element, place);
+      case 'rect':
+      case 'circle':
+      case 'ellipse':
+      case 'polygon':
+      case 'line':
+        return this.#shape(element, place);
+      default:
+        return [];
+    }
+  }
+
+  #group(element: SvgElement, place: Place): string[] {
+    const classes = (element.attributes['class'] ?? '').split(/\s+/);
+    const { x, y } = shiftOf(element);
+    const at = { x: place.x + x, y: place.y + y };
+    if (classes.includes('node') || classes.includes('root')) {
+      const lines = this.#inside(element, { x: 0, y: 0, part: 'node' });
+      const [dx, dy] = [tenth(at.x), tenth(at.y)];
+      if (lines.length === 0 || (dx === 0 && dy === 0)) return lines;
+      return [`<g transform="translate(${dx} ${dy})">`, ...lines, '</g>'];
+    }
+    const part: Part = classes.includes('cluster')
+      ? 'box'
+      : classes.includes('edgePaths')
+        ? 'line'
+        : classes.some((name) => name === 'edgeLabels' || name === 'label' || name === 'edgeLabel')
+          ? 'words'
+          : place.part;
+    if (classes.includes('cluster')) {
+      const [rect] = elementsIn(element).filter(({ name }) => name === 'rect');
+      const { x: left = 0, width = 0 } = rect?.attributes ?? {};
+      return this.#inside(element, {
+        ...at,
+        part,
+        centre: at.x + Number(left) + Number(width) / 2,
+      });
+    }
+    return this.#inside(element, { ...place, ...at, part });
+  }
+
+  #text(element: SvgElement, place: Place): string[] {
+    const rows = elementsIn(element).filter(({ name }) => name === 'tspan');
+    const { fill, ...style } = styleOf(element, ['fill', 'opacity']);
+    return (rows.length === 0 ? [element] : rows).flatMap((row) => {
+      const text = showCodes(textOf(row)).replace(/\s+/g, ' ').trim();
+      if (text === '') return [];
+      const { y, dy } = row.attributes;
+      const x = tenth(place.centre ?? place.x);
+      const attributes = {
+        x: x === 0 ? undefined : x,
+        y: place.y + pixels(y) + pixels(dy),
+        fill: fill === this.#colours.text ? undefined : fill,
+        ...style,
+        ...letters(row),
+      };
+      return [svg('text', attributes, svgText(text)).markup];
+    });
+  }
+
+  #shape(element: SvgElement, place: Place): string[] {
+    const { attributes, name } = element;
+    const number = (key: string): number => Number(attributes[key] ?? 0);
+    const paint = this.#paintOf(element, place.part);
+    const { x, y } = shiftOf(element);
+    const [dx, dy] = [place.x + x, place.y + y];
+    switch (name) {
+      case 'rect': {
+        const [width, height] = [number('width'), number('height')];
+        if (width <= 0 || height <= 0) return [];
+        const rx = attributes['rx'] === undefined ? undefined : number('rx');
+        const box = { x: dx + number('x'), y: dy + number('y'), width, height, rx };
+        return [svg('rect', { ...box, ...paint }).markup];
+      }
+      case 'circle':
+        return [
+          svg('circle', { cx: dx + number('cx'), cy: dy + number('cy'), r: number('r'), ...paint })
+            .markup,
+        ];
+      case 'polygon': {
+        const points = pointsOf(attributes['points'] ?? '').map(
+          (point) => `${tenth(point.x + dx)},${tenth(point.y + dy)}`,
+        );
+        return [svg('polygon', { points: points.join(' '), ...paint }).markup];
+      }
+      case 'path': {
+        const d = attributes['d'] ?? '';
+        const pill = pillOf(d);
+        if (pill !== undefined) {
+          const box = { ...pill, x: dx + pill.x, y: dy + pill.y, rx: pill.height / 2 };
+          return [svg('rect', { ...box, ...paint }).markup];
+        }
+        return [
+          svg('path', { d: roundedPath(d), transform: translation(dx, dy), ...paint }).markup,
+        ];
+      }
+      default: {
+        const kept = Object.entries(attributes).filter(([key]) => /^(?:[cr]?[xy][12]?)$/.test(key));
+        const shape = Object.fromEntries(kept.map(([key, value]) => [key, Number(value)]));
+        return [svg(name, { ...shape, transform: translation(dx, dy), ...paint }).markup];
+      }
+    }
+  }
+
+  /** A line between shapes, with its arrow heads. */
+  #line(element: SvgElement, place: Place): string[] {
+    const { d = '', class: classes = '' } = element.attributes;
+    const own = styleOf(element, ['stroke', 'stroke-width', 'stroke-dasharray', 'opacity']);
+    if (classes.includes('edge-thickness-invisible') || own['stroke'] === 'none') return [];
+    const stroke = own['stroke'] ?? this.#colours.line;
+    const dashes = classes.includes('dotted') ? '2' : classes.includes('dashed') ? '3' : undefined;
+    const transform = translation(place.x, place.y);
+    const line = svg('path', {
+      d: roundedPath(d),
+      transform,
+      fill: 'none',
+      stroke,
+      'stroke-width': classes.includes('edge-thickness-thick') ? 3.5 : undefined,
+      'stroke-dasharray': dashes,
+      ...own,
+    }).markup;
+    const points = pointsOf(d);
+    const heads = [
+      this.#head(element, 'marker-start', points),
+      this.#head(element, 'marker-end', points.toReversed()),
+    ].flatMap((head) => {
+      if (head === undefined) return [];
+      const fill = head.open ? 'none' : stroke;
+      const width = tenth(head.width);
+      return [svg('path', { d: head.path, transform, fill, stroke, 'stroke-width': width }).markup];
+    });
+    return [line, ...heads];
+  }
+
+  #head(
+    element: SvgElement,
+    side: 'marker-start' | 'marker-end',
+    points: ReturnType<typeof pointsOf>,
+  ): ReturnType<typeof headAt> {
+    const id = /#([^)"']+)/.exec(element.attributes[side] ?? '')?.[1];
+    const marker = this.#markers.get(id ?? '');
+    const [end] = points;
+    const before = points.find(
+      (point) => end !== undefined && Math.hypot(point.x - end.x, point.y - end.y) > 0.5,
+    );
+    if (marker === undefined || end === undefined || before === undefined) return undefined;
+    // Markers look along the line, also at its start.
+    const along = { x: 2 * end.x - before.x, y: 2 * end.y - before.y };
+    return headAt(marker, { end, before: side === 'marker-end' ? before : along });
+  }
+
+  #paintOf(element: SvgElement, part: Part): SvgAttributes {
+    const own = styleOf(element, ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'opacity']);
+    if (part === 'words') return { fill: this.#colours.labelGround, opacity: 0.5 };
+    const { fill, stroke } = part === 'box' ? this.#colours.box : this.#colours.node;
+    return { fill, stroke, ...own };
+  }
+}
+
+function elementsIn(element: SvgElement): SvgElement[] {
+  return element.children.filter((child) => typeof child !== 'string');
+}
+
+/**
+ * Mermaid draws some shapes twice, first filled and then as an outline. Returns the first with the
+ * paint of both.
+ */
+function outlineOf(children: readonly SvgElement[]): SvgElement | undefined {
+  const [filled, outline, ...others] = children;
+  if (filled?.name !== 'path' || outline?.name !== 'path' || others.length > 0) return undefined;
+  if (filled.attributes['stroke'] !== 'none' || outline.attributes['fill'] !== 'none') {
+    return undefined;
+  }
+  const { d = '', style = '' } = filled.attributes;
+  return { name: 'path', attributes: { d, style }, children: [] };
+}
+
+function shiftOf({ attributes }: SvgElement): { readonly x: number; readonly y: number } {
+  const found = /translate\(\s*([^\s,)]+)[\s,]*([^\s,)]*)/.exec(attributes['transform'] ?? '');
+  return { x: Number(found?.[1] ?? 0) || 0, y: Number(found?.[2] ?? 0) || 0 };
+}
+
+function translation(x: number, y: number): string | undefined {
+  const [dx, dy] = [tenth(x), tenth(y)];
+  return dx === 0 && dy === 0 ? undefined : `translate(${dx} ${dy})`;
+}
+
+/** The properties of an element's own style that are wanted. The last of a name counts. */
+function styleOf({ attributes }: SvgElement, wanted: readonly string[]): Record<string, string> {
+  const found: Record<string, string> = {};
+  for (const each of (attributes['style'] ?? '').split(';')) {
+    const [name = '', value = ''] = each.replace('!important', '').split(':');
+    const plain = value.trim();
+    if (wanted.includes(name.trim()) && /^[\w#.,% -]+$/.test(plain)) found[name.trim()] = plain;
+  }
+  return found;
+}
+
+/** Whether a whole line is bold or italic. */
+function letters(row: SvgElement): SvgAttributes {
+  const words = elementsIn(row);
+  const all = (name: string, value: string): string | undefined =>
+    words.length > 0 && words.every(({ attributes }) => attributes[name] === value)
+      ? value
+      : undefined;
+  return { 'font-weight': all('font-weight', 'bold'), 'font-style': all('font-style', 'italic') };
+}
+
+function pixels(length = '0'): number {
+  const value = Number.parseFloat(length) || 0;
+  return length.endsWith('em') ? value * fontSize : value;
+}
+
+function roundedPath(d: string): string {
+  return d.replace(/-?(?:(?<!\d)\d+)?\.\d+(?:e-?\d+)?/g, (number) => String(tenth(Number(number))));
+}

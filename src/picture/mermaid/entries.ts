@@ -1,0 +1,108 @@
+import { addressIn } from '../../design/graph/api-entrance.ts';
+import { backendsOf, vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { Localized, MessageData } from '../../design/model/message.ts';
+import type { Endpoint, ForwardsLink, VipEndpoint } from '../../design/model/topology.ts';
+import { meaningOfElements, vertex, type Drawing, type Fan } from './drawing.ts';
+
+/** Maps component ids to the shapes that represent them. */
+export type Shapes = ReadonlyMap<string, string>;
+
+const kindLabels: Readonly<Record<Endpoint['kind'], Localized>> = {
+  vip: { en: 'VIP' },
+  'kube-vip': { en: 'kube-vip' },
+  'cloud-lb': { en: 'cloud load balancer' },
+  'external-lb': { en: 'external load balancer' },
+  'node-proxy': { en: 'proxy on each node' },
+  dns: { en: 'DNS' },
+  direct: { en: 'direct' },
+};
+
+/**
+ * Draws an endpoint as a shape and returns its links. A VIP is linked to the load balancer that
+ * holds it and, with dotted lines, to its standbys.
+ */
+export function drawEndpoint(
+  drawing: Drawing,
+  index: TopologyIndex,
+  endpoint: Endpoint,
+  shapes: Shapes,
+  style: Fan['style'] = {},
+): Fan[] {
+  const id = drawing.id(drawing.name(endpoint), meaningOfElements(endpoint));
+  drawing.statements.push(vertex(id, endpointLabel(drawing, index, endpoint), 'round'));
+  const shapesOf = (ids: readonly string[]): string[] =>
+    ids.flatMap((each) => shapes.get(each) ?? []);
+  if (endpoint.kind === 'vip') {
+    const [holder, ...others] = shapesOf(vipMembers(index, endpoint).map((member) => member.id));
+    if (holder === undefined) return [];
+    return [
+      { from: id, to: [holder], style },
+      { from: id, to: others, style: { ...style, line: 'dotted' } },
+    ];
+  }
+  if (endpoint.kind === 'kube-vip') {
+    return [{ from: id, to: shapesOf(endpoint.members), style }];
+  }
+  return forwardFans(index, endpoint.id, id, shapes, style);
+}
+
+/**
+ * The lines of a load balancer or endpoint that forwards requests: active solid, standby dotted.
+ */
+export function forwardFans(
+  index: TopologyIndex,
+  elementId: string,
+  from: string,
+  shapes: Shapes,
+  style: Fan['style'] = {},
+): Fan[] {
+  const targets = (mode: ForwardsLink['mode']): string[] => [
+    ...new Set(
+      backendsOf(index, elementId).flatMap(({ component, link }) =>
+        link.mode === mode ? (shapes.get(component.id) ?? []) : [],
+      ),
+    ),
+  ];
+  return [
+    { from, to: targets('active'), style },
+    { from, to: targets('standby'), style: { ...style, line: 'dotted' } },
+  ];
+}
+
+function endpointLabel(drawing: Drawing, index: TopologyIndex, endpoint: Endpoint): string {
+  const address = addressIn(endpoint) ?? index.topology.cluster.endpoint;
+  const name = drawing.name(endpoint);
+  const kind = drawing.say(kindLabels[endpoint.kind]);
+  const first = name.toLowerCase().includes(kind.toLowerCase()) ? name : `${kind} ${name}`;
+  return address === '' ? first : `${first}\n${drawing.clip(address)}`;
+}
+
+/**
+ * Whether the links behind the load balancers of a VIP already show which one is active: only the
+ * holder has active links, and all others have only standby links.
+ */
+export function standbyIsDrawn(index: TopologyIndex, vip: VipEndpoint): boolean {
+  const modes = vipMembers(index, vip).map((member) =>
+    backendsOf(index, member.id).map(({ link }) => link.mode),
+  );
+  const [holder, ...others] = modes;
+  return (
+    holder?.includes('active') === true &&
+    others.length > 0 &&
+    others.every((list) => list.length > 0 && !list.includes('active'))
+  );
+}
+
+export const vipNote: Localized = {
+  en: 'The VIP {name} ({address}) has no separate shape. The lines between {members} represent it.',
+};
+
+/** Data for {@link vipNote}. */
+export function vipNoteData(index: TopologyIndex, vip: VipEndpoint): MessageData {
+  const names = vipMembers(index, vip).map((member) => member.name);
+  return {
+    name: vip.name,
+    address: vip.address === '' ? '–' : vip.address,
+    members: names.length > 5 ? [...names.slice(0, 5), '…'] : names,
+  };
+}

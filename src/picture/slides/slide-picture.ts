@@ -1,0 +1,161 @@
+import { svgElement, tenth, type SvgElement } from '../../format/svg-element.ts';
+import { plainText } from '../../format/text.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import {
+  inLanguage,
+  message,
+  renderMessage,
+  semicolon,
+  type Language,
+  type Localized,
+} from '../../design/model/message.ts';
+import { pictureColours } from '../drawn/colours.ts';
+import { drawPicture, pictureFonts } from '../drawn/draw-picture.ts';
+import { showScenario } from '../drawn/show-scenario.ts';
+import { wrap, type TextStyle } from '../../design/layout/text-size.ts';
+import type { ToldSlide } from './tell-slide.ts';
+
+/** The number of a slide, the number of all slides, and the name of the design. */
+export interface SlidePlace {
+  readonly number: number;
+  readonly of: number;
+  readonly design: string;
+}
+
+export interface SlideOptions {
+  readonly theme: 'light' | 'dark';
+  readonly language: Language;
+}
+
+/** The proportions of a screen. A slide with very long texts gets higher. */
+const usual = { width: 1600, height: 900 };
+const margin = 48;
+/** A title that leaves less room makes the slide higher. */
+const leastPicture = 400;
+const room = usual.width - 2 * margin;
+const gap = 24;
+
+const placeText: Localized = { en: '{number} / {of}' };
+
+const stateColours = {
+  light: { ok: '#1a6f3e', warning: '#875100' },
+  dark: { ok: '#6ccb95', warning: '#f0bd66' },
+};
+
+/** Widths to choose from. Documents use 700. */
+const widths = [600, 800, 1000];
+
+/** Draws the design with the failures of a slide, so wide that its text is largest on a screen. */
+export function drawSlide(
+  index: TopologyIndex,
+  told: ToldSlide,
+  options: SlideOptions,
+): SvgElement {
+  const shown = showScenario(index, told);
+  const pictures = widths.map((width) =>
+    drawPicture(index, { ...options, title: false, width, ...shown }),
+  );
+  return pictures.reduce((best, each) => (scaleOf(each) > scaleOf(best) ? each : best));
+}
+
+/** How much a picture is enlarged below the texts. */
+function scaleOf({ attributes: { width, height } }: SvgElement): number {
+  return Math.min(room / Number(width), (usual.height - 220) / Number(height));
+}
+
+/**
+ * Draws a slide as one picture: title, effect and design. No text is cut. The reasons and durations
+ * are in the description of the picture, for whoever presents it.
+ */
+export function slidePicture(
+  index: TopologyIndex,
+  told: ToldSlide,
+  place: SlidePlace,
+  { theme, language }: SlideOptions,
+): SvgElement {
+  const { ground, text, muted, bad } = pictureColours[theme];
+  const { ok, warning } = stateColours[theme];
+  const accent = { available: ok, degraded: warning, partial: bad, unavailable: bad };
+  const say = (each: Parameters<typeof renderMessage>[0]): string => renderMessage(each, language);
+  const title = plainText(say(told.title));
+  const separator = inLanguage(semicolon, language);
+  const steps = told.steps.map(say).join(separator);
+  const notes = `${say(told.report.sentence)} ${told.times.map(say).join(separator)}`;
+
+  const head = [
+    ...linesOf(title, room, { size: 44, bold: true }, text),
+    ...linesOf(steps, room, { size: 24 }, muted),
+    ...linesOf(say(told.outcome), room, { size: 30 }, accent[told.report.api]),
+  ];
+  const number = message(placeText, { number: place.number, of: place.of });
+  const numbers = linesOf(say(number), 200, { size: 18 }, muted);
+  const foot = linesOf(place.design, room - 200, { size: 18 }, muted);
+  const top = margin / 2 + heightOf(head) + gap;
+  const bottom = gap + heightOf(foot) + margin / 2;
+  const height = Math.max(usual.height, top + leastPicture + bottom);
+  const picture = drawSlide(index, told, { theme, language });
+  const box = { x: margin, y: top, width: room, height: height - bottom - top };
+  return svgElement(
+    'svg',
+    {
+      xmlns: 'http://www.w3.org/2000/svg',
+      viewBox: `0 0 ${usual.width} ${tenth(height)}`,
+      width: usual.width,
+      height,
+      'font-family': pictureFonts,
+    },
+    svgElement('title', {}, title),
+    svgElement('desc', {}, plainText(notes)),
+    svgElement('rect', { width: usual.width, height, fill: ground }),
+    ...write(head, margin, margin / 2),
+    svgElement(
+      'svg',
+      { ...picture.attributes, ...box, preserveAspectRatio: 'xMidYMin' },
+      ...picture.children,
+    ),
+    ...write(foot, margin, height - bottom + gap),
+    ...write(numbers, usual.width - margin, height - bottom + gap, 'end'),
+  );
+}
+
+interface Line extends TextStyle {
+  readonly text: string;
+  readonly fill: string;
+  readonly height: number;
+}
+
+/** The first line of a text has more space above it. */
+function linesOf(text: string, width: number, style: TextStyle, fill: string): readonly Line[] {
+  const { size } = style;
+  return wrap(plainText(text), width, style).map((each, at) => ({
+    ...style,
+    text: each,
+    fill,
+    height: size * (at === 0 ? 1.5 : 1.25),
+  }));
+}
+
+function heightOf(lines: readonly Line[]): number {
+  return lines.reduce((sum, { height }) => sum + height, 0);
+}
+
+function write(
+  lines: readonly Line[],
+  x: number,
+  top: number,
+  anchor?: 'end',
+): readonly SvgElement[] {
+  let y = top;
+  return lines.map(({ text, size, bold, fill, height }) => {
+    y += height;
+    const attributes = {
+      x,
+      y: y - size * 0.3,
+      'font-size': size,
+      'font-weight': bold === true ? 'bold' : undefined,
+      'text-anchor': anchor,
+      fill,
+    };
+    return svgElement('text', attributes, text);
+  });
+}

@@ -1,0 +1,101 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { chosenSlides, defaultChoice, offeredSlides, slidesToShow, type Slide } from './slides.ts';
+import { tellSlide } from './tell-slide.ts';
+
+const design = (): Topology =>
+  topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+const titles = (slides: readonly Slide[], index = indexTopology(design())): string[] =>
+  slides.map((slide) => renderMessage(tellSlide(index, slide).title, 'en'));
+
+describe('offeredSlides', () => {
+  it('starts with the working design, then the most common questions', () => {
+    const slides = offeredSlides(indexTopology(design()));
+    expect(titles(slides)).toEqual([
+      'Survives any one host or zone',
+      'One load balancer is lost: the API is back within 4 s',
+      'One master is lost: some requests hang for up to 10 s',
+      'zone-a is lost: the API is back within 10 s',
+      'zone-a is isolated',
+      'zone-a and zone-b are lost: the API stops',
+    ]);
+    expect(defaultChoice(slides)).toEqual(slides.map(({ id }) => id));
+  });
+
+  it('replaces these with saved scenarios, and still offers them', () => {
+    const saved = design();
+    saved.scenarios = [
+      { id: 's1', name: 'Power {0}', steps: [{ action: 'fail', targets: ['zone-b'] }] },
+      { id: 's2', name: 'nothing in it', steps: [] },
+    ];
+    const slides = offeredSlides(indexTopology(saved));
+    expect(titles(slidesToShow(slides, null))).toEqual([
+      'Survives any one host or zone',
+      'Power {0}',
+    ]);
+    expect(slides.length).toBeGreaterThan(5);
+  });
+
+  it('chooses the location whose loss has the worst effect', () => {
+    const twoOne = topology()
+      .zones(2)
+      .stacked(3, { in: ['zone-b', 'zone-b', 'zone-a'] })
+      .loadBalancers(2)
+      .vip('10.0.0.100')
+      .build();
+    const index = indexTopology(twoOne);
+    expect(titles(offeredSlides(index), index)).toContain('zone-b is lost: the API stops');
+  });
+});
+
+describe('the chosen slides', () => {
+  it('keep their order, without deleted ones and duplicates', () => {
+    const slides = offeredSlides(indexTopology(design()));
+    const chosen = ['suggested:place', 'scenario:gone', 'intact', 'suggested:place'];
+    expect(slidesToShow(slides, chosen).map(({ id }) => id)).toEqual(['suggested:place', 'intact']);
+    expect(slidesToShow(slides, [])).toEqual([]);
+  });
+
+  it.each<[unknown, readonly string[] | null]>([
+    [undefined, null],
+    ['slides', null],
+    [{ slides: 'intact' }, null],
+    [{ slides: ['intact', 3, null] }, ['intact']],
+  ])('are read from any document: %j', (presentation, expected) => {
+    const document = design();
+    document.views = { presentation };
+    expect(chosenSlides(document)).toEqual(expected);
+  });
+});
+
+describe('tellSlide', () => {
+  it('shows what clients get, what moves, and how long it takes', () => {
+    const index = indexTopology(design());
+    const slide = offeredSlides(index).find(({ id }) => id === 'suggested:holder')!;
+    const told = tellSlide(index, slide);
+    expect(told.report.api).toBe('degraded');
+    expect(told.times.map((time) => renderMessage(time, 'en'))[0]).toMatch(
+      /^[\d.–]+ s: vip moves from lb-1 to lb-2$/,
+    );
+    expect(told.scenario).toEqual({ failed: ['host-lb1'] });
+  });
+
+  it('has a text for every slide of any design', () => {
+    fc.assert(
+      fc.property(arbitraryTopology(), (document) => {
+        const index = indexTopology(document);
+        for (const slide of offeredSlides(index)) {
+          const told = tellSlide(index, slide);
+          for (const language of ['en', 'zh'] as const) {
+            expect(renderMessage(told.report.sentence, language)).not.toBe('');
+          }
+        }
+      }),
+    );
+  });
+});

@@ -1,0 +1,82 @@
+import { durationText } from '../../verdict/analysis/duration-text.ts';
+import { explainScenario, explainSteps } from '../../verdict/analysis/scenario/explain-scenario.ts';
+import { tellFailure, type FailureHeadline } from '../../verdict/analysis/scenario/tell-failure.ts';
+import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { verdictHeadline } from '../../verdict/analysis/verdict-sentence.ts';
+import { nameOf } from '../../verdict/analysis/scenario/explain/names.ts';
+import { stepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
+import type { ScenarioReport } from '../../verdict/analysis/scenario/scenario-report.ts';
+import { scenarioAfter } from '../../verdict/analysis/scenario/scenario-steps.ts';
+import type { Scenario } from '../../verdict/analysis/verdict.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
+import type { Slide } from './slides.ts';
+
+/** A slide with its simulation results and texts. */
+export interface ToldSlide {
+  readonly slide: Slide;
+  readonly scenario: Scenario;
+  readonly report: ScenarioReport;
+  /** What happens. The report and the times are for notes. */
+  readonly title: Message;
+  /** Until when, and what may fail next. Can be empty. */
+  readonly outcome: Message;
+  /** One clause per step of a saved scenario. */
+  readonly steps: readonly Message[];
+  /** VIP moves and interruptions, with their durations. */
+  readonly times: readonly Message[];
+}
+
+const texts = localizedTexts({
+  both: '{one}. {next}',
+  moves: '{time}: {endpoint} moves from {from} to {to}',
+  taken: '{time}: {to} takes {endpoint}',
+  lost: 'No host holds {endpoint}',
+  interrupted: '{time}: {what}',
+});
+
+/** Simulates a slide. Never throws: steps with missing elements have no effect. */
+export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
+  const reports = [...explainSteps(index, slide.steps)];
+  const report = reports.at(-1) ?? explainScenario(index, { failed: [] });
+  const scenario = scenarioAfter(slide.steps);
+  const { name, steps, example } = slide;
+  const told = tellFailure(index, { scenario, report, example }) ?? intactHeadline(index, report);
+  const note = told.note ?? verbatim('');
+  return {
+    slide,
+    scenario,
+    report,
+    title: name ?? told.sentence,
+    outcome: name === undefined ? note : message(texts.both, { one: told.sentence, next: note }),
+    steps: name === undefined ? [] : steps.map((step) => stepClause(index, step)),
+    times: distinct(reports.flatMap((each) => timesOf(index, each))),
+  };
+}
+
+function intactHeadline(index: TopologyIndex, { sentence }: ScenarioReport): FailureHeadline {
+  const verdict = verdictHeadline(index, computeVerdict(index));
+  return { sentence: verdict?.sentence ?? sentence, note: verdict?.also };
+}
+
+function timesOf(index: TopologyIndex, { sides }: ScenarioReport): Message[] {
+  return sides.flatMap(({ moves, interruptions }) => [
+    ...moves.map(({ endpoint, from, to, takes }): Message => {
+      const name = nameOf(index, endpoint);
+      if (to === null || takes === null) return message(texts.lost, { endpoint: name });
+      const time = durationText(takes);
+      const said = { endpoint: name, to: nameOf(index, to), time };
+      return from === null
+        ? message(texts.taken, said)
+        : message(texts.moves, { ...said, from: nameOf(index, from) });
+    }),
+    ...interruptions.map(({ what, takes }) =>
+      message(texts.interrupted, { what, time: durationText(takes) }),
+    ),
+  ]);
+}
+
+/** Both sides of a partition can have the same text. */
+function distinct(messages: readonly Message[]): Message[] {
+  return [...new Map(messages.map((each) => [JSON.stringify(each), each])).values()];
+}

@@ -1,8 +1,0 @@
-import { designPage, type DesignPage } from '../../core/documents/design-page.ts';
-import { indexTopology } from '../../core/graph/topology-index.ts';
-import type { FilesInput } from './files.ts';
-
-/** The design as one page for a document. */
-export function documentPage({ topology, language }: FilesInput): DesignPage {
-  return designPage(indexTopology(topology), language);
-}

@@ -1,8 +1,0 @@
-import type { Diagnostic } from '../../core/diagnostics/diagnostic.ts';
-import { textsOf } from '../../core/diagnostics/render.ts';
-import type { ExplainedDiagnostic } from '../../store/assessment.ts';
-
-/** Adds the texts of a problem, because the page does not load the rules. */
-export function explained(diagnostic: Diagnostic): ExplainedDiagnostic {
-  return { ...diagnostic, texts: textsOf(diagnostic) };
-}

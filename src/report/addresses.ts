@@ -1,0 +1,146 @@
+import { apiEntranceOf } from '../design/graph/api-entrance.ts';
+import { portOf } from '../design/graph/flows.ts';
+import { domainChain, type TopologyIndex } from '../design/graph/topology-index.ts';
+import { holdersOf } from '../design/graph/virtual-ips.ts';
+import { ipFamily } from '../design/model/ip.ts';
+import { kindNames } from '../design/model/kind-names.ts';
+import {
+  comma,
+  inLanguage,
+  localizedTexts,
+  message,
+  renderMessage,
+  type Language,
+  type Localized,
+} from '../design/model/message.ts';
+import { componentKinds, type Endpoint, type Host } from '../design/model/topology.ts';
+import { addressOf, endpointPort } from '../picture/drawn/endpoints.ts';
+import { nameOf } from '../picture/drawn/names.ts';
+import { texts as pictureTexts } from '../picture/drawn/words.ts';
+import type { Table } from './blocks.ts';
+
+const texts = localizedTexts({
+  name: { en: 'Name', as: 'table of addresses' },
+  address: { en: 'Address', as: 'table of addresses' },
+  location: 'Location',
+  role: { en: 'Role', as: 'table of addresses' },
+  api: 'API endpoint',
+  either: '{others} or {last}',
+  others: '{count} more hosts',
+});
+
+export interface AddressOptions {
+  readonly language: Language;
+  /** Each one is listed unless it is false. */
+  readonly addresses?: boolean;
+  readonly workers?: boolean;
+  /** More hosts outside the control plane are only counted. */
+  readonly mostOthers?: number;
+}
+
+/** Lists the address that clients use, then the endpoints, then the hosts layer by layer. */
+export function addressTable(
+  index: TopologyIndex,
+  { language, addresses = true, workers = true, mostOthers = Infinity }: AddressOptions,
+): Table {
+  const say = (text: Localized): string => inLanguage(text, language);
+  const kindsOn = ({ id }: Host) =>
+    componentKinds.filter((kind) =>
+      index.componentsOnHost.get(id)?.some((each) => each.kind === kind),
+    );
+  const layerOf = (host: Host): number => {
+    const kinds = kindsOn(host);
+    const main = kinds.includes('control-plane') ? 'control-plane' : kinds[0];
+    return main === undefined ? componentKinds.length : componentKinds.indexOf(main);
+  };
+  const isOther = (host: Host): boolean => kindsOn(host).every((kind) => kind === 'worker');
+  const hosts = index.topology.hosts
+    .filter((host) => workers || kindsOn(host).join() !== 'worker')
+    .toSorted((a, b) => layerOf(a) - layerOf(b));
+  const others = hosts.filter(isOther).length;
+  const listed = others > mostOthers ? hosts.filter((host) => !isOther(host)) : hosts;
+  const front = frontRows(index, language);
+  const rows = [
+    ...front,
+    ...listed.map((host) => [
+      nameOf(host),
+      host.addresses.join(', '),
+      locationOf(index, host),
+      kindsOn(host)
+        .map((kind) => say(kindNames[kind]))
+        .join(say(comma)),
+    ]),
+    ...(listed === hosts
+      ? []
+      : [[renderMessage(message(texts.others, { count: others }), language), '', '', '']]),
+  ];
+  const shown = (cells: readonly string[]): readonly string[] =>
+    addresses ? cells : cells.toSpliced(1, 1);
+  return {
+    kind: 'table',
+    head: shown([texts.name, texts.address, texts.location, texts.role].map(say)),
+    rows: rows.map(shown),
+    strong: Math.min(1, front.length),
+  };
+}
+
+/** From the innermost failure domain outwards, without a region that holds everything. */
+function locationOf(index: TopologyIndex, host: Host): string {
+  const regions = index.topology.failureDomains.filter(({ kind }) => kind === 'region').length;
+  const chain = domainChain(index, host.failureDomain);
+  return chain
+    .filter(({ kind }) => kind !== 'region' || regions > 1 || chain.length === 1)
+    .map(nameOf)
+    .join(', ');
+}
+
+function frontRows(index: TopologyIndex, language: Language): string[][] {
+  const { endpoints, cluster } = index.topology;
+  const entrance = apiEntranceOf(index);
+  const api = inLanguage(texts.api, language);
+  const rowOf = (endpoint: Endpoint): string[] => {
+    const hosts =
+      endpoint.kind === 'vip' || endpoint.kind === 'kube-vip' ? holdersOf(index, endpoint) : [];
+    const places = [...new Set(hosts.map((host) => locationOf(index, host)))].filter(
+      (each) => each !== '',
+    );
+    const either = message(texts.either, {
+      others: places.slice(0, -1),
+      last: places.at(-1) ?? '',
+    });
+    const kind = inLanguage(kindNames[endpoint.kind], language);
+    return [
+      nameOf(endpoint),
+      addressOf(index, endpoint),
+      places.length < 2 ? (places[0] ?? '') : renderMessage(either, language),
+      endpoint === entrance ? `${api}${inLanguage(comma, language)}${kind}` : kind,
+    ];
+  };
+  const rows = endpoints
+    .toSorted((a, b) => Number(b === entrance) - Number(a === entrance))
+    .map(rowOf);
+  // Clients may know a DNS name, or the address of a host, that no endpoint has.
+  const known = cluster.endpoint.trim();
+  if (
+    known === '' ||
+    rows.some(
+      ([, address]) =>
+        address?.replace(/:\d+$/, '').replace(/[[\]]/g, '') === known.replace(/[[\]]/g, ''),
+    )
+  )
+    return rows;
+  const endpoint = entrance && index.endpoints.get(entrance.id);
+  const port = endpoint
+    ? endpointPort(index, endpoint)
+    : (portOf(index, entrance && index.components.get(entrance.id)) ?? cluster.apiServerPort);
+  const host = known.includes(':') && !known.startsWith('[') ? `[${known}]` : known;
+  return [
+    [
+      api,
+      `${host}:${port}`,
+      '',
+      ipFamily(known) === undefined ? inLanguage(pictureTexts.dnsName, language) : '',
+    ],
+    ...rows,
+  ];
+}

@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest';
+import { candidatesOf } from '../../testing/candidates.ts';
+import { applyCommand } from '../../design/commands/apply.ts';
+import { computeVerdict } from '../analysis/compute-verdict.ts';
+import { verdictSentence } from '../analysis/verdict-sentence.ts';
+import { applyFix } from '../diagnostics/fix.ts';
+import { runDiagnostics } from '../diagnostics/run.ts';
+import { apiEntranceOf } from '../../design/graph/api-entrance.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { templateById } from '../../design/model/templates/registry.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { loadBalancing } from './candidates/load-balancing.ts';
+import { topologyChanges } from './topology-changes/topology-changes.ts';
+
+const single = (): Topology => templateById('single-master')!.build();
+
+function edited(design: Topology, change: (design: Topology) => void): Topology {
+  const copy = structuredClone(design);
+  change(copy);
+  return copy;
+}
+
+const starts: readonly (readonly [string, Topology])[] = [
+  ['a name', single()],
+  [
+    'the address of the master',
+    edited(single(), ({ cluster }) => (cluster.endpoint = '10.0.0.21')),
+  ],
+  ['the name of the host', edited(single(), ({ cluster }) => (cluster.endpoint = 'Master-1'))],
+  [
+    'a name without an endpoint',
+    edited(single(), (design) => Object.assign(design, { endpoints: [], links: [] })),
+  ],
+  [
+    'an IPv6 address',
+    edited(single(), ({ cluster, hosts, network }) => {
+      cluster.endpoint = '[fd00:0::21]';
+      cluster.podSubnets = ['fd01::/48'];
+      cluster.serviceSubnets = ['fd02::/112'];
+      hosts[0]!.addresses = ['fd00::21'];
+      network.hostSubnets = [{ cidr: 'fd00::/64', stretched: true }];
+    }),
+  ],
+];
+
+/** Every built-in way to three masters. */
+function waysToGrow(design: Topology): (readonly [string, Topology])[] {
+  const index = indexTopology(design);
+  const fixed = runDiagnostics(index).flatMap((problem) => {
+    const grown =
+      problem.rule === 'control-plane/single-master' &&
+      problem.fix &&
+      applyFix(design, problem.fix);
+    return grown ? [[problem.rule, grown] as const] : [];
+  });
+  const candidates = candidatesOf(loadBalancing, design).map(
+    ({ id, after }) => [id, after.topology] as const,
+  );
+  const layers = topologyChanges(index, ['master-1']).flatMap(({ id, command }) => {
+    const result = applyCommand(design, command);
+    return result.ok ? [[id, result.topology] as const] : [];
+  });
+  return [...fixed, ...candidates, ...layers];
+}
+
+it.each(starts)('clients use the new endpoint of a grown master: %s', (_, start) => {
+  const ways = waysToGrow(start);
+  expect(ways.length).toBeGreaterThanOrEqual(4);
+  for (const [way, grown] of ways) {
+    const index = indexTopology(grown);
+    if (index.controlPlanes.length < 3) continue;
+    const kind = apiEntranceOf(index)?.kind;
+    const tolerated = computeVerdict(index).tolerates.host?.tolerated;
+    expect({ way, kind, tolerated }).toMatchObject({
+      kind: expect.stringMatching(/vip$|^external-lb$/),
+      tolerated: 1,
+    });
+  }
+});
+
+it('names an API endpoint that still points to the first master', () => {
+  const grown = waysToGrow(single())[0]![1];
+  grown.endpoints.unshift({ kind: 'direct', id: 'old', name: 'k8s-api' });
+  grown.links.push({ kind: 'forwards', id: 'old-1', from: 'old', to: 'master-1', mode: 'active' });
+  const index = indexTopology(grown);
+  expect(renderMessage(verdictSentence(index, computeVerdict(index))!, 'en')).toBe(
+    'Fails if master-1 is lost: k8s-api.example.internal does not point to vip-1.',
+  );
+});

@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import { runCommands } from '../../testing/run-commands.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { listChanges } from '../../design/diff/list-changes.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { compareLosses, compareVerdicts, effectsOf } from './consequences.ts';
+
+const mine = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+const move = (host: string, failureDomain: string) =>
+  ({ type: 'move-host', host, failureDomain }) as const;
+const address = (id: string, value: string) =>
+  ({ type: 'update-element', collection: 'hosts', id, patch: { addresses: [value] } }) as const;
+
+function effects(after: Topology): string[] {
+  const keys = listChanges(mine, after).map(({ key }) => key);
+  const steps = effectsOf(mine, after, keys);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  return [...step.value.values()].map(
+    ({ sentence, isWorse }) => `${isWorse ? '! ' : ''}${renderMessage(sentence, 'en')}`,
+  );
+}
+
+function losses(after: Topology): string[] {
+  return compareLosses(indexTopology(mine), indexTopology(after)).map(
+    (loss) => `${renderMessage(loss.name, 'en')} ${loss.before} ${loss.after}`,
+  );
+}
+
+it('names the change that is fatal, and calls the others harmless', () => {
+  const theirs = runCommands(mine, move('host-m3', 'zone-b'), address('host-lb2', '10.0.0.77'));
+  expect(effects(theirs)).toEqual([
+    '! Fails if zone-b is lost: only 1 of 3 etcd members is left.',
+    'It survives the same.',
+  ]);
+  expect(compareVerdicts(mine, theirs)).toMatchObject({
+    before: { tone: 'holds' },
+    after: { tone: 'fails' },
+    isWorse: true,
+  });
+  expect(compareVerdicts(theirs, mine).isWorse).toBe(false);
+  expect(losses(theirs)).toEqual([
+    'Any one host works works',
+    'zone-a works works',
+    'zone-b works stops',
+    'zone-c works works',
+  ]);
+});
+
+it('finds changes that are fatal only together', () => {
+  const theirs = runCommands(mine, move('host-lb1', 'zone-c'), move('host-lb2', 'zone-c'));
+  const together = expect.stringMatching(/^! Fails if zone-c.*together with others/);
+  expect(effects(theirs)).toEqual([together, together]);
+});
+
+it('promises nothing that depends on an unknown fact', () => {
+  const theirs = runCommands(mine, address('host-lb2', '10.0.7.5'));
+  const { after, isWorse } = compareVerdicts(mine, theirs);
+  expect([after.tone, isWorse]).toEqual(['open', true]);
+  expect(renderMessage(after.sentence, 'en')).toMatch(/, if .* share a subnet$/);
+  expect(losses(theirs)).toContain('zone-a works open');
+});
+
+it('does not call a change harmless that brings an error', () => {
+  const patch = { podSubnets: ['10.0.0.0/8'] };
+  const theirs = runCommands(mine, { type: 'update-settings', part: 'cluster', patch });
+  expect(effects(theirs)).toEqual([expect.stringMatching(/^! /)]);
+});

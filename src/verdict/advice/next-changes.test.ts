@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import { topology } from '../../testing/topology-builder.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { templateById, templates } from '../../design/model/templates/registry.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { suggestChanges, type NextChange } from './next-changes.ts';
+
+function changesOf(design: Topology, most?: number): readonly NextChange[] {
+  const steps = suggestChanges(indexTopology(design), most === undefined ? {} : { most });
+  let step = steps.next();
+  for (let last = 0; !step.done; step = steps.next()) {
+    expect(step.value).toBeGreaterThanOrEqual(last);
+    expect(step.value).toBeLessThanOrEqual(1);
+    last = step.value;
+  }
+  return step.value;
+}
+
+const labels = (changes: readonly NextChange[]): string[] =>
+  changes.map(({ label }) => renderMessage(label, 'en'));
+
+describe('suggested changes', () => {
+  it('move a load balancer out of the zone that holds both, without a new host', () => {
+    const design = topology()
+      .zones(3)
+      .stacked(3)
+      .loadBalancers(2, { in: ['zone-a'] })
+      .vip('');
+    const changes = changesOf(design.build());
+    const move = changes.find(({ id }) => id.startsWith('move-host:host-lb'));
+    expect(renderMessage(move!.label, 'en')).toBe('Move host lb-1 to zone-b');
+    expect(move).toMatchObject({ hosts: 0, tolerates: { zone: 1, rack: null } });
+    // rules.md 3: 265 minutes a year compared with 2.9.
+    expect(move!.minutesSaved).toBeGreaterThan(255);
+    expect(labels(changes).filter((label) => label.startsWith('Move host lb'))).toHaveLength(1);
+  });
+
+  it('move one voter from two zones into a third', () => {
+    const design = topology().zones(2).stacked(3).loadBalancers(2).vip('').build();
+    expect(labels(changesOf(design))[0]).toContain('in a third zone, zone-c');
+  });
+
+  it('remove a voter if their number is even', () => {
+    const design = topology().zones(2).stacked(4).loadBalancers(2).vip('').build();
+    const fewer = changesOf(design).find(({ hosts }) => hosts === -1);
+    expect(fewer?.id).toBe('fewer-voters:etcd');
+  });
+
+  it('repair a design that is down even without a failure', () => {
+    const design = topology()
+      .stacked(3)
+      .loadBalancers(2)
+      .vip('')
+      .with((document) => {
+        document.links = [];
+      });
+    const changes = changesOf(design.build());
+    expect(labels(changes)).toContain('Forward to every master (2 places)');
+    expect(changes[0]!.before).toBeCloseTo(1, 6);
+  });
+
+  it('never buy hosts for a few minutes, or because of a refund threshold', () => {
+    const bought = templates.flatMap(({ id, build }) =>
+      changesOf(build())
+        .filter(({ hosts }) => hosts > 0)
+        .map(({ minutesSaved }) => ({ id, minutesSaved })),
+    );
+    expect(bought.filter(({ minutesSaved }) => minutesSaved < 10)).toEqual([]);
+    expect(bought.filter(({ id }) => templateById(id)?.good === true)).toEqual([]);
+  });
+
+  it('are empty for an empty design', () => {
+    expect(changesOf(topology().build())).toEqual([]);
+  });
+
+  it('are limited to the requested number, best first', () => {
+    const design = topology().zones(2).stacked(3).loadBalancers(2).vip('').build();
+    const all = changesOf(design);
+    expect(changesOf(design, 1)).toEqual(all.slice(0, 1));
+    expect(all.map(({ minutesSaved }) => minutesSaved)).toEqual(
+      all.map(({ minutesSaved }) => minutesSaved).toSorted((a, b) => b - a),
+    );
+  });
+});

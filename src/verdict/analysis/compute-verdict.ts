@@ -1,0 +1,63 @@
+import { missingIn } from '../conditions/missing.ts';
+import { refusalsOf } from '../conditions/refusals.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { smallestFailure } from './exact/smallest-failure.ts';
+import { elementsOfKind, relevantElements, singleElements } from './elements.ts';
+import { ScenarioEvaluator } from './evaluate.ts';
+import { neededWithoutZone } from './needed-hosts.ts';
+import { planOf, type Plan } from './structure/plan.ts';
+import { toleranceKinds, type Tolerance, type ToleranceKind, type Verdict } from './verdict.ts';
+
+/** Bounds the size of `single`, which grows with the square of the design. */
+const singleWork = 4_000_000;
+
+/**
+ * Computes which failures the design survives. Pure, and never throws, however broken the design.
+ *
+ * `single` has every relevant element if there are fewer than 2,000, otherwise only the first ones,
+ * because its size grows with their square. The `up` lists of a verdict omit elements that do not
+ * affect the API: workers, and hosts with nothing else on them.
+ */
+export function computeVerdict(index: TopologyIndex): Verdict {
+  const plan = planOf(index);
+  const judge = new ScenarioEvaluator(plan, relevantElements(plan));
+  const [refusal] = refusalsOf(index);
+  const [missing] = missingIn(index);
+  const tolerates = tolerancesOf(judge);
+  const withoutZone = tolerates.zone?.tolerated === 1 ? neededWithoutZone(judge) : undefined;
+  return {
+    ...(refusal && { refusal }),
+    ...(missing && { missing }),
+    ...(withoutZone && { withoutZone }),
+    intact: judge.state([]),
+    tolerates,
+    single: singleStates(plan, judge),
+  };
+}
+
+/** Computes only the tolerances of {@link computeVerdict}. */
+export function computeTolerances(index: TopologyIndex): Verdict['tolerates'] {
+  const plan = planOf(index);
+  return tolerancesOf(new ScenarioEvaluator(plan, relevantElements(plan)));
+}
+
+function tolerancesOf(judge: ScenarioEvaluator): Verdict['tolerates'] {
+  const tolerances = toleranceKinds.map((kind) => [kind, toleranceOf(judge, kind)]);
+  return Object.fromEntries(tolerances) as Verdict['tolerates'];
+}
+
+/** Null if the design has no such elements. */
+function toleranceOf(judge: ScenarioEvaluator, kind: ToleranceKind): Tolerance | null {
+  const elements = elementsOfKind(judge.plan, kind);
+  if (elements.length === 0) return null;
+  const found = smallestFailure(judge.plan, elements);
+  const { counterExample } = found;
+  const consequence = counterExample === null ? null : judge.state(counterExample);
+  return { ...found, elements: elements.length, consequence };
+}
+
+function singleStates(plan: Plan, judge: ScenarioEvaluator): Verdict['single'] {
+  const elements = singleElements(plan);
+  const most = Math.max(1, Math.floor(singleWork / Math.max(1, elements.length)));
+  return elements.slice(0, most).map((id) => ({ id, state: judge.state([id]) }));
+}

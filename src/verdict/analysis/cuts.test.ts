@@ -1,0 +1,197 @@
+import { describe, expect, it } from 'vitest';
+import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { evaluateScenario } from './evaluate.ts';
+import { reachOf } from './structure/reach.ts';
+import type { SideState } from './verdict.ts';
+
+const sides = (builder: TopologyBuilder, ...cuts: string[][]): readonly SideState[] =>
+  evaluateScenario(indexTopology(builder.build()), { failed: [], cuts });
+
+/** zone-a: m1, lb1 · zone-b: m2, lb2 · zone-c: m3. */
+const stacked = (): TopologyBuilder =>
+  topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
+
+describe('an isolated location', () => {
+  it('is described from inside and outside', () => {
+    const [inside, outside] = sides(stacked(), ['zone-a']);
+    expect(inside).toMatchObject({
+      hosts: ['host-m1', 'host-lb1'],
+      api: 'unavailable',
+      causes: ['no-quorum'],
+      vipHolders: [{ holder: 'lb1' }],
+    });
+    expect(outside).toMatchObject({ api: 'degraded', vipHolders: [{ holder: 'lb2' }] });
+  });
+
+  it('changes nothing if nothing else exists, or for an unknown location', () => {
+    const one = topology().zones(1).stacked(3).loadBalancers(2).vip('');
+    expect(sides(one, ['zone-a'])).toHaveLength(1);
+    expect(sides(stacked(), ['nowhere'])).toHaveLength(1);
+    expect(sides(stacked(), ['zone-a', 'nowhere'])).toHaveLength(1);
+    expect(sides(stacked(), ['zone-a', 'zone-a'])).toHaveLength(1);
+    expect(sides(topology(), ['zone-a'])).toMatchObject([{ hosts: [] }]);
+  });
+
+  it('can be inside another location, which loses contact to it', () => {
+    const states = sides(stacked(), ['zone-a', 'host-m1']);
+    expect(states.map(({ hosts }) => hosts)).toEqual([
+      ['host-lb1'],
+      ['host-m1'],
+      ['host-m2', 'host-m3', 'host-lb2'],
+    ]);
+  });
+});
+
+describe('two disconnected locations', () => {
+  it('both keep the API if each reaches the rest', () => {
+    const one = topology()
+      .zones(3)
+      .stacked(3)
+      .loadBalancers(2, { in: ['zone-c'] })
+      .vip('');
+    const states = sides(one, ['zone-a', 'zone-b']);
+    // e3 is the leader and reaches e1 and e2.
+    expect(states.map(({ hosts, api, cause }) => [hosts[0], api, cause])).toEqual([
+      ['host-m1', 'available', null],
+      ['host-m2', 'available', null],
+      ['host-m3', 'available', null],
+    ]);
+    expect(states.map(({ usableControlPlanes }) => usableControlPlanes)).toEqual([
+      ['m1', 'm2', 'm3'],
+      ['m1', 'm2', 'm3'],
+      ['m1', 'm2', 'm3'],
+    ]);
+  });
+
+  it('keep the quorum if everybody reaches the leader', () => {
+    const external = topology().zones(3).controlPlanes(3).externalEtcd(3).loadBalancers(1).vip('');
+    const [state] = sides(external, ['host-e1', 'host-e2']);
+    expect(state).toMatchObject({
+      api: 'available',
+      etcd: [{ up: 3, quorum: true }],
+      usableControlPlanes: ['m1', 'm2', 'm3'],
+    });
+  });
+
+  it('reduce the quorum to those that reach the leader', () => {
+    const four = topology().zones(4).stacked(4).loadBalancers(1).vip('');
+    // e1 and e2 each reach two others, but not each other. e3 and e4 reach all.
+    expect(sides(four, ['zone-a', 'zone-b'])[0]?.etcd).toMatchObject([{ up: 4, quorum: true }]);
+    // Two pairs that are connected only through a host without a member, so no member reaches three
+    // of four.
+    const pairs = [
+      ['zone-a', 'zone-c'],
+      ['zone-b', 'zone-d'],
+      ['zone-a', 'zone-b'],
+      ['zone-c', 'zone-d'],
+    ];
+    for (const { etcd, causes } of sides(four.host('between'), ...pairs)) {
+      expect(etcd).toMatchObject([{ up: 4, quorum: false }]);
+      expect(causes).toContain('no-quorum');
+    }
+  });
+
+  it('give the VIP two holders if the load balancers cannot reach each other', () => {
+    const states = sides(stacked(), ['host-lb1', 'host-lb2']);
+    expect(states.map(({ hosts, vipHolders }) => [hosts, vipHolders[0]?.holder])).toEqual([
+      [['host-lb1'], 'lb1'],
+      [['host-lb2'], 'lb2'],
+      [['host-m1', 'host-m2', 'host-m3'], 'lb1'],
+    ]);
+    // The masters reach both, so their connections break.
+    expect(states.map(({ api }) => api)).toEqual(['degraded', 'degraded', 'unavailable']);
+    expect(states[2]?.vipHolders).toEqual([{ endpoint: 'vip', holder: 'lb1', others: ['lb2'] }]);
+  });
+
+  it('take the VIP from clients that cannot reach its holder', () => {
+    const states = sides(stacked(), ['host-lb1', 'zone-c']);
+    const ofZoneC = states.find(({ hosts }) => hosts.includes('host-m3'));
+    // lb2 receives advertisements from lb1 and does not take the VIP.
+    expect(ofZoneC).toMatchObject({
+      api: 'unavailable',
+      causes: ['no-endpoint'],
+      vipHolders: [{ holder: null }],
+    });
+  });
+
+  it('let a load balancer use only the masters that it reaches', () => {
+    const states = sides(stacked(), ['host-lb1', 'host-m1'], ['host-lb1', 'host-m2']);
+    expect(states.at(-1)).toMatchObject({ api: 'degraded', lostSpares: ['control-plane'] });
+    const none = sides(
+      stacked(),
+      ['host-lb1', 'host-m1'],
+      ['host-lb1', 'host-m2'],
+      ['host-lb1', 'host-m3'],
+    );
+    // keepalived checks only the load balancer on its host, so the VIP stays where no master is
+    // reachable.
+    expect(none.find(({ hosts }) => hosts.includes('host-lb2'))).toMatchObject({
+      api: 'unavailable',
+      causes: ['no-control-plane'],
+      vipHolders: [{ holder: 'lb1' }],
+    });
+  });
+
+  it('move the VIP if keepalived checks the masters and reaches none', () => {
+    const checked = topology()
+      .zones(3)
+      .stacked(3)
+      .loadBalancers(2)
+      .vip('10.0.0.100', { check: 'backends' });
+    const cuts = ['host-m1', 'host-m2', 'host-m3'].map((master) => ['host-lb1', master]);
+    const seen = (states: ReturnType<typeof sides>) =>
+      states
+        .filter(({ hosts }) => !hosts.includes('host-lb1'))
+        .map(({ api, vipHolders }) => [api, vipHolders[0]?.holder]);
+    expect(seen(sides(checked, ...cuts))).toEqual([
+      ['degraded', 'lb2'],
+      ['degraded', 'lb2'],
+    ]);
+  });
+
+  it('leave a kube-vip address with its single holder', () => {
+    const kubeVip = topology().zones(3).stacked(3).kubeVip('');
+    const states = sides(kubeVip, ['zone-a', 'zone-b']);
+    expect(states.map(({ api, vipHolders }) => [api, vipHolders[0]?.holder])).toEqual([
+      ['available', 'm1'],
+      ['unavailable', null],
+      ['available', 'm1'],
+    ]);
+  });
+});
+
+describe('reachOf', () => {
+  it('puts hosts that reach the same others on one side, in the given order', () => {
+    const index = indexTopology(stacked().build());
+    const cuts = [
+      ['zone-b', 'zone-c'],
+      ['zone-a', 'zone-b'],
+    ];
+    const reach = reachOf(index, { failed: [], cuts });
+    expect(reach.sides).toEqual([
+      ['host-m2', 'host-lb2'],
+      ['host-m1', 'host-m3', 'host-lb1'],
+    ]);
+    expect(reach.reaches(reach.sideOf('host-m1'), reach.sideOf('host-m2'))).toBe(false);
+    expect(reach.connected(0, 1)).toBe(false);
+    expect(reach.reaches(0, reach.sideOf(undefined))).toBe(true);
+  });
+
+  it('knows which locations are connected through a third one', () => {
+    const index = indexTopology(stacked().build());
+    const reach = reachOf(index, { failed: [], cuts: [['zone-a', 'zone-b']] });
+    expect(reach.sides).toHaveLength(3);
+    expect(reach.reaches(0, 1)).toBe(false);
+    expect(reach.connected(0, 1)).toBe(true);
+  });
+
+  it('is limited, however many partitions there are', () => {
+    const hosts = topology();
+    for (let i = 0; i < 1000; i += 1) hosts.host(`h${i}`);
+    const index = indexTopology(hosts.build());
+    const cuts = index.topology.hosts.map(({ id }) => [id]);
+    expect(reachOf(index, { failed: [], cuts }).sides).toHaveLength(257);
+    expect(evaluateScenario(index, { failed: [], cuts })).toHaveLength(257);
+  });
+});

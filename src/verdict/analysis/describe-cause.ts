@@ -1,0 +1,51 @@
+import { etcdAccessOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import {
+  localizedTexts,
+  message,
+  type Localized,
+  type Message,
+} from '../../design/model/message.ts';
+import { describeHeldTwice } from './describe-stop.ts';
+import type { ClusterState, EtcdState, UnavailabilityCause } from './verdict.ts';
+
+const causeTexts = localizedTexts({
+  'no-endpoint': 'no endpoint, load balancer or VIP is up',
+  'no-quorum':
+    'etcd has no quorum ({up} of {voters} {voters|voter|voters} {up|is|are} up, {quorumSize} needed)',
+  'no-voters': 'etcd has no voting member',
+  'no-control-plane': 'no usable master behind the endpoint',
+  'no-space': 'etcd is out of space (NOSPACE alarm)',
+});
+
+/** The VIP is up, but nothing works behind it, and keepalived is not set to release it. */
+export const keptByDead: Localized = { en: 'a failed load balancer still holds the VIP' };
+
+/** Why the API is unavailable, as a part of a sentence. */
+export function describeCause(
+  index: TopologyIndex,
+  state: ClusterState,
+  cause: UnavailabilityCause,
+): Message {
+  const twice = cause === 'no-endpoint' ? describeHeldTwice(index, state) : undefined;
+  if (twice !== undefined) return twice;
+  if (isKeptByDead(state, cause)) return message(keptByDead);
+  if (cause !== 'no-quorum') return message(causeTexts[cause]);
+  const cluster = clusterToName(index, state);
+  if (cluster === undefined) return message(causeTexts['no-voters']);
+  const { up, voters, quorumSize } = cluster;
+  return message(causeTexts['no-quorum'], { up, voters, quorumSize });
+}
+
+export function isKeptByDead({ vipHolders }: ClusterState, cause: UnavailabilityCause): boolean {
+  const isKept = vipHolders.some(({ holder, unused }) => holder !== null && unused !== true);
+  return cause === 'no-endpoint' && isKept;
+}
+
+/** The cluster to name for a lost quorum: one with voters, preferably one that a master uses. */
+export function clusterToName(index: TopologyIndex, { etcd }: ClusterState): EtcdState | undefined {
+  const lost = etcd.filter(({ quorum, voters }) => !quorum && voters > 0);
+  const used = new Set(
+    index.controlPlanes.flatMap((master) => etcdAccessOf(index, master)?.cluster.id ?? []),
+  );
+  return lost.find(({ cluster }) => used.has(cluster)) ?? lost[0];
+}

@@ -1,0 +1,23 @@
+import type { Refusal } from '../conditions/refusals.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+
+const texts = localizedTexts({
+  refused: 'Cannot be installed: {why}',
+  'control-plane/api-version': 'kubeadm {version} is too old for the config files',
+  'control-plane/feature-gate': 'kubeadm {version} does not have the feature gate {gate}',
+  'etcd/kubeadm-min-version': 'etcd {version} is too old for kubeadm {kubernetes}',
+  'etcd/initial-cluster': 'initial-cluster does not match the etcd members',
+  'naming/hostname-invalid': '“{name}” is not a valid host name',
+  'naming/hostname-duplicate': 'two hosts are named {name}',
+  'network/family-mismatch': '{networks} are all {family}',
+  'network/ip-invalid': '{cidr} is not a network',
+  'network/pod-mask-diff': 'the pod network {cidr} is too large',
+  'network/service-large': 'the service network {cidr} is too large',
+  'network/service-small': 'the service network {cidr} is too small',
+  'sizing/master-min': '{host} is too small for a master',
+});
+
+/** Says why kubeadm or etcd refuses to install the cluster. */
+export function describeRefusal({ rule, data }: Refusal): Message {
+  return message(texts.refused, { why: message(texts[rule], data) });
+}

@@ -1,0 +1,15 @@
+import { message, type Localized, type Message } from '../../design/model/message.ts';
+import type { Duration } from './scenario/scenario-report.ts';
+
+const text: Localized = { en: '{range} s' };
+
+/** Seconds as text: `2.6–3.6 s`, `15 s`. Rounded to a tenth, and to whole seconds from ten on. */
+export function durationText({ min, max }: Duration): Message {
+  const [from, to] = [rounded(min), rounded(max)];
+  const range = from === to ? from : `${from}–${to}`;
+  return message(text, { range });
+}
+
+function rounded(seconds: number): string {
+  return String(seconds < 10 ? Math.round(seconds * 10) / 10 : Math.round(seconds));
+}

@@ -1,0 +1,62 @@
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { planOf, type Plan } from '../structure/plan.ts';
+import { minutesPerYear, type Service, type ServiceAvailability } from './analysis.ts';
+import { BddManager } from './bdd.ts';
+import { Compiler } from './compile.ts';
+import { planEvents, type PlannedEvent } from './events.ts';
+import { withinBudget } from './node-store.ts';
+import { ownDowntime } from './own-downtime.ts';
+import { probabilities } from './probability.ts';
+
+/** Node limit for a figure that must appear immediately. */
+const quickBudget = 200_000;
+
+/** Maximum number of events, because operations on decision diagrams recurse once per event. */
+export const mostDiagramEvents = 4_000;
+
+/**
+ * Computes the exact probability that a service is available. Null if that would take more than a
+ * moment. Pure, and never throws.
+ */
+export function availabilityOf(
+  index: TopologyIndex,
+  service: Service = 'api-writable',
+): ServiceAvailability | null {
+  const plan = planOf(index);
+  return serviceAvailability(plan, planEvents(plan), service, quickBudget);
+}
+
+/** Like {@link availabilityOf}, with a node limit. */
+export function serviceAvailability(
+  plan: Plan,
+  events: readonly PlannedEvent[],
+  service: Service,
+  mostNodes: number,
+): ServiceAvailability | null {
+  const unavailability = unavailabilityByDiagram(plan, events, service, mostNodes);
+  if (unavailability === undefined) return null;
+  return {
+    service,
+    unavailability,
+    minutesPerYear: unavailability * minutesPerYear,
+    own: ownDowntime(plan, events, unavailability),
+  };
+}
+
+/**
+ * Computes the probability that a service is unavailable with a decision diagram. Undefined if it
+ * exceeds the budget.
+ */
+export function unavailabilityByDiagram(
+  plan: Plan,
+  events: readonly PlannedEvent[],
+  service: Service,
+  mostNodes: number,
+): number | undefined {
+  if (events.length > mostDiagramEvents) return undefined;
+  return withinBudget(() => {
+    const bdds = new BddManager(mostNodes);
+    const root = new Compiler(bdds, plan, events).failureOf(service);
+    return probabilities(bdds, root, events).holds[root];
+  });
+}

@@ -1,0 +1,35 @@
+import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import type { OwnDowntime } from './analysis.ts';
+import { downtimeText } from './availability-text.ts';
+
+const texts = localizedTexts({
+  zone: 'Failures of a whole zone are not counted, because the design has no zones.',
+  region: 'Failures of the whole region are not counted.',
+  regionAdds: 'Failures of the whole region are not counted. They would add {time}.',
+  unmeasured:
+    'The downtime is not measured. The figures for what a provider runs are refund thresholds or guesses.',
+});
+
+/**
+ * Whether a design shows neither zones nor regions. Otherwise it would seem more available the less
+ * of its surroundings is drawn.
+ */
+export function lacksZones({ failureDomains }: Topology): boolean {
+  return failureDomains.every(({ kind }) => kind !== 'zone' && kind !== 'region');
+}
+
+/** What the downtime of a design leaves out, and whether anybody should rely on it. */
+export function downtimeNotes(
+  topology: Topology,
+  own: OwnDowntime | undefined,
+): readonly Message[] {
+  const isRegional = topology.failureDomains.filter(({ kind }) => kind === 'region').length < 2;
+  const adds = own?.regionMinutesPerYear ?? 0;
+  return [
+    ...(lacksZones(topology) ? [message(texts.zone)] : []),
+    ...(adds > 0 ? [message(texts.regionAdds, { time: downtimeText(adds) })] : []),
+    ...(adds === 0 && isRegional && !lacksZones(topology) ? [message(texts.region)] : []),
+    ...(own?.isMeasured === false ? [message(texts.unmeasured)] : []),
+  ];
+}

@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest';
+import { oracleResults, oracleTopology } from '../../../testing/oracle-models.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { planOf } from '../structure/plan.ts';
+import { runToEnd } from '../../../design/model/run-to-end.ts';
+import { analyse } from './analyse.ts';
+import { unavailabilityByDiagram } from './availability.ts';
+import { planEvents } from './events.ts';
+
+const results = Object.entries(oracleResults());
+
+/** Largest relative difference that counts as rounding. */
+const rounding = 1e-12;
+
+function relative(found: number | undefined, expected: number): number {
+  return Math.abs((found ?? Number.NaN) - expected) / expected;
+}
+
+describe('an independent tool', () => {
+  it.each(results)('agrees on %s: events and probability', (name, result) => {
+    const plan = planOf(indexTopology(oracleTopology(name)));
+    const events = planEvents(plan);
+    const found = unavailabilityByDiagram(plan, events, 'api-writable', 2_000_000);
+    expect(events.length).toBe(result.basicEvents);
+    expect(relative(found, Number(result.unavailability))).toBeLessThan(rounding);
+  });
+
+  it.each(results)(
+    'agrees on %s: the number of minimal cut sets of every order',
+    (name, result) => {
+      const { cutSets, limits } = runToEnd(analyse(indexTopology(oracleTopology(name))));
+      expect(cutSets.countByOrder).toEqual(result.countByOrder.map(BigInt));
+      expect(cutSets.completeUpTo).toBeNull();
+      expect(limits).toEqual([]);
+    },
+  );
+});
+
+it('counts 51 voters in five zones exactly, beyond the range of doubles', () => {
+  const { cutSets } = runToEnd(analyse(indexTopology(oracleTopology('x51-ext'))));
+  const total = cutSets.countByOrder.reduce((sum, count) => sum + count, 0n);
+  expect(total).toBe(68_904_710_294_876_020_086_271n);
+});

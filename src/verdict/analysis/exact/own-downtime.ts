@@ -1,0 +1,36 @@
+import { hostsBelow } from '../../../design/graph/topology-index.ts';
+import { elementsOfKind } from '../elements.ts';
+import type { Plan } from '../structure/plan.ts';
+import { minutesPerYear, type OwnDowntime } from './analysis.ts';
+import type { PlannedEvent } from './events.ts';
+import { isMeasured } from './figures.ts';
+
+/** Takes the region out of an unavailability that holds everything. */
+export function ownDowntime(
+  plan: Plan,
+  events: readonly PlannedEvent[],
+  unavailability: number,
+): OwnDowntime {
+  const id = regionAround(plan);
+  const region = events.find((event) => event.id === id)?.unavailability ?? 0;
+  // If the region fails, every service is down. So the rest is what remains while it is up.
+  const own = region === 1 ? 0 : Math.max(0, (unavailability - region) / (1 - region));
+  const { topology } = plan.index;
+  return {
+    unavailability: own,
+    minutesPerYear: own * minutesPerYear,
+    region: id ?? null,
+    regionMinutesPerYear: region * minutesPerYear,
+    isMeasured: events.every(
+      (event) => event.overridden || event.id === id || isMeasured(topology, event.figure),
+    ),
+  };
+}
+
+/** The region that holds every host that the API needs. */
+function regionAround(plan: Plan): string | undefined {
+  const [region, another] = elementsOfKind(plan, 'region');
+  if (region === undefined || another !== undefined) return undefined;
+  const inside = new Set(hostsBelow(plan.index, region).map(({ id }) => id));
+  return elementsOfKind(plan, 'host').every((id) => inside.has(id)) ? region : undefined;
+}

@@ -1,0 +1,71 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
+import { oracleTopology } from '../../../testing/oracle-models.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { elementsOfKind } from '../elements.ts';
+import { planOf, type Plan } from '../structure/plan.ts';
+import { StructureFunction } from '../structure/structure-function.ts';
+import { toleranceKinds } from '../verdict.ts';
+import { smallestFailure } from './smallest-failure.ts';
+
+/** The first of the smallest fatal sets, found by trying every set. */
+function plainSearch(plan: Plan, elements: readonly string[]): readonly string[] | null {
+  const fn = new StructureFunction(plan.structure);
+  const chosen: string[] = [];
+  const extend = (from: number, missing: number): boolean => {
+    if (missing === 0) {
+      fn.run();
+      return !fn.survives;
+    }
+    for (let at = from; at <= elements.length - missing; at += 1) {
+      const id = elements[at]!;
+      chosen.push(id);
+      fn.fail(plan.units.unitsFailingWith(id));
+      if (extend(at + 1, missing - 1)) return true;
+      fn.repair(plan.units.unitsFailingWith(id));
+      chosen.pop();
+    }
+    return false;
+  };
+  for (let size = 0; size <= elements.length; size += 1) if (extend(0, size)) return chosen;
+  return null;
+}
+
+it.each([
+  ['a decision diagram', 100_000],
+  ['a search, if the diagram is too large', 2],
+])('finds the first smallest set with %s', (_, mostNodes) => {
+  fc.assert(
+    fc.property(fc.oneof(arbitraryDesign, arbitrarySoundDesign), (document) => {
+      const plan = planOf(indexTopology(document));
+      for (const kind of toleranceKinds) {
+        const elements = elementsOfKind(plan, kind);
+        const { counterExample, exhaustive } = smallestFailure(plan, elements, mostNodes);
+        expect(counterExample).toEqual(plainSearch(plan, elements));
+        expect(exhaustive).toBe(true);
+      }
+    }),
+  );
+});
+
+it('finds how many of 51 voters in five zones may fail', () => {
+  const plan = planOf(indexTopology(oracleTopology('x51-ext')));
+  const tolerated = (kind: 'component' | 'zone'): number =>
+    smallestFailure(plan, elementsOfKind(plan, kind)).tolerated;
+  expect(tolerated('zone')).toBe(2);
+  expect(tolerated('component')).toBe(15);
+});
+
+it('finds a lower bound if neither the diagram nor the search ends', () => {
+  const design = topology().stacked(40).loadBalancers(40).vip('').build();
+  // Every load balancer uses other masters, so a diagram would have to keep them apart.
+  design.links = design.links.filter((_, at) => (at * at * 7) % 11 < 5);
+  const plan = planOf(indexTopology(design));
+  expect(smallestFailure(plan, elementsOfKind(plan, 'component'))).toEqual({
+    tolerated: 2,
+    counterExample: null,
+    exhaustive: false,
+  });
+});

@@ -1,0 +1,20 @@
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { planOf } from '../structure/plan.ts';
+import { planEvents } from './events.ts';
+import { figureInfos, type FigureInfo } from './figures.ts';
+
+export interface UsedFigures {
+  /** The assumptions behind the availability of the design. */
+  readonly figures: readonly FigureInfo[];
+  /** Elements with their own figure. */
+  readonly overrides: number;
+}
+
+export function usedFigures(index: TopologyIndex): UsedFigures {
+  const events = planEvents(planOf(index));
+  const used = new Set(events.flatMap(({ overridden, figure }) => (overridden ? [] : [figure])));
+  return {
+    figures: figureInfos.filter(({ key }) => used.has(key)),
+    overrides: events.filter(({ overridden }) => overridden).length,
+  };
+}

@@ -1,0 +1,101 @@
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { inTurn, localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import type { ScenarioStep } from '../../../design/model/topology.ts';
+import { vipHeldTwice } from '../describe-stop.ts';
+import { describeState } from '../describe.ts';
+import { addressMoves, unmovedAddresses } from './explain/address-moves.ts';
+import { consequences, splitAddresses } from './explain/consequences.ts';
+import { interruptions } from './explain/interruptions.ts';
+import { namesOf } from './explain/names.ts';
+import { nodesWithoutApi } from './explain/node-proxies.ts';
+import { recoveries } from './explain/recoveries.ts';
+import { sideLocation } from './explain/side-location.ts';
+import { Situation } from './explain/situation.ts';
+import type { ScenarioReport, SideReport } from './scenario-report.ts';
+import { scenarioAfter } from './scenario-steps.ts';
+import type { ApiState, Scenario } from '../verdict.ts';
+
+const texts = localizedTexts({
+  side: '{place}: {sentence}',
+  sides: '{one} {next}',
+  more: 'And {count} more {count|side|sides}.',
+  twice: 'More than one host holds {addresses}.',
+});
+
+/** Maximum number of sides named in one sentence. */
+const mostSides = 4;
+
+const worstFirst: readonly ApiState[] = ['unavailable', 'partial', 'degraded', 'available'];
+
+/**
+ * Explains a scenario: what clients on each side experience and why, which VIPs move, what else is
+ * interrupted on the way from `before` (by default without failures), and the consequences.
+ * Durations start at the failure. They come from the timers of the exported configs
+ * (model/timers.ts) and are bounds for the configured programs, without delays of networks and
+ * hosts. Never throws.
+ *
+ * `before` is treated as freshly started. Use {@link explainSteps} if earlier moves of VIPs matter.
+ */
+export function explainScenario(
+  index: TopologyIndex,
+  scenario: Scenario,
+  before: Scenario = { failed: [] },
+): ScenarioReport {
+  const earlier = new Situation(index, before);
+  return report(earlier, new Situation(index, scenario, earlier));
+}
+
+/**
+ * Explains the steps of a scenario in order, each from the situation that the previous ones left.
+ */
+export function* explainSteps(
+  index: TopologyIndex,
+  steps: readonly ScenarioStep[],
+): Generator<ScenarioReport, void> {
+  let before = new Situation(index, { failed: [] });
+  for (const [at] of steps.entries()) {
+    const now = new Situation(index, scenarioAfter(steps.slice(0, at + 1)), before);
+    yield report(before, now);
+    before = now;
+  }
+}
+
+function report(earlier: Situation, now: Situation): ScenarioReport {
+  const { index } = now;
+  const sides = now.sides.map((state): SideReport => {
+    const place = sideLocation(now, state);
+    const said = inTurn(texts.sides, [describeState(index, state), ...nodesWithoutApi(now, state)]);
+    return {
+      state,
+      place,
+      sentence: place === null ? said : message(texts.side, { place, sentence: said }),
+      moves: addressMoves(earlier, now, state),
+      unmoved: unmovedAddresses(now, state),
+      interruptions: [...interruptions(earlier, now, state), ...recoveries(earlier, now, state)],
+      consequences: consequences(now, state),
+    };
+  });
+  const heldTwice = splitAddresses(now).map(({ endpoint }) => endpoint);
+  return {
+    api: worstFirst.find((api) => sides.some(({ state }) => state.api === api)) ?? 'unavailable',
+    sentence: wholeSentence(index, sides, heldTwice),
+    sides,
+    heldTwice,
+  };
+}
+
+function wholeSentence(
+  index: TopologyIndex,
+  sides: readonly SideReport[],
+  heldTwice: readonly string[],
+): Message {
+  const parts = sides.slice(0, mostSides).map(({ sentence }) => sentence);
+  const more = sides.length - parts.length;
+  if (more > 0) parts.push(message(texts.more, { count: more }));
+  const told = new Set(sides.map(({ state }) => vipHeldTwice(state)));
+  const untold = heldTwice.filter((id) => !told.has(id));
+  if (untold.length > 0) {
+    parts.push(message(texts.twice, { addresses: namesOf(index, untold) }));
+  }
+  return inTurn(texts.sides, parts);
+}

@@ -1,0 +1,160 @@
+import { partId } from '../../../../design/model/ids.ts';
+import { isStopped } from '../../../conditions/stops.ts';
+import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
+import { kubeVipLease, vrrpCheckTimers, vrrpTimers } from '../../../../design/model/timers.ts';
+import { haproxyPace } from '../../../../design/model/load-balancer-settings.ts';
+import type { VipEndpoint } from '../../../../design/model/topology.ts';
+import { preemptDelaySeconds, vrrpSettings } from '../../../../design/model/vrrp-settings.ts';
+import {
+  checkTakeover,
+  firstHold,
+  silenceTakeover,
+  skewTime,
+  takeBack,
+} from '../../../../design/model/vrrp-times.ts';
+import type { AddressMove, Duration } from '../scenario-report.ts';
+import type { SideState } from '../../verdict.ts';
+import { timeToNotice } from './backend-notice.ts';
+import { leaseTakeover } from './lease.ts';
+import { figure, nameOf } from './names.ts';
+import type { Situation } from './situation.ts';
+
+const texts = localizedTexts({
+  silent:
+    '{to} receives no advertisements for up to 3 × advert_int {advert} s + skew {skew} s (skew = (256 − priority {priority}) / 256 × advert_int)',
+  check:
+    'The check on {from} fails {fall} {fall|time|times}, {interval} s apart, and {to} takes over after skew {skew} s (skew = (256 − priority {priority}) / 256 × advert_int {advert} s)',
+  weighed:
+    'The check on {from} fails {fall} {fall|time|times}, {interval} s apart, which lowers its priority. {to} preempts after 3 × advert_int {advert} s + skew {skew} s',
+  weighedDelay:
+    'The check on {from} fails {fall} {fall|time|times}, {interval} s apart, which lowers its priority. {to} preempts after preempt_delay {delay} s and 3 × advert_int {advert} s + skew {skew} s',
+  noBackend:
+    'HAProxy on {from} no longer reaches a master ({falls} failed {falls|check|checks}). Then keepalived’s check there fails {fall} {fall|time|times}, {interval} s apart, and {to} takes over',
+  stuck:
+    'keepalived on {from} is not set to release the VIP in this case. Clients reach {to} only after you move the VIP manually',
+  back: '{to} is back and preempts after {rise} successful {rise|check|checks}, {interval} s apart, plus 3 × advert_int {advert} s + skew {skew} s',
+  backDelay:
+    '{to} is back and preempts after {rise} successful {rise|check|checks}, {interval} s apart, plus preempt_delay {delay} s and 3 × advert_int {advert} s + skew {skew} s',
+  unchecked:
+    '{to} takes the VIP after 3 × advert_int {advert} s + skew {skew} s without another advertisement',
+  first:
+    'After startup, {to} takes the VIP after {rise} successful {rise|check|checks}, {interval} s apart, plus 3 × advert_int {advert} s + skew {skew} s without another advertisement',
+  healed:
+    '{from} releases the VIP at the next advertisement from {to} (advert_int {advert} s), which announces itself every {refresh} s',
+  nobody: 'Clients here cannot reach a working load balancer that is the only holder of the VIP',
+  lease: 'The lease of {from} expires after {duration} s. The others retry about every {retry} s',
+  leaseFirst:
+    'The lease can be acquired once the API accepts writes. Masters retry about every {retry} s',
+  leaseLost:
+    'Clients here reach no master that can renew the lease. The holder gives up the VIP after {deadline} s',
+});
+
+/** Returns the VIPs that have moved or become unavailable for clients on a side. */
+export function addressMoves(before: Situation, now: Situation, side: SideState): AddressMove[] {
+  return now.holderChanges(before, side).flatMap((change): AddressMove[] => {
+    const { endpoint, from, stays } = change;
+    if (stays) return [];
+    // A host in another subnet takes the VIP, but no router delivers to it there.
+    const isLost = change.to !== null && isStopped(now.index, partId(endpoint.id, change.to));
+    const to = isLost ? null : change.to;
+    if (to === from) return [];
+    const { takes, why } =
+      endpoint.kind === 'vip'
+        ? vrrpMove(before, now, endpoint, from, to)
+        : leaseMove(now, from, to);
+    return [{ endpoint: endpoint.id, from, to, takes, why }];
+  });
+}
+
+/** Returns the VIPs that stay where they are, but would have another holder after a fresh start. */
+export function unmovedAddresses(
+  now: Situation,
+  side: SideState,
+): readonly { readonly endpoint: string; readonly holder: string }[] {
+  return side.vipHolders.flatMap(({ endpoint, holder: fresh }) => {
+    const holder = now.holderOf(side, endpoint);
+    return holder === null || holder === fresh ? [] : [{ endpoint, holder }];
+  });
+}
+
+interface Timing {
+  readonly takes: Duration | null;
+  readonly why: Message;
+}
+
+function vrrpMove(
+  before: Situation,
+  now: Situation,
+  vip: VipEndpoint,
+  from: string | null,
+  to: string | null,
+): Timing {
+  const component = to === null ? undefined : now.index.components.get(to);
+  if (to === null || component?.kind !== 'load-balancer') {
+    return { takes: null, why: message(texts.nobody) };
+  }
+  const settings = vrrpSettings(vip);
+  const { advertInterval: advert, checkInterval: interval, checkFall: fall } = settings;
+  const { rise } = vrrpCheckTimers;
+  const { priority } = component;
+  const delay = preemptDelaySeconds(settings);
+  const names = { to: nameOf(now.index, to), ...(from && { from: nameOf(now.index, from) }) };
+  const skew = figure(skewTime(settings, priority));
+  const figures = { advert, priority, skew, interval, fall, rise, delay };
+  const isChecked = settings.check !== 'none';
+  if (from === null) {
+    const why = message(isChecked ? texts.first : texts.unchecked, { ...names, ...figures });
+    return { takes: firstHold(settings, priority), why };
+  }
+  if (now.mayHold(vip, from) && now.canReach(from, to)) {
+    if (before.sides.some((state) => before.holderOf(state, vip.id) === to)) {
+      const { garpRefresh: refresh } = vrrpTimers;
+      const why = message(texts.healed, { ...names, advert, refresh });
+      return { takes: { min: 0, max: advert + refresh }, why };
+    }
+    const text = delay > 0 ? texts.backDelay : texts.back;
+    const why = message(isChecked ? text : texts.unchecked, { ...names, ...figures });
+    return { takes: takeBack(settings, priority), why };
+  }
+  if (!now.runs(from, 'keepalived') || !now.canReach(from, to)) {
+    return {
+      takes: silenceTakeover(settings, priority),
+      why: message(texts.silent, { ...names, ...figures }),
+    };
+  }
+  const holder = now.index.components.get(from);
+  const held = holder?.kind === 'load-balancer' ? holder.priority : priority;
+  const isBlind = isStopped(now.index, partId(vip.id, 'check'));
+  const takes = isBlind ? undefined : checkTakeover(settings, held, priority);
+  if (takes === undefined) return { takes: null, why: message(texts.stuck, names) };
+  if (holder?.kind === 'load-balancer' && now.runs(from, 'proxy')) {
+    const pace = haproxyPace(holder);
+    // A master that does not respond takes longest to detect, one that refuses connections least.
+    const [min, max] = [timeToNotice('refused', pace).min, timeToNotice('silent', pace).max];
+    return {
+      takes: { min: min + takes.min, max: max + takes.max },
+      why: message(texts.noBackend, { ...names, ...figures, falls: pace.fall }),
+    };
+  }
+  const weighed = delay > 0 ? texts.weighedDelay : texts.weighed;
+  return {
+    takes,
+    why: message(settings.checkWeight === 0 ? texts.check : weighed, { ...names, ...figures }),
+  };
+}
+
+function leaseMove(now: Situation, from: string | null, to: string | null): Timing {
+  const { duration, renewDeadline: deadline, retryPeriod: retry } = kubeVipLease;
+  if (to === null) return { takes: null, why: message(texts.leaseLost, { deadline }) };
+  const takeover = leaseTakeover(kubeVipLease);
+  if (from === null) {
+    return {
+      takes: { min: 0, max: takeover.max - duration },
+      why: message(texts.leaseFirst, { retry }),
+    };
+  }
+  return {
+    takes: takeover,
+    why: message(texts.lease, { from: nameOf(now.index, from), duration, retry }),
+  };
+}

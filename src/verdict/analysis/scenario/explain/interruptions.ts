@@ -1,0 +1,263 @@
+import {
+  controlPlaneBackendsOf,
+  etcdAccessOf,
+  votersOf,
+} from '../../../../design/graph/topology-index.ts';
+import { controllerLeaseOf } from '../../../../design/model/control-plane-timers.ts';
+import { localizedTexts, message } from '../../../../design/model/message.ts';
+import { haproxyPace, type HaproxyPace } from '../../../../design/model/load-balancer-settings.ts';
+import {
+  etcdClientTimers,
+  etcdTimersOf,
+  nginxTimers,
+  vrrpTimers,
+  type LeaseTimers,
+} from '../../../../design/model/timers.ts';
+import { partId } from '../../../../design/model/ids.ts';
+import type { LoadBalancer } from '../../../../design/model/topology.ts';
+import type { Interruption } from '../scenario-report.ts';
+import type { SideState } from '../../verdict.ts';
+import { checkConnect, timeToNotice, type Notice } from './backend-notice.ts';
+import { leaseTakeover } from './lease.ts';
+import { namesOf } from './names.ts';
+import { proxyWaits } from './node-proxies.ts';
+import type { Situation } from './situation.ts';
+import { zoneAddresses } from './zone-addresses.ts';
+
+const texts = localizedTexts({
+  election:
+    'If {members} led etcd, a new leader is elected. No writes until then (up to twice the election timeout of {timeout} ms)',
+  etcdClients:
+    'kube-apiserver on {masters} closes its connections to {members} after {timeout} s without a response, and idle ones after at most {idle} s. Requests on them hang until then',
+  refused:
+    'HAProxy ({balancers}) removes {masters} after {fall} failed {fall|check|checks}, {interval} s and then {fast} s apart. Until then it tries another master when one refuses',
+  silent:
+    'HAProxy ({balancers}) removes {masters} after {fall} {fall|check|checks} without a response, {interval} s and then {fast} s apart, with a timeout of {connect} s each. New connections there hang until then',
+  passive:
+    'NGINX ({balancers}) has no active checks. A new connection to {masters} waits up to {connect} s, then tries the next. After {fails} {fails|failure|failures} in {pause} s, NGINX skips that master for {pause} s at a time',
+  killed:
+    'If keepalived on {from} was killed, it did not release {endpoint}. Both hosts hold the VIP until keepalived runs again. The exported files restart it after {restart} s',
+  controllers:
+    '{processes}: if the leader was on {masters}, another one takes over when its lease of {duration} s expires',
+});
+
+/** Returns the temporary interruptions between two situations, with their durations. */
+export function interruptions(
+  before: Situation,
+  now: Situation,
+  side: SideState,
+): readonly Interruption[] {
+  const found = controllerTakeovers(before, now, side);
+  if (side.api === 'unavailable') return found;
+  return [
+    ...killedHolders(before, now, side),
+    ...elections(before, now, side),
+    ...silentMembers(before, now),
+    ...backendLosses(before, now, side),
+    ...proxyWaits(before, now, side),
+    ...zoneAddresses(before, now, side),
+    ...found,
+  ];
+}
+
+/**
+ * A killed keepalived leaves the VIP on its host (measured). The exported files restart it.
+ */
+function killedHolders(before: Situation, now: Situation, side: SideState): Interruption[] {
+  const { restart } = vrrpTimers;
+  return now.holderChanges(before, side).flatMap(({ endpoint, from, to }): Interruption[] => {
+    const isKilled =
+      endpoint.kind === 'vip' &&
+      from !== null &&
+      to !== null &&
+      now.scenario.failed.includes(partId(from, 'keepalived')) &&
+      now.runs(from);
+    if (!isKilled) return [];
+    const names = { from: namesOf(now.index, [from]), endpoint: namesOf(now.index, [endpoint.id]) };
+    return [
+      { what: message(texts.killed, { ...names, restart }), takes: { min: 0, max: restart } },
+    ];
+  });
+}
+
+/**
+ * External etcd members that no longer respond to a master. Its connections to them hang, although
+ * it has other members.
+ */
+function silentMembers(before: Situation, now: Situation): Interruption[] {
+  const groups = new Map<string, { members: readonly string[]; masters: string[] }>();
+  for (const master of now.index.controlPlanes) {
+    const access = etcdAccessOf(now.index, master);
+    if (access?.placement !== 'external' || !now.isUsable(master.id)) continue;
+    const answers = (situation: Situation, { id, host }: { id: string; host: string }): boolean =>
+      situation.hostUp(host) && situation.canReach(master.id, id);
+    const members = access.members
+      .filter((member) => answers(before, member) && !answers(now, member))
+      .map(({ id }) => id);
+    if (members.length === 0) continue;
+    const key = members.join(' ');
+    const group = groups.get(key) ?? { members, masters: [] };
+    group.masters.push(master.id);
+    groups.set(key, group);
+  }
+  const { ping, timeout } = etcdClientTimers;
+  return [...groups.values()].map(({ members, masters }) => ({
+    what: message(texts.etcdClients, {
+      masters: namesOf(now.index, masters),
+      members: namesOf(now.index, members),
+      timeout,
+      idle: ping + timeout,
+    }),
+    takes: { min: 0, max: timeout },
+  }));
+}
+
+function elections(before: Situation, now: Situation, side: SideState): Interruption[] {
+  return side.etcd.flatMap(({ cluster: id, quorum }): Interruption[] => {
+    const cluster = now.index.clusters.get(id);
+    if (cluster === undefined || !quorum || !hadQuorum(before, side, id)) return [];
+    const lost = votersOf(now.index, cluster).filter(
+      (voter) =>
+        isInQuorum(before, voter.id, voter.host, id) && !isInQuorum(now, voter.id, voter.host, id),
+    );
+    if (lost.length === 0) return [];
+    const { electionTimeout: timeout } = etcdTimersOf(cluster);
+    const members = namesOf(
+      now.index,
+      lost.map((voter) => voter.id),
+    );
+    return [
+      {
+        what: message(texts.election, { members, timeout }),
+        takes: { min: timeout / 1000, max: (2 * timeout) / 1000 },
+        affects: 'writes',
+      },
+    ];
+  });
+}
+
+function hadQuorum(before: Situation, side: SideState, cluster: string): boolean {
+  return before
+    .statesOf(side)
+    .some(({ etcd }) => etcd.some((each) => each.cluster === cluster && each.quorum));
+}
+
+function isInQuorum(situation: Situation, voter: string, host: string, cluster: string): boolean {
+  const etcd = situation.stateAt(host)?.etcd.find((each) => each.cluster === cluster);
+  return situation.runs(voter) && etcd?.quorum === true;
+}
+
+function backendLosses(before: Situation, now: Situation, side: SideState): Interruption[] {
+  const groups = new Map<
+    string,
+    { notice: Notice; pace: HaproxyPace; masters: readonly string[]; balancers: string[] }
+  >();
+  for (const id of side.servingLoadBalancers) {
+    const balancer = now.index.components.get(id);
+    if (balancer?.kind !== 'load-balancer') continue;
+    const pace = haproxyPace(balancer);
+    for (const notice of ['refused', 'silent', 'passive'] as const) {
+      const masters = lostBackends(before, now, balancer, notice);
+      if (masters.length === 0) continue;
+      const paceKey = notice === 'passive' ? '' : JSON.stringify(pace);
+      const key = [notice, paceKey, ...masters].join(' ');
+      const group = groups.get(key) ?? { notice, pace, masters, balancers: [] };
+      group.balancers.push(id);
+      groups.set(key, group);
+    }
+  }
+  return [...groups.values()].map(({ notice, pace, masters, balancers }) => {
+    const names = {
+      masters: namesOf(now.index, masters),
+      balancers: namesOf(now.index, balancers),
+    };
+    return {
+      what: message(texts[notice], { ...names, ...figuresOf(notice, pace) }),
+      takes: timeToNotice(notice, pace),
+    };
+  });
+}
+
+function lostBackends(
+  before: Situation,
+  now: Situation,
+  balancer: LoadBalancer,
+  notice: Notice,
+): string[] {
+  return controlPlaneBackendsOf(now.index, balancer.id).flatMap(({ component, link }) => {
+    const answered = (situation: Situation): boolean =>
+      situation.linkUp(link.id) &&
+      situation.canReach(balancer.id, component.id) &&
+      situation.hostUp(component.host);
+    const worked = answered(before) && before.isUsable(component.id);
+    if (!worked) return [];
+    return noticeOf(now, balancer, component.id, answered(now)) === notice ? [component.id] : [];
+  });
+}
+
+/**
+ * Undefined if there is nothing to detect: the master still passes the check, or it refuses
+ * connections and NGINX tries the next one immediately.
+ */
+function noticeOf(
+  now: Situation,
+  balancer: LoadBalancer,
+  master: string,
+  isThere: boolean,
+): Notice | undefined {
+  if (!isThere) return balancer.software === 'haproxy' ? 'silent' : 'passive';
+  if (balancer.software !== 'haproxy') return undefined;
+  return now.answersCheck(balancer, master) ? undefined : 'refused';
+}
+
+function figuresOf(notice: Notice, pace: HaproxyPace): Readonly<Record<string, number>> {
+  if (notice === 'passive') {
+    const { connect, maxFails: fails, failTimeout: pause } = nginxTimers;
+    return { connect, fails, pause };
+  }
+  const { fall, interval, fast } = pace;
+  return { fall, interval, fast, connect: checkConnect(pace) };
+}
+
+const controllerProcesses = [
+  ['kube-controller-manager', 'controllerManager', 'controllerManagerOptions'],
+  ['kube-scheduler', 'scheduler', 'schedulerOptions'],
+] as const;
+
+function controllerTakeovers(before: Situation, now: Situation, side: SideState): Interruption[] {
+  const takeovers = new Map<
+    string,
+    { masters: readonly string[]; processes: string[]; lease: LeaseTimers }
+  >();
+  for (const [process, name, options] of controllerProcesses) {
+    if (!side.controllers[name]) continue;
+    const masters = now.index.controlPlanes.flatMap(({ id }) =>
+      works(before, id, process) && !works(now, id, process) ? [id] : [],
+    );
+    if (masters.length === 0) continue;
+    const lease = controllerLeaseOf(now.index.topology.cluster[options]);
+    const key = [...masters, JSON.stringify(lease)].join(' ');
+    const known = takeovers.get(key) ?? { masters, processes: [], lease };
+    known.processes.push(process);
+    takeovers.set(key, known);
+  }
+  return [...takeovers.values()].map(({ masters, processes, lease }) => ({
+    what: message(texts.controllers, {
+      masters: namesOf(now.index, masters),
+      processes,
+      duration: lease.duration,
+    }),
+    takes: leaseTakeover(lease),
+    affects: 'controllers',
+  }));
+}
+
+function works(situation: Situation, master: string, process: string): boolean {
+  const component = situation.index.components.get(master);
+  const cluster =
+    component?.kind === 'control-plane'
+      ? etcdAccessOf(situation.index, component)?.cluster.id
+      : undefined;
+  const isFull = situation.sides.some(({ outOfSpace }) => outOfSpace.includes(cluster ?? ''));
+  return situation.isUsable(master) && situation.runs(master, process) && !isFull;
+}

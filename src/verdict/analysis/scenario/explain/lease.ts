@@ -1,0 +1,16 @@
+import type { LeaseTimers } from '../../../../design/model/timers.ts';
+import type { Duration } from '../scenario-report.ts';
+
+/**
+ * Candidates wait up to this many retry periods longer (client-go leaderelection, JitterFactor).
+ */
+const jitter = 1.2;
+
+/**
+ * Returns the time from the failure of a lease holder until there is a new one. The last renewal
+ * was up to one retry period before the failure, and candidates check the lease once per retry
+ * period plus jitter.
+ */
+export function leaseTakeover({ duration, retryPeriod }: LeaseTimers): Duration {
+  return { min: duration - retryPeriod, max: duration + retryPeriod * (1 + jitter) };
+}

@@ -1,0 +1,85 @@
+import { outsideEntrances } from '../../../../design/graph/api-entrance.ts';
+import { runsNodeProxy } from '../../../../design/graph/node-proxy.ts';
+import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
+import { nodeLossTimers } from '../../../../design/model/control-plane-timers.ts';
+import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
+import { nodeProxyOf, nodeProxySettings } from '../../../../design/model/node-proxy.ts';
+import type { SideState } from '../../verdict.ts';
+import type { Duration } from '../scenario-report.ts';
+import { namesOf } from './names.ts';
+import type { Situation } from './situation.ts';
+
+const texts = localizedTexts({
+  withoutApi: 'Only {workers} cannot reach it.',
+  withoutProxy:
+    'The proxy on {workers} failed. Pods there keep running. {count|The node becomes|The nodes become} NotReady after {grace} s. After another {toleration} s, Kubernetes starts the pods elsewhere.',
+  outsideMaster:
+    'kubectl outside the cluster no longer works with the address of {entrance}. The nodes do not need it. Until it is back, use the address of another master.',
+  outsideEndpoint:
+    'kubectl outside the cluster no longer works with {entrance}. The nodes do not need it, because each has its own proxy.',
+  wait: 'New connections from a node to {masters} wait up to {connect} s. Then the proxy on the node uses another master',
+});
+
+/** The workers on a side that run, but whose proxy does not, although the API works there. */
+function cutWorkers(now: Situation, side: SideState): string[] {
+  if (side.api === 'unavailable') return [];
+  const hosts = new Set(side.hosts);
+  return now.index.workers.flatMap((worker) => {
+    const { id, host } = worker;
+    const isCut = runsNodeProxy(now.index, worker) && now.runs(id) && !now.runs(id, 'proxy');
+    return isCut && hosts.has(host) ? [id] : [];
+  });
+}
+
+/** Names the nodes that cannot reach the API, although others can. */
+export function nodesWithoutApi(now: Situation, side: SideState): Message[] {
+  const ids = cutWorkers(now, side);
+  return ids.length === 0 ? [] : [message(texts.withoutApi, { workers: namesOf(now.index, ids) })];
+}
+
+/** Says what happens on nodes whose proxy failed. */
+export function withoutProxy(now: Situation, side: SideState): Message[] {
+  const ids = cutWorkers(now, side);
+  if (ids.length === 0) return [];
+  const timers = nodeLossTimers(now.index.topology.cluster);
+  const workers = namesOf(now.index, ids);
+  return [message(texts.withoutProxy, { workers, count: ids.length, ...timers })];
+}
+
+/** Says if clients outside the cluster have lost the API, although the nodes have it. */
+export function clientsOutside(now: Situation, side: SideState): Message[] {
+  const { index } = now;
+  const hasProxies = nodeProxyOf(index.topology.endpoints) !== undefined;
+  if (!hasProxies || side.api === 'unavailable') return [];
+  const entrances = outsideEntrances(index);
+  const works = ({ id }: { readonly id: string }): boolean =>
+    index.endpoints.has(id) ? side.servingEndpoints.includes(id) : now.isUsable(id);
+  if (entrances.length === 0 || entrances.some(works)) return [];
+  const ids = entrances.map(({ id }) => id);
+  const isMaster = ids.every((id) => index.components.has(id));
+  const text = isMaster ? texts.outsideMaster : texts.outsideEndpoint;
+  return [message(text, { entrance: namesOf(index, ids) })];
+}
+
+/** A master whose host is silent delays each new connection until the proxy tries the next. */
+export function proxyWaits(
+  before: Situation,
+  now: Situation,
+  side: SideState,
+): { readonly what: Message; readonly takes: Duration }[] {
+  const { index } = now;
+  const proxy = nodeProxyOf(index.topology.endpoints);
+  if (proxy === undefined || !side.servingEndpoints.includes(proxy.id)) return [];
+  const masters = controlPlaneBackendsOf(index, proxy.id).flatMap(({ component: { id, host } }) => {
+    const answers = now.hostUp(host) && now.reaches(side, id);
+    return before.isUsable(id) && !answers ? [id] : [];
+  });
+  if (masters.length === 0) return [];
+  const { connectTimeout: connect } = nodeProxySettings(proxy);
+  return [
+    {
+      what: message(texts.wait, { masters: namesOf(index, masters), connect }),
+      takes: { min: 0, max: connect },
+    },
+  ];
+}

@@ -1,0 +1,82 @@
+import { controlPlaneBackendsOf, type Backend } from '../../../../design/graph/topology-index.ts';
+import { localizedTexts, message } from '../../../../design/model/message.ts';
+import { haproxyPace, type HaproxyPace } from '../../../../design/model/load-balancer-settings.ts';
+import { etcdTimersOf } from '../../../../design/model/timers.ts';
+import type { SideState } from '../../verdict.ts';
+import type { Interruption } from '../scenario-report.ts';
+import { nameOf, namesOf } from './names.ts';
+import type { Situation } from './situation.ts';
+
+const texts = localizedTexts({
+  election:
+    '{cluster}: has quorum again and elects a leader (up to twice the election timeout of {timeout} ms)',
+  back: 'HAProxy ({balancers}) adds {masters} back after {rise} successful {rise|check|checks}, up to {down} s and then {fast} s apart',
+});
+
+/** Returns what must happen before a side without the API has it again. */
+export function recoveries(
+  before: Situation,
+  now: Situation,
+  side: SideState,
+): readonly Interruption[] {
+  const hadNone = before.statesOf(side).some(({ api }) => api === 'unavailable');
+  if (!hadNone || side.api === 'unavailable') return [];
+  return [...elections(before, now, side), ...returns(before, now, side)];
+}
+
+function elections(before: Situation, now: Situation, side: SideState): Interruption[] {
+  return side.etcd.flatMap(({ cluster: id, quorum }): Interruption[] => {
+    const cluster = now.index.clusters.get(id);
+    const had = before
+      .statesOf(side)
+      .some(({ etcd }) => etcd.some((each) => each.cluster === id && each.quorum));
+    if (cluster === undefined || !quorum || had) return [];
+    const { electionTimeout: timeout } = etcdTimersOf(cluster);
+    return [
+      {
+        what: message(texts.election, { cluster: nameOf(now.index, id), timeout }),
+        takes: { min: timeout / 1000, max: (2 * timeout) / 1000 },
+        affects: 'writes',
+      },
+    ];
+  });
+}
+
+function returns(before: Situation, now: Situation, side: SideState): Interruption[] {
+  const groups = new Map<
+    string,
+    { pace: HaproxyPace; balancers: string[]; masters: Set<string> }
+  >();
+  for (const id of side.servingLoadBalancers) {
+    const balancer = now.index.components.get(id);
+    if (balancer?.kind !== 'load-balancer' || balancer.software !== 'haproxy') continue;
+    const isIn = (situation: Situation, { component, link }: Backend): boolean =>
+      situation.linkUp(link.id) &&
+      situation.canReach(id, component.id) &&
+      (balancer.healthCheck === 'readyz'
+        ? situation.isUsable(component.id)
+        : situation.runs(component.id, 'kube-apiserver'));
+    const back = controlPlaneBackendsOf(now.index, id).filter(
+      (backend) => isIn(now, backend) && !isIn(before, backend),
+    );
+    if (back.length === 0) continue;
+    const pace = haproxyPace(balancer);
+    const key = JSON.stringify(pace);
+    const group = groups.get(key) ?? { pace, balancers: [], masters: new Set() };
+    group.balancers.push(id);
+    for (const { component } of back) group.masters.add(component.id);
+    groups.set(key, group);
+  }
+  return [...groups.values()].map(({ pace, balancers, masters }) => {
+    const { rise, whileDown: down, fast } = pace;
+    const names = {
+      balancers: namesOf(now.index, balancers),
+      masters: namesOf(now.index, [...masters]),
+    };
+    const atLeast = (rise - 1) * fast;
+    return {
+      what: message(texts.back, { ...names, rise, down, fast }),
+      takes: { min: atLeast, max: down + atLeast },
+    };
+  });
+}

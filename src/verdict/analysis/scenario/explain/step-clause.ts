@@ -1,0 +1,34 @@
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
+import type { ScenarioStep } from '../../../../design/model/topology.ts';
+import { nameOf, namesOf } from './names.ts';
+
+const texts = localizedTexts({
+  fail: '{names} fails',
+  failMany: '{names} fail',
+  restore: '{names} is back',
+  restoreMany: '{names} are back',
+  cut: '{a} and {b} cannot reach each other',
+  isolate: '{a} is isolated',
+  join: '{a} and {b} can reach each other again',
+  rejoin: '{a} is reconnected',
+  nothing: 'Nothing happens',
+});
+
+/** Describes a step as a clause without a full stop. */
+export function stepClause(
+  index: TopologyIndex,
+  { action, targets }: Pick<ScenarioStep, 'action' | 'targets'>,
+): Message {
+  const ids = [...new Set(targets)];
+  const [a, b] = ids;
+  if (a === undefined) return message(texts.nothing);
+  if (action === 'fail' || action === 'restore') {
+    const many = action === 'fail' ? texts.failMany : texts.restoreMany;
+    return message(ids.length === 1 ? texts[action] : many, { names: namesOf(index, ids) });
+  }
+  const alone = action === 'cut' ? texts.isolate : texts.rejoin;
+  return b === undefined
+    ? message(alone, { a: nameOf(index, a) })
+    : message(texts[action], { a: nameOf(index, a), b: nameOf(index, b) });
+}

@@ -1,0 +1,58 @@
+import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
+import { localizedTexts, message } from '../../../../design/model/message.ts';
+import { awsBalancerTimers } from '../../../../design/model/timers.ts';
+import type { CloudLoadBalancer } from '../../../../design/model/topology.ts';
+import { homeDomain } from '../../structure/units.ts';
+import type { SideState } from '../../verdict.ts';
+import type { SideReport } from '../scenario-report.ts';
+import { nameOf, namesOf } from './names.ts';
+import type { Situation } from './situation.ts';
+
+const texts = localizedTexts({
+  address:
+    '{endpoint} does not balance across zones, and its address in {zones} no longer reaches a master. Clients that use this address fail until the health checks ({threshold} × {interval} s) remove it from DNS and the cached record expires ({life} s)',
+});
+
+/**
+ * Returns the zone addresses of AWS load balancers without cross-zone balancing whose zone has lost
+ * its last usable master. The API counts as available through the other addresses, on the
+ * assumption that this one is removed from DNS.
+ */
+export function zoneAddresses(
+  before: Situation,
+  now: Situation,
+  side: SideState,
+): SideReport['interruptions'] {
+  const {
+    checkInterval: interval,
+    unhealthyThreshold: threshold,
+    recordLife: life,
+  } = awsBalancerTimers;
+  return now.index.topology.endpoints.flatMap((endpoint): SideReport['interruptions'] => {
+    if (endpoint.kind !== 'cloud-lb' || endpoint.provider !== 'aws') return [];
+    if (endpoint.crossZone !== false || !side.servingEndpoints.includes(endpoint.id)) return [];
+    const left = zonesInUse(now, endpoint);
+    const zones = [...zonesInUse(before, endpoint)].filter((zone) => !left.has(zone));
+    if (zones.length === 0) return [];
+    const names = { endpoint: nameOf(now.index, endpoint.id), zones: namesOf(now.index, zones) };
+    return [
+      {
+        what: message(texts.address, { ...names, threshold, interval, life }),
+        takes: { min: 0, max: threshold * interval + life },
+      },
+    ];
+  });
+}
+
+/** Zones in which the load balancer has a usable master. */
+function zonesInUse(situation: Situation, endpoint: CloudLoadBalancer): ReadonlySet<string> {
+  const { index } = situation;
+  return new Set(
+    controlPlaneBackendsOf(index, endpoint.id).flatMap(({ component, link }) => {
+      const isUsed = situation.isUsable(component.id) && situation.linkUp(link.id);
+      const zone = isUsed ? homeDomain(index, component.host) : undefined;
+      const isServed = endpoint.zones.length === 0 || endpoint.zones.includes(zone ?? '');
+      return zone !== undefined && isServed ? [zone] : [];
+    }),
+  );
+}

@@ -1,0 +1,138 @@
+import { printCsv } from '../../../format/csv.ts';
+import { markdownTable } from '../../../format/markdown.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import {
+  colon,
+  inLanguage,
+  localizedTexts,
+  renderMessage,
+  semicolon,
+  type Language,
+  type Localized,
+} from '../../../design/model/message.ts';
+import { durationText } from '../duration-text.ts';
+import { eventKind } from '../exact/describe-event.ts';
+import { nameOf } from './explain/names.ts';
+import type { FailureMatrix, FailureRow, Outcome } from './failure-matrix.ts';
+import { figureText, outcomeTexts } from './outcome-texts.ts';
+
+const texts = localizedTexts({
+  element: 'Element',
+  kind: 'Kind',
+  event: 'Event',
+  seenFrom: 'Seen from',
+  api: 'API',
+  reads: 'Reads',
+  cause: 'Cause',
+  etcd: 'etcd voters up',
+  address: 'Address held by',
+  takeover: 'Takeover',
+  controllers: 'Controllers',
+  asDrawn: 'no failure',
+  nobody: 'no host',
+  both: 'work',
+  neither: 'both down',
+  without: 'without {process}',
+  lost: '{count}, no quorum',
+});
+
+const eventTexts: Readonly<Record<FailureRow['how'], Localized>> = {
+  failed: { en: 'fails' },
+  isolated: { en: 'is isolated' },
+};
+
+const placeTexts: Readonly<Record<FailureRow['seenFrom'], Localized>> = {
+  anywhere: { en: 'anywhere' },
+  inside: { en: 'inside' },
+  outside: { en: 'outside' },
+};
+
+/** A table of plain text. The caller must escape it for its format. */
+export interface TextTable {
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+/** Returns the matrix as a table, with the design as drawn in the first row. */
+export function matrixTable(
+  index: TopologyIndex,
+  { intact, rows }: FailureMatrix,
+  language: Language,
+): TextTable {
+  const { element, kind, event, seenFrom, api, reads, cause, etcd, address, takeover } = texts;
+  const columns = [element, kind, event, seenFrom, api, reads, cause, etcd, address, takeover];
+  return {
+    head: [...columns, texts.controllers].map((text) => inLanguage(text, language)),
+    rows: [
+      [inLanguage(texts.asDrawn, language), '', '', '', ...outcomeCells(index, intact, language)],
+      ...rows.map(({ id, how, seenFrom: place, outcome }) => [
+        renderMessage(nameOf(index, id), language),
+        inLanguage(eventKind(index, id), language),
+        inLanguage(eventTexts[how], language),
+        inLanguage(placeTexts[place], language),
+        ...outcomeCells(index, outcome, language),
+      ]),
+    ],
+  };
+}
+
+/** A GFM table. */
+export function matrixMarkdown(
+  index: TopologyIndex,
+  matrix: FailureMatrix,
+  language: Language,
+): string {
+  const { head, rows } = matrixTable(index, matrix, language);
+  return markdownTable(head, rows);
+}
+
+/** CSV in which spreadsheets find no formulas. */
+export function matrixCsv(index: TopologyIndex, matrix: FailureMatrix, language: Language): string {
+  const { head, rows } = matrixTable(index, matrix, language);
+  return printCsv(head, rows);
+}
+
+function outcomeCells(index: TopologyIndex, outcome: Outcome, language: Language): string[] {
+  const say = (text: Localized): string => inLanguage(text, language);
+  const name = (id: string): string => renderMessage(nameOf(index, id), language);
+  const list = (parts: readonly string[]): string => parts.join(say(semicolon));
+  /** Adds the name only if there are several. */
+  const about = (id: string, of: number, what: string): string =>
+    of > 1 ? `${name(id)}${say(colon)}${what}` : what;
+  const { etcd, vipHolders, moves } = outcome;
+  return [
+    outcomeTexts.api(outcome, language),
+    say(outcomeTexts.reads[outcome.reads]),
+    list(outcome.causes.map((cause) => say(outcomeTexts.causes[cause]))),
+    list(
+      etcd.map(({ cluster, up, voters, quorum }) => {
+        const count = figureText(up, voters);
+        const told = quorum
+          ? count
+          : renderMessage({ text: texts.lost, data: { count } }, language);
+        return about(cluster, etcd.length, told);
+      }),
+    ),
+    list(
+      vipHolders.map(({ endpoint, holder }) =>
+        about(endpoint, vipHolders.length, holder === null ? say(texts.nobody) : name(holder)),
+      ),
+    ),
+    list(
+      moves.flatMap(({ endpoint, takes }) =>
+        takes === null
+          ? []
+          : [about(endpoint, vipHolders.length, renderMessage(durationText(takes), language))],
+      ),
+    ),
+    controllersCell(outcome, language),
+  ];
+}
+
+function controllersCell({ controllers }: Outcome, language: Language): string {
+  const { controllerManager, scheduler } = controllers;
+  if (controllerManager && scheduler) return inLanguage(texts.both, language);
+  if (!controllerManager && !scheduler) return inLanguage(texts.neither, language);
+  const process = controllerManager ? 'kube-scheduler' : 'kube-controller-manager';
+  return renderMessage({ text: texts.without, data: { process } }, language);
+}

@@ -1,0 +1,44 @@
+import { renderMessage, type Language, type Localized } from '../../../design/model/message.ts';
+import type { ApiState, ClusterState, UnavailabilityCause } from '../verdict.ts';
+
+/** Outcomes in one or two words, for tables. */
+
+const api: Readonly<Record<ApiState, Localized>> = {
+  available: { en: 'available' },
+  degraded: { en: 'no redundancy' },
+  partial: { en: '{percent}% fail' },
+  unavailable: { en: 'unavailable' },
+};
+
+const reads: Readonly<Record<ClusterState['reads'], Localized>> = {
+  current: { en: 'current' },
+  stale: { en: 'stale' },
+  none: { en: 'none' },
+};
+
+const causes: Readonly<Record<UnavailabilityCause, Localized>> = {
+  'no-endpoint': { en: 'no endpoint' },
+  'no-quorum': { en: 'no quorum' },
+  'no-control-plane': { en: 'no usable master' },
+  'no-space': { en: 'etcd out of space' },
+};
+
+export const outcomeTexts = {
+  api: (state: Pick<ClusterState, 'api' | 'failingShare'>, language: Language): string =>
+    renderMessage(
+      { text: api[state.api], data: { percent: percentOf(state.failingShare) } },
+      language,
+    ),
+  reads,
+  causes,
+} as const;
+
+/** `2/3`. */
+export function figureText(part: number, whole: number): string {
+  return `${part}/${whole}`;
+}
+
+/** Whole per cent. Only a share of exactly 0 or 1 becomes 0 or 100. */
+export function percentOf(share: number): number {
+  return Math.min(99, Math.max(1, Math.round(share * 100)));
+}

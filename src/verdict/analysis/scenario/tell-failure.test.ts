@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { renderMessage } from '../../../design/model/message.ts';
+import { stackedThreeZones } from '../../../design/model/templates/stacked-3-zones.ts';
+import { explainScenario } from './explain-scenario.ts';
+import type { ExampleOf } from './scenario-report.ts';
+import { tellFailure } from './tell-failure.ts';
+
+const index = indexTopology(stackedThreeZones.build());
+
+function told(names: readonly string[], example?: ExampleOf): readonly string[] {
+  const { hosts, failureDomains } = index.topology;
+  const failed = names.map(
+    (name) => [...hosts, ...failureDomains].find((each) => each.name === name)?.id ?? name,
+  );
+  const scenario = { failed };
+  const headline = tellFailure(index, {
+    scenario,
+    report: explainScenario(index, scenario),
+    example,
+  });
+  return [headline?.sentence, headline?.note].flatMap((each) =>
+    each === undefined ? [] : [renderMessage(each, 'en')],
+  );
+}
+
+describe('tellFailure', () => {
+  it.each<[names: readonly string[], said: readonly string[]]>([
+    [[], []],
+    [['worker-1'], ['worker-1 is lost: the API keeps working']],
+    [
+      ['zone-a'],
+      [
+        'zone-a is lost: the API is back within 10 s',
+        'Until zone-a returns, every other host is needed.',
+      ],
+    ],
+    [
+      ['lb-1'],
+      [
+        'lb-1 is lost: the API is back within 4 s',
+        'Until lb-1 returns, the next failure can stop the API.',
+      ],
+    ],
+    [
+      ['master-1', 'master-2'],
+      [
+        'master-1 and master-2 are lost: the API stops',
+        'It is back when one of them returns. Until then, nothing new starts.',
+      ],
+    ],
+  ])('says of %j: %j', (names, said) => {
+    expect(told(names)).toEqual(said);
+  });
+
+  it('speaks of one of a layer, if the user asked for that', () => {
+    expect(told(['master-1'], 'control-plane')[0]).toMatch(/^One master is lost: some requests/);
+  });
+
+  it('tells what each side of a partition has', () => {
+    const scenario = { failed: [], cuts: [['zone-a']] };
+    const headline = tellFailure(index, { scenario, report: explainScenario(index, scenario) });
+    expect(renderMessage(headline!.sentence, 'en')).toBe('zone-a is isolated');
+    expect(renderMessage(headline!.note!, 'en')).toMatch(/^From zone-a: the API stops\. From /);
+  });
+});

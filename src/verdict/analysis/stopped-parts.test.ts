@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import { topology } from '../../testing/topology-builder.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import type { Topology, VipEndpoint } from '../../design/model/topology.ts';
+import { computeVerdict } from './compute-verdict.ts';
+import { evaluateScenario } from './evaluate.ts';
+import { verdictSentence } from './verdict-sentence.ts';
+
+/** Two load balancers and three masters, each in its own zone, in one subnet. */
+function sound(): Topology {
+  return topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+}
+
+function sentenceOf(design: Topology): string {
+  const index = indexTopology(design);
+  return renderMessage(verdictSentence(index, computeVerdict(index))!, 'en');
+}
+
+const vipOf = ({ endpoints }: Topology): VipEndpoint => endpoints[0] as VipEndpoint;
+
+const cases: readonly (readonly [string, (design: Topology) => void, RegExp])[] = [
+  ['nothing', () => undefined, /^Survives any one host or zone\./],
+  [
+    'a load balancer in another subnet',
+    ({ hosts, components }) => {
+      for (const host of hosts) host.addresses = [`10.0.0.${hosts.indexOf(host) + 1}`];
+      const second = components.findLast(({ kind }) => kind === 'load-balancer');
+      hosts.find(({ id }) => id === second?.host)!.addresses = ['10.0.7.1'];
+    },
+    /^Fails if \S+ is lost, assuming that lb-?2 cannot take over vip\./,
+  ],
+  [
+    'a service network in the other family',
+    ({ cluster, hosts }) => {
+      for (const host of hosts) host.addresses = [`10.0.0.${hosts.indexOf(host) + 1}`];
+      cluster.serviceSubnets = ['fd00::/112'];
+    },
+    /^No request reaches a working API: kube-apiserver does not start on /,
+  ],
+  [
+    'health checks without TLS',
+    ({ components }) => {
+      for (const each of components) {
+        if (each.kind !== 'load-balancer') continue;
+        each.faults = [{ kind: 'masters-down', place: 'haproxy.cfg:9' }];
+      }
+    },
+    /^No request reaches a working API: lb-?1 gets no answer from /,
+  ],
+  [
+    'a firewall between the load balancers',
+    ({ failureDomains, network }) => {
+      network.firewalls = [{ failureDomain: failureDomains[0]!.id, allow: ['tcp/1-65535'] }];
+    },
+    /^Two hosts hold vip: connections break\.$/,
+  ],
+  [
+    'different passwords of keepalived',
+    (design) => {
+      vipOf(design).faults = [{ kind: 'vrrp-differs', place: 'keepalived.conf:7' }];
+    },
+    /^Two hosts hold vip: connections break\.$/,
+  ],
+];
+
+describe('the verdict counts what never works', () => {
+  it.each(cases)('%s', (_, change, sentence) => {
+    const design = sound();
+    change(design);
+    expect(sentenceOf(design)).toMatch(sentence);
+  });
+});
+
+it('a VIP works again once only one host holds it', () => {
+  const design = sound();
+  vipOf(design).faults = [{ kind: 'vrrp-differs', place: 'keepalived.conf:7' }];
+  const [first = ''] = vipOf(design).members;
+  const stateAfter = (...failed: string[]) =>
+    evaluateScenario(indexTopology(design), { failed })[0]?.api;
+  expect(stateAfter()).toBe('unavailable');
+  expect(stateAfter(first)).toBe('available');
+});

@@ -1,0 +1,283 @@
+import {
+  backendsOf,
+  domainChain,
+  vipMembers,
+  type TopologyIndex,
+} from '../../../design/graph/topology-index.ts';
+import { clientsOf } from '../../conditions/api-endpoint.ts';
+import { apiEntranceOf } from '../../../design/graph/api-entrance.ts';
+import { partId } from '../../../design/model/ids.ts';
+import { deviceZones, masterZones, zonesOf } from '../../conditions/external-balancers.ts';
+import { nodeProxyOf } from '../../../design/model/node-proxy.ts';
+import { isStopped } from '../../conditions/stops.ts';
+import type {
+  CloudLoadBalancer,
+  Component,
+  Endpoint,
+  ExternalLoadBalancer,
+  ForwardsLink,
+  LoadBalancer,
+  VipEndpoint,
+} from '../../../design/model/topology.ts';
+import { vrrpSettings } from '../../../design/model/vrrp-settings.ts';
+import { keepsVipAfterFailure } from '../../../design/model/vrrp-times.ts';
+import { holdingOrder } from './address-order.ts';
+import { declaredFirewalls } from '../../../design/graph/flows.ts';
+import {
+  neverFails,
+  type EndpointPlan,
+  type Numbers,
+  type TargetPlan,
+  type Wall,
+} from './structure.ts';
+import { homeDomain, type UnitTable } from './units.ts';
+
+/** Indices of components, proxies on nodes, and links in the plan. */
+export interface Positions {
+  readonly master: ReadonlyMap<string, number>;
+  readonly balancer: ReadonlyMap<string, number>;
+  readonly link: (link: ForwardsLink) => number;
+  /** Units of the kube-vip that masters run, by id of the master. */
+  readonly kubeVip: ReadonlyMap<string, number>;
+}
+
+export interface Entrances {
+  readonly plans: readonly EndpointPlan[];
+  /** Id of each endpoint, then of the component that clients connect to instead. */
+  readonly ids: readonly string[];
+}
+
+/**
+ * Returns the API endpoints. A VIP or kube-vip counts even if its address is still empty (rule
+ * lb/vip-missing reports it), because the structure is evaluated before addresses are assigned.
+ * Clients may also use the address of a load balancer or master.
+ */
+export function planEntrances(
+  index: TopologyIndex,
+  units: UnitTable,
+  positions: Positions,
+): Entrances {
+  const { endpoints } = index.topology;
+  const plans = endpoints.map((endpoint) => planEndpoint(index, units, positions, endpoint));
+  const ids = endpoints.map(({ id }) => id);
+  const component = componentForClients(index);
+  if (component === undefined) return { plans, ids };
+  const targets = [targetOf(positions, component, neverFails)].flatMap((target) => target ?? []);
+  const clients = clientsUnit(index, units, component);
+  const direct = { kind: 'direct', unit: neverFails, clients, homes: none, targets } as const;
+  return { plans: [...plans, direct], ids: [...ids, component.id] };
+}
+
+const none: Numbers = new Int32Array(0);
+
+/** The load balancer or master that clients connect to instead of an endpoint. */
+function componentForClients(index: TopologyIndex): Component | undefined {
+  const { endpoints } = index.topology;
+  const entrance = apiEntranceOf(index);
+  const component = entrance === undefined ? undefined : index.components.get(entrance.id);
+  if (endpoints.length === 0) return component ?? index.loadBalancers[0] ?? index.controlPlanes[0];
+  // Whoever waives the problem knows that clients use an endpoint.
+  return endpoints.every((each) => isStopped(index, clientsOf(each))) ? component : undefined;
+}
+
+function clientsUnit(index: TopologyIndex, units: UnitTable, entrance: { id: string }): number {
+  const id = clientsOf(entrance);
+  return isStopped(index, id) ? units.named(id) : neverFails;
+}
+
+/** Whether the holder keeps the VIP although its load balancer has failed. */
+export function staysWithFailedHolder(index: TopologyIndex, vip: VipEndpoint): boolean {
+  const priorities = vipMembers(index, vip).map(({ priority }) => priority);
+  return (
+    isStopped(index, partId(vip.id, 'check')) || keepsVipAfterFailure(vrrpSettings(vip), priorities)
+  );
+}
+
+function planEndpoint(
+  index: TopologyIndex,
+  units: UnitTable,
+  positions: Positions,
+  endpoint: Endpoint,
+): EndpointPlan {
+  const isForOutsiders =
+    endpoint.kind !== 'node-proxy' && nodeProxyOf(index.topology.endpoints) !== undefined;
+  const base = {
+    unit: units.inAnyOf(fatalZones(index, endpoint), endpoint.id),
+    clients: clientsUnit(index, units, endpoint),
+    homes: none,
+    ...(isForOutsiders && { isForOutsiders }),
+  };
+  /** A part of a VIP that works unless a rule reports otherwise. */
+  const unitOf = (name: string): number => {
+    const id = partId(endpoint.id, name);
+    return isStopped(index, id) ? units.named(id) : neverFails;
+  };
+  switch (endpoint.kind) {
+    case 'vip': {
+      const members = unique(endpoint.members).flatMap((id) => {
+        const component = index.components.get(id);
+        return component?.kind === 'load-balancer' ? [component] : [];
+      });
+      const order = holdingOrder(index, members);
+      const targets = order.flatMap(
+        (member) => targetOf(positions, member, unitOf(member.id)) ?? [],
+      );
+      const staysAfterFailure = staysWithFailedHolder(index, endpoint);
+      const checksBackends = vrrpSettings(endpoint).check === 'backends';
+      return {
+        ...base,
+        kind: 'vip',
+        walls: wallsOf(index, units, endpoint),
+        targets,
+        staysAfterFailure,
+        checksBackends,
+      };
+    }
+    case 'kube-vip': {
+      const targets = unique(endpoint.members).flatMap((id) => {
+        const master = positions.master.get(id);
+        const kubeVip = positions.kubeVip.get(id) ?? neverFails;
+        return master === undefined ? [] : [{ balancer: -1, master, link: unitOf(id), kubeVip }];
+      });
+      return { ...base, kind: 'kube-vip', targets };
+    }
+    case 'cloud-lb': {
+      units.markMattering(endpoint.id);
+      const linked = linkedTargets(index, positions, endpoint.id).filter(({ component }) =>
+        isInZones(index, endpoint, component),
+      );
+      return {
+        ...base,
+        kind: 'cloud-lb',
+        homes: planHomes(index, units, endpoint, linked),
+        targets: linked.map(({ target }) => target),
+      };
+    }
+    case 'external-lb': {
+      units.markMattering(endpoint.id);
+      const linked = linkedTargets(index, positions, endpoint.id);
+      return {
+        ...base,
+        kind: 'cloud-lb',
+        ...(endpoint.devices.length > 0
+          ? { homes: planDevices(index, units, endpoint), hasDevices: true }
+          : { homes: homesOf(index, units, linked) }),
+        targets: linked.map(({ target }) => target),
+      };
+    }
+    case 'node-proxy': {
+      const balancer = positions.balancer.get(endpoint.id)!;
+      const target = { balancer, master: -1, link: neverFails, kubeVip: neverFails };
+      return { ...base, kind: 'node-proxy', targets: [target] };
+    }
+    case 'dns':
+    case 'direct': {
+      const linked = linkedTargets(index, positions, endpoint.id).map(({ target }) => target);
+      const targets = endpoint.kind === 'direct' ? linked.slice(0, 1) : linked;
+      return { ...base, kind: endpoint.kind, targets };
+    }
+  }
+}
+
+/** The zones that may each contain all devices of the company’s own load balancer. */
+function fatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[] {
+  if (endpoint.kind !== 'external-lb' || !isStopped(index, zonesOf(endpoint))) return [];
+  const known = deviceZones(index, endpoint);
+  return masterZones(index).flatMap((zone) =>
+    known.every((each) => each === zone) ? [zone.id] : [],
+  );
+}
+
+function planDevices(
+  index: TopologyIndex,
+  units: UnitTable,
+  { id, devices }: ExternalLoadBalancer,
+): Numbers {
+  return Int32Array.from(devices, ({ failureDomain: place }, at) => {
+    const name = partId(id, `device-${at + 1}`);
+    return place !== undefined && index.domains.has(place)
+      ? units.inDomain(place, name)
+      : units.named(name);
+  });
+}
+
+/** Without VRRP, the members on the two sides of a firewall do not hear each other. */
+function wallsOf(index: TopologyIndex, units: UnitTable, { id }: VipEndpoint): Wall[] {
+  const wall = (name: string, sideOf: (balancer: LoadBalancer, at: number) => number): Wall[] => {
+    const part = partId(id, name);
+    if (!isStopped(index, part)) return [];
+    return [{ unit: units.named(part), sides: Int32Array.from(index.loadBalancers, sideOf) }];
+  };
+  return [
+    ...wall('vrrp', (_, at) => at),
+    ...declaredFirewalls(index).flatMap(({ domain, inside }) =>
+      wall(domain.id, ({ host }) => Number(inside.has(host))),
+    ),
+  ];
+}
+
+interface LinkedTarget {
+  readonly component: Component;
+  readonly target: TargetPlan;
+}
+
+function linkedTargets(index: TopologyIndex, positions: Positions, id: string): LinkedTarget[] {
+  return backendsOf(index, id).flatMap(({ component, link }) => {
+    const target = targetOf(positions, component, positions.link(link));
+    return target === undefined ? [] : [{ component, target }];
+  });
+}
+
+function targetOf(
+  positions: Positions,
+  component: Component,
+  link: number,
+): TargetPlan | undefined {
+  const balancer = positions.balancer.get(component.id) ?? -1;
+  const master = positions.master.get(component.id) ?? -1;
+  if (balancer < 0 && master < 0) return undefined;
+  return { balancer, master, link, kubeVip: neverFails };
+}
+
+/** A cloud load balancer with given zones sends requests only to targets in them. */
+function isInZones(
+  index: TopologyIndex,
+  { zones }: CloudLoadBalancer,
+  component: Component,
+): boolean {
+  if (zones.length === 0) return true;
+  const named = new Set(zones);
+  const host = index.hosts.get(component.host);
+  return domainChain(index, host?.failureDomain).some(({ id }) => named.has(id));
+}
+
+/** Returns the locations of a cloud load balancer: its zones, or otherwise those of its targets. */
+function planHomes(
+  index: TopologyIndex,
+  units: UnitTable,
+  { zones }: CloudLoadBalancer,
+  targets: readonly LinkedTarget[],
+): Numbers {
+  if (zones.length === 0) return homesOf(index, units, targets);
+  const places = unique(zones.filter((id) => index.domains.has(id)));
+  return Int32Array.from(places, (place) => units.inDomain(place));
+}
+
+/**
+ * The locations of targets. A target outside any zone counts with its region. Without a region, its
+ * location never fails.
+ */
+function homesOf(
+  index: TopologyIndex,
+  units: UnitTable,
+  targets: readonly LinkedTarget[],
+): Numbers {
+  const places = unique(targets.map(({ component }) => homeDomain(index, component.host)));
+  return Int32Array.from(places, (place) =>
+    place === undefined ? neverFails : units.inDomain(place),
+  );
+}
+
+function unique<T>(items: readonly T[]): T[] {
+  return [...new Set(items)];
+}

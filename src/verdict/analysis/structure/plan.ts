@@ -1,0 +1,262 @@
+import {
+  controlPlaneBackendsOf,
+  etcdAccessOf,
+  quorumSize,
+  storesInLinks,
+  votersOf,
+  type EtcdAccess,
+  type TopologyIndex,
+} from '../../../design/graph/topology-index.ts';
+import { partId } from '../../../design/model/ids.ts';
+import { isStopped, stopsOf, type Stop } from '../../conditions/stops.ts';
+import { hasFault } from '../../../design/model/faults.ts';
+import { asLoadBalancer } from '../../../design/model/node-proxy.ts';
+import { oncePerPart } from '../../../design/model/once-per-part.ts';
+import type {
+  ControlPlane,
+  EtcdCluster,
+  Link,
+  LoadBalancer,
+  NodeProxy,
+} from '../../../design/model/topology.ts';
+import { planEntrances, staysWithFailedHolder } from './entrances.ts';
+import {
+  neverFails,
+  type BalancerPlan,
+  type ClusterPlan,
+  type MasterPlan,
+  type Numbers,
+  type Route,
+  type Structure,
+} from './structure.ts';
+import { kubeVipMembers, spaceId, UnitTable } from './units.ts';
+
+/** A topology prepared for evaluation. The lists map indices back to ids. */
+export interface Plan {
+  readonly index: TopologyIndex;
+  readonly structure: Structure;
+  readonly units: UnitTable;
+  readonly clusterIds: readonly string[];
+  readonly masterIds: readonly string[];
+  readonly balancerIds: readonly string[];
+  readonly entranceIds: readonly string[];
+  /** What never works, with its units. */
+  readonly stops: readonly { readonly stop: Stop; readonly units: Numbers }[];
+}
+
+/** Returns the plan of a topology. It is built only once. */
+export const planOf = oncePerPart(buildPlan);
+
+function buildPlan(index: TopologyIndex): Plan {
+  const units = new UnitTable(index);
+  const clusterList = [...index.clusters.values()];
+  const masterList = index.controlPlanes;
+  const balancerList = index.loadBalancers;
+
+  const voterUnits = new Map<string, number>();
+  const votersIn = new Map<EtcdCluster, Numbers>();
+  for (const cluster of clusterList) {
+    const numbers = new Set(
+      votersOf(index, cluster).map(({ id, host }) => {
+        const unit = voterUnits.get(id) ?? units.onHost(host, [id]);
+        voterUnits.set(id, unit);
+        units.markMattering(id);
+        return unit;
+      }),
+    );
+    votersIn.set(cluster, Int32Array.from(numbers));
+  }
+
+  const linkUnits = new Map<string, number>();
+  const linkUnit = ({ id }: Link): number => {
+    const unit = linkUnits.get(id) ?? units.named(id);
+    linkUnits.set(id, unit);
+    return unit;
+  };
+
+  const runKubeVip = new Set(kubeVipMembers(index));
+  const kubeVips = new Map<string, number>();
+  const inUse = new Set<EtcdCluster>();
+  const masters = masterList.map((component): MasterPlan => {
+    units.markMattering(component.id);
+    const apiserver = units.onHost(component.host, [
+      component.id,
+      partId(component.id, 'kube-apiserver'),
+    ]);
+    const { id, host } = component;
+    const process = (name: string): number => units.onHost(host, [id, partId(id, name)]);
+    const controllerManager = process('kube-controller-manager');
+    const scheduler = process('kube-scheduler');
+    if (runKubeVip.has(id)) kubeVips.set(id, process('kube-vip'));
+    const access = etcdAccessOf(index, component);
+    const controllers = { controllerManager, scheduler };
+    if (access === undefined) return { apiserver, cluster: -1, routes: [], ...controllers };
+    const { cluster } = access;
+    inUse.add(cluster);
+    const voters = votersIn.get(cluster) ?? new Int32Array(0);
+    return {
+      apiserver,
+      cluster: clusterList.indexOf(cluster),
+      routes: planRoutes(index, units, component, access, voters, voterUnits, linkUnit),
+      ...controllers,
+    };
+  });
+
+  const master = new Map(masterList.map(({ id }, at) => [id, at]));
+  const proxies = index.topology.endpoints.filter((each) => each.kind === 'node-proxy');
+  const balancers = [
+    ...balancerList.map((component) => planBalancer(index, units, component, master, linkUnit)),
+    ...proxies.map((proxy) => planNodeProxy(index, proxy, master, linkUnit)),
+  ];
+  const balancer = new Map([...balancerList, ...proxies].map(({ id }, at) => [id, at]));
+  const entrances = planEntrances(index, units, {
+    master,
+    balancer,
+    link: linkUnit,
+    kubeVip: kubeVips,
+  });
+
+  const clusters = clusterList.map((cluster): ClusterPlan => {
+    const voters = votersIn.get(cluster) ?? new Int32Array(0);
+    return {
+      voters,
+      quorum: quorumSize(voters.length),
+      inUse: inUse.has(cluster),
+      space: units.named(spaceId(cluster.id)),
+    };
+  });
+  const stops = stopsOf(index).flatMap((stop) => {
+    const found = new Set(stop.ids.flatMap((id) => [...units.unitsFailingWith(id)]));
+    return found.size === 0 ? [] : [{ stop, units: Int32Array.from(found) }];
+  });
+  return {
+    index,
+    stops,
+    structure: {
+      unitCount: units.count,
+      broken: Int32Array.from(stops.flatMap((each) => [...each.units])),
+      clusters,
+      masters,
+      balancers,
+      entrances: entrances.plans,
+    },
+    units,
+    clusterIds: clusterList.map(({ id }) => id),
+    masterIds: masterList.map(({ id }) => id),
+    balancerIds: balancerList.map(({ id }) => id),
+    entranceIds: entrances.ids,
+  };
+}
+
+/**
+ * Returns the voters that a kube-apiserver can use, with the link to each. A stacked API server
+ * uses only the member on its own host. Learners are left out, because they answer no linearizable
+ * requests.
+ */
+function planRoutes(
+  index: TopologyIndex,
+  units: UnitTable,
+  component: ControlPlane,
+  access: EtcdAccess,
+  voters: Numbers,
+  voterUnits: ReadonlyMap<string, number>,
+  linkUnit: (link: Link) => number,
+): Route[] {
+  const isVoter = new Set(voters);
+  const toMember = (id: string, link: number): Route[] => {
+    const unit = voterUnits.get(id);
+    return unit !== undefined && isVoter.has(unit) ? [{ link, voters: Int32Array.of(unit) }] : [];
+  };
+  if (access.placement === 'stacked') {
+    return access.members.flatMap(({ id }) => toMember(id, neverFails));
+  }
+  return storesInLinks(index, component.id).flatMap((link): Route[] => {
+    const target = index.clusters.get(link.to) ?? index.clusterOfMember.get(link.to);
+    if (target !== access.cluster) return [];
+    const blocked = (member: string): string | undefined => {
+      const connection = partId(component.id, member);
+      return isStopped(index, connection) ? connection : undefined;
+    };
+    const routeTo = (member: string): Route[] => {
+      const connection = blocked(member);
+      return toMember(member, connection ? units.named(link.id, connection) : linkUnit(link));
+    };
+    if (link.to !== target.id) return routeTo(link.to);
+    if (access.members.some(({ id }) => blocked(id))) {
+      return access.members.flatMap(({ id }) => routeTo(id));
+    }
+    return voters.length === 0 ? [] : [{ link: linkUnit(link), voters }];
+  });
+}
+
+function planBalancer(
+  index: TopologyIndex,
+  units: UnitTable,
+  balancer: LoadBalancer,
+  master: ReadonlyMap<string, number>,
+  linkUnit: (link: Link) => number,
+): BalancerPlan {
+  const { id, host, software } = balancer;
+  units.markMattering(id);
+  const proxy = units.onHost(host, [id, partId(id, 'proxy')]);
+  // If a load balancer fails, its proxy does. Whether keepalived goes on running matters only if it
+  // would then keep the VIP. Otherwise keepalived is treated as failed too, so that the VIP moves
+  // as from a failed host.
+  const stays = (index.vipsOf.get(id) ?? []).some((vip) => staysWithFailedHolder(index, vip));
+  const keepalived = units.onHost(host, [...(stays ? [] : [id]), partId(id, 'keepalived')]);
+  return {
+    proxy,
+    keepalived,
+    checks: checksOf(balancer),
+    reportsBackends: software === 'haproxy',
+    ...planBackends(index, id, master, linkUnit),
+  };
+}
+
+/**
+ * The proxies on all nodes as one load balancer. If one of them fails, only its own node loses the
+ * API.
+ */
+function planNodeProxy(
+  index: TopologyIndex,
+  proxy: NodeProxy,
+  master: ReadonlyMap<string, number>,
+  linkUnit: (link: Link) => number,
+): BalancerPlan {
+  return {
+    isOnEachNode: true,
+    proxy: neverFails,
+    keepalived: neverFails,
+    checks: checksOf(asLoadBalancer(proxy)),
+    reportsBackends: false,
+    ...planBackends(index, proxy.id, master, linkUnit),
+  };
+}
+
+function planBackends(
+  index: TopologyIndex,
+  id: string,
+  master: ReadonlyMap<string, number>,
+  linkUnit: (link: Link) => number,
+): Pick<BalancerPlan, 'masters' | 'links' | 'actives'> {
+  const backends = controlPlaneBackendsOf(index, id).flatMap(({ component, link }) => {
+    const position = master.get(component.id);
+    return position === undefined
+      ? []
+      : [{ position, link: linkUnit(link), active: link.mode === 'active' }];
+  });
+  const actives = backends.filter(({ active }) => active);
+  const ordered = [...actives, ...backends.filter(({ active }) => !active)];
+  return {
+    masters: Int32Array.from(ordered, ({ position }) => position),
+    links: Int32Array.from(ordered, ({ link }) => link),
+    // If all links are standby, the load balancer itself is the standby one and uses all masters.
+    actives: actives.length === 0 ? ordered.length : actives.length,
+  };
+}
+
+/** Open-source NGINX has only passive checks: an open port is enough, whatever is configured. */
+function checksOf(balancer: LoadBalancer): BalancerPlan['checks'] {
+  if (hasFault(balancer, 'masters-unchecked')) return 'nothing';
+  return balancer.software === 'haproxy' && balancer.healthCheck === 'readyz' ? 'readyz' : 'port';
+}

@@ -1,0 +1,67 @@
+import {
+  domainChain,
+  domainOfKind,
+  hostOf,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
+import { partId } from '../../design/model/ids.ts';
+import type { ExternalLoadBalancer, FailureDomain } from '../../design/model/topology.ts';
+import { nameList, type Condition } from './condition.ts';
+
+/** Without this part, all devices fail together with the zone in which they may be. */
+export function zonesOf({ id }: { readonly id: string }): string {
+  return partId(id, 'zones');
+}
+
+export const externalBalancers = ({ topology }: TopologyIndex): readonly ExternalLoadBalancer[] =>
+  topology.endpoints.filter((each) => each.kind === 'external-lb');
+
+/** The zones of the devices whose location is known. Undefined for a location outside any zone. */
+export function deviceZones(
+  index: TopologyIndex,
+  { devices }: ExternalLoadBalancer,
+): readonly (FailureDomain | undefined)[] {
+  return devices.flatMap(({ failureDomain: place }) =>
+    place === undefined || !index.domains.has(place)
+      ? []
+      : [domainChain(index, place).find(({ kind }) => kind === 'zone')],
+  );
+}
+
+/** The zones of all masters, those with the most masters first. */
+export function masterZones(index: TopologyIndex): readonly FailureDomain[] {
+  const counts = new Map<FailureDomain, number>();
+  for (const master of index.controlPlanes) {
+    const host = hostOf(index, master);
+    const zone = host && domainOfKind(index, host, 'zone');
+    if (zone !== undefined) counts.set(zone, (counts.get(zone) ?? 0) + 1);
+  }
+  return [...counts].toSorted(([, a], [, b]) => b - a).map(([zone]) => zone);
+}
+
+/** Whether the devices of a load balancer fail with fewer zones than the masters. */
+export const devicesTogether: Condition<ExternalLoadBalancer, 'single' | 'oneZone' | 'unknown'> = (
+  endpoint,
+  { index },
+) => {
+  const masters = masterZones(index);
+  const places = deviceZones(index, endpoint);
+  const isPlaced = places.length > 0 && places.length === endpoint.devices.length;
+  const stops = isPlaced || masters.length < 2 ? [] : [zonesOf(endpoint)];
+  if (endpoint.devices.length === 1 && index.controlPlanes.length > 1) {
+    return { says: 'single', stops };
+  }
+  if (masters.length < 2) return false;
+  const [zone, ...others] = new Set(places);
+  if (others.length > 0) return false;
+  if (!isPlaced) {
+    const assumes = { fact: 'device-zones', element: endpoint.id } as const;
+    return { says: 'unknown', assumes, stops };
+  }
+  if (zone === undefined) return false;
+  return {
+    says: 'oneZone',
+    data: { zone: zone.name, zones: nameList(masters) },
+    on: [endpoint, zone],
+  };
+};

@@ -1,0 +1,72 @@
+import { hostnameSlug } from '../../format/slug.ts';
+import { memberHosts } from '../../design/graph/etcd-hosts.ts';
+import { flowPorts } from '../../design/graph/flows.ts';
+import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { isOwnHost, optionOf, parseUrl, urlsOf } from '../../design/model/etcd-options.ts';
+import { canonicalIp, ipFamily } from '../../design/model/ip.ts';
+import type { EtcdCluster } from '../../design/model/topology.ts';
+import type { Condition, Problem } from './condition.ts';
+import { peerOption } from './etcd.ts';
+
+export const listOption = 'initial-cluster';
+
+/**
+ * A member reads the list only on its first start. etcd/plain-http reports URLs without TLS, and
+ * etcd/advertise-loopback reports loopback URLs.
+ */
+export const wrongInitialCluster: Condition<EtcdCluster, Text> = (cluster, { index }) =>
+  [...listProblems(index, cluster), ...sameForAll(index, cluster)].map((problem) => ({
+    ...problem,
+    refused: (cluster.runningVersion ?? '').trim() === '',
+  }));
+
+type Text = 'missing' | 'unknown' | 'address' | 'same';
+type Found = Problem<Text>;
+
+function listProblems(index: TopologyIndex, cluster: EtcdCluster): Found[] {
+  const option = optionOf(cluster, listOption);
+  if (option === undefined) return [];
+  const given = new Map(
+    option.split(',').flatMap((entry): [string, string][] => {
+      const at = entry.indexOf('=');
+      return at < 0 ? [] : [[entry.slice(0, at).trim(), entry.slice(at + 1).trim()]];
+    }),
+  );
+  // kubeadm names members after their nodes.
+  const drawn = memberHosts(index, cluster).map(({ host, member, learner }) => ({
+    name:
+      cluster.placement === 'stacked'
+        ? hostnameSlug(host.name, 'host')
+        : hostnameSlug(member.name, 'etcd'),
+    learner,
+    address: canonicalIp(nodeAddress(host) ?? ''),
+  }));
+  const names = new Set(drawn.map(({ name }) => name));
+  const missing = drawn.flatMap(({ name, learner }) => (given.has(name) || learner ? [] : [name]));
+  const unknown = [...given.keys()].filter((name) => !names.has(name));
+  const wrong = optionOf(cluster, peerOption) === undefined ? drawn.flatMap(addressIn(given)) : [];
+  const found: Found[] = [];
+  if (missing.length > 0) found.push({ says: 'missing', data: { members: missing } });
+  if (unknown.length > 0) found.push({ says: 'unknown', data: { members: unknown } });
+  return [...found, ...wrong.slice(0, 1).map((data): Found => ({ says: 'address', data }))];
+}
+
+/**
+ * Returns entries with another peer URL than the member's own. URLs with a name are accepted,
+ * because the name may resolve to the right address.
+ */
+function addressIn(given: ReadonlyMap<string, string>) {
+  return ({ name, address }: { name: string; address: string | undefined }) => {
+    const url = parseUrl(given.get(name) ?? '');
+    if (url === undefined || address === undefined || ipFamily(url.host) === undefined) return [];
+    if (url.host === address && url.port === flowPorts.etcdPeers) return [];
+    const host = ipFamily(address) === 'IPv6' ? `[${address}]` : address;
+    return [{ given: url.text, member: name, own: `https://${host}:${flowPorts.etcdPeers}` }];
+  };
+}
+
+function sameForAll(index: TopologyIndex, cluster: EtcdCluster): Found[] {
+  const [url] = urlsOf(cluster, peerOption);
+  if (url === undefined || isOwnHost(url) || memberHosts(index, cluster).length < 2) return [];
+  return [{ says: 'same', data: { given: url.text } }];
+}

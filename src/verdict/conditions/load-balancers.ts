@@ -1,0 +1,116 @@
+import { identifierSlug } from '../../format/slug.ts';
+import {
+  backendsOf,
+  controlPlaneBackendsOf,
+  hostOf,
+  vipMembers,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
+import { canonicalIp } from '../../design/model/ip.ts';
+import { loadBalancerSettings } from '../../design/model/load-balancer-settings.ts';
+import { groupBy } from '../../design/model/group-by.ts';
+import type { Component, Endpoint, LoadBalancer } from '../../design/model/topology.ts';
+import { ifUnknown } from '../../design/model/unknown.ts';
+import { nameList, type Condition } from './condition.ts';
+import { partId } from '../../design/model/ids.ts';
+import { listenerBeside } from '../../design/graph/listeners.ts';
+
+const proxyOf = ({ id }: LoadBalancer): string => partId(id, 'proxy');
+
+export const terminatesTls: Condition<LoadBalancer> = (balancer) =>
+  loadBalancerSettings(balancer).mode === 'http' && { stops: [proxyOf(balancer)] };
+
+/** Open files that a load balancer needs. */
+export const openFiles = { perConnection: 2, others: 64 } as const;
+
+export const lacksFiles: Condition<LoadBalancer, LoadBalancer['software']> = (balancer) => {
+  const { software } = balancer;
+  const { maxConnections: connections, fileLimit: files } = loadBalancerSettings(balancer);
+  const needed = openFiles.perConnection * connections + openFiles.others;
+  if (files >= needed) return false;
+  const problem = { says: software, data: { files, needed, connections } };
+  return software === 'nginx'
+    ? { ...problem, severity: 'warning' }
+    : { ...problem, stops: [proxyOf(balancer)] };
+};
+
+export const portTaken: Condition<LoadBalancer> = (balancer, { index }) => {
+  const { port } = balancer;
+  const host = hostOf(index, balancer);
+  const listener = listenerBeside(index, balancer, port);
+  if (host === undefined || listener === undefined) return false;
+  const data = { port, host: host.name, listener };
+  return { data, on: [balancer, host], stops: [proxyOf(balancer)] };
+};
+
+/** The holder starts, because it has the address. */
+export const bindsToForeignAddress: Condition<LoadBalancer> = (balancer, { index }) => {
+  const { bindTo, nonlocalBind } = loadBalancerSettings(balancer);
+  const vips = (index.vipsOf.get(balancer.id) ?? []).filter(
+    ({ address }) => canonicalIp(address) !== undefined,
+  );
+  if (bindTo !== 'vip' || nonlocalBind || vips.length === 0) return false;
+  const isStandby = vips.some(({ members }) =>
+    members.some((id) => {
+      const other = index.components.get(id);
+      return other?.kind === 'load-balancer' && other.priority > balancer.priority;
+    }),
+  );
+  const assumes = ifUnknown(index.topology, 'nonlocal-bind', balancer.id);
+  return { stops: isStandby ? [proxyOf(balancer)] : [], assumes };
+};
+
+/** Returns the load balancers that clients connect to. The port of the first one counts. */
+export function loadBalancersOf(index: TopologyIndex, endpoint: Endpoint): readonly LoadBalancer[] {
+  if (endpoint.kind === 'vip') return vipMembers(index, endpoint);
+  if (endpoint.kind !== 'dns') return [];
+  return backendsOf(index, endpoint.id).flatMap(({ component }) =>
+    component.kind === 'load-balancer' ? [component] : [],
+  );
+}
+
+/** Clients use only one port: that of the first load balancer behind the endpoint. */
+export const otherPort: Condition<Endpoint> = (endpoint, { index }) => {
+  const [first, ...others] = loadBalancersOf(index, endpoint);
+  const wrong = others.filter(({ port }) => port !== first?.port);
+  if (first === undefined || wrong.length === 0) return false;
+  const links = index.linksFrom.get(endpoint.id) ?? [];
+  return {
+    data: { port: first.port, members: nameList(wrong) },
+    on: [endpoint, ...wrong],
+    stops:
+      endpoint.kind === 'vip'
+        ? wrong.map(({ id }) => partId(endpoint.id, id))
+        : links.filter(({ to }) => wrong.some(({ id }) => id === to)).map(({ id }) => id),
+  };
+};
+
+/** The name of a server whose master has no usable one. */
+export const nameOfServer = 'master';
+
+/** Reports every master with the name except the first, once for all load balancers. */
+export const sameServerName: Condition<TopologyIndex> = (index) => {
+  const found = new Map<Component, { balancers: LoadBalancer[]; first: Component }>();
+  for (const balancer of index.loadBalancers) {
+    const backends = controlPlaneBackendsOf(index, balancer.id).map(({ component }) => component);
+    const byServer = groupBy([...new Set(backends)], ({ name }) =>
+      identifierSlug(name, nameOfServer).toLowerCase(),
+    );
+    for (const [first, ...others] of byServer.values()) {
+      for (const master of others) {
+        const known = found.get(master) ?? { balancers: [], first };
+        known.balancers.push(balancer);
+        found.set(master, known);
+      }
+    }
+  }
+  return Array.from(found, ([master, { balancers, first }]) => {
+    const [loadBalancer] = balancers;
+    const names = { name: master.name, first: first.name, loadBalancer: loadBalancer!.name };
+    return {
+      data: { ...names, server: identifierSlug(master.name, nameOfServer) },
+      on: [master, first, loadBalancer!] as const,
+      stops: balancers.filter(({ software }) => software === 'haproxy').map(proxyOf),
+    };
+  });
+};

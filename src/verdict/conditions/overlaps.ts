@@ -1,0 +1,44 @@
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { cidrContains, cidrsOverlap } from '../../design/model/ip.ts';
+import {
+  clusterSettings,
+  nameList,
+  networkSettings,
+  type Condition,
+  type Problem,
+} from './condition.ts';
+
+type Overlap = Problem<'subnet' | 'hosts'>;
+
+/** Nodes send packets for these hosts into the pod network. */
+export const hostsInPodNetwork: Condition<TopologyIndex, 'subnet' | 'hosts'> = (index) =>
+  nodeOverlaps(index, index.topology.cluster.podSubnets).map((overlap) => ({
+    ...overlap,
+    stops: index.topology.hosts.flatMap(({ id, addresses }) =>
+      addresses.some((each) => cidrContains(String(overlap.data?.['cidr']), each)) ? [id] : [],
+    ),
+  }));
+
+/**
+ * Returns overlaps of pod or service networks with host subnets and host addresses. Addresses in an
+ * overlapping subnet are omitted, because they would only repeat the problem.
+ */
+export function nodeOverlaps(index: TopologyIndex, cidrs: readonly string[]): Overlap[] {
+  const subnets = index.topology.network.hostSubnets.map(({ cidr }) => cidr);
+  return [...new Set(cidrs)].flatMap((cidr): Overlap[] => {
+    const touched = subnets.filter((subnet) => cidrsOverlap(cidr, subnet));
+    const hosts = index.topology.hosts.filter(({ addresses }) =>
+      addresses.some(
+        (address) =>
+          cidrContains(cidr, address) && !touched.some((subnet) => cidrContains(subnet, address)),
+      ),
+    );
+    const clashes = touched.map((subnet) => ({
+      data: { cidr, subnet },
+      on: [clusterSettings, networkSettings] as const,
+    }));
+    if (hosts.length === 0) return clashes;
+    const data = { cidr, hosts: nameList(hosts) };
+    return [...clashes, { says: 'hosts', data, on: [clusterSettings, ...hosts] }];
+  });
+}

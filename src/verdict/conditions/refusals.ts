@@ -1,0 +1,49 @@
+import { statedIndex } from '../../design/graph/stated.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { MessageData } from '../../design/model/message.ts';
+import { isWaived } from '../../design/model/waivers.ts';
+import { familyMismatch } from './families.ts';
+import { wrongInitialCluster } from './initial-cluster.ts';
+import * as kubeadm from './kubeadm.ts';
+import { problemsOf } from './problems.ts';
+
+/** A problem because of which the cluster cannot be installed. */
+export interface Refusal {
+  /** The rule that reports it. */
+  readonly rule: RefusalRule;
+  readonly about: string;
+  readonly data: MessageData;
+}
+
+const design = (index: TopologyIndex): TopologyIndex[] => [index];
+const hosts = ({ topology }: TopologyIndex) => topology.hosts;
+const clusters = ({ topology }: TopologyIndex) => topology.etcdClusters;
+
+/** What kubeadm or etcd can refuse, by the rule that reports it. */
+const conditions = {
+  'control-plane/api-version': problemsOf(design, kubeadm.oldConfigApi),
+  'control-plane/feature-gate': problemsOf(design, kubeadm.unknownGate),
+  'etcd/kubeadm-min-version': problemsOf(clusters, kubeadm.oldExternalEtcd),
+  'etcd/initial-cluster': problemsOf(clusters, wrongInitialCluster),
+  'naming/hostname-invalid': problemsOf(hosts, kubeadm.invalidHostName),
+  'naming/hostname-duplicate': problemsOf(design, kubeadm.sameHostName),
+  'network/family-mismatch': problemsOf(design, familyMismatch),
+  'network/ip-invalid': problemsOf(design, kubeadm.invalidNetworks),
+  'network/pod-mask-diff': problemsOf(design, kubeadm.largePodNetwork),
+  'network/service-large': problemsOf(design, kubeadm.largeServiceNetwork),
+  'network/service-small': problemsOf(design, kubeadm.smallServiceNetwork),
+  'sizing/master-min': problemsOf(design, kubeadm.smallMaster),
+} as const;
+
+export type RefusalRule = keyof typeof conditions;
+
+/** Returns the problems because of which a new cluster cannot be installed. */
+export function refusalsOf(index: TopologyIndex): readonly Refusal[] {
+  const { waivers } = index.topology.checks;
+  const stated = statedIndex(index);
+  return (Object.keys(conditions) as RefusalRule[]).flatMap((rule) =>
+    conditions[rule](stated).flatMap(({ about, refused, data = {} }) =>
+      refused === true && !isWaived(waivers, rule, about) ? [{ rule, about, data }] : [],
+    ),
+  );
+}

@@ -1,0 +1,77 @@
+import { etcdAccessOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { etcdOptions } from '../../design/model/etcd-settings.ts';
+import { partId } from '../../design/model/ids.ts';
+import { canonicalIp } from '../../design/model/ip.ts';
+import type { Host, ProgramOption } from '../../design/model/topology.ts';
+import { clusterSettings, nameList, type Problem } from './condition.ts';
+
+/** The flags of each program that hold an address of its own host. kubeadm gives them to all masters. */
+const flags = {
+  'kube-apiserver': ['advertise-address'],
+  'kube-controller-manager': ['bind-address', 'address'],
+  'kube-scheduler': ['bind-address', 'address'],
+  etcd: [
+    'listen-client-urls',
+    'listen-peer-urls',
+    'listen-metrics-urls',
+    'advertise-client-urls',
+    'initial-advertise-peer-urls',
+  ],
+} as const;
+
+/**
+ * Finds flags with the address of one master, for example from the first one, which all masters get.
+ * The API server’s bind-address has more effects and its own check.
+ */
+export function sharedAddresses(
+  index: TopologyIndex,
+  masters: readonly Host[],
+): Problem<'shared' | 'advertised'>[] {
+  const { apiServerOptions, controllerManagerOptions, schedulerOptions } = index.topology.cluster;
+  const access = index.controlPlanes.flatMap((master) => etcdAccessOf(index, master) ?? [])[0];
+  const stacked = access?.cluster.placement === 'stacked' ? etcdOptions(access.cluster) : [];
+  const options: readonly (readonly [keyof typeof flags, readonly ProgramOption[]])[] = [
+    ['kube-apiserver', apiServerOptions],
+    ['kube-controller-manager', controllerManagerOptions],
+    ['kube-scheduler', schedulerOptions],
+    ['etcd', stacked],
+  ];
+  return options.flatMap(([program, given]) =>
+    given.flatMap(({ name, value }): Problem<'shared' | 'advertised'>[] => {
+      if (!(flags[program] as readonly string[]).includes(name)) return [];
+      const address = addressesIn(value).find((each) => masters.some((host) => has(host, each)));
+      const others = masters.filter((host) => address !== undefined && !has(host, address));
+      if (address === undefined || others.length === 0) return [];
+      const data = { program, option: name, address, hosts: nameList(others) };
+      const on = [clusterSettings, ...others] as const;
+      if (program === 'kube-apiserver') {
+        return [{ says: 'advertised', severity: 'error', data, on }];
+      }
+      const stops = partsOn(index, others, program);
+      return [{ says: 'shared', severity: 'error', data, on, stops }];
+    }),
+  );
+}
+
+function has({ addresses }: Host, address: string): boolean {
+  return addresses.some((text) => canonicalIp(text) === address);
+}
+
+/** The addresses in a value such as `https://127.0.0.1:2379,https://[fd00::1]:2379`. */
+function addressesIn(value: string): string[] {
+  return value.split(',').flatMap((part) => {
+    const place = part.trim().replace(/^https?:\/\/|\/$/g, '');
+    const [, bracketed] = /^\[([^\]]+)\]/.exec(place) ?? [];
+    // An IPv6 address without brackets has no port after it.
+    const plain = place.split(':').length === 2 ? place.replace(/:\d+$/, '') : place;
+    return canonicalIp(bracketed ?? plain) ?? [];
+  });
+}
+
+function partsOn(index: TopologyIndex, hosts: readonly Host[], program: string): string[] {
+  const isThere = (component: { readonly host: string }): boolean =>
+    hosts.some(({ id }) => id === component.host);
+  return program === 'etcd'
+    ? index.etcdMembers.filter(isThere).map(({ id }) => id)
+    : index.controlPlanes.filter(isThere).map(({ id }) => partId(id, program));
+}

@@ -1,0 +1,45 @@
+import { computeVerdict } from '../analysis/compute-verdict.ts';
+import type { Verdict } from '../analysis/verdict.ts';
+import { withoutStops } from '../conditions/stops.ts';
+import { statedIndex } from '../../design/graph/stated.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { demandOf } from '../../design/model/demand.ts';
+import type { Facts, Rule, RuleContext } from './rule.ts';
+
+export interface DiagnosticOptions {
+  /** The verdict of the same topology, if the caller already has it. */
+  readonly verdict?: Verdict;
+  /** Today’s date, `YYYY-MM-DD`, for rules about the end of support. */
+  readonly today?: string | undefined;
+}
+
+/**
+ * Returns the input of the rules. The verdict is computed only once, when a rule first needs it.
+ */
+export function ruleContext(index: TopologyIndex, options: DiagnosticOptions = {}): RuleContext {
+  // What a rule reports itself must not cause problems of other rules as well.
+  const whole = withoutStops(index);
+  let verdict = whole === index ? options.verdict : undefined;
+  const { survive, kind } = demandOf(index.topology.checks);
+  return {
+    index: statedIndex(index),
+    design: index,
+    verdict: () => (verdict ??= computeVerdict(whole)),
+    today: options.today,
+    mustSurvive: {
+      host: survive.hosts > 0 || survive.zones > 0,
+      zone: survive.zones > 0 && kind !== 'rack',
+    },
+  };
+}
+
+/** Adds the facts that a rule needs about an element. Undefined if one of them is unknown. */
+export function factsFor({ needs }: Rule, context: RuleContext, element: never): Facts | undefined {
+  if (needs === undefined) return context as Facts;
+  const facts: Record<string, unknown> = { ...context };
+  for (const [name, fact] of Object.entries(needs)) {
+    facts[name] = fact(context.index, element);
+    if (facts[name] === undefined) return undefined;
+  }
+  return facts as Facts;
+}

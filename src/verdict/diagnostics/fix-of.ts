@@ -1,0 +1,46 @@
+import type { Command } from '../../design/commands/command.ts';
+import { localized } from '../../design/model/message.ts';
+import type { Fix } from './diagnostic.ts';
+import type { Facts, Finding, Rule, RuleFix } from './rule.ts';
+import { Draft } from './support/draft.ts';
+import { clusterSettings, networkSettings } from '../conditions/condition.ts';
+import { patchOf } from './support/target.ts';
+
+/** Returns the edit that fixes a problem with an element, or undefined. */
+export function fixOf(
+  { fix }: Rule,
+  context: Facts,
+  checked: never,
+  finding: Finding,
+): Fix | undefined {
+  const { index, design } = context;
+  const facts = { ...context, index: design } as Facts;
+  const element = checked === index ? (design as never) : checked;
+  const described = typeof fix === 'function' ? fix(element, facts, finding) : fix;
+  if (!described) return undefined;
+  const commands = commandsOf(described, facts, element, finding);
+  if (commands === undefined) return undefined;
+  const { data = {} } = described;
+  return 'safe' in described
+    ? { kind: 'safe', label: { text: localized(described.safe), data }, commands }
+    : { kind: 'suggestion', label: { text: localized(described.suggestion), data }, commands };
+}
+
+function commandsOf(
+  { patch, cluster, network, commands = [], edit }: RuleFix<never>,
+  { index }: Facts,
+  element: never,
+  finding: Finding,
+): readonly Command[] | undefined {
+  if (edit !== undefined) {
+    const draft = new Draft(index);
+    edit(draft, element, finding);
+    return draft.commands;
+  }
+  return [
+    ...(patch === undefined ? [] : [patchOf(finding.targets[0], patch)]),
+    ...(cluster === undefined ? [] : [patchOf(clusterSettings, cluster)]),
+    ...(network === undefined ? [] : [patchOf(networkSettings, network)]),
+    ...commands,
+  ];
+}

@@ -1,0 +1,78 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { arbitraryBrokenTopology } from '../../testing/arbitrary-broken-topology.ts';
+import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { languages } from '../../design/model/message.ts';
+import { parseTopology } from '../../design/model/parse-topology.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { applyFix, fixAllSafe, fixFor } from './fix.ts';
+import { renderDiagnostic } from './render.ts';
+import { runDiagnostics } from './run.ts';
+
+const opens = (topology: Topology): boolean =>
+  parseTopology(JSON.parse(JSON.stringify(topology))).ok;
+
+describe('the rules', () => {
+  it('accept any design, and name only existing elements', () => {
+    const any = fc.oneof(arbitraryTopology(), arbitraryBrokenTopology());
+    fc.assert(
+      fc.property(any, (topology) => {
+        const index = indexTopology(topology);
+        for (const diagnostic of runDiagnostics(index)) {
+          for (const { kind, id } of diagnostic.targets) {
+            expect(kind === 'cluster' || kind === 'network' || index.elements.has(id)).toBe(true);
+          }
+          for (const language of languages) {
+            const { title, message } = renderDiagnostic(diagnostic, language);
+            expect(title).not.toBe('');
+            expect(message).not.toBe(diagnostic.messageId);
+          }
+        }
+      }),
+    );
+  });
+
+  it('find the same each time', () => {
+    fc.assert(
+      fc.property(arbitraryTopology(), (topology) => {
+        const found = runDiagnostics(indexTopology(topology));
+        expect(runDiagnostics(indexTopology(topology))).toEqual(found);
+      }),
+    );
+  });
+});
+
+describe('the fixes', () => {
+  it('can be applied to their design, and the result can be opened', () => {
+    fc.assert(
+      fc.property(arbitraryTopology(), (topology) => {
+        const index = indexTopology(topology);
+        for (const diagnostic of runDiagnostics(index)) {
+          const fix = fixFor(index, diagnostic);
+          expect(fix !== undefined).toBe(diagnostic.fixable);
+          if (fix === undefined) continue;
+          const fixed = applyFix(topology, fix);
+          const outcome =
+            fixed === undefined ? 'refused' : opens(fixed) ? 'opens' : 'does not open';
+          expect(`${diagnostic.rule}: ${outcome}`).toBe(`${diagnostic.rule}: opens`);
+        }
+      }),
+    );
+  });
+
+  it('come to an end, and add no error, when all safe ones are applied', () => {
+    // A design has failures to survive only once its API is up.
+    const errors = (topology: Topology): number =>
+      runDiagnostics(indexTopology(topology)).filter(
+        ({ rule, severity }) => severity === 'error' && !rule.endsWith('-not-survived'),
+      ).length;
+    fc.assert(
+      fc.property(arbitraryTopology(), (topology) => {
+        const { topology: fixed } = fixAllSafe(topology);
+        expect(errors(fixed)).toBeLessThanOrEqual(errors(topology));
+        expect(opens(fixed)).toBe(true);
+      }),
+    );
+  });
+});

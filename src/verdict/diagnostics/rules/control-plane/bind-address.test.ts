@@ -1,0 +1,120 @@
+import { expect } from 'vitest';
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import type { Topology } from '../../../../design/model/topology.ts';
+import { rule } from './bind-address.ts';
+
+const bound = (value: string) =>
+  topology().cluster({ apiServerOptions: [{ name: 'bind-address', value }] });
+
+type Options = 'apiServerOptions' | 'controllerManagerOptions' | 'schedulerOptions';
+const shared = (list: Options, name: string, value: string) =>
+  topology().cluster({ [list]: [{ name, value }] });
+const stackedEtcd = (value: string) =>
+  topology()
+    .stacked(3)
+    .with(({ etcdClusters }) => {
+      etcdClusters[0]!.options = [{ name: 'listen-client-urls', value }];
+    });
+
+ruleTester(rule, {
+  valid: [
+    {
+      name: 'the scheduler on loopback, as kubeadm sets it',
+      topology: shared('schedulerOptions', 'bind-address', '127.0.0.1').stacked(3),
+    },
+    {
+      name: 'the only master with its own address',
+      topology: shared('controllerManagerOptions', 'bind-address', '10.0.0.11').stacked(1),
+    },
+    {
+      name: 'another flag with the address of a master',
+      topology: shared('apiServerOptions', 'etcd-servers', 'https://10.0.0.11:2379').stacked(3),
+    },
+    { name: 'etcd on loopback', topology: stackedEtcd('https://127.0.0.1:2379') },
+    { name: 'not set', topology: topology().stacked(3).kubeVip('10.0.0.100') },
+    { name: 'all IPv4 addresses', topology: bound('0.0.0.0').stacked(3).kubeVip('10.0.0.100') },
+    { name: 'all addresses', topology: bound('::').stacked(3).kubeVip('10.0.0.100') },
+    { name: 'an empty value', topology: bound('eth0').stacked(3).kubeVip('10.0.0.100') },
+    { name: 'no master', topology: bound('127.0.0.1').workers(1) },
+    {
+      name: 'one master on its own address, with a check of the load balancer',
+      topology: bound('10.0.0.11').stacked(1).loadBalancersOnMasters().vip('10.0.0.100'),
+    },
+    {
+      name: 'one master that is checked by a load balancer on another host',
+      topology: bound('10.0.0.11')
+        .stacked(1)
+        .loadBalancers(2)
+        .vip('10.0.0.100', { check: 'api-server' }),
+    },
+  ],
+  invalid: [
+    ...(['controllerManagerOptions', 'schedulerOptions'] as const).map((list) => ({
+      name: `the first master’s address in ${list}`,
+      topology: shared(list, 'bind-address', '10.0.0.11').stacked(3),
+      findings: [
+        {
+          messageId: 'shared',
+          severity: 'error' as const,
+          targets: ['cluster', 'host-m2', 'host-m3'],
+        },
+      ],
+      fix: 'suggestion' as const,
+      fixed: ({ cluster }: Topology) => expect(cluster[list]).toEqual([]),
+    })),
+    {
+      name: 'one address that all API servers advertise',
+      topology: shared('apiServerOptions', 'advertise-address', '10.0.0.12').stacked(3),
+      findings: [{ messageId: 'advertised', targets: ['cluster', 'host-m1', 'host-m3'] }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'one address on which all stacked members listen',
+      topology: stackedEtcd('https://127.0.0.1:2379,https://10.0.0.11:2379'),
+      findings: [{ messageId: 'shared', targets: ['cluster', 'host-m2', 'host-m3'] }],
+      fix: 'none',
+    },
+    {
+      name: 'loopback',
+      topology: bound('127.0.0.1').stacked(3).loadBalancers(2).vip('10.0.0.100'),
+      findings: [
+        {
+          messageId: 'loopback',
+          severity: 'error',
+          targets: ['cluster', 'host-m1', 'host-m2', 'host-m3'],
+        },
+      ],
+      fix: 'suggestion',
+      fixed: ({ cluster }) => expect(cluster.apiServerOptions).toEqual([]),
+    },
+    {
+      name: 'the address of one of three masters',
+      topology: bound('10.0.0.12').stacked(3).kubeVip('10.0.0.100'),
+      findings: [
+        {
+          messageId: 'elsewhere',
+          severity: 'error',
+          targets: ['cluster', 'host-m1', 'host-m3'],
+          data: { address: '10.0.0.12', hosts: 'master-1, master-3' },
+        },
+      ],
+      fix: 'suggestion',
+    },
+    {
+      name: 'one master with kube-vip',
+      topology: bound('10.0.0.11').stacked(1).kubeVip('10.0.0.100'),
+      findings: [{ messageId: 'local', severity: 'warning', targets: ['cluster', 'kube-vip'] }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'one master that keepalived checks on the same host',
+      topology: bound('10.0.0.11')
+        .stacked(1)
+        .loadBalancersOnMasters()
+        .vip('10.0.0.100', { check: 'api-server' }),
+      findings: [{ messageId: 'local', targets: ['cluster', 'vip'] }],
+      fix: 'suggestion',
+    },
+  ],
+});

@@ -1,0 +1,69 @@
+import { type TopologyIndex, votersOf } from '../../../../design/graph/topology-index.ts';
+import type { FailureDomain, FailureDomainKind } from '../../../../design/model/topology.ts';
+import { hostsOf, occupiedDomains, onlyZone } from '../../support/domains.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+import { spreadHosts } from '../../support/spread.ts';
+import { fatalFailures } from '../../support/survival.ts';
+
+const kinds: readonly FailureDomainKind[] = ['zone', 'rack', 'power', 'switch', 'hypervisor'];
+
+/**
+ * Other rules report a single master (control-plane/single-master), a single host
+ * (control-plane/colocated), a design with one zone (failure-domain/one-zone), a zone whose loss
+ * affects the masters (failure-domain/zone-not-survived), and domains whose loss also takes down
+ * stacked etcd (etcd/critical-domain or failure-domain/hypervisor). A single region is correct.
+ */
+export const rule = ruleOnDesign({
+  id: 'control-plane/critical-domain',
+  severity: 'warning',
+  raised: {
+    by: 'production',
+    to: 'error',
+    where: { en: 'the domain is a hypervisor' },
+  },
+  title: 'All masters in one failure domain',
+  says: {
+    critical: 'All masters are in “{domain}”. Losing it takes the API down.',
+  },
+  why: 'Masters that share power, a switch or a physical host fail together, no matter how many there are.',
+  remedy: 'Spread the masters across at least two failure domains of this kind, preferably three.',
+  references: [references.kubeadmHa, references.multipleZones],
+  wrong: (index, context) => {
+    const masters = index.controlPlanes;
+    const reported = fatalFailures(context)
+      .filter(({ causes }) => causes.includes('no-control-plane'))
+      .map(({ id }) => id);
+    if (hostsOf(index, masters).length < 2) return false;
+    return occupiedDomains(index, masters, kinds)
+      .filter(({ members }) => members.length === masters.length)
+      .filter(({ domain }) => domain.kind !== 'zone' || !reported.includes(domain.id))
+      .filter(({ domain }) => domain !== onlyZone(index) && !holdsAllStackedEtcd(index, domain))
+      .map(({ domain }) => ({
+        data: { domain: domain.name, count: masters.length },
+        on: [domain, ...masters],
+        severity: domain.kind === 'hypervisor' && context.mustSurvive.host ? 'error' : 'warning',
+      }));
+  },
+  fix: (index, _, { targets: [target] }) => {
+    const domain = index.domains.get(target.id);
+    const most = Math.ceil(index.controlPlanes.length / 2);
+    return (
+      domain && {
+        suggestion: 'Spread the masters across failure domains of this kind',
+        edit: (draft) => spreadHosts(draft, () => draft.index.controlPlanes, domain.kind, most),
+      }
+    );
+  },
+});
+
+/** Whether a stacked cluster of three or more voters is in the domain with the masters. */
+function holdsAllStackedEtcd(index: TopologyIndex, domain: FailureDomain): boolean {
+  return index.topology.etcdClusters.some((cluster) => {
+    const voters = votersOf(index, cluster);
+    if (cluster.placement !== 'stacked' || voters.length < 3) return false;
+    return occupiedDomains(index, voters, [domain.kind]).some(
+      (occupied) => occupied.domain === domain && occupied.members.length === voters.length,
+    );
+  });
+}

@@ -1,0 +1,40 @@
+import { isOutsideBalancer } from '../../../../design/model/outside-balancer.ts';
+import { optionValue } from '../../../../design/model/control-plane-timers.ts';
+import { withoutOption } from '../../support/cluster-options.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+const OPTION = 'goaway-chance';
+
+/** kube-vip does not balance, so a client reconnects to the same API server. */
+export const rule = ruleOnDesign({
+  id: 'control-plane/goaway-single',
+  severity: 'warning',
+  title: 'Clients reconnect for no benefit',
+  says: {
+    oneMaster:
+      '{option}={value} makes clients reconnect now and then, but there is only one master to reconnect to.',
+    noBalancer:
+      '{option}={value} makes clients reconnect now and then, but no load balancer sends them to another master.',
+  },
+  why: 'This flag spreads HTTP/2 connections across several API servers behind a load balancer. Without both, it only causes extra reconnects.',
+  remedy: 'Remove the flag. The bundle sets it where it helps.',
+  references: [
+    'kube-apiserver, --goaway-chance: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/',
+  ],
+  wrong: ({ topology, controlPlanes, loadBalancers }) => {
+    const value = optionValue(topology.cluster.apiServerOptions, OPTION);
+    const masters = controlPlanes.length;
+    if (value === undefined || !(Number(value) > 0) || masters === 0) return false;
+    const data = { option: OPTION, value };
+    if (masters === 1) return { data };
+    const balanced =
+      loadBalancers.length > 0 ||
+      topology.endpoints.some((each) => isOutsideBalancer(each) || each.kind === 'node-proxy');
+    return !balanced && { says: 'noBalancer', data };
+  },
+  fix: (index) => ({
+    safe: 'Remove {option}',
+    data: { option: OPTION },
+    cluster: withoutOption(index, 'apiServerOptions', OPTION),
+  }),
+});

@@ -1,0 +1,45 @@
+import { optionValue } from '../../../../design/model/control-plane-timers.ts';
+import { flagValue } from '../../../../design/model/flag-value.ts';
+import { programOf, withoutOption } from '../../support/cluster-options.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+import { clusterSettings } from '../../../conditions/condition.ts';
+
+const OPTION = 'leader-elect';
+
+const lists = { manager: 'controllerManagerOptions', scheduler: 'schedulerOptions' } as const;
+
+export const rule = ruleOnDesign({
+  id: 'control-plane/leader-elect-off',
+  severity: 'error',
+  title: 'Leader election is off',
+  says: {
+    manager:
+      'kube-controller-manager runs with {option}={value}, so its instances on all {masters} masters are active at once.',
+    scheduler:
+      'kube-scheduler runs with {option}={value}, so its instances on all {masters} masters are active at once.',
+  },
+  why: 'Only one instance may be active. Two controller managers create the same objects twice, and two schedulers compete for the same pods. kubeadm therefore turns leader election on.',
+  remedy: 'Remove the flag. kubeadm sets it to true.',
+  apiWorks: 'The API servers do not elect a leader.',
+  references: [
+    'kubeadm, Implementation details, "Generate static Pod manifests for control plane components": https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/',
+  ],
+  wrong: ({ topology, controlPlanes }) => {
+    const masters = controlPlanes.length;
+    if (masters < 2) return false;
+    return (['manager', 'scheduler'] as const).flatMap((says) => {
+      const value = optionValue(topology.cluster[lists[says]], OPTION);
+      if (value === undefined || flagValue(value) !== false) return [];
+      const data = { option: OPTION, value, masters };
+      return [{ says, data, on: [clusterSettings, ...controlPlanes] }];
+    });
+  },
+  fix: (index, _, { messageId }) => {
+    const list = messageId === 'manager' ? lists.manager : lists.scheduler;
+    return {
+      safe: 'Remove {option} from {program}',
+      data: { option: OPTION, program: programOf[list] },
+      cluster: withoutOption(index, list, OPTION),
+    };
+  },
+});

@@ -1,0 +1,44 @@
+import { localModeOffByDefault } from '../../../../design/model/releases/kubernetes.ts';
+import { kubernetesRelease } from '../../support/etcd-versions.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+import { clusterSettings } from '../../../conditions/condition.ts';
+
+const GATE = 'ControlPlaneKubeletLocalMode';
+
+const thresholds = {
+  first: {
+    value: localModeOffByDefault.first,
+    about: { en: 'first minor version with the gate' },
+  },
+  last: {
+    value: localModeOffByDefault.last,
+    about: { en: 'last minor version where it is off by default' },
+  },
+} as const;
+
+/** If the design does not set it, the bundle switches it on. */
+export const rule = ruleOnDesign({
+  id: 'control-plane/local-mode-off',
+  severity: 'warning',
+  thresholds,
+  title: 'Kubelets on masters use the API endpoint',
+  says: {
+    off: 'The feature gate {gate} is off. During an upgrade, the kubelet on an upgraded master may connect to an older API server.',
+  },
+  why: 'A kubelet must not be newer than its API server. With the gate on, the kubelet on a master uses the API server on the same host, which is always upgraded first.',
+  remedy: 'Turn the gate on. It is on by default from 1.33.',
+  references: ['Kubernetes issue 127316', 'kube-vip issue 949', 'Kubernetes pull request 129956'],
+  needs: { release: kubernetesRelease },
+  wrong: ({ topology, controlPlanes }, { release: { minor } }) => {
+    const { featureGates = {} } = topology.cluster;
+    const needsIt = minor >= thresholds.first.value && minor <= thresholds.last.value;
+    const isOff = Object.hasOwn(featureGates, GATE) && featureGates[GATE] === false;
+    if (!needsIt || !isOff || controlPlanes.length < 2) return false;
+    return { data: { gate: GATE }, on: [clusterSettings, ...controlPlanes] };
+  },
+  fix: ({ topology }) => ({
+    suggestion: 'Turn {gate} on',
+    data: { gate: GATE },
+    cluster: { featureGates: { ...topology.cluster.featureGates, [GATE]: true } },
+  }),
+});

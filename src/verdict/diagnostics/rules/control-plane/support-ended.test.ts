@@ -1,0 +1,40 @@
+import { expect } from 'vitest';
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { newKubernetesVersion } from '../../../../design/model/releases/newest.ts';
+import { rule } from './support-ended.ts';
+
+const stacked = (kubernetesVersion: string) =>
+  topology().cluster({ kubernetesVersion }).stacked(3).loadBalancers(2).vip('10.0.0.100');
+
+ruleTester(rule, {
+  valid: [
+    { name: 'the version of new designs', topology: stacked(newKubernetesVersion) },
+    { name: 'a future version', topology: stacked('1.49.1') },
+    { name: 'a version that control-plane/api-version reports', topology: stacked('1.30.14') },
+  ],
+  invalid: [
+    {
+      name: 'a version without support',
+      topology: stacked('1.34.9'),
+      findings: [
+        {
+          messageId: 'ended',
+          severity: 'warning',
+          targets: ['cluster'],
+          data: { version: '1.34.9', day: '2026-10-27' },
+        },
+      ],
+      fix: 'suggestion',
+      fixed: ({ cluster }) => expect(cluster.kubernetesVersion).toBe(newKubernetesVersion),
+    },
+    {
+      name: 'a running cluster with a very old version',
+      topology: stacked('1.23.0').with(({ checks }) => {
+        checks.runningVersion = '1.23.0';
+      }),
+      findings: [{ messageId: 'longAgo', data: { version: '1.23.0' } }],
+      fix: 'suggestion',
+    },
+  ],
+});

@@ -1,0 +1,29 @@
+import { firstMinorWithV1beta4, supportEnd } from '../../../../design/model/releases/kubernetes.ts';
+import { kubernetesRelease } from '../../support/etcd-versions.ts';
+import { useNewKubernetes } from '../../support/newer-kubernetes.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+/** Reports nothing without today’s date, so that exported files never depend on it. */
+export const rule = ruleOnDesign({
+  id: 'control-plane/support-ended',
+  severity: 'warning',
+  title: 'Kubernetes version is end of life',
+  says: {
+    ended: 'Support for Kubernetes {version} ended on {day}.',
+    longAgo: 'Support for Kubernetes {version} has ended.',
+  },
+  why: 'Bugs and security holes found in an end-of-life version are never fixed.',
+  remedy: 'Upgrade to a supported version, one minor version at a time.',
+  references: ['Kubernetes, Patch Releases: https://kubernetes.io/releases/patch-releases/'],
+  needs: { release: kubernetesRelease },
+  wrong: ({ topology: { cluster, checks } }, { release, today }) => {
+    const version = cluster.kubernetesVersion;
+    const day = supportEnd(release);
+    if (today === undefined) return false;
+    if (day !== undefined) return day < today && { says: 'ended', data: { version, day } };
+    // For a cluster that does not run yet, control-plane/api-version reports an error.
+    const isOld = release.minor < firstMinorWithV1beta4 && checks.runningVersion === version;
+    return isOld && { says: 'longAgo', data: { version } };
+  },
+  fix: useNewKubernetes,
+});

@@ -1,0 +1,32 @@
+import { advertiseOptions, advertisesLoopback } from '../../../conditions/etcd.ts';
+import { dropOptions } from '../../support/etcd-options.ts';
+import { findUrls, isOwnHost } from '../../../../design/model/etcd-options.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+export const rule = ruleOnEtcd({
+  id: 'etcd/advertise-loopback',
+  severity: 'error',
+  title: 'etcd advertises an unreachable address',
+  says: {
+    own: '“{cluster}” advertises {url} ({option}), so other hosts connect to themselves instead.',
+    alone:
+      'The only member of “{cluster}” advertises {url} ({option}), so no other master can join.',
+  },
+  why: 'Members and clients connect to the advertised URLs. A loopback or unspecified address points each of them to its own host.',
+  remedy:
+    'Advertise each host’s own address, as the bundle does. A running member also needs “etcdctl member update” with its new peer URL.',
+  apiWorks: { own: 'kube-apiserver does not read the URLs for clients.' },
+  references: [
+    'etcd FAQ, "What is the difference between listen-<client,peer>-urls, advertise-client-urls or initial-advertise-peer-urls?": https://etcd.io/docs/v3.6/faq/',
+    references.etcdClustering,
+  ],
+  wrong: advertisesLoopback,
+  fix: (cluster) => {
+    const wrong = findUrls(cluster, advertiseOptions, isOwnHost);
+    return dropOptions(
+      cluster,
+      wrong.map(({ option }) => option),
+    );
+  },
+});

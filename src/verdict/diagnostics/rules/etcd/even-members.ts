@@ -1,0 +1,36 @@
+import { failureTolerance, quorumSize, votersOf } from '../../../../design/graph/topology-index.ts';
+import { addVoter } from '../../support/grow.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { removeVoters } from '../../support/shrink.ts';
+
+const LARGEST_WORTH_GROWING = 6;
+
+export const rule = ruleOnEtcd({
+  id: 'etcd/even-members',
+  severity: 'warning',
+  title: 'Even number of etcd members',
+  says: {
+    even: 'The {count} voters of “{cluster}” tolerate {tolerance} {tolerance|failure|failures}, the same as {fewer} voters, because the quorum is {quorum}.',
+  },
+  why: 'The extra member raises the quorum but not the failure tolerance. If a partition splits the members into equal halves, neither side has a quorum.',
+  remedy: 'Add or remove one member to get an odd number.',
+  references: [references.etcdFaqOdd, 'Measured: 4 voters, 2 lost, writes stop'],
+  wrong: (cluster, { index }) => {
+    const count = votersOf(index, cluster).length;
+    const [tolerance, quorum] = [failureTolerance(count), quorumSize(count)];
+    return (
+      count >= 4 && count % 2 === 0 && { data: { count, fewer: count - 1, tolerance, quorum } }
+    );
+  },
+  fix: (cluster, { index }) =>
+    votersOf(index, cluster).length > LARGEST_WORTH_GROWING
+      ? {
+          suggestion: 'Remove one member',
+          edit: (draft) => removeVoters(draft, cluster, 1),
+        }
+      : {
+          suggestion: 'Add one member',
+          edit: (draft) => addVoter(draft, cluster),
+        },
+});

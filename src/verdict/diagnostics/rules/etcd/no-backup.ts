@@ -1,0 +1,24 @@
+import { memberHosts } from '../../../../design/graph/etcd-hosts.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+/** A cluster for learning has no data worth a backup, so the rule applies from `production` on. */
+export const rule = ruleOnEtcd({
+  id: 'etcd/no-backup',
+  severity: 'warning',
+  since: 'production',
+  title: 'No etcd backup',
+  says: {
+    none: '“{cluster}” has no backup target. After a permanent loss of quorum, only a snapshot can restore it.',
+  },
+  why: 'If a majority of members is lost permanently, the cluster cannot be repaired, only restored. Snapshots stored on the members are lost with them.',
+  remedy:
+    'Set a backup target in the cluster’s properties: a host, bucket or share outside the members. Test the restore.',
+  references: [
+    'etcd, Design of runtime reconfiguration, "Permanent loss of quorum requires new cluster": https://etcd.io/docs/v3.6/op-guide/runtime-reconf-design/',
+    'etcd, Disaster recovery: https://etcd.io/docs/v3.6/op-guide/recovery/',
+  ],
+  wrong: (cluster, { index }) =>
+    (cluster.backupTarget ?? '').trim() === '' && memberHosts(index, cluster).length > 0,
+  // Only the operator knows a suitable destination.
+  fix: null,
+});

@@ -1,0 +1,25 @@
+import { dropOptions } from '../../support/etcd-options.ts';
+import { isOff } from '../../../../design/model/etcd-options.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+const guards = ['client-cert-auth', 'peer-client-cert-auth'];
+
+/** The bundle and kubeadm switch both on, so only a flag can switch them off. */
+export const rule = ruleOnEtcd({
+  id: 'etcd/no-client-auth',
+  severity: 'error',
+  title: 'etcd does not require client certificates',
+  says: {
+    off: '“{cluster}” has {options} turned off, so anyone on the network can control the cluster.',
+  },
+  why: 'TLS alone only encrypts the traffic. Certificates from the etcd CA decide who can read, write or join as a member.',
+  remedy: 'Set both flags to true, as the bundle does.',
+  apiWorks: 'Anyone can read etcd, also kube-apiserver.',
+  references: [references.etcdSecurity],
+  wrong: (cluster) => {
+    const options = guards.filter((name) => isOff(cluster, name));
+    return options.length > 0 && { data: { options } };
+  },
+  fix: (cluster) => dropOptions(cluster, guards),
+});

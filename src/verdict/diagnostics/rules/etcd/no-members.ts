@@ -1,0 +1,37 @@
+import { votersOf } from '../../../../design/graph/topology-index.ts';
+import { addTo } from '../../support/grow.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+import { clusterSettings } from '../../../conditions/condition.ts';
+
+/** Applies as soon as the design has a master, or an etcd cluster without voters. */
+export const rule = ruleOnDesign({
+  id: 'etcd/no-members',
+  severity: 'error',
+  title: 'No etcd member',
+  says: {
+    noCluster:
+      'The design has {masters} {masters|master|masters} but no etcd member to store the cluster state.',
+    noVoter: 'The etcd cluster “{cluster}” has no voting member.',
+  },
+  why: 'Kubernetes stores all its state in etcd. Without a voter, there is no quorum and no API.',
+  remedy: 'Put an etcd member on each of three masters, or draw an external cluster of three.',
+  references: [references.kubeadmTopology, references.etcdFaqTolerance],
+  wrong: (index) => {
+    const { etcdClusters } = index.topology;
+    const masters = index.controlPlanes;
+    if (etcdClusters.length === 0 && masters.length > 0) {
+      return { data: { masters: masters.length }, on: [clusterSettings, ...masters] };
+    }
+    return etcdClusters
+      .filter((cluster) => votersOf(index, cluster).length === 0)
+      .map((cluster) => ({ says: 'noVoter', data: { cluster: cluster.name }, on: [cluster] }));
+  },
+  fix: ({ controlPlanes }, _, { messageId }) =>
+    messageId === 'noCluster' && {
+      suggestion: 'Add a stacked etcd member on every master',
+      edit: (draft) => {
+        for (const { host } of controlPlanes) addTo(draft, host, 'etcd');
+      },
+    },
+});

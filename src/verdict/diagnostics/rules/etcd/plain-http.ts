@@ -1,0 +1,48 @@
+import { optionOf } from '../../../../design/model/etcd-options.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+/**
+ * Metrics URLs are excluded, because metrics contain no cluster data and kubeadm serves them
+ * without TLS on loopback.
+ */
+const urlOptions = [
+  'listen-client-urls',
+  'listen-client-http-urls',
+  'listen-peer-urls',
+  'advertise-client-urls',
+  'initial-advertise-peer-urls',
+  'initial-cluster',
+];
+
+const plain = /(^|[,=\s])http:\/\//gi;
+
+export const rule = ruleOnEtcd({
+  id: 'etcd/plain-http',
+  severity: 'error',
+  title: 'etcd without TLS',
+  says: {
+    plain:
+      '“{cluster}” uses plain HTTP in {options}, so anyone who can reach the port can read every Secret and write data.',
+  },
+  why: 'etcd stores all Secrets and permissions, and only certificates protect it. Over plain HTTP it does not ask for one, not even on loopback.',
+  remedy: 'Use https:// in every client and peer URL.',
+  apiWorks: 'The members reach each other without TLS.',
+  references: [references.etcdSecurity],
+  wrong: (cluster) => {
+    const options = urlOptions.filter((name) => (optionOf(cluster, name) ?? '').search(plain) >= 0);
+    return options.length > 0 && { data: { options } };
+  },
+  // A text can become too long, which the editor refuses.
+  fix: {
+    suggestion: 'Use https in every URL',
+    edit: (draft, { id, options }) =>
+      draft.patch('etcdClusters', id, {
+        options: options.map((option) =>
+          urlOptions.includes(option.name)
+            ? { ...option, value: option.value.replace(plain, '$1https://') }
+            : option,
+        ),
+      }),
+  },
+});

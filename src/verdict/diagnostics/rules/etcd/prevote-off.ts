@@ -1,0 +1,22 @@
+import { dropOptions } from '../../support/etcd-options.ts';
+import { isOff } from '../../../../design/model/etcd-options.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+/** For every etcd version: pre-vote is off by default in 3.4, but the bundle switches it on. */
+export const rule = ruleOnEtcd({
+  id: 'etcd/prevote-off',
+  severity: 'warning',
+  title: 'Pre-vote is off',
+  says: {
+    off: '“{cluster}” has pre-vote turned off. A member that was disconnected forces a new election when it returns.',
+  },
+  why: 'A disconnected member keeps raising its term. Without pre-vote, the others must accept that term when it returns, and writes stop for an election.',
+  remedy: 'Turn pre-vote on.',
+  references: [
+    references.etcdOptions,
+    'Measured: etcd 3.4 starts with pre-vote off; it is on by default from 3.5',
+  ],
+  wrong: (cluster) => isOff(cluster, 'pre-vote'),
+  fix: (cluster) => dropOptions(cluster, ['pre-vote']),
+});

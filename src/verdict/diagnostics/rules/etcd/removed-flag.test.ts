@@ -1,0 +1,110 @@
+import { expect } from 'vitest';
+import type { EtcdCluster } from '../../../../design/model/topology.ts';
+import { externalEtcd, options, stackedEtcd } from '../../../../testing/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { rule } from './removed-flag.ts';
+
+const external = (version: string, values: Record<string, string>) =>
+  externalEtcd({ version, options: options(values) });
+const stacked = (kubernetesVersion: string, values: Record<string, string>) =>
+  stackedEtcd({ options: options(values) }).cluster({ kubernetesVersion });
+const left =
+  (values: Record<string, string>) =>
+  ({ etcdClusters: [cluster] }: { etcdClusters: EtcdCluster[] }) =>
+    expect(cluster?.options).toEqual(options(values));
+
+ruleTester(rule, {
+  valid: [
+    { name: '3.5 with the v2 API', topology: external('3.5.33', { 'enable-v2': 'true' }) },
+    {
+      name: '3.6 with an experimental flag',
+      topology: external('3.6.14', { 'experimental-max-learners': '2' }),
+    },
+    { name: '3.7 with the current names', topology: external('3.7.1', { 'max-learners': '2' }) },
+    {
+      name: 'an experimental flag on masters whose kubeadm installs 3.6',
+      topology: stacked('1.36.8', { 'experimental-max-learners': '2' }),
+    },
+    { name: 'kubeadm with etcd 3.5', topology: stacked('1.33.4', { 'enable-v2': 'false' }) },
+    {
+      name: 'a Kubernetes version with an unknown etcd version',
+      topology: stacked('1.49.0', { 'enable-v2': 'false' }),
+    },
+    { name: 'an invalid version', topology: external('newest', { proxy: 'on' }) },
+  ],
+  invalid: [
+    {
+      name: 'a flag that 3.6 removed, on masters',
+      topology: stacked('1.34.9', { 'enable-v2': 'false', 'snapshot-count': '5000' }),
+      findings: [
+        {
+          messageId: 'stops',
+          severity: 'error',
+          targets: ['etcd'],
+          data: { options: 'enable-v2', version: '3.6.5' },
+        },
+      ],
+      fix: 'suggestion',
+      fixed: left({ 'snapshot-count': '5000' }),
+    },
+    {
+      name: 'an experimental flag on masters whose kubeadm installs 3.7',
+      topology: stacked('1.37.1', { 'experimental-max-learners': '2' }),
+      findings: [{ messageId: 'stops', data: { version: '3.7.0' } }],
+      fix: 'suggestion',
+      fixed: left({ 'max-learners': '2' }),
+    },
+    {
+      name: 'the old discovery service on masters whose kubeadm installs 3.7',
+      topology: stacked('1.37.1', {
+        discovery: 'https://discovery.etcd.io/x',
+        'max-learners': '2',
+      }),
+      findings: [{ messageId: 'stops', data: { options: 'discovery', version: '3.7.0' } }],
+      fix: 'suggestion',
+      fixed: left({ 'max-learners': '2' }),
+    },
+    {
+      name: 'a flag that 3.6 removed, in the environment',
+      topology: external('3.6.14', { proxy: 'off', 'proxy-read-timeout': '0' }),
+      findings: [
+        {
+          messageId: 'ignored',
+          severity: 'warning',
+          data: { options: 'proxy, proxy-read-timeout', version: '3.6.14' },
+        },
+      ],
+      fix: 'suggestion',
+      fixed: left({}),
+    },
+    {
+      name: 'a flag that 3.7 renamed',
+      topology: external('3.7.1', {
+        'experimental-warning-apply-duration': '200ms',
+        'experimental-max-learners': '2',
+        'max-learners': '3',
+        'experimental-unheard-of': '1',
+      }),
+      findings: [{ messageId: 'ignored' }],
+      fix: 'suggestion',
+      fixed: left({ 'max-learners': '3', 'warning-apply-duration': '200ms' }),
+    },
+    {
+      name: 'a flag that became a feature gate, with the gates of the bundle',
+      topology: external('3.7.1', { 'experimental-stop-grpc-service-on-defrag': 'true' }),
+      findings: [{ messageId: 'ignored' }],
+      fix: 'suggestion',
+      fixed: left({ 'feature-gates': 'InitialCorruptCheck=true,StopGRPCServiceOnDefrag=true' }),
+    },
+    {
+      name: 'a flag that became a feature gate, with the gates of the user',
+      topology: external('3.7.1', {
+        'feature-gates': 'LeaseCheckpoint=true,InitialCorruptCheck=true',
+        'experimental-initial-corrupt-check': 'false',
+      }),
+      findings: [{ messageId: 'ignored' }],
+      fix: 'suggestion',
+      fixed: left({ 'feature-gates': 'LeaseCheckpoint=true,InitialCorruptCheck=false' }),
+    },
+  ],
+});

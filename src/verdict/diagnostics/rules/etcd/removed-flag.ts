@@ -1,0 +1,36 @@
+import { plannedRelease, removedFlag } from '../../../conditions/etcd.ts';
+import { modernOptions } from '../../../../design/model/releases/etcd-flags.ts';
+import { releaseText } from '../../../../design/model/releases/release.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+/**
+ * kubeadm passes options as flags, and etcd stops at an unknown flag. The bundle passes them as
+ * environment variables, and etcd only warns about an unknown one.
+ */
+export const rule = ruleOnEtcd({
+  id: 'etcd/removed-flag',
+  severity: 'error',
+  title: 'Removed etcd flag',
+  says: {
+    stops:
+      '“{cluster}” sets {options}, which etcd {version} no longer supports. kubeadm still passes it on, and etcd exits.',
+    ignored:
+      '“{cluster}” sets {options}, which etcd {version} no longer supports. etcd logs a warning and ignores it.',
+  },
+  why: 'etcd 3.6 removed the v2 API and its proxy. 3.7 removed the old discovery service and all “experimental” flags. Settings made with them have no effect.',
+  remedy:
+    'Use the flag’s new name from etcd 3.6, or its feature gate. Remove flags that have neither.',
+  references: [
+    references.etcdUpgrade36,
+    references.etcdUpgrade37,
+    'Measured: etcd exits on an unknown flag and warns "unrecognized environment variable" of a variable',
+  ],
+  needs: { release: plannedRelease },
+  wrong: removedFlag,
+  fix: ({ id, options }, { release }) => ({
+    suggestion: 'Update the flags for etcd {version}',
+    data: { version: releaseText(release) },
+    edit: (draft) => draft.patch('etcdClusters', id, { options: modernOptions(options, release) }),
+  }),
+});

@@ -1,0 +1,65 @@
+import { failureTolerance, votersOf } from '../../../../design/graph/topology-index.ts';
+import { groupBy } from '../../../../design/model/group-by.ts';
+import { addPeerHost } from '../../support/grow.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+import { nameList } from '../../../conditions/condition.ts';
+
+/**
+ * Reports hosts with several voters, even if they are enough to stop the cluster.
+ * etcd/critical-domain then ignores the host, because two voters on one host are always wrong and
+ * the remedy is the same.
+ */
+export const rule = ruleOnDesign({
+  id: 'etcd/shared-host',
+  severity: 'error',
+  title: 'Several etcd members on one host',
+  says: {
+    shared: 'If host “{host}” fails, {count} of {voters} etcd voters are lost ({members}).',
+    critical:
+      'If host “{host}” fails, {count} of {voters} etcd voters are lost ({members}), and with them the quorum.',
+  },
+  why: 'Members on the same host fail together, so they count as one for failure tolerance.',
+  remedy: 'Put each etcd member on its own host.',
+  references: [references.etcdFaqTolerance, references.kubeadmTopology],
+  wrong: (index) =>
+    index.topology.etcdClusters.flatMap((cluster) => {
+      const voters = votersOf(index, cluster);
+      const byHost = groupBy(voters, ({ host }) => index.hosts.get(host));
+      return [...byHost]
+        .filter(([, members]) => members.length > 1)
+        .map(([host, members]) => ({
+          says: members.length > failureTolerance(voters.length) ? 'critical' : 'shared',
+          data: {
+            host: host.name,
+            count: members.length,
+            voters: voters.length,
+            members: nameList(members),
+          },
+          on: [host, ...members],
+        }));
+    }),
+  fix: (index, _, { targets: [, , ...surplus] }) => ({
+    suggestion: 'Move the other members to new hosts',
+    edit: (draft) => {
+      for (const { id } of surplus) {
+        const member = index.components.get(id);
+        const cluster = index.clusterOfMember.get(id);
+        if (member === undefined || cluster === undefined) return draft.refuse();
+        const isStacked = cluster.placement === 'stacked';
+        const bare = draft.index.controlPlanes.find(
+          (master) =>
+            isStacked &&
+            !(draft.index.componentsOnHost.get(master.host) ?? []).some(
+              ({ kind }) => kind === 'etcd',
+            ),
+        );
+        const host = bare?.host ?? addPeerHost(draft, votersOf(draft.index, cluster), member);
+        draft.run({ type: 'move-component', component: id, target: { host } });
+        if (isStacked && bare === undefined) {
+          draft.run({ type: 'add-component', kind: 'control-plane', target: { host } });
+        }
+      }
+    },
+  }),
+});

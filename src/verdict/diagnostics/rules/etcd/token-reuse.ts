@@ -1,0 +1,44 @@
+import { type Problem, nameList } from '../../../conditions/condition.ts';
+import { dropOptions } from '../../support/etcd-options.ts';
+import { optionOf } from '../../../../design/model/etcd-options.ts';
+import { groupBy } from '../../../../design/model/group-by.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+const OPTION = 'initial-cluster-token';
+
+/** etcd's default token. kubeadm uses it too, and keeps its clusters apart in other ways. */
+const DEFAULT_TOKEN = 'etcd-cluster';
+
+export const rule = ruleOnDesign({
+  id: 'etcd/token-reuse',
+  severity: 'warning',
+  title: 'etcd cluster token not unique',
+  says: {
+    default:
+      '“{cluster}” uses the default token {token}. Members of two clusters with this token could mix.',
+    shared:
+      '{clusters} have the same token {token}, so members of one could join the other by mistake.',
+  },
+  why: 'etcd derives cluster and member IDs from the token. With the same token and address, an old member is mistaken for one in the new cluster.',
+  remedy: 'Remove the token. The bundle generates one from the members of each cluster.',
+  references: [
+    references.etcdClustering,
+    'etcd FAQ, "What does “mismatch cluster ID” mean?": https://etcd.io/docs/v3.6/faq/',
+  ],
+  wrong: ({ topology }) => {
+    const groups = groupBy(topology.etcdClusters, (cluster) => optionOf(cluster, OPTION));
+    return [...groups].flatMap(([token, clusters]): Problem<'default' | 'shared'>[] => {
+      const [first, ...others] = clusters;
+      if (others.length > 0) {
+        return [{ says: 'shared', data: { clusters: nameList(clusters), token }, on: clusters }];
+      }
+      if (token !== DEFAULT_TOKEN || first.placement === 'stacked') return [];
+      return [{ says: 'default', data: { cluster: first.name, token }, on: [first] }];
+    });
+  },
+  fix: ({ clusters }, _, { targets: [{ id }] }) => {
+    const cluster = clusters.get(id);
+    return cluster && dropOptions(cluster, [OPTION]);
+  },
+});

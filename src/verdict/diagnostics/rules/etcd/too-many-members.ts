@@ -1,0 +1,42 @@
+import { votersOf } from '../../../../design/graph/topology-index.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { removeVoters } from '../../support/shrink.ts';
+
+const thresholds = {
+  /** "An etcd cluster probably should have no more than seven nodes" (etcd FAQ). */
+  members: {
+    value: 7,
+    about: { en: 'voters: this many give a note, more a warning' },
+  },
+} as const;
+
+const MOST_MEMBERS = thresholds.members.value;
+
+const USUAL_MEMBERS = 5;
+
+export const rule = ruleOnEtcd({
+  id: 'etcd/too-many-members',
+  severity: 'warning',
+  thresholds,
+  title: 'Too many etcd members',
+  says: {
+    tooMany:
+      '“{cluster}” has {count} voters, and every write waits for a majority of them. Five are enough to tolerate two failures.',
+    seven:
+      '“{cluster}” has seven voters, the recommended maximum. Five are usual and tolerate two failures.',
+  },
+  why: 'More voters slow down every write and mean more hosts to maintain. Beyond five, there is little to gain.',
+  remedy: 'Keep five voters, spread so that no failure domain holds more than two.',
+  references: [references.etcdFaqSize],
+  wrong: (cluster, { index }) => {
+    const count = votersOf(index, cluster).length;
+    if (count === MOST_MEMBERS) return { says: 'seven', data: { count }, severity: 'info' };
+    return count > MOST_MEMBERS && { data: { count } };
+  },
+  fix: {
+    suggestion: 'Reduce etcd to five members',
+    edit: (draft, cluster) =>
+      removeVoters(draft, cluster, votersOf(draft.index, cluster).length - USUAL_MEMBERS),
+  },
+});

@@ -1,0 +1,26 @@
+import { votersOf } from '../../../../design/graph/topology-index.ts';
+import { addVoter } from '../../support/grow.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+/** A third master also brings the third member, so that remedy takes priority. */
+export const rule = ruleOnEtcd({
+  id: 'etcd/two-members',
+  severity: 'error',
+  yieldsTo: ['control-plane/two-masters-stacked'],
+  title: 'Only two etcd members',
+  says: {
+    two: 'The etcd cluster “{cluster}” has two voters. Both must be up, so it fails more often than a single member.',
+  },
+  why: 'Two members need a quorum of two, so no failure is tolerated, and there are twice as many members that can fail.',
+  remedy: 'Add a third member in a third failure domain.',
+  references: [references.etcdFaqTolerance, references.etcdReconfiguration],
+  wrong: (cluster, { index }) => {
+    const voters = votersOf(index, cluster);
+    return voters.length === 2 && { on: [cluster, ...voters] };
+  },
+  fix: {
+    suggestion: 'Add a third member',
+    edit: (draft, cluster) => addVoter(draft, cluster),
+  },
+});

@@ -1,0 +1,41 @@
+import { failureTolerance, votersOf } from '../../../../design/graph/topology-index.ts';
+import { groupByDomain } from '../../support/domains.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { spreadVoters } from '../../support/spread.ts';
+
+/**
+ * Reports the distribution of the members over the zones, on the cluster. Other rules report the
+ * loss of a zone, on the zone.
+ */
+export const rule = ruleOnEtcd({
+  id: 'etcd/unbalanced',
+  severity: 'warning',
+  title: 'etcd members spread unevenly across zones',
+  says: {
+    unbalanced:
+      'Zone “{zone}” holds {count} of {voters} voters of “{cluster}”, but only {tolerance} may fail. An even spread across {zones} zones is possible.',
+  },
+  why: 'With three or more zones, etcd survives the loss of any zone if no zone holds more voters than it tolerates losing.',
+  remedy: 'Move members from the fullest zone to the emptiest.',
+  references: [references.etcdFaqTolerance, references.multipleZones],
+  wrong: (cluster, { index }) => {
+    const voters = votersOf(index, cluster);
+    const tolerance = failureTolerance(voters.length);
+    const { groups } = groupByDomain(index, voters, 'zone');
+    const fullest = groups.toSorted((a, b) => b.members.length - a.members.length)[0];
+    if (groups.length < 3 || fullest === undefined) return false;
+    const { domain, members } = fullest;
+    const data = { zone: domain.name, count: members.length, voters: voters.length, tolerance };
+    return (
+      members.length > tolerance && {
+        data: { ...data, zones: groups.length },
+        on: [cluster, domain],
+      }
+    );
+  },
+  fix: {
+    suggestion: 'Spread the members evenly across the zones',
+    edit: (draft, cluster) => spreadVoters(draft, cluster, 'zone'),
+  },
+});

@@ -1,0 +1,82 @@
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { leastBeforeUpgrade } from '../../../../design/model/releases/etcd.ts';
+import { newestStackedEtcd } from '../../../../design/model/releases/kubernetes.ts';
+import {
+  isOlder,
+  parseRelease,
+  releaseText,
+  type Release,
+} from '../../../../design/model/releases/release.ts';
+import { etcdPath } from '../../../../design/model/releases/upgrade-path.ts';
+import type { EtcdCluster } from '../../../../design/model/topology.ts';
+import { plannedRelease } from '../../../conditions/etcd.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+/** For existing clusters. A lower target version is not an upgrade, so it is ignored. */
+export const rule = ruleOnEtcd({
+  id: 'etcd/upgrade-path',
+  severity: 'error',
+  title: 'etcd upgrade skips a version',
+  says: {
+    skips:
+      '“{cluster}” runs etcd {running} and is planned for {version}, but etcd must be upgraded one minor version at a time.',
+    patch:
+      '“{cluster}” runs etcd {running} and is planned for {version}. If upgraded from before {least}, members may become learners, or removed ones may return.',
+    kubeadm:
+      'kubeadm upgrades “{cluster}” from etcd {running} to {version}, but etcd’s guide asks for {least} or later first. Try it on a test cluster.',
+  },
+  why: 'Older 3.5 patch releases store the member list twice. The two copies can differ, and 3.6 reads the other one. Older 3.6 patch releases may not work alongside 3.7.',
+  remedy:
+    'Upgrade to the latest patch release of each minor version in turn, one member at a time. Wait until all are healthy each time.',
+  apiWorks: 'Only the upgrade fails.',
+  references: [
+    references.etcdUpgrade36,
+    references.etcdUpgrade37,
+    'etcd blog, on members that come back when 3.5 is upgraded to 3.6: https://etcd.io/blog/',
+  ],
+  needs: { upgrade: upgradeOf },
+  wrong: ({ placement }, { upgrade: { running, planned } }) => {
+    const data = { running: releaseText(running), version: releaseText(planned) };
+    if (planned.minor > running.minor + 1) return { data };
+    // On masters, kubeadm never installs a newer patch than this one.
+    const newest = placement === 'stacked' ? newestStackedEtcd(running.minor) : undefined;
+    const asked = leastBeforeUpgrade(running);
+    const least = newest ?? asked;
+    if (least !== undefined && isOlder(running, least)) {
+      return { says: 'patch', data: { ...data, least } };
+    }
+    return (
+      asked !== undefined &&
+      isOlder(running, asked) && {
+        says: 'kubeadm',
+        severity: 'warning',
+        data: { ...data, least: asked },
+      }
+    );
+  },
+  // kubeadm chooses the version of a stacked cluster.
+  fix: ({ placement }, { upgrade: { running, planned } }) => {
+    const [version] = etcdPath(releaseText(running), releaseText(planned));
+    return (
+      placement === 'external' &&
+      parseRelease(version ?? '')?.patch !== undefined && {
+        suggestion: 'Upgrade to etcd {version} first',
+        data: { version: String(version) },
+        patch: { version },
+      }
+    );
+  },
+});
+
+function upgradeOf(
+  index: TopologyIndex,
+  cluster: EtcdCluster,
+): { readonly running: Release; readonly planned: Release } | undefined {
+  const running = parseRelease(cluster.runningVersion ?? '');
+  const planned = plannedRelease(index, cluster);
+  if (running?.major !== 3 || planned?.major !== 3 || planned.minor <= running.minor) {
+    return undefined;
+  }
+  return { running, planned };
+}

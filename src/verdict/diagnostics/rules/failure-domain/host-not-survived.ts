@@ -1,0 +1,62 @@
+import {
+  failureTolerance,
+  type TopologyIndex,
+  votersOf,
+} from '../../../../design/graph/topology-index.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+import { fatalFailures, type Loss, type LossCause } from '../../support/survival.ts';
+import type { Localized } from '../../../../design/model/message.ts';
+
+/**
+ * Reports each host whose loss takes the API down, unless another rule reports the same for this
+ * host: etcd/shared-host for a lost quorum, control-plane/colocated for lost masters. Rules on
+ * numbers (one master, one load balancer, two members) report the cause, and this rule marks the
+ * resulting hosts.
+ */
+export const rule = ruleOnDesign({
+  id: 'failure-domain/host-not-survived',
+  severity: 'error',
+  since: 'production',
+  title: 'A host is a single point of failure',
+  says: {
+    'no-endpoint': {
+      en: 'Host “{host}” is a single point of failure. Without it, no load balancer or VIP is left.',
+    },
+    'no-quorum': {
+      en: 'Host “{host}” is a single point of failure. Without it, etcd has no quorum.',
+    },
+    'no-control-plane': {
+      en: 'Host “{host}” is a single point of failure. Without it, no usable master is left.',
+    },
+    partial: { en: 'If host “{host}” fails, some API requests keep failing.' },
+  } satisfies Record<Loss, Localized>,
+  why: 'A highly available control plane keeps running when any one host stops, whether by accident or for maintenance.',
+  remedy:
+    'Add redundancy on another host: a second load balancer, a third etcd member or another master.',
+  references: [references.kubeadmHa, references.etcdFaqTolerance],
+  wrong: (index, context) =>
+    fatalFailures(context).flatMap(({ id, loss, causes }) => {
+      const host = index.hosts.get(id);
+      const reported = causesReportedElsewhere(index, id);
+      const [cause] = causes.filter((each) => !reported.includes(each));
+      if (host === undefined || (loss !== 'partial' && cause === undefined)) return [];
+      return [{ says: loss === 'partial' ? loss : cause, data: { host: host.name }, on: [host] }];
+    }),
+  fix: null,
+});
+
+function causesReportedElsewhere(index: TopologyIndex, host: string): LossCause[] {
+  const told: LossCause[] = [];
+  const shared = index.topology.etcdClusters.some((cluster) => {
+    const voters = votersOf(index, cluster);
+    const here = voters.filter((voter) => voter.host === host).length;
+    return here >= 2 && here > failureTolerance(voters.length);
+  });
+  // Without quorum, all stacked masters fail too, so that is not reported separately.
+  if (shared) told.push('no-quorum', 'no-control-plane');
+  if (index.controlPlanes.filter((master) => master.host === host).length >= 2) {
+    told.push('no-control-plane');
+  }
+  return told;
+}

@@ -1,0 +1,52 @@
+import type { Component } from '../../../../design/model/topology.ts';
+import { domainsOfKind, onlyZone } from '../../support/domains.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+import { ensureZones, moveHostOf } from '../../support/spread.ts';
+
+/**
+ * If there is only one zone, this rule replaces failure-domain/zone-not-survived and the placement
+ * rules, because all of their problems follow from this one. It is an error if the profile requires
+ * surviving the loss of a zone. Designs with a single host are exempt.
+ */
+export const rule = ruleOnDesign({
+  id: 'failure-domain/one-zone',
+  severity: 'warning',
+  since: 'production',
+  raised: { by: 'multi-zone', to: 'error' },
+  title: 'Everything in one zone',
+  says: {
+    one: 'Load balancers, masters and etcd are all in “{zone}”. Losing it takes the API down.',
+  },
+  why: 'In a single zone, the API can never be more available than the zone, no matter how many hosts there are.',
+  remedy: 'Spread masters and etcd across three zones, and the load balancers across two.',
+  references: [references.multipleZones, references.model],
+  needs: { zone: onlyZone },
+  wrong: ({ controlPlanes }, { zone }) =>
+    controlPlanes.length > 0 && { data: { zone: zone.name }, on: [zone] },
+  fix: (index, { zone: present }) => ({
+    suggestion: 'Spread the hosts across three zones',
+    edit: (draft) => {
+      ensureZones(draft, 3);
+      // The current zone first, so that the first host of each role stays.
+      const zones = domainsOfKind(draft.index, 'zone').toSorted(
+        (a, b) => Number(b.id === present.id) - Number(a.id === present.id),
+      );
+      const moved = new Set<string>();
+      const roles: (readonly Component[])[] = [
+        index.controlPlanes,
+        index.etcdMembers,
+        index.loadBalancers,
+      ];
+      for (const role of roles) {
+        role.forEach((component, place) => {
+          const zone = zones[place % zones.length];
+          if (zone === undefined || moved.has(component.host)) return;
+          moved.add(component.host);
+          const now = draft.index.components.get(component.id);
+          if (now !== undefined && place % zones.length > 0) moveHostOf(draft, now, zone.id);
+        });
+      }
+    },
+  }),
+});

@@ -1,0 +1,41 @@
+import { failureTolerance, votersOf } from '../../../../design/graph/topology-index.ts';
+import { domainsOfKind, groupByDomain } from '../../support/domains.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { growIntoZone } from '../../support/witness.ts';
+
+/**
+ * Reports a third zone without a voter, which could be the witness site. etcd/two-zones reports on
+ * the cluster that two zones are not enough.
+ */
+export const rule = ruleOnEtcd({
+  id: 'failure-domain/witness',
+  severity: 'info',
+  title: 'Third zone could hold a witness',
+  says: {
+    member:
+      'With one etcd member in “{zone}”, “{cluster}” would survive the loss of either other zone. A small host is enough.',
+    master:
+      'With one master and its etcd member in “{zone}”, “{cluster}” would survive the loss of either other zone.',
+  },
+  why: 'With two zones, one always holds at least half of the voters. A single vote in a third zone breaks the tie.',
+  remedy: 'Put one voter in the third zone, if its latency is low enough.',
+  references: [references.etcdFaqTolerance, references.model],
+  wrong: (cluster, { index }) => {
+    const voters = votersOf(index, cluster);
+    const { groups, outside } = groupByDomain(index, voters, 'zone');
+    if (groups.length !== 2 || outside.length > 0) return false;
+    const used = new Set(groups.map(({ domain }) => domain));
+    const third = domainsOfKind(index, 'zone').find((zone) => !used.has(zone));
+    if (third === undefined || failureTolerance(voters.length) === 0) return false;
+    return {
+      says: cluster.placement === 'stacked' ? 'master' : 'member',
+      data: { zone: third.name },
+      on: [third, cluster],
+    };
+  },
+  fix: (cluster, _, { targets: [zone] }) => ({
+    suggestion: 'Place a voter there',
+    edit: (draft) => growIntoZone(draft, cluster, zone.id),
+  }),
+});

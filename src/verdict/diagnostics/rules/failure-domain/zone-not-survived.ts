@@ -1,0 +1,43 @@
+import { onlyZone } from '../../support/domains.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+import { fatalFailures, type Loss } from '../../support/survival.ts';
+import { surviveLoss } from '../../support/zone-fix.ts';
+import type { Localized } from '../../../../design/model/message.ts';
+
+/**
+ * Reports each zone whose loss takes the API down, with the first cause. etcd/critical-domain and
+ * control-plane/critical-domain then ignore the zone for the same cause. etcd/two-zones,
+ * etcd/unbalanced and lb/shared-domain report the badly distributed layer and how to fix it. If
+ * there is only one zone, failure-domain/one-zone reports it instead.
+ */
+export const rule = ruleOnDesign({
+  id: 'failure-domain/zone-not-survived',
+  severity: 'warning',
+  raised: { by: 'multi-zone', to: 'error' },
+  title: 'Losing one zone takes the API down',
+  says: {
+    'no-endpoint': {
+      en: 'If “{zone}” is lost, the API is unreachable, because no load balancer or VIP is left.',
+    },
+    'no-quorum': { en: 'If “{zone}” is lost, the API stops, because etcd loses its quorum.' },
+    'no-control-plane': {
+      en: 'If “{zone}” is lost, the API stops, because no usable master is left behind the load balancers.',
+    },
+    partial: { en: 'If “{zone}” is lost, some API requests keep failing.' },
+  } satisfies Record<Loss, Localized>,
+  why: 'Redundancy within one site does not help when a whole zone fails. Workloads keep running, but nothing can be changed or rescheduled.',
+  remedy:
+    'Spread the layer that fails (load balancers, masters or etcd) so that the API survives the loss of any zone.',
+  references: [references.multipleZones, references.etcdFaqTolerance],
+  wrong: (index, context) =>
+    fatalFailures(context).flatMap(({ id, loss }) => {
+      const zone = index.domains.get(id);
+      if (zone?.kind !== 'zone' || zone === onlyZone(index)) return [];
+      return [{ says: loss, data: { zone: zone.name }, on: [zone] }];
+    }),
+  fix: (_index, _context, { targets: [target] }) => ({
+    suggestion: 'Move hosts so that the API survives the loss of this zone',
+    edit: (draft) => surviveLoss(draft, target.id),
+  }),
+});

@@ -1,0 +1,22 @@
+import { isUnknown } from '../../../../design/model/unknown.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnVip } from '../../support/rule-on.ts';
+import { checkLoadBalancer } from '../../support/vrrp.ts';
+
+export const rule = ruleOnVip({
+  id: 'lb/check-missing',
+  severity: 'error',
+  title: 'VIP without a health check',
+  says: {
+    missing:
+      'keepalived has no working health check for “{endpoint}”. If the load balancer on the VIP holder fails, the VIP stays there and every connection is refused.',
+  },
+  why: 'VRRP detects a failed host or keepalived, but not a failed HAProxy or NGINX. Without a check, a failed load balancer keeps the VIP.',
+  remedy: 'Make keepalived check the load balancer on its own host.',
+  references: [references.kubeadmConsiderations, references.keepalivedConf],
+  // The only imported host probably has a partner.
+  wrong: ({ settings, members }, { index }) =>
+    settings.check === 'none' &&
+    (members.length > 1 || isUnknown(index.topology, 'load-balancers')),
+  fix: checkLoadBalancer,
+});

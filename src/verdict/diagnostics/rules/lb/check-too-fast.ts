@@ -1,0 +1,57 @@
+import { hasFault } from '../../../../design/model/faults.ts';
+import {
+  checkWindow,
+  loadBalancerSettings,
+} from '../../../../design/model/load-balancer-settings.ts';
+import { ruleOnFailoverVip } from '../../support/rule-on.ts';
+import type { ConfiguredVip } from '../../support/vrrp.ts';
+
+const MOST_FAILURES = 1_000;
+
+export const rule = ruleOnFailoverVip({
+  id: 'lb/check-too-fast',
+  severity: 'warning',
+  title: 'VIP moves before HAProxy reacts',
+  says: {
+    fast: 'The check for “{endpoint}” fails after {seconds} s, but HAProxy removes a failed master after {haproxy} s. The VIP moves although HAProxy would be enough.',
+  },
+  why: 'A check that includes the masters must be slower than HAProxy’s own checks. Otherwise every short master failure moves the VIP and breaks all connections.',
+  remedy:
+    'Allow more failed checks or use a longer check interval, so that HAProxy reacts before the VIP moves.',
+  references: [
+    'openshift/machine-config-operator, pull request 2091: https://github.com/openshift/machine-config-operator/pull/2091',
+  ],
+  wrong: (vip) => {
+    const { check, checkInterval, checkFall } = vip.settings;
+    const seconds = checkInterval * checkFall;
+    const haproxy = haproxyWindow(vip);
+    return (
+      check === 'backends' &&
+      !hasFault(vip.endpoint, 'check-unknown') &&
+      seconds <= haproxy && { data: { seconds, haproxy }, on: [vip.endpoint, ...vip.members] }
+    );
+  },
+  fix: (vip) => {
+    const checkFall = Math.floor(haproxyWindow(vip) / vip.settings.checkInterval) + 1;
+    return (
+      checkFall <= MOST_FAILURES && {
+        safe: 'Move the VIP after {checkFall} failed {checkFall|check|checks}',
+        data: { checkFall },
+        patch: { checkFall },
+      }
+    );
+  },
+});
+
+/**
+ * Returns the longest check time of the load balancers in seconds. 0 without HAProxy, because only
+ * HAProxy checks its masters.
+ */
+function haproxyWindow({ members }: ConfiguredVip): number {
+  return Math.max(
+    0,
+    ...members
+      .filter(({ software }) => software === 'haproxy')
+      .map((loadBalancer) => checkWindow(loadBalancerSettings(loadBalancer))),
+  );
+}

@@ -1,0 +1,64 @@
+import {
+  controlPlaneBackendsOf,
+  type TopologyIndex,
+} from '../../../../design/graph/topology-index.ts';
+import type { CloudLoadBalancer, FailureDomain } from '../../../../design/model/topology.ts';
+import { domainsOfKind, groupByDomain } from '../../support/domains.ts';
+import { ruleOnCloudBalancer } from '../../support/rule-on.ts';
+import { nameList } from '../../../conditions/condition.ts';
+
+const thresholds = {
+  spare: {
+    value: 1,
+    about: { en: 'masters in a load balancer zone (this many or fewer: no redundancy)' },
+  },
+} as const;
+
+/** Only for AWS and Alibaba Cloud. Others always use the targets in all zones. */
+export const rule = ruleOnCloudBalancer({
+  id: 'lb/cross-zone',
+  severity: 'warning',
+  thresholds,
+  title: 'Cross-zone balancing is off',
+  says: {
+    noSpare:
+      '“{endpoint}” does not balance across zones, and its node in {zones} has at most {most} master to use.',
+  },
+  why: 'A Network Load Balancer has one address in each zone. Without cross-zone balancing, each address forwards only to masters there. If none works, its clients lose the API.',
+  remedy: 'Turn cross-zone balancing on.',
+  references: [
+    'AWS, Network Load Balancers, "Cross-zone load balancing"',
+    'Alibaba Cloud, NLB, "Cross-zone load balancing"',
+  ],
+  wrong: (endpoint, { index }) => {
+    if (endpoint.provider !== 'aws' && endpoint.provider !== 'alibaba') return false;
+    if (endpoint.crossZone !== false) return false;
+    const zones = zonesWithoutSpare(index, endpoint);
+    return (
+      zones.length > 0 && {
+        data: { zones: nameList(zones), most: thresholds.spare.value },
+        on: [endpoint, ...zones],
+      }
+    );
+  },
+  fix: {
+    suggestion: 'Turn on cross-zone balancing',
+    patch: { crossZone: true },
+  },
+});
+
+/**
+ * Returns zones where the load balancer has a node, but too few masters. Without its own zones, it
+ * has a node in every zone.
+ */
+function zonesWithoutSpare(index: TopologyIndex, endpoint: CloudLoadBalancer): FailureDomain[] {
+  const masters = controlPlaneBackendsOf(index, endpoint.id).map(({ component }) => component);
+  if (masters.length === 0) return [];
+  const { groups } = groupByDomain(index, masters, 'zone');
+  const held = new Map(groups.map(({ domain, members }) => [domain.id, members.length]));
+  return domainsOfKind(index, 'zone').filter(
+    ({ id }) =>
+      (endpoint.zones.length === 0 || endpoint.zones.includes(id)) &&
+      (held.get(id) ?? 0) <= thresholds.spare.value,
+  );
+}

@@ -1,0 +1,43 @@
+import { lacksFiles, openFiles } from '../../../conditions/load-balancers.ts';
+import { loadBalancerSettings } from '../../../../design/model/load-balancer-settings.ts';
+import { filesFor } from '../../support/connections.ts';
+import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+
+const thresholds = {
+  perConnection: {
+    value: openFiles.perConnection,
+    about: { en: 'Open files per connection' },
+  },
+  others: {
+    value: openFiles.others,
+    about: { en: 'Other open files: listeners, checks, logs' },
+  },
+} as const;
+
+export const rule = ruleOnLoadBalancer({
+  id: 'lb/fd-limit',
+  severity: 'error',
+  thresholds,
+  title: 'Open file limit too low',
+  says: {
+    haproxy:
+      '“{loadBalancer}” may open {files} files but needs {needed} for {connections} connections. HAProxy does not start.',
+    nginx:
+      '“{loadBalancer}” may open {files} files but needs {needed} for {connections} connections. NGINX rejects clients before it reaches its connection limit.',
+  },
+  why: 'Each connection needs two file descriptors, one per side. HAProxy raises its limit at startup, and exits if it cannot.',
+  remedy: 'Raise the service’s open file limit (LimitNOFILE), or allow fewer connections.',
+  references: [
+    'Measured: HAProxy 2.6 with maxconn 20000 and a hard limit of 20000: "Cannot raise FD limit to 40034"',
+  ],
+  wrong: lacksFiles,
+  fix: (loadBalancer) => {
+    const { maxConnections } = loadBalancerSettings(loadBalancer);
+    const fileLimit = filesFor(loadBalancer, maxConnections);
+    return {
+      safe: 'Raise the open file limit to {fileLimit}',
+      data: { fileLimit },
+      patch: { fileLimit },
+    };
+  },
+});

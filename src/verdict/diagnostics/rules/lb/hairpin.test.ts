@@ -1,0 +1,83 @@
+import { expect } from 'vitest';
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import type { CloudLoadBalancer } from '../../../../design/model/topology.ts';
+import { rule } from './hairpin.ts';
+
+ruleTester(rule, {
+  valid: [
+    { name: 'AWS with IP targets', topology: cloud('aws', { targetType: 'ip' }) },
+    { name: 'AWS with instance targets', topology: cloud('aws', { targetType: 'instance' }) },
+    { name: 'the NLB of Alibaba Cloud', topology: cloud('alibaba') },
+    { name: 'an unknown provider', topology: cloud('other') },
+    { name: 'Azure with the hosts file', topology: cloud('azure', { selfAccess: 'hosts-file' }) },
+    {
+      name: 'a public load balancer on Azure with masters at other addresses',
+      topology: cloud('azure', { scheme: 'internet-facing' }),
+    },
+    {
+      name: 'Azure in front of your own load balancers',
+      topology: topology()
+        .stacked(3)
+        .loadBalancers(2)
+        .cloudLoadBalancer('azure')
+        .with((design) => {
+          design.links = design.links.filter(({ from }) => from !== 'cloud');
+          for (const to of ['lb1', 'lb2']) {
+            design.links.push({
+              id: `c-${to}`,
+              kind: 'forwards',
+              from: 'cloud',
+              to,
+              mode: 'active',
+            });
+          }
+        }),
+    },
+    { name: 'no cloud', topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100') },
+  ],
+  invalid: [
+    ...(['azure', 'tencent'] as const).map((provider) => ({
+      name: `the internal load balancer of ${provider}`,
+      topology: cloud(provider),
+      findings: [
+        {
+          messageId: 'impossible',
+          severity: 'error' as const,
+          targets: ['cloud'],
+          data: { provider },
+        },
+      ],
+      fix: 'safe' as const,
+      fixed: ({ endpoints }: { endpoints: readonly object[] }) =>
+        expect(endpoints[0]).toMatchObject({ selfAccess: 'hosts-file' }),
+    })),
+    {
+      name: 'Google Cloud, because the master itself responds',
+      topology: cloud('gcp'),
+      findings: [{ messageId: 'answeredItself', severity: 'warning', targets: ['cloud'] }],
+      fix: 'safe',
+    },
+    {
+      name: 'the same for an address on the internet',
+      topology: cloud('gcp', { scheme: 'internet-facing' }),
+      findings: [{ messageId: 'answeredItself', severity: 'warning' }],
+      fix: 'safe',
+    },
+    {
+      name: 'a hosts file that does not help, because clients use an address',
+      topology: cloud('azure', { selfAccess: 'hosts-file', address: '10.0.0.99' }).cluster({
+        endpoint: '10.0.0.99',
+      }),
+      findings: [{ messageId: 'impossible' }],
+      fix: 'none',
+    },
+  ],
+});
+
+function cloud(provider: CloudLoadBalancer['provider'], patch: Partial<CloudLoadBalancer> = {}) {
+  return topology()
+    .stacked(3)
+    .cloudLoadBalancer(provider)
+    .with(({ endpoints }) => Object.assign(endpoints[0] ?? {}, patch));
+}

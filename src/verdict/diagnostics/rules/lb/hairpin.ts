@@ -1,0 +1,56 @@
+import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
+import { reachesItself, selfAccessProblem } from '../../../../design/model/self-access.ts';
+import type { CloudLoadBalancer } from '../../../../design/model/topology.ts';
+import { ifUnknown } from '../../../../design/model/unknown.ts';
+import { ruleOnCloudBalancer } from '../../support/rule-on.ts';
+
+/**
+ * Does not apply if the targets are other load balancers, because then the masters are not targets.
+ * On AWS and Alibaba Cloud, the exported files turn off client addresses, which avoids the problem.
+ */
+export const rule = ruleOnCloudBalancer({
+  id: 'lb/hairpin',
+  severity: 'error',
+  title: 'Master cannot reach itself via the endpoint',
+  says: {
+    impossible:
+      '“{endpoint}” on {provider} cannot send a connection back to the master that opened it. Such a master cannot reach the API through the endpoint.',
+    answeredItself:
+      'On Google Cloud, a master behind “{endpoint}” handles its own connections to it, even without an API server. Make it a target only after it has joined.',
+  },
+  why: 'On a master, kubeadm join, kube-proxy and kubectl use the endpoint too. Some of their connections are sent back to the same master, and these load balancers cannot handle that.',
+  remedy: 'Resolve the endpoint’s name to each master’s own address (/etc/hosts).',
+  apiWorks: 'Programs on a master use the API server on their own host.',
+  references: [
+    'kubernetes/kubeadm issue 2271 (Azure): https://github.com/kubernetes/kubeadm/issues/2271',
+    'GoogleCloudPlatform/guest-agent issue 555: https://github.com/GoogleCloudPlatform/guest-agent/issues/555',
+    'kubernetes-sigs/cluster-api-provider-gcp issue 1407: https://github.com/kubernetes-sigs/cluster-api-provider-gcp/issues/1407',
+  ],
+  wrong: (endpoint, { index }) => {
+    const problem = problemOf(endpoint);
+    if (problem === undefined || reachesItself(index.topology.cluster, endpoint)) return false;
+    if (controlPlaneBackendsOf(index, endpoint.id).length === 0) return false;
+    const assumes = ifUnknown(index.topology, 'master-access', endpoint.id);
+    return { ...problem, data: { provider: endpoint.provider }, assumes };
+  },
+  fix: (endpoint, { index }) => {
+    const patch = { selfAccess: 'hosts-file' } as const;
+    const problem = selfAccessProblem(index.topology.cluster, { ...endpoint, ...patch });
+    return (
+      problem === undefined && {
+        safe: 'Resolve the endpoint’s name to each master’s own address',
+        patch,
+      }
+    );
+  },
+});
+
+/**
+ * Returns what happens if a provider's layer 4 load balancer sends a connection back to its source.
+ */
+function problemOf({ provider, scheme }: CloudLoadBalancer) {
+  if (provider === 'gcp') return { says: 'answeredItself', severity: 'warning' } as const;
+  return (provider === 'azure' || provider === 'tencent') && scheme === 'internal'
+    ? ({ says: 'impossible', severity: 'error' } as const)
+    : undefined;
+}

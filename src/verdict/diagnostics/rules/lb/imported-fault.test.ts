@@ -1,0 +1,81 @@
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import type { FaultKind } from '../../../../design/model/faults.ts';
+import {
+  hostFaults,
+  loadBalancerFaults,
+  vipFaults,
+} from '../../../../design/model/schema/faults.ts';
+import { rule } from './imported-fault.ts';
+
+const drawn = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
+
+const warnings: readonly FaultKind[] = [
+  'masters-unchecked',
+  'open-statistics',
+  'check-unknown',
+  'not-in-certificate',
+];
+
+/** @param element id of the host, load balancer or VIP */
+const withFault = (element: string, ...kinds: readonly FaultKind[]) =>
+  drawn().with(({ hosts, components, endpoints }) => {
+    const found = [...hosts, ...components, ...endpoints].find(({ id }) => id === element);
+    Object.assign(found ?? {}, {
+      faults: kinds.map((kind) => ({ kind, place: 'lb1/file:3', about: 'x' })),
+    });
+  });
+
+const rejected = (element: string, kind: FaultKind) => ({
+  name: kind,
+  topology: withFault(element, kind),
+  findings: [
+    {
+      messageId: kind,
+      severity: warnings.includes(kind) ? ('warning' as const) : ('error' as const),
+      targets: [element],
+    },
+  ],
+  fix: 'suggestion' as const,
+});
+
+ruleTester(rule, {
+  valid: [{ name: 'a design without imported files', topology: drawn() }],
+  invalid: [
+    ...hostFaults.map((kind) => rejected('host-m1', kind)),
+    ...loadBalancerFaults.map((kind) => rejected('lb1', kind)),
+    ...vipFaults.map((kind) => rejected('vip', kind)),
+    {
+      name: 'kube-vip and kube-proxy with IPVS',
+      topology: topology()
+        .stacked(3)
+        .kubeVip('10.0.0.100')
+        .with(({ endpoints }) => {
+          Object.assign(endpoints[0] ?? {}, {
+            faults: [{ kind: 'shared-ipvs', place: 'config.yaml:3', about: '10.0.0.100/32' }],
+          });
+        }),
+      findings: [{ messageId: 'shared-ipvs', severity: 'warning' }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'problems of two elements',
+      topology: withFault('lb1', 'masters-down').with(({ endpoints }) => {
+        Object.assign(endpoints[0] ?? {}, {
+          faults: [{ kind: 'vrrp-differs', place: 'lb1/file:3' }],
+        });
+      }),
+      findings: [
+        { messageId: 'masters-down', targets: ['lb1'] },
+        { messageId: 'vrrp-differs', targets: ['vip'] },
+      ],
+      fix: 'suggestion',
+    },
+    {
+      name: 'several problems of one VIP, as one for each kind',
+      topology: withFault('vip', 'vrrp-differs', 'vrrp-differs', 'check-unknown'),
+      findings: [{ messageId: 'vrrp-differs' }, { messageId: 'check-unknown' }],
+      fix: 'suggestion',
+    },
+  ],
+});

@@ -1,0 +1,30 @@
+import { importedFaults } from '../../../conditions/imported-faults.ts';
+import { faultTexts } from '../../../../design/model/faults.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnFaults } from '../../support/rule-on.ts';
+
+export const rule = ruleOnFaults({
+  id: 'lb/imported-fault',
+  severity: 'error',
+  title: 'Problems in imported files',
+  says: faultTexts,
+  why: 'An import found this in the files of the running cluster. Exported files do not have the problem, but the hosts do until you change them.',
+  remedy:
+    'Correct the file on the hosts, or install the exported one. Then mark the problem as corrected, or import the files again.',
+  apiWorks: { 'instance-twice': 'keepalived runs the first instance.' },
+  references: [
+    references.keepalivedConf,
+    'HAProxy, Configuration Manual, "check" and "check-ssl"',
+    'Measured: keepalived 2.2.7, two hosts with different passwords, and with a notify_backup that stops HAProxy',
+    'Measured: HAProxy 2.6.12 and kube-apiserver 1.34, with “ssl” on a server and with HTTP/1.1 without Host',
+    'kube-vip issues 454 and 745, kubekey issue 1702: IPVS of kube-vip and kube-proxy',
+  ],
+  wrong: importedFaults,
+  fix: ({ faults }, _, { messageId }) => {
+    const others = faults.filter(({ kind }) => kind !== messageId);
+    return {
+      suggestion: 'Mark as corrected on the hosts',
+      patch: { faults: others.length > 0 ? others : undefined },
+    };
+  },
+});

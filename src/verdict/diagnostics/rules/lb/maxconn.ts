@@ -1,0 +1,54 @@
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { loadBalancerSettings } from '../../../../design/model/load-balancer-settings.ts';
+import { filesFor } from '../../support/connections.ts';
+import { nodeCount } from '../../support/node-count.ts';
+import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+
+const ROUND = 1_000;
+
+const thresholds = {
+  perNode: { value: 5, about: { en: 'API connections per node' } },
+  clients: {
+    value: 200,
+    about: { en: 'Connections from all other clients' },
+  },
+  reserve: {
+    value: 2,
+    about: { en: 'Multiplier, for reconnects while old connections linger' },
+  },
+} as const;
+
+export const rule = ruleOnLoadBalancer({
+  id: 'lb/maxconn',
+  severity: 'warning',
+  thresholds,
+  title: 'Connection limit too low',
+  says: {
+    few: '“{loadBalancer}” allows {connections} connections, but {nodes} nodes may need {needed}. Above the limit, kubelets have to wait.',
+  },
+  why: 'One load balancer carries the connections of all nodes, and twice as many when all reconnect. Connections above the limit wait in a queue, which looks like an outage to the node.',
+  remedy: 'Raise the connection limit, and the service’s open file limit with it.',
+  references: [
+    'Quorate’s estimate: five connections for each node and 200 for other clients, doubled',
+  ],
+  wrong: (loadBalancer, { index }) => {
+    const { maxConnections: connections } = loadBalancerSettings(loadBalancer);
+    const needed = neededBy(index);
+    return connections < needed && { data: { connections, nodes: nodeCount(index), needed } };
+  },
+  fix: (loadBalancer, { index }) => {
+    const maxConnections = Math.ceil(neededBy(index) / ROUND) * ROUND;
+    const files = filesFor(loadBalancer, maxConnections);
+    const isEnough = files <= loadBalancerSettings(loadBalancer).fileLimit;
+    return {
+      safe: 'Allow {maxConnections} connections',
+      data: { maxConnections },
+      patch: { maxConnections, ...(isEnough ? {} : { fileLimit: files }) },
+    };
+  },
+});
+
+function neededBy(index: TopologyIndex): number {
+  const { perNode, clients, reserve } = thresholds;
+  return reserve.value * (perNode.value * nodeCount(index) + clients.value);
+}

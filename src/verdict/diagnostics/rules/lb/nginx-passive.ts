@@ -1,0 +1,24 @@
+import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
+import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+
+/** A user who selects a TCP check for NGINX knows its limits. */
+export const rule = ruleOnLoadBalancer({
+  id: 'lb/nginx-passive',
+  severity: 'warning',
+  title: 'NGINX cannot check /readyz',
+  says: {
+    passive:
+      '“{loadBalancer}” is set to check /readyz, but open-source NGINX has no active health checks. A master that returns errors keeps getting requests.',
+  },
+  why: 'NGINX notices only failed connections. A kube-apiserver that has lost etcd accepts connections and answers them all with errors.',
+  remedy:
+    'Use HAProxy. If every master uses all members of an external etcd, a TCP check is enough.',
+  references: [
+    'Measured: NGINX 1.22 does not know health_check; a kube-apiserver that answered /readyz with 500 kept a third of the requests',
+  ],
+  wrong: ({ id, software, healthCheck }, { index }) =>
+    software === 'nginx' &&
+    healthCheck === 'readyz' &&
+    controlPlaneBackendsOf(index, id).length > 1,
+  fix: { suggestion: 'Use HAProxy', patch: { software: 'haproxy' } },
+});

@@ -1,0 +1,62 @@
+import {
+  controlPlaneBackendsOf,
+  hostOf,
+  nodeAddress,
+  type TopologyIndex,
+} from '../../../../design/graph/topology-index.ts';
+import {
+  checkWindow,
+  loadBalancerSettings,
+} from '../../../../design/model/load-balancer-settings.ts';
+import type { LoadBalancer } from '../../../../design/model/topology.ts';
+import { subnetOf } from '../../../../design/graph/virtual-ips.ts';
+import { ruleOnFailoverVip } from '../../support/rule-on.ts';
+
+/** Only if the design has both subnets, so that there is certainly a router between them. */
+export const rule = ruleOnFailoverVip({
+  id: 'lb/no-backend-check',
+  severity: 'info',
+  title: 'VIP can stay on an isolated load balancer',
+  says: {
+    routed:
+      '“{endpoint}” and the masters are in different subnets. A load balancer that loses the masters keeps the VIP, because the check only tests that it is running.',
+  },
+  why: 'With a router in between, a load balancer can lose the masters but still reach the other load balancers. If the check tests only its process, the VIP stays there.',
+  remedy:
+    'Make the check also test that a master is reachable (/ready on 127.0.0.1:8405), more slowly than HAProxy’s own checks.',
+  references: ['Quorate, simulation of a cut between load balancers and masters'],
+  wrong: ({ endpoint, settings, members }, { index }) =>
+    settings.check === 'load-balancer' &&
+    members.every((each) => isRouted(index, each)) && { on: [endpoint, ...members] },
+  fix: ({ settings, members }) => {
+    const windows = members.map((each) => checkWindow(loadBalancerSettings(each)));
+    const enough = Math.floor(Math.max(0, ...windows) / settings.checkInterval) + 1;
+    const checkFall = Math.max(settings.checkFall, Math.min(enough, 1_000));
+    return {
+      suggestion:
+        'Also check for a reachable master, and move the VIP after {checkFall} failed {checkFall|check|checks}',
+      data: { checkFall },
+      patch: { check: 'backends', checkFall },
+    };
+  },
+});
+
+/** Whether this is HAProxy without a master on its host or in its declared subnet. */
+function isRouted(index: TopologyIndex, loadBalancer: LoadBalancer): boolean {
+  if (loadBalancer.software !== 'haproxy') return false;
+  const beside = index.componentsOnHost.get(loadBalancer.host) ?? [];
+  if (beside.some(({ kind }) => kind === 'control-plane')) return false;
+  const subnet = (address: string | undefined): string | undefined => {
+    const found = address === undefined ? undefined : subnetOf(index, address);
+    return found?.declared === true ? found.cidr : undefined;
+  };
+  const own = subnet(nodeAddress(hostOf(index, loadBalancer)));
+  const masters = controlPlaneBackendsOf(index, loadBalancer.id).map(({ component }) =>
+    subnet(nodeAddress(hostOf(index, component))),
+  );
+  return (
+    own !== undefined &&
+    masters.length > 0 &&
+    masters.every((each) => each !== undefined && each !== own)
+  );
+}

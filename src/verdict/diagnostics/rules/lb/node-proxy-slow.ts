@@ -1,0 +1,31 @@
+import { nodeProxySettings } from '../../../../design/model/node-proxy.ts';
+import { ruleOnNodeProxy } from '../../support/rule-on.ts';
+
+const thresholds = {
+  heartbeat: {
+    value: 10,
+    unit: 's',
+    about: { en: 'Time after which the kubelet gives up a heartbeat' },
+  },
+} as const;
+
+export const rule = ruleOnNodeProxy({
+  id: 'lb/node-proxy-slow',
+  severity: 'warning',
+  thresholds,
+  title: 'Proxy waits too long for a failed master',
+  says: {
+    slow: '“{endpoint}” waits {seconds} s for a master that does not respond. The kubelet gives up its heartbeat before another master is tried.',
+  },
+  why: 'Nodes whose heartbeats fail become NotReady, and Kubernetes moves their pods, although other masters work.',
+  remedy: 'Set a connection timeout of a few seconds.',
+  references: [
+    'Kubernetes, KubeletConfiguration, nodeStatusUpdateFrequency: 10 s, which is also the timeout of a heartbeat (cmd/kubelet/app/server.go)',
+  ],
+  wrong: (endpoint, { index }) => {
+    const { connectTimeout: seconds } = nodeProxySettings(endpoint);
+    const isSlow = seconds >= thresholds.heartbeat.value;
+    return isSlow && index.controlPlanes.length > 1 && { data: { seconds } };
+  },
+  fix: { safe: 'Wait only 2 s', patch: { connectTimeout: 2 } },
+});

@@ -1,0 +1,22 @@
+import { nodeProxySettings } from '../../../../design/model/node-proxy.ts';
+import { ruleOnNodeProxy } from '../../support/rule-on.ts';
+
+/** NGINX has no such checks. lb/tcp-check reports what it misses. */
+export const rule = ruleOnNodeProxy({
+  id: 'lb/node-proxy-unchecked',
+  severity: 'warning',
+  title: 'Proxy on each node without health check',
+  says: {
+    unchecked:
+      '“{endpoint}” does not check the masters. While one does not respond, new connections keep waiting up to {seconds} s for it.',
+  },
+  why: 'With a health check, HAProxy stops using a failed master after some seconds, and connections no longer wait for it.',
+  remedy: 'Make HAProxy check /readyz.',
+  references: ['HAProxy configuration manual, “check” and “option redispatch”'],
+  wrong: (endpoint, { index }) => {
+    const { healthCheck, connectTimeout: seconds } = nodeProxySettings(endpoint);
+    const isUnchecked = endpoint.software === 'haproxy' && healthCheck === 'none';
+    return isUnchecked && index.controlPlanes.length > 1 && { data: { seconds } };
+  },
+  fix: { safe: 'Check /readyz', patch: { healthCheck: 'readyz' } },
+});

@@ -1,0 +1,47 @@
+import { portTaken } from '../../../conditions/load-balancers.ts';
+import { hostOf, loadBalancerGroups } from '../../../../design/graph/topology-index.ts';
+import { listenerBeside } from '../../../../design/graph/listeners.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+
+/** Ports that kubeadm's guide and kubespray use for a load balancer on a master. */
+const proposedPorts = [8443, 9443, 16443] as const;
+
+export const rule = ruleOnLoadBalancer({
+  id: 'lb/port-clash',
+  severity: 'error',
+  title: 'Port conflict on a host',
+  says: {
+    clash:
+      '“{loadBalancer}” listens on port {port} on host “{host}”, which {listener} already uses.',
+  },
+  why: 'Both bind to all addresses of the host, so the second one to start fails with “Address already in use”. haproxy -c does not detect this.',
+  remedy:
+    'On masters, use another port for the load balancer, such as 8443, and use that port for the API endpoint.',
+  references: [
+    references.kubeadmConsiderations,
+    references.portsProtocols,
+    'Measured: HAProxy 2.6 fails at start, not at -c',
+  ],
+  needs: { host: hostOf },
+  wrong: portTaken,
+  // Clients use one port for a VIP, whichever host holds it, so the whole group gets the new port.
+  fix: (loadBalancer, { index }) => {
+    const { members } =
+      loadBalancerGroups(index).find((group) => group.members.includes(loadBalancer)) ?? {};
+    const port = proposedPorts.find(
+      (candidate) =>
+        candidate !== loadBalancer.port &&
+        members?.every((member) => listenerBeside(index, member, candidate) === undefined),
+    );
+    return (
+      port !== undefined && {
+        suggestion: 'Listen on port {port}',
+        data: { port },
+        edit: (draft) => {
+          for (const { id } of members ?? []) draft.patch('components', id, { port });
+        },
+      }
+    );
+  },
+});

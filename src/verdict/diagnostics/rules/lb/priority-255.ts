@@ -1,0 +1,51 @@
+import { invalidPriority, priorityLimits } from '../../../conditions/vips.ts';
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import type { LoadBalancer } from '../../../../design/model/topology.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+
+const thresholds = {
+  owner: {
+    value: priorityLimits.owner,
+    about: { en: 'Priority of the owner of an address' },
+  },
+  highest: { value: priorityLimits.highest, about: { en: 'Highest recommended priority' } },
+} as const;
+
+/** Load balancers without a VIP run no keepalived, so their priority does not matter. */
+export const rule = ruleOnLoadBalancer({
+  id: 'lb/priority-255',
+  severity: 'error',
+  thresholds,
+  title: 'Invalid VRRP priority',
+  says: {
+    owner:
+      '“{loadBalancer}” has priority 255, which is reserved for the address owner. Its check script cannot lower it.',
+    range:
+      '“{loadBalancer}” has priority {priority}. For a VIP that can move, keepalived accepts only 1 to 254.',
+  },
+  why: 'VRRP reserves 255 for a router that owns the address. It never gives the address up, and keepalived ignores nopreempt. Values that do not fit in one byte are rejected.',
+  remedy: 'Use priorities from 1 to 250.',
+  references: [references.vrrp, references.keepalivedConf],
+  wrong: invalidPriority,
+  fix: (loadBalancer, { index }) => {
+    const priority = nearestFree(index, loadBalancer);
+    return (
+      priority !== undefined && {
+        safe: 'Set the priority to {priority}',
+        data: { priority },
+        patch: { priority },
+      }
+    );
+  },
+});
+
+/**
+ * Returns the nearest allowed priority that is not used, to keep the order of the load balancers.
+ */
+function nearestFree(index: TopologyIndex, { priority }: LoadBalancer): number | undefined {
+  const used = new Set(index.loadBalancers.map((each) => each.priority));
+  const allowed = Array.from({ length: thresholds.highest.value }, (_, i) => i + 1);
+  const byNearness = priority >= thresholds.owner.value ? allowed.toReversed() : allowed;
+  return byNearness.find((candidate) => !used.has(candidate));
+}

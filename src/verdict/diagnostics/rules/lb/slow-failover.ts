@@ -1,0 +1,68 @@
+import { vrrpCheckTimers, vrrpTimers } from '../../../../design/model/timers.ts';
+import type { VipEndpoint } from '../../../../design/model/topology.ts';
+import { vrrpSettings } from '../../../../design/model/vrrp-settings.ts';
+import { checkTakeover, silenceTakeover } from '../../../../design/model/vrrp-times.ts';
+import { ruleOnFailoverVip } from '../../support/rule-on.ts';
+import type { ConfiguredVip } from '../../support/vrrp.ts';
+
+const thresholds = {
+  gap: {
+    value: 10,
+    unit: 's',
+    about: { en: 'Longest VIP outage that is not reported' },
+  },
+} as const;
+
+/** Other rules report settings that never move the VIP. */
+export const rule = ruleOnFailoverVip({
+  id: 'lb/slow-failover',
+  severity: 'info',
+  thresholds,
+  title: 'Slow VIP failover',
+  says: {
+    silence: 'If the host that holds “{endpoint}” fails, the VIP is down for up to {seconds} s.',
+    check:
+      'If the load balancer on the VIP holder fails, “{endpoint}” stays there for up to {seconds} s.',
+  },
+  why: 'The API is unreachable until the VIP has moved. A failed host costs three advertisement intervals and the skew time, a failed load balancer several checks and the move itself.',
+  remedy: 'Advertise every second, and fail over after three failed checks, two seconds apart.',
+  references: [
+    'RFC 9568, section 6.1 (Active_Down_Interval)',
+    'Measured with these settings: 3.4 s after a host failed, 6.2 s after HAProxy failed',
+  ],
+  needs: { slow: (_, vip) => slowest(vip) },
+  wrong: (_, { slow: { by, seconds } }) =>
+    seconds > thresholds.gap.value && {
+      says: by,
+      data: { seconds: Math.round(seconds * 10) / 10 },
+    },
+  fix: (vip) => {
+    const patch: Partial<VipEndpoint> = {
+      advertInterval: Math.min(vip.settings.advertInterval, vrrpTimers.advertInterval),
+      checkInterval: Math.min(vip.settings.checkInterval, vrrpCheckTimers.interval),
+      // A check that includes the masters is intentionally slower than HAProxy's own checks.
+      ...(vip.settings.check === 'backends'
+        ? {}
+        : { checkFall: Math.min(vip.settings.checkFall, vrrpCheckTimers.fall) }),
+    };
+    const after = slowest({ ...vip, settings: vrrpSettings({ ...vip.endpoint, ...patch }) });
+    return (
+      after !== undefined &&
+      after.seconds <= thresholds.gap.value && {
+        suggestion: 'Fail over within {seconds} s',
+        data: { seconds: Math.ceil(after.seconds) },
+        patch,
+      }
+    );
+  },
+});
+
+function slowest({
+  settings,
+  members: [first, second],
+}: ConfiguredVip): { by: 'silence' | 'check'; seconds: number } | undefined {
+  if (first === undefined || second === undefined) return undefined;
+  const silence = silenceTakeover(settings, second.priority).max;
+  const check = checkTakeover(settings, first.priority, second.priority)?.max ?? 0;
+  return check > silence ? { by: 'check', seconds: check } : { by: 'silence', seconds: silence };
+}

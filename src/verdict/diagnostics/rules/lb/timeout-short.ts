@@ -1,0 +1,39 @@
+import { loadBalancerSettings } from '../../../../design/model/load-balancer-settings.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnForwarder } from '../../support/rule-on.ts';
+
+/** Idle timeout of the kubelet's streams. */
+const PROPOSED = 14_400;
+
+const thresholds = {
+  idle: {
+    value: 600,
+    unit: 's',
+    about: { en: 'Shortest idle timeout that does not break watches, exec or logs' },
+  },
+} as const;
+
+export const rule = ruleOnForwarder({
+  id: 'lb/timeout-short',
+  severity: 'warning',
+  thresholds,
+  title: 'Idle timeout too short',
+  says: {
+    short:
+      '“{loadBalancer}” closes connections that are idle for {seconds} s. This breaks kubectl exec and logs, and quiet watches.',
+  },
+  why: 'API connections stay open for hours and are often idle. The 20 or 35 seconds in many guides break them. Each broken watch causes a new list request, which loads all masters.',
+  remedy: 'Allow several hours. TCP keepalives detect dead peers much sooner.',
+  references: [
+    references.kubeadmConsiderations,
+    'Measured: HAProxy 2.6 with timeout tunnel 8s cut a watch at 8.1 s; NGINX 1.22 exactly at proxy_timeout',
+  ],
+  wrong: (loadBalancer) => {
+    const { idleTimeout: seconds } = loadBalancerSettings(loadBalancer);
+    return seconds < thresholds.idle.value && { data: { seconds } };
+  },
+  fix: {
+    safe: 'Set the idle timeout to four hours',
+    patch: { idleTimeout: PROPOSED },
+  },
+});

@@ -1,0 +1,40 @@
+import { sameMemberName } from '../../../conditions/etcd.ts';
+import { hostnameSlug } from '../../../../format/slug.ts';
+import { proposedHostName } from '../../support/host-names.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+/**
+ * Reports every member with the name except the first, including learners. Members of an external
+ * cluster start under this name. kubeadm names stacked members after their nodes, so there only the
+ * design is misleading.
+ */
+export const rule = ruleOnEtcd({
+  id: 'naming/etcd-name',
+  severity: 'error',
+  title: 'Duplicate etcd member name',
+  says: {
+    duplicate: 'Two members of “{cluster}” are named “{name}”.',
+    stacked:
+      'Two members of the stacked cluster “{cluster}” are named “{name}”. kubeadm will name them after their nodes.',
+  },
+  why: 'A member looks up its own name in initial-cluster. With duplicate names, etcd does not start.',
+  remedy: 'Name each member after its host.',
+  references: [references.etcdClustering],
+  wrong: sameMemberName,
+  fix: (_, { index }, { targets: [target] }) => {
+    const host = index.components.get(target.id)?.host ?? '';
+    const name = proposedHostName(index, host);
+    const isTaken = index.etcdMembers.some(
+      (each) => each.id !== target.id && hostnameSlug(each.name, 'etcd') === name,
+    );
+    return (
+      name !== undefined &&
+      !isTaken && {
+        safe: 'Rename the member to {name}, like its host',
+        data: { name },
+        patch: { name },
+      }
+    );
+  },
+});

@@ -1,0 +1,34 @@
+import { nameOfServer, sameServerName } from '../../../conditions/load-balancers.ts';
+import { identifierSlug, uniqueNames } from '../../../../format/slug.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+/** Reports every master with the name except the first, once for all load balancers. */
+export const rule = ruleOnDesign({
+  id: 'naming/haproxy-server',
+  severity: 'error',
+  title: 'Duplicate backend server name',
+  says: {
+    duplicate: 'Masters “{name}” and “{first}” would both be named {server} in “{loadBalancer}”.',
+  },
+  why: 'HAProxy rejects a backend that has two servers with the same name.',
+  remedy: 'Give the masters names that differ in letters and digits.',
+  references: [
+    'HAProxy configuration manual, section 5 (server): https://docs.haproxy.org/2.6/configuration.html',
+    'Measured: HAProxy 2.6 ends with a fatal error',
+  ],
+  wrong: sameServerName,
+  fix: ({ controlPlanes }, _, { targets: [target] }) => {
+    const names = uniqueNames(
+      controlPlanes.map(({ name }) => name),
+      (name) => identifierSlug(name, nameOfServer),
+    );
+    const name = names[controlPlanes.findIndex(({ id }) => id === target.id)];
+    return (
+      name !== undefined && {
+        safe: 'Rename the master to {name}',
+        data: { name },
+        patch: { name },
+      }
+    );
+  },
+});

@@ -1,0 +1,22 @@
+import { invalidHostName } from '../../../conditions/kubeadm.ts';
+import { hostNameLimits } from '../../../../design/model/host-name.ts';
+import { hostNameFix } from '../../support/host-names.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnHost } from '../../support/rule-on.ts';
+
+export const rule = ruleOnHost({
+  id: 'naming/hostname-invalid',
+  severity: 'error',
+  thresholds: hostNameLimits,
+  title: 'Invalid host name',
+  says: {
+    empty: 'A host has no name.',
+    invalid:
+      '“{name}” is not a valid host name. Use lower-case letters, digits and hyphens (not first or last), at most {label} between dots and {longest} in total.',
+  },
+  why: 'The host name becomes the node name. With an invalid name, the kubelet cannot register.',
+  remedy: 'Rename the host, both here and on the host itself.',
+  references: [references.hostNames, references.objectNames],
+  wrong: invalidHostName,
+  fix: ({ id }, { index }) => hostNameFix(index, id),
+});

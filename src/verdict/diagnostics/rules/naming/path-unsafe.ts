@@ -1,0 +1,28 @@
+import { pathHazard } from '../../../../design/model/host-name.ts';
+import { hostNameFix } from '../../support/host-names.ts';
+import { ruleOnHost } from '../../support/rule-on.ts';
+
+/**
+ * The bundle never uses such a name unchanged. This rule explains why the folder has another name.
+ */
+export const rule = ruleOnHost({
+  id: 'naming/path-unsafe',
+  severity: 'error',
+  title: 'Host name is not a safe folder name',
+  says: {
+    escapes: '“{name}” would point outside its folder in the bundle, or break the archive.',
+    device: '“{name}” is a device name on Windows, so its folder cannot be unpacked there.',
+  },
+  why: 'The bundle has one folder per host. A name with path separators or “..” could overwrite files elsewhere.',
+  remedy: 'Use a plain host name.',
+  apiWorks: 'The bundle uses another name for the folder.',
+  references: [
+    'CWE-22, Path Traversal: https://cwe.mitre.org/data/definitions/22.html',
+    'Microsoft, Naming Files, Paths, and Namespaces: https://learn.microsoft.com/windows/win32/fileio/naming-a-file',
+  ],
+  wrong: ({ name }) => {
+    const says = pathHazard(name);
+    return says && { says, data: { name }, severity: says === 'device' ? 'warning' : 'error' };
+  },
+  fix: ({ id }, { index }) => hostNameFix(index, id),
+});

@@ -1,0 +1,52 @@
+import { freeName } from '../../../../design/model/ids.ts';
+import type { ComponentKind } from '../../../../design/model/topology.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnHost } from '../../support/rule-on.ts';
+
+/**
+ * kube-vip writes "kubernetes" into the hosts file of its pod. The other names exist on every
+ * system.
+ */
+const RESERVED = /^(?:localhost(?:\..*)?|ip6-(?:localhost|loopback)|kubernetes)$/i;
+
+const prefixes: Readonly<Record<ComponentKind, string>> = {
+  'load-balancer': 'lb',
+  'control-plane': 'master',
+  etcd: 'etcd',
+  worker: 'worker',
+};
+
+const ONLY_DIGITS = /^\d+(?:\.\d+)*$/;
+
+export const rule = ruleOnHost({
+  id: 'naming/reserved',
+  severity: 'warning',
+  title: 'Reserved host name',
+  says: {
+    reserved: 'On every host, “{name}” already refers to another address.',
+    digits: '“{name}” has only digits and is read as a number or an address.',
+  },
+  why: 'Such a name resolves to the local host, or not at all, so certificates and peers point to the wrong host.',
+  remedy: 'Choose another name, such as master-1.',
+  references: [
+    references.hostNames,
+    'RFC 6761, section 6.3 (localhost)',
+    'kube-vip static pod manifest, hostAliases',
+  ],
+  wrong: ({ name }) => {
+    if (RESERVED.test(name)) return { data: { name } };
+    return ONLY_DIGITS.test(name) && { says: 'digits', data: { name } };
+  },
+  fix: ({ id }, { index }) => {
+    const kind = index.componentsOnHost.get(id)?.[0]?.kind;
+    const name = freeName(
+      kind === undefined ? 'host' : prefixes[kind],
+      index.topology.hosts.map((each) => each.name),
+    );
+    return {
+      suggestion: 'Rename the host to {name}',
+      data: { name },
+      patch: { name },
+    };
+  },
+});

@@ -1,0 +1,40 @@
+import { hostnameSlug } from '../../../../format/slug.ts';
+import { hostOf, vipMembers } from '../../../../design/graph/topology-index.ts';
+import { groupBy } from '../../../../design/model/group-by.ts';
+import { hostNameFix } from '../../support/host-names.ts';
+import { references } from '../../support/references.ts';
+import { vipEndpoints } from '../../support/load-balancing.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+/**
+ * Reported on the load balancers, because it affects their logs. Equal host names are another rule.
+ */
+export const rule = ruleOnDesign({
+  id: 'naming/router-id',
+  severity: 'info',
+  title: 'Duplicate keepalived router_id',
+  says: {
+    equal:
+      'keepalived on the hosts of “{name}” and “{first}” would use the same router_id, {routerId}.',
+  },
+  why: 'router_id identifies the host in logs and notification mails. With duplicates, a failover is hard to trace.',
+  remedy: 'Give the hosts names that differ in letters and digits.',
+  references: [references.keepalivedConf],
+  wrong: (index) =>
+    vipEndpoints(index).flatMap((endpoint) => {
+      const holders = vipMembers(index, endpoint).flatMap((loadBalancer) => {
+        const host = hostOf(index, loadBalancer);
+        return host === undefined ? [] : [{ loadBalancer, host }];
+      });
+      const byRouterId = groupBy(holders, ({ host }) => hostnameSlug(host.name, host.id));
+      return [...byRouterId].flatMap(([routerId, [first, ...others]]) =>
+        others
+          .filter(({ host }) => host !== first.host)
+          .map(({ loadBalancer, host }) => ({
+            data: { name: loadBalancer.name, first: first.loadBalancer.name, routerId },
+            on: [loadBalancer, first.loadBalancer, host],
+          })),
+      );
+    }),
+  fix: (index, _, { targets: [, , host] }) => host && hostNameFix(index, host.id),
+});

@@ -1,0 +1,42 @@
+import { cidrsOverlap } from '../../../../design/model/ip.ts';
+import { replaceNetworkFix } from '../../support/overlaps.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+import { networkSettings } from '../../../conditions/condition.ts';
+
+/** dockerd's default network for docker0. */
+const BRIDGE = '172.17.0.0/16';
+
+export const rule = ruleOnDesign({
+  id: 'network/docker-bridge',
+  severity: 'info',
+  title: 'Overlap with Docker’s bridge network',
+  says: {
+    pods: 'Pod network {cidr} overlaps {bridge}, which Docker uses for docker0.',
+    services: 'Service network {cidr} overlaps {bridge}, which Docker uses for docker0.',
+    hosts: 'Host subnet {cidr} overlaps {bridge}, which Docker uses for docker0.',
+  },
+  why: 'Hosts that run Docker, such as build servers and workstations, route this network to their own bridge. They cannot reach the cluster’s addresses in it.',
+  remedy: 'Choose another network, or change Docker’s bridge network (bip).',
+  references: ['Docker, dockerd: --bip, default address pools'],
+  wrong: ({ topology: { cluster, network } }) => {
+    const clashes = (cidrs: readonly string[]): string[] =>
+      [...new Set(cidrs)].filter((cidr) => cidrsOverlap(cidr, BRIDGE));
+    const hostSubnets = network.hostSubnets.map(({ cidr }) => cidr);
+    return [
+      ...clashes(cluster.podSubnets).map((cidr) => ({ data: { cidr, bridge: BRIDGE } })),
+      ...clashes(cluster.serviceSubnets).map((cidr) => ({
+        says: 'services' as const,
+        data: { cidr, bridge: BRIDGE },
+      })),
+      ...clashes(hostSubnets).map((cidr) => ({
+        says: 'hosts' as const,
+        data: { cidr, bridge: BRIDGE },
+        on: [networkSettings] as const,
+      })),
+    ];
+  },
+  // The subnet of the hosts cannot be changed here.
+  fix: (index, _, { messageId, data }) =>
+    messageId !== 'hosts' &&
+    replaceNetworkFix(index, messageId === 'pods' ? 'pod' : 'service', String(data['cidr'])),
+});

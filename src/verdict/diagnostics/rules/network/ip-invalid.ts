@@ -1,0 +1,71 @@
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { ipFamily, parseCidr } from '../../../../design/model/ip.ts';
+import { networkSettings, type Problem } from '../../../conditions/condition.ts';
+import { invalidNetworks } from '../../../conditions/kubeadm.ts';
+import { hostsWithoutAddress, invalidAddresses } from '../../../conditions/missing.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+/**
+ * Reports every invalid address and network, and hosts that need an address for their config files.
+ * A user who only sketches is not asked for single addresses: as long as no host and no VIP has
+ * one, there is one note. After the first address, each host with a load balancer, master or etcd
+ * member but no address is an error.
+ */
+export const rule = ruleOnDesign({
+  id: 'network/ip-invalid',
+  severity: 'error',
+  title: 'Missing or invalid address',
+  says: {
+    notAnAddress: '“{address}” of “{owner}” is not an IP address.',
+    notUnicast:
+      '{address} of “{owner}” cannot belong to a host, because it is a loopback, link-local, multicast, broadcast or reserved address.',
+    networkAddress: '{address} of “{owner}” is the network or broadcast address of {subnet}.',
+    notANetwork: '“{cidr}” is not a network. Write it as 10.244.0.0/16.',
+    missing: 'Host “{host}” has no address, so its config files cannot be created.',
+    missingAll:
+      'No host has an address yet ({count} {count|needs|need} one), so no config files can be created.',
+  },
+  why: 'Load balancers, etcd and kubeadm find their peers by address. A wrong one stops them at startup or sends traffic nowhere.',
+  remedy:
+    'Enter plain unicast IPv4 or IPv6 addresses without a prefix length, and networks with one.',
+  apiWorks: { notANetwork: 'Only checks use the subnets of hosts.' },
+  references: [
+    'RFC 6890, Special-Purpose IP Address Registries',
+    references.etcdClustering,
+    'Measured: etcd refuses a name in listen URLs, HAProxy an unresolvable server',
+  ],
+  wrong: (index) => [
+    ...invalidAddresses(index),
+    ...invalidNetworks(index),
+    ...invalidSubnets(index),
+    ...hostsWithoutAddress(index),
+  ],
+  // A missing address is not made up, because the machine may exist and have one.
+  fix: (index, _, { messageId, data, targets: [target] }) => {
+    const host = index.hosts.get(target.id);
+    const written = data['address'];
+    if (messageId !== 'notAnAddress' || typeof written !== 'string') return undefined;
+    const plain = withoutPrefix(written);
+    const addresses = host?.addresses.map((each) => (each === written ? plain : each));
+    return (
+      plain !== undefined && {
+        safe: 'Write it as {plain}',
+        data: { plain },
+        patch: addresses === undefined ? { address: plain } : { addresses },
+      }
+    );
+  },
+});
+
+function invalidSubnets({ topology }: TopologyIndex): Problem<'notANetwork'>[] {
+  return topology.network.hostSubnets
+    .filter(({ cidr }) => parseCidr(cidr) === undefined)
+    .map(({ cidr }) => ({ says: 'notANetwork', data: { cidr }, on: [networkSettings] }));
+}
+
+/** `10.0.0.5/24` or ` 10.0.0.5` was meant as 10.0.0.5. Anything else would be a guess. */
+function withoutPrefix(text: string): string | undefined {
+  const [plain = ''] = text.trim().split('/');
+  return ipFamily(plain) === undefined ? undefined : plain;
+}

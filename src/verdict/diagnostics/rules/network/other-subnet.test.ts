@@ -1,0 +1,59 @@
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import type { Topology } from '../../../../design/model/topology.ts';
+import { rule } from './other-subnet.ts';
+
+/** A master and a subnet in each of three zones: 10.0.1.11, 10.0.2.11 and 10.0.3.11. */
+const zoned = (change: (design: Topology) => void = () => undefined) =>
+  topology()
+    .zones(3)
+    .stacked(3)
+    .with((design) => {
+      design.network.hostSubnets = design.hosts.map((host, at) => {
+        host.addresses = [`10.0.${at + 1}.11`];
+        return { cidr: `10.0.${at + 1}.0/24`, failureDomain: host.failureDomain, stretched: false };
+      });
+      change(design);
+    });
+
+const moved = ({ hosts }: Topology): void => void (hosts[0]!.failureDomain = 'zone-b');
+
+ruleTester(rule, {
+  valid: [
+    { name: 'each host in the subnet of its zone', topology: zoned() },
+    { name: 'no subnets', topology: topology().zones(3).stacked(3) },
+    {
+      name: 'a stretched subnet',
+      topology: zoned((design) => {
+        moved(design);
+        design.network.hostSubnets[0]!.stretched = true;
+      }),
+    },
+    {
+      name: 'a host without a zone',
+      topology: zoned(({ hosts }) => delete hosts[0]!.failureDomain),
+    },
+    {
+      name: 'a host in a rack of the zone',
+      topology: zoned(({ hosts, failureDomains }) => {
+        failureDomains.push({ id: 'rack-1', kind: 'rack', name: 'rack-1', parent: 'zone-a' });
+        hosts[0]!.failureDomain = 'rack-1';
+      }),
+    },
+  ],
+  invalid: [
+    {
+      name: 'a host that was moved to another zone',
+      topology: zoned(moved),
+      findings: [
+        {
+          messageId: 'other',
+          severity: 'warning',
+          targets: ['host-m1'],
+          data: { cidr: '10.0.1.0/24' },
+        },
+      ],
+      fix: 'none',
+    },
+  ],
+});

@@ -1,0 +1,38 @@
+import { largePodNetwork, mostMaskBits } from '../../../conditions/kubeadm.ts';
+import { podNetworks } from '../../../../design/graph/pod-networks.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+const thresholds = {
+  difference: {
+    value: mostMaskBits,
+    about: { en: 'bits between the prefix of the pod network and that of a node’s subnet' },
+  },
+} as const;
+
+export const rule = ruleOnDesign({
+  id: 'network/pod-mask-diff',
+  severity: 'error',
+  thresholds,
+  title: 'Pod network too large for its node subnets',
+  says: {
+    apart:
+      'Pod network {cidr} and its /{mask} node subnets differ by {bits} bits. kubeadm allows at most {most}.',
+  },
+  why: 'kube-controller-manager keeps one bit per node subnet, so kubeadm rejects networks that would need a huge map.',
+  remedy: 'Use a smaller pod network, or larger node subnets (node-cidr-mask-size).',
+  references: ['kubernetes/kubernetes, kubeadm constants: PodSubnetNodeMaskMaxDiff'],
+  wrong: largePodNetwork,
+  fix: (index, _, { data }) => {
+    const network = podNetworks(index).find(({ cidr }) => cidr === data['cidr']);
+    if (network === undefined) return undefined;
+    const { option, prefixLength } = network;
+    const value = String(prefixLength + thresholds.difference.value);
+    const { controllerManagerOptions: options } = index.topology.cluster;
+    const others = options.filter(({ name }) => name !== option);
+    return {
+      suggestion: 'Give each node a /{value}',
+      data: { value },
+      cluster: { controllerManagerOptions: [...others, { name: option, value }] },
+    };
+  },
+});

@@ -1,0 +1,28 @@
+import { cidrsOverlap } from '../../../../design/model/ip.ts';
+import { replaceNetworkFix } from '../../support/overlaps.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+export const rule = ruleOnDesign({
+  id: 'network/pod-service-overlap',
+  severity: 'error',
+  title: 'Pod and service networks overlap',
+  says: {
+    overlap: 'Pod network {pods} and service network {services} overlap.',
+  },
+  why: 'kube-proxy intercepts traffic to service addresses before it is routed, so a pod with such an address cannot be reached.',
+  remedy:
+    'Choose networks that do not overlap before you create the cluster. Changing them later means rebuilding it.',
+  apiWorks: 'kube-apiserver uses the network of its host, not a pod address.',
+  references: [
+    'Kubernetes, Cluster Networking: https://kubernetes.io/docs/concepts/cluster-administration/networking/',
+    references.kubeadmCreate,
+  ],
+  wrong: ({ topology: { cluster } }) =>
+    cluster.podSubnets.flatMap((pods) =>
+      cluster.serviceSubnets
+        .filter((services) => cidrsOverlap(pods, services))
+        .map((services) => ({ data: { pods, services } })),
+    ),
+  fix: (index, _, { data }) => replaceNetworkFix(index, 'service', String(data['services'])),
+});

@@ -1,0 +1,38 @@
+import { parseCidr } from '../../../../design/model/ip.ts';
+import { freeNetwork } from '../../support/addresses.ts';
+import { nodeCount } from '../../support/node-count.ts';
+import { replaceNetworkFix } from '../../support/overlaps.ts';
+import { partsOf, podNetworks } from '../../../../design/graph/pod-networks.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+export const rule = ruleOnDesign({
+  id: 'network/pod-small',
+  severity: 'error',
+  title: 'Pod network too small for the nodes',
+  says: {
+    tooSmall:
+      'Pod network {cidr} has room for {parts} {parts|node|nodes} with a /{mask} each, but {nodes} {nodes|is|are} drawn or planned.',
+  },
+  why: 'kube-controller-manager gives each node a subnet of the pod network. When none is left, new nodes get no pod addresses and cannot run pods.',
+  remedy: 'Use a larger pod network, or smaller node subnets (node-cidr-mask-size).',
+  apiWorks: 'Masters use the addresses of their hosts. Only further nodes get no pod addresses.',
+  references: [
+    'Kubernetes, kube-controller-manager: --cluster-cidr, --node-cidr-mask-size-ipv4 (24), --node-cidr-mask-size-ipv6 (64)',
+  ],
+  wrong: (index) => {
+    const nodes = nodeCount(index);
+    return podNetworks(index)
+      .filter((network) => partsOf(network) < nodes)
+      .map((network) => ({
+        data: { cidr: network.cidr, parts: partsOf(network), mask: network.nodeMask, nodes },
+      }));
+  },
+  // The replacement must be large enough.
+  fix: (index, _, { data }) => {
+    const cidr = String(data['cidr']);
+    const free = parseCidr(freeNetwork(index, 'pod', cidr) ?? '');
+    if (free === undefined) return undefined;
+    const parts = 2 ** (Number(data['mask']) - free.prefixLength);
+    return parts >= nodeCount(index) && replaceNetworkFix(index, 'pod', cidr);
+  },
+});

@@ -1,0 +1,58 @@
+import {
+  familyOf,
+  firstServiceFamily,
+  mastersOfOther,
+  otherServiceFamily,
+} from '../../../conditions/masters.ts';
+import { ipFamily, parseCidr } from '../../../../design/model/ip.ts';
+import { hostsOf } from '../../support/domains.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+/** kube-apiserver advertises the first address of its host. */
+export const rule = ruleOnDesign({
+  id: 'network/service-order',
+  severity: 'error',
+  yieldsTo: ['network/family-mismatch'],
+  title: 'First service network has the wrong family',
+  says: {
+    differs:
+      'The first service network is {family}, but the first address of {hosts} is not. kube-apiserver does not start there.',
+  },
+  why: 'kube-apiserver gives its own Service an address from the first service network. It exits if its advertised address has another family.',
+  remedy:
+    'List the service network of the masters’ family first, or list the address of the other family first on each master.',
+  references: [
+    references.dualStack,
+    'kubernetes/kubernetes, cmd/kube-apiserver/app/options/validation.go: "service IP family … must match public address family"',
+  ],
+  wrong: otherServiceFamily,
+  fix: (index) => {
+    const { serviceSubnets } = index.topology.cluster;
+    const masters = hostsOf(index, index.controlPlanes);
+    const first = serviceSubnets.find((cidr) =>
+      masters.every((host) => familyOf(host) === parseCidr(cidr)?.family),
+    );
+    if (first !== undefined) {
+      const others = serviceSubnets.filter((cidr) => cidr !== first);
+      return {
+        suggestion: 'List {network} first',
+        data: { network: first },
+        cluster: { serviceSubnets: [first, ...others] },
+      };
+    }
+    const family = firstServiceFamily(index);
+    return {
+      suggestion: 'List the {family} address of these masters first',
+      data: { family: family ?? '' },
+      edit: (draft) => {
+        for (const { id, addresses } of mastersOfOther(index, family)) {
+          const own = addresses.find((address) => ipFamily(address) === family);
+          if (own === undefined) return draft.refuse();
+          const others = addresses.filter((address) => address !== own);
+          draft.patch('hosts', id, { addresses: [own, ...others] });
+        }
+      },
+    };
+  },
+});

@@ -1,0 +1,25 @@
+import { optionValue } from '../../../../design/model/control-plane-timers.ts';
+import { encryptionOption } from '../../../../design/site/encryption.ts';
+import { apiServerFlags } from '../../support/api-server-flags.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+export const rule = ruleOnDesign({
+  id: 'security/encryption-at-rest',
+  severity: 'info',
+  since: 'production',
+  title: 'Secrets are not encrypted in etcd',
+  says: {
+    plain:
+      'The design does not encrypt Secrets. Whoever gets an etcd disk or a backup can read them.',
+  },
+  why: 'Without an encryption key, kube-apiserver stores Secrets in etcd in plain text. They are then in every snapshot too.',
+  remedy:
+    'Turn on “Encryption of Secrets” in the settings. If disks and backups are encrypted, waive this note.',
+  references: [
+    'Kubernetes, Encrypting Confidential Data at Rest: https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/',
+    'etcd, Transport security model, FAQ: https://etcd.io/docs/v3.6/op-guide/security/',
+  ],
+  needs: { flags: apiServerFlags },
+  wrong: (_, { flags }) => optionValue(flags, encryptionOption) === undefined,
+  fix: () => ({ suggestion: 'Encrypt Secrets', cluster: { encryptSecrets: true } }),
+});

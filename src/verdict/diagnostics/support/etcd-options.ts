@@ -1,0 +1,16 @@
+import type { EtcdCluster } from '../../../design/model/topology.ts';
+import type { RuleFix } from '../rule.ts';
+
+/** The fix that removes flags, so that the bundle sets them to match the design. */
+export function dropOptions(
+  { options }: EtcdCluster,
+  names: readonly string[],
+): RuleFix | undefined {
+  const dropped = options.filter(({ name }) => names.includes(name));
+  if (dropped.length === 0) return undefined;
+  return {
+    suggestion: 'Remove the flag {options}',
+    data: { options: [...new Set(dropped.map(({ name }) => name))] },
+    patch: { options: options.filter((option) => !dropped.includes(option)) },
+  };
+}

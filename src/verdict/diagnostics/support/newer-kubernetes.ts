@@ -1,0 +1,29 @@
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { goodEtcd, kubeadmRefusesEtcd } from '../../../design/model/releases/etcd.ts';
+import { newKubernetesVersion } from '../../../design/model/releases/newest.ts';
+import type { RuleFix } from '../rule.ts';
+import { skew } from './version-skew.ts';
+
+/**
+ * The fix that uses the Kubernetes version of new designs. If its kubeadm rejects the external etcd,
+ * the fix upgrades etcd too.
+ */
+export function useNewKubernetes(index: TopologyIndex): RuleFix {
+  const refused = index.topology.etcdClusters.filter(
+    ({ placement, version }) =>
+      placement === 'external' && kubeadmRefusesEtcd(version, newKubernetesVersion),
+  );
+  return {
+    suggestion:
+      refused.length === 0
+        ? 'Use Kubernetes {version}'
+        : 'Use Kubernetes {version} and etcd {etcd}',
+    data: { version: newKubernetesVersion, etcd: goodEtcd },
+    edit: (draft) => {
+      const patch = { kubernetesVersion: newKubernetesVersion };
+      draft.run({ type: 'update-settings', part: 'cluster', patch });
+      for (const { id } of refused) draft.patch('etcdClusters', id, { version: goodEtcd });
+      if (skew(draft.index).length > skew(index).length) draft.refuse();
+    },
+  };
+}

@@ -1,0 +1,20 @@
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { holdersOf, virtualAddress, type VirtualIp } from '../../../design/graph/virtual-ips.ts';
+import type { RuleContext, RuleFix } from '../rule.ts';
+import { freeAddressBeside } from './addresses.ts';
+
+/** {@link virtualAddress} as a fact that a rule needs. */
+export function addressOf(_: TopologyIndex, endpoint: VirtualIp): string | undefined {
+  return virtualAddress(endpoint);
+}
+
+/** Suggests an unused address from the common subnet of the VIP's holders. */
+export function freeAddressFix(endpoint: VirtualIp, { index }: RuleContext): RuleFix | undefined {
+  const address = freeAddressBeside(index, holdersOf(index, endpoint));
+  if (address === undefined) return undefined;
+  return {
+    suggestion: 'Use {address}, which is unused in this design',
+    data: { address },
+    patch: { address },
+  };
+}

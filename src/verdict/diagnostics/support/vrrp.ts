@@ -1,0 +1,31 @@
+import { vipMembers, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import type { LoadBalancer, VipEndpoint } from '../../../design/model/topology.ts';
+import { vrrpSettings, type VrrpSettings } from '../../../design/model/vrrp-settings.ts';
+import type { RuleFix } from '../rule.ts';
+import { vipEndpoints } from './load-balancing.ts';
+
+/** A VIP with its keepalived settings. */
+export interface ConfiguredVip {
+  readonly endpoint: VipEndpoint;
+  readonly settings: VrrpSettings;
+  /** Highest priority first. */
+  readonly members: readonly LoadBalancer[];
+}
+
+export function configuredVips(index: TopologyIndex): ConfiguredVip[] {
+  return vipEndpoints(index).map((endpoint) => ({
+    endpoint,
+    settings: vrrpSettings(endpoint),
+    members: vipMembers(index, endpoint).toSorted((a, b) => b.priority - a.priority),
+  }));
+}
+
+/** Returns the VIPs with several members. Other rules check the rest. */
+export function failoverVips(index: TopologyIndex): ConfiguredVip[] {
+  return configuredVips(index).filter(({ members }) => members.length > 1);
+}
+
+export const checkLoadBalancer: RuleFix = {
+  safe: 'Check the local load balancer',
+  patch: { check: 'load-balancer' },
+};

@@ -1,0 +1,115 @@
+import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import { freeId, usedIds } from '../../../design/model/ids.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { listedUnknown, type FactId, type UnknownFact } from '../../../design/model/unknown.ts';
+import { Draft } from '../support/draft.ts';
+import { addLoadBalancer, addLoadBalancing, addMaster, addVip } from '../support/grow.ts';
+import { placeEtcd } from './etcd-question.ts';
+
+/**
+ * The design as if every unknown fact were as good as it can be: the load balancer has a partner, the
+ * backups exist. A problem that this design does not have may not exist.
+ */
+export function bestCase(
+  index: TopologyIndex,
+  facts: readonly UnknownFact[] = listedUnknown(index.topology),
+): TopologyIndex {
+  if (facts.length === 0) return index;
+  let { topology } = index;
+  for (const [fact, alike] of groupBy(facts, (each) => each.fact)) {
+    topology = filled[fact]?.(topology, new Set(alike.map(({ element }) => element))) ?? topology;
+  }
+  const grown = facts.flatMap(({ fact }) => grow[fact] ?? []);
+  if (grown.length > 0) {
+    const draft = new Draft(topology === index.topology ? index : indexTopology(topology));
+    for (const add of grown) add(draft);
+    ({ topology } = draft.index);
+  }
+  // What has a value now is no longer unknown. An unknown version stays without one, and rules can
+  // report what is wrong wherever etcd runs.
+  const { checks } = index.topology;
+  const unknown = checks.unknown?.filter(
+    ({ fact, element }) =>
+      fact === 'etcd-placement' ||
+      !(fact in filled || fact in grow) ||
+      !facts.some((each) => each.fact === fact && each.element === element),
+  );
+  return indexTopology({ ...topology, checks: { ...checks, unknown } });
+}
+
+/** Any value will do, because only its absence is a problem. */
+const something = 'unknown.example.internal';
+
+type Elements = ReadonlySet<string | undefined>;
+type Fill = (topology: Topology, elements: Elements) => Topology;
+
+const filled: Readonly<Partial<Record<FactId, Fill>>> = {
+  endpoint: (topology) => ({
+    ...topology,
+    cluster: { ...topology.cluster, endpoint: something },
+  }),
+  // The range is for examples, so no host of the design has one of them.
+  address: (topology, elements) => ({
+    ...topology,
+    hosts: topology.hosts.map((host, at) =>
+      elements.has(host.id) ? { ...host, addresses: [`2001:db8::${(at + 1).toString(16)}`] } : host,
+    ),
+  }),
+  'vip-address': (topology, elements) => ({
+    ...topology,
+    endpoints: topology.endpoints.map((each) =>
+      elements.has(each.id) && 'address' in each ? { ...each, address: '2001:db8:ffff::1' } : each,
+    ),
+  }),
+  backup: (topology, elements) => withEtcd(topology, elements, { backupTarget: something }),
+  'certificate-lifetime': (topology, elements) =>
+    withEtcd(topology, elements, { certificateRenewal: true }),
+  zones: (topology) => {
+    const id = freeId('zone', usedIds(topology));
+    return {
+      ...topology,
+      failureDomains: [...topology.failureDomains, { id, kind: 'zone', name: id }],
+      hosts: topology.hosts.map((host) => ({ failureDomain: id, ...host })),
+    };
+  },
+};
+
+function withEtcd(topology: Topology, elements: Elements, patch: object): Topology {
+  const etcdClusters = topology.etcdClusters.map((each) =>
+    elements.has(each.id) ? { ...each, ...patch } : each,
+  );
+  return { ...topology, etcdClusters };
+}
+
+/** Additions that also create links, in the order in which they need each other. */
+const grow: Readonly<Partial<Record<FactId, (draft: Draft) => void>>> = {
+  masters: addMasters,
+  'etcd-placement': placeEtcd,
+  'load-balancers': addPartner,
+};
+
+/** Adds masters up to the usual three. */
+export function addMasters(draft: Draft): void {
+  while (draft.index.controlPlanes.length < 3 && !draft.refused) addMaster(draft);
+}
+
+/** Adds what may be missing between clients and masters, so that two hosts can hold the VIP. */
+export function addPartner(draft: Draft): void {
+  const { loadBalancers, topology } = draft.index;
+  if (loadBalancers.length === 0) {
+    addLoadBalancing(draft);
+    return;
+  }
+  if (loadBalancers.length === 1) addLoadBalancer(draft);
+  const members = draft.index.loadBalancers.map(({ id }) => id);
+  const vips = topology.endpoints.filter((each) => each.kind === 'vip');
+  if (vips.length === 0) addVip(draft, members);
+  for (const { id } of vips) {
+    for (const member of members) {
+      const joined = draft.index.vipsOf.get(member) ?? [];
+      if (!joined.some((vip) => vip.id === id))
+        draft.run({ type: 'connect', from: member, to: id });
+    }
+  }
+}

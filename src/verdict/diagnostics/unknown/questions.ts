@@ -1,0 +1,204 @@
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { nameOf } from '../../../design/graph/name-of.ts';
+import { message, type Message } from '../../../design/model/message.ts';
+import {
+  factNames,
+  placeOfFact,
+  saidProperties,
+  type FactId,
+  type UnknownFact,
+} from '../../../design/model/unknown.ts';
+import type { Fix } from '../diagnostic.ts';
+import { domainsOfKind } from '../support/domains.ts';
+import { Draft } from '../support/draft.ts';
+import { ensureZones, moveHostOf } from '../support/spread.ts';
+import { addMasters, addPartner } from './best-case.ts';
+import { asFound, forget } from './as-found.ts';
+import { answers, type Definition } from './definition.ts';
+import { deviceQuestion } from './device-question.ts';
+import { etcdQuestion } from './etcd-question.ts';
+import { accessQuestion, bindQuestion, checkUserQuestion } from './preparation-questions.ts';
+import { subnetQuestion } from './subnet-question.ts';
+
+/** A question about an unknown fact on which the verdict can depend. */
+export interface Question {
+  readonly text: Message;
+  /** The better answer as a condition: “if {condition}”. */
+  readonly condition: Message;
+  /** The better answer first. Each writes the property that was missing. */
+  readonly answers: readonly Fix[];
+}
+
+/** Undefined for a fact that only a new value can answer, such as the address of a host. */
+export function questionOf(index: TopologyIndex, unknown: UnknownFact): Question | undefined {
+  const definition = (definitions[unknown.fact] ?? valueQuestion)(index, unknown);
+  if (definition === undefined) return undefined;
+  const { question, condition, data = {}, yes, no } = definition;
+  return {
+    text: message(question, data),
+    condition: message(condition, data),
+    answers: [yes, no].flatMap((answer): Fix[] => {
+      if (answer === undefined) return [];
+      const [label, edit] = answer;
+      const draft = new Draft(index);
+      edit(draft);
+      const { commands } = draft;
+      return commands === undefined
+        ? []
+        : [{ kind: 'suggestion', label: message(label), commands }];
+    }),
+  };
+}
+
+type Define = (index: TopologyIndex, unknown: UnknownFact) => Definition | undefined;
+
+const definitions: Readonly<Partial<Record<FactId, Define>>> = {
+  'load-balancers': (index, unknown) => ({
+    ...balancerTexts(index),
+    yes: [
+      answers[index.loadBalancers.length > 1 ? 'theyDo' : 'thereIs'],
+      asFound(index, addPartner),
+    ],
+    no: [
+      answers[index.loadBalancers.length > 1 ? 'theyDoNot' : 'thereIsNot'],
+      (draft) => draft.run(forget(index, unknown)),
+    ],
+  }),
+  masters: (index, unknown) => ({
+    question: { en: 'Are there more masters?' },
+    condition: { en: 'there are more masters' },
+    yes: [answers.thereAre, asFound(index, addMasters)],
+    no: [answers.thereAreNot, (draft) => draft.run(forget(index, unknown))],
+  }),
+  'health-check': (index, { element = '' }) => {
+    const vip = index.endpoints.get(element);
+    if (vip?.kind !== 'vip') return undefined;
+    const faults = withoutFault(vip, 'check-unknown');
+    return {
+      question: { en: 'Does the health check of “{name}” notice a failed load balancer?' },
+      condition: { en: 'the health check of “{name}” notices a failed load balancer' },
+      data: { name: vip.name },
+      yes: [answers.itDoes, (draft) => draft.patch('endpoints', element, { faults })],
+      no: [
+        answers.itDoesNot,
+        (draft) => draft.patch('endpoints', element, { faults, check: 'none' }),
+      ],
+    };
+  },
+  'host-state': (index, { element = '' }) => {
+    const host = index.hosts.get(element);
+    if (host === undefined) return undefined;
+    const others = withoutFault(host, 'not-a-node') ?? [];
+    const deleted = (host.faults ?? [])
+      .filter(({ kind }) => kind === 'not-a-node')
+      .map((fault) => ({ ...fault, kind: 'deleted-node' as const }));
+    return {
+      question: { en: 'Is “{name}” still running?' },
+      condition: { en: '“{name}” is still running' },
+      data: { name: host.name },
+      yes: [
+        answers.itRuns,
+        (draft) =>
+          draft.patch('hosts', element, { faults: others.length === 0 ? undefined : others }),
+      ],
+      no: [
+        answers.itWasDeleted,
+        (draft) => draft.patch('hosts', element, { faults: [...others, ...deleted] }),
+      ],
+    };
+  },
+  backup: (index, unknown) => ({
+    question: { en: 'Where do the backups of “{name}” go?' },
+    condition: { en: 'there are backups of “{name}”' },
+    data: { name: nameOf(index, unknown.element ?? '') },
+    no: [answers.nowhere, (draft) => draft.run(forget(index, unknown))],
+  }),
+  'certificate-lifetime': (index, unknown) => {
+    const { element = '' } = unknown;
+    const patch = { certificateRenewal: true };
+    return {
+      question: { en: 'Are the certificates of “{name}” renewed automatically?' },
+      condition: { en: 'the certificates of “{name}” are renewed automatically' },
+      data: { name: nameOf(index, element) },
+      yes: [answers.theyAre, (draft) => draft.patch('etcdClusters', element, patch)],
+      no: [answers.theyAreNot, (draft) => draft.run(forget(index, unknown))],
+    };
+  },
+  zones: (index, unknown) => ({
+    question: { en: 'In which zone is each master?' },
+    condition: { en: 'each master has its own zone' },
+    yes: [
+      answers.oneForEach,
+      (draft) => {
+        const masters = index.controlPlanes;
+        ensureZones(draft, masters.length);
+        const zones = domainsOfKind(draft.index, 'zone');
+        for (const [at, master] of masters.entries()) {
+          moveHostOf(draft, master, zones[at]?.id ?? '');
+        }
+        draft.run(forget(index, unknown));
+      },
+    ],
+    no: [answers.oneForAll, (draft) => draft.run(forget(index, unknown))],
+  }),
+  'check-user': checkUserQuestion,
+  'nonlocal-bind': bindQuestion,
+  'master-access': accessQuestion,
+  subnet: subnetQuestion,
+  'etcd-placement': etcdQuestion,
+  'device-zones': deviceQuestion,
+};
+
+/** Whether an assumed value is the right one. Entering it again counts as saying it. */
+function valueQuestion(index: TopologyIndex, unknown: UnknownFact): Definition | undefined {
+  const { topology } = index;
+  const [said] = saidProperties(topology, unknown);
+  const list = placeOfFact(unknown)?.list;
+  if (said === undefined || list === undefined) return undefined;
+  const [property, value] = said;
+  const patch = { [property]: value };
+  const { fact, element = '' } = unknown;
+  const name = message(factNames[fact], { name: nameOf(index, element) });
+  return {
+    question: { en: 'Is {value} the right {name}?' },
+    condition: { en: '{value} is the right {name}' },
+    data: { name, value: Array.isArray(value) ? value.map(String) : String(value) },
+    yes: [
+      answers.isRight,
+      (draft) =>
+        list === 'cluster'
+          ? draft.run({ type: 'update-settings', part: 'cluster', patch })
+          : draft.patch(list, element, patch),
+    ],
+  };
+}
+
+function balancerTexts({
+  loadBalancers,
+}: TopologyIndex): Pick<Definition, 'question' | 'condition'> {
+  switch (loadBalancers.length) {
+    case 0:
+      return {
+        question: { en: 'Is there a load balancer in front of the masters?' },
+        condition: { en: 'there is a load balancer in front of the masters' },
+      };
+    case 1:
+      return {
+        question: { en: 'Is there a second load balancer?' },
+        condition: { en: 'there is a second load balancer' },
+      };
+    default:
+      return {
+        question: { en: 'Do the load balancers share a VIP?' },
+        condition: { en: 'the load balancers share a VIP' },
+      };
+  }
+}
+
+function withoutFault<Kind extends string>(
+  { faults = [] }: { readonly faults?: readonly { readonly kind: Kind }[] | undefined },
+  kind: Kind,
+) {
+  const left = faults.filter((fault) => fault.kind !== kind);
+  return left.length === 0 ? undefined : left;
+}

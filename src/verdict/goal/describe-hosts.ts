@@ -1,0 +1,47 @@
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { ComponentKind } from '../../design/model/topology.ts';
+import type { Choice } from './choose.ts';
+import type { Goal } from './goal.ts';
+
+const texts = localizedTexts({
+  'load-balancer': 'Load balancers: {names}',
+  'control-plane': 'Masters: {names}',
+  etcd: 'etcd: {names}',
+  spread: 'Hosts: {zones}',
+  inZone: '{count} in {zone}',
+  unused: 'Not needed: {names}',
+});
+
+const roles = [
+  'load-balancer',
+  'control-plane',
+  'etcd',
+] as const satisfies readonly ComponentKind[];
+
+/** Which of the hosts that exist gets which role, and which ones stay free. Empty without any. */
+export function describeHosts(
+  { design: { hosts, components } }: Choice,
+  { zones }: Goal,
+): readonly Message[] {
+  const existing = zones.flatMap((zone) => zone.hosts ?? []).map(({ name }) => name);
+  if (existing.length === 0) return [];
+  const used = new Set(hosts.map(({ name }) => name));
+  const unused = existing.filter((name) => !used.has(name));
+  return [
+    ...roles.flatMap((role): Message[] => {
+      const there = new Set(components.filter(({ kind }) => kind === role).map(({ host }) => host));
+      const names = hosts.filter(({ id }) => there.has(id)).map(({ name }) => name);
+      return names.length === 0 ? [] : [message(texts[role], { names })];
+    }),
+    ...(unused.length === 0 ? [] : [message(texts.unused, { names: unused })]),
+  ];
+}
+
+/** “Hosts: 2 in FRA, 2 in MUC, 1 in BER”, because the picture has no names. Undefined without zones. */
+export function describeSpread({ design: { hosts, failureDomains } }: Choice): Message | undefined {
+  const zones = failureDomains.flatMap(({ id, name }) => {
+    const count = hosts.filter(({ failureDomain }) => failureDomain === id).length;
+    return count === 0 ? [] : [message(texts.inZone, { count, zone: name })];
+  });
+  return zones.length === 0 ? undefined : message(texts.spread, { zones });
+}

@@ -1,0 +1,109 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { computeTolerances } from '../analysis/compute-verdict.ts';
+import { elementsOfKind, relevantElements } from '../analysis/elements.ts';
+import { ScenarioEvaluator } from '../analysis/evaluate.ts';
+import { planOf } from '../analysis/structure/plan.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { build } from './build.ts';
+import { choose } from './choose.ts';
+import type { Survival } from '../../design/model/demand.ts';
+import { usualGoal, zonesNamed, type Goal } from './goal.ts';
+import { hostsOf, sizeOf, sum, type Front, type Layout } from './layout.ts';
+
+const mostHosts = 5;
+
+/** All ways to put hosts into zones. */
+function spreads(count: number, zones: number): readonly (readonly number[])[] {
+  if (zones === 1) return [[count]];
+  return Array.from({ length: count + 1 }, (_, n) =>
+    spreads(count - n, zones - 1).map((rest) => [n, ...rest]),
+  ).flat();
+}
+
+function* layouts(zones: number): Generator<Layout> {
+  const none = Array.from({ length: zones }, () => 0);
+  for (const masters of [1, 3, 5]) {
+    const fronts: readonly Front[] =
+      masters === 1 ? ['direct'] : ['kube-vip', 'on-masters', 'own-hosts'];
+    for (const front of fronts) {
+      const balancers = front === 'own-hosts' ? [2, 3, 4] : [0];
+      for (const count of balancers.filter((n) => masters + n <= mostHosts)) {
+        for (const each of spreads(masters, zones)) {
+          for (const other of count === 0 ? [none] : spreads(count, zones)) {
+            yield { front, masters: each, etcd: none, balancers: other };
+          }
+        }
+      }
+    }
+  }
+}
+
+const goalWith = (zones: number): Goal => ({
+  ...usualGoal,
+  zones: zonesNamed(['zone-a', 'zone-b', 'zone-c'].slice(0, zones)),
+  mostHosts,
+});
+
+/** What the exact analysis says, which knows nothing of layouts. */
+function analysed(layout: Layout): Survival {
+  const index = indexTopology(build(goalWith(layout.masters.length), layout));
+  const { host, zone } = computeTolerances(index);
+  const plan = planOf(index);
+  const judge = new ScenarioEvaluator(plan, relevantElements(plan));
+  const survives = (failed: readonly string[]): boolean =>
+    judge.state(failed).api !== 'unavailable';
+  const pairs = elementsOfKind(plan, 'zone').flatMap((place) =>
+    elementsOfKind(plan, 'host').map((id) => [place, id]),
+  );
+  const zones = zone?.tolerated ?? 0;
+  return { hosts: host?.tolerated ?? 0, zones, hostToo: zones > 0 && pairs.every(survives) };
+}
+
+const known = [1, 2, 3].map((zones) =>
+  [...layouts(zones)].map((layout) => ({ layout, survives: analysed(layout) })),
+);
+
+const isEnough = (has: Survival, needs: Survival): boolean =>
+  has.hosts >= needs.hosts && has.zones >= needs.zones && (has.hostToo || !needs.hostToo);
+
+it('finds a design whenever there is one, and the smallest', () => {
+  const goals = fc.record({
+    room: fc.array(fc.integer({ min: 0, max: 5 }), { minLength: 1, maxLength: 3 }),
+    most: fc.integer({ min: 1, max: mostHosts }),
+    hosts: fc.integer({ min: 0, max: 3 }),
+    zones: fc.integer({ min: 0, max: 2 }),
+    hostToo: fc.boolean(),
+  });
+  fc.assert(
+    fc.property(goals, ({ room, most, hosts, zones, hostToo }) => {
+      const isAlone = room.length === 1;
+      const survive = {
+        hosts,
+        zones: isAlone ? 0 : zones,
+        hostToo: !isAlone && zones > 0 && hostToo,
+      };
+      const fitting = known[room.length - 1]!.filter(
+        ({ layout, survives }) =>
+          isEnough(survives, survive) &&
+          hostsOf(sizeOf(layout)) <= most &&
+          room.every((free, at) => layout.masters[at]! + layout.balancers[at]! <= free),
+      );
+      const usual = goalWith(room.length);
+      const choices = choose({
+        ...usual,
+        mostHosts: most,
+        survive,
+        zones: usual.zones.map((zone, at) => ({ ...zone, room: room[at]! })),
+      });
+      expect(choices.length > 0).toBe(fitting.length > 0);
+      if (choices.length === 0) return;
+      const fewest = Math.min(...fitting.map(({ layout }) => hostsOf(sizeOf(layout))));
+      expect(choices[0]!.hosts).toBe(fewest);
+      for (const { layout, survives } of choices) {
+        expect(analysed(layout)).toEqual(survives);
+        expect(sum(layout.masters) + sum(layout.balancers)).toBeLessThanOrEqual(most);
+      }
+    }),
+  );
+});

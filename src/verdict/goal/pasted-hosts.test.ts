@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { renderMessage } from '../../design/model/message.ts';
+import { choose } from './choose.ts';
+import { describeHosts } from './describe-hosts.ts';
+import { usualGoal, type Goal } from './goal.ts';
+import { withPastedHosts } from './pasted-hosts.ts';
+
+function goalFrom(text: string): Goal {
+  const pasted = withPastedHosts(usualGoal, text);
+  if (!pasted.ok) throw new Error(renderMessage(pasted.message, 'en'));
+  return pasted.goal;
+}
+
+it('takes hosts, zones and addresses from copied cells', () => {
+  const goal = goalFrom(
+    [
+      'name\taddress\tzone',
+      'fra-1\t10.0.1.5\tFRA',
+      'muc-1\t10.0.2.5\tMUC',
+      'ber-1\t10.0.3.5\tBER',
+      'ber-2\t10.0.3.6\tBER',
+    ].join('\n'),
+  );
+  expect(goal.zones.map(({ name, room }) => [name, room])).toEqual([
+    ['FRA', 1],
+    ['MUC', 1],
+    ['BER', 2],
+  ]);
+  expect(goal.sharedNetwork).toBe(false);
+  const [recommended] = choose(goal);
+  const told = describeHosts(recommended!, goal).map((each) => renderMessage(each, 'en'));
+  expect(told).toEqual([
+    'Masters: fra-1, muc-1, ber-1',
+    'etcd: fra-1, muc-1, ber-1',
+    'Not needed: ber-2',
+  ]);
+});
+
+it('works with names in any script, and with the same name twice', () => {
+  const goal = {
+    ...goalFrom('主机一\n主机二\n主机三\n主机三'),
+    survive: { ...usualGoal.survive, zones: 0 },
+  };
+  const [recommended] = choose(goal);
+  expect(recommended!.design.hosts.map(({ name }) => name)).toEqual(['主机一', '主机二', '主机三']);
+});
+
+it.each(['', '1.2.3.4', Array.from({ length: 9 }, (_, n) => `h${n},10.0.0.${n},z${n}`).join('\n')])(
+  'explains what is wrong with %j',
+  (text) => {
+    const pasted = withPastedHosts(usualGoal, text);
+    expect(pasted.ok ? '' : renderMessage(pasted.message, 'en')).not.toBe('');
+  },
+);

@@ -1,0 +1,105 @@
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { mostGoalZones, zoneName, type Goal } from './goal.ts';
+import { hostsOf } from './layout.ts';
+import { downtimeOfLayout, isPossible, without, type GoalPart } from './possible.ts';
+import { survivors } from './survivors.ts';
+import { numberWord, zoneNoun } from './words.ts';
+
+/** A change of the goal with which there is a design. */
+export interface Remedy {
+  readonly label: Message;
+  /** Absent if it is a plan for two clusters. */
+  readonly goal?: Goal;
+}
+
+const texts = localizedTexts({
+  zone: 'Add a {zone} with one host',
+  clusters: 'Build a cluster in each {zone} instead of one across both',
+  allow: 'Allow {number} {count|host|hosts}',
+  provide: 'Provide {number} {count|host|hosts}',
+  provideAround: 'Provide {number} {count|host|hosts} with room in more {zones}',
+  minutes: 'Accept {number} {count|minute|minutes} down a year',
+  noHostToo: 'Let no host fail while a {zone} is down',
+  hosts: 'Survive any {number} {count|host|hosts} instead of {before}',
+  zones: 'Survive any {number} {zones} instead of {before}',
+  noZone: 'Accept that the API stops when a {zone} fails',
+});
+
+/** The smallest change of each demand that is enough on its own. */
+export function remediesFor(goal: Goal, core: readonly GoalPart[]): readonly Remedy[] {
+  const isPair = goal.zones.length === 2 && goal.survive.zones === 1;
+  const clusters = message(texts.clusters, { zone: zoneNoun(goal.kind) });
+  const remedies: readonly (Remedy | undefined)[] = [
+    // Nobody builds a zone to save minutes.
+    core.includes('minutes') ? undefined : oneZoneMore(goal),
+    isPair ? { label: clusters } : undefined,
+    moreHosts(goal),
+    moreMinutes(goal),
+    ...fewerFailures(goal),
+  ];
+  return remedies
+    .filter((remedy) => remedy !== undefined)
+    .filter(({ goal: changed }) => changed === undefined || isPossible(changed));
+}
+
+function oneZoneMore(goal: Goal): Remedy | undefined {
+  const { kind, zones } = goal;
+  if (zones.length >= mostGoalZones) return undefined;
+  const names = new Set(zones.map(({ name }) => name));
+  const free = Array.from({ length: zones.length + 1 }, (_, at) => zoneName(kind, at));
+  const name = free.findLast((each) => !names.has(each)) ?? zoneName(kind, zones.length);
+  return {
+    label: message(texts.zone, { zone: zoneNoun(kind) }),
+    goal: { ...goal, zones: [...zones, { name, room: 1 }] },
+  };
+}
+
+function moreHosts(goal: Goal): Remedy | undefined {
+  const wide = without(goal, ['minutes', 'mostHosts', 'room']);
+  const [smallest] = survivors(wide);
+  if (smallest === undefined) return undefined;
+  const count = hostsOf(smallest.size);
+  const data = { number: numberWord(count), count, zones: zoneNoun(goal.kind, 2) };
+  const allowed = { ...goal, mostHosts: Math.max(count, goal.mostHosts) };
+  if (isPossible(allowed)) return { label: message(texts.allow, data), goal: allowed };
+  const text = goal.zones.length > 1 ? texts.provideAround : texts.provide;
+  return { label: message(text, data), goal: { ...allowed, zones: wide.zones } };
+}
+
+function moreMinutes(goal: Goal): Remedy | undefined {
+  const [smallest] = survivors(without(goal, ['minutes']));
+  if (goal.mostMinutes === Infinity || smallest === undefined) return undefined;
+  const count = Math.ceil(downtimeOfLayout(goal, smallest.layout)?.minutesPerYear ?? Infinity);
+  return {
+    label: message(texts.minutes, { number: numberWord(count), count }),
+    goal: { ...goal, mostMinutes: count },
+  };
+}
+
+function* fewerFailures(goal: Goal): Generator<Remedy> {
+  const { survive, kind } = goal;
+  const zone = zoneNoun(kind);
+  const survives = (changed: Partial<Goal['survive']>): Goal => ({
+    ...goal,
+    survive: { ...survive, ...changed },
+  });
+  if (survive.hostToo) {
+    yield { label: message(texts.noHostToo, { zone }), goal: survives({ hostToo: false }) };
+  }
+  if (survive.hosts > 1) {
+    const count = survive.hosts - 1;
+    const data = { number: numberWord(count), count, before: numberWord(survive.hosts) };
+    yield { label: message(texts.hosts, data), goal: survives({ hosts: count }) };
+  }
+  if (survive.zones === 0) return;
+  const count = survive.zones - 1;
+  const data = {
+    number: numberWord(count),
+    zones: zoneNoun(kind, count),
+    before: numberWord(survive.zones),
+  };
+  yield {
+    label: count === 0 ? message(texts.noZone, { zone }) : message(texts.zones, data),
+    goal: survives({ zones: count, hostToo: count > 0 && survive.hostToo }),
+  };
+}

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { runDiagnostics } from '../diagnostics/run.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { azureRegions, azureRoundTrip } from './azure-regions.ts';
+import { choose } from './choose.ts';
+import { warningOn } from './describe.ts';
+import { goalOfDesign } from './goal-of-design.ts';
+import { usualGoal, withKind, zonesNamed, type Goal } from './goal.ts';
+
+const regions = (environment: Goal['environment'], ...names: string[]): Goal => ({
+  ...usualGoal,
+  kind: 'region',
+  environment,
+  zones: zonesNamed(names),
+});
+const warning = (goal: Goal): string => renderMessage(warningOn(goal)!, 'en');
+const trips = (goal: Goal): readonly number[] =>
+  choose(goal)[0]!.design.network.roundTripTimes.map(({ milliseconds }) => milliseconds);
+
+it('has a figure for every pair of a continent', () => {
+  const figures = azureRegions.flatMap((a) =>
+    azureRegions.flatMap((b) => azureRoundTrip(a, b) ?? []),
+  );
+  expect(figures.filter((each) => each > 0)).toHaveLength(10 * 9 + 8 * 7 + 5 * 4);
+});
+
+it('takes the round trips of Azure regions from their source, unless one is given', () => {
+  const goal = regions('azure', 'westeurope', 'North Europe', 'uk-south');
+  expect(trips(goal)).toEqual([21, 17, 13]);
+  expect(warning(goal)).toMatch(/waits 13 to 21 ms .*Microsoft/);
+  expect(trips({ ...goal, roundTrip: 30 })).toEqual([30, 30, 30]);
+});
+
+it.each([
+  regions('aws', 'eu-west-1', 'eu-west-2', 'eu-west-3'),
+  regions('gcp', 'West Europe', 'North Europe', 'UK South'),
+  regions('azure', 'West Europe', 'East US', 'Japan East'),
+  withKind(usualGoal, 'region'),
+])('invents no round trip between regions: $environment', (goal) => {
+  expect(trips(goal)).toEqual([]);
+  expect(warning(goal)).toContain('Enter the round trip');
+  expect(goalOfDesign(choose(goal)[0]!.design).roundTrip).toBeUndefined();
+});
+
+it.each(['azure', 'on-premises'] as const)(
+  'needs neither a VIP nor the load balancer of one region: %s',
+  (environment) => {
+    const choices = choose(regions(environment, 'East US', 'Central US', 'West US 2'));
+    expect(choices.map(({ design }) => design.endpoints[0]?.kind)).toEqual([
+      'node-proxy',
+      'node-proxy',
+    ]);
+    const problems = runDiagnostics(indexTopology(choices[0]!.design));
+    expect(problems.filter(({ severity }) => severity === 'error')).toEqual([]);
+  },
+);
+
+it('renames only the zones that nobody has named', () => {
+  const { zones } = withKind({ ...usualGoal, zones: zonesNamed(['zone-a', 'FRA']) }, 'rack');
+  expect(zones.map(({ name }) => name)).toEqual(['rack-a', 'FRA']);
+});

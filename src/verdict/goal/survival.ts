@@ -1,0 +1,42 @@
+import { quorumSize } from '../../design/graph/topology-index.ts';
+import type { Survival } from '../../design/model/demand.ts';
+import { sum, type Layout } from './layout.ts';
+
+/** Whether enough hosts of a role remain after the worst failures that must be survived. */
+export function holds(
+  counts: readonly number[],
+  needs: number,
+  { hosts, zones, hostToo }: Survival,
+): boolean {
+  const fullestFirst = counts.toSorted((a, b) => b - a);
+  const elsewhere = sum(fullestFirst.slice(zones));
+  return sum(counts) - hosts >= needs && elsewhere - (hostToo ? 1 : 0) >= needs;
+}
+
+/** Whether a layout survives failures. Counts only, and so agrees with the exact analysis. */
+export function isSurvivor(
+  { masters, etcd, balancers, front }: Layout,
+  survive: Survival,
+): boolean {
+  const voters = sum(etcd) > 0 ? etcd : masters;
+  return (
+    holds(voters, quorumSize(sum(voters)), survive) &&
+    holds(masters, 1, survive) &&
+    (front !== 'own-hosts' || holds(balancers, 1, survive))
+  );
+}
+
+/** All that a layout survives. */
+export function survivalOf(layout: Layout): Survival {
+  const most = (of: 'hosts' | 'zones'): number => {
+    let n = 0;
+    while (isSurvivor(layout, { hosts: 0, zones: 0, hostToo: false, [of]: n + 1 })) n += 1;
+    return n;
+  };
+  const zones = layout.masters.length === 1 ? 0 : most('zones');
+  return {
+    hosts: most('hosts'),
+    zones,
+    hostToo: zones > 0 && isSurvivor(layout, { hosts: 0, zones: 1, hostToo: true }),
+  };
+}

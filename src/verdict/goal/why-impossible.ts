@@ -1,0 +1,158 @@
+import {
+  localizedTexts,
+  message,
+  type Message,
+  type MessageData,
+  type MessageValue,
+} from '../../design/model/message.ts';
+import type { Survival, ZoneKind } from '../../design/model/demand.ts';
+import type { Goal } from './goal.ts';
+import { sum } from './layout.ts';
+import { goalParts, downtimeOfLayout, isPossible, without, type GoalPart } from './possible.ts';
+import { remediesFor, type Remedy } from './remedies.ts';
+import { survivors } from './survivors.ts';
+import { firstWord, numberWord, zoneNoun } from './words.ts';
+
+/** Why no design reaches a goal, and the smallest changes of the goal that help. */
+export interface Impossible {
+  /** The demands that contradict each other. Without any of them, there is a design. */
+  readonly demands: readonly GoalPart[];
+  readonly heading: Message;
+  readonly reason: Message;
+  readonly remedies: readonly Remedy[];
+}
+
+const texts = localizedTexts({
+  none: 'No design can do this',
+  fewZones: '{Number} {zones} {count|is|are} not enough',
+  fewHosts: '{Number} {count|host is|hosts are} not enough',
+  minutes: 'Even the best design is down {minutes} {count|minute|minutes} a year.',
+  minutesWithin:
+    'With at most {hosts} {most|host|hosts}, even the best design is down {minutes} {count|minute|minutes} a year.',
+  oneZone: 'All hosts are in one {zone}. If it fails, nothing is left.',
+  twoZones:
+    'With two {zones}, one of them always holds at least half of the etcd members. If it fails, the rest is no majority.',
+  split:
+    '{All} {zones} can be split into two groups of at most {size}. Either group may fail, but only one can hold a majority of the etcd members.',
+  hostTooOfThree:
+    'While one {zone} is down, even seven etcd members leave just a majority in the other two. No further host may fail.',
+  hostToo:
+    'With {all} {zones}, not even seven etcd members survive the loss of {lost} {lostZones} and another host.',
+  voters:
+    'Seven etcd members survive the loss of three hosts. More members make etcd slower, not safer.',
+  need: 'To survive {losses}, etcd needs {voters} members on {voters} hosts, because {rest} must remain. {limit}',
+  allowed: 'You allow {number}.',
+  room: 'There is room for only {number}.',
+  share: 'One {zone} may hold at most {share} of them, so there is room for only {number}.',
+  and: '{one} and {next}',
+  hosts: 'any {number} {count|host|hosts}',
+  zones: 'any {number} {zones}',
+  another: 'another host at the same time',
+});
+
+/** Gives up one demand after the other. Those without which nothing changes are not the reason. */
+export function whyImpossible(goal: Goal): Impossible | undefined {
+  if (isPossible(goal)) return undefined;
+  const given: GoalPart[] = [];
+  for (const demand of goalParts) {
+    if (!isPossible(without(goal, [...given, demand]))) given.push(demand);
+  }
+  const core = goalParts.filter((demand) => !given.includes(demand));
+  return {
+    demands: core,
+    heading: headingFor(goal, core),
+    reason: reasonFor(without(goal, given), core),
+    remedies: remediesFor(goal, core),
+  };
+}
+
+function headingFor({ zones, kind, mostHosts }: Goal, core: readonly GoalPart[]): Message {
+  const data = (count: number): MessageData => ({
+    Number: firstWord(count),
+    count,
+    zones: zoneNoun(kind, count),
+  });
+  if (core.join() === 'zones') return message(texts.fewZones, data(zones.length));
+  return core.includes('mostHosts')
+    ? message(texts.fewHosts, data(mostHosts))
+    : message(texts.none);
+}
+
+function reasonFor(goal: Goal, core: readonly GoalPart[]): Message {
+  const { survive, zones, kind } = goal;
+  if (core.includes('minutes')) return minutesReason(goal, core);
+  const open = zones.filter(({ room }) => room > 0).length;
+  if (core.includes('zones') && open <= 2 * survive.zones) return splitReason(open, survive, kind);
+  // The fewest etcd members that can survive the failures, if there is room for them anywhere.
+  const [smallest] = survivors(without(goal, ['minutes', 'mostHosts', 'room']));
+  if (smallest === undefined) {
+    if (!survive.hostToo) return message(texts.voters);
+    return open === 3
+      ? message(texts.hostTooOfThree, { zone: zoneNoun(kind) })
+      : message(texts.hostToo, {
+          all: numberWord(open),
+          zones: zoneNoun(kind, open),
+          lost: numberWord(survive.zones),
+          lostZones: zoneNoun(kind, survive.zones),
+        });
+  }
+  const voters = smallest.size.masters;
+  return message(texts.need, {
+    losses: lossesIn(survive, kind, core),
+    voters: numberWord(voters),
+    rest: numberWord((voters + 1) / 2),
+    limit: limitReason(goal, core, voters),
+  });
+}
+
+function limitReason(
+  { survive, zones, kind, mostHosts }: Goal,
+  core: readonly GoalPart[],
+  voters: number,
+): Message {
+  if (core.includes('mostHosts')) {
+    return message(texts.allowed, { number: numberWord(mostHosts) });
+  }
+  if (survive.zones === 0 || !core.includes('zones')) {
+    return message(texts.room, { number: numberWord(sum(zones.map(({ room }) => room))) });
+  }
+  const share = (voters - 1) / 2 - (survive.hostToo ? 1 : 0);
+  const room = sum(zones.map((zone) => Math.min(zone.room, share)));
+  const data = { zone: zoneNoun(kind), share: numberWord(share), number: numberWord(room) };
+  return message(texts.share, data);
+}
+
+function lossesIn({ hosts, zones }: Survival, kind: ZoneKind, core: readonly GoalPart[]): Message {
+  const losses: Message[] = [];
+  if (hosts > 0 && core.includes('hosts')) {
+    losses.push(message(texts.hosts, { number: numberWord(hosts), count: hosts }));
+  }
+  if (core.includes('zones')) {
+    losses.push(message(texts.zones, { number: numberWord(zones), zones: zoneNoun(kind, zones) }));
+  }
+  if (core.includes('hostToo')) losses.push(message(texts.another));
+  return losses.reduce((one, next) => message(texts.and, { one, next }));
+}
+
+function minutesReason(goal: Goal, core: readonly GoalPart[]): Message {
+  const least = Math.min(
+    ...[...survivors(goal)].map(
+      ({ layout }) => downtimeOfLayout(goal, layout)?.minutesPerYear ?? Infinity,
+    ),
+  );
+  const count = Math.ceil(least);
+  const minutes: MessageValue = numberWord(count);
+  if (!core.includes('mostHosts')) return message(texts.minutes, { minutes, count });
+  const { mostHosts: most } = goal;
+  return message(texts.minutesWithin, { hosts: numberWord(most), most, minutes, count });
+}
+
+function splitReason(zones: number, survive: Survival, kind: ZoneKind): Message {
+  if (zones <= 1) return message(texts.oneZone, { zone: zoneNoun(kind) });
+  if (zones === 2) return message(texts.twoZones, { zones: zoneNoun(kind, 2) });
+  return message(texts.split, {
+    All: firstWord(zones),
+    zones: zoneNoun(kind, zones),
+    size: numberWord(survive.zones),
+  });
+}

@@ -1,0 +1,53 @@
+import {
+  localizedTexts,
+  verbatim,
+  type Localized,
+  type Message,
+} from '../../design/model/message.ts';
+import type { ZoneKind } from '../../design/model/demand.ts';
+
+/** Numbers inside a sentence. Chinese uses those that stand before a measure word. */
+const small = localizedTexts({
+  1: 'one',
+  2: 'two',
+  3: 'three',
+  4: 'four',
+  5: 'five',
+  6: 'six',
+  7: 'seven',
+  8: 'eight',
+  9: 'nine',
+});
+
+/** Numbers at the start of a sentence. */
+const large = localizedTexts({
+  1: 'One',
+  2: 'Two',
+  3: 'Three',
+  4: 'Four',
+  5: 'Five',
+  6: 'Six',
+  7: 'Seven',
+  8: 'Eight',
+  9: 'Nine',
+});
+
+type Numbers = Readonly<Record<string, Localized>>;
+
+function written(numbers: Numbers, n: number): Localized | Message {
+  return numbers[n] ?? verbatim(n);
+}
+
+export const numberWord = (n: number): Localized | Message => written(small, n);
+export const firstWord = (n: number): Localized | Message => written(large, n);
+
+const nouns: Readonly<Record<ZoneKind, Readonly<Record<'one' | 'several', Localized>>>> = {
+  zone: localizedTexts({ one: 'zone', several: 'zones' }),
+  rack: localizedTexts({ one: 'rack', several: 'racks' }),
+  region: localizedTexts({ one: 'region', several: 'regions' }),
+};
+
+/** `zone` or `zones`, or the same for racks and regions. */
+export function zoneNoun(kind: ZoneKind, count = 1): Localized {
+  return nouns[kind][count === 1 ? 'one' : 'several'];
+}

@@ -1,0 +1,171 @@
+/** Measures every figure of docs/performance.md, prints them, and writes them there if asked to. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { build } from 'vite';
+import { ROOT, run } from './bench-tools.mjs';
+
+const PAGES = ['docs/performance.md', 'docs/performance.zh-CN.md'];
+const MARKS = /(?<=<!-- figures:start -->)[^]*(?=<!-- figures:end -->)/;
+/** A row with a label. The head of the table has none. */
+const ROW = /^\| ([^ |-][^|]*) \|.*$/gm;
+const RUNS = 5;
+const MINUTES = 60_000;
+
+/** @typedef {import('./canvas/canvas.ts').Run} Run */
+/** @typedef {import('./first-visit.ts').Visit} Visit */
+/** @typedef {'designer' | 'bare'} Page */
+/** @typedef {readonly [figure: string, ratio: string]} Figures */
+
+/** @param {readonly number[]} values */
+function median(values) {
+  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
+}
+
+/** @param {number} milliseconds */
+const time = (milliseconds) =>
+  milliseconds < 1000 ? `${milliseconds.toFixed(0)} ms` : `${(milliseconds / 1000).toFixed(1)} s`;
+
+/** @type {(ours: number, other: number, write?: (value: number) => string) => Figures} */
+const compared = (ours, other, write = time) => [write(ours), (ours / other).toFixed(2)];
+
+/** @param {string} browser */
+function firstVisit(browser) {
+  /** @type {Record<Page, readonly Visit[]>} */
+  const visits = JSON.parse(run('first-visit.js', [browser, String(RUNS)], 10));
+  const of = (/** @type {keyof Visit} */ key, /** @type {(value: number) => string} */ write) =>
+    compared(
+      median(visits.designer.map((visit) => visit[key])),
+      median(visits.bare.map((visit) => visit[key])),
+      write,
+    );
+  return [
+    of('paint', time),
+    of('usable', time),
+    of('scripts', (bytes) => `${(bytes / 1000).toFixed(0)} kB`),
+  ];
+}
+
+/**
+ * @param {string} browser
+ * @param {number} hosts
+ */
+function canvas(browser, hosts) {
+  /** @type {readonly Run[]} */
+  const runs = JSON.parse(run('canvas.js', [browser, String(hosts), String(RUNS), '0', 'few'], 15));
+  const of = (/** @type {(page: Run[Page]) => number} */ measure) =>
+    compared(
+      median(runs.map(({ designer }) => measure(designer))),
+      median(runs.map(({ bare }) => measure(bare))),
+    );
+  const frame = (/** @type {string} */ gesture) =>
+    of(({ measured }) => measured[gesture]?.task ?? 0);
+  return {
+    again: of(({ drawn }) => drawn),
+    near: frame('dragClose'),
+    far: frame('dragFit'),
+    typing: frame('type'),
+    undo: frame('undo'),
+    verdict: median(runs.flatMap(({ verdict }) => verdict)),
+  };
+}
+
+/**
+ * Time of a command in milliseconds.
+ *
+ * @param {readonly string[]} args
+ */
+function timeOf(args) {
+  const start = performance.now();
+  const { status, stderr, error } = spawnSync(process.execPath, args, {
+    encoding: 'utf8',
+    timeout: 5 * MINUTES,
+  });
+  // 1: the design has problems.
+  if (error !== undefined || status === null || status > 1)
+    throw new Error(`${args.join(' ')}: ${error?.message ?? stderr}`);
+  return performance.now() - start;
+}
+
+/** @returns {readonly Figures[]} */
+function commandLine() {
+  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'));
+  try {
+    run('files.js', [folder]);
+    const file = (/** @type {string} */ name) => path.join(folder, name);
+    const quorate = path.join(ROOT, 'dist-cli/quorate.js');
+    let written = 0;
+    const newFile = () => file(`imported-${(written += 1)}.topology.json`);
+    const turns = Array.from({ length: RUNS }, () => ({
+      node: timeOf(['-e', '0']),
+      version: timeOf([quorate, '--version']),
+      check: timeOf([quorate, 'check', file('20.topology.json')]),
+      inventory: timeOf([quorate, 'import', file('inventory.ini'), '-o', newFile()]),
+    }));
+    const of = (/** @type {keyof typeof turns[number]} */ key) =>
+      median(turns.map((turn) => turn[key]));
+    const exported = (/** @type {number} */ hosts) =>
+      timeOf([quorate, 'export', file(`${hosts}.topology.json`), '-o', file(`${hosts}.zip`)]);
+    return [
+      compared(of('version'), of('node')),
+      compared(of('check'), of('node')),
+      [time(exported(1000)), ''],
+      [time(exported(9900)), ''],
+      [time(of('inventory')), ''],
+    ];
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/**
+ * Replaces the figures of a page. Its labels stay, because each language has its own.
+ *
+ * @param {string} page
+ * @param {readonly Figures[]} rows
+ */
+function withFigures(page, rows) {
+  return page.replace(MARKS, (table) => {
+    const found = table.match(ROW)?.length ?? 0;
+    if (found !== rows.length) throw new Error(`${found} rows for ${rows.length} figures`);
+    const left = [...rows];
+    return table.replace(ROW, (_, label) => `| ${label} | ${left.shift()?.join(' | ')} |`);
+  });
+}
+
+/**
+ * @param {string} browser
+ * @param {boolean} update
+ */
+export async function benchSummary(browser, update) {
+  await build({ root: ROOT, logLevel: 'warn' });
+  await build({ configFile: path.join(ROOT, 'tools/build/vite.cli.config.ts'), logLevel: 'warn' });
+  // The bare page has its own root folder.
+  await build({
+    configFile: path.join(ROOT, 'tools/bench/vite.bare-page.config.ts'),
+    logLevel: 'warn',
+  });
+  const [hundred, thousand] = [canvas(browser, 100), canvas(browser, 1000)];
+  const { changes } = JSON.parse(run('analysis.js', ['thousand']));
+  /** @type {readonly Figures[]} */
+  const rows = [
+    ...firstVisit(browser),
+    hundred.again,
+    thousand.near,
+    thousand.far,
+    hundred.typing,
+    thousand.typing,
+    hundred.undo,
+    thousand.undo,
+    [time(thousand.verdict), ''],
+    [time(changes), ''],
+    ...commandLine(),
+  ];
+  for (const page of PAGES) {
+    const file = path.join(ROOT, page);
+    const text = withFigures(readFileSync(file, 'utf8'), rows);
+    if (update) writeFileSync(file, text);
+    else if (page === PAGES[0]) console.log(MARKS.exec(text)?.[0].trim());
+  }
+}

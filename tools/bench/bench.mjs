@@ -1,0 +1,185 @@
+/**
+ * `npm run bench` measures every figure of docs/performance.md, and writes them there with
+ * `--update`. Three parts give details:
+ * - `analysis`: time and memory of the exact analysis, with each design in its own process, compared
+ *   with SCRAM (Debian package `scram`) on the same fault trees, if it is installed
+ * - `rules`: all rules on designs with 100 and 1,000 hosts
+ * - `layouts`: our layout compared with ELK
+ */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpus, tmpdir } from 'node:os';
+import path from 'node:path';
+import { build } from 'vite';
+import { benchSummary } from './bench-summary.mjs';
+import { ROOT, run, table } from './bench-tools.mjs';
+import { findBrowser } from '../check/browser.mjs';
+import { which } from '../check/tools.mjs';
+
+const MINUTES = 60_000;
+const SCRAM_RUNS = 5;
+const MODELS = [
+  ...['small', 'medium', 'large', 'larger', 'huge'].flatMap((size) => [
+    `${size}-ext`,
+    `${size}-stk`,
+  ]),
+  'x21-ext',
+  'x21-stk',
+  'x31-ext',
+  'x51-ext',
+  'x51-stk',
+  'x101-ext',
+  'x301-ext',
+  'thousand',
+];
+/** SCRAM lists every cut set, which takes minutes for larger ones. */
+const FOR_SCRAM = new Set(MODELS.slice(0, 8));
+
+/**
+ * Returns SCRAM's own time for cut sets and probability in milliseconds, without reading and
+ * reporting. Median of several runs.
+ *
+ * @param {string} scram
+ * @param {string} model
+ */
+function scramTime(scram, model) {
+  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'));
+  try {
+    const input = path.join(folder, 'model.xml');
+    const report = path.join(folder, 'report.xml');
+    writeFileSync(input, run('scram.js', [model]));
+    const times = Array.from({ length: SCRAM_RUNS }, () => {
+      spawnSync(scram, ['--bdd', '--probability', '1', '-o', report, input], { timeout: MINUTES });
+      const text = readFileSync(report, 'utf8');
+      const seconds = ['products', 'probability'].map((part) =>
+        Number(new RegExp(`<${part}>([^<]+)</${part}>`).exec(text)?.[1]),
+      );
+      return seconds.reduce((sum, each) => sum + each, 0) * 1000;
+    });
+    return times.toSorted((a, b) => a - b)[Math.floor(SCRAM_RUNS / 2)] ?? Number.NaN;
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** @param {number | null} milliseconds */
+const ms = (milliseconds) =>
+  milliseconds === null ? '' : milliseconds.toFixed(milliseconds < 10 ? 3 : 0);
+
+function analysis() {
+  const scram = which('scram');
+  console.log(
+    `${cpus()[0]?.model ?? 'unknown processor'}, ${cpus().length} cores, Node ${process.version}`,
+  );
+  console.log(
+    scram === null
+      ? 'SCRAM is not installed (Debian: apt-get install scram); its columns are empty.'
+      : 'SCRAM: its own time for cut sets and probability, without reading and reporting.',
+  );
+  console.log(
+    'Milliseconds. fault tree: probability and number of minimal cut sets by order, as SCRAM computes. ' +
+      'all: the whole analysis of the page. cold: the first one of a process. MB: of the process.\n',
+  );
+  const head = [
+    'design',
+    'events',
+    'cut sets',
+    'SCRAM',
+    'fault tree',
+    'SCRAM/ours',
+    'availability',
+    'all',
+    'cold',
+    'verdict',
+    'changes',
+    'MB',
+    'bounded',
+  ];
+  const rows = [head];
+  for (const model of MODELS) {
+    const found = JSON.parse(run('analysis.js', [model]));
+    const theirs = scram !== null && FOR_SCRAM.has(model) ? scramTime(scram, model) : null;
+    rows.push([
+      model,
+      String(found.events),
+      found.cutSets.length > 15 ? Number(found.cutSets).toExponential(2) : found.cutSets,
+      ms(theirs),
+      ms(found.faultTree),
+      theirs === null ? '' : `${(theirs / found.faultTree).toFixed(1)}x`,
+      ms(found.availability),
+      ms(found.whole),
+      ms(found.cold),
+      ms(found.verdict),
+      ms(found.changes),
+      found.megabytes.toFixed(0),
+      found.completeUpTo === null ? '' : `up to order ${found.completeUpTo}`,
+    ]);
+  }
+  table(rows);
+}
+
+function rules() {
+  const judged = JSON.parse(run('diagnostics.js', []));
+  console.log(
+    `\nThe ${judged.rules} rules, in milliseconds. all rules: on a design that was just indexed, the ` +
+      'verdict included. per host: against the design of 100 hosts.\n',
+  );
+  table([
+    ['design', 'hosts', 'findings', 'verdict', 'all rules', 'per host', 'slowest rules'],
+    ...['hundred', 'thousand', 'broken'].map((design) => {
+      const found = judged[design];
+      const perHost = (/** @type {{ judge: number, hosts: number }} */ of) => of.judge / of.hosts;
+      return [
+        design,
+        String(found.hosts),
+        String(found.findings),
+        ms(found.verdict),
+        ms(found.judge),
+        `${(perHost(found) / perHost(judged.hundred)).toFixed(2)}x`,
+        found.slowest
+          .slice(0, 3)
+          .map((/** @type {{ rule: string, ms: number }} */ each) => `${each.rule} ${ms(each.ms)}`)
+          .join(', '),
+      ];
+    }),
+  ]);
+}
+
+function layouts() {
+  /** @type {{ name: string, hosts: number, ours: number, elk: number, crossings: number, elkCrossings: number }[]} */
+  const found = JSON.parse(run('layout.js', []));
+  console.log(
+    '\nLayouts: milliseconds to arrange a design anew, and links that cross, by ours and by ELK.\n',
+  );
+  table([
+    ['design', 'hosts', 'ours', 'ELK', 'ELK/ours', 'crossings', 'with ELK'],
+    ...found.map((each) => [
+      each.name,
+      String(each.hosts),
+      ms(each.ours),
+      ms(each.elk),
+      `${(each.elk / each.ours).toFixed(0)}x`,
+      String(each.crossings),
+      String(each.elkCrossings),
+    ]),
+  ]);
+}
+
+const [part] = process.argv.slice(2);
+const details = { analysis, rules, layouts };
+if (part !== undefined && part !== '--update' && !Object.hasOwn(details, part)) {
+  console.error(`npm run bench -- [--update | ${Object.keys(details).join(' | ')}]`);
+  process.exit(2);
+}
+await build({
+  root: ROOT,
+  configFile: path.join(ROOT, 'tools/bench/vite.bench.config.ts'),
+  logLevel: 'warn',
+});
+if (part !== undefined && part !== '--update') {
+  details[/** @type {keyof typeof details} */ (part)]();
+} else {
+  const browser = findBrowser();
+  if ('missing' in browser) throw new Error(browser.missing);
+  await benchSummary(browser.path, part === '--update');
+}

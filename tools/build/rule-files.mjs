@@ -1,0 +1,64 @@
+/** Generates what the built site contains about the rules, from the rules and their test tables. */
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
+import { createServer } from 'vite';
+
+const ROOT = path.resolve(import.meta.dirname, '../..');
+const RULES = 'src/verdict/diagnostics/rules';
+
+/**
+ * Loads the test files without running them: `ruleTester` is replaced by a function that only
+ * collects the tables.
+ *
+ * @returns {import('vite').Plugin}
+ */
+function collectTables() {
+  return {
+    name: 'collect-tables',
+    enforce: 'pre',
+    resolveId(source) {
+      if (source === 'vitest') return path.join(ROOT, 'src/testing/no-vitest.ts');
+      if (source.endsWith('/testing/rule-tester.ts')) {
+        return path.join(ROOT, 'src/testing/rule-cases.ts');
+      }
+      return null;
+    },
+  };
+}
+
+/**
+ * @returns {Promise<import('../../src/help/rule-pages/files.ts').RuleFiles & { schema: readonly [string, string] }>}
+ *   `schema` is the path and text of the JSON Schema of a design.
+ */
+export async function generateFiles() {
+  // Vite reads TypeScript, which Node 20 does not.
+  const server = await createServer({
+    root: ROOT,
+    configFile: false,
+    logLevel: 'error',
+    plugins: [collectTables()],
+    ssr: { noExternal: ['vitest'] },
+    server: { middlewareMode: true, ws: false, watch: null },
+    optimizeDeps: { noDiscovery: true },
+  });
+  try {
+    const tests = readdirSync(path.join(ROOT, RULES), { recursive: true, encoding: 'utf8' })
+      .map((file) => file.replaceAll('\\', '/'))
+      .filter((file) => file.endsWith('.test.ts'))
+      .sort();
+    await server.ssrLoadModule('/src/testing/load-texts.ts');
+    for (const file of tests) await server.ssrLoadModule(`/${RULES}/${file}`);
+    const { collectedTables } = await server.ssrLoadModule('/src/testing/rule-cases.ts');
+    const { rules } = await server.ssrLoadModule('/src/verdict/diagnostics/registry.ts');
+    const { ruleFiles } = await server.ssrLoadModule('/src/help/rule-pages/files.ts');
+    const { jsonSchemaPath, topologyJsonSchemaText } = await server.ssrLoadModule(
+      '/src/design/model/json-schema.ts',
+    );
+    return {
+      ...ruleFiles(collectedTables(rules)),
+      schema: [jsonSchemaPath, topologyJsonSchemaText()],
+    };
+  } finally {
+    await server.close();
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * Builds the service worker: code from src/page/platform/offline, preceded by a list of all built files
+ * with their hashes.
+ */
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { classicScript } from './classic-script.mjs';
+
+const WORKER = 'service-worker.js';
+
+/**
+ * Files that the designer does not load: pages about the rules, icons for installation, the schema
+ * for tools, the component for other sites, and the licences.
+ */
+const LEFT_OUT =
+  /^(?:docs|icons|schema)\/|\.map$|^(?:service-worker|quorate-diagram)\.js$|^licenses\.txt$/;
+
+/** @param {string | Buffer} content */
+const sha256 = (content) => createHash('sha256').update(content).digest('base64');
+
+/** @param {string} folder */
+function filesIn(folder) {
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)))
+    .map((file) => file.split(path.sep).join('/'))
+    .toSorted();
+}
+
+/**
+ * Writes the service worker into a built folder.
+ *
+ * @param {string} folder
+ * @param {(file: string) => boolean} [onUse] whether a file is cached only after its first use, by
+ *   its path in the folder
+ * @returns {Promise<string>} version of the build
+ */
+export async function writeServiceWorker(folder, onUse = () => false) {
+  const code = await classicScript('src/page/platform/offline/service-worker.ts');
+  const hashes = filesIn(folder)
+    .filter((file) => !LEFT_OUT.test(file))
+    .map((file) => [file, sha256(readFileSync(path.join(folder, file)))]);
+  const version = createHash('sha256')
+    .update(JSON.stringify([hashes, code]))
+    .digest('hex');
+  const manifest = {
+    version: version.slice(0, 16),
+    files: Object.fromEntries(hashes.filter(([file = '']) => !onUse(file))),
+    onUse: Object.fromEntries(hashes.filter(([file = '']) => onUse(file))),
+  };
+  const list = `const OFFLINE_MANIFEST=${JSON.stringify(manifest)};\n`;
+  writeFileSync(path.join(folder, WORKER), list + code);
+  return manifest.version;
+}
+
+/**
+ * Makes a build work offline.
+ *
+ * @param {(importer: string, imported: string) => boolean} seldom whether a module is rarely
+ *   needed. If only this import leads to it, it is cached on first use. Both are module ids.
+ * @param {readonly string[]} [seldomWorkers] names of workers that are rarely needed
+ * @returns {import('vite').Plugin}
+ */
+export function offline(seldom, seldomWorkers = []) {
+  let folder = '';
+  /** @type {Set<string>} */
+  let seldomUsed = new Set();
+
+  return {
+    name: 'offline',
+    apply: 'build',
+    configResolved({ root, build: { outDir } }) {
+      folder = path.resolve(root, outDir);
+    },
+    generateBundle: {
+      order: 'post',
+      handler(_, bundle) {
+        const chunks = Object.values(bundle).filter((output) => output.type === 'chunk');
+        const byName = new Map(chunks.map((chunk) => [chunk.fileName, chunk]));
+        const used = new Set(
+          chunks.filter(({ isEntry }) => isEntry).map((chunk) => chunk.fileName),
+        );
+        // The loop also visits chunks that are added while it runs.
+        for (const name of used) {
+          const chunk = byName.get(name);
+          if (!chunk) continue;
+          for (const file of chunk.imports) used.add(file);
+          for (const file of chunk.dynamicImports) {
+            const imported = byName.get(file)?.facadeModuleId ?? '';
+            if (!chunk.moduleIds.some((importer) => seldom(importer, imported))) used.add(file);
+          }
+        }
+        seldomUsed = new Set(chunks.map(({ fileName }) => fileName).filter((f) => !used.has(f)));
+      },
+    },
+    writeBundle: {
+      order: 'post',
+      sequential: true,
+      async handler() {
+        await writeServiceWorker(
+          folder,
+          (file) =>
+            seldomUsed.has(file) ||
+            seldomWorkers.some((name) => file.startsWith(`assets/${name}-`)),
+        );
+      },
+    },
+  };
+}

@@ -1,0 +1,56 @@
+/**
+ * Translations that a page needs at its start: `zh.json?for=app/main.tsx` has only the texts in the
+ * sources that this module imports without waiting for a use of them. The whole file follows.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+
+const SOURCES = path.resolve(import.meta.dirname, '../../src/page');
+
+/**
+ * The code of a module and of all that it imports.
+ *
+ * @param {string} entry
+ */
+function codeFrom(entry) {
+  const files = new Set([entry]);
+  const code = [];
+  // The loop also visits files that are added while it runs.
+  for (const file of files) {
+    const text = readFileSync(file, 'utf8');
+    code.push(text);
+    for (const [, source = ''] of text.matchAll(/^(?!import type).*? from '(\.[^']+\.tsx?)';$/gm)) {
+      const imported = path.resolve(path.dirname(file), source);
+      if (existsSync(imported)) files.add(imported);
+    }
+  }
+  return code.join('\n');
+}
+
+/**
+ * The translations of the texts in some code.
+ *
+ * @param {Readonly<Record<string, string>>} texts
+ * @param {string} code
+ */
+function textsIn(texts, code) {
+  const strings = new Set(Array.from(code.matchAll(/'((?:[^'\\\n]|\\.)*)'/g), ([, text]) => text));
+  const has = (/** @type {string} */ name) => strings.has(name.replace(/ \[[^\]]+\]$/, ''));
+  return Object.fromEntries(Object.entries(texts).filter(([name]) => has(name)));
+}
+
+/** @returns {import('vite').Plugin} */
+export function pageTexts() {
+  return {
+    name: 'page-texts',
+    enforce: 'pre',
+    load(id) {
+      const [file = '', entry] = id.split('?for=');
+      if (entry === undefined) return null;
+      const texts = JSON.parse(readFileSync(file, 'utf8'));
+      const own = JSON.stringify(textsIn(texts, codeFrom(path.join(SOURCES, entry))));
+      // A string is faster to read than an object literal.
+      return { code: `export default JSON.parse(${JSON.stringify(own)})`, moduleType: 'js' };
+    },
+  };
+}

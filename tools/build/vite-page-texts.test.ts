@@ -1,0 +1,23 @@
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { pageTexts } from './vite-page-texts.mjs';
+
+const file = path.resolve(import.meta.dirname, '../../src/locales/zh.json');
+
+function load(id: string): unknown {
+  const plugin = pageTexts() as unknown as { load: (id: string) => { code: string } | null };
+  return plugin.load(id)?.code;
+}
+
+it('leaves out the texts that a page does not need at its start', () => {
+  const embed = load(`${file}?for=embed/main.tsx`);
+  expect(embed).toContain('Open in Quorate');
+  // A text that another meaning sets apart, by more than one word.
+  expect(embed).toContain('{count|zone|zones} [same number]');
+  expect(embed).not.toContain('Keyboard shortcuts');
+  expect(load(`${file}?for=app/main.tsx`)).toContain('Draw your control plane');
+});
+
+it('leaves other files as they are', () => {
+  expect(load(file)).toBeUndefined();
+});

@@ -1,0 +1,107 @@
+/**
+ * Looks for the programs that the tests need and installs missing ones if possible. With
+ * `QUORATE_NO_INSTALL=1`, it only looks. Programs that stay missing are printed but are not an
+ * error, because the tests that need them report it.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { findBrowser, findHeadlessShell, findTestBrowser } from './browser.mjs';
+import { PROGRAMS, PROGRAM_NAMES, findProgram, which } from './tools.mjs';
+
+const MINUTES = 60_000;
+const ROOT = path.resolve(import.meta.dirname, '../..');
+
+/**
+ * @param {string} command
+ * @param {readonly string[]} args
+ */
+function run(command, args) {
+  const { status, error } = spawnSync(command, args, {
+    cwd: ROOT,
+    stdio: ['ignore', 'inherit', 'inherit'],
+    timeout: 10 * MINUTES,
+  });
+  if (error) console.error(`${command}: ${error.message}`);
+  return status === 0;
+}
+
+/** Prefix to run a command as root without a password: nothing, sudo, or null if impossible. */
+function rootPrefix() {
+  if (process.getuid?.() === 0) return [];
+  const sudo = which('sudo');
+  if (sudo && spawnSync(sudo, ['-n', 'true'], { stdio: 'ignore' }).status === 0)
+    return [sudo, '-n'];
+  return null;
+}
+
+/** Chinese in screenshots needs a font; without one the tests still hold. */
+function hasChineseFont() {
+  if (process.platform !== 'linux') return true;
+  const list = which('fc-list');
+  if (!list) return existsSync('/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc');
+  return spawnSync(list, [':lang=zh-cn'], { encoding: 'utf8' }).stdout.trim() !== '';
+}
+
+/** Ubuntu's packages of Chromium only point to a snap, which does not start in a container. */
+function aptHasChromium() {
+  const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
+  return !/^ID(_LIKE)?=.*ubuntu/m.test(release);
+}
+
+/** Any Chromium will do for the tests; with the headless shell they take half the time. */
+function hasQuickBrowser() {
+  return Boolean(process.env['QUORATE_CHROMIUM']) || findHeadlessShell() !== null;
+}
+
+/** @param {readonly string[]} prefix */
+function aptInstall(prefix) {
+  const packages = new Set(
+    PROGRAM_NAMES.filter((name) => 'missing' in findProgram(name)).flatMap(
+      (name) => PROGRAMS[name].apt,
+    ),
+  );
+  if (!hasQuickBrowser() && aptHasChromium()) packages.add('chromium-headless-shell');
+  if (!hasChineseFont()) packages.add('fonts-noto-cjk');
+  if (packages.size === 0) return;
+  console.log(`Installing ${[...packages].join(' ')}`);
+  const script = path.join(import.meta.dirname, 'apt-install.sh');
+  const [command = 'sh', ...args] = [...prefix, 'sh', script, ...packages];
+  run(command, args);
+}
+
+/** @param {boolean} canInstallLibraries */
+function downloadBrowser(canInstallLibraries) {
+  console.log("Downloading Playwright's Chromium");
+  const cli = path.join(ROOT, 'node_modules', '@playwright', 'test', 'cli.js');
+  const libraries = canInstallLibraries ? ['--with-deps'] : [];
+  run(process.execPath, [cli, 'install', ...libraries, 'chromium']);
+}
+
+function install() {
+  const prefix = process.platform === 'linux' && which('apt-get') ? rootPrefix() : null;
+  if (prefix) aptInstall(prefix);
+  if (!process.env['QUORATE_CHROMIUM'] && 'missing' in findBrowser()) {
+    downloadBrowser(prefix !== null);
+  }
+}
+
+/** @returns {string[]} one sentence per missing program */
+function missing() {
+  return [findTestBrowser(), ...PROGRAM_NAMES.map((name) => findProgram(name))].flatMap((found) =>
+    'missing' in found ? [found.missing] : [],
+  );
+}
+
+const complete = missing().length === 0 && hasChineseFont() && hasQuickBrowser();
+if (!complete && process.env['QUORATE_NO_INSTALL'] !== '1') install();
+
+const browser = findTestBrowser();
+if ('path' in browser) console.log(`browser: ${browser.path}`);
+for (const name of PROGRAM_NAMES) {
+  const found = findProgram(name);
+  if ('path' in found) console.log(`${name}: ${found.path}`);
+}
+for (const sentence of missing()) console.log(`MISSING ${sentence}`);
+if (!hasChineseFont())
+  console.log('No Chinese font (apt-get install fonts-noto-cjk): screenshots show boxes');

@@ -1,0 +1,81 @@
+/**
+ * Updates the files with translations: adds new texts, removes unused ones, and keeps the
+ * translation of a changed text for review. Writes the lists of all rules, which consist of these
+ * texts. Then says what is left to do.
+ *
+ * With `--check`, it only says this, and fails if there is something.
+ */
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { createServer } from 'vite';
+
+const ROOT = path.resolve(import.meta.dirname, '..');
+const checks = process.argv.includes('--check');
+
+/** @param {readonly string[]} args */
+function git(...args) {
+  try {
+    return execFileSync('git', args, { cwd: ROOT, encoding: 'utf8', stdio: 'pipe' }).trim();
+  } catch {
+    // Without the history, or for a new file, nothing is known of earlier texts.
+    return '';
+  }
+}
+
+// Vite reads TypeScript, which Node 20 does not.
+const server = await createServer({
+  root: ROOT,
+  configFile: false,
+  logLevel: 'error',
+  server: { middlewareMode: true, ws: false, watch: null },
+  optimizeDeps: { noDiscovery: true },
+});
+try {
+  const product = /** @type {typeof import('../src/testing/product-texts.ts')} */ (
+    await server.ssrLoadModule('/src/testing/product-texts.ts')
+  );
+  const { openTranslations, updateTranslations } =
+    /** @type {typeof import('../src/testing/update-translations.ts')} */ (
+      await server.ssrLoadModule('/src/testing/update-translations.ts')
+    );
+  const { chineseFile, reviewFile, textsInCode } = product;
+  const code = { texts: product.englishTexts(), needed: product.namesToTranslate() };
+  let files = { texts: product.chineseTexts(), review: product.earlierChineseTexts() };
+
+  if (!checks) {
+    const translated = git('log', '-1', '--format=%H', '--', chineseFile);
+    // A text that changes back has its own translation there.
+    const earlier = JSON.parse(git('show', `${translated}:${chineseFile}`) || '{}');
+    files = { ...files, texts: { ...earlier, ...files.texts } };
+    const added = code.texts.filter(({ name }) => !(name in files.texts));
+    const changed = new Set(added.map(({ file }) => file.replace(/:\d+$/, '')));
+    const before = [...changed].flatMap((file) =>
+      textsInCode(file, git('show', `${translated}:${file}`)),
+    );
+    files = updateTranslations(files, code, before);
+    const json = (/** @type {object} */ texts) => `${JSON.stringify(texts, null, 2)}\n`;
+    writeFileSync(path.join(ROOT, chineseFile), json(files.texts));
+    writeFileSync(path.join(ROOT, reviewFile), json(files.review));
+  }
+
+  const open = [...openTranslations(files, code)];
+  await server.ssrLoadModule('/src/testing/load-texts.ts');
+  const { rules } = await server.ssrLoadModule('/src/verdict/diagnostics/registry.ts');
+  const { ruleLists } = await server.ssrLoadModule('/src/help/rule-pages/files.ts');
+  for (const [file, text] of ruleLists(rules)) {
+    const target = path.join(ROOT, file);
+    if (existsSync(target) && readFileSync(target, 'utf8') === text) continue;
+    if (checks) open.push(`update: ${file}`);
+    else writeFileSync(target, text);
+  }
+
+  if (open.length === 0) console.log('Everything is translated.');
+  else {
+    console.log(`Translate in ${chineseFile}. To approve a translation, remove it from`);
+    console.log(`${reviewFile}. “npm run texts” does the rest.\n${open.join('\n')}`);
+    if (checks) process.exitCode = 1;
+  }
+} finally {
+  await server.close();
+}
