@@ -76,6 +76,13 @@ describe('hosts', () => {
     expect(out).toContain('Removed hosts: lb-1, lb-2.');
   });
 
+  it('gives a further load balancer the settings of its partner', async () => {
+    const file = await fresh('stacked-3-zones');
+    await quorate(['edit', file, '--set', 'lb-2.idleTimeout=7200']);
+    await quorate(['edit', file, ...put('lb-3 load-balancer')]);
+    expect(design(file).components.at(-1)).toMatchObject({ name: 'lb-3', idleTimeout: 7200 });
+  });
+
   it('does not take a new name for the id of another host', async () => {
     await quorate(['edit', 'ids.json', ...put('first worker', 'host-1 worker')]);
     expect(design('ids.json').hosts.map(({ name }) => name)).toEqual(['first', 'host-1']);

@@ -1,7 +1,7 @@
-import { domainChain, indexTopology, nodeAddress } from '../graph/topology-index.ts';
+import { domainChain, indexTopology } from '../graph/topology-index.ts';
 import { hostSchema, type ComponentKind, type Host, type Topology } from '../model/topology.ts';
 import { checked, idSource } from './edit.ts';
-import { nextAddressLike, takenAddresses } from './parts/free-addresses.ts';
+import { addressesAfter } from './parts/free-addresses.ts';
 
 interface Wanted {
   readonly name: string;
@@ -22,25 +22,14 @@ export function newHost(topology: Topology, wanted: Wanted): Host {
   const isNear = (host: Host): boolean => host.failureDomain === failureDomain;
   const likeness = (host: Host): number => (isNear(host) ? 2 : 0) + (withKind.has(host.id) ? 1 : 0);
   const alike = topology.hosts.toSorted((a, b) => likeness(a) - likeness(b));
+  const around = (): string[] =>
+    domainChain(indexTopology(topology), failureDomain).map(({ id }) => id);
   return checked(hostSchema, {
     id: idSource(topology)('host'),
     name,
     // The location decides about the subnet, but the kind about the hardware.
-    addresses: addresses ?? addressesAfter(topology, alike, failureDomain),
+    addresses: addresses ?? addressesAfter(topology, alike, around()),
     interface: (peers.findLast(isNear) ?? peers.at(-1) ?? alike.at(-1))?.interface,
     failureDomain,
   });
-}
-
-/** The next free address after the last host that has one. None if its subnet is not known. */
-function addressesAfter(
-  topology: Topology,
-  hosts: readonly Host[],
-  failureDomain: string | undefined,
-): readonly string[] {
-  if (topology.network.hostSubnets.length === 0) return [];
-  const known = hosts.map(nodeAddress).findLast((address) => address !== undefined);
-  const around = domainChain(indexTopology(topology), failureDomain).map(({ id }) => id);
-  const address = known && nextAddressLike(topology, known, around, takenAddresses(topology));
-  return address === undefined ? [] : [address];
 }

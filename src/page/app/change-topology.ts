@@ -1,5 +1,5 @@
-import type { ChangeId } from '../../verdict/advice/topology-changes/change-ids.ts';
-import { topologyChanges } from '../../verdict/advice/topology-changes/topology-changes.ts';
+import type { LayerChangeId } from '../../design/commands/offers/layer-change-ids.ts';
+import { layerChanges } from '../../design/commands/offers/layer-changes.ts';
 import { pastedRoots } from '../../design/commands/parts/plan-paste.ts';
 import { message } from '../../design/model/message.ts';
 import { askForNewAddress } from '../platform/react/ask-for-address.ts';
@@ -8,11 +8,11 @@ import { topologyIndex, type Workspace } from '../platform/react/workspace.tsx';
 const unfit = { en: 'This change does not fit the design.' };
 
 /** Changes what is selected, otherwise the first element that the change fits. */
-export function changeTopology({ document, session }: Workspace, id: ChangeId): void {
+export function changeTopology({ document, session }: Workspace, id: LayerChangeId): void {
   const { topology: before, dispatch } = document.getState();
   const { selection, select, requestView, notify } = session.getState();
   const index = topologyIndex(before);
-  const [found] = topologyChanges(index, [...selection, ...index.elements.keys()], id);
+  const [found] = layerChanges(index, [...selection, ...index.elements.keys()], id);
   if (found === undefined) {
     notify('info', message(unfit));
     return;

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { candidatesOf } from '../../testing/candidates.ts';
+import { frontWithMasters } from '../../design/commands/offers/families/front.ts';
+import { offersOf } from '../../testing/offered.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { verdictSentence } from '../analysis/verdict-sentence.ts';
@@ -10,8 +11,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { loadBalancing } from './candidates/load-balancing.ts';
-import { topologyChanges } from './topology-changes/topology-changes.ts';
+import { layerChanges } from '../../design/commands/offers/layer-changes.ts';
 
 const single = (): Topology => templateById('single-master')!.build();
 
@@ -54,10 +54,10 @@ function waysToGrow(design: Topology): (readonly [string, Topology])[] {
       applyFix(design, problem.fix);
     return grown ? [[problem.rule, grown] as const] : [];
   });
-  const candidates = candidatesOf(loadBalancing, design).map(
+  const candidates = offersOf(frontWithMasters, design).map(
     ({ id, after }) => [id, after.topology] as const,
   );
-  const layers = topologyChanges(index, ['master-1']).flatMap(({ id, command }) => {
+  const layers = layerChanges(index, ['master-1']).flatMap(({ id, command }) => {
     const result = applyCommand(design, command);
     return result.ok ? [[id, result.topology] as const] : [];
   });

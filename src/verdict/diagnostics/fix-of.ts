@@ -2,7 +2,7 @@ import type { Command } from '../../design/commands/command.ts';
 import { localized } from '../../design/model/message.ts';
 import type { Fix } from './diagnostic.ts';
 import type { Facts, Finding, Rule, RuleFix } from './rule.ts';
-import { Draft } from './support/draft.ts';
+import { Draft } from '../../design/commands/draft.ts';
 import { clusterSettings, networkSettings } from '../conditions/condition.ts';
 import { patchOf } from './support/target.ts';
 

@@ -1,5 +1,5 @@
-import { families } from '../advice/families.ts';
-import { topologyChanges } from '../advice/topology-changes/topology-changes.ts';
+import { possibleOffers } from '../../design/commands/offers/offer.ts';
+import { familiesWithFixes } from '../advice/problem-fixes.ts';
 import { computeTolerances } from '../analysis/compute-verdict.ts';
 import { elementsOfKind } from '../analysis/elements.ts';
 import { planOf } from '../analysis/structure/plan.ts';
@@ -118,15 +118,14 @@ function outsideBalancers({ topology }: TopologyIndex): number {
 }
 
 function* changesOf(index: TopologyIndex): Generator<Change> {
-  for (const family of families) {
+  for (const family of familiesWithFixes) {
     let tried = 0;
-    for (const { label, commands } of family(index)) {
+    for (const { label, commands } of possibleOffers(index, family(index))) {
       if (tried === mostPerFamily) break;
       tried += 1;
       yield { label, command: { type: 'batch', label, commands } };
     }
   }
-  yield* topologyChanges(index, index.elements.keys());
 }
 
 /** Number of hosts that are new, gone, moved, or run something else. */

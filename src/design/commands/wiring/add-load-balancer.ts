@@ -11,8 +11,8 @@ import { forwardFromNewLoadBalancer } from './forwarding.ts';
 /**
  * Adds a load balancer that forwards to every master. If the design has exactly one VIP, the load
  * balancer also becomes its next standby, which is the usual reason for a second one (the undo step
- * names the VIP). It then copies software, port and health check from the VIP's members, because a
- * VIP must behave the same on every host. If there are several VIPs, the user chooses.
+ * names the VIP). It then has the settings of the VIP's members, because a VIP must behave the same
+ * on every host. If there are several VIPs, the user chooses.
  */
 export function addLoadBalancer(topology: Topology, host: string, name: string): Topology {
   const index = indexTopology(topology);
@@ -21,13 +21,14 @@ export function addLoadBalancer(topology: Topology, host: string, name: string):
   const sharesHost = (index.componentsOnHost.get(host) ?? []).some(
     (component) => component.kind === 'control-plane',
   );
+  // Faults are in the files of the partner. The new one gets exported files.
+  const { faults: _, ...settings } = partner ?? { faults: undefined };
   const loadBalancer = checked(loadBalancerSchema, {
+    ...settings,
     id: idSource(topology)('lb'),
     kind: 'load-balancer',
     host,
     name,
-    software: partner?.software,
-    healthCheck: partner?.healthCheck,
     priority: nextPriority(index.loadBalancers),
     port: portOn(topology, partner, sharesHost),
   });

@@ -1,4 +1,7 @@
-import { changeIds, type ChangeId } from '../../../verdict/advice/topology-changes/change-ids.ts';
+import {
+  layerChangeIds,
+  type LayerChangeId,
+} from '../../../design/commands/offers/layer-change-ids.ts';
 import type { ActionRow } from '../../platform/react/actions.tsx';
 import { editing, need } from './action-helpers.ts';
 
@@ -10,7 +13,7 @@ const masters = need(
 
 /** One action for each change of topology. “Spread hosts across zones” includes `spread`. */
 export const change = Object.fromEntries(
-  changeIds
+  layerChangeIds
     .filter((id) => id !== 'spread')
     .map((id): [string, ActionRow] => [
       `change-${id}`,
@@ -22,4 +25,4 @@ export const change = Object.fromEntries(
         },
       },
     ]),
-) as Record<`change-${Exclude<ChangeId, 'spread'>}`, ActionRow>;
+) as Record<`change-${Exclude<LayerChangeId, 'spread'>}`, ActionRow>;

@@ -1,9 +1,6 @@
 import { memo, useEffect, useMemo, useState, type ReactElement } from 'react';
-import type { ChangeId } from '../../../verdict/advice/topology-changes/change-ids.ts';
-import {
-  topologyChanges,
-  type TopologyChange,
-} from '../../../verdict/advice/topology-changes/topology-changes.ts';
+import type { LayerChangeId } from '../../../design/commands/offers/layer-change-ids.ts';
+import { layerChanges, type LayerChange } from '../../../design/commands/offers/layer-changes.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
 import { askForNewAddress } from '../../platform/react/ask-for-address.ts';
@@ -44,13 +41,10 @@ export const LayerChanges = memo(function LayerChanges({
   );
 });
 
-function useChanges(ids: readonly string[], wanted: boolean): readonly TopologyChange[] {
+function useChanges(ids: readonly string[], wanted: boolean): readonly LayerChange[] {
   const index = useCalmIndex();
   const key = ids.join(' ');
-  return useMemo(
-    () => (wanted ? topologyChanges(index, key.split(' ')) : []),
-    [index, key, wanted],
-  );
+  return useMemo(() => (wanted ? layerChanges(index, key.split(' ')) : []), [index, key, wanted]);
 }
 
 /** The canvas shows the chosen change until it is applied. */
@@ -59,7 +53,7 @@ function Offers({
   known,
 }: {
   ids: readonly string[];
-  known: readonly TopologyChange[] | undefined;
+  known: readonly LayerChange[] | undefined;
 }): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
@@ -69,7 +63,7 @@ function Offers({
   const { select, requestView, leave } = useSessionCommands();
   const { session } = useWorkspace();
   const edit = useEdit();
-  const [chosen, setChosen] = useState<ChangeId | null>(null);
+  const [chosen, setChosen] = useState<LayerChangeId | null>(null);
   const shown = changes.find(({ id }) => id === chosen);
   const command = shown?.command;
   usePreview(useMemo(() => command && [command], [command]));
@@ -79,7 +73,7 @@ function Offers({
     if (result?.ok === true) requestView('reveal', pastedRoots(topology, result.topology));
   }, [command, topology, requestView]);
 
-  const apply = (change: TopologyChange): void => {
+  const apply = (change: LayerChange): void => {
     setChosen(null);
     leave('preview');
     const result = edit(change.command);

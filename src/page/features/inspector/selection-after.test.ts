@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { topologyChanges } from '../../../verdict/advice/topology-changes/topology-changes.ts';
+import { layerChanges } from '../../../design/commands/offers/layer-changes.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { stackedThreeZones } from '../../../design/model/templates/stacked-3-zones.ts';
@@ -11,7 +11,7 @@ const masters = ({ components }: Topology): string[] =>
   components.flatMap(({ id, kind }) => (kind === 'control-plane' ? [id] : []));
 
 function grown(): Topology {
-  const [more] = topologyChanges(indexTopology(before), masters(before), 'more-masters');
+  const [more] = layerChanges(indexTopology(before), masters(before), 'more-masters');
   if (more === undefined) throw new Error('The design cannot grow.');
   const result = applyCommand(before, more.command);
   if (!result.ok) throw new Error('The change was rejected.');

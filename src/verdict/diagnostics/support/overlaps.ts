@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { RuleFix } from '../rule.ts';
-import { freeNetwork } from './addresses.ts';
+import { freeNetwork } from '../../../design/commands/parts/proposed-addresses.ts';
 
 /** Replaces a pod or service network with a common one that overlaps nothing in the document. */
 export function replaceNetworkFix(

@@ -1,5 +1,5 @@
 import type { RuleContext, RuleFix } from '../rule.ts';
-import { vipEndpoints } from './load-balancing.ts';
+import { vipEndpoints } from '../../../design/graph/load-balancing.ts';
 
 /** A virtual router id is one byte, and 0 is reserved (RFC 9568, section 5.2.3). */
 export const routerIdRange = {

@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { holdersOf, virtualAddress, type VirtualIp } from '../../../design/graph/virtual-ips.ts';
 import type { RuleContext, RuleFix } from '../rule.ts';
-import { freeAddressBeside } from './addresses.ts';
+import { freeAddressBeside } from '../../../design/commands/parts/proposed-addresses.ts';
 
 /** {@link virtualAddress} as a fact that a rule needs. */
 export function addressOf(_: TopologyIndex, endpoint: VirtualIp): string | undefined {

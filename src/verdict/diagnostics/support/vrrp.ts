@@ -2,7 +2,7 @@ import { vipMembers, type TopologyIndex } from '../../../design/graph/topology-i
 import type { LoadBalancer, VipEndpoint } from '../../../design/model/topology.ts';
 import { vrrpSettings, type VrrpSettings } from '../../../design/model/vrrp-settings.ts';
 import type { RuleFix } from '../rule.ts';
-import { vipEndpoints } from './load-balancing.ts';
+import { vipEndpoints } from '../../../design/graph/load-balancing.ts';
 
 /** A VIP with its keepalived settings. */
 export interface ConfiguredVip {

@@ -1,11 +1,17 @@
+import { growLayer } from '../../../design/commands/layers/grow.ts';
 import { evaluateScenario } from '../../analysis/evaluate.ts';
 import { votersOf } from '../../../design/graph/topology-index.ts';
-import { domainsOfKind, groupByDomain } from './domains.ts';
-import type { Draft } from './draft.ts';
-import { addLoadBalancer } from './grow.ts';
-import { ensureZones, moveHostOf, spreadHosts, spreadVoters, zoneIdOf } from './spread.ts';
+import { domainsOfKind, groupByDomain } from '../../../design/graph/domains.ts';
+import type { Draft } from '../../../design/commands/draft.ts';
+import {
+  ensureZones,
+  moveHostOf,
+  spreadHosts,
+  spreadVoters,
+  zoneIdOf,
+} from '../../../design/commands/layers/spread.ts';
 import { lossIn, type Loss } from './survival.ts';
-import { growIntoZone } from './witness.ts';
+import { growIntoZone } from '../../../design/commands/layers/witness.ts';
 
 /** At most one change for each cause. */
 const MOST_REMEDIES = 3;
@@ -77,7 +83,7 @@ function spareLoadBalancer(draft: Draft, zone: string): void {
   if (inside.length > 1 && movable !== undefined && elsewhere !== undefined) {
     moveHostOf(draft, movable, elsewhere.id);
   } else if (index.loadBalancers.length > 0) {
-    addLoadBalancer(draft);
+    growLayer(draft, 'load-balancer');
   } else {
     draft.refuse();
   }

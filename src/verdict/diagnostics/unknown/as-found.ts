@@ -1,7 +1,7 @@
 import type { Command } from '../../../design/commands/command.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { UnknownFact } from '../../../design/model/unknown.ts';
-import type { Draft } from '../support/draft.ts';
+import type { Draft } from '../../../design/commands/draft.ts';
 
 /** Adds parts that exist already, so the rest about them is not free to choose, but unknown. */
 export function asFound(

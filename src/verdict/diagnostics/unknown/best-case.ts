@@ -1,10 +1,11 @@
+import { ensureFront, pairLoadBalancers } from '../../../design/commands/layers/front.ts';
+import { growMastersTo } from '../../../design/commands/layers/grow.ts';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { groupBy } from '../../../design/model/group-by.ts';
 import { freeId, usedIds } from '../../../design/model/ids.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { listedUnknown, type FactId, type UnknownFact } from '../../../design/model/unknown.ts';
-import { Draft } from '../support/draft.ts';
-import { addLoadBalancer, addLoadBalancing, addMaster, addVip } from '../support/grow.ts';
+import { Draft } from '../../../design/commands/draft.ts';
 import { placeEtcd } from './etcd-question.ts';
 
 /**
@@ -84,32 +85,18 @@ function withEtcd(topology: Topology, elements: Elements, patch: object): Topolo
 
 /** Additions that also create links, in the order in which they need each other. */
 const grow: Readonly<Partial<Record<FactId, (draft: Draft) => void>>> = {
-  masters: addMasters,
+  masters: addUsualMasters,
   'etcd-placement': placeEtcd,
   'load-balancers': addPartner,
 };
 
 /** Adds masters up to the usual three. */
-export function addMasters(draft: Draft): void {
-  while (draft.index.controlPlanes.length < 3 && !draft.refused) addMaster(draft);
+export function addUsualMasters(draft: Draft): void {
+  growMastersTo(draft, 3);
 }
 
 /** Adds what may be missing between clients and masters, so that two hosts can hold the VIP. */
 export function addPartner(draft: Draft): void {
-  const { loadBalancers, topology } = draft.index;
-  if (loadBalancers.length === 0) {
-    addLoadBalancing(draft);
-    return;
-  }
-  if (loadBalancers.length === 1) addLoadBalancer(draft);
-  const members = draft.index.loadBalancers.map(({ id }) => id);
-  const vips = topology.endpoints.filter((each) => each.kind === 'vip');
-  if (vips.length === 0) addVip(draft, members);
-  for (const { id } of vips) {
-    for (const member of members) {
-      const joined = draft.index.vipsOf.get(member) ?? [];
-      if (!joined.some((vip) => vip.id === id))
-        draft.run({ type: 'connect', from: member, to: id });
-    }
-  }
+  if (draft.index.loadBalancers.length === 0) ensureFront(draft);
+  else pairLoadBalancers(draft);
 }

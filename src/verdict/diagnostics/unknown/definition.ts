@@ -1,5 +1,5 @@
 import { localizedTexts, type Localized, type MessageData } from '../../../design/model/message.ts';
-import type { Draft } from '../support/draft.ts';
+import type { Draft } from '../../../design/commands/draft.ts';
 
 /** How one kind of question is asked and answered. */
 export interface Definition {

@@ -2,7 +2,7 @@ import { deviceZones, masterZones } from '../../conditions/external-balancers.ts
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { FailureDomain } from '../../../design/model/topology.ts';
 import type { UnknownFact } from '../../../design/model/unknown.ts';
-import type { Draft } from '../support/draft.ts';
+import type { Draft } from '../../../design/commands/draft.ts';
 import { answers, type Definition } from './definition.ts';
 
 /** Whether the devices of the company’s own load balancer fail together with a zone. */

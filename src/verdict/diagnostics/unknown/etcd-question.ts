@@ -1,8 +1,8 @@
+import { separateEtcd } from '../../../design/commands/layers/etcd-placement.ts';
 import { votersOf, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { UnknownFact } from '../../../design/model/unknown.ts';
-import type { Draft } from '../support/draft.ts';
-import { addPeerHost, addTo } from '../support/grow.ts';
-import { separateEtcd } from '../support/separate-etcd.ts';
+import type { Draft } from '../../../design/commands/draft.ts';
+import { addToHost, growLayer } from '../../../design/commands/layers/grow.ts';
 import { asFound, forget } from './as-found.ts';
 import { answers, type Definition } from './definition.ts';
 
@@ -34,7 +34,7 @@ function isBestOnMasters({ topology, controlPlanes }: TopologyIndex): boolean {
 }
 
 function addToMasters(draft: Draft): void {
-  for (const { host } of draft.index.controlPlanes) addTo(draft, host, 'etcd');
+  for (const { host } of draft.index.controlPlanes) addToHost(draft, host, 'etcd');
 }
 
 /** Moves etcd to its own hosts, with as many members as it needs. */
@@ -43,6 +43,6 @@ function addEtcdHosts(draft: Draft): void {
   const voters = (): number =>
     draft.index.topology.etcdClusters.flatMap((cluster) => votersOf(draft.index, cluster)).length;
   while (!draft.refused && (voters() < enoughMembers || voters() % 2 === 0)) {
-    addTo(draft, addPeerHost(draft, draft.index.etcdMembers, 'etcd'), 'etcd');
+    growLayer(draft, 'etcd');
   }
 }

@@ -9,10 +9,10 @@ import {
   type UnknownFact,
 } from '../../../design/model/unknown.ts';
 import type { Fix } from '../diagnostic.ts';
-import { domainsOfKind } from '../support/domains.ts';
-import { Draft } from '../support/draft.ts';
-import { ensureZones, moveHostOf } from '../support/spread.ts';
-import { addMasters, addPartner } from './best-case.ts';
+import { domainsOfKind } from '../../../design/graph/domains.ts';
+import { Draft } from '../../../design/commands/draft.ts';
+import { ensureZones, moveHostOf } from '../../../design/commands/layers/spread.ts';
+import { addUsualMasters, addPartner } from './best-case.ts';
 import { asFound, forget } from './as-found.ts';
 import { answers, type Definition } from './definition.ts';
 import { deviceQuestion } from './device-question.ts';
@@ -67,7 +67,7 @@ const definitions: Readonly<Partial<Record<FactId, Define>>> = {
   masters: (index, unknown) => ({
     question: { en: 'Are there more masters?' },
     condition: { en: 'there are more masters' },
-    yes: [answers.thereAre, asFound(index, addMasters)],
+    yes: [answers.thereAre, asFound(index, addUsualMasters)],
     no: [answers.thereAreNot, (draft) => draft.run(forget(index, unknown))],
   }),
   'health-check': (index, { element = '' }) => {

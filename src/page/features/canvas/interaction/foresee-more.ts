@@ -1,4 +1,4 @@
-import { oneMore } from '../../../../verdict/advice/topology-changes/count-layer.ts';
+import { oneMore } from '../../../../design/commands/layers/count-layer.ts';
 import { computeVerdict } from '../../../../verdict/analysis/compute-verdict.ts';
 import { verdictHeadline } from '../../../../verdict/analysis/verdict-sentence.ts';
 import { applyCommand } from '../../../../design/commands/apply.ts';

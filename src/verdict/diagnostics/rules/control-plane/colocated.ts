@@ -1,5 +1,5 @@
 import { sharesHost } from '../../../conditions/masters.ts';
-import { addPeerHost, addTo } from '../../support/grow.ts';
+import { addEmptyHost, addToHost } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnHost } from '../../support/rule-on.ts';
 
@@ -21,7 +21,7 @@ export const rule = ruleOnHost({
       const stacked = index.topology.etcdClusters.some(({ placement }) => placement === 'stacked');
       for (const { id } of surplus) {
         const master = index.components.get(id) ?? 'control-plane';
-        const target = { host: addPeerHost(draft, draft.index.controlPlanes, master) };
+        const target = { host: addEmptyHost(draft, draft.index.controlPlanes, master) };
         draft.run({ type: 'move-component', component: id, target });
         if (!stacked) continue;
         // A stacked master takes an etcd member from the shared host along, or gets a new one.
@@ -29,7 +29,7 @@ export const rule = ruleOnHost({
           ({ kind }) => kind === 'etcd',
         );
         const spare = members.length > 1 ? members.at(-1) : undefined;
-        if (spare === undefined) addTo(draft, target.host, 'etcd');
+        if (spare === undefined) addToHost(draft, target.host, 'etcd');
         else draft.run({ type: 'move-component', component: spare.id, target });
       }
     },

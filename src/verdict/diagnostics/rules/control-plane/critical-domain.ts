@@ -1,9 +1,9 @@
 import { type TopologyIndex, votersOf } from '../../../../design/graph/topology-index.ts';
 import type { FailureDomain, FailureDomainKind } from '../../../../design/model/topology.ts';
-import { hostsOf, occupiedDomains, onlyZone } from '../../support/domains.ts';
+import { hostsOf, occupiedDomains, onlyZone } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { spreadHosts } from '../../support/spread.ts';
+import { spreadHosts } from '../../../../design/commands/layers/spread.ts';
 import { fatalFailures } from '../../support/survival.ts';
 
 const kinds: readonly FailureDomainKind[] = ['zone', 'rack', 'power', 'switch', 'hypervisor'];

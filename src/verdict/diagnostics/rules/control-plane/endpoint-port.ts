@@ -1,6 +1,6 @@
 import { loadBalancersOf, otherPort } from '../../../conditions/load-balancers.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { Draft } from '../../support/draft.ts';
+import { Draft } from '../../../../design/commands/draft.ts';
 import { listenerBeside } from '../../../../design/graph/listeners.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEndpoint } from '../../support/rule-on.ts';

@@ -1,5 +1,5 @@
 import { unusedEndpoint } from '../../../conditions/api-endpoint.ts';
-import { pointClientsTo } from '../../support/point-clients-to.ts';
+import { pointClientsTo } from '../../../../design/commands/layers/point-clients-to.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEndpoint } from '../../support/rule-on.ts';
 

@@ -1,4 +1,4 @@
-import { addMaster } from '../../support/grow.ts';
+import { growLayer } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -23,6 +23,6 @@ export const rule = ruleOnDesign({
   },
   fix: {
     suggestion: 'Add a third master with its etcd member',
-    edit: (draft) => addMaster(draft),
+    edit: (draft) => growLayer(draft, 'control-plane'),
   },
 });

@@ -1,8 +1,8 @@
+import { shrinkLayer } from '../../../../design/commands/layers/shrink.ts';
 import { failureTolerance, quorumSize, votersOf } from '../../../../design/graph/topology-index.ts';
-import { addVoter } from '../../support/grow.ts';
+import { addVoter } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
-import { removeVoters } from '../../support/shrink.ts';
 
 const LARGEST_WORTH_GROWING = 6;
 
@@ -27,7 +27,7 @@ export const rule = ruleOnEtcd({
     votersOf(index, cluster).length > LARGEST_WORTH_GROWING
       ? {
           suggestion: 'Remove one member',
-          edit: (draft) => removeVoters(draft, cluster, 1),
+          edit: (draft) => shrinkLayer(draft, votersOf(draft.index, cluster), 1),
         }
       : {
           suggestion: 'Add one member',

@@ -1,8 +1,8 @@
 import { votersOf } from '../../../../design/graph/topology-index.ts';
-import { domainsOfKind, groupByDomain } from '../../support/domains.ts';
+import { domainsOfKind, groupByDomain } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
-import { moveHostOf, zoneIdOf } from '../../support/spread.ts';
+import { moveHostOf, zoneIdOf } from '../../../../design/commands/layers/spread.ts';
 import { nameList } from '../../../conditions/condition.ts';
 
 export const rule = ruleOnEtcd({

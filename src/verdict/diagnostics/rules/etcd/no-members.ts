@@ -1,5 +1,5 @@
 import { votersOf } from '../../../../design/graph/topology-index.ts';
-import { addTo } from '../../support/grow.ts';
+import { addToHost } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
@@ -31,7 +31,7 @@ export const rule = ruleOnDesign({
     messageId === 'noCluster' && {
       suggestion: 'Add a stacked etcd member on every master',
       edit: (draft) => {
-        for (const { host } of controlPlanes) addTo(draft, host, 'etcd');
+        for (const { host } of controlPlanes) addToHost(draft, host, 'etcd');
       },
     },
 });

@@ -1,6 +1,6 @@
 import { failureTolerance, votersOf } from '../../../../design/graph/topology-index.ts';
 import { groupBy } from '../../../../design/model/group-by.ts';
-import { addPeerHost } from '../../support/grow.ts';
+import { addEmptyHost } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { nameList } from '../../../conditions/condition.ts';
@@ -54,7 +54,7 @@ export const rule = ruleOnDesign({
               ({ kind }) => kind === 'etcd',
             ),
         );
-        const host = bare?.host ?? addPeerHost(draft, votersOf(draft.index, cluster), member);
+        const host = bare?.host ?? addEmptyHost(draft, votersOf(draft.index, cluster), member);
         draft.run({ type: 'move-component', component: id, target: { host } });
         if (isStacked && bare === undefined) {
           draft.run({ type: 'add-component', kind: 'control-plane', target: { host } });

@@ -1,7 +1,7 @@
+import { shrinkLayer } from '../../../../design/commands/layers/shrink.ts';
 import { votersOf } from '../../../../design/graph/topology-index.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
-import { removeVoters } from '../../support/shrink.ts';
 
 const thresholds = {
   /** "An etcd cluster probably should have no more than seven nodes" (etcd FAQ). */
@@ -36,7 +36,9 @@ export const rule = ruleOnEtcd({
   },
   fix: {
     suggestion: 'Reduce etcd to five members',
-    edit: (draft, cluster) =>
-      removeVoters(draft, cluster, votersOf(draft.index, cluster).length - USUAL_MEMBERS),
+    edit: (draft, cluster) => {
+      const voters = votersOf(draft.index, cluster);
+      shrinkLayer(draft, voters, voters.length - USUAL_MEMBERS);
+    },
   },
 });

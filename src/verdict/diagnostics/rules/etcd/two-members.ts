@@ -1,5 +1,5 @@
 import { votersOf } from '../../../../design/graph/topology-index.ts';
-import { addVoter } from '../../support/grow.ts';
+import { addVoter } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 

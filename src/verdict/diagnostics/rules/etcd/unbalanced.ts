@@ -1,8 +1,8 @@
 import { failureTolerance, votersOf } from '../../../../design/graph/topology-index.ts';
-import { groupByDomain } from '../../support/domains.ts';
+import { groupByDomain } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
-import { spreadVoters } from '../../support/spread.ts';
+import { spreadVoters } from '../../../../design/commands/layers/spread.ts';
 
 /**
  * Reports the distribution of the members over the zones, on the cluster. Other rules report the

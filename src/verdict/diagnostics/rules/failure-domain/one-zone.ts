@@ -1,8 +1,8 @@
 import type { Component } from '../../../../design/model/topology.ts';
-import { domainsOfKind, onlyZone } from '../../support/domains.ts';
+import { domainsOfKind, onlyZone } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { ensureZones, moveHostOf } from '../../support/spread.ts';
+import { ensureZones, moveHostOf } from '../../../../design/commands/layers/spread.ts';
 
 /**
  * If there is only one zone, this rule replaces failure-domain/zone-not-survived and the placement

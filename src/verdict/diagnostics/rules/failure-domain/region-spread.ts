@@ -1,6 +1,6 @@
 import { domainChain, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { FailureDomain } from '../../../../design/model/topology.ts';
-import { groupByDomain } from '../../support/domains.ts';
+import { groupByDomain } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { nameList, networkSettings } from '../../../conditions/condition.ts';

@@ -1,8 +1,8 @@
 import { failureTolerance, votersOf } from '../../../../design/graph/topology-index.ts';
-import { domainsOfKind, groupByDomain } from '../../support/domains.ts';
+import { domainsOfKind, groupByDomain } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
-import { growIntoZone } from '../../support/witness.ts';
+import { growIntoZone } from '../../../../design/commands/layers/witness.ts';
 
 /**
  * Reports a third zone without a voter, which could be the witness site. etcd/two-zones reports on

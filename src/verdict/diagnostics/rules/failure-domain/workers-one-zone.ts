@@ -1,7 +1,7 @@
-import { domainsOfKind, groupByDomain } from '../../support/domains.ts';
+import { domainsOfKind, groupByDomain } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { spreadHosts } from '../../support/spread.ts';
+import { spreadHosts } from '../../../../design/commands/layers/spread.ts';
 
 /** Only if the design has another zone. failure-domain/one-zone covers designs with one zone. */
 export const rule = ruleOnDesign({

@@ -1,4 +1,4 @@
-import { onlyZone } from '../../support/domains.ts';
+import { onlyZone } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { fatalFailures, type Loss } from '../../support/survival.ts';

@@ -3,7 +3,7 @@ import {
   type TopologyIndex,
 } from '../../../../design/graph/topology-index.ts';
 import type { CloudLoadBalancer, FailureDomain } from '../../../../design/model/topology.ts';
-import { domainsOfKind, groupByDomain } from '../../support/domains.ts';
+import { domainsOfKind, groupByDomain } from '../../../../design/graph/domains.ts';
 import { ruleOnCloudBalancer } from '../../support/rule-on.ts';
 import { nameList } from '../../../conditions/condition.ts';
 

@@ -1,5 +1,5 @@
-import { addLoadBalancing } from '../../support/grow.ts';
-import { hasLoadBalancing } from '../../support/load-balancing.ts';
+import { ensureFront } from '../../../../design/commands/layers/front.ts';
+import { hasLoadBalancing } from '../../../../design/graph/load-balancing.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
@@ -29,6 +29,6 @@ export const rule = ruleOnDesign({
   },
   fix: {
     suggestion: 'Add load balancers in front of the masters',
-    edit: addLoadBalancing,
+    edit: ensureFront,
   },
 });

@@ -3,7 +3,7 @@ import { hostOf, vipMembers } from '../../../../design/graph/topology-index.ts';
 import { groupBy } from '../../../../design/model/group-by.ts';
 import { hostNameFix } from '../../support/host-names.ts';
 import { references } from '../../support/references.ts';
-import { vipEndpoints } from '../../support/load-balancing.ts';
+import { vipEndpoints } from '../../../../design/graph/load-balancing.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 /**

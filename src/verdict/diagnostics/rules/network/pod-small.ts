@@ -1,5 +1,5 @@
 import { parseCidr } from '../../../../design/model/ip.ts';
-import { freeNetwork } from '../../support/addresses.ts';
+import { freeNetwork } from '../../../../design/commands/parts/proposed-addresses.ts';
 import { nodeCount } from '../../support/node-count.ts';
 import { replaceNetworkFix } from '../../support/overlaps.ts';
 import { partsOf, podNetworks } from '../../../../design/graph/pod-networks.ts';

@@ -5,7 +5,7 @@ import {
   otherServiceFamily,
 } from '../../../conditions/masters.ts';
 import { ipFamily, parseCidr } from '../../../../design/model/ip.ts';
-import { hostsOf } from '../../support/domains.ts';
+import { hostsOf } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 

@@ -1,4 +1,4 @@
-import { hostsOf } from '../../support/domains.ts';
+import { hostsOf } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';

@@ -1,0 +1,46 @@
+import { emptyPart } from '../model/part.ts';
+import type { Host, Topology } from '../model/topology.ts';
+import { addHost } from './add-host.ts';
+import type { CommandDefinition } from './definition.ts';
+import { patched } from './edit.ts';
+import { createCopyNames } from './parts/copy-names.ts';
+import { paste } from './parts/paste.ts';
+import { theHostOf } from './references.ts';
+
+export const copyHost: CommandDefinition<'copy-host'> = {
+  apply(topology, { components: ids, failureDomain, addresses }, edit) {
+    const peer = theHostOf(topology, hostIdOf(topology, ids));
+    // Faults are in the files of the peer. The new host gets exported files.
+    const host = patched(peer, { addresses, failureDomain: undefined, faults: undefined }) as Host;
+    const components = topology.components.filter(
+      (each) => each.host === peer.id && ids.includes(each.id),
+    );
+    const etcdClusters = topology.etcdClusters.flatMap((cluster) => {
+      const members = cluster.members
+        .filter(({ component }) => components.some(({ id }) => id === component))
+        .map((member) => ({ ...member, learner: false }));
+      return members.length === 0 ? [] : [{ ...cluster, members }];
+    });
+    const empty = emptyPart('');
+    const part = {
+      ...empty,
+      topology: { ...empty.topology, hosts: [host], components, etcdClusters },
+    };
+    const containers = { [peer.id]: failureDomain ?? null };
+    return paste.apply(
+      topology,
+      { type: 'paste', verb: 'duplicate', part, containers, positions: {} },
+      edit,
+    );
+  },
+  label(before, { components, ...where }) {
+    const id = hostIdOf(before, components);
+    const names = [...before.hosts, ...before.components].map(({ name }) => name);
+    const name = createCopyNames(names)(before.hosts.find((each) => each.id === id)?.name ?? '');
+    return addHost.label(before, { ...where, type: 'add-host', name });
+  },
+};
+
+function hostIdOf({ components }: Topology, [first = '']: readonly string[]): string {
+  return components.find(({ id }) => id === first)?.host ?? first;
+}

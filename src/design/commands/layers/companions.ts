@@ -1,0 +1,25 @@
+import type { TopologyIndex } from '../../graph/topology-index.ts';
+import { componentKinds, type Component } from '../../model/topology.ts';
+
+/**
+ * Returns the other components of its host that come and go with a component. A master and its
+ * stacked etcd member belong together. So does a layer that runs on all masters and nowhere else,
+ * such as load balancers on the masters. But one more load balancer never brings a master.
+ */
+export function companionsOf(index: TopologyIndex, component: Component): readonly Component[] {
+  const isStacked = ({ id }: Component): boolean =>
+    index.clusterOfMember.get(id)?.placement === 'stacked';
+  const there = index.componentsOnHost.get(component.host) ?? [];
+  const hasMaster = there.some(({ kind }) => kind === 'control-plane');
+  if (!hasMaster || (component.kind !== 'control-plane' && !isStacked(component))) return [];
+  const masters = new Set(index.controlPlanes.map(({ host }) => host));
+  const isOnMasters = (one: Component): boolean => {
+    const all = index.topology.components.filter(({ kind }) => kind === one.kind);
+    const hosts = new Set(all.map(({ host }) => host));
+    return hosts.size === masters.size && all.every(({ host }) => masters.has(host));
+  };
+  return componentKinds.flatMap((kind) => {
+    const one = there.find((each) => each.kind === kind && kind !== component.kind);
+    return one !== undefined && (isStacked(one) || isOnMasters(one)) ? [one] : [];
+  });
+}

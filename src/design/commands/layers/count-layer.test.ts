@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest';
+import { topology } from '../../../testing/topology-builder.ts';
+import { applyCommand } from '../apply.ts';
+import type { Command } from '../command.ts';
+import { indexTopology } from '../../graph/topology-index.ts';
+import type { ComponentKind, Topology } from '../../model/topology.ts';
+import { oneLess, oneMore } from './count-layer.ts';
+
+const design = topology().zones(3).loadBalancers(2).controlPlanes(3).externalEtcd(3).build();
+
+function change(
+  of: Topology,
+  kind: ComponentKind,
+  how: (index: ReturnType<typeof indexTopology>, ids: readonly string[]) => Command | undefined,
+): Topology | undefined {
+  const ids = of.components.flatMap((each) => (each.kind === kind ? [each.id] : []));
+  const command = how(indexTopology(of), ids);
+  if (command === undefined) return undefined;
+  const result = applyCommand(of, command);
+  if (!result.ok) throw new Error(result.reason.text.en);
+  return result.topology;
+}
+
+const count = (of: Topology | undefined, kind: ComponentKind): number | undefined =>
+  of?.components.filter((each) => each.kind === kind).length;
+
+it('adds a host where there are the fewest, and etcd members in steps of two', () => {
+  const balanced = change(design, 'load-balancer', oneMore);
+  expect(count(balanced, 'load-balancer')).toBe(3);
+  expect(balanced?.hosts.at(-1)?.failureDomain).toBe('zone-c');
+  expect(count(change(design, 'etcd', oneMore), 'etcd')).toBe(5);
+  expect(count(change(design, 'control-plane', oneMore), 'control-plane')).toBe(4);
+});
+
+it('takes hosts away again, but never the last one', () => {
+  expect(count(change(change(design, 'etcd', oneMore)!, 'etcd', oneLess), 'etcd')).toBe(3);
+  const one = change(design, 'load-balancer', oneLess);
+  expect(one?.hosts).toHaveLength(design.hosts.length - 1);
+  expect(change(one!, 'load-balancer', oneLess)).toBeUndefined();
+});
+
+it('keeps the number of voters odd when masters have etcd members', () => {
+  const stacked = topology().zones(3).stacked(3).build();
+  expect(count(change(stacked, 'control-plane', oneMore), 'etcd')).toBe(5);
+  expect(count(change(stacked, 'control-plane', oneLess), 'etcd')).toBe(1);
+});

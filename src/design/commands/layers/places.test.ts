@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import { topology } from '../../../testing/topology-builder.ts';
+import { indexTopology } from '../../graph/topology-index.ts';
+import { Draft } from '../draft.ts';
+import { ensureDomainFor, domainsForHosts } from './places.ts';
+
+const racks = () =>
+  topology()
+    .domain('region', 'region')
+    .zones(2, 'region')
+    .domain('rack', 'rack-1', 'zone-a')
+    .domain('rack', 'rack-2', 'zone-a');
+
+describe('possible locations for hosts', () => {
+  it('are the innermost domains, and those that already contain hosts', () => {
+    const index = indexTopology(racks().host('x', 'region').build());
+    const ids = (kinds: readonly ('zone' | 'rack')[]) =>
+      domainsForHosts(index, new Set(kinds)).map(({ id }) => id);
+    expect(ids([])).toEqual(['region', 'zone-b', 'rack-1', 'rack-2']);
+    expect(ids(['zone'])).toEqual(['zone-b', 'rack-1', 'rack-2']);
+    expect(ids(['rack'])).toEqual(['rack-1', 'rack-2']);
+  });
+});
+
+describe('location inside a domain', () => {
+  const draft = () => new Draft(indexTopology(racks().host('x', 'rack-1').build()));
+
+  it('is the emptiest one with the same kinds around it', () => {
+    expect(ensureDomainFor(draft(), 'zone-a', 'rack-1')).toBe('rack-2');
+    expect(ensureDomainFor(draft(), 'zone-b', undefined)).toBe('zone-b');
+    expect(ensureDomainFor(draft(), 'zone-b', 'zone-a')).toBe('zone-b');
+  });
+
+  it('is created once if there is none', () => {
+    const changed = draft();
+    const place = ensureDomainFor(changed, 'zone-b', 'rack-1');
+    expect(changed.index.domains.get(place)).toMatchObject({ kind: 'rack', parent: 'zone-b' });
+    expect(ensureDomainFor(changed, 'zone-b', 'rack-1')).toBe(place);
+    expect(changed.refused).toBe(false);
+  });
+});

@@ -1,0 +1,92 @@
+import { Draft } from '../../draft.ts';
+import { addVoter, growLayer } from '../../layers/grow.ts';
+import { votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
+import { localizedTexts, message } from '../../../model/message.ts';
+import type { EtcdCluster } from '../../../model/topology.ts';
+import type { Offer } from '../offer.ts';
+import { placeName, placesForNew } from '../places-to-try.ts';
+
+/**
+ * etcd recommends at most seven members, and usually five (FAQ, "What is maximum cluster size?").
+ */
+const mostVoters = 7;
+/** Number of first locations that are combined with a second one. */
+const mostPairs = 4;
+
+const texts = localizedTexts({
+  member: 'Add an etcd member',
+  memberIn: 'Add an etcd member in {first}',
+  members: 'Add two etcd members',
+  membersIn: 'Add two etcd members, in {first} and {second}',
+  master: 'Add a master',
+  masterIn: 'Add a master in {first}',
+  both: 'Add a master with an etcd member',
+  bothIn: 'Add a master with an etcd member in {first}',
+  two: 'Add two masters with etcd members',
+  twoIn: 'Add two masters with etcd members, in {first} and {second}',
+});
+
+/**
+ * Adds voters up to the next odd number, because an even number tolerates no more failures than the
+ * odd number below it. With stacked etcd, each voter comes with a master.
+ */
+export function* moreVoters(index: TopologyIndex): Iterable<Offer> {
+  for (const cluster of index.topology.etcdClusters) {
+    const count = votersOf(index, cluster).length;
+    const even = count % 2 === 0;
+    if (count === 0 || count + (even ? 1 : 2) > mostVoters) continue;
+    const places = placesFor(index, cluster);
+    if (even) for (const place of places) yield offer(index, cluster, [place]);
+    for (const first of even ? [] : places.slice(0, mostPairs)) {
+      const then = new Draft(index);
+      addVoter(then, cluster, first);
+      for (const second of placesFor(then.index, cluster))
+        yield offer(index, cluster, [first, second]);
+    }
+  }
+}
+
+type Place = string | undefined;
+
+function placesFor(index: TopologyIndex, { id }: EtcdCluster): readonly Place[] {
+  const cluster = index.clusters.get(id);
+  return cluster === undefined ? [] : placesForNew(index, votersOf(index, cluster));
+}
+
+function offer(index: TopologyIndex, cluster: EtcdCluster, places: readonly Place[]): Offer {
+  const [first, second] = places.map((place) => placeName(index, place));
+  const [one, two] = isExternal(cluster)
+    ? (['member', 'members'] as const)
+    : (['both', 'two'] as const);
+  const kind = places.length === 1 ? one : two;
+  const choice = `add-voters:${cluster.id}`;
+  const text = places.includes(undefined) ? texts[kind] : texts[`${kind}In`];
+  return {
+    id: [choice, ...places].join(':'),
+    choice,
+    label: message(text, { first: first ?? '', second: second ?? '' }),
+    edit: (draft) => {
+      for (const place of places) addVoter(draft, cluster, place);
+    },
+  };
+}
+
+/** Adds a master if etcd is external. */
+export function* moreMasters(index: TopologyIndex): Iterable<Offer> {
+  const { etcdClusters } = index.topology;
+  const external = etcdClusters.length > 0 && etcdClusters.every(isExternal);
+  if (!external || index.controlPlanes.length === 0) return;
+  for (const place of placesForNew(index, index.controlPlanes)) {
+    const text = place === undefined ? texts.master : texts.masterIn;
+    yield {
+      id: `add-master:${place ?? ''}`,
+      choice: 'add-master',
+      label: message(text, { first: placeName(index, place) }),
+      edit: (draft) => growLayer(draft, 'control-plane', { place }),
+    };
+  }
+}
+
+function isExternal({ placement }: EtcdCluster): boolean {
+  return placement === 'external';
+}

@@ -1,0 +1,24 @@
+import { describe, expect, it } from 'vitest';
+import { offersOf, heldBy } from '../../../../testing/offered.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { etcdAccessOf } from '../../../graph/topology-index.ts';
+import { otherPlacement } from './etcd-placement.ts';
+
+describe('separating stacked etcd', () => {
+  it('gives each member a host in the same zone, and every master all members', () => {
+    const [made, ...others] = offersOf(otherPlacement, topology().zones(3).stacked(3).build());
+    expect(others).toEqual([]);
+    const { after } = made!;
+    expect(after.topology.hosts).toHaveLength(6);
+    expect(heldBy(after, 'etcd')).toEqual({ 'zone-a': 1, 'zone-b': 1, 'zone-c': 1 });
+    for (const master of after.controlPlanes) {
+      const access = etcdAccessOf(after, master);
+      expect([access?.placement, access?.members.length]).toEqual(['external', 3]);
+    }
+  });
+
+  it('is not offered for external etcd or fewer than three members', () => {
+    expect(offersOf(otherPlacement, topology().externalEtcd(3).build())).toEqual([]);
+    expect(offersOf(otherPlacement, topology().stacked(2).build())).toEqual([]);
+  });
+});

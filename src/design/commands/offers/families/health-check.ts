@@ -1,0 +1,24 @@
+import type { TopologyIndex } from '../../../graph/topology-index.ts';
+import { message, type Localized } from '../../../model/message.ts';
+import { mostTouched, type Offer } from '../offer.ts';
+
+const text: Localized = {
+  en: 'Make HAProxy check /readyz on {names}, so that masters without etcd get no requests',
+};
+
+/** Replaces NGINX's passive check or a TCP check with one that also detects etcd failures. */
+export function* healthCheck(index: TopologyIndex): Iterable<Offer> {
+  const blind = index.loadBalancers.filter(
+    ({ software, healthCheck: check }) => software !== 'haproxy' || check !== 'readyz',
+  );
+  if (blind.length > mostTouched) return;
+  yield {
+    id: 'health-check',
+    label: message(text, { names: blind.map(({ name }) => name) }),
+    edit: (draft) => {
+      for (const { id } of blind) {
+        draft.patch('components', id, { software: 'haproxy', healthCheck: 'readyz' });
+      }
+    },
+  };
+}

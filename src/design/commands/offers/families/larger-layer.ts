@@ -1,0 +1,46 @@
+import { etcdAccessOf, votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
+import { localizedTexts, message } from '../../../model/message.ts';
+import { ensureFront } from '../../layers/front.ts';
+import { growMastersTo, growVotersTo } from '../../layers/grow.ts';
+import type { Offer } from '../offer.ts';
+
+const texts = localizedTexts({
+  masters: 'Expand to {count} masters',
+  etcd: 'Expand to {count} etcd members',
+});
+
+/** Odd, because an even number tolerates no more failures. More than five are rarely useful. */
+const sizes = [3, 5];
+
+const nextSize = (now: number): number | undefined =>
+  now === 0 ? undefined : sizes.find((size) => size > now);
+
+/** Expands the masters, or an external etcd, to the next usual size. */
+export function* largerLayer(index: TopologyIndex): Iterable<Offer> {
+  const { controlPlanes, topology } = index;
+  const masters = nextSize(controlPlanes.length);
+  const stacked = topology.etcdClusters.filter(({ placement }) => placement === 'stacked');
+  if (masters !== undefined && controlPlanes.every((each) => etcdAccessOf(index, each))) {
+    yield {
+      id: 'more-masters',
+      label: message(texts.masters, { count: masters }),
+      layer: { change: 'more-masters', of: ['masters', ...stacked.map(({ id }) => id)] },
+      onRequest: true,
+      edit: (draft) => {
+        growMastersTo(draft, masters);
+        ensureFront(draft);
+      },
+    };
+  }
+  for (const cluster of controlPlanes.length === 0 ? [] : topology.etcdClusters) {
+    const count = nextSize(votersOf(index, cluster).length);
+    if (count === undefined || cluster.placement === 'stacked') continue;
+    yield {
+      id: `more-etcd:${cluster.id}`,
+      label: message(texts.etcd, { count }),
+      layer: { change: 'more-etcd', of: [cluster.id] },
+      onRequest: true,
+      edit: (draft) => growVotersTo(draft, cluster, count),
+    };
+  }
+}

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { offersOf, heldBy } from '../../../../testing/offered.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { hostMoves } from './move-host.ts';
+
+const ids = (design: ReturnType<typeof topology>): string[] =>
+  offersOf(hostMoves, design.build()).map(({ id }) => id);
+
+describe('moving a host', () => {
+  it('offers one host per kind and location, and one of several equal zones', () => {
+    const design = topology()
+      .zones(3)
+      .loadBalancers(2, { in: ['zone-a'] })
+      .vip('');
+    expect(ids(design)).toEqual(['move-host:host-lb1:zone-b']);
+  });
+
+  it('tries the emptier zone first and leaves workers alone', () => {
+    const design = topology()
+      .zones(3)
+      .stacked(3, { in: ['zone-a', 'zone-a', 'zone-b'] })
+      .workers(2);
+    expect(ids(design)).toEqual([
+      'move-host:host-m1:zone-c',
+      'move-host:host-m1:zone-b',
+      'move-host:host-m3:zone-c',
+      'move-host:host-m3:zone-a',
+    ]);
+  });
+
+  it('never moves a host from its rack to a zone without racks', () => {
+    const design = topology()
+      .zones(2)
+      .domain('rack', 'rack-a', 'zone-a')
+      .domain('rack', 'rack-b', 'zone-b')
+      .domain('zone', 'zone-c')
+      .loadBalancers(2, { in: ['rack-a'] });
+    expect(ids(design)).toEqual(['move-host:host-lb1:rack-b']);
+  });
+
+  it('distinguishes components with different settings', () => {
+    const design = topology()
+      .zones(2)
+      .loadBalancers(1, { in: ['zone-a'] })
+      .loadBalancers(1, { in: ['zone-a'], software: 'nginx' });
+    const made = offersOf(hostMoves, design.build());
+    expect(made.map(({ label }) => label)).toEqual([
+      'Move host lb-1 to zone-b',
+      'Move host lb-2 to zone-b',
+    ]);
+    expect(heldBy(made[1]!.after, 'load-balancer')).toEqual({ 'zone-a': 1, 'zone-b': 1 });
+  });
+
+  it('ignores hosts outside of all domains', () => {
+    expect(ids(topology().stacked(3))).toEqual([]);
+  });
+});

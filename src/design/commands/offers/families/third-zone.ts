@@ -1,0 +1,48 @@
+import { apiComponents, domainsOfKind, groupByDomain } from '../../../graph/domains.ts';
+import { Draft } from '../../draft.ts';
+import { ensureZones, spreadHosts } from '../../layers/spread.ts';
+import { growIntoZone } from '../../layers/witness.ts';
+import { votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
+import { localizedTexts, message } from '../../../model/message.ts';
+import type { EtcdCluster } from '../../../model/topology.ts';
+import { mostTouched, replay, type Offer } from '../offer.ts';
+
+const texts = localizedTexts({
+  witness: 'Place an etcd member of {cluster} in a third zone, {zone}',
+  three: 'Spread everything across three zones. New: {zones}',
+});
+
+/**
+ * Adds a third zone, because with only two, the loss of at least one of them takes the API down.
+ * Offers this for one voter of each cluster in two zones, and for the whole design.
+ */
+export function* thirdZone(index: TopologyIndex): Iterable<Offer> {
+  for (const cluster of index.topology.etcdClusters) yield* witness(index, cluster);
+  const zones = domainsOfKind(index, 'zone');
+  if (zones.length === 0 || zones.length > 2) return;
+  if (apiComponents(index).length > mostTouched) return;
+  const draft = new Draft(index);
+  ensureZones(draft, 3);
+  const spread = (componentsNow: Parameters<typeof spreadHosts>[1]): void =>
+    spreadHosts(draft, componentsNow, 'zone', Math.ceil(componentsNow().length / 3));
+  spread(() => draft.index.etcdMembers.filter(({ id }) => !draft.index.learners.has(id)));
+  spread(() => draft.index.controlPlanes);
+  spread(() => draft.index.loadBalancers);
+  const names = domainsOfKind(draft.index, 'zone').slice(zones.length);
+  const data = { zones: names.map(({ name }) => name) };
+  yield { id: 'third-zone', label: message(texts.three, data), edit: replay(draft) };
+}
+
+function* witness(index: TopologyIndex, cluster: EtcdCluster): Iterable<Offer> {
+  const voters = votersOf(index, cluster);
+  const { groups, outside } = groupByDomain(index, voters, 'zone');
+  if (voters.length > mostTouched || groups.length !== 2 || outside.length > 0) return;
+  const draft = new Draft(index);
+  ensureZones(draft, 3);
+  const used = new Set(groups.map(({ domain }) => domain.id));
+  const zone = domainsOfKind(draft.index, 'zone').find(({ id }) => !used.has(id));
+  if (zone === undefined) return;
+  growIntoZone(draft, cluster, zone.id);
+  const label = message(texts.witness, { cluster: cluster.name, zone: zone.name });
+  yield { id: `witness:${cluster.id}`, label, edit: replay(draft) };
+}

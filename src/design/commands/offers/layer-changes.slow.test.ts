@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest';
+import { runCommands as run } from '../../../testing/run-commands.ts';
+import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
+import { indexTopology } from '../../graph/topology-index.ts';
+import { usedIds } from '../../model/ids.ts';
+import { templates } from '../../model/templates/registry.ts';
+import type { Topology } from '../../model/topology.ts';
+import { layerChanges } from './layer-changes.ts';
+
+/**
+ * Notes about a fact that only the user knows, and about what holds in every design with zones. In a
+ * cloud, each zone has its own subnet, so only the user knows the addresses in a new one.
+ */
+const usualNotes = [
+  'etcd/rtt-missing',
+  'failure-domain/isolation',
+  'lb/external-devices',
+  'lb/outside-clients',
+];
+
+function countProblems(design: Topology): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  const expectedNotes = [
+    ...usualNotes,
+    ...(design.cluster.environment === 'aws' ? ['network/ip-invalid'] : []),
+  ];
+  for (const { rule } of runDiagnostics(indexTopology(design))) {
+    if (!expectedNotes.includes(rule)) counts.set(rule, (counts.get(rule) ?? 0) + 1);
+  }
+  return counts;
+}
+
+describe('changes of topology', () => {
+  it.each(templates)('add no problem to $id, nor do two in a row', ({ id, build }) => {
+    const worse: string[] = [];
+    const tryAll = (design: Topology, path: string, more: number): void => {
+      const before = countProblems(design);
+      for (const change of layerChanges(indexTopology(design), usedIds(design))) {
+        const after = run(design, change.command);
+        const name = `${path} > ${change.id}`;
+        for (const [rule, count] of countProblems(after)) {
+          if (count > (before.get(rule) ?? 0)) worse.push(`${name}: ${rule}`);
+        }
+        if (more > 0) tryAll(after, name, more - 1);
+      }
+    };
+    tryAll(build(), id, 1);
+    expect(worse).toEqual([]);
+  });
+});

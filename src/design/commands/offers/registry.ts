@@ -1,0 +1,41 @@
+import { moreLoadBalancers } from './families/add-load-balancer.ts';
+import { moreVoters, moreMasters } from './families/add-voters.ts';
+import { cloudZones } from './families/cloud-zones.ts';
+import { otherPlacement } from './families/etcd-placement.ts';
+import { fewerVoters } from './families/fewer-voters.ts';
+import { otherFront, frontWithMasters } from './families/front.ts';
+import { healthCheck } from './families/health-check.ts';
+import { largerLayer } from './families/larger-layer.ts';
+import { hostMoves } from './families/move-host.ts';
+import { onMasters } from './families/on-masters.ts';
+import { evenSpreads } from './families/spread.ts';
+import { thirdZone } from './families/third-zone.ts';
+import { zoneChanges } from './families/zones.ts';
+import type { OfferFamily } from './offer.ts';
+
+/** The families with changes of a whole layer, in the order in which the inspector shows them. */
+export const layerFamilies: readonly OfferFamily[] = [
+  otherPlacement,
+  largerLayer,
+  otherFront,
+  zoneChanges,
+];
+
+/**
+ * Every change that is offered, besides the fixes of rules. Advice and the goal evaluate them, the
+ * inspector shows those of the selected layers, and `edit` applies any by its id.
+ */
+export const offerFamilies: readonly OfferFamily[] = [
+  hostMoves,
+  evenSpreads,
+  thirdZone,
+  frontWithMasters,
+  moreLoadBalancers,
+  moreVoters,
+  moreMasters,
+  fewerVoters,
+  onMasters,
+  healthCheck,
+  cloudZones,
+  ...layerFamilies,
+];

@@ -1,0 +1,20 @@
+import type { TopologyIndex } from './topology-index.ts';
+import { isOutsideBalancer } from '../model/outside-balancer.ts';
+import type { VipEndpoint } from '../model/topology.ts';
+
+/**
+ * Whether requests are balanced between the masters: by a load balancer, kube-vip, proxies on the
+ * nodes or a cloud load balancer. DNS and direct addresses do not count, because a client uses only one of the addresses.
+ */
+export function hasLoadBalancing({ loadBalancers, topology }: TopologyIndex): boolean {
+  return (
+    loadBalancers.length > 0 ||
+    topology.endpoints.some(
+      (each) => each.kind === 'kube-vip' || each.kind === 'node-proxy' || isOutsideBalancer(each),
+    )
+  );
+}
+
+export function vipEndpoints({ topology }: TopologyIndex): VipEndpoint[] {
+  return topology.endpoints.filter((endpoint) => endpoint.kind === 'vip');
+}

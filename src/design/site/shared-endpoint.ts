@@ -1,0 +1,21 @@
+import { hostOf, type TopologyIndex } from '../graph/topology-index.ts';
+import { canonicalIp } from '../model/ip.ts';
+import { buildSite } from './site.ts';
+
+/**
+ * The name or address that the config files would use for the API anyway. Only the user knows other
+ * names. Undefined if clients would then depend on a single master, or on one of several load
+ * balancers.
+ */
+export function sharedEndpoint(index: TopologyIndex): string | undefined {
+  const { drawn: endpoint, endpoint: shape } = buildSite(index).endpoint;
+  const isShared =
+    shape === undefined
+      ? index.loadBalancers.length === 1
+      : shape.kind !== 'direct' &&
+        (shape.kind !== 'dns' || canonicalIp(endpoint ?? '') === undefined);
+  const isMaster = index.controlPlanes.some((master) =>
+    hostOf(index, master)?.addresses.some((each) => canonicalIp(each) === endpoint),
+  );
+  return isShared && !isMaster ? endpoint : undefined;
+}

@@ -1,0 +1,93 @@
+import { offerFamilies } from '../../design/commands/offers/registry.ts';
+import { ruleContext } from '../diagnostics/context.ts';
+import type { Diagnostic, Fix } from '../diagnostics/diagnostic.ts';
+import { fixFor } from '../diagnostics/fix.ts';
+import { ruleById } from '../diagnostics/registry.ts';
+import { runRule } from '../diagnostics/run.ts';
+import { Draft } from '../../design/commands/draft.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import {
+  mostTouched,
+  replay,
+  type Offer,
+  type OfferFamily,
+} from '../../design/commands/offers/offer.ts';
+
+/** Rules whose fixes affect availability, in the order in which they are tried. */
+const ruleIds = [
+  'lb/backends-incomplete',
+  'etcd/external-endpoints',
+  'etcd/no-members',
+  'control-plane/stacked-partial',
+  'control-plane/no-endpoint',
+  'etcd/shared-host',
+  'control-plane/colocated',
+  'lb/shared-domain',
+  'lb/no-keepalived',
+  'etcd/critical-domain',
+  'control-plane/critical-domain',
+  'failure-domain/hypervisor',
+  'failure-domain/zone-not-survived',
+] as const;
+
+/** Maximum number of problems of one rule that are fixed individually. */
+const mostAlone = 3;
+
+const texts = localizedTexts({
+  one: '{fix}: {target}',
+  all: '{fix} ({places} places)',
+});
+
+/** The offered changes, and the fixes of the rules that affect availability. */
+export const familiesWithFixes: readonly OfferFamily[] = [...offerFamilies, problemFixes];
+
+/**
+ * Offers the fixes of the rules: the first problems of each rule individually, and all together.
+ */
+export function* problemFixes(index: TopologyIndex): Iterable<Offer> {
+  const context = ruleContext(index);
+  for (const id of ruleIds) {
+    const rule = ruleById.get(id);
+    if (rule === undefined) continue;
+    const findings = runRule(rule, context).filter(({ fixable }) => fixable);
+    if (findings.length > 1) yield* fixAllProblems(index, id, findings.slice(0, mostTouched));
+    for (const finding of findings.slice(0, mostAlone)) {
+      if (finding.fix !== undefined) yield fixOneProblem(index, id, finding, finding.fix);
+    }
+  }
+}
+
+function fixOneProblem(
+  index: TopologyIndex,
+  rule: string,
+  { targets: [target] }: Diagnostic,
+  fix: Fix,
+): Offer {
+  const element = index.elements.get(target.id);
+  const name = element !== undefined && 'name' in element ? String(element.name) : '';
+  return {
+    id: `mend:${rule}:${target.id}`,
+    label: name === '' ? fix.label : message(texts.one, { fix: fix.label, target: name }),
+    edit: replay(fix),
+  };
+}
+
+/** Fixes one problem after the other. Each fix is based on the result of the previous ones. */
+function fixAllProblems(
+  index: TopologyIndex,
+  rule: string,
+  findings: readonly Diagnostic[],
+): readonly Offer[] {
+  const draft = new Draft(index);
+  let label: Fix['label'] | undefined;
+  for (const finding of findings) {
+    const fix = fixFor(draft.index, finding);
+    if (fix === undefined) continue;
+    label ??= fix.label;
+    for (const command of fix.commands) draft.run(command);
+  }
+  if (label === undefined) return [];
+  const data = { fix: label, places: findings.length };
+  return [{ id: `mend:${rule}`, label: message(texts.all, data), edit: replay(draft) }];
+}
