@@ -1,7 +1,11 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { countSecrets, encryptionScript, noneEncrypted } from '../../src/design/site/encryption.ts';
+import {
+  countSecrets,
+  encryptionScript,
+  noneEncrypted,
+} from '../../src/bundle/shell/encryption.ts';
 import { bankDesign } from '../../src/testing/bank-design.ts';
 import { interfacesOf, unpackBundle } from '../configs/bundles.ts';
 import { describeWith, inNetns, run } from '../configs/tools.ts';

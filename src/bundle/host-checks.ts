@@ -1,7 +1,7 @@
 import { command, comments, hereDocument, script } from '../format/shell.ts';
-import { login, notForLong } from '../design/site/remote.ts';
+import { login, notForLong } from './shell/remote.ts';
 import type { SiteHost } from '../design/site/site.ts';
-import { isRoot, rootShell, sshTo } from '../design/site/ssh.ts';
+import { isRoot, rootShell, sshTo } from './shell/ssh.ts';
 import type { ExportContext, Exporter } from './exporter.ts';
 import { nodeProxyHosts } from './load-balancer/node-proxy.ts';
 import { reachChecks } from './reach-checks.ts';

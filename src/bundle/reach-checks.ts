@@ -1,11 +1,11 @@
 import { command, comments, exported, hereDocument } from '../format/shell.ts';
 import { imageRegistry, registryUrl, usualRegistry } from '../design/site/images.ts';
-import { packagesOf } from '../design/site/nodes.ts';
+import { packagesOf } from './shell/nodes.ts';
 import { packageFolder, mirrorUrl } from '../design/site/package-source.ts';
 import { proxyVariables } from '../design/site/proxy.ts';
 import { anyRegistry, mirrorsOf } from '../design/site/registry-mirrors.ts';
-import { login, notForLong } from '../design/site/remote.ts';
-import { rootShell, sshTo } from '../design/site/ssh.ts';
+import { login, notForLong } from './shell/remote.ts';
+import { rootShell, sshTo } from './shell/ssh.ts';
 import type { ExportContext } from './exporter.ts';
 
 /** Runs on a node. Prints one line for each URL that the node cannot reach. */

@@ -1,9 +1,9 @@
 import type { ApiState, EtcdState } from '../verdict/analysis/verdict.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
-import type { Commands, Step, Text } from '../design/site/step.ts';
+import type { Commands, Step, Text } from '../bundle/shell/step.ts';
 
-export { commands, text as say } from '../design/site/step.ts';
+export { commands, text as say } from '../bundle/shell/step.ts';
 
 /** A paragraph in which text between backquotes is code, or shell commands. */
 export type PlanItem = Text | Commands;

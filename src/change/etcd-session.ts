@@ -1,7 +1,7 @@
 import { assignment, command } from '../format/shell.ts';
 import { votersOf } from '../design/graph/topology-index.ts';
 import type { EtcdCluster, EtcdMember } from '../design/model/topology.ts';
-import { askLocalEtcd, onHost, retry, stackedEtcdctl } from '../design/site/remote.ts';
+import { askLocalEtcd, onHost, retry, stackedEtcdctl } from '../bundle/shell/remote.ts';
 import { urlHost, type SiteHost } from '../design/site/site.ts';
 import { commands, say, type PlanItem } from './change-plan.ts';
 import type { Draft } from './draft.ts';

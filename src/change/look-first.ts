@@ -1,7 +1,7 @@
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { fieldLines } from '../design/model/kubeadm-fields.ts';
 import { message } from '../design/model/message.ts';
-import { kubectl, onHost } from '../design/site/remote.ts';
+import { kubectl, onHost } from '../bundle/shell/remote.ts';
 import { buildSite } from '../design/site/site.ts';
 import { commands, say } from './change-plan.ts';
 import { installLine } from './steps/install-files.ts';

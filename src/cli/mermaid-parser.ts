@@ -1,5 +1,5 @@
 import { createFlowchartParser } from '../import/mermaid/flowchart-parser.ts';
-import type { FlowchartParser } from '../import/mermaid/flowchart.ts';
+import type { FlowchartParser } from '../import/flowchart.ts';
 import { loadMermaid } from './mermaid-dom.ts';
 
 /** Reads Mermaid text without a browser; Mermaid and a DOM for it are loaded when first used. */

@@ -1,4 +1,4 @@
-import type { Flowchart } from './mermaid/flowchart.ts';
+import type { Flowchart } from './flowchart.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { ImportedDesign, ImportFailure } from './importer.ts';

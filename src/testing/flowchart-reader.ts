@@ -1,11 +1,7 @@
 import mermaid from 'mermaid';
 import { createFlowchartParser } from '../import/mermaid/flowchart-parser.ts';
 import { keepFlowchartSettings } from '../import/mermaid/flowchart-settings.ts';
-import {
-  flowchartLimits,
-  type Flowchart,
-  type FlowchartParser,
-} from '../import/mermaid/flowchart.ts';
+import { flowchartLimits, type Flowchart, type FlowchartParser } from '../import/flowchart.ts';
 
 keepFlowchartSettings(mermaid.mermaidAPI.defaultConfig);
 

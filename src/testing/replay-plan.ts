@@ -1,6 +1,6 @@
 import type { Topology } from '../design/model/topology.ts';
 import type { ChangePlan, ChangeStep } from '../change/change-plan.ts';
-import { login } from '../design/site/remote.ts';
+import { login } from '../bundle/shell/remote.ts';
 import { urlHost, type Site, type SiteHost } from '../design/site/site.ts';
 import { installed, RunningHosts, type Installed, type Need } from './replay-hosts.ts';
 import { unrolled } from './unrolled.ts';

@@ -1,7 +1,7 @@
 import type { BundleFile, ExportContext, Note, Remarks } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
-import { kubeadmFolder } from '../../design/site/remote.ts';
+import { kubeadmFolder } from '../shell/remote.ts';
 import { absentWith } from '../notes.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { etcdEnvPath } from './etcd.ts';

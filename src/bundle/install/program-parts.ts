@@ -1,6 +1,6 @@
 import { assignment, command, comments, sh } from '../../format/shell.ts';
 import { firstMinorWithoutCgroupV1 } from '../../design/model/releases/kubernetes.ts';
-import { activeNodeProxyManifest, nodeProxyManifest } from '../../design/site/remote.ts';
+import { activeNodeProxyManifest, nodeProxyManifest } from '../shell/remote.ts';
 import { etcdPrograms, etcdRelease } from '../etcd/settings.ts';
 
 /** The pieces of `install.sh` for the programs of a host: their checks and start. */

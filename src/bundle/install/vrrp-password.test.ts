@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
-import { vrrpPasswordFile } from '../../design/site/remote.ts';
+import { vrrpPasswordFile } from '../shell/remote.ts';
 import { buildBundle } from '../bundle.ts';
 import { addVrrpPassword } from './vrrp-password.ts';
 

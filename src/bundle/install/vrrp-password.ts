@@ -1,5 +1,5 @@
 import { assignment, comments, sh } from '../../format/shell.ts';
-import { vrrpPasswordFile } from '../../design/site/remote.ts';
+import { vrrpPasswordFile } from '../shell/remote.ts';
 
 /**
  * Returns lines of install.sh that add the VRRP password to the staged keepalived.conf. It is read

@@ -1,6 +1,6 @@
 import { command, comments, hereDocument, script } from '../../format/shell.ts';
-import { login, notForLong } from '../../design/site/remote.ts';
-import { rootShell, sshTo } from '../../design/site/ssh.ts';
+import { login, notForLong } from '../shell/remote.ts';
+import { rootShell, sshTo } from '../shell/ssh.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
 
 /** `tools/collect.sh`: copies the files of the running hosts, for a comparison with the design. */

@@ -1,3 +1,4 @@
+import { usualAccess } from '../../design/site/access.ts';
 import { hostFiles } from './host-files.ts';
 import { identifierSlug } from '../../format/slug.ts';
 import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
@@ -10,7 +11,7 @@ import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { addressIn } from '../../design/site/site.ts';
-import { isRoot, usualAccess } from '../../design/site/ssh.ts';
+import { isRoot } from '../shell/ssh.ts';
 import {
   nodeGroups,
   releaseComment,

@@ -1,3 +1,4 @@
+import { usualAccess, type Access } from '../../design/site/access.ts';
 import { hostFiles } from './host-files.ts';
 import { sh } from '../../format/shell.ts';
 import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
@@ -13,7 +14,6 @@ import { dnsName } from '../../design/site/api-endpoint.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { proxyException, proxyUrl } from '../../design/site/proxy.ts';
 import { addressIn, urlHost } from '../../design/site/site.ts';
-import { usualAccess, type Access } from '../../design/site/ssh.ts';
 import {
   nodeGroupRemarks,
   nodeGroups,

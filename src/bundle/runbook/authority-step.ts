@@ -1,4 +1,4 @@
-import { fetchFrom, onHost } from '../../design/site/remote.ts';
+import { fetchFrom, onHost } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';

@@ -1,12 +1,11 @@
-import { encryptionFileOf } from '../../design/site/api-server-settings.ts';
+import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
 import {
   changeKeys,
   countSecrets,
-  encryptionFile,
   restartApiServers,
   rewriteSecrets,
-} from '../../design/site/encryption.ts';
-import { externalEtcdctl, onHost, stackedEtcdctl } from '../../design/site/remote.ts';
+} from '../shell/encryption.ts';
+import { externalEtcdctl, onHost, stackedEtcdctl } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';

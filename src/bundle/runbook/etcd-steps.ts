@@ -8,7 +8,7 @@ import {
   onHost,
   stackedEtcdctl,
   untilHealthy,
-} from '../../design/site/remote.ts';
+} from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';

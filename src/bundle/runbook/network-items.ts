@@ -6,7 +6,7 @@ import { rangeContains } from '../../design/model/address-range.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import type { ExportContext } from '../exporter.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { onAll } from '../../design/site/remote.ts';
+import { onAll } from '../shell/remote.ts';
 import { commands, text, type RunbookItem } from './step.ts';
 
 /** Lists necessary settings outside the bundle: firewalls between locations, DHCP, DNS. */

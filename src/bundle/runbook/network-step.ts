@@ -3,9 +3,9 @@ import { plainText } from '../../format/text.ts';
 import { parseCidr, type IpFamily } from '../../design/model/ip.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { fullRegistry } from '../../design/site/images.ts';
-import { untilNodesReady } from '../../design/site/nodes.ts';
+import { untilNodesReady } from '../shell/nodes.ts';
 import { usesProxy } from '../../design/site/proxy.ts';
-import { kubectl, onHost } from '../../design/site/remote.ts';
+import { kubectl, onHost } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { byHand, commands, firstMaster, text, type MakeStep, type RunbookItem } from './step.ts';
 

@@ -4,8 +4,8 @@ import { timerPath } from '../etcd/backup.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
 import type { ExportContext } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
-import { untilAllReady } from '../../design/site/nodes.ts';
-import { kubectl, onHost, untilReady } from '../../design/site/remote.ts';
+import { untilAllReady } from '../shell/nodes.ts';
+import { kubectl, onHost, untilReady } from '../shell/remote.ts';
 import { commands, isInstalled, text, type MakeStep, type RunbookItem } from './step.ts';
 
 export const backupStep: MakeStep = (context, written) => {

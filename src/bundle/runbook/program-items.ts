@@ -1,4 +1,4 @@
-import { installPrograms } from '../../design/site/programs.ts';
+import { installPrograms } from '../shell/programs.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';

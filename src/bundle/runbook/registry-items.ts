@@ -1,7 +1,8 @@
 import { markdownCode } from '../../format/markdown.ts';
-import { copyImages, endpointImages, fullRegistry } from '../../design/site/images.ts';
+import { endpointImages, fullRegistry } from '../../design/site/images.ts';
 import type { ExportContext } from '../exporter.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { copyImages } from '../shell/copy-images.ts';
 import { installsFlannel, networkImages } from './network-step.ts';
 import { commands, text, type RunbookItem } from './step.ts';
 

@@ -15,8 +15,8 @@ import {
   onHost,
   retry,
   stackedEtcdctl,
-} from '../../design/site/remote.ts';
-import { joinNode } from '../../design/site/join-node.ts';
+} from '../shell/remote.ts';
+import { joinNode } from '../shell/join-node.ts';
 import { etcdOn } from './cluster-steps.ts';
 import { programItems } from './program-items.ts';
 import { commands, isInstalled, text, type MakeStep, type RunbookItem } from './step.ts';

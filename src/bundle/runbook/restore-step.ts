@@ -3,14 +3,9 @@ import { stackedMasters } from '../etcd/member-hosts.ts';
 import { restoreScript } from '../etcd/restore.ts';
 import { apiServerHasEnded, startMaster, stopApiServer } from '../etcd/stacked-restore.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
-import {
-  externalEtcdctl,
-  onAll,
-  onHost,
-  sendToEach,
-  untilReady,
-} from '../../design/site/remote.ts';
-import { downloading, usesProxy } from '../../design/site/proxy.ts';
+import { downloading } from '../shell/downloading.ts';
+import { externalEtcdctl, onAll, onHost, sendToEach, untilReady } from '../shell/remote.ts';
+import { usesProxy } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { chapters } from './chapters.ts';

@@ -6,7 +6,7 @@ import type { VipEndpoint } from '../../design/model/topology.ts';
 import { preempts, vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import { checkTakeover } from '../../design/model/vrrp-times.ts';
 import { networkItems } from './network-items.ts';
-import { installOn, onHost, vrrpPasswordFile } from '../../design/site/remote.ts';
+import { installOn, onHost, vrrpPasswordFile } from '../shell/remote.ts';
 import { asking, commands, isInstalled, text, type MakeStep } from './step.ts';
 import { registryItems } from './registry-items.ts';
 import type { BundleFile } from '../exporter.ts';
@@ -14,7 +14,7 @@ import { fileAt, pathsOn } from '../files.ts';
 import { hostChecksPath } from '../host-checks.ts';
 import { addressProgram, isFree } from './free-address.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { isRoot } from '../../design/site/ssh.ts';
+import { isRoot } from '../shell/ssh.ts';
 
 export const preflightStep: MakeStep = (context) => {
   const { site, index } = context;

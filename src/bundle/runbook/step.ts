@@ -1,17 +1,11 @@
 import type { Localized } from '../../design/model/message.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { fileAt } from '../files.ts';
-import { kubeadmFolder } from '../../design/site/remote.ts';
+import { kubeadmFolder } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import type { Item as RunbookItem, Step } from '../../design/site/step.ts';
+import type { Item as RunbookItem, Step } from '../shell/step.ts';
 
-export {
-  asking,
-  byHand,
-  commands,
-  text,
-  type Item as RunbookItem,
-} from '../../design/site/step.ts';
+export { asking, byHand, commands, text, type Item as RunbookItem } from '../shell/step.ts';
 
 export interface RunbookStep extends Step {
   /** When an operator needs it, for the table at the start. Steps that come in turn have none. */

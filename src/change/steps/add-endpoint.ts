@@ -3,7 +3,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
 import type { OutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { KubeVipEndpoint, Topology } from '../../design/model/topology.ts';
-import { kubeadmFolder, onHost, retry } from '../../design/site/remote.ts';
+import { kubeadmFolder, onHost, retry } from '../../bundle/shell/remote.ts';
 import { buildSite, urlHost } from '../../design/site/site.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';

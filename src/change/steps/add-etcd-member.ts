@@ -2,7 +2,7 @@ import { command } from '../../format/shell.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
 import type { EtcdMember, Topology } from '../../design/model/topology.ts';
-import { onHost } from '../../design/site/remote.ts';
+import { onHost } from '../../bundle/shell/remote.ts';
 import { buildSite, type SiteHost } from '../../design/site/site.ts';
 import { commands, say, type PlanItem } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';

@@ -2,7 +2,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 import type { LoadBalancer, Topology, VipEndpoint } from '../../design/model/topology.ts';
 import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
-import { onHost, vrrpPasswordFile } from '../../design/site/remote.ts';
+import { onHost, vrrpPasswordFile } from '../../bundle/shell/remote.ts';
 import { buildSite, type SiteHost } from '../../design/site/site.ts';
 import { commands, say, type PlanItem } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';

@@ -1,9 +1,9 @@
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology, Worker } from '../../design/model/topology.ts';
-import { untilNodesReady } from '../../design/site/nodes.ts';
-import { joinNode } from '../../design/site/join-node.ts';
-import { installPrograms } from '../../design/site/programs.ts';
+import { untilNodesReady } from '../../bundle/shell/nodes.ts';
+import { joinNode } from '../../bundle/shell/join-node.ts';
+import { installPrograms } from '../../bundle/shell/programs.ts';
 import { buildSite } from '../../design/site/site.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';

@@ -1,7 +1,7 @@
 import { message, type Message } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
-import { drain, untilNodesReady } from '../../design/site/nodes.ts';
-import { kubectl, onHost } from '../../design/site/remote.ts';
+import { drain, untilNodesReady } from '../../bundle/shell/nodes.ts';
+import { kubectl, onHost } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';

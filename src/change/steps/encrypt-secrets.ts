@@ -1,15 +1,14 @@
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { encryptionFileOf } from '../../design/site/api-server-settings.ts';
+import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
 import {
   changeKeys,
   countSecrets,
-  encryptionFile,
   noneEncrypted,
   restartApiServers,
   rewriteSecrets,
-} from '../../design/site/encryption.ts';
-import { onHost } from '../../design/site/remote.ts';
+} from '../../bundle/shell/encryption.ts';
+import { onHost } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { commands, say, type PlanItem } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';

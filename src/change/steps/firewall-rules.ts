@@ -1,6 +1,6 @@
 import { message } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { onAll, onHost } from '../../design/site/remote.ts';
+import { onAll, onHost } from '../../bundle/shell/remote.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';
 

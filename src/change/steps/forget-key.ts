@@ -1,6 +1,6 @@
 import { command } from '../../format/shell.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { knownAs } from '../../design/site/ssh.ts';
+import { knownAs } from '../../bundle/shell/ssh.ts';
 import { commands, say, type PlanItem } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';
 

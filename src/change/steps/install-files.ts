@@ -18,7 +18,7 @@ import {
   onAll,
   onHost,
   sendTo,
-} from '../../design/site/remote.ts';
+} from '../../bundle/shell/remote.ts';
 import { buildSite, type Site, type SiteHost } from '../../design/site/site.ts';
 import { commands, say, type PlanItem } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';

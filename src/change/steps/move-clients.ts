@@ -1,8 +1,8 @@
 import { command, sh } from '../../format/shell.ts';
 import { message, type Localized } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { onEveryWorker } from '../../design/site/nodes.ts';
-import { kubectl, onHost, retry } from '../../design/site/remote.ts';
+import { onEveryWorker } from '../../bundle/shell/nodes.ts';
+import { kubectl, onHost, retry } from '../../bundle/shell/remote.ts';
 import { urlHost, type Site, type SiteHost } from '../../design/site/site.ts';
 import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
 import { commands, say, type PlanItem } from '../change-plan.ts';

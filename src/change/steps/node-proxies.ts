@@ -8,7 +8,7 @@ import {
   nodeProxyManifest,
   onHost,
   retry,
-} from '../../design/site/remote.ts';
+} from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';

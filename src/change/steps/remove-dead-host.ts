@@ -1,6 +1,6 @@
 import { message } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
-import { kubectl, onHost } from '../../design/site/remote.ts';
+import { kubectl, onHost } from '../../bundle/shell/remote.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';
 import { etcdTalk, healthOf, peerOf } from '../etcd-session.ts';

@@ -1,7 +1,7 @@
 import { message } from '../../design/model/message.ts';
 import type { OutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { KubeVipEndpoint } from '../../design/model/topology.ts';
-import { kubeadmFolder, onHost } from '../../design/site/remote.ts';
+import { kubeadmFolder, onHost } from '../../bundle/shell/remote.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';
 import { without } from '../evolve.ts';

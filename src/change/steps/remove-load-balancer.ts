@@ -1,5 +1,5 @@
 import type { LoadBalancer } from '../../design/model/topology.ts';
-import { askOnce, onHost } from '../../design/site/remote.ts';
+import { askOnce, onHost } from '../../bundle/shell/remote.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';
 import { without } from '../evolve.ts';

@@ -1,7 +1,7 @@
 import { message } from '../../design/model/message.ts';
 import type { ControlPlane } from '../../design/model/topology.ts';
-import { drain, resetNode } from '../../design/site/nodes.ts';
-import { kubectl, onHost } from '../../design/site/remote.ts';
+import { drain, resetNode } from '../../bundle/shell/nodes.ts';
+import { kubectl, onHost } from '../../bundle/shell/remote.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';
 import { etcdTalk, handOver, healthOf, peerOf, stopBackup } from '../etcd-session.ts';

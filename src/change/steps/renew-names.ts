@@ -2,7 +2,7 @@ import { command, sh } from '../../format/shell.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { onHost, untilReady } from '../../design/site/remote.ts';
+import { onHost, untilReady } from '../../bundle/shell/remote.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';

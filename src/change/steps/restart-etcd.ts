@@ -1,6 +1,6 @@
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { onHost } from '../../design/site/remote.ts';
+import { onHost } from '../../bundle/shell/remote.ts';
 import { say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';
 import { etcdTalk, healthOf, membersNow } from '../etcd-session.ts';

@@ -1,7 +1,7 @@
 import { command } from '../../format/shell.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { askOnce, onHost, ownEtcdUrl, untilReady } from '../../design/site/remote.ts';
+import { askOnce, onHost, ownEtcdUrl, untilReady } from '../../bundle/shell/remote.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { commands, say } from '../change-plan.ts';
 import type { Draft } from '../draft.ts';

@@ -1,5 +1,4 @@
 import { imagePrefix } from '../../format/image-name.ts';
-import { command } from '../../format/shell.ts';
 import { nodeProxyOf } from '../model/node-proxy.ts';
 import type { Cluster, Endpoint } from '../model/topology.ts';
 
@@ -45,31 +44,6 @@ export function imageName(cluster: Registry, image: string): string {
   const registry = fullRegistry(cluster);
   return registry === undefined ? image : `${registry}/${image.slice(image.lastIndexOf('/') + 1)}`;
 }
-
-/** A version as kubeadm takes it. Without a patch version, it takes the newest one. */
-export function imageVersion(release: string): string {
-  return /^\d+\.\d+\.\d+$/.test(release) ? `v${release}` : `stable-${release}`;
-}
-
-/**
- * Copies the images of a Kubernetes version, and others, to the registry. kubeadm expects them there
- * without the folders that they have in the public registries.
- * @param version with a `v`, or a placeholder
- * @param others images, or commands that list them
- */
-export function copyImages(registry: string, version: string, others: readonly string[]): string {
-  const list = command('kubeadm', 'config', 'images', 'list', '--kubernetes-version', version);
-  const copy = `skopeo copy --all "docker://$image" "docker://${registry}/\${image##*/}"`;
-  return `(for image in ${[`$(${list})`, ...others].join(' ')}; do ${copy} || exit; done)`;
-}
-
-/** Before an upgrade: the text, and the command that copies the new images. */
-export const newImages = {
-  text: {
-    en: 'First copy the images of the new version to {registry}, with kubeadm of that version:',
-  },
-  command: (registry: string, version: string) => copyImages(registry, version, []),
-};
 
 /** A URL at which every registry answers. */
 export function registryUrl(registry: string): string {

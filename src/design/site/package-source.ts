@@ -1,4 +1,3 @@
-import { command } from '../../format/shell.ts';
 import { urlHost } from './site.ts';
 import { dnsNameOrIp } from './api-endpoint.ts';
 
@@ -17,7 +16,7 @@ export function mirrorUrl(text: string): string | undefined {
 }
 
 /** Some mirrors have other names for the folders, so a source can already contain them: `…/core/stable`. */
-function stableFolder(mirror: string | undefined): string {
+export function stableFolder(mirror: string | undefined): string {
   const source = mirror ?? publicSource;
   return /\/stable:?$/.test(source) ? source : `${source}/core:/stable:`;
 }
@@ -25,34 +24,4 @@ function stableFolder(mirror: string | undefined): string {
 /** Returns the folder of a minor version. Its packages are in `deb/` and `rpm/` below it. */
 export function packageFolder(mirror: string | undefined, minor: string): string {
   return `${stableFolder(mirror)}/v${minor}/`;
-}
-
-/** The files in which a node has the source. */
-export const sourceFiles = {
-  apt: '/etc/apt/sources.list.d/kubernetes.list',
-  dnf: '/etc/yum.repos.d/kubernetes.repo',
-} as const;
-
-/** Installs packages that the source excludes, so that no upgrade of the system changes them. */
-export const dnfInstall = 'dnf install -y --setopt=disable_excludes=kubernetes';
-
-/**
- * One command that edits the source of a node, and then runs that of its package manager.
- * @param edit an expression of sed
- */
-export function withEditedSource(
-  edit: string,
-  then: Readonly<Record<keyof typeof sourceFiles, string>>,
-): string {
-  const sed = command('sed', '-i', '-E', edit);
-  const { apt, dnf } = sourceFiles;
-  return `if [ -e ${dnf} ]; then ${sed} ${dnf} && ${then.dnf}; else ${sed} ${apt} && ${then.apt}; fi`;
-}
-
-/** Points a node to another source. Fails if the node cannot read the list of packages there. */
-export function changeSource(mirror: string | undefined): string {
-  return withEditedSource(`s#https?://[^ ]*/(v1\\.[0-9]+/)#${stableFolder(mirror)}/\\1#`, {
-    apt: 'apt-get update -o APT::Update::Error-Mode=any',
-    dnf: 'dnf makecache -y --refresh --repo kubernetes --setopt=kubernetes.skip_if_unavailable=0',
-  });
 }

@@ -7,14 +7,6 @@ import { urlHost, type Site } from './site.ts';
 /** File on every host with the proxy as environment variables, for containerd and installations. */
 export const proxyFile = '/etc/http-proxy.env';
 
-/** Gives the proxy to the commands that follow. */
-const loadProxy = `set -a && . ${proxyFile} && set +a`;
-
-/** A command with which a host downloads something, through the proxy if there is one. */
-export function downloading(command: string, proxied: boolean): string {
-  return proxied ? `${loadProxy} && ${command}` : command;
-}
-
 /**
  * Returns the URL of a proxy. Undefined for other text, and for a URL with a password, because no
  * file of the bundle may contain one.

@@ -1,5 +1,5 @@
-import type { Access } from './ssh.ts';
 import type { ControlPlane, EtcdMember, Host, LoadBalancer, Worker } from '../model/topology.ts';
+import type { Access } from './access.ts';
 
 /** A host in the form that config files need. */
 export interface SiteHost {

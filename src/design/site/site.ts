@@ -2,8 +2,8 @@ import { hostnameSlug, identifierSlug, uniqueNames } from '../../format/slug.ts'
 import { nodeAddress, type TopologyIndex } from '../graph/topology-index.ts';
 import { canonicalIp, ipFamily, type IpFamily } from '../model/ip.ts';
 import type { Component, EtcdCluster, EtcdMember } from '../model/topology.ts';
+import { accessOf, type Access } from './access.ts';
 import type { SiteHost } from './site-host.ts';
-import { accessOf, type Access } from './ssh.ts';
 import { resolveApiEndpoint, type ApiEndpoint } from './api-endpoint.ts';
 
 export type { SiteHost } from './site-host.ts';

@@ -3,7 +3,7 @@ import { isPng, pngText } from '../../format/png-text.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { drawioFlowchart } from './drawio-flowchart.ts';
 import { drawioPages, type DrawioPage } from './drawio-pages.ts';
-import { flowchartLimits, type Flowchart } from '../mermaid/flowchart.ts';
+import { flowchartLimits, type Flowchart } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { baseName, readDrawing } from '../mermaid/mermaid-file.ts';
 import type { Correction } from '../mermaid/corrections.ts';

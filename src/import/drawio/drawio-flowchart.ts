@@ -1,4 +1,4 @@
-import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../mermaid/flowchart.ts';
+import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../flowchart.ts';
 import { plainLabel } from '../mermaid/from-mermaid-db.ts';
 import type { Cell, Point } from './drawio-pages.ts';
 

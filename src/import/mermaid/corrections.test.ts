@@ -4,7 +4,7 @@ import { parseFlowchart } from '../../cli/mermaid-parser.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { parseTopology } from '../../design/model/parse-topology.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import type { Flowchart } from './flowchart.ts';
+import type { Flowchart } from '../flowchart.ts';
 import type { ImportedDesign } from '../importer.ts';
 import { parseReadAs, readingNames, type Correction } from './corrections.ts';
 import { readFlowchart } from './read-flowchart.ts';

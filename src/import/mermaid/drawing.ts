@@ -1,5 +1,5 @@
 import type { FailureDomainKind } from '../../design/model/topology.ts';
-import type { Flowchart } from './flowchart.ts';
+import type { Flowchart } from '../flowchart.ts';
 import type { Correction } from './corrections.ts';
 import { expanded, type Expansion } from './expand.ts';
 import { outlineOf, type Outline } from './outline.ts';

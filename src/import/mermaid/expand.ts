@@ -1,4 +1,4 @@
-import type { Flowchart, FlowchartEdge, FlowchartSubgraph, FlowchartVertex } from './flowchart.ts';
+import type { Flowchart, FlowchartEdge, FlowchartSubgraph, FlowchartVertex } from '../flowchart.ts';
 import { singular, wholeOf, type LabelRole } from './labels.ts';
 import type { Outline } from './outline.ts';
 import type { Reading } from './reading.ts';

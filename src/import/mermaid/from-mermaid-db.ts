@@ -1,4 +1,4 @@
-import type { Flowchart, FlowchartEdge, FlowchartVertex } from './flowchart.ts';
+import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../flowchart.ts';
 
 /** The part of Mermaid's flowchart database that we read. */
 export interface MermaidFlowDb {

@@ -1,4 +1,4 @@
-import type { FlowchartParser } from './flowchart.ts';
+import type { FlowchartParser } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { mermaidBlocks, type CodeBlock } from '../markdown-blocks.ts';
 import { bareMermaid } from './mermaid-source.ts';

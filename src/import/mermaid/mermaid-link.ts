@@ -2,7 +2,7 @@ import { base64nopad, base64urlnopad } from '@scure/base';
 import { strFromU8, Unzlib } from 'fflate';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { inflateUpTo } from '../../design/persistence/inflate-up-to.ts';
-import { flowchartLimits } from './flowchart.ts';
+import { flowchartLimits } from '../flowchart.ts';
 
 const texts = localizedTexts({
   unreadable: 'This Mermaid Live link is incomplete. Copy the whole link again.',

@@ -1,4 +1,4 @@
-import type { Flowchart, FlowchartVertex } from './flowchart.ts';
+import type { Flowchart, FlowchartVertex } from '../flowchart.ts';
 
 /** A subgraph with its direct contents. */
 export interface Box {

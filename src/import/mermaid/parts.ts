@@ -1,5 +1,5 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import type { FlowchartVertex } from './flowchart.ts';
+import type { FlowchartVertex } from '../flowchart.ts';
 import { originOf, readingOf, roleOf, type Drawing } from './drawing.ts';
 import { wholeOf } from './labels.ts';
 import { listed } from './note-texts.ts';

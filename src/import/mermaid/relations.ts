@@ -1,4 +1,4 @@
-import type { FlowchartEdge } from './flowchart.ts';
+import type { FlowchartEdge } from '../flowchart.ts';
 import type { Outline } from './outline.ts';
 import { partsByBox, type Part } from './parts.ts';
 import { wordsOf, type PartKind } from './roles.ts';

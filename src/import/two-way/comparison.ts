@@ -1,4 +1,4 @@
-import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../mermaid/flowchart.ts';
+import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../flowchart.ts';
 import { outlineOf } from '../mermaid/outline.ts';
 
 /** A vertex or subgraph of a text. */

@@ -1,6 +1,6 @@
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import type { FlowchartEdge } from '../mermaid/flowchart.ts';
+import type { FlowchartEdge } from '../flowchart.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Link } from '../../design/model/topology.ts';
 import type { Chart } from './comparison.ts';

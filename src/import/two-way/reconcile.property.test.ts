@@ -9,7 +9,7 @@ import { drawView } from '../../picture/mermaid/registry.ts';
 import { viewIds, type ShapeMeaning, type ViewId } from '../../picture/mermaid/view.ts';
 import { printMermaidFlowchart, type MermaidStatement } from '../../format/mermaid-text.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import type { Flowchart } from '../mermaid/flowchart.ts';
+import type { Flowchart } from '../flowchart.ts';
 import { verbatim } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { chartOf, type Shape } from './comparison.ts';

@@ -1,6 +1,6 @@
 import type { Command } from '../../design/commands/command.ts';
 import type { ShapeMeaning, ViewId, ViewOptions } from '../../picture/mermaid/view.ts';
-import type { Flowchart } from '../mermaid/flowchart.ts';
+import type { Flowchart } from '../flowchart.ts';
 import type { Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { chartOf, compareCharts } from './comparison.ts';

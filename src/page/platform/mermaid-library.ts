@@ -1,5 +1,5 @@
 import { keepFlowchartSettings } from '../../import/mermaid/flowchart-settings.ts';
-import { flowchartLimits } from '../../import/mermaid/flowchart.ts';
+import { flowchartLimits } from '../../import/flowchart.ts';
 
 export type Mermaid = typeof import('mermaid').default;
 type Options = NonNullable<Parameters<Mermaid['initialize']>[0]>;

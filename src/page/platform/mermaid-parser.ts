@@ -1,5 +1,5 @@
 import { createFlowchartParser } from '../../import/mermaid/flowchart-parser.ts';
-import type { FlowchartParser } from '../../import/mermaid/flowchart.ts';
+import type { FlowchartParser } from '../../import/flowchart.ts';
 import { withMermaid } from './mermaid-library.ts';
 
 /** Reads Mermaid text in the page. Loads Mermaid when first used. */

@@ -25,7 +25,7 @@ const designs: fc.Arbitrary<Topology> = fc
     const builder = topology().zones(zones);
     if (external === 0) builder.stacked(masters);
     else builder.controlPlanes(masters).externalEtcd(external);
-    if (balancers === 'on masters') builder.loadBalancersOnMasters();
+    if (typeof balancers === 'string') builder.loadBalancersOnMasters();
     else builder.loadBalancers(balancers);
     const design = builder.vip('10.0.0.100').build();
     for (const host of design.hosts) Object.assign(host, hardware);

@@ -1,7 +1,7 @@
 import { localizedTexts } from '../../../design/model/message.ts';
 import { clusterSchema } from '../../../design/model/schema/cluster.ts';
 import type { Cluster } from '../../../design/model/topology.ts';
-import { usualAccess } from '../../../design/site/ssh.ts';
+import { usualAccess } from '../../../design/site/access.ts';
 import type { Fact } from '../facts.ts';
 import { portOf } from '../kubernetes/kubernetes-values.ts';
 import { known } from '../text/known.ts';

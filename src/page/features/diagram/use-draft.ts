@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { createStore, useStore } from 'zustand';
 import type { Command } from '../../../design/commands/command.ts';
 import type { Diagram, ViewId } from '../../../picture/mermaid/view.ts';
-import type { ParsedFlowchart } from '../../../import/mermaid/flowchart.ts';
+import type { ParsedFlowchart } from '../../../import/flowchart.ts';
 import type { Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { reconcile } from '../../../import/two-way/reconcile.ts';

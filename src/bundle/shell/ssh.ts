@@ -1,25 +1,9 @@
-import { command, sh, type ShellWord } from '../../format/shell.ts';
-import type { Cluster } from '../model/topology.ts';
-
 /**
- * How to log in to the hosts of a design. Every command over ssh and scp in the product is written
- * here, so that all of them use the same login, and run as root.
+ * Every command over ssh and scp in the product is written here, so that all of them use the same
+ * login, and run as root.
  */
-export interface Access {
-  readonly user: string;
-  readonly port: number;
-  readonly jumpHost: string | undefined;
-}
-
-export const usualAccess = { sshUser: 'root', sshPort: 22 } as const;
-
-export function accessOf({ sshUser, sshPort, sshJumpHost }: Cluster): Access {
-  return {
-    user: sshUser ?? usualAccess.sshUser,
-    port: sshPort ?? usualAccess.sshPort,
-    jumpHost: sshJumpHost,
-  };
-}
+import { usualAccess, type Access } from '../../design/site/access.ts';
+import { command, sh, type ShellWord } from '../../format/shell.ts';
 
 /**
  * A command in which the shell where the line is typed expands `$names`. They must not contain a

@@ -1,6 +1,11 @@
 import { command, hereDocument, script } from '../../format/shell.ts';
 import { plainText } from '../../format/text.ts';
-import { renderMessage, verbatim, type Language, type Message } from '../model/message.ts';
+import {
+  renderMessage,
+  verbatim,
+  type Language,
+  type Message,
+} from '../../design/model/message.ts';
 import type { Step } from './step.ts';
 
 /** A step with the number that it has in the text for people. */

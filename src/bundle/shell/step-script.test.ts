@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { verbatim } from '../model/message.ts';
+import { verbatim } from '../../design/model/message.ts';
 import { stepScript } from './step-script.ts';
 import { asking, byHand, commands, text, type Step } from './step.ts';
 

@@ -1,10 +1,10 @@
 import { command, sh } from '../../format/shell.ts';
-import { isTree } from '../model/kubeadm-fields.ts';
-import { plainPath } from './extra-volumes.ts';
+import { isTree } from '../../design/model/kubeadm-fields.ts';
+import { plainPath } from '../../design/site/extra-volumes.ts';
+import { downloading } from './downloading.ts';
 import { dnfInstall, withEditedSource } from './package-source.ts';
 import { kubectl, onHost, retry } from './remote.ts';
-import { downloading } from './proxy.ts';
-import type { SiteHost } from './site-host.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
 import { loginIn, ssh } from './ssh.ts';
 
 /** Commands for the nodes of a cluster, which the runbook and the plan of a change share. */

@@ -6,11 +6,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { addressed, externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { planBundle } from '../../change/plan-bundle.ts';
-import { buildBundle } from '../../bundle/bundle.ts';
-import { indexTopology } from '../graph/topology-index.ts';
-import type { Cluster, Topology } from '../model/topology.ts';
+import { buildBundle } from '../bundle.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { Cluster, Topology } from '../../design/model/topology.ts';
 import { fetchFrom, forgetKey, onHost, sendTo } from './remote.ts';
-import { buildSite, type SiteHost } from './site.ts';
+import { buildSite, type SiteHost } from '../../design/site/site.ts';
 
 const operator = {
   sshUser: 'CORP\\ops.team',

@@ -1,4 +1,9 @@
-import { message, type Localized, type Message, type MessageData } from '../model/message.ts';
+import {
+  message,
+  type Localized,
+  type Message,
+  type MessageData,
+} from '../../design/model/message.ts';
 import { chained, looped } from './remote.ts';
 
 /** One kind of step for the runbook, the plan of a change, and the scripts that carry them out. */

@@ -9,7 +9,7 @@ import {
   retry,
   stackedEtcdctl,
 } from './remote.ts';
-import { urlHost, type SiteHost } from './site.ts';
+import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { commands, type Commands, type Text } from './step.ts';
 
 export interface Join {

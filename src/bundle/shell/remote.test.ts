@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { addressed, externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { buildBundle } from '../../bundle/bundle.ts';
-import type { Topology } from '../model/topology.ts';
+import { buildBundle } from '../bundle.ts';
+import type { Topology } from '../../design/model/topology.ts';
 import { retry, withRetry } from './remote.ts';
 
 const runbookOf = (design: Topology): string =>

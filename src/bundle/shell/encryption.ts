@@ -1,10 +1,6 @@
+import { encryptionFile } from '../../design/site/api-server-settings.ts';
 import { kubeadmFolder, kubectl, onAll, onHost, retry, sendToEach, untilReady } from './remote.ts';
-import type { SiteHost } from './site-host.ts';
-
-export const encryptionOption = 'encryption-provider-config';
-
-/** In a folder that every kube-apiserver can read, and that the backup of a master includes. */
-export const encryptionFile = '/etc/kubernetes/pki/encryption.yaml';
+import type { SiteHost } from '../../design/site/site-host.ts';
 
 /** Makes and changes {@link encryptionFile} on a master. */
 export const encryptionScript = `${kubeadmFolder}/encryption.sh`;

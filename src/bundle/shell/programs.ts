@@ -1,8 +1,8 @@
-import { localizedTexts, message, type Message } from '../model/message.ts';
-import { containerdFor } from '../model/releases/kubernetes.ts';
-import { parseRelease } from '../model/releases/release.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { containerdFor } from '../../design/model/releases/kubernetes.ts';
+import { parseRelease } from '../../design/model/releases/release.ts';
 import { runOnAll } from './remote.ts';
-import type { SiteHost } from './site-host.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
 
 /** The script of a bundle that installs containerd and the programs of Kubernetes. */
 export const packagesPath = 'tools/packages.sh';

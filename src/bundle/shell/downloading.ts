@@ -1,0 +1,9 @@
+import { proxyFile } from '../../design/site/proxy.ts';
+
+/** Gives the proxy to the commands that follow. */
+const loadProxy = `set -a && . ${proxyFile} && set +a`;
+
+/** A command with which a host downloads something, through the proxy if there is one. */
+export function downloading(command: string, proxied: boolean): string {
+  return proxied ? `${loadProxy} && ${command}` : command;
+}
