@@ -6,8 +6,9 @@ import { afterAll, expect, it } from 'vitest';
 import { templates } from '../design/model/templates/registry.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { planChange } from '../change/make-plan.ts';
-import { planReport, planTexts } from '../change/plan-report.ts';
+import { planReport } from '../change/plan-report.ts';
 import { buildDesignBundle } from './design-bundle.ts';
+import { stepParts } from './shell/step-blocks.ts';
 
 /**
  * Programs that answer a question about a host or the cluster. A line under “Verify” must end with an
@@ -77,7 +78,7 @@ function hiddenFailures(line: string): string[] {
 function checksIn(page: string): string[] {
   return page
     .split(/^(?=#{2,3} )/m)
-    .filter((part) => part.startsWith(`### ${planTexts.check.en}`))
+    .filter((part) => part.startsWith(`### ${stepParts.check.en}`))
     .flatMap((part) =>
       Array.from(part.matchAll(/^```sh\n(.*?)\n```$/gms), ([, block = '']) => block),
     )

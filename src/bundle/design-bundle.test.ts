@@ -48,7 +48,7 @@ describe('buildDesignBundle', () => {
     const { files } = buildDesignBundle(design, 'en');
     const content = (path: string) => files.find((file) => file.path === path)?.content ?? '';
     expect(content('README.md')).toContain(
-      '| `failure-domain/zone-not-survived` | all problems from this rule | Off | One \\*site\\* only |',
+      '| `failure-domain/zone-not-survived` | all problems from this rule | off | One \\*site\\* only |',
     );
     const [found, waived] = content('docs/verdict.md').split('## Waived');
     expect(found).not.toContain('zone-not-survived');

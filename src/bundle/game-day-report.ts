@@ -1,15 +1,11 @@
+import { heading, tableBlock, type BlockPart } from '../report/blocks/block.ts';
+import { inlineCode, type Inline } from '../report/blocks/inline.ts';
+import { printMarkdown } from '../report/blocks/print-markdown.ts';
 import { durationText } from '../verdict/analysis/duration-text.ts';
 import { explainScenario } from '../verdict/analysis/scenario/explain-scenario.ts';
 import type { Scenario } from '../verdict/analysis/verdict.ts';
 import { nodeOfStoppedMaster } from './runbook/operation-steps.ts';
 import { buildSite, type SiteHost } from '../design/site/site.ts';
-import {
-  markdownDocument,
-  markdownHeading,
-  markdownTable,
-  markdownText,
-  type MarkdownCell,
-} from '../format/markdown.ts';
 import {
   etcdAccessOf,
   hostsBelow,
@@ -22,6 +18,7 @@ import {
   renderMessage,
   type Language,
   type Localized,
+  type Message,
 } from '../design/model/message.ts';
 import { preempts, vrrpSettings } from '../design/model/vrrp-settings.ts';
 
@@ -62,8 +59,8 @@ interface Drill {
   /** Puts the names of hosts or failure domains into a phrase. */
   readonly what: Localized;
   readonly program?: string;
-  readonly run: MarkdownCell;
-  readonly undo: MarkdownCell;
+  readonly run: Inline;
+  readonly undo: Inline;
   readonly scenario: Scenario;
 }
 
@@ -74,55 +71,46 @@ interface Drill {
  */
 export function gameDayReport(index: TopologyIndex, language: Language): string | undefined {
   if (index.controlPlanes.length === 0) return undefined;
-  const say = (text: Localized, data: Readonly<Record<string, string | number>> = {}): string =>
-    renderMessage({ text, data }, language);
   const heads = [texts.what, texts.run, texts.expected, texts.time, texts.undo];
-  const section = (title: Localized, drills: readonly Drill[]): string[] => {
-    if (drills.length === 0) return [];
-    const shown = drills.slice(0, mostDrills);
-    const more = drills.length - shown.length;
-    return [
-      markdownHeading(2, say(title)),
-      markdownTable(
-        heads.map((head) => say(head)),
-        rowsOf(index, shown, language),
-      ),
-      ...(more === 0 ? [] : [markdownText(say(texts.more, { count: more }))]),
-    ];
+  const section = (title: Localized, drills: readonly Drill[]): BlockPart => {
+    const more = drills.length - mostDrills;
+    return (
+      drills.length > 0 && [
+        heading(2, title),
+        tableBlock(heads, rowsOf(index, drills.slice(0, mostDrills), language)),
+        more > 0 && message(texts.more, { count: more }),
+      ]
+    );
   };
-  return markdownDocument([
-    markdownHeading(1, say(texts.title)),
-    markdownText(say(texts.intro)),
-    say(texts.client),
-    say(nodeOfStoppedMaster),
-    ...movedVips(index, say),
-    ...section(texts.programs, programDrills(index)),
-    ...section(texts.hosts, hostDrills(index, say)),
-    ...section(texts.zones, domainDrills(index, say)),
-  ]);
+  const report = [
+    heading(1, texts.title),
+    texts.intro,
+    texts.client,
+    nodeOfStoppedMaster,
+    movedVips(index),
+    section(texts.programs, programDrills(index)),
+    section(texts.hosts, hostDrills(index)),
+    section(texts.zones, domainDrills(index)),
+  ];
+  return printMarkdown(report, language);
 }
 
 /**
  * The predictions assume the original holder of a VIP, but keepalived does not return to it after a
  * drill. Returns notes on these VIPs.
  */
-function movedVips(index: TopologyIndex, say: Say): string[] {
+function movedVips(index: TopologyIndex): Message[] {
   return index.topology.endpoints.flatMap((endpoint) => {
     if (endpoint.kind !== 'vip' || preempts(vrrpSettings(endpoint))) return [];
     const [holder, next] = vipMembers(index, endpoint);
     const host = index.hosts.get(holder?.host ?? '');
     if (host === undefined || next === undefined) return [];
-    const names = { endpoint: markdownText(endpoint.name), host: markdownText(host.name) };
-    return [say(texts.stays, names)];
+    return [message(texts.stays, { endpoint: endpoint.name, host: host.name })];
   });
 }
 
 /** One row for all drills with the same action and result. */
-function rowsOf(
-  index: TopologyIndex,
-  drills: readonly Drill[],
-  language: Language,
-): MarkdownCell[][] {
+function rowsOf(index: TopologyIndex, drills: readonly Drill[], language: Language): Inline[][] {
   const rows = new Map<string, { drill: Drill; names: string[]; results: readonly string[] }>();
   for (const drill of drills) {
     const results = resultOf(index, drill.scenario, language);
@@ -132,10 +120,7 @@ function rowsOf(
     rows.set(key, row);
   }
   return Array.from(rows.values(), ({ drill, names, results }) => [
-    renderMessage(
-      { text: drill.what, data: { name: names, program: drill.program ?? '' } },
-      language,
-    ),
+    message(drill.what, { name: names, program: drill.program ?? '' }),
     drill.run,
     ...results,
     drill.undo,
@@ -159,16 +144,16 @@ function programDrills(index: TopologyIndex): Drill[] {
     name: at.name,
     what: texts.program,
     program: name,
-    run: { code: `systemctl stop ${name}` },
-    undo: { code: `systemctl start ${name}` },
+    run: inlineCode(`systemctl stop ${name}`),
+    undo: inlineCode(`systemctl start ${name}`),
     scenario: { failed: [failed] },
   });
   const pod = (at: SiteHost, name: string, failed: string): Drill => ({
     name: at.name,
     what: texts.program,
     program: name,
-    run: { code: `mv /etc/kubernetes/manifests/${name}.yaml /root/` },
-    undo: { code: `mv /root/${name}.yaml /etc/kubernetes/manifests/` },
+    run: inlineCode(`mv /etc/kubernetes/manifests/${name}.yaml /root/`),
+    undo: inlineCode(`mv /root/${name}.yaml /etc/kubernetes/manifests/`),
     scenario: { failed: [failed] },
   });
   return hosts.flatMap((at) => {
@@ -192,9 +177,7 @@ function programDrills(index: TopologyIndex): Drill[] {
   });
 }
 
-type Say = (text: Localized, data?: Readonly<Record<string, string | number>>) => string;
-
-function hostDrills(index: TopologyIndex, say: Say): Drill[] {
+function hostDrills(index: TopologyIndex): Drill[] {
   return buildSite(index).hosts.flatMap(({ host, name, loadBalancer, controlPlane, etcd }) =>
     (loadBalancer ?? controlPlane ?? etcd) === undefined
       ? []
@@ -202,15 +185,15 @@ function hostDrills(index: TopologyIndex, say: Say): Drill[] {
           {
             name,
             what: texts.host,
-            run: say(texts.powerOff),
-            undo: say(texts.powerOn),
+            run: texts.powerOff,
+            undo: texts.powerOn,
             scenario: { failed: [host.id] },
           },
         ],
   );
 }
 
-function domainDrills(index: TopologyIndex, say: Say): Drill[] {
+function domainDrills(index: TopologyIndex): Drill[] {
   return index.topology.failureDomains.flatMap(({ id, name }): Drill[] => {
     const inside = hostsBelow(index, id).length;
     if (inside === 0 || inside === index.hosts.size) return [];
@@ -218,15 +201,15 @@ function domainDrills(index: TopologyIndex, say: Say): Drill[] {
       {
         name,
         what: texts.lost,
-        run: say(texts.allOff),
-        undo: say(texts.powerOn),
+        run: texts.allOff,
+        undo: texts.powerOn,
         scenario: { failed: [id] },
       },
       {
         name,
         what: texts.isolated,
-        run: say(texts.cutOff),
-        undo: say(texts.join),
+        run: texts.cutOff,
+        undo: texts.join,
         scenario: { failed: [], cuts: [[id]] },
       },
     ];

@@ -19,6 +19,13 @@ it.each(designs)('links in the Markdown files of $id lead somewhere', ({ build }
   }
 });
 
+it.each(designs)('the Markdown files of $id show no marks of Markdown', ({ build }) => {
+  const marks = buildDesignBundle(build(), 'en')
+    .files.filter(({ path }) => path.endsWith('.md'))
+    .flatMap(({ content }) => content.replace(/^```.*?^```$/gms, '').match(/.*\\[`*].*/g) ?? []);
+  expect(marks).toEqual([]);
+});
+
 it('links from the start of the runbook to each emergency', () => {
   const { files } = buildDesignBundle(topology().stacked(3).loadBalancers(2).build(), 'en');
   const runbook = files.find(({ path }) => path === 'RUNBOOK.md')?.content ?? '';

@@ -15,3 +15,10 @@ it.each(['aws', 'other'] as const)('names only files that it contains (%s)', (pr
   }
   expect(named.some((path) => path.endsWith('/cloud/'))).toBe(provider === 'aws');
 });
+
+it('shows the image registry as code, not with backquotes', () => {
+  const [from, to] = [stackedDesign(3), stackedDesign(3)];
+  to.cluster.imageRegistry = 'registry.example.com/k8s';
+  const [page] = planBundle(checkedPlan(from, to), { from: 'a', to: 'b' }, 'en');
+  expect(page?.content).toContain('to `registry.example.com/k8s`');
+});

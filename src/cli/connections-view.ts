@@ -1,4 +1,4 @@
-import { tableForPage } from '../report/blocks.ts';
+import { tableForPage } from '../report/blocks/print-markdown.ts';
 import { connectionCsv, connectionTable } from '../report/connection-table.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import type { Language } from '../design/model/message.ts';

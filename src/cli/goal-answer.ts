@@ -1,3 +1,5 @@
+import { groupBlock, paragraph, closeTogether } from '../report/blocks/block.ts';
+import { printTerminal } from '../report/blocks/print-terminal.ts';
 import type { GoalAnswer } from '../verdict/goal/answer.ts';
 import type { Choice } from '../verdict/goal/choose.ts';
 import { describeHosts } from '../verdict/goal/describe-hosts.ts';
@@ -15,6 +17,7 @@ import { sizeOf } from '../verdict/goal/layout.ts';
 import {
   localizedTexts,
   renderMessage,
+  message,
   type Language,
   type Message,
 } from '../design/model/message.ts';
@@ -29,41 +32,34 @@ export function goalText(
   { goal, heading, choices, impossible }: GoalAnswer,
   language: Language,
 ): string {
-  const say = (told: Message): string => renderMessage(told, language);
-  const warning = choices.length > 0 ? warningOn(goal) : undefined;
   const designs = choices.map((choice, at) =>
-    [
-      say(
-        at === 0 ? { text: texts.recommended, data: { title: titleOf(choice) } } : titleOf(choice),
+    groupBlock(
+      at === 0 ? message(texts.recommended, { title: titleOf(choice) }) : titleOf(choice),
+      describeSurvival(choice.survives, goal.kind),
+      describeHostToo(choice, goal.kind, choices),
+      describeDowntime(choice),
+      describeParts(choice.layout, goal),
+      reasonFor(choice, goal, choices),
+      describeHosts(choice, goal),
+      hostsByZone(choice).map(({ zone, hosts }) =>
+        paragraph(zone === null ? hosts.join(', ') : message(texts.zone, { zone, hosts })),
       ),
-      ...[
-        describeSurvival(choice.survives, goal.kind),
-        describeHostToo(choice, goal.kind, choices),
-        describeDowntime(choice),
-        describeParts(choice.layout, goal),
-        reasonFor(choice, goal, choices),
-        ...describeHosts(choice, goal),
-      ].flatMap((told) => (told === undefined ? [] : `  ${say(told)}`)),
-      ...hostsByZone(choice).map(
-        ({ zone, hosts }) =>
-          `  ${zone === null ? hosts.join(', ') : say({ text: texts.zone, data: { zone, hosts } })}`,
-      ),
-    ].join('\n'),
-  );
-  const reasons = impossible && [
-    say(impossible.reason),
-    [say({ text: texts.helps }), ...impossible.remedies.map(({ label }) => `  ${say(label)}`)].join(
-      '\n',
     ),
+  );
+  const report = [
+    choices.length > 0 && warningOn(goal),
+    heading,
+    designs,
+    choices.length > 0 && closeTogether(notesOn(goal, choices)),
+    impossible && [
+      impossible.reason,
+      groupBlock(
+        texts.helps,
+        impossible.remedies.map(({ label }) => label),
+      ),
+    ],
   ];
-  const parts = [
-    ...(warning === undefined ? [] : [say(warning)]),
-    say(heading),
-    ...designs,
-    ...(choices.length === 0 ? [] : [notesOn(goal, choices).map(say).join('\n')]),
-    ...(reasons ?? []),
-  ];
-  return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
+  return printTerminal(report, language);
 }
 
 export function goalJson({ goal, heading, choices, impossible }: GoalAnswer, language: Language) {

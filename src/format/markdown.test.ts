@@ -60,7 +60,7 @@ describe('markdownText', () => {
         expect(headings.map((token) => [token.type, token.depth])).toEqual([['heading', 2]]);
         expect(shown(headings[0]?.tokens)).toBe(plain);
 
-        const lists = lex(markdownList(['first', markdownText(text)])) as Tokens.List[];
+        const lists = lex(markdownList(['first', text])) as Tokens.List[];
         expect(lists.map((token) => token.type)).toEqual(['list']);
         const inner = lists[0]?.items[1]?.tokens.filter((token) => token.type !== 'space');
         expect(inner?.map((token) => token.type)).toEqual(['text']);
@@ -96,7 +96,9 @@ describe('markdownCode', () => {
         expect((paragraph?.tokens[1] as Tokens.Codespan | undefined)?.text.trim()).toBe(
           plain.trim(),
         );
-        const [table] = lex(markdownTable(['a', 'b'], [[{ code: text }, 'x']])) as Tokens.Table[];
+        const [table] = lex(
+          markdownTable(['a', 'b'], [[[{ text, code: true }], 'x']]),
+        ) as Tokens.Table[];
         const cell = table?.rows[0]?.[0]?.tokens ?? [];
         const [first, ...rest] = cell;
         const held = text.includes('|')

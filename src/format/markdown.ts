@@ -1,5 +1,6 @@
 import { relativeUrl } from './relative-url.ts';
-import { fileText, isPrintable, plainText, UnprintableError } from './text.ts';
+import type { Span } from './span.ts';
+import { fileText, isPrintable, plainText, UnprintableError, plainPart } from './text.ts';
 
 /**
  * Prints free text inside a paragraph, heading, list item or link label. It is shown unchanged, and
@@ -7,8 +8,12 @@ import { fileText, isPrintable, plainText, UnprintableError } from './text.ts';
  * overrides become visible (see `plainText`).
  */
 export function markdownText(text: string): string {
+  return atLineStart(escaped(plainText(text)));
+}
+
+function escaped(plain: string): string {
   return (
-    plainText(text)
+    plain
       .replaceAll('&', '&amp;')
       .replaceAll('<', '&lt;')
       .replaceAll('>', '&gt;')
@@ -17,9 +22,37 @@ export function markdownText(text: string): string {
       .replaceAll('://', '\\://')
       .replace(/(www)\./gi, '$1\\.')
       .replaceAll('@', '\\@')
-      .replace(/^([+=-])/, '\\$1')
-      .replace(/^(\d+)([.)])(?=\s|$)/, '$1\\$2')
   );
+}
+
+/** Keeps a line from starting a list, or from underlining a heading. */
+function atLineStart(line: string): string {
+  return line.replace(/^([+=-])/, '\\$1').replace(/^(\d+)([.)])(?=\s|$)/, '$1\\$2');
+}
+
+/** Free text, or a line in which some parts are code, links or strong. */
+export type MarkdownLine = string | readonly Span[];
+
+/** Prints a paragraph. */
+export function markdownLine(line: MarkdownLine): string {
+  return atLineStart(inline(line));
+}
+
+function inline(line: MarkdownLine, code = markdownCode): string {
+  if (typeof line === 'string') return escaped(plainText(line));
+  const printed = line.map((span, at) => {
+    const next = line[at + 1];
+    const [opens, closes] = [line[at - 1], next].map((other) =>
+      span.strong === true && other?.strong !== true ? '**' : '',
+    );
+    if (span.target !== undefined)
+      return `${opens}${markdownLink(span.text, span.target)}${closes}`;
+    if (span.code === true) return `${opens}${code(span.text)}${closes}`;
+    const text = escaped(plainPart(span.text));
+    // Before a link, it would make a picture of it.
+    return `${opens}${next?.target === undefined ? text : text.replace(/!$/, '\\!')}${closes}`;
+  });
+  return printed.join('').trim();
 }
 
 /** Makes printed Markdown without code safe for MDX and Hugo, which run what is in braces. */
@@ -63,8 +96,8 @@ function longestRun(text: string): number {
 }
 
 /** A heading of level 1 to 6 from free text. */
-export function markdownHeading(level: 1 | 2 | 3 | 4 | 5 | 6, text: string): string {
-  return `${'#'.repeat(level)} ${markdownText(text)}`;
+export function markdownHeading(level: 1 | 2 | 3 | 4 | 5 | 6, text: MarkdownLine): string {
+  return `${'#'.repeat(level)} ${inline(text)}`;
 }
 
 /**
@@ -80,6 +113,7 @@ export function markdownLink(label: string, target: string): string {
   const others = url.startsWith('#')
     ? /[^\p{L}\p{M}\p{Nd}\p{Pc}#%-]/gu
     : /[^A-Za-z0-9._~:/?#@!$&'*+,;=%-]/gu;
+  if (label === url && /^https?:\/\/[\w./-]+$/.test(url)) return `<${url}>`;
   // Some renderers (marked) unescape a backslash before a bracket and read the label again.
   const safe = markdownText(label).replaceAll('\\[', '&#91;').replaceAll('\\]', '&#93;');
   return `[${safe}](${url.replace(others, percentEncoded)})`;
@@ -112,44 +146,41 @@ function percentEncoded(character: string): string {
   return encodeURIComponent(character);
 }
 
-/** A cell of a table: free text, text to show as code, or a link. */
-export type MarkdownCell =
-  | string
-  | { readonly code: string }
-  | { readonly label: string; readonly target: string };
-
 /**
- * Prints a GFM table. Cells are free text unless given as `{ code }` or `{ label, target }`.
+ * Prints a GFM table.
  * @throws RangeError for a row with a different number of cells than the header
  */
 export function markdownTable(
-  head: readonly string[],
-  rows: readonly (readonly MarkdownCell[])[],
+  head: readonly MarkdownLine[],
+  rows: readonly (readonly MarkdownLine[])[],
 ): string {
   for (const row of rows) {
     if (row.length !== head.length) {
       throw new RangeError(`a row of ${row.length} cells in a table of ${head.length}`);
     }
   }
-  const line = (cells: readonly MarkdownCell[]): string =>
-    `| ${cells.map(tableCell).join(' | ')} |`;
+  const line = (cells: readonly MarkdownLine[]): string =>
+    `| ${cells.map((cell) => atLineStart(inline(cell, codeInCell))).join(' | ')} |`;
   return [line(head), `|${' --- |'.repeat(head.length)}`, ...rows.map(line)].join('\n');
 }
 
-function tableCell(cell: MarkdownCell): string {
-  if (typeof cell === 'string') return markdownText(cell);
-  if ('target' in cell) return markdownLink(cell.label, cell.target);
+function codeInCell(code: string): string {
   // GFM splits a row at `|` before it parses code spans, and readers treat `\|` there differently.
-  if (!cell.code.includes('|')) return markdownCode(cell.code);
-  const text = markdownText(cell.code).replaceAll('\\\\', '&#92;').replaceAll('\\|', '&#124;');
+  if (!code.includes('|')) return markdownCode(code);
+  const text = markdownText(code).replaceAll('\\\\', '&#92;').replaceAll('\\|', '&#124;');
   return `<code>${text}</code>`;
 }
 
-/** Prints a list of items that are already Markdown, one line each. */
-export function markdownList(items: readonly string[], numbered = false): string {
+/** Prints a list with one line for each item. */
+export function markdownList(items: readonly MarkdownLine[], numbered = false): string {
   return items
-    .map((item, index) => `${numbered ? `${index + 1}.` : '-'} ${item.replaceAll('\n', ' ')}`)
+    .map((item, index) => `${numbered ? `${index + 1}.` : '-'} ${markdownLine(item)}`)
     .join('\n');
+}
+
+/** Prints a comment that readers do not see. */
+export function markdownComment(text: string): string {
+  return `<!-- ${plainText(text).replaceAll('>', '&gt;')} -->`;
 }
 
 /** Joins blocks to a document, with an empty line between them, ended by LF. */

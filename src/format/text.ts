@@ -45,7 +45,12 @@ export function isPrintable(text: string): boolean {
  * isPrintable}).
  */
 export function plainText(text: string): string {
-  return text.replace(BREAKS, ' ').replace(UNPRINTABLE_ALL, '\ufffd').trim();
+  return plainPart(text).trim();
+}
+
+/** Like {@link plainText} for a part of a line, whose blanks at both ends stay. */
+export function plainPart(text: string): string {
+  return text.replace(BREAKS, ' ').replace(UNPRINTABLE_ALL, '\ufffd');
 }
 
 /**

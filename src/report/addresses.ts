@@ -17,7 +17,7 @@ import { componentKinds, type Endpoint, type Host } from '../design/model/topolo
 import { addressOf, endpointPort } from '../picture/drawn/endpoints.ts';
 import { nameOf } from '../picture/drawn/names.ts';
 import { texts as pictureTexts } from '../picture/drawn/words.ts';
-import type { Table } from './blocks.ts';
+import type { TableBlock } from './blocks/block.ts';
 
 const texts = localizedTexts({
   name: { en: 'Name', as: 'table of addresses' },
@@ -42,7 +42,7 @@ export interface AddressOptions {
 export function addressTable(
   index: TopologyIndex,
   { language, addresses = true, workers = true, mostOthers = Infinity }: AddressOptions,
-): Table {
+): TableBlock<string> {
   const say = (text: Localized): string => inLanguage(text, language);
   const kindsOn = ({ id }: Host) =>
     componentKinds.filter((kind) =>

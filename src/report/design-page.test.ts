@@ -1,5 +1,6 @@
 // @vitest-environment jsdom
 import { describe, expect, it } from 'vitest';
+import { renderMessage, verbatim } from '../design/model/message.ts';
 import { hostileDesign } from '../testing/doc-job.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
@@ -62,7 +63,9 @@ describe('the page', () => {
 
 it('says for each failure how long it takes, and what may fail then', () => {
   const rows = (id: string) =>
-    whatIfTable(indexTopology(template(id)), 'en').rows.map((row) => row.join(' | '));
+    whatIfTable(indexTopology(template(id))).rows.map((row) =>
+      row.map((cell) => renderMessage(verbatim(cell), 'en')).join(' | '),
+    );
   expect(rows('stacked-3-zones')).toEqual(
     expect.arrayContaining([
       'zone-a | 10 s | No other host of the control plane',

@@ -3,7 +3,7 @@ import { roughDowntime } from '../verdict/analysis/exact/availability-text.ts';
 import { availabilityOf } from '../verdict/analysis/exact/availability.ts';
 import { verdictSentence } from '../verdict/analysis/verdict-sentence.ts';
 import type { Verdict } from '../verdict/analysis/verdict.ts';
-import { renderDiagnostic } from '../verdict/diagnostics/render.ts';
+import { textsOf } from '../verdict/diagnostics/render.ts';
 import { checkDesign } from '../verdict/diagnostics/run.ts';
 import { assumptionOf } from '../verdict/diagnostics/unknown/assumption.ts';
 import { describeUnknown } from '../verdict/diagnostics/unknown/unknown-facts.ts';
@@ -13,17 +13,24 @@ import {
   inTurn,
   localizedTexts,
   message,
-  renderMessage,
   type Language,
   type Localized,
   type Message,
-  type MessageData,
 } from '../design/model/message.ts';
 import { captionOf, type Caption } from '../picture/files/drawn/caption.ts';
 import { descriptionOf, drawPicture } from '../picture/drawn/draw-picture.ts';
 import { addressTable } from './addresses.ts';
 import { assumedSubnets } from './assumed-subnets.ts';
-import type { Block, Table } from './blocks.ts';
+import {
+  heading,
+  blocksOf,
+  paragraph,
+  listBlock,
+  type Block,
+  type TableBlock,
+  type BlockPart,
+} from './blocks/block.ts';
+import { spaced, strongText } from './blocks/inline.ts';
 import { connectionLimits, connectionTable } from './connection-table.ts';
 import { whatIfTable } from './what-if-table.ts';
 
@@ -48,6 +55,7 @@ const mostWorkers = 24;
 
 /** A design as one page for people who decide about it. Plain data, in the order of the page. */
 export interface DesignPage {
+  readonly language: Language;
   readonly title: string;
   /** Description and verdict. */
   readonly lead: readonly Block[];
@@ -67,22 +75,13 @@ export function designPage(
   language: Language,
   verdict: Verdict = computeVerdict(index),
 ): DesignPage {
-  const say = (text: Localized, data?: MessageData): string =>
-    renderMessage(message(text, data), language);
   const caption = captionOf(index, { language }, verdict);
   const assumption = assumptionOf(index);
-  const section = (title: Localized, table: Table, ...notes: readonly string[]): Block[] =>
-    table.rows.length === 0
-      ? []
-      : [
-          { kind: 'heading', level: 2, text: say(title) },
-          table,
-          ...notes.map((text): Block => ({ kind: 'paragraph', text })),
-        ];
+  const section = (title: Localized, table: TableBlock, note?: BlockPart): BlockPart =>
+    table.rows.length > 0 && [heading(2, title), table, note];
   const { intact, refusal } = assumption?.verdict ?? verdict;
   const works = refusal === undefined && intact.api !== 'unavailable';
-  const assumed =
-    assumption === undefined ? [] : [say(texts.tableAssumes, { condition: assumption.condition })];
+  const assumed = assumption && message(texts.tableAssumes, { condition: assumption.condition });
   const otherwise = verdictSentence(index, verdict);
   const more =
     assumption === undefined
@@ -92,32 +91,25 @@ export function designPage(
       : otherwise === undefined
         ? []
         : [message(texts.otherwise, { verdict: otherwise })];
-  const text = more.length === 0 ? '' : renderMessage(inTurn(texts.sentences, more), language);
   const { description = '' } = caption;
   return {
+    language,
     title: caption.heading,
-    lead: [
-      ...(description.trim() === '' ? [] : [{ kind: 'paragraph', text: description } as const]),
-      ...(caption.verdict === ''
-        ? []
-        : [{ kind: 'paragraph', strong: caption.verdict, text } as const]),
-    ],
+    lead: blocksOf(
+      description.trim() !== '' && paragraph(description),
+      caption.verdict !== '' && spaced(strongText(caption.verdict), inTurn(texts.sentences, more)),
+    ),
     picture: pictureOf(index, caption, language),
-    tables: [
-      ...(works
-        ? section(texts.whatIf, whatIfTable(assumption?.index ?? index, language), ...assumed)
-        : []),
-      ...section(texts.addresses, addressTable(index, { language, mostOthers: mostWorkers })),
-      ...section(
+    tables: blocksOf(
+      works && section(texts.whatIf, whatIfTable(assumption?.index ?? index), assumed),
+      section(texts.addresses, addressTable(index, { language, mostOthers: mostWorkers })),
+      section(
         texts.connections,
         connectionTable(index, { language, addresses: false, mostNames: mostWorkers }),
-        say(connectionLimits),
+        connectionLimits,
       ),
-    ],
-    problems: [
-      { kind: 'heading', level: 2, text: say(texts.problems) },
-      ...problemsOf(index, verdict, language),
-    ],
+    ),
+    problems: blocksOf(heading(2, texts.problems), problemsOf(index, verdict)),
   };
 }
 
@@ -145,21 +137,13 @@ function pictureOf(
   };
 }
 
-function problemsOf(index: TopologyIndex, verdict: Verdict, language: Language): readonly Block[] {
+function problemsOf(index: TopologyIndex, verdict: Verdict): BlockPart {
   const { findings, waived, unknown } = checkDesign(index, { verdict });
-  const items = findings.map((each) =>
-    renderMessage(
-      message(texts[each.severity], { text: renderDiagnostic(each, language).message }),
-      language,
-    ),
-  );
-  const untold = describeUnknown(unknown, findings);
-  const notes = [
-    ...(untold === undefined ? (items.length === 0 ? [message(texts.none)] : []) : [untold]),
-    ...(waived.length === 0 ? [] : [message(texts.waived, { count: waived.length })]),
-  ];
   return [
-    ...(items.length === 0 ? [] : [{ kind: 'list', items } as const]),
-    ...notes.map((note): Block => ({ kind: 'paragraph', text: renderMessage(note, language) })),
+    listBlock(
+      findings.map((each) => message(texts[each.severity], { text: textsOf(each).message })),
+    ),
+    describeUnknown(unknown, findings) ?? (findings.length === 0 && texts.none),
+    waived.length > 0 && message(texts.waived, { count: waived.length }),
   ];
 }

@@ -1,27 +1,14 @@
 import { severities, type Diagnostic, type Severity } from '../verdict/diagnostics/diagnostic.ts';
-import { renderDiagnostic } from '../verdict/diagnostics/render.ts';
+import { textsOf } from '../verdict/diagnostics/render.ts';
 import type { CheckResult } from '../verdict/diagnostics/run.ts';
 import { describeUnknown } from '../verdict/diagnostics/unknown/unknown-facts.ts';
 import { unusedWaivers } from '../verdict/diagnostics/waivers.ts';
 import { waiverOf } from '../design/model/waivers.ts';
-import {
-  markdownCode,
-  markdownHeading,
-  markdownList,
-  markdownTable,
-  markdownText,
-  type MarkdownCell,
-} from '../format/markdown.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
-import {
-  colon,
-  inLanguage,
-  localizedTexts,
-  renderMessage,
-  type Language,
-  type Localized,
-} from '../design/model/message.ts';
+import { localizedTexts, message, type Localized, type Message } from '../design/model/message.ts';
 import type { Waiver } from '../design/model/topology.ts';
+import { heading, listBlock, tableBlock, type BlockPart } from './blocks/block.ts';
+import { labelled, inlineCode, spaced, touching, type Inline } from './blocks/inline.ts';
 
 const texts = localizedTexts({
   findings: 'Problems',
@@ -45,7 +32,6 @@ const texts = localizedTexts({
   waived: 'Waived problems:',
   cluster: 'cluster settings',
   network: 'network settings',
-  list: ', ',
 });
 
 const titles = {
@@ -61,101 +47,86 @@ const grades: Readonly<Record<Waiver['severity'], Localized>> = {
   info: { en: 'note' },
 };
 
-/**
- * Describes every problem with its reason and remedy, highest severity first, as Markdown blocks.
- */
-export function findingParts(
-  index: TopologyIndex,
-  { findings, unknown }: CheckResult,
-  language: Language,
-): string[] {
-  const groups = severities.flatMap((severity) => {
-    const found = findings.filter((each) => each.severity === severity);
-    if (found.length === 0) return [];
-    const title = renderMessage(
-      { text: titles[severity], data: { count: found.length } },
-      language,
-    );
-    return [
-      markdownHeading(3, title),
-      ...found.flatMap((each) => findingBlocks(index, each, language)),
-    ];
-  });
-  const untold = describeUnknown(unknown, findings);
+/** Describes every problem with its reason and remedy, highest severity first. */
+export function findingParts(index: TopologyIndex, { findings, unknown }: CheckResult): BlockPart {
   return [
-    markdownHeading(2, inLanguage(texts.findings, language)),
-    ...groups,
-    ...(untold === undefined ? [] : [markdownText(renderMessage(untold, language))]),
-    ...(groups.length === 0 && untold === undefined ? [inLanguage(texts.none, language)] : []),
+    heading(2, texts.findings),
+    severities.map((severity) => {
+      const found = findings.filter((each) => each.severity === severity);
+      const title = message(titles[severity], { count: found.length });
+      return found.length > 0 && [heading(3, title), found.map((each) => inFull(index, each))];
+    }),
+    describeUnknown(unknown, findings) ?? (findings.length === 0 && texts.none),
   ];
 }
 
-function findingBlocks(index: TopologyIndex, finding: Diagnostic, language: Language): string[] {
-  const { message, rationale, remediation } = renderDiagnostic(finding, language);
+function inFull(index: TopologyIndex, finding: Diagnostic): BlockPart {
+  const { message: says, rationale, remediation } = textsOf(finding);
   const { rule, targets, waiver } = finding;
-  const say = (text: Localized): string => inLanguage(text, language);
-  const item = (label: Localized, text: string): string =>
-    `${markdownText(say(label))}${say(colon)}${text}`;
-  const names = targets.map(({ id }) => nameIn(index, id, language)).join(say(texts.list));
-  const data = waiver && { grade: say(grades[waiver.from]), reason: waiver.reason };
+  const data = waiver && { grade: grades[waiver.from], reason: waiver.reason };
   return [
-    markdownHeading(4, message),
-    markdownList([
-      item(texts.where, markdownText(names)),
-      item(texts.why, markdownText(rationale)),
-      item(texts.remedy, markdownText(remediation)),
-      item(texts.rule, markdownCode(rule)),
-      ...(data === undefined
-        ? []
-        : [
-            item(
-              texts.grade,
-              markdownText(renderMessage({ text: texts.regraded, data }, language)),
-            ),
-          ]),
+    heading(4, says),
+    listBlock([
+      labelled(
+        texts.where,
+        targets.map(({ id }) => nameIn(index, id)),
+      ),
+      labelled(texts.why, rationale),
+      labelled(texts.remedy, remediation),
+      labelled(texts.rule, inlineCode(rule)),
+      ...(data === undefined ? [] : [labelled(texts.grade, message(texts.regraded, data))]),
     ]),
   ];
 }
 
-/**
- * Describes the waivers with their reasons and effects, as Markdown blocks. Empty without waivers.
- */
-export function waiverParts(
-  index: TopologyIndex,
-  { findings, waived }: CheckResult,
-  language: Language,
-): string[] {
+/** Describes the waivers with their reasons and effects. Empty without waivers. */
+export function waiverParts(index: TopologyIndex, { findings, waived }: CheckResult): BlockPart {
   const { waivers } = index.topology.checks;
-  if (waivers.length === 0) return [];
-  const say = (text: Localized): string => inLanguage(text, language);
   const all = [...findings, ...waived];
   const unused = unusedWaivers(waivers, all);
-  const rows = waivers.map((waiver): MarkdownCell[] => [
-    { code: waiver.rule },
-    waiver.element === undefined ? say(texts.everything) : nameIn(index, waiver.element, language),
-    say(grades[waiver.severity]),
-    waiver.reason,
+  const effect = (waiver: Waiver): Inline =>
     unused.includes(waiver)
-      ? say(texts.unused)
-      : String(all.filter((finding) => waiverOf(waivers, finding) === waiver).length),
-  ]);
-  const off = waived.map((finding) => {
-    const { message } = renderDiagnostic(finding, language);
-    return `${markdownText(`${say(grades[finding.severity])}${say(colon)}${message}`)} (${markdownCode(finding.rule)})`;
-  });
-  return [
-    markdownHeading(2, say(texts.waivers)),
-    markdownText(say(texts.departs)),
-    markdownTable(
-      [texts.rule, texts.about, texts.grade, texts.reason, texts.excuses].map(say),
-      rows,
-    ),
-    ...(off.length === 0 ? [] : [markdownText(say(texts.waived)), markdownList(off)]),
-  ];
+      ? texts.unused
+      : all.filter((finding) => waiverOf(waivers, finding) === waiver).length;
+  const off = waived.map((finding) =>
+    withRule(labelled(grades[finding.severity], textsOf(finding).message), finding.rule),
+  );
+  return [waiversSection(index, effect), off.length > 0 && [texts.waived, listBlock(off)]];
 }
 
-function nameIn({ elements }: TopologyIndex, id: string, language: Language): string {
-  if (id === 'cluster' || id === 'network') return inLanguage(texts[id], language);
+/**
+ * The table of the design's waivers. Empty without waivers.
+ * @param effect adds a column with what each one waives
+ */
+export function waiversSection(
+  index: TopologyIndex,
+  effect?: (waiver: Waiver) => Inline,
+): BlockPart {
+  const { waivers } = index.topology.checks;
+  const head = [
+    texts.rule,
+    texts.about,
+    texts.grade,
+    texts.reason,
+    ...(effect ? [texts.excuses] : []),
+  ];
+  const rows = waivers.map((waiver) => [
+    inlineCode(waiver.rule),
+    waiver.element === undefined ? texts.everything : nameIn(index, waiver.element),
+    grades[waiver.severity],
+    waiver.reason,
+    ...(effect ? [effect(waiver)] : []),
+  ]);
+  return rows.length > 0 && [heading(2, texts.waivers), texts.departs, tableBlock(head, rows)];
+}
+
+/** A problem, followed by the id of its rule in parentheses. */
+export function withRule(problem: Inline, rule: string): Message {
+  return spaced(problem, touching('(', inlineCode(rule), ')'));
+}
+
+function nameIn({ elements }: TopologyIndex, id: string): Inline {
+  if (id === 'cluster' || id === 'network') return texts[id];
   const element = elements.get(id);
   return element !== undefined && 'name' in element && element.name !== ''
     ? String(element.name)

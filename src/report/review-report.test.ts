@@ -51,7 +51,7 @@ describe('reviewReport', () => {
     expect(text).toContain('| Profile | multi-zone: the API must survive');
     expect(text).toContain('| zones | 0 | 2 | ');
     expect(text).toMatch(/API: reads and writes \| 99\.\d+% \| \d+ min\/year/);
-    expect(text).toMatch(/### Zone lost\n\n#### 1\\\. .* fails\n\nThe API /);
+    expect(text).toMatch(/### Zone lost\n\n#### 1\. .* fails\n\nThe API /);
   });
 
   it('lists each problem with location, reason and remedy, worst first', () => {

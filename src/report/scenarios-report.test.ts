@@ -37,15 +37,15 @@ describe('scenariosReport', () => {
         ],
       }),
     );
-    expect(text).toContain('## Lost balancer\n\n### 1\\. proxy on lb-1 fails\n\nThe API serves');
+    expect(text).toContain('## Lost balancer\n\n### 1. proxy on lb-1 fails\n\nThe API serves');
     expect(text).toContain(
       '- vip: from lb-1 to lb-2 in 4.6–6.6 s. The check on lb-1 fails 3 times',
     );
-    expect(text).toContain('### 2\\. zone-b fails');
+    expect(text).toContain('### 2. zone-b fails');
     expect(text).toContain('- vip: no host holds it.');
-    expect(text).toContain('### 3\\. proxy on lb-1, zone-b are back');
+    expect(text).toContain('### 3. proxy on lb-1, zone-b are back');
     expect(text).toContain('- vip: lb-1 takes over in 5.6–7.6 s.');
-    expect(text).toContain('### 4\\. zone-a is isolated\n\nFrom zone-a: The API is unavailable');
+    expect(text).toContain('### 4. zone-a is isolated\n\nFrom zone-a: The API is unavailable');
   });
 
   it('describes the rest of a scenario whose elements were deleted', () => {
@@ -53,7 +53,7 @@ describe('scenariosReport', () => {
       design({ id: 'a', name: '', steps: [] }, { id: 'b', name: 'b', steps: [step('fail')] }),
     );
     expect(text).toContain('## a\n\nNo steps.');
-    expect(text).toContain('### 1\\. Nothing happens\n\nThe API serves reads and writes.');
+    expect(text).toContain('### 1. Nothing happens\n\nThe API serves reads and writes.');
     expect(scenariosReport(indexTopology(design()), 'en')).toBeUndefined();
   });
 

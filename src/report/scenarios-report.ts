@@ -3,23 +3,10 @@ import { explainSteps } from '../verdict/analysis/scenario/explain-scenario.ts';
 import { stepClause } from '../verdict/analysis/scenario/explain/step-clause.ts';
 import { nameOf } from '../verdict/analysis/scenario/explain/names.ts';
 import type { AddressMove, SideReport } from '../verdict/analysis/scenario/scenario-report.ts';
-import {
-  markdownDocument,
-  markdownHeading,
-  markdownList,
-  markdownText,
-} from '../format/markdown.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
-import {
-  inLanguage,
-  localizedTexts,
-  renderMessage,
-  type Language,
-  type Localized,
-  type Message,
-  type MessageData,
-} from '../design/model/message.ts';
-import type { SavedScenario, ScenarioStep } from '../design/model/topology.ts';
+import { localizedTexts, message, type Language, type Message } from '../design/model/message.ts';
+import { heading, listBlock, type BlockPart } from './blocks/block.ts';
+import { printMarkdown } from './blocks/print-markdown.ts';
 
 /** Maximum number of steps on the page, because every step must be simulated. */
 const mostSteps = 500;
@@ -39,98 +26,56 @@ const texts = localizedTexts({
 
 /** Explains the saved scenarios step by step as Markdown. Undefined without scenarios. */
 export function scenariosReport(index: TopologyIndex, language: Language): string | undefined {
-  const parts = scenarioParts(index, language, 'document');
-  return parts.length === 0 ? undefined : markdownDocument(parts);
+  const parts = scenarioParts(index, 'document');
+  return parts === false ? undefined : printMarkdown(parts, language);
 }
 
 /** Heading levels of the title, a scenario and a step, on a separate page or as a part of one. */
 const levels = { document: [1, 2, 3], part: [2, 3, 4] } as const;
 
-/** Explains the saved scenarios as Markdown blocks. Empty without scenarios. */
-export function scenarioParts(
-  index: TopologyIndex,
-  language: Language,
-  place: keyof typeof levels,
-): string[] {
+/** Explains the saved scenarios. Empty without scenarios. */
+export function scenarioParts(index: TopologyIndex, place: keyof typeof levels): BlockPart {
   const { scenarios } = index.topology;
-  if (scenarios.length === 0) return [];
-  const teller = new Teller(index, language, levels[place]);
-  return [
-    markdownHeading(levels[place][0], inLanguage(texts.title, language)),
-    markdownText(inLanguage(texts.model, language)),
-    ...scenarios.flatMap((scenario) => teller.scenario(scenario)),
-  ];
+  const [ofTitle, ofScenario, ofStep] = levels[place];
+  let left = mostSteps;
+  const told = scenarios.map(({ id, name, steps }): BlockPart => {
+    const shown = steps.slice(0, left);
+    left -= shown.length;
+    const reports = [...explainSteps(index, shown)];
+    const more = steps.length - shown.length;
+    return [
+      heading(ofScenario, name || id),
+      steps.length === 0 && texts.noSteps,
+      shown.map((step, at) => [
+        heading(ofStep, message(texts.step, { number: at + 1, what: stepClause(index, step) })),
+        reports[at]?.sides.map((side) => sideParts(index, side)),
+      ]),
+      more > 0 && message(texts.more, { count: more }),
+    ];
+  });
+  return told.length > 0 && [heading(ofTitle, texts.title), texts.model, told];
 }
 
-class Teller {
-  readonly #index: TopologyIndex;
-  readonly #language: Language;
-  readonly #levels: (typeof levels)[keyof typeof levels];
-  #left = mostSteps;
+function sideParts(index: TopologyIndex, side: SideReport): BlockPart {
+  const { sentence, moves, interruptions, consequences } = side;
+  const items = [
+    ...moves.map((move) => describeMove(index, move)),
+    ...interruptions.map(({ what, takes }) =>
+      message(texts.interrupted, { time: durationText(takes), what }),
+    ),
+    ...consequences,
+  ];
+  return [sentence, listBlock(items)];
+}
 
-  constructor(
-    index: TopologyIndex,
-    language: Language,
-    headings: (typeof levels)[keyof typeof levels],
-  ) {
-    this.#index = index;
-    this.#language = language;
-    this.#levels = headings;
-  }
-
-  scenario({ id, name, steps }: SavedScenario): string[] {
-    const told = steps.slice(0, this.#left);
-    this.#left -= told.length;
-    const more = steps.length - told.length;
-    return [
-      markdownHeading(this.#levels[1], name || id),
-      ...(steps.length === 0 ? [markdownText(this.#say(texts.noSteps))] : []),
-      ...this.#steps(told),
-      ...(more === 0 ? [] : [markdownText(this.#say(texts.more, { count: more }))]),
-    ];
-  }
-
-  #steps(steps: readonly ScenarioStep[]): string[] {
-    const reports = [...explainSteps(this.#index, steps)];
-    return steps.flatMap((step, at) => {
-      const what = this.#render(stepClause(this.#index, step));
-      return [
-        markdownHeading(this.#levels[2], this.#say(texts.step, { number: at + 1, what })),
-        ...(reports[at]?.sides ?? []).flatMap((side) => this.#side(side)),
-      ];
-    });
-  }
-
-  #side({ sentence, moves, interruptions, consequences }: SideReport): string[] {
-    const items = [
-      ...moves.map((move) => this.#move(move)),
-      ...interruptions.map(({ what, takes }) =>
-        this.#say(texts.interrupted, {
-          time: durationText(takes),
-          what,
-        }),
-      ),
-      ...consequences.map((each) => this.#render(each)),
-    ];
-    const list = items.length === 0 ? [] : [markdownList(items.map(markdownText))];
-    return [markdownText(this.#render(sentence)), ...list];
-  }
-
-  #move({ endpoint, from, to, takes, why }: AddressMove): string {
-    const name = (id: string): string => this.#render(nameOf(this.#index, id));
-    const said = { endpoint: name(endpoint), why: this.#render(why) };
-    if (to === null || takes === null) return this.#say(texts.lost, said);
-    const time = durationText(takes);
-    return from === null
-      ? this.#say(texts.taken, { ...said, to: name(to), time })
-      : this.#say(texts.moves, { ...said, from: name(from), to: name(to), time });
-  }
-
-  #say(text: Localized, data?: MessageData): string {
-    return renderMessage(data === undefined ? { text } : { text, data }, this.#language);
-  }
-
-  #render(message: Message): string {
-    return renderMessage(message, this.#language);
-  }
+function describeMove(
+  index: TopologyIndex,
+  { endpoint, from, to, takes, why }: AddressMove,
+): Message {
+  const said = { endpoint: nameOf(index, endpoint), why };
+  if (to === null || takes === null) return message(texts.lost, said);
+  const taken = { ...said, to: nameOf(index, to), time: durationText(takes) };
+  return from === null
+    ? message(texts.taken, taken)
+    : message(texts.moves, { ...taken, from: nameOf(index, from) });
 }

@@ -1,5 +1,6 @@
-import { markdownDocument, markdownHeading } from '../../format/markdown.ts';
-import { inLanguage, localizedTexts } from '../../design/model/message.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import { commentBlock, heading } from '../../report/blocks/block.ts';
+import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { noteList } from '../runbook/left-out-section.ts';
 import type { Exporter } from '../exporter.ts';
 
@@ -15,12 +16,10 @@ export const installerLimitsExporter: Exporter = {
   title: { en: 'Limits of installers' },
   export: ({ language, header }, _written, { limits }) => {
     if (limits.length === 0) return { files: [], notes: [] };
-    const content = markdownDocument([
-      `<!-- ${header} -->`,
-      markdownHeading(1, inLanguage(texts.title, language)),
-      inLanguage(texts.intro, language),
-      noteList(limits, language),
-    ]);
+    const content = printMarkdown(
+      [commentBlock(header), heading(1, texts.title), texts.intro, noteList(limits)],
+      language,
+    );
     return {
       files: [{ path: 'tools/README.md', content, mode: 0o644, syntax: 'markdown' }],
       notes: [],

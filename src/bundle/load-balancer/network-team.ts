@@ -1,29 +1,23 @@
-import {
-  markdownCode,
-  markdownDocument,
-  markdownFence,
-  markdownHeading,
-  markdownList,
-  markdownTable,
-  markdownText,
-  type MarkdownCell,
-} from '../../format/markdown.ts';
 import { command } from '../../format/shell.ts';
 import { backendsOf } from '../../design/graph/topology-index.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
-import {
-  inLanguage,
-  localizedTexts,
-  message,
-  renderMessage,
-  type Localized,
-  type MessageData,
-} from '../../design/model/message.ts';
+import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
 import { reachesItself } from '../../design/model/self-access.ts';
 import { haproxyTimers } from '../../design/model/timers.ts';
 import type { ExternalLoadBalancer } from '../../design/model/topology.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { urlHost } from '../../design/site/site.ts';
+import {
+  commentBlock,
+  heading,
+  tableBlock,
+  shellBlock,
+  listBlock,
+  type BlockPart,
+  type Block,
+} from '../../report/blocks/block.ts';
+import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
+import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import type { ExportContext, Exporter, Note } from '../exporter.ts';
 
 export const networkTeamPage = 'network-team.md';
@@ -40,10 +34,13 @@ export const networkTeamExporter: Exporter = {
       (each) => each.kind === 'external-lb',
     );
     if (balancers.length === 0) return { files: [], notes: [] };
-    const content = markdownDocument([
-      `<!-- ${context.header} -->`,
-      ...balancers.flatMap((balancer) => new Page(context, balancer).print()),
-    ]);
+    const content = printMarkdown(
+      [
+        commentBlock(context.header),
+        balancers.map((balancer) => new Page(context, balancer).parts()),
+      ],
+      context.language,
+    );
     return {
       files: [{ path: networkTeamPage, content, mode: 0o644, syntax: 'markdown' }],
       notes: balancers.flatMap((balancer) => notesOn(balancer)),
@@ -70,7 +67,7 @@ interface Member {
   readonly name: string;
   readonly address: string | undefined;
   readonly port: number;
-  readonly location: string;
+  readonly location: Inline;
   readonly isStandby: boolean;
 }
 
@@ -99,114 +96,108 @@ class Page {
     });
   }
 
-  print(): string[] {
+  parts(): BlockPart {
     const { name, devices } = this.#balancer;
     const { clusterName } = this.#context.index.topology.cluster;
     return [
-      markdownHeading(1, this.#say(texts.title, { name })),
-      this.#say(texts.intro, { name: markdownText(name), cluster: markdownText(clusterName) }),
-      markdownHeading(2, this.#say(texts.server)),
+      heading(1, message(texts.title, { name })),
+      message(texts.intro, { name, cluster: clusterName }),
+      heading(2, texts.server),
       this.#settings(this.#server()),
       ...(devices.length === 0
         ? []
         : [
-            markdownHeading(2, this.#say(texts.devices)),
-            markdownTable(
-              [this.#say(texts.device), this.#say(texts.location)],
+            heading(2, texts.devices),
+            tableBlock(
+              [texts.device, texts.location],
               devices.map((device) => [device.name, this.#locationName(device.failureDomain)]),
             ),
           ]),
-      markdownHeading(2, this.#say(texts.pool)),
+      heading(2, texts.pool),
       this.#pool(),
-      markdownHeading(2, this.#say(texts.check)),
+      heading(2, texts.check),
       this.#settings([
-        [texts.request, { code: 'HTTPS GET /readyz' }],
-        [texts.expected, { code: '200' }],
-        [texts.login, this.#say(texts.noLogin)],
+        [texts.request, inlineCode('HTTPS GET /readyz')],
+        [texts.expected, inlineCode('200')],
+        [texts.login, texts.noLogin],
         [texts.interval, `${haproxyTimers.interval} s`],
         [texts.fall, String(haproxyTimers.fall)],
         [texts.rise, String(haproxyTimers.rise)],
       ]),
-      this.#say(texts.whyReadyz),
-      markdownHeading(2, this.#say(texts.firewalls)),
+      texts.whyReadyz,
+      heading(2, texts.firewalls),
       this.#firewalls(),
-      markdownHeading(2, this.#say(texts.itself)),
-      this.#say(this.#isReachedByFile() ? texts.hostsFile : texts.through),
-      markdownHeading(2, this.#say(texts.tests)),
-      ...this.#tests(),
+      heading(2, texts.itself),
+      this.#isReachedByFile() ? texts.hostsFile : texts.through,
+      heading(2, texts.tests),
+      this.#tests(),
     ];
   }
 
-  #server(): readonly (readonly [Localized, MarkdownCell])[] {
+  #server(): readonly (readonly [Localized, Inline])[] {
     const { address, port } = this.#balancer;
     const { host } = this.#context.site.endpoint;
     const name = host === undefined ? undefined : dnsName(host);
     return [
-      [texts.address, address.trim() === '' ? this.#say(texts.toChoose) : { code: address.trim() }],
+      [texts.address, address.trim() === '' ? texts.toChoose : inlineCode(address.trim())],
       ...(name === undefined || name === dnsName(address)
         ? []
-        : [[texts.record, { code: name }] as const]),
-      [texts.port, { code: `tcp/${port}` }],
-      [texts.mode, this.#say(texts.passThrough)],
-      [texts.balancing, this.#say(texts.leastConnections)],
+        : [[texts.record, inlineCode(name)] as const]),
+      [texts.port, inlineCode(`tcp/${port}`)],
+      [texts.mode, texts.passThrough],
+      [texts.balancing, texts.leastConnections],
       [texts.idle, `${idleHours} h`],
       [texts.connect, `${haproxyTimers.connect} s`],
     ];
   }
 
-  #pool(): string {
-    if (this.#members.length === 0) return this.#say(texts.noMembers);
+  #pool(): BlockPart {
+    if (this.#members.length === 0) return texts.noMembers;
     const hasStandby = this.#members.some(({ isStandby }) => isStandby);
-    return markdownTable(
-      [
-        texts.member,
-        texts.address,
-        texts.port,
-        texts.location,
-        ...(hasStandby ? [texts.use] : []),
-      ].map((head) => this.#say(head)),
-      this.#members.map(({ name, address, port, location, isStandby }): MarkdownCell[] => [
-        { code: name },
-        address === undefined ? this.#say(texts.unknown) : { code: address },
-        { code: `tcp/${port}` },
+    return tableBlock(
+      [texts.member, texts.address, texts.port, texts.location, ...(hasStandby ? [texts.use] : [])],
+      this.#members.map(({ name, address, port, location, isStandby }): Inline[] => [
+        inlineCode(name),
+        address === undefined ? texts.unknown : inlineCode(address),
+        inlineCode(`tcp/${port}`),
         location,
-        ...(hasStandby ? [this.#say(isStandby ? texts.standby : texts.active)] : []),
+        ...(hasStandby ? [isStandby ? texts.standby : texts.active] : []),
       ]),
     );
   }
 
-  #firewalls(): string {
+  #firewalls(): Block {
     const { address, port, sourceAddresses, name } = this.#balancer;
     const sources = networksOf(sourceAddresses);
     const front = address.trim() === '' ? name : address.trim();
-    const from = sources.length === 0 ? this.#say(texts.askSources) : sources.join(', ');
-    return markdownTable(
-      [texts.from, texts.to, texts.port].map((head) => this.#say(head)),
+    const from = sources.length === 0 ? texts.askSources : sources.join(', ');
+    return tableBlock(
+      [texts.from, texts.to, texts.port],
       [
-        [this.#say(texts.clients), front, { code: `tcp/${port}` }],
-        ...this.#members.map((member): MarkdownCell[] => [
+        [texts.clients, front, inlineCode(`tcp/${port}`)],
+        ...this.#members.map((member): Inline[] => [
           from,
           member.address ?? member.name,
-          { code: `tcp/${member.port}` },
+          inlineCode(`tcp/${member.port}`),
         ]),
       ],
     );
   }
 
-  #tests(): string[] {
+  #tests(): BlockPart {
     const { host } = this.#context.site.endpoint;
     const { address, port } = this.#balancer;
     const url = `https://${urlHost(host ?? (address.trim() || 'ADDRESS'))}:${port}/readyz`;
     const ask = command('curl', '-fsSk', '-m', 3, url);
     return [
-      this.#say(texts.testAnswer, { answer: markdownCode('ok') }),
-      markdownFence(`${ask}\n`, 'sh'),
-      markdownList([
-        this.#say(texts.testPool),
-        ...(this.#balancer.devices.length === 1 ? [] : [this.#say(texts.testFailover)]),
-        this.#say(texts.testIdle, { command: markdownCode('kubectl get pods -A --watch') }),
+      message(texts.testAnswer, { answer: inlineCode('ok') }),
+      shellBlock([ask]),
+      listBlock([
+        texts.testPool,
+        ...(this.#balancer.devices.length === 1 ? [] : [texts.testFailover]),
+        message(texts.testIdle, { command: inlineCode('kubectl get pods -A --watch') }),
       ]),
-      markdownFence(`while sleep 1; do ${ask}; echo; done\n`, 'sh'),
+      shellBlock([`while sleep 1; do ${ask}; echo; done`]),
     ];
   }
 
@@ -214,23 +205,13 @@ class Page {
     return reachesItself(this.#context.index.topology.cluster, this.#balancer);
   }
 
-  #settings(rows: readonly (readonly [Localized, MarkdownCell])[]): string {
-    return markdownTable(
-      [this.#say(texts.setting), this.#say(texts.value)],
-      rows.map(([label, value]) => [this.#say(label), value]),
-    );
+  #settings(rows: readonly (readonly [Localized, Inline])[]): Block {
+    return tableBlock([texts.setting, texts.value], rows);
   }
 
-  #locationName(id: string | undefined): string {
+  #locationName(id: string | undefined): Inline {
     const domain = id === undefined ? undefined : this.#context.index.domains.get(id);
-    return domain?.name ?? this.#say(texts.unknown);
-  }
-
-  #say(text: Localized, data?: MessageData): string {
-    const { language } = this.#context;
-    return data === undefined
-      ? inLanguage(text, language)
-      : renderMessage(message(text, data), language);
+    return domain?.name ?? texts.unknown;
   }
 }
 

@@ -1,8 +1,8 @@
-import { markdownCode, markdownText } from '../../format/markdown.ts';
 import { controlPlaneBackendsOf } from '../../design/graph/topology-index.ts';
 import { isOutsideBalancer, type OutsideBalancer } from '../../design/model/outside-balancer.ts';
 import { reachesItself, selfAccessProblem } from '../../design/model/self-access.ts';
 import type { CloudLoadBalancer, Cluster } from '../../design/model/topology.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { nameChecks } from './network-items.ts';
 import { byHand, text, type MakeStep, type RunbookItem } from './step.ts';
@@ -36,17 +36,16 @@ export function selfAccessItems({ index }: ExportContext): RunbookItem[] {
   );
 }
 
-const readyz = markdownCode('HTTPS /readyz');
+const readyz = inlineCode('HTTPS /readyz');
 
 function describe({ index }: ExportContext, endpoint: CloudLoadBalancer): RunbookItem[] {
   const { cluster } = index.topology;
   const behind = controlPlaneBackendsOf(index, endpoint.id);
-  const name = markdownText(endpoint.name);
+  const name = endpoint.name;
   const [listener, target] = [`tcp/${endpoint.port}`, `tcp/${cluster.apiServerPort}`].map((each) =>
-    markdownCode(each),
+    inlineCode(each),
   );
   const zones = endpoint.zones.flatMap((id) => index.domains.get(id)?.name ?? []);
-  const where = zones.map((each) => markdownText(each)).join(', ');
   return [
     ...(behind.length === 0
       ? [
@@ -63,9 +62,9 @@ function describe({ index }: ExportContext, endpoint: CloudLoadBalancer): Runboo
             { name, listener: listener ?? '', target: target ?? '', readyz },
           ),
         ]),
-    ...(where === ''
+    ...(zones.length === 0
       ? []
-      : [text({ en: 'Extend it to each of these zones: {where}.' }, { where })]),
+      : [text({ en: 'Extend it to each of these zones: {where}.' }, { where: zones })]),
     ...targets(endpoint),
     ...balancing(endpoint),
     ...selfAccess(cluster, endpoint),

@@ -1,15 +1,12 @@
+import type { Localized } from '../../design/model/message.ts';
 import {
-  markdownHeading,
-  markdownList,
-  markdownTable,
-  markdownText,
-} from '../../format/markdown.ts';
-import {
-  inLanguage,
-  renderMessage,
-  type Language,
-  type Localized,
-} from '../../design/model/message.ts';
+  heading,
+  tableBlock,
+  listBlock,
+  type BlockPart,
+  type Block,
+} from '../../report/blocks/block.ts';
+import { inlineCode, spaced } from '../../report/blocks/inline.ts';
 import type { BundleFile, Note } from '../exporter.ts';
 import { absentFiles, sameText } from '../notes.ts';
 
@@ -23,35 +20,21 @@ const texts = {
 } as const satisfies Record<string, Localized>;
 
 /** Lists missing files with reason and remedy, then incomplete files. Can be empty. */
-export function leftOutSection(
-  notes: readonly Note[],
-  written: readonly BundleFile[],
-  language: Language,
-): string[] {
+export function leftOutSection(notes: readonly Note[], written: readonly BundleFile[]): BlockPart {
   if (notes.length === 0) return [];
   const absent = absentFiles(notes, written);
   const told = new Set(absent.flatMap(({ reasons }) => reasons.map(sameText)));
   const others = notes.filter((note) => !told.has(sameText(note)));
+  const rows = absent.map(({ path, reasons }) => [inlineCode(path), spaced(...reasons)]);
   return [
-    markdownHeading(2, inLanguage(texts.leftOut, language)),
-    inLanguage(texts.leftOutIntro, language),
-    ...(absent.length === 0
-      ? []
-      : [
-          markdownTable(
-            [inLanguage(texts.file, language), inLanguage(texts.reason, language)],
-            absent.map(({ path, reasons }) => [
-              { code: path },
-              reasons.map((reason) => renderMessage(reason, language)).join(' '),
-            ]),
-          ),
-        ]),
-    ...(others.length === 0 ? [] : [noteList(others, language)]),
+    heading(2, texts.leftOut),
+    texts.leftOutIntro,
+    rows.length > 0 && tableBlock([texts.file, texts.reason], rows),
+    noteList(others),
   ];
 }
 
 /** Removes notes with the same text. */
-export function noteList(notes: readonly Note[], language: Language): string {
-  const once = [...new Map(notes.map((note) => [sameText(note), note])).values()];
-  return markdownList(once.map((note) => markdownText(renderMessage(note, language))));
+export function noteList(notes: readonly Note[]): Block {
+  return listBlock([...new Map(notes.map((note) => [sameText(note), note])).values()]);
 }

@@ -1,9 +1,9 @@
-import { markdownCode, markdownText } from '../../format/markdown.ts';
 import { command } from '../../format/shell.ts';
 import { crossingOf, declaredFirewalls, requiredFlows } from '../../design/graph/flows.ts';
 import { vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { rangeContains } from '../../design/model/address-range.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { onAll } from '../shell/remote.ts';
@@ -27,8 +27,8 @@ function firewallItems(index: TopologyIndex): RunbookItem[] {
       if (sides.includes(true) && sides.includes(false)) needed.add('vrrp');
     }
     if (needed.size === 0) return [];
-    const name = markdownText(firewall.domain.name);
-    const list = [...needed].map((each) => markdownCode(each)).join(', ');
+    const name = firewall.domain.name;
+    const list = [...needed].map(inlineCode);
     return [
       text(
         {
@@ -48,7 +48,7 @@ function dhcpItems({ topology }: TopologyIndex): RunbookItem[] {
     if (address === undefined) return [];
     const range = dhcpRanges.find((each) => rangeContains(each, address));
     if (range === undefined) return [];
-    const [vip, pool] = [markdownCode(address), markdownCode(range)];
+    const [vip, pool] = [inlineCode(address), inlineCode(range)];
     return [text({ en: 'Exclude {vip} from the DHCP range {pool}.' }, { vip, pool })];
   });
 }

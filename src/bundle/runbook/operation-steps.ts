@@ -1,5 +1,5 @@
-import { markdownCode, markdownText } from '../../format/markdown.ts';
 import type { Localized } from '../../design/model/message.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
 import { timerPath } from '../etcd/backup.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
 import type { ExportContext } from '../exporter.ts';
@@ -32,13 +32,12 @@ export const backupStep: MakeStep = (context, written) => {
 function backupTargetItems({ index }: ExportContext): RunbookItem[] {
   return index.topology.etcdClusters.flatMap(({ name, backupTarget = '' }) => {
     if (backupTarget.trim() === '') return [];
-    const [cluster, target] = [markdownText(name), markdownCode(backupTarget)];
     return [
       text(
         {
           en: 'Backup target of “{cluster}” in the design: {target}. The script must copy the snapshots there.',
         },
-        { cluster, target },
+        { cluster: name, target: inlineCode(backupTarget) },
       ),
     ];
   });

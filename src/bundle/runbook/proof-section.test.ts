@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { buildBundle } from '../bundle.ts';
@@ -8,7 +9,7 @@ import { proofSection } from './proof-section.ts';
 
 function section(builder: TopologyBuilder): string {
   const index = indexTopology(builder.build());
-  return proofSection(index, buildSite(index), 'en').join('\n');
+  return printMarkdown(proofSection(index, buildSite(index)), 'en').trim();
 }
 
 describe('tested versions in the README', () => {

@@ -1,19 +1,12 @@
-import { markdownHeading } from '../../format/markdown.ts';
-import {
-  inLanguage,
-  localizedTexts,
-  message,
-  renderMessage,
-  type Language,
-  type Localized,
-} from '../../design/model/message.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
 import { triedReleases } from '../../design/model/releases/tried.ts';
 import type { Site } from '../../design/site/site.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { heading, type BlockPart } from '../../report/blocks/block.ts';
 
 /**
  * Program versions that the lab has run with generated bundles. The designs are those that
- * `npm test` simulates.
+ * `npm run test:deep` simulates.
  */
 const played = {
   haproxy: 'HAProxy 2.6.12',
@@ -26,8 +19,7 @@ const played = {
 } as const;
 
 /** Explains what was tested with similar bundles, and what was not. */
-export function proofSection(index: TopologyIndex, site: Site, language: Language): string[] {
-  const t = (text: Localized): string => inLanguage(text, language);
+export function proofSection(index: TopologyIndex, site: Site): BlockPart {
   const kinds = new Set<string>(index.topology.endpoints.map(({ kind }) => kind));
   const uses = (software: 'haproxy' | 'nginx'): boolean =>
     index.loadBalancers.some((loadBalancer) => loadBalancer.software === software);
@@ -47,10 +39,7 @@ export function proofSection(index: TopologyIndex, site: Site, language: Languag
     ...(kinds.has('dns') ? [texts.dns] : []),
     texts.site,
   ];
-  return [
-    markdownHeading(2, t(texts.title)),
-    renderMessage(message(texts.intro, { programs, untested }), language),
-  ];
+  return [heading(2, texts.title), message(texts.intro, { programs, untested })];
 }
 
 const texts = localizedTexts({

@@ -1,5 +1,5 @@
-import { markdownCode } from '../../format/markdown.ts';
 import { endpointImages, fullRegistry } from '../../design/site/images.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { copyImages } from '../shell/copy-images.ts';
@@ -17,7 +17,7 @@ export function registryItems({ index, site }: ExportContext): RunbookItem[] {
       {
         en: 'Copy the images to {registry}, unless it has them already. This needs Internet access, kubeadm {version} and `skopeo`. If the registry requires it, log in first with `skopeo login`.',
       },
-      { registry: markdownCode(registry), version: tag.slice(1) },
+      { registry: inlineCode(registry), version: tag.slice(1) },
     ),
     commands(
       copyImages(registry, tag, [

@@ -1,10 +1,10 @@
-import { markdownCode } from '../../format/markdown.ts';
 import { command } from '../../format/shell.ts';
 import { vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
 import { preempts, vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import { checkTakeover } from '../../design/model/vrrp-times.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
 import { networkItems } from './network-items.ts';
 import { installOn, onHost, vrrpPasswordFile } from '../shell/remote.ts';
 import { asking, commands, isInstalled, text, type MakeStep } from './step.ts';
@@ -38,7 +38,7 @@ export const preflightStep: MakeStep = (context) => {
             {
               en: 'All commands of this runbook run on your own machine, in the folder of this bundle. They use ssh as {user}, and sudo on the hosts, which must not ask for a password.',
             },
-            { user: markdownCode(site.access.user) },
+            { user: inlineCode(site.access.user) },
           ),
       ...registryItems(context),
       text(

@@ -1,14 +1,11 @@
+import { plainText } from '../../format/text.ts';
+import { heading, tableBlock, type Block } from '../../report/blocks/block.ts';
+import { printMarkdown } from '../../report/blocks/print-markdown.ts';
+import { printTerminal } from '../../report/blocks/print-terminal.ts';
+import { reviewBlocks } from '../../report/review-report.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { verdictSentence } from '../../verdict/analysis/verdict-sentence.ts';
-import { reviewReport } from '../../report/review-report.ts';
-import { markdownHeading, markdownTable, markdownText } from '../../format/markdown.ts';
-import {
-  inLanguage,
-  localizedTexts,
-  renderMessage,
-  type Language,
-} from '../../design/model/message.ts';
-import { textTable } from '../text-table.ts';
+import { localizedTexts, type Language } from '../../design/model/message.ts';
 import { checkData } from './check-json.ts';
 import { checkText } from './check-text.ts';
 import { countBySeverity, type CheckedDesign, type UnreadDesign } from './checked.ts';
@@ -35,37 +32,28 @@ export function checkSeveral(
         ...designs.map(({ file, checked }) => ({ file, ...checkData(checked, language) })),
         ...unread.map(({ file, problem }) => ({ file, unreadable: problem })),
       ])}\n`;
-    case 'markdown':
-      return [
-        `${markdownHeading(1, inLanguage(texts.title, language))}\n`,
-        `${markdownTable(...tableOf(designs, unread, language, markdownText))}\n`,
-        ...designs.map(({ file, checked }) => reviewReport(checked.index, language, file)),
-      ].join('\n');
-    case 'text': {
-      const [head, rows] = tableOf(designs, unread, language, String);
-      return [
-        `${textTable([head, ...rows])}\n`,
-        ...designs.map(({ file, checked }) => `${file}\n${checkText(checked, language)}`),
-      ].join('\n');
+    case 'markdown': {
+      const reviews = designs.map(({ file, checked }) =>
+        reviewBlocks(checked.index, language, file),
+      );
+      return printMarkdown([heading(1, texts.title), overview(designs, unread), reviews], language);
     }
+    case 'text':
+      return [
+        printTerminal(overview(designs, unread), language),
+        ...designs.map(
+          ({ file, checked }) => `${plainText(file)}\n${checkText(checked, language)}`,
+        ),
+      ].join('\n');
   }
 }
 
-function tableOf(
-  designs: readonly CheckedDesign[],
-  unread: readonly UnreadDesign[],
-  language: Language,
-  cell: (text: string) => string,
-): [string[], string[][]] {
-  const say = (text: keyof typeof texts): string => inLanguage(texts[text], language);
-  const checked = designs.map(({ file, checked: { index, findings } }) => {
-    const sentence = verdictSentence(index, computeVerdict(index));
-    const survives = sentence === undefined ? say('empty') : renderMessage(sentence, language);
-    return [cell(file), cell(survives), String(countBySeverity(findings).error)];
-  });
-  const others = unread.map(({ file }) => [cell(file), say('unread'), '']);
-  return [
-    [say('design'), say('survives'), say('errors')],
-    [...checked, ...others],
-  ];
+function overview(designs: readonly CheckedDesign[], unread: readonly UnreadDesign[]): Block {
+  const checked = designs.map(({ file, checked: { index, findings } }) => [
+    file,
+    verdictSentence(index, computeVerdict(index)) ?? texts.empty,
+    countBySeverity(findings).error,
+  ]);
+  const others = unread.map(({ file }) => [file, texts.unread, '']);
+  return tableBlock([texts.design, texts.survives, texts.errors], [...checked, ...others]);
 }

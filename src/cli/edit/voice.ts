@@ -7,6 +7,8 @@ import {
   type MessageData,
   type MessageValue,
 } from '../../design/model/message.ts';
+import type { BlockPart } from '../../report/blocks/block.ts';
+import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { CliError } from '../cli-error.ts';
 
 /** Names come from other people's files. An agent must not read a page of orders in one. */
@@ -25,6 +27,7 @@ export interface Voice {
   readonly language: Language;
   readonly tell: (message: Message) => string;
   readonly say: (text: Localized, data?: MessageData) => string;
+  readonly lines: (report: BlockPart) => string[];
   /** Throws CliError. */
   readonly refuse: (text: Localized, data?: MessageData) => never;
 }
@@ -36,6 +39,7 @@ export function voiceIn(language: Language): Voice {
     language,
     say,
     tell: ({ text, data }) => say(text, data),
+    lines: (report) => printTerminal(report, language, shortValue).trimEnd().split('\n'),
     refuse(text, data) {
       throw new CliError(say(text, data));
     },

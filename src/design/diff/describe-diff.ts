@@ -364,3 +364,10 @@ function clip(text: string): string {
     ? text
     : `${characters.slice(0, longestValue - 1).join('')}…`;
 }
+
+export const changeNames: Readonly<Record<ChangeKind, Localized>> = {
+  added: { en: 'Added' },
+  removed: { en: 'Removed' },
+  moved: { en: 'Moved' },
+  changed: { en: 'Changed' },
+};

@@ -8,7 +8,7 @@ import { renderMessage } from '../model/message.ts';
 import { parseTopology } from '../model/parse-topology.ts';
 import { elementCollections, type Topology } from '../model/topology.ts';
 import { diffSummary, describeDiff } from './describe-diff.ts';
-import { changeLine, diffReport } from './diff-report.ts';
+import { changeLine, diffReport } from '../../report/diff-report.ts';
 import { diffTopologies, isEmptyDiff, type TopologyDiff } from './diff-topologies.ts';
 import { sameValue } from './same-value.ts';
 import { unionOf } from './union.ts';
@@ -26,7 +26,7 @@ function edited(document: Topology, ...commands: Command[]): Topology {
 
 const lines = (before: Topology, after: Topology, language: 'en' | 'zh' = 'en'): string[] =>
   describeDiff(diffTopologies(before, after), before, after).map(
-    (told) => `${told.change} ${changeLine(told, language)}`,
+    (told) => `${told.change} ${renderMessage(changeLine(told), language)}`,
   );
 
 /** The second document, built from the first one and the differences. */
@@ -211,7 +211,7 @@ it('describes flags and round-trip times without the syntax of JSON', () => {
   after.cluster.featureGates = { Some: false };
   after.etcdClusters[0]!.options = [{ name: 'pre-vote', value: 'false' }];
   const lines = describeDiff(diffTopologies(before, after), before, after).map((each) =>
-    changeLine(each, 'en'),
+    renderMessage(changeLine(each), 'en'),
   );
   expect(lines.join('\n')).toMatch(/none → pre-vote=false$/m);
   expect(lines.join('\n')).toContain(`→ ${one!.name} – ${other!.name} 1 ms`);

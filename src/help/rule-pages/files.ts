@@ -1,3 +1,4 @@
+import { inlineCode, linkTo } from '../../report/blocks/inline.ts';
 import { groupOf, ruleGroupIds } from '../../verdict/diagnostics/groups.ts';
 import type { Rule, RuleGroup } from '../../verdict/diagnostics/rule.ts';
 import { languages } from '../../design/model/message.ts';
@@ -28,7 +29,7 @@ export function ruleLists(rules: readonly Rule[]): ReadonlyMap<string, string> {
   return new Map(
     languages.map((language) => [
       `${pagesFolder}/${indexFile(language)}`,
-      indexPage(rules, language, (id) => ({ code: id })),
+      indexPage(rules, language, inlineCode),
     ]),
   );
 }
@@ -41,7 +42,7 @@ export function ruleFiles(rules: readonly ProvenRule[]): RuleFiles {
     const list = indexPage(
       rules.map(({ rule }) => rule),
       language,
-      (id) => ({ label: id, target: pageFile(id, language) }),
+      (id) => linkTo(pageFile(id, language), id),
     );
     pages.set(`${pagesFolder}/${indexFile(language)}`, list);
     for (const { rule, example } of proven) {

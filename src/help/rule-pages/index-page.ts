@@ -1,21 +1,12 @@
+import { heading, tableBlock } from '../../report/blocks/block.ts';
+import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
+import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { groupOf, ruleGroupIds, ruleGroups } from '../../verdict/diagnostics/groups.ts';
 import type { Rule } from '../../verdict/diagnostics/rule.ts';
-import {
-  markdownDocument,
-  markdownHeading,
-  markdownTable,
-  markdownText,
-  type MarkdownCell,
-} from '../../format/markdown.ts';
-import {
-  inLanguage,
-  localizedTexts,
-  type Language,
-  type Localized,
-} from '../../design/model/message.ts';
+import { localizedTexts, message, type Language } from '../../design/model/message.ts';
 import { notBuilt } from './not-built.ts';
 import { generatedMark, indexFile, inOtherLanguages } from './page.ts';
-import { fill, pageWords, severityNames } from './words.ts';
+import { pageWords, severityNames } from './words.ts';
 
 const texts = localizedTexts({
   title: 'Rules',
@@ -34,37 +25,28 @@ const texts = localizedTexts({
 export function indexPage(
   rules: readonly Rule[],
   language: Language,
-  nameOf: (id: string) => MarkdownCell,
+  nameOf: (id: string) => Inline,
 ): string {
-  const say = (text: Localized): string => inLanguage(text, language);
   const rejected = Object.entries(notBuilt);
-  return markdownDocument([
+  const report = [
     generatedMark,
-    markdownHeading(1, say(texts.title)),
-    ...inOtherLanguages(language, indexFile),
-    markdownText(fill(texts.count, language, { count: rules.length })),
-    say(texts.more),
-    ...ruleGroupIds.flatMap((group) => {
-      const members = rules.filter((rule) => groupOf(rule) === group);
-      if (members.length === 0) return [];
-      return [
-        markdownHeading(2, say(ruleGroups[group])),
-        markdownTable(
-          [texts.problem, pageWords.severity, pageWords.what, pageWords.rule].map(say),
-          members.map((rule) => [
-            say(rule.title),
-            say(severityNames[rule.severity]),
-            say(rule.remedy),
-            nameOf(rule.id),
-          ]),
-        ),
-      ];
+    heading(1, texts.title),
+    inOtherLanguages(language, indexFile),
+    message(texts.count, { count: rules.length }),
+    texts.more,
+    ruleGroupIds.map((group) => {
+      const rows = rules
+        .filter((rule) => groupOf(rule) === group)
+        .map((rule) => [rule.title, severityNames[rule.severity], rule.remedy, nameOf(rule.id)]);
+      const head = [texts.problem, pageWords.severity, pageWords.what, pageWords.rule];
+      return rows.length > 0 && [heading(2, ruleGroups[group]), tableBlock(head, rows)];
     }),
-    markdownHeading(2, say(texts.notBuilt)),
-    markdownText(fill(texts.notBuiltText, language, { count: rejected.length })),
-    markdownTable(
-      [say(pageWords.rule), say(texts.reason)],
-      rejected.map(([id, reason]) => [{ code: id }, say(reason)]),
+    heading(2, texts.notBuilt),
+    message(texts.notBuiltText, { count: rejected.length }),
+    tableBlock(
+      [pageWords.rule, texts.reason],
+      rejected.map(([id, reason]) => [inlineCode(id), reason]),
     ),
-  ]);
+  ];
+  return printMarkdown(report, language);
 }

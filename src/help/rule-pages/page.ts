@@ -1,35 +1,35 @@
+import {
+  commentBlock,
+  heading,
+  tableBlock,
+  listBlock,
+  type Block,
+  type BlockPart,
+} from '../../report/blocks/block.ts';
+import { linkTo, spaced } from '../../report/blocks/inline.ts';
+import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { parseReference } from '../../verdict/diagnostics/reference.ts';
 import { groupOf, ruleGroups } from '../../verdict/diagnostics/groups.ts';
 import type { Rule } from '../../verdict/diagnostics/rule.ts';
 import {
-  markdownDocument,
-  markdownHeading,
-  markdownImage,
-  markdownLink,
-  markdownList,
-  markdownTable,
-  markdownText,
-} from '../../format/markdown.ts';
-import {
-  inLanguage,
   languages,
   languageTags,
-  renderMessage,
+  message,
   type Language,
-  type Localized,
+  type Message,
 } from '../../design/model/message.ts';
 import type { DesignExample, RuleExample } from './example.ts';
 import {
   changeText,
-  fixHeading,
   fixText,
   limitText,
   pageWords,
   profileText,
   severityText,
+  fixLine,
 } from './words.ts';
 
-export const generatedMark = '<!-- Generated from the rules and their test tables. -->';
+export const generatedMark = commentBlock('Generated from the rules and their test tables.');
 
 const languageNames: Readonly<Record<Language, string>> = { en: 'English', zh: '简体中文' };
 
@@ -37,9 +37,9 @@ const languageNames: Readonly<Record<Language, string>> = { en: 'English', zh: '
 export function inOtherLanguages(
   language: Language,
   fileIn: (other: Language) => string,
-): readonly string[] {
+): readonly Message[] {
   return languages.flatMap((other) =>
-    other === language ? [] : [markdownLink(languageNames[other], fileIn(other))],
+    other === language ? [] : [linkTo(fileIn(other), languageNames[other])],
   );
 }
 
@@ -59,57 +59,55 @@ export function pictureFile(id: string, tone: 'bad' | 'good', language: Language
 
 /** The page of a rule as Markdown, for `docs/rules/<group>/<name>.md` in the built site. */
 export function rulePage(rule: Rule, example: RuleExample, language: Language): string {
-  const say = (text: Localized): string => inLanguage(text, language);
-  const words = (key: keyof typeof pageWords): string => inLanguage(pageWords[key], language);
-  const heading = (key: keyof typeof pageWords): string => markdownHeading(2, words(key));
-  const blocks = [
+  const says = Object.entries(rule.says).map(([id, text]) => message(text, example.messages[id]));
+  const fixes = example.fixes.map(({ kind, text, data }) => fixLine(kind, message(text, data)));
+  const limits = Object.values(rule.thresholds ?? {}).map(({ value, unit = '', about }) => [
+    about,
+    limitText(value, unit),
+  ]);
+  const report = [
     generatedMark,
-    markdownHeading(1, say(rule.title)),
+    heading(1, rule.title),
     navigation(rule.id, language),
-    markdownTable(
-      [words('rule'), rule.id],
+    tableBlock(
+      [pageWords.rule, rule.id],
       [
-        [words('severity'), severityText(rule, example, language)],
-        [words('profile'), profileText(rule, language)],
-        [words('group'), say(ruleGroups[groupOf(rule)])],
-        [words('fix'), fixText(example, language)],
+        [pageWords.severity, severityText(rule, example, language)],
+        [pageWords.profile, profileText(rule, language)],
+        [pageWords.group, ruleGroups[groupOf(rule)]],
+        [pageWords.fix, fixText(example, language)],
       ],
     ),
-    heading('says'),
-    markdownList(
-      Object.entries(rule.says).map(([id, text]) => {
-        const data = example.messages[id];
-        return markdownText(
-          renderMessage(data === undefined ? { text } : { text, data }, language),
-        );
-      }),
-    ),
-    heading('why'),
-    markdownText(say(rule.why)),
-    heading('what'),
-    markdownText(say(rule.remedy)),
-    ...fixLabels(example, language),
-    ...limits(rule, language),
-    heading('bad'),
-    ...picture(rule.id, 'bad', example.bad, language),
-    ...goodDesign(rule.id, example, language),
-    heading('sources'),
-    markdownList(
-      rule.references.map((reference) => {
-        const { title, address } = parseReference(reference);
-        return address === undefined ? markdownText(title) : markdownLink(title, address);
-      }),
-    ),
+    [heading(2, pageWords.says), listBlock(says)],
+    [heading(2, pageWords.why), rule.why],
+    [heading(2, pageWords.what), rule.remedy, listBlock(fixes)],
+    limits.length > 0 && [
+      heading(2, pageWords.limits),
+      tableBlock([pageWords.about, pageWords.limit], limits),
+    ],
+    [heading(2, pageWords.bad), picture(rule.id, 'bad', example.bad, language)],
+    goodDesign(rule.id, example, language),
+    [heading(2, pageWords.sources), sourceList(rule.references)],
   ];
-  return markdownDocument(blocks);
+  return printMarkdown(report, language);
 }
 
-function navigation(id: string, language: Language): string {
-  const index = indexFile(language);
-  return [
-    markdownLink(inLanguage(pageWords.all, language), `../${index}`),
-    ...inOtherLanguages(language, (other) => pageFile(nameOf(id), other)),
-  ].join(' · ');
+/** The sources of a rule, as links where they have an address. */
+export function sourceList(references: readonly string[]): Block {
+  return listBlock(
+    references.map((reference) => {
+      const { title, address } = parseReference(reference);
+      return address === undefined ? title : linkTo(address, title);
+    }),
+  );
+}
+
+function navigation(id: string, language: Language): Message {
+  const others = inOtherLanguages(language, (other) => pageFile(nameOf(id), other));
+  return spaced(
+    linkTo(`../${indexFile(language)}`, pageWords.all),
+    ...others.flatMap((link) => ['·', link]),
+  );
 }
 
 const nameOf = (id: string): string => id.slice(id.indexOf('/') + 1);
@@ -118,52 +116,30 @@ export function indexFile(language: Language): string {
   return `README${suffixOf(language)}.md`;
 }
 
-function fixLabels({ fixes }: RuleExample, language: Language): string[] {
-  if (fixes.length === 0) return [];
-  return [
-    markdownList(
-      fixes.map(({ kind, text, data }) => {
-        const label = markdownText(renderMessage({ text, data }, language));
-        return `${fixHeading(kind, language)}${label}`;
-      }),
-    ),
-  ];
-}
-
-function limits(rule: Rule, language: Language): string[] {
-  const rows = Object.values(rule.thresholds ?? {}).map(({ value, unit = '', about }) => [
-    inLanguage(about, language),
-    limitText(value, unit),
-  ]);
-  if (rows.length === 0) return [];
-  return [
-    markdownHeading(2, inLanguage(pageWords.limits, language)),
-    markdownTable(
-      [inLanguage(pageWords.about, language), inLanguage(pageWords.limit, language)],
-      rows,
-    ),
-  ];
-}
-
 /** The picture of a design, and a link that opens it in the designer of the same site. */
 function picture(
   id: string,
   tone: 'bad' | 'good',
   { design }: DesignExample,
   language: Language,
-): string[] {
+): BlockPart {
   return [
-    markdownImage(pictureFile(nameOf(id), tone, language), inLanguage(pageWords[tone], language)),
-    markdownLink(inLanguage(pageWords.open, language), `../../../index.html#${design}`),
+    {
+      kind: 'picture',
+      source: pictureFile(nameOf(id), tone, language),
+      alternative: pageWords[tone],
+    },
+    linkTo(`../../../index.html#${design}`, pageWords.open),
   ];
 }
 
-function goodDesign(id: string, { good, changes }: RuleExample, language: Language): string[] {
-  if (good === null) return [];
-  return [
-    markdownHeading(2, inLanguage(pageWords.good, language)),
-    markdownText(inLanguage(pageWords.fixed, language)),
-    markdownList(changes.map((change) => markdownText(changeText(change, language)))),
-    ...picture(id, 'good', good, language),
-  ];
+function goodDesign(id: string, { good, changes }: RuleExample, language: Language): BlockPart {
+  return (
+    good !== null && [
+      heading(2, pageWords.good),
+      pageWords.fixed,
+      listBlock(changes.map((change) => changeText(change, language))),
+      picture(id, 'good', good, language),
+    ]
+  );
 }

@@ -1,7 +1,8 @@
+import { touching } from '../../report/blocks/inline.ts';
 import type { Severity } from '../../verdict/diagnostics/diagnostic.ts';
 import type { Rule, StricterProfile } from '../../verdict/diagnostics/rule.ts';
-import type { ChangeDescription } from '../../design/diff/describe-diff.ts';
-import { changeLine, changeNames } from '../../design/diff/diff-report.ts';
+import { changeNames, type ChangeDescription } from '../../design/diff/describe-diff.ts';
+import { changeLine } from '../../report/diff-report.ts';
 import {
   comma,
   inLanguage,
@@ -12,6 +13,7 @@ import {
   type Language,
   type Localized,
   type MessageData,
+  type Message,
 } from '../../design/model/message.ts';
 import type { FixKind, RuleExample } from './example.ts';
 
@@ -74,7 +76,7 @@ export function severityText(rule: Rule, { severities }: RuleExample, language: 
 
 const partlyFixed: Localized = { en: '{kinds} (some problems have none)' };
 
-export function fill(text: Localized, language: Language, data: MessageData): string {
+function fill(text: Localized, language: Language, data: MessageData): string {
   return renderMessage(message(text, data), language);
 }
 
@@ -120,12 +122,18 @@ export function fixHeading(kind: FixKind, language: Language): string {
   return fill(fixOfKind, language, { fix: pageWords.fix, kind: fixNames[kind] });
 }
 
+/** `Fix (safe): Set the port` */
+export function fixLine(kind: FixKind, label: Message): Message {
+  const start = message(fixOfKind, { fix: pageWords.fix, kind: fixNames[kind] });
+  return touching(start, label);
+}
+
 const changed: Localized = { en: '{kind}: {change}' };
 
 /** `Changed: VIP 10.0.0.100: virtual router ID: 300 → 51`. */
 export function changeText(description: ChangeDescription, language: Language): string {
   const kind = changeNames[description.change];
-  return fill(changed, language, { kind, change: changeLine(description, language) });
+  return fill(changed, language, { kind, change: changeLine(description) });
 }
 
 /** `50 ms`, `7`. */

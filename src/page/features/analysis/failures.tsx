@@ -1,10 +1,6 @@
 import { CircleX, ClipboardCopy, FileDown, FlaskConical, Sheet } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
-import {
-  matrixCsv,
-  matrixMarkdown,
-  matrixTable,
-} from '../../../verdict/analysis/scenario/failure-matrix-table.ts';
+import { matrixCsv, matrixMarkdown, matrixTable } from '../../../report/failure-matrix-table.ts';
 import type { FailureMatrix } from '../../../verdict/analysis/scenario/failure-matrix.ts';
 import { fileSlug } from '../../../format/slug.ts';
 import { message } from '../../../design/model/message.ts';

@@ -3,7 +3,7 @@ import {
   failureMatrix,
   type FailureMatrix,
 } from '../../../verdict/analysis/scenario/failure-matrix.ts';
-import { matrixTable } from '../../../verdict/analysis/scenario/failure-matrix-table.ts';
+import { matrixTable } from '../../../report/failure-matrix-table.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { apiColumn, chosenRows, isLost, matrixRows, nextSorting, stepOf } from './matrix-rows.ts';

@@ -1,8 +1,8 @@
+import type { TableBlock } from '../../../report/blocks/block.ts';
 import type {
   FailureMatrix,
   FailureRow,
 } from '../../../verdict/analysis/scenario/failure-matrix.ts';
-import type { TextTable } from '../../../verdict/analysis/scenario/failure-matrix-table.ts';
 import type { ApiState } from '../../../verdict/analysis/verdict.ts';
 import type { ScenarioStep } from '../../../design/model/topology.ts';
 
@@ -34,7 +34,10 @@ export interface Choice {
  * The rows for all single failures. The first row of `table` is the design without failures, so
  * skip it.
  */
-export function matrixRows({ rows }: FailureMatrix, table: TextTable): readonly MatrixRow[] {
+export function matrixRows(
+  { rows }: FailureMatrix,
+  table: TableBlock<string>,
+): readonly MatrixRow[] {
   return rows.map((failure, at) => ({
     key: `${failure.id} ${failure.how} ${failure.seenFrom}`,
     failure,

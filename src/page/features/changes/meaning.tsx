@@ -1,6 +1,6 @@
 import { CircleHelp, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { assumptionSentences, compareReport } from '../../../verdict/advice/compare-report.ts';
+import { assumptionSentences, compareReport } from '../../../report/compare-report.ts';
 import {
   downtimeOf,
   type DesignComparison,
@@ -10,7 +10,7 @@ import {
 import type { Outcome } from '../../../verdict/advice/consequences.ts';
 import { describeRow } from '../../../verdict/advice/describe-comparison.ts';
 import { ownDowntimeText } from '../../../verdict/analysis/exact/availability-text.ts';
-import { message, type Localized } from '../../../design/model/message.ts';
+import { message, renderMessage, type Localized } from '../../../design/model/message.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -57,7 +57,10 @@ export function Meaning({ compared }: { readonly compared: Compared }): ReactNod
       </Table>
       <Problems comparison={comparison} />
       <div className={styles['section']}>
-        {[...assumptionSentences(comparison, language, names), t('model')].map((sentence) => (
+        {[
+          ...assumptionSentences(comparison, names).map((each) => renderMessage(each, language)),
+          t('model'),
+        ].map((sentence) => (
           <p key={sentence} className={styles['note']}>
             {sentence}
           </p>

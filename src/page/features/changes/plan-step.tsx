@@ -1,10 +1,12 @@
 import { ChevronRight, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { stepParts } from '../../../bundle/shell/step-blocks.ts';
+import { planTexts } from '../../../change/plan-report.ts';
 import { colon, message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { ChangeStep, PlanItem } from '../../../change/change-plan.ts';
 import { describeStanding, hasWorseMoment } from '../../../change/describe-health.ts';
-import { partsOf, planTexts } from '../../../change/plan-report.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
+import { InlineText } from '../../platform/react/inline-text.tsx';
 import { useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Badge } from '../../ui/badge.tsx';
@@ -50,9 +52,9 @@ export function PlanStep({ step, number }: { step: ChangeStep; number: number })
           </span>
         </summary>
         <div className={styles['body']}>
-          <Part title={planTexts.run} items={run} />
-          <Part title={planTexts.check} items={check} />
-          <Part title={planTexts.undo} items={undo} />
+          <Part title={stepParts.run} items={run} />
+          <Part title={stepParts.check} items={check} />
+          <Part title={stepParts.undo} items={undo} />
         </div>
       </details>
     </li>
@@ -97,13 +99,9 @@ function Item({ item }: { item: PlanItem }): ReactNode {
 }
 
 function Words({ text }: { text: Message }): ReactNode {
-  const { language } = useText();
   return (
     <p>
-      {partsOf(text, language).map((part, at) =>
-        // oxlint-disable-next-line react/no-array-index-key -- parts have no identity but their place
-        part.code ? <code key={at}>{part.text}</code> : part.text,
-      )}
+      <InlineText text={text} />
     </p>
   );
 }

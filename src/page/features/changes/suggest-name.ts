@@ -1,5 +1,4 @@
-import { diffSummary, describeDiff } from '../../../design/diff/describe-diff.ts';
-import { changeNames } from '../../../design/diff/diff-report.ts';
+import { diffSummary, describeDiff, changeNames } from '../../../design/diff/describe-diff.ts';
 import { diffTopologies } from '../../../design/diff/diff-topologies.ts';
 import { colon, inLanguage, renderMessage, type Language } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';

@@ -1,6 +1,6 @@
 import { Copy, Download } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
-import { tableForPage } from '../../../report/blocks.ts';
+import { tableForPage } from '../../../report/blocks/print-markdown.ts';
 import {
   connectionCsv,
   connectionLimits,

@@ -1,7 +1,6 @@
 import { Copy, Download } from 'lucide-react';
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { addressTable } from '../../../report/addresses.ts';
-import { tableForPage } from '../../../report/blocks.ts';
 import { fileSlug } from '../../../format/slug.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { captionOf } from '../../../picture/files/drawn/caption.ts';
@@ -10,6 +9,7 @@ import {
   linkPicture,
   type LinkingFormat,
 } from '../../../picture/files/drawn/link-picture.ts';
+import { tableForPage } from '../../../report/blocks/print-markdown.ts';
 import { designLink } from '../../platform/design-link.ts';
 import { docFile, drawnFile } from '../../platform/doc-file.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
-import type { Block } from '../../../report/blocks.ts';
+import type { Block } from '../../../report/blocks/block.ts';
+import type { Inline } from '../../../report/blocks/inline.ts';
+import { InlineText } from '../../platform/react/inline-text.tsx';
 import styles from './paper.module.css';
 
 /** A sheet as readers see it, which is white in both themes. */
@@ -15,21 +17,17 @@ export function Blocks({ blocks }: { readonly blocks: readonly Block[] }): React
 
 /* oxlint-disable react/no-array-index-key -- as above */
 function Shown({ block }: { readonly block: Block }): ReactNode {
+  const line = (text: Inline): ReactNode => <InlineText text={text} />;
   switch (block.kind) {
     case 'heading':
-      return block.level === 1 ? <h3>{block.text}</h3> : <h4>{block.text}</h4>;
+      return block.level === 1 ? <h3>{line(block.text)}</h3> : <h4>{line(block.text)}</h4>;
     case 'paragraph':
-      return (
-        <p>
-          {block.strong !== undefined && <b>{block.strong} </b>}
-          {block.text}
-        </p>
-      );
+      return <p>{line(block.text)}</p>;
     case 'list':
       return (
         <ul>
           {block.items.map((item, at) => (
-            <li key={at}>{item}</li>
+            <li key={at}>{line(item)}</li>
           ))}
         </ul>
       );
@@ -38,8 +36,8 @@ function Shown({ block }: { readonly block: Block }): ReactNode {
         <table>
           <thead>
             <tr>
-              {block.head.map((text) => (
-                <th key={text}>{text}</th>
+              {block.head.map((text, column) => (
+                <th key={column}>{line(text)}</th>
               ))}
             </tr>
           </thead>
@@ -47,12 +45,15 @@ function Shown({ block }: { readonly block: Block }): ReactNode {
             {block.rows.map((row, at) => (
               <tr key={at} className={at < (block.strong ?? 0) ? styles['strong'] : undefined}>
                 {row.map((text, column) => (
-                  <td key={column}>{text}</td>
+                  <td key={column}>{line(text)}</td>
                 ))}
               </tr>
             ))}
           </tbody>
         </table>
       );
+    // The page for Word has no other blocks.
+    default:
+      return null;
   }
 }

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { evaluateScenario } from '../evaluate.ts';
 import { failureMatrix, type FailureMatrix } from './failure-matrix.ts';
-import { matrixCsv, matrixMarkdown, matrixTable } from './failure-matrix-table.ts';
+import { matrixCsv, matrixMarkdown, matrixTable } from '../../../report/failure-matrix-table.ts';
 
 function play(index: TopologyIndex): { matrix: FailureMatrix; shares: number[] } {
   const shares: number[] = [];

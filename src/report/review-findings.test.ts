@@ -1,16 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { topology } from '../../testing/topology-builder.ts';
-import { indexTopology } from '../../design/graph/topology-index.ts';
-import type { Language } from '../../design/model/message.ts';
-import type { Waiver } from '../../design/model/topology.ts';
-import { waiversSection } from './waivers-section.ts';
+import { topology } from '../testing/topology-builder.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import type { Language } from '../design/model/message.ts';
+import type { Waiver } from '../design/model/topology.ts';
+import { printMarkdown } from './blocks/print-markdown.ts';
+import { waiversSection } from './review-findings.ts';
 
 function section(language: Language, ...waivers: Waiver[]): string {
   const design = topology()
     .stacked(1)
     .with((document) => document.checks.waivers.push(...waivers))
     .build();
-  return waiversSection(indexTopology(design), language).join('\n\n');
+  return printMarkdown(waiversSection(indexTopology(design)), language).trim();
 }
 
 const single: Waiver = { rule: 'etcd/single-member', severity: 'off', reason: 'A lab' };
@@ -34,10 +35,10 @@ describe('waiversSection', () => {
         [
           '| Rule | Applies to | Severity | Reason |',
           '| --- | --- | --- | --- |',
-          '| `etcd/single-member` | all problems from this rule | Off | A lab |',
-          '| `etcd/no-backup` | etcd | Note | Rebuilt each night |',
-          '| `network/dhcp` | network settings | Warning | Reserved |',
-          '| `lb/gone` | `gone` | Error | Was here |',
+          '| `etcd/single-member` | all problems from this rule | off | A lab |',
+          '| `etcd/no-backup` | etcd | note | Rebuilt each night |',
+          '| `network/dhcp` | network settings | warning | Reserved |',
+          '| `lb/gone` | gone | error | Was here |',
         ].join('\n'),
       ].join('\n\n'),
     );

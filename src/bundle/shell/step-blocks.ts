@@ -1,0 +1,33 @@
+import type { Localized, Message } from '../../design/model/message.ts';
+import { listBlock, shellBlock, type BlockPart } from '../../report/blocks/block.ts';
+import type { Item, Step } from './step.ts';
+
+/** Names of the parts of a step. */
+export const stepParts = {
+  run: { en: 'Run' },
+  check: { en: 'Verify' },
+  undo: { en: 'Roll back' },
+} as const satisfies Record<string, Localized>;
+
+export const howToFollowSteps: Localized = {
+  en: 'Run the steps in order. Continue only when a step’s checks pass. “Roll back” reverts only its own step.',
+};
+
+/**
+ * The three parts of a step, for the runbook and for plans.
+ * @param part puts the name of a part before its content
+ * @param linked adds links to a text
+ */
+export function stepBlocks(
+  step: Step,
+  part: (name: Localized, content: BlockPart) => BlockPart,
+  linked: (text: Message) => Message = (text) => text,
+): BlockPart {
+  const blockOf = (item: Item): BlockPart => {
+    if ('text' in item) return linked(item.text);
+    return 'list' in item ? listBlock(item.list.map(linked)) : shellBlock(item.commands);
+  };
+  return (['run', 'check', 'undo'] as const).map((key) =>
+    part(stepParts[key], step[key].map(blockOf)),
+  );
+}

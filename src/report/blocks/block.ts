@@ -1,0 +1,94 @@
+/**
+ * What every report consists of: reviews, runbooks, plans, READMEs and answers in the terminal. A
+ * report is a list of blocks with messages, and knows neither its language nor its format. The
+ * printers beside this file quote all data, so a report never does.
+ */
+import type { Localized, Message } from '../../design/model/message.ts';
+import type { Inline } from './inline.ts';
+
+export type HeadingLevel = 1 | 2 | 3 | 4;
+
+export interface TableBlock<Cell extends Inline = Inline> {
+  readonly kind: 'table';
+  /** Empty if the columns need no names. */
+  readonly head: readonly Cell[];
+  readonly rows: readonly (readonly Cell[])[];
+  /** How many rows at the top are emphasised. */
+  readonly strong?: number;
+}
+
+export type Block =
+  | { readonly kind: 'heading'; readonly level: HeadingLevel; readonly text: Inline }
+  | { readonly kind: 'paragraph' | 'warning'; readonly text: Inline }
+  | { readonly kind: 'list'; readonly items: readonly Inline[]; readonly numbered?: boolean }
+  | TableBlock
+  | { readonly kind: 'code'; readonly syntax: 'sh' | 'mermaid'; readonly text: string }
+  /** `source` is a relative path or a `data:` address. */
+  | {
+      readonly kind: 'picture';
+      readonly source: string;
+      readonly alternative: Inline;
+      readonly size?: { readonly width: number; readonly height: number };
+    }
+  /** For those who open the file, such as the version that wrote it. */
+  | { readonly kind: 'comment'; readonly text: string }
+  /** Blocks that belong together. The terminal indents them below the title, without empty lines. */
+  | {
+      readonly kind: 'group';
+      readonly title?: Inline;
+      readonly number?: number;
+      readonly blocks: readonly Block[];
+    };
+
+/** A message stands for its paragraph. */
+export type BlockPart = Block | Message | Localized | false | undefined | readonly BlockPart[];
+
+/** Makes one list of parts, without those that are absent or empty. */
+export function blocksOf(...parts: readonly BlockPart[]): readonly Block[] {
+  return parts.flatMap((part): readonly Block[] => {
+    if (part === undefined || part === false) return [];
+    if ('length' in part) return part.flatMap((each) => blocksOf(each));
+    if (!('kind' in part)) return [paragraph(part)];
+    return part.kind === 'list' && part.items.length === 0 ? [] : [part];
+  });
+}
+
+export const heading = (level: HeadingLevel, text: Inline): Block => ({
+  kind: 'heading',
+  level,
+  text,
+});
+export const paragraph = (text: Inline): Block => ({ kind: 'paragraph', text });
+export const warningBlock = (text: Inline): Block => ({ kind: 'warning', text });
+export const listBlock = (items: readonly Inline[]): Block => ({ kind: 'list', items });
+export const commentBlock = (text: string): Block => ({ kind: 'comment', text });
+
+export function tableBlock<Cell extends Inline = Inline>(
+  head: readonly NoInfer<Cell>[],
+  rows: readonly (readonly NoInfer<Cell>[])[],
+): TableBlock<Cell> {
+  return { kind: 'table', head, rows };
+}
+
+/** Shell commands, which a writer of `format/` has quoted. */
+export function shellBlock(lines: readonly string[]): Block {
+  return { kind: 'code', syntax: 'sh', text: `${lines.join('\n')}\n` };
+}
+
+export function groupBlock(title: Inline, ...parts: readonly BlockPart[]): Block {
+  return { kind: 'group', title, blocks: blocksOf(parts) };
+}
+
+/** A group that begins with its number: `2. Add master m3`. */
+export function numberedGroup(
+  number: number,
+  title: Inline,
+  ...parts: readonly BlockPart[]
+): Block {
+  return { kind: 'group', number, title, blocks: blocksOf(parts) };
+}
+
+/** A group without a title. */
+export function closeTogether(...parts: readonly BlockPart[]): Block {
+  return { kind: 'group', blocks: blocksOf(parts) };
+}

@@ -1,0 +1,60 @@
+import { plainText } from '../../format/text.ts';
+import type { Language } from '../../design/model/message.ts';
+import { blocksOf, type Block, type BlockPart } from './block.ts';
+import { spansOf, type Inline } from './inline.ts';
+import { textTable } from './text-table.ts';
+
+/**
+ * Prints a report for the terminal, with an empty line between its blocks. No name can move the
+ * cursor or pose as a line.
+ * @param shorten changes each line first
+ */
+export function printTerminal(
+  report: BlockPart,
+  language: Language,
+  shorten: (line: Inline) => Inline = (line) => line,
+): string {
+  const line = (text: Inline): string =>
+    plainText(
+      spansOf(shorten(text), language)
+        .map((span) => (span.code === true ? `\`${span.text}\`` : span.text))
+        .join(''),
+    );
+  const print = (block: Block): readonly string[] => {
+    switch (block.kind) {
+      case 'heading':
+      case 'paragraph':
+        return [line(block.text)];
+      case 'warning':
+        return [`! ${line(block.text)}`];
+      case 'list':
+        return block.items.map(
+          (item, at) => `${block.numbered === true ? `${at + 1}. ` : ''}${line(item)}`,
+        );
+      case 'table': {
+        const rows = block.head.length === 0 ? block.rows : [block.head, ...block.rows];
+        return textTable(rows.map((row) => row.map(line))).split('\n');
+      }
+      case 'code': {
+        const prompt = block.syntax === 'sh' ? '$ ' : '';
+        return block.text
+          .replace(/\n$/, '')
+          .split('\n')
+          .map((each) => `${prompt}${each}`);
+      }
+      case 'comment':
+        return [];
+      case 'picture':
+        return [line(block.alternative)];
+      case 'group': {
+        if (block.title === undefined) return block.blocks.flatMap(print);
+        const [number, indent] =
+          block.number === undefined ? ['', '  '] : [`${block.number}. `, '   '];
+        const inner = block.blocks.flatMap(print).map((each) => `${indent}${each}`);
+        return [`${number}${line(block.title)}`, ...inner];
+      }
+    }
+  };
+  const printed = blocksOf(report).map((block) => print(block).join('\n'));
+  return `${printed.filter((text) => text !== '').join('\n\n')}\n`;
+}

@@ -1,0 +1,111 @@
+// @vitest-environment jsdom
+import fc from 'fast-check';
+import { marked } from 'marked';
+import { describe, expect, it } from 'vitest';
+import { languages, message } from '../../design/model/message.ts';
+import { isPrintable, plainPart } from '../../format/text.ts';
+import { awkwardText } from '../../testing/awkward-text.ts';
+import {
+  closeTogether,
+  groupBlock,
+  heading,
+  listBlock,
+  numberedGroup,
+  paragraph,
+  shellBlock,
+  tableBlock,
+  warningBlock,
+  type BlockPart,
+} from './block.ts';
+import { inlineCode, linkTo, linkToHeading, spansOf, touching } from './inline.ts';
+import { printHtml } from './print-html.ts';
+import { printMarkdown } from './print-markdown.ts';
+import { printTerminal } from './print-terminal.ts';
+
+/** One line with every kind of markup, in every block that has lines. */
+function reportOf(name: string): BlockPart {
+  const line = message(
+    { en: '**Look** at {name}{link} and `{file}` or {nested} now' },
+    {
+      name,
+      link: linkTo('https://example.com/a', `x${name}x`),
+      file: `x${name}x`,
+      nested: message({ en: 'y{name}y' }, { name: [name] }),
+    },
+  );
+  return [heading(2, line), line, listBlock([line]), tableBlock([line], [[line]])];
+}
+
+const names = fc.oneof(awkwardText(), fc.constantFrom('`', '**', '!', '\ufdd1x\ufdd4y\ufdd5'));
+const parsed = (html: string): HTMLElement =>
+  new DOMParser().parseFromString(html, 'text/html').body;
+const tagsIn = (page: HTMLElement): string[] =>
+  Array.from(page.querySelectorAll('*'), ({ tagName }) => tagName);
+const squeezed = (page: HTMLElement): string => (page.textContent ?? '').replace(/\s+/g, '');
+
+describe.each([
+  [
+    'Markdown',
+    (report: BlockPart) => parsed(marked.parse(printMarkdown(report, 'en'), { async: false })),
+  ],
+  ['HTML', (report: BlockPart) => parsed(printHtml(report, 'en'))],
+])('%s', (_, shown) => {
+  it('shows data as it is, and makes no markup of it', () => {
+    const plain = shown(reportOf('NAME'));
+    expect(tagsIn(plain).filter((tag) => tag === 'CODE' || tag === 'A')).toHaveLength(10);
+    fc.assert(
+      fc.property(names, (name) => {
+        const page = shown(reportOf(name));
+        expect(tagsIn(page)).toEqual(tagsIn(plain));
+        expect(squeezed(page)).toBe(
+          squeezed(plain).replaceAll('NAME', () => plainPart(name).replace(/\s+/g, '')),
+        );
+      }),
+      { numRuns: 100, examples: [['`'], ['!'], ['\ufdd1x\ufdd4y\ufdd5']] },
+    );
+  });
+
+  it('links only to the web', () => {
+    expect(tagsIn(shown(linkTo('javascript:alert(1)', 'x')))).toEqual(['P']);
+  });
+});
+
+describe('the terminal', () => {
+  it('gets no further line and no control character from data', () => {
+    const lines = printTerminal(reportOf('NAME'), 'en').split('\n');
+    fc.assert(
+      fc.property(names, (name) => {
+        const printed = printTerminal(reportOf(name), 'en').split('\n');
+        expect(printed).toHaveLength(lines.length);
+        expect(isPrintable(printed.join(''))).toBe(true);
+      }),
+      { examples: [['a\n\u001b[2Jb']] },
+    );
+  });
+
+  it('indents groups, and leaves a line free only between blocks', () => {
+    const report = [
+      closeTogether(warningBlock('careful'), paragraph('start')),
+      numberedGroup(1, 'step', groupBlock('Run', shellBlock(['a &&', 'b'])), listBlock([])),
+    ];
+    expect(printTerminal(report, 'en')).toBe(
+      '! careful\nstart\n\n1. step\n   Run\n     $ a &&\n     $ b\n',
+    );
+  });
+});
+
+it.each(languages)('chooses singular and plural inside markup, in %s', (language) => {
+  const line = touching(
+    message({ en: '**{count|one|{count} more}**' }, { count: 1 }),
+    inlineCode(2),
+  );
+  expect(spansOf(line, language)).toEqual([
+    { text: 'one', strong: true },
+    { text: '2', code: true },
+  ]);
+});
+
+it('links to a heading by its text', () => {
+  const title = message({ en: 'Run `{name}` again' }, { name: 'a.sh' });
+  expect(printMarkdown(linkToHeading(title, 'here'), 'en')).toBe('[here](#run-ash-again)\n');
+});
