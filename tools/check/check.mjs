@@ -1,6 +1,6 @@
 /**
  * `npm run check` runs the quick checks side by side. Unit tests run if they use a file that changed
- * since they last passed. `npm test` runs all tests.
+ * since they last passed. `npm test` runs more.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

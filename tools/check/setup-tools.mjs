@@ -1,14 +1,16 @@
 /**
  * Looks for the programs that the tests need and installs missing ones if possible. With
- * `QUORATE_NO_INSTALL=1`, it only looks. Programs that stay missing are printed but are not an
+ * `--browser`, only for a Chromium. With `QUORATE_NO_INSTALL=1`, it only looks. Programs that stay missing are printed but are not an
  * error, because the tests that need them report it.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { findBrowser, findHeadlessShell, findTestBrowser } from './browser.mjs';
-import { PROGRAMS, PROGRAM_NAMES, findProgram, which } from './tools.mjs';
+import { PROGRAM_NAMES, findProgram, missingPackages, which } from './tools.mjs';
 
+const onlyBrowser = process.argv.includes('--browser');
+const programs = onlyBrowser ? [] : PROGRAM_NAMES;
 const MINUTES = 60_000;
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
@@ -43,6 +45,8 @@ function hasChineseFont() {
   return spawnSync(list, [':lang=zh-cn'], { encoding: 'utf8' }).stdout.trim() !== '';
 }
 
+const lacksFont = () => !onlyBrowser && !hasChineseFont();
+
 /** Ubuntu's packages of Chromium only point to a snap, which does not start in a container. */
 function aptHasChromium() {
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
@@ -50,19 +54,15 @@ function aptHasChromium() {
 }
 
 /** Any Chromium will do for the tests; with the headless shell they take half the time. */
-function hasQuickBrowser() {
+function hasBrowser() {
   return Boolean(process.env['QUORATE_CHROMIUM']) || findHeadlessShell() !== null;
 }
 
 /** @param {readonly string[]} prefix */
 function aptInstall(prefix) {
-  const packages = new Set(
-    PROGRAM_NAMES.filter((name) => 'missing' in findProgram(name)).flatMap(
-      (name) => PROGRAMS[name].apt,
-    ),
-  );
-  if (!hasQuickBrowser() && aptHasChromium()) packages.add('chromium-headless-shell');
-  if (!hasChineseFont()) packages.add('fonts-noto-cjk');
+  const packages = new Set(onlyBrowser ? [] : missingPackages());
+  if (!hasBrowser() && aptHasChromium()) packages.add('chromium-headless-shell');
+  if (lacksFont()) packages.add('fonts-noto-cjk');
   if (packages.size === 0) return;
   console.log(`Installing ${[...packages].join(' ')}`);
   const script = path.join(import.meta.dirname, 'apt-install.sh');
@@ -88,20 +88,20 @@ function install() {
 
 /** @returns {string[]} one sentence per missing program */
 function missing() {
-  return [findTestBrowser(), ...PROGRAM_NAMES.map((name) => findProgram(name))].flatMap((found) =>
+  return [findTestBrowser(), ...programs.map((name) => findProgram(name))].flatMap((found) =>
     'missing' in found ? [found.missing] : [],
   );
 }
 
-const complete = missing().length === 0 && hasChineseFont() && hasQuickBrowser();
+const complete = missing().length === 0 && !lacksFont() && hasBrowser();
 if (!complete && process.env['QUORATE_NO_INSTALL'] !== '1') install();
 
 const browser = findTestBrowser();
 if ('path' in browser) console.log(`browser: ${browser.path}`);
-for (const name of PROGRAM_NAMES) {
+for (const name of programs) {
   const found = findProgram(name);
   if ('path' in found) console.log(`${name}: ${found.path}`);
 }
 for (const sentence of missing()) console.log(`MISSING ${sentence}`);
-if (!hasChineseFont())
+if (lacksFont())
   console.log('No Chinese font (apt-get install fonts-noto-cjk): screenshots show boxes');

@@ -1,33 +1,21 @@
 /**
- * `npm test` runs all checks and tests.
+ * `npm test` runs the checks and the tests that need only Node and a Chromium. `npm run test:deep`
+ * runs all others. `test-steps.mjs` has the steps of both.
  *
- * Each step is a script of package.json. If one fails, the others still run, unless they need its
- * result. Steps that use little CPU run beside the others, and their output is printed when they
- * end. The lab takes longest and mostly waits, so it starts first.
- *
- * At the end, there is a table of all steps, lists of what failed and of what did not run and why,
- * and the number of passed and failed tests. A step without tests counts as one. `test-results/not-run.txt` contains
- * the list, one entry per line.
+ * If a step fails, the others still run, unless they need its result. At the end, there is a table
+ * of all steps, lists of what failed and of what did not run and why, and the number of passed and
+ * failed tests. A step without tests counts as one. `test-results/not-run.txt` contains the list,
+ * one entry per line.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { findTestBrowser } from './browser.mjs';
-import { labProblem } from '../lab/lab-problem.mjs';
 import { RESULTS, runQuietly, runScript } from './run-step.mjs';
 import { readReport } from './test-reports.mjs';
+import { deepSuite, quickSuite } from './test-steps.mjs';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
-/**
- * @typedef {object} Step
- * @property {string} title
- * @property {string} script In package.json.
- * @property {'check' | 'preparation' | 'vitest' | 'playwright'} kind A preparation is not counted.
- * @property {string} [report] JSON file that the run writes.
- * @property {readonly string[]} [args]
- * @property {'checks' | 'lab'} [beside] Runs beside the other steps, in turn with those of this row.
- * @property {(ran: ReadonlyMap<string, Result>) => string | null} [blocked] Why it cannot run.
- */
+/** @typedef {import('./test-steps.mjs').Step} Step */
 
 /**
  * @typedef {object} Result
@@ -40,79 +28,25 @@ const ROOT = path.resolve(import.meta.dirname, '../..');
  */
 
 /**
- * @param {string} name
- * @returns {Pick<Step, 'kind' | 'report' | 'args'>}
- */
-function vitestReport(name) {
-  const report = path.join(RESULTS, `${name}.json`);
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  return { kind: 'vitest', report, args: [...reporters, '--allowOnly=false'] };
-}
-
-/** @param {ReadonlyMap<string, Result>} ran */
-function buildProblem(ran) {
-  return ran.get('build')?.outcome === 'failed' ? 'the build failed' : null;
-}
-
-/** @param {ReadonlyMap<string, Result>} ran */
-function endToEndBlocked(ran) {
-  const browser = findTestBrowser();
-  return buildProblem(ran) ?? ('missing' in browser ? browser.missing : null);
-}
-
-/** @type {readonly Step[]} */
-const STEPS = [
-  { title: 'tools', script: 'setup:tools', kind: 'preparation' },
-  { title: 'types', script: 'types', kind: 'check', beside: 'checks' },
-  { title: 'lint', script: 'lint', kind: 'check', beside: 'checks' },
-  { title: 'expressions', script: 'lint:expressions', kind: 'check', beside: 'checks' },
-  { title: 'format', script: 'format:check', kind: 'check', beside: 'checks' },
-  { title: 'layers', script: 'deps', kind: 'check', beside: 'checks' },
-  { title: 'translations', script: 'translations', kind: 'check', beside: 'checks' },
-  { title: 'unit', script: 'test:unit', ...vitestReport('unit') },
-  { title: 'build', script: 'build', kind: 'check' },
-  { title: 'configs', script: 'test:configs', ...vitestReport('configs') },
-  {
-    title: 'other browsers',
-    script: 'test:browsers',
-    ...vitestReport('browsers'),
-    blocked: buildProblem,
-  },
-  { title: 'lab tools', script: 'lab:tools', kind: 'preparation', beside: 'lab' },
-  { title: 'kubeadm', script: 'test:kubeadm', kind: 'check', beside: 'lab' },
-  {
-    title: 'lab',
-    script: 'test:lab',
-    kind: 'check',
-    beside: 'lab',
-    blocked: labProblem,
-  },
-  {
-    title: 'end to end',
-    script: 'test:e2e',
-    kind: 'playwright',
-    report: path.join(RESULTS, 'e2e.json'),
-    args: ['--forbid-only'],
-    blocked: endToEndBlocked,
-  },
-];
-
-/**
  * @param {Step} step
  * @param {ReadonlyMap<string, Result>} ran
+ * @param {boolean} isBeside Whether its output waits until it ends, because another step prints.
  * @returns {Promise<Result>}
  */
-async function runStep(step, ran) {
-  const { title, script, kind, report, args = [], blocked } = step;
-  const reason = blocked?.(ran) ?? null;
+async function runStep(step, ran, isBeside) {
+  const { title, script, kind, report, args = [], needsBuild, blocked } = step;
+  const reason =
+    needsBuild && ran.get('build')?.outcome === 'failed'
+      ? 'the build failed'
+      : (blocked?.() ?? null);
   if (reason !== null) {
     const notRun = [`${title}: ${reason}`];
     return { title, outcome: 'not run', passed: 0, failed: [], seconds: 0, notRun };
   }
 
   const start = performance.now();
-  const run = step.beside ? runQuietly : runScript;
-  console.log(`\n── ${title}: npm run ${script}${step.beside ? ', beside the next steps' : ''}`);
+  const run = isBeside ? runQuietly : runScript;
+  console.log(`\n── ${title}: npm run ${script}${isBeside ? ', beside the next steps' : ''}`);
   const { ok, problem, output } = await run(script, args);
   const seconds = (performance.now() - start) / 1000;
   if (output !== undefined) console.log(`\n── npm run ${script} has ended\n${output}`);
@@ -155,8 +89,11 @@ function table(rows) {
     .join('\n');
 }
 
-/** @param {readonly Result[]} results */
-function report(results) {
+/**
+ * @param {readonly Result[]} results
+ * @param {number} total Seconds.
+ */
+function report(results, total) {
   const rows = results.map(({ title, outcome, passed, failed, seconds }) => [
     title,
     outcome,
@@ -165,6 +102,7 @@ function report(results) {
     `${seconds.toFixed(1)} s`,
   ]);
   console.log(`\n${table([['Step', 'Outcome', 'Passed', 'Failed', 'Time'], ...rows])}`);
+  console.log(`All together: ${total.toFixed(0)} s`);
 
   const failures = results.flatMap(({ title, failed }) =>
     failed.map((name) => `${title}: ${name}`),
@@ -193,19 +131,25 @@ const ran = new Map();
 let interrupted = false;
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => (interrupted = true));
 
-/** @param {readonly Step[]} steps */
-async function inTurn(steps) {
+/**
+ * @param {readonly Step[]} steps
+ * @param {boolean} isBeside
+ */
+async function inTurn(steps, isBeside) {
   for (const step of steps) {
-    const result = await runStep(step, ran);
+    const result = await runStep(step, ran, isBeside);
     // The running step ends its own processes first.
     if (interrupted) return;
     ran.set(step.title, result);
   }
 }
-const [tools, ...others] = STEPS;
-await inTurn(tools ? [tools] : []);
-await Promise.all(
-  ['lab', 'checks', undefined].map((row) => inTurn(others.filter(({ beside }) => beside === row))),
-);
-const passed = !interrupted && report(STEPS.flatMap(({ title }) => ran.get(title) ?? []));
+
+const began = performance.now();
+const { announcement, phases } = process.argv.includes('--deep') ? deepSuite() : quickSuite();
+console.log(announcement);
+for (const rows of phases) {
+  if (!interrupted) await Promise.all(rows.map((steps, row) => inTurn(steps, row > 0)));
+}
+const results = phases.flat(2).flatMap(({ title }) => ran.get(title) ?? []);
+const passed = !interrupted && report(results, (performance.now() - began) / 1000);
 process.exitCode = interrupted ? 130 : passed ? 0 : 1;

@@ -127,3 +127,9 @@ export function findProgram(name) {
   if (executable !== null && problem === null) return { path: executable };
   return { missing: `${name} ${problem}: apt-get install ${apt.join(' ')}` };
 }
+
+/** The Debian packages of the programs that are missing. */
+export function missingPackages() {
+  const missing = PROGRAM_NAMES.filter((name) => 'missing' in findProgram(name));
+  return [...new Set(missing.flatMap((name) => PROGRAMS[name].apt))];
+}

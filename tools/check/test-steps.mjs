@@ -1,0 +1,114 @@
+/** What `npm test` and `npm run test:deep` run. Together, they run every test once. */
+import path from 'node:path';
+import { labProblem } from '../lab/lab-problem.mjs';
+import { findTestBrowser } from './browser.mjs';
+import { RESULTS } from './run-step.mjs';
+import { missingPackages, which } from './tools.mjs';
+
+/**
+ * @typedef {object} Step
+ * @property {string} title
+ * @property {string} script In package.json.
+ * @property {'check' | 'preparation' | 'vitest' | 'playwright'} kind A preparation is not counted.
+ * @property {string} [report] JSON file that the run writes.
+ * @property {readonly string[]} [args]
+ * @property {boolean} [needsBuild]
+ * @property {() => string | null} [blocked] Why it cannot run.
+ */
+
+/**
+ * @typedef {object} Suite
+ * @property {string} announcement What it installs, and how long it takes.
+ * @property {readonly (readonly (readonly Step[])[])[]} phases One after the other. The rows of a
+ *   phase run side by side, and the steps of a row in turn.
+ */
+
+/** @type {(title: string, script: string) => Step} */
+const check = (title, script) => ({ title, script, kind: 'check' });
+
+/** @type {(title: string, script: string) => Step} */
+function vitest(title, script) {
+  const report = path.join(RESULTS, `${script.replace('test:', '')}.json`);
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  return { title, script, kind: 'vitest', report, args: [...reporters, '--allowOnly=false'] };
+}
+
+/** @type {(title: string, project: string) => Step} */
+function playwright(title, project) {
+  return {
+    title,
+    script: 'test:e2e',
+    kind: 'playwright',
+    report: path.join(RESULTS, 'e2e.json'),
+    args: ['--forbid-only', `--project=${project}`],
+    needsBuild: true,
+    blocked: () => {
+      const browser = findTestBrowser();
+      return 'missing' in browser ? browser.missing : null;
+    },
+  };
+}
+
+const build = check('build', 'build');
+
+/** @returns {Suite} */
+export function quickSuite() {
+  /** @type {Step} */
+  const chromium = {
+    title: 'Chromium',
+    script: 'setup:tools',
+    kind: 'preparation',
+    args: ['--browser'],
+  };
+  const checks = [
+    check('types', 'types'),
+    check('lint', 'lint'),
+    check('expressions', 'lint:expressions'),
+    check('format', 'format:check'),
+    check('layers', 'deps'),
+    check('translations', 'translations'),
+  ];
+  const tests = [
+    vitest('unit', 'test:unit'),
+    build,
+    { ...vitest('command line', 'test:cli'), needsBuild: true },
+  ];
+  return {
+    announcement:
+      'This takes about 8 minutes on two cores. It installs Chromium if there is none.\n' +
+      '`npm run test:deep` runs the other tests.',
+    phases: [[tests, [chromium, ...checks]], [[playwright('page', 'page')]]],
+  };
+}
+
+/** @returns {Suite} */
+export function deepSuite() {
+  const tests = [
+    build,
+    vitest('large designs', 'test:slow'),
+    { ...vitest('real programs', 'test:configs'), needsBuild: true },
+    { ...vitest('other browsers', 'test:browsers'), needsBuild: true },
+    playwright('page, long tests', 'page-slow'),
+  ];
+  /** @type {readonly Step[]} The lab takes long, and mostly waits. */
+  const lab = [
+    { title: 'lab tools', script: 'lab:tools', kind: 'preparation' },
+    vitest('kubeadm', 'test:kubeadm'),
+    { ...check('lab', 'test:lab'), blocked: labProblem },
+  ];
+  const packages = missingPackages();
+  const announcement = [
+    'This takes about 20 minutes on two cores, and needs Linux and root for some tests.',
+    packages.length === 0
+      ? 'All programs that the tests need are installed.'
+      : `On Debian and Ubuntu, it first installs these packages, in about 2 minutes: ${packages.join(' ')}.`,
+    which('go') === null
+      ? 'Go is not installed, so a stand-in plays kube-apiserver, and kubeadm reads no file.'
+      : 'The first run downloads and compiles kubeadm, kube-apiserver and etcd with Go. That takes about 10 minutes more.',
+    'It installs Chromium if there is none. With QUORATE_NO_INSTALL=1, it installs no package.',
+  ].join('\n');
+  return {
+    announcement,
+    phases: [[[{ title: 'programs', script: 'setup:tools', kind: 'preparation' }]], [tests, lab]],
+  };
+}
