@@ -1,7 +1,7 @@
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible, expectAccessibleInBothThemes } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { named, part, start } from './labels.ts';
+import { named, part, startingWith } from './labels.ts';
 
 /** What has come up or changed while the rest of the page is as it was. */
 const dialogs = '[role=dialog]';
@@ -128,7 +128,7 @@ test('? lists the shortcuts, Escape closes, the focus comes back', async ({ desi
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', named('app:shortcuts.title'));
   await expect(
-    dialog.getByRole('row', { name: start('app:actions.undo', { step: '' }) }),
+    dialog.getByRole('row', { name: startingWith('app:actions.undo', { step: '' }) }),
   ).toContainText('Z');
   await expect(dialog.getByRole('row')).not.toHaveCount(0);
   await page.keyboard.press('Escape');
@@ -186,7 +186,7 @@ test.describe('at 200% zoom and in high contrast mode', () => {
     const template = canvas.root.getByTestId(testIds.template('stacked-3-zones'));
     for (const offer of [
       template,
-      canvas.root.getByRole('button', { name: start('canvas:empty.open') }),
+      canvas.root.getByRole('button', { name: startingWith('canvas:empty.open') }),
     ]) {
       await expect(offer).toBeInViewport({ ratio: 1 });
     }

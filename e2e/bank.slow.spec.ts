@@ -4,7 +4,7 @@ import { bankDesign } from '../src/testing/bank-design.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named } from './labels.ts';
 import { bytesOf } from './pages/designer-page.ts';
-import { ExportDialog } from './pages/export-dialog.ts';
+import { ExportDriver } from './pages/export-dialog.ts';
 import { readZip } from './zip.ts';
 
 const { cluster } = bankDesign();
@@ -61,7 +61,7 @@ test('the cluster of a bank is drawn by hand, and its bundle follows the setting
   await expect(verdict.survives('zone')).toBeVisible();
 
   await page.getByRole('button', { name: 'Export', exact: true }).click();
-  const dialog = new ExportDialog(page);
+  const dialog = new ExportDriver(page);
   await dialog.show('configs');
   await expect(dialog.root).toContainText(label('export:configs.ready'));
   const download = await dialog.download('configs.download');

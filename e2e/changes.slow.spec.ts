@@ -1,4 +1,4 @@
-import { texts } from '../src/page/app/follow-links.ts';
+import { linkTexts } from '../src/page/app/follow-links.ts';
 import { rule as sharedDomain } from '../src/verdict/diagnostics/rules/lb/shared-domain.ts';
 import { encodeTopology } from '../src/design/persistence/encoded-topology.ts';
 import { writeDocument } from '../src/design/persistence/write-document.ts';
@@ -7,7 +7,7 @@ import { topology } from '../src/testing/topology-builder.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, part } from './labels.ts';
-import { chosen, type DesignerPage } from './pages/designer-page.ts';
+import { asChosenFile, type DesignerPage } from './pages/designer-page.ts';
 
 const mine = topology('payments').zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 /** One fatal change and a harmless one. */
@@ -102,7 +102,7 @@ test('a link finds its design, changes nothing unasked, and can be kept apart', 
   await designer.dropFiles(colleague);
   await expect(changes.state('after')).toHaveText('colleague.json');
   await follow();
-  await expect(changes.state('after')).toHaveText(texts.link.en);
+  await expect(changes.state('after')).toHaveText(linkTexts.link.en);
   await changes.root.getByRole('button', named('changes:openApart')).click();
   await expect(changes.root).toBeHidden();
   expect((await designer.topology()).hosts).toEqual(theirs.hosts);
@@ -134,7 +134,7 @@ test('another design and a file are compared, and stay unchanged', async ({ desi
   const addFile = async (file: { name: string; content: string }): Promise<void> => {
     const chooser = page.waitForEvent('filechooser');
     await changes.choose('after', label('changes:addFile'));
-    await (await chooser).setFiles([chosen(file)]);
+    await (await chooser).setFiles([asChosenFile(file)]);
   };
   await openMine(designer);
   await designer.startFrom('single-master');

@@ -1,5 +1,5 @@
 import { expect, test } from './fixtures.ts';
-import { start } from './labels.ts';
+import { startingWith } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 
 const starter = 'stacked-3-zones';
@@ -80,7 +80,7 @@ test.describe('without the clipboard', () => {
     });
     await canvas.root.click({ button: 'right', position: { x: 8, y: 8 } });
     await page
-      .getByRole('menuitem', { name: start('app:actions.paste') })
+      .getByRole('menuitem', { name: startingWith('app:actions.paste') })
       .first()
       .click();
     await expect(designer.toast('Ctrl/Cmd+V')).toBeVisible();

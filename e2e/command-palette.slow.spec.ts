@@ -3,7 +3,7 @@ import { rule as sharedDomain } from '../src/verdict/diagnostics/rules/lb/shared
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part, start } from './labels.ts';
+import { label, named, part, startingWith } from './labels.ts';
 
 test('the command palette runs actions by keyboard, in either language', async ({ designer }) => {
   const { page, canvas } = designer;
@@ -14,13 +14,17 @@ test('the command palette runs actions by keyboard, in either language', async (
   await expect(palette.getByRole('group', named('app:actionGroups.edit'))).toBeVisible();
   // What cannot be done says why.
   await field.fill(label('app:actions.undo', { step: '' }).trim());
-  const undo = palette.getByRole('option', { name: start('app:actions.undo', { step: '' }) });
+  const undo = palette.getByRole('option', {
+    name: startingWith('app:actions.undo', { step: '' }),
+  });
   await expect(undo).toHaveAttribute('aria-disabled', 'true');
   await expect(undo).toContainText(part(reasons.nothingToUndo));
   await expectAccessible(designer, 'commands', '[role=dialog]');
 
   await field.fill(label('palette:items.zone.name', {}, 'zh'));
-  await expect(palette.getByRole('option', { name: start('app:actions.add-zone') })).toBeVisible();
+  await expect(
+    palette.getByRole('option', { name: startingWith('app:actions.add-zone') }),
+  ).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(palette).toBeHidden();
   await expect(canvas.shapes('zone')).toHaveCount(1);
@@ -28,7 +32,7 @@ test('the command palette runs actions by keyboard, in either language', async (
   await page.keyboard.press('Control+k');
   // Used lately comes first, and Enter does it again.
   const recent = palette.getByRole('group', named('command-palette:recent'));
-  await expect(recent.getByRole('option')).toHaveText([start('app:actions.add-zone')]);
+  await expect(recent.getByRole('option')).toHaveText([startingWith('app:actions.add-zone')]);
   await page.keyboard.press('Enter');
   await expect(canvas.shapes('zone')).toHaveCount(2);
 

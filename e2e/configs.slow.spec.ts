@@ -3,7 +3,7 @@ import { localized } from '../src/design/model/message.ts';
 import { missingAddress } from '../src/bundle/notes.ts';
 import type { SiteHost } from '../src/design/site/site.ts';
 import { expect, test } from './fixtures.ts';
-import { named, part, start } from './labels.ts';
+import { named, part, startingWith } from './labels.ts';
 import { bytesOf } from './pages/designer-page.ts';
 import { readZip } from './zip.ts';
 
@@ -32,7 +32,7 @@ test('shows the file tree and the content of files, and remembers its grouping',
   await expect(configs.file('hosts/lb-1/install.sh')).toContainText('0755');
 
   await configs.root.getByRole('radio', named('configs:byKind')).click();
-  await configs.tree.getByRole('treeitem', { name: start('configs:kinds.kubeadm') }).click();
+  await configs.tree.getByRole('treeitem', { name: startingWith('configs:kinds.kubeadm') }).click();
   await configs.tree.getByRole('treeitem', { name: 'master-2 · join.yaml' }).click();
   await expect(configs.file('hosts/master-2/etc/kubernetes/kubeadm/join.yaml')).toBeVisible();
   await designer.reload();

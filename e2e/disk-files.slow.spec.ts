@@ -1,7 +1,7 @@
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, part } from './labels.ts';
-import { pickFromOwnFolder, readFile, writeFile } from './own-folder.ts';
+import { pickFromOwnFolder, readOwnFile, writeOwnFile } from './own-folder.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 
 test.use({ fileAccess: true });
@@ -23,13 +23,15 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
     label('app:disk.saved', { file: 'prod.topology.yaml' }),
   );
   await designer.open();
-  await writeFile(page, 'prod.topology.yaml', yaml);
+  await writeOwnFile(page, 'prod.topology.yaml', yaml);
   await page.keyboard.press('Control+O');
   await expect(designer.designName).toHaveValue('prod');
   await expect(inFile).toBeVisible();
 
   await canvas.rename(canvas.shape('host', 'alpha'), 'beta');
-  await expect.poll(() => readFile(page, 'prod.topology.yaml')).toBe(yaml.replace('alpha', 'beta'));
+  await expect
+    .poll(() => readOwnFile(page, 'prod.topology.yaml'))
+    .toBe(yaml.replace('alpha', 'beta'));
 
   // Opened again it is the design that is here already.
   await designer.press('new-design');
@@ -47,24 +49,24 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
   ).toBeVisible();
   await page.keyboard.press('Control+S');
   await expect(inFile).toBeVisible();
-  const mine = await readFile(page, 'prod.topology.yaml');
+  const mine = await readOwnFile(page, 'prod.topology.yaml');
   expect(mine).toBe(yaml.replace('alpha', 'beta').replace('prod #', 'production #'));
 
   // Others change it twice: one list of changes, and what is undone leaves the file, too.
   const theirs = mine.replace('beta', 'gamma');
   for (const [at, text] of [theirs, theirs.replace('production #', 'theirs #')].entries()) {
-    await writeFile(page, 'prod.topology.yaml', text);
+    await writeOwnFile(page, 'prod.topology.yaml', text);
     await page.evaluate(() => dispatchEvent(new Event('focus')));
     await expect(changes.rows).toHaveCount(at + 1);
   }
   await changes.decide('undo', 'theirs');
-  await expect.poll(() => readFile(page, 'prod.topology.yaml')).toBe(theirs);
+  await expect.poll(() => readOwnFile(page, 'prod.topology.yaml')).toBe(theirs);
   await changes.decide('accept', 'gamma');
   await expect(changes.root).toBeHidden();
   await expect(canvas.shape('host', 'gamma')).toBeVisible();
 
   // Both change the same name: the user is asked, and what is given up is kept.
-  await writeFile(
+  await writeOwnFile(
     page,
     'prod.topology.yaml',
     mine.replace('beta', 'delta').replace('production #', 'other #'),
@@ -82,7 +84,7 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
   await changes.decide('undo', 'mine');
   await changes.decide('accept', 'delta');
   await expect(canvas.shape('host', 'delta')).toBeVisible();
-  await expect.poll(() => readFile(page, 'prod.topology.yaml')).toMatch(/name: mine[^]*delta/);
+  await expect.poll(() => readOwnFile(page, 'prod.topology.yaml')).toMatch(/name: mine[^]*delta/);
   await changes.open();
   await expect(changes.state('before')).toHaveText(/prod\.topology\.yaml/);
   await changes.close();
@@ -92,7 +94,7 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
   await expect(designer.saveState).toHaveText(
     label('app:disk.saved', { file: 'mine.topology.json' }),
   );
-  expect(JSON.parse(await readFile(page, 'mine.topology.json'))).toMatchObject({
+  expect(JSON.parse(await readOwnFile(page, 'mine.topology.json'))).toMatchObject({
     metadata: { name: 'mine' },
     hosts: [{ name: 'delta' }],
   });
@@ -104,18 +106,18 @@ test('a file that is broken for a while is no conflict', async ({ page }) => {
   const file = 'prod.topology.yaml';
   const broken = page.getByRole('button', named('app:disk.unreadable', { file }));
   await designer.open();
-  await writeFile(page, file, yaml);
+  await writeOwnFile(page, file, yaml);
   await page.keyboard.press('Control+O');
   await expect(designer.designName).toHaveValue('prod');
 
-  await writeFile(page, file, '<<<<<<< HEAD');
+  await writeOwnFile(page, file, '<<<<<<< HEAD');
   await page.evaluate(() => dispatchEvent(new Event('focus')));
   await expect(broken).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await broken.click();
   const dialog = page.getByRole('dialog', named('app:diskUnreadable.title', { file }));
   await expect(dialog).toContainText(part('app:diskUnreadable.text'));
-  await writeFile(page, file, yaml.replace('alpha', 'omega'));
+  await writeOwnFile(page, file, yaml.replace('alpha', 'omega'));
   await expect(dialog).toBeHidden();
   await expect(designer.canvas.shape('host', 'omega')).toBeVisible();
 });

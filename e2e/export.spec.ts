@@ -3,16 +3,16 @@ import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named } from './labels.ts';
 import { bytesOf, DesignerPage } from './pages/designer-page.ts';
-import { ExportDialog } from './pages/export-dialog.ts';
+import { ExportDriver } from './pages/export-dialog.ts';
 
 const hostile = '<script>alert(1)</script>';
 
 /** Opens the dialog for a design with a hostile name. */
-async function exported(designer: DesignerPage): Promise<ExportDialog> {
+async function exported(designer: DesignerPage): Promise<ExportDriver> {
   const { canvas, page } = designer;
   await designer.startFrom('stacked-3-zones');
   await canvas.rename(canvas.shape('load-balancer', 'lb-1'), hostile);
-  const dialog = new ExportDialog(page);
+  const dialog = new ExportDriver(page);
   await designer.press('export');
   await expect(dialog.preview).toBeVisible();
   return dialog;
@@ -87,7 +87,7 @@ test('configs say whether they are ready, and are downloaded or looked at', asyn
   designer,
 }) => {
   await designer.startFrom('stacked-3-zones');
-  const dialog = new ExportDialog(designer.page);
+  const dialog = new ExportDriver(designer.page);
   await designer.press('export');
   await dialog.show('configs');
   await expect(dialog.root).toContainText(label('export:configs.ready'));
@@ -135,7 +135,7 @@ test.describe('on a server for others', () => {
     await page.goto('http://plain-http.test/');
     const designer = new DesignerPage(page);
     await designer.startFrom('stacked-3-zones');
-    const dialog = new ExportDialog(page);
+    const dialog = new ExportDriver(page);
     await designer.press('export');
     await dialog.show('document');
     await expect(dialog.root.getByRole('table').first()).toBeVisible();
@@ -167,7 +167,7 @@ test('pictures show a simulation only while its switch is on, and links never', 
   await designer.startFrom('stacked-3-zones');
   await designer.simulation.begin();
   await designer.simulation.strip.getByRole('button', { name: 'zone-a' }).click();
-  const dialog = new ExportDialog(designer.page);
+  const dialog = new ExportDriver(designer.page);
   await designer.press('export');
   await expect.poll(() => dialog.svg()).toContain('zone-a is lost');
   await dialog.show('link');

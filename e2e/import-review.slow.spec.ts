@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { componentCounts } from './pages/dialogs.ts';
+import { componentSummary } from './pages/dialogs.ts';
 import { placedIn } from './pages/canvas.ts';
 import { named, part } from './labels.ts';
 
@@ -38,17 +38,17 @@ test('a pasted drawing opens with its notes, and its reading is corrected by key
   const zoneOf = (name: string) =>
     imports.root.getByRole('combobox', named('import:zoneOf', { name }));
   const counts = { 'load-balancer': 2, 'control-plane': 2 };
-  await expect(imports.summary).toHaveText(componentCounts(counts));
+  await expect(imports.summary).toHaveText(componentSummary(counts));
   await expect(imports.readAs('Users')).toHaveValue('note');
   await expectAccessible(designer, 'review');
   await imports.readAs('Some store').focus();
   await page.keyboard.type('etcd');
   await expect(imports.readAs('Some store')).toHaveValue('etcd');
-  await expect(imports.summary).toHaveText(componentCounts({ ...counts, etcd: 1 }));
+  await expect(imports.summary).toHaveText(componentSummary({ ...counts, etcd: 1 }));
   await imports.root
     .getByRole('spinbutton', named('import:countOf', { name: 'Some store' }))
     .fill('3');
-  await expect(imports.summary).toHaveText(componentCounts({ ...counts, etcd: 3 }));
+  await expect(imports.summary).toHaveText(componentSummary({ ...counts, etcd: 3 }));
   await imports.readAs('Building B').selectOption('zone');
   await expect(zoneOf('master2')).toHaveValue('bb');
   await zoneOf('LB HAProxy x2').selectOption('Zone A');

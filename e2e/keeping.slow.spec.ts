@@ -3,7 +3,7 @@ import { storageFault } from '../src/page/platform/storage-fault.ts';
 import { expect, test } from './fixtures.ts';
 import { label, part, whole } from './labels.ts';
 import { bytesOf, DesignerPage } from './pages/designer-page.ts';
-import { LibraryDialog } from './pages/library.ts';
+import { LibraryDriver } from './pages/library.ts';
 
 test('an edit survives an immediate reload', async ({ designer }) => {
   const { canvas } = designer;
@@ -107,7 +107,7 @@ test('an edit is saved even if another design is opened right after it', async (
   await designer.openRecent('edited and left');
   await expect(designer.designName).toHaveValue('edited and left');
   // Nobody drew anything in the new one.
-  const library = new LibraryDialog(designer.page);
+  const library = new LibraryDriver(designer.page);
   await library.open();
   await expect(library.rows).toHaveCount(1);
 });
@@ -148,7 +148,7 @@ test('a damaged design is reported, kept, and does not stop the page from openin
   await expect(designer.designName).toHaveValue('sound');
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);
 
-  const library = new LibraryDialog(page);
+  const library = new LibraryDriver(page);
   await library.open();
   await expect(library.rows).toHaveCount(5);
   await expect(library.row('half')).toContainText(part('library:damaged'));
@@ -188,7 +188,7 @@ test('a full storage is reported with advice, and saving resumes once there is s
   await expect(
     designer.toast(part(storageFault(new DOMException('', 'QuotaExceededError')))),
   ).toBeVisible();
-  const library = new LibraryDialog(page);
+  const library = new LibraryDriver(page);
   await library.open();
   await library.button('duplicateNamed', { name: 'single-master' }).click();
   await expect(library.note).toContainText(

@@ -34,7 +34,7 @@ import { texts as print } from '../src/page/features/print/texts.ts';
 import { texts as problems } from '../src/page/features/problems/texts.ts';
 import { texts as rules } from '../src/page/features/rules/texts.ts';
 import { texts as simulation } from '../src/page/features/simulation/texts.ts';
-import { texts as starters } from '../src/page/features/starters/texts.ts';
+import { texts as starters } from '../src/page/features/templates/texts.ts';
 import { texts as verdict } from '../src/page/features/verdict/texts.ts';
 
 // Texts of the product, so that tests find elements by their labels without quoting them. No other
@@ -71,17 +71,17 @@ const tables = {
 type Tables = typeof tables;
 
 /** Key of a text, for example `canvas:empty.open`. */
-export type Key = { [Name in keyof Tables]: `${Name}:${TextKey<Tables[Name]>}` }[keyof Tables];
+export type LabelKey = { [Name in keyof Tables]: `${Name}:${TextKey<Tables[Name]>}` }[keyof Tables];
 
 /** The keys that begin with a prefix, without it. */
-export type KeyIn<Prefix extends string> = Key extends infer Each
+export type KeyIn<Prefix extends string> = LabelKey extends infer Each
   ? Each extends `${Prefix}${infer Rest}`
     ? Rest
     : never
   : never;
 
 /** Any text of the product: by its key, or as a message from the code. */
-export type Text = Key | Localized | Message;
+export type LabelText = LabelKey | Localized | Message;
 
 /** Values for placeholders. `count` also chooses the plural form. */
 export type Data = Readonly<Record<string, string | number | Localized | Message>>;
@@ -96,7 +96,7 @@ const byKey = new Map(
 );
 
 /** A text with its data filled in. Several if its plural form is open. */
-function fill(text: Text, data: Data, language: Language): readonly string[] {
+function fill(text: LabelText, data: Data, language: Language): readonly string[] {
   const found = typeof text === 'string' ? byKey.get(text) : text;
   if (found === undefined) throw new Error(`There is no text ${JSON.stringify(text)}.`);
   const message: Message = 'text' in found ? found : { text: found };
@@ -115,7 +115,7 @@ function fill(text: Text, data: Data, language: Language): readonly string[] {
 }
 
 /** Returns a text as the page shows it. Throws if a placeholder has no value. */
-export function label(text: Text, data: Data = {}, language: Language = 'en'): string {
+export function label(text: LabelText, data: Data = {}, language: Language = 'en'): string {
   const [filled = '', ...otherForms] = fill(text, data, language);
   if (otherForms.length > 0 || filled.includes(ANYTHING)) {
     throw new Error(`A placeholder has no value: ${JSON.stringify(text)}`);
@@ -123,7 +123,7 @@ export function label(text: Text, data: Data = {}, language: Language = 'en'): s
   return filled;
 }
 
-function sourceOf(text: Text, data: Data): string {
+function sourceOf(text: LabelText, data: Data): string {
   const texts = new Set(languages.flatMap((language) => fill(text, data, language)));
   // A value decides whether Chinese text has a space beside it.
   const sources = Array.from(texts, (each) =>
@@ -137,22 +137,22 @@ export function escaped(text: string): string {
 }
 
 /** Matches a text in any language. A placeholder without a value matches anything. */
-export function whole(text: Text, data: Data = {}): RegExp {
+export function whole(text: LabelText, data: Data = {}): RegExp {
   return new RegExp(`^${sourceOf(text, data)}$`);
 }
 
 /** Like {@link whole}, but more may follow, for example a number or a shortcut. */
-export function start(text: Text, data: Data = {}): RegExp {
+export function startingWith(text: LabelText, data: Data = {}): RegExp {
   return new RegExp(`^${sourceOf(text, data)}`);
 }
 
 /** Like {@link whole}, but anywhere in a longer text. */
-export function part(text: Text, data: Data = {}): RegExp {
+export function part(text: LabelText, data: Data = {}): RegExp {
   return new RegExp(sourceOf(text, data));
 }
 
 /** Options for `getByRole`: an element with exactly this name. */
-export function named(text: Text, data: Data = {}): { name: RegExp } {
+export function named(text: LabelText, data: Data = {}): { name: RegExp } {
   return { name: whole(text, data) };
 }
 

@@ -5,7 +5,7 @@ import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { placedIn } from './pages/canvas.ts';
-import { named, part, start, whole } from './labels.ts';
+import { named, part, startingWith, whole } from './labels.ts';
 import type { DesignerPage } from './pages/designer-page.ts';
 
 /** Three zones of 140 hosts: seen as a whole it is painted, and few shapes have elements. */
@@ -92,9 +92,9 @@ test('its shapes work with Tab, in high contrast mode and in simulations', async
   await host.focus();
   const focused = canvas.root.locator('.react-flow__node:focus');
   await page.keyboard.press('Tab');
-  await expect(focused).toHaveAccessibleName(start(kindNames['control-plane']));
+  await expect(focused).toHaveAccessibleName(startingWith(kindNames['control-plane']));
   await page.keyboard.press('Tab');
-  await expect(focused).toHaveAccessibleName(start(kindNames.etcd));
+  await expect(focused).toHaveAccessibleName(startingWith(kindNames.etcd));
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Shift+Tab');
   await expect(host).toBeFocused();

@@ -3,8 +3,8 @@ import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, part } from './labels.ts';
 import { bytesOf, type DesignerPage } from './pages/designer-page.ts';
-import { Changes } from './pages/changes.ts';
-import { LibraryDialog } from './pages/library.ts';
+import { ChangesDriver } from './pages/changes.ts';
+import { LibraryDriver } from './pages/library.ts';
 import { readZip } from './zip.ts';
 
 const starter = 'stacked-3-zones';
@@ -19,7 +19,7 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   designer,
 }) => {
   const { page, canvas } = designer;
-  const library = new LibraryDialog(page);
+  const library = new LibraryDriver(page);
   const copy = label('library:copyOf', { name: 'Munich' });
   const secondCopy = label('library:furtherCopyOf', { name: 'Munich', number: 2 });
   await library.open();
@@ -94,7 +94,7 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
 });
 
 test('the open design is deleted with its last edit, and can be restored', async ({ designer }) => {
-  const library = new LibraryDialog(designer.page);
+  const library = new LibraryDriver(designer.page);
   await draw(designer, 'single-master', 'mine');
   await designer.designName.fill('mine, edited');
   await library.open();
@@ -113,7 +113,7 @@ test('all designs are exported to another browser, and overwrite nothing', async
   browser,
 }) => {
   const { page } = designer;
-  const library = new LibraryDialog(page);
+  const library = new LibraryDriver(page);
   await draw(designer, 'single-master', 'a/b');
   // A single key is none in a text field.
   await page.keyboard.press('Escape');
@@ -168,13 +168,13 @@ test('all designs are exported to another browser, and overwrite nothing', async
   const other = await browser.newContext();
   const there = await other.newPage();
   await there.goto(page.url());
-  const otherLibrary = new LibraryDialog(there);
+  const otherLibrary = new LibraryDriver(there);
   await otherLibrary.open();
   await otherLibrary.importZip('all.zip', zip);
   await expect(otherLibrary.note).toContainText(part('library:imported', { count: 2 }));
   await otherLibrary.button('openNamed', { name: 'a/b' }).click();
   await expect(there.getByRole('textbox', named('app:designName'))).toHaveValue('a/b');
-  const changes = new Changes(there);
+  const changes = new ChangesDriver(there);
   await changes.open();
   await expect(changes.state('before')).toContainText('as agreed');
 });

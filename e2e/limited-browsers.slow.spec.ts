@@ -1,5 +1,5 @@
 import type { AddressInfo } from 'node:net';
-import { faults } from '../src/page/app/report-load-errors.ts';
+import { loadErrorTexts } from '../src/page/app/report-load-errors.ts';
 import { storageFault } from '../src/page/platform/storage-fault.ts';
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expect, test } from './fixtures.ts';
@@ -170,7 +170,7 @@ test.describe('without a network for a while', () => {
     await designer.canvas.root.getByTestId(testIds.template(starter)).click();
     await designer.judged();
     await page.route('**/assets/*', (route) => route.abort());
-    const told = designer.toast(part(faults.notLoaded));
+    const told = designer.toast(part(loadErrorTexts.notLoaded));
     const heard = async (): Promise<void> => {
       await told.getByRole('button', named('app:toasts.dismiss')).click();
       await expect(told).toHaveCount(0);

@@ -8,7 +8,7 @@ import { expect, test as base } from './fixtures.ts';
 import { freePort } from './free-port.ts';
 import { label, named } from './labels.ts';
 import { bytesOf, DesignerPage } from './pages/designer-page.ts';
-import { LibraryDialog } from './pages/library.ts';
+import { LibraryDriver } from './pages/library.ts';
 import { file, WorkingCopy } from './working-copy.ts';
 
 const test = base.extend<{ copy: WorkingCopy }>({
@@ -126,7 +126,7 @@ test('two tabs share one stored design, and neither takes back a change from out
   const [designer] = tabs;
   await designer.reload();
   await expect(state(designer, 'saved')).toBeVisible();
-  const library = new LibraryDialog(page);
+  const library = new LibraryDriver(page);
   await library.open();
   await expect(library.rows).toHaveCount(1);
 });

@@ -33,7 +33,7 @@ export function pickFromOwnFolder(): void {
 }
 
 /** As another program writes to the file. */
-export function writeFile(page: Page, name: string, text: string): Promise<void> {
+export function writeOwnFile(page: Page, name: string, text: string): Promise<void> {
   return page.evaluate(
     async ([path, content]) => {
       const folder = await navigator.storage.getDirectory();
@@ -46,7 +46,7 @@ export function writeFile(page: Page, name: string, text: string): Promise<void>
 }
 
 /** Returns the content of a file. Empty while the browser replaces it. */
-export function readFile(page: Page, name: string): Promise<string> {
+export function readOwnFile(page: Page, name: string): Promise<string> {
   return page.evaluate(async (path) => {
     const folder = await navigator.storage.getDirectory();
     try {

@@ -4,7 +4,7 @@ import { analysisSections, bottomPanels } from '../src/page/store/session-store.
 import { topology } from '../src/testing/topology-builder.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, type KeyIn } from './labels.ts';
-import { pickFromOwnFolder, readFile, writeFile } from './own-folder.ts';
+import { pickFromOwnFolder, readOwnFile, writeOwnFile } from './own-folder.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 import { unreachable } from './unreachable.ts';
 
@@ -71,12 +71,12 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
   'disk-changed': async (designer) => {
     const { page, designName } = designer;
     const file = 'prod.topology.yaml';
-    await writeFile(page, file, writeDocument(withSafeFixes));
+    await writeOwnFile(page, file, writeDocument(withSafeFixes));
     await designer.runCommand('open-file');
     await expect(designName).toHaveValue(withSafeFixes.metadata.name);
     await designName.fill('saved');
-    await expect.poll(() => readFile(page, file)).toContain('"saved"');
-    await writeFile(page, file, writeDocument(withSafeFixes));
+    await expect.poll(() => readOwnFile(page, file)).toContain('"saved"');
+    await writeOwnFile(page, file, writeDocument(withSafeFixes));
     await designName.fill('mine');
   },
   import: command('import-text'),

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
-import { texts } from '../src/page/app/receive-design.ts';
+import { receivedTexts } from '../src/page/app/receive-design.ts';
 import { readLink } from '../src/design/share/read-link.ts';
 import { wordOfLink } from '../src/design/share/word-of-link.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test, withoutFileAccess } from './fixtures.ts';
 import { label, named, part } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
-import { ExportDialog } from './pages/export-dialog.ts';
+import { ExportDriver } from './pages/export-dialog.ts';
 
 function clipboard(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
@@ -72,7 +72,7 @@ test('a link does not change the previous design', async ({ designer }) => {
     link.replace('#', '#d='),
   );
   await expect(canvas.shapes('control-plane')).toHaveCount(3);
-  await expect(designer.toast(part(texts.here))).not.toBeAttached();
+  await expect(designer.toast(part(receivedTexts.here))).not.toBeAttached();
   expect(new URL(page.url()).hash).toBe('');
   await designer.openRecent('my own work');
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
@@ -84,7 +84,7 @@ test('opening a link twice gives the same copy', async ({ designer }) => {
   const link = await copyLink(designer);
   await designer.saved();
   await page.goto(link);
-  await expect(designer.toast(part(texts.here))).toBeVisible();
+  await expect(designer.toast(part(receivedTexts.here))).toBeVisible();
   await designer.press('new-design');
   await page.goto(link);
   await expect(designer.designName).toHaveValue('single-master');
@@ -141,7 +141,7 @@ test('a secret is not shared, a large design is saved instead, and a link can be
   designer,
 }) => {
   const { page } = designer;
-  const share = new ExportDialog(page);
+  const share = new ExportDriver(page);
   await designer.startFrom('single-master');
   const topology = await designer.topology();
   await designer.press('share');

@@ -2,7 +2,7 @@ import type { CDPSession, Locator, Page } from '@playwright/test';
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named } from './labels.ts';
-import { linkTo } from './pages/designer-page.ts';
+import { linkToTemplate } from './pages/designer-page.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -128,7 +128,7 @@ test('palette, inspector and panels are sheets that can be dragged and flicked',
 test('a link opens read only, answers taps, and is saved only as a copy', async ({ designer }) => {
   const { page, canvas, simulation } = designer;
   const dock = page.getByRole('navigation', named('app:dock.label'));
-  const { word } = linkTo('stacked-3-zones');
+  const { word } = linkToTemplate('stacked-3-zones');
   await page.goto(`./#${word}`);
   await expect(designer.editCopy).toBeVisible();
   await designer.reload();

@@ -2,7 +2,7 @@ import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, part } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
-import { LibraryDialog } from './pages/library.ts';
+import { LibraryDriver } from './pages/library.ts';
 
 const starter = 'single-master';
 
@@ -23,7 +23,7 @@ test('two tabs on one design follow each other', async ({ designer, context }) =
   expect(await designer.saveFile()).toEqual(await other.saveFile());
 
   // Both have one design, and nothing else has come of it.
-  const library = new LibraryDialog(other.page);
+  const library = new LibraryDriver(other.page);
   await library.open();
   await expect(library.rows).toHaveCount(1);
   await expect(library.row('from the second')).toBeVisible();
@@ -60,7 +60,7 @@ for (const choice of ['mine', 'theirs'] as const) {
     await expect(dialog).toContainText(part('app:parted.text'));
     await expect(dialog.getByRole('button', named('app:parted.mine'))).toBeFocused();
     if (choice === 'mine') await expectAccessible(other, 'two states', '[role=dialog]');
-    const library = new LibraryDialog(page);
+    const library = new LibraryDriver(page);
     const copy = label('app:parted.copyOf', { name: 'mine' });
     if (choice === 'mine') {
       await page.keyboard.press('Enter');

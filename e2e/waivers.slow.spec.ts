@@ -2,7 +2,7 @@ import { rule as vridRange } from '../src/verdict/diagnostics/rules/lb/vrid-rang
 import type { Topology } from '../src/design/model/topology.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part, reportedBy, start, whole } from './labels.ts';
+import { label, named, part, reportedBy, startingWith, whole } from './labels.ts';
 import { bytesOf, type DesignerPage } from './pages/designer-page.ts';
 import { readZip } from './zip.ts';
 
@@ -53,7 +53,7 @@ test('a problem is waived with a reason, no longer counts, and returns after und
   await expect(problems.of(rule)).toHaveCount(0);
   await expect(verdict.counts).not.toHaveText(errors ?? '');
   await expect(verdict.counts).toHaveAccessibleName(part('verdict:counts.waived', { count: 1 }));
-  const waived = page.getByRole('button', { name: start('problems:waived', { count: 1 }) });
+  const waived = page.getByRole('button', { name: startingWith('problems:waived', { count: 1 }) });
   await waived.click();
   const row = problems.of(rule);
   await expect(row).toContainText('A <lab> that is *rebuilt* nightly');
@@ -90,7 +90,7 @@ test('the severity of a whole rule is changed, and an unused waiver is reported'
   const design = structuredClone(broken);
   design.checks.waivers.push({ rule: 'lb/vrid-collision', severity: 'off', reason: 'Long ago' });
   await open(designer, design);
-  await page.getByRole('button', { name: start('problems:waived', { count: 0 }) }).click();
+  await page.getByRole('button', { name: startingWith('problems:waived', { count: 0 }) }).click();
   const unused = problems.of('lb/vrid-collision');
   await expect(unused).toContainText(part('problems:unused'));
   await unused.getByRole('button', named('problems:takeBack')).click();
@@ -134,8 +134,12 @@ test('all safe fixes are previewed, applied and undone as one step', async ({ de
   await dialog.getByRole('button', named('problems:fixAll.apply', { count: 6 })).click();
   await expect(dialog).toHaveCount(0);
   await expect(problems.of('lb/vrid-range')).toHaveCount(0);
-  await expect(verdict.counts).toHaveAccessibleName(start('verdict:counts.error', { count: 0 }));
-  const button = page.getByRole('button', { name: start('problems:fixAll.button', { count: 0 }) });
+  await expect(verdict.counts).toHaveAccessibleName(
+    startingWith('verdict:counts.error', { count: 0 }),
+  );
+  const button = page.getByRole('button', {
+    name: startingWith('problems:fixAll.button', { count: 0 }),
+  });
   await expect(button).toHaveAttribute('aria-disabled', 'true');
   await expect(button).toHaveAccessibleName(part('problems:fixAll.nothing'));
 
@@ -157,7 +161,7 @@ test('the list works by keyboard, also for fixes and waivers, and keeps its focu
 }) => {
   const { page, problems } = designer;
   await open(designer, broken);
-  const head = problems.list.getByRole('button', { name: start('problems:many.error') });
+  const head = problems.list.getByRole('button', { name: startingWith('problems:many.error') });
   await head.focus();
   await page.keyboard.press('ArrowLeft');
   await expect(head).toHaveAttribute('aria-expanded', 'false');

@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { findProgram, type ProgramName } from '../../tools/check/tools.mjs';
 
 /** The commands that the tests need: the path of each in WebDriver, and its name in Firefox. */
-export const commands = {
+export const driverCommands = {
   url: 'WebDriver:Navigate',
   'execute/sync': 'WebDriver:ExecuteScript',
   actions: 'WebDriver:PerformActions',
@@ -15,7 +15,7 @@ export const commands = {
 
 /** A running browser. */
 export interface Browser {
-  readonly send: (command: keyof typeof commands, parameters: object) => Promise<unknown>;
+  readonly send: (command: keyof typeof driverCommands, parameters: object) => Promise<unknown>;
   /** Folder of downloads. */
   readonly home: string;
 }
@@ -24,7 +24,7 @@ export interface Browser {
 const LIMIT = 120_000;
 
 /** Repeats `look` until it returns something. */
-export async function until<T>(
+export async function waitForValue<T>(
   what: string,
   look: () => Promise<T | null | undefined>,
 ): Promise<T> {
@@ -36,7 +36,7 @@ export async function until<T>(
 }
 
 /** Programs that end together. They use a temporary home folder. */
-export class Programs {
+export class ProgramGroup {
   readonly home = mkdtempSync(path.join(tmpdir(), 'quorate-browser-'));
   readonly #running: ChildProcess[] = [];
 

@@ -2,10 +2,10 @@ import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import path from 'node:path';
-import { commands, until, type Browser, type Programs } from './browser.ts';
+import { driverCommands, waitForValue, type Browser, type ProgramGroup } from './browser.ts';
 
 /** Starts Firefox. Debian has no WebDriver for it, so it gets the commands in its own protocol. */
-export async function startFirefox(programs: Programs): Promise<Browser> {
+export async function startFirefox(programs: ProgramGroup): Promise<Browser> {
   const { home } = programs;
   const settings = {
     'marionette.port': 0,
@@ -17,12 +17,12 @@ export async function startFirefox(programs: Programs): Promise<Browser> {
   );
   writeFileSync(path.join(home, 'user.js'), lines.join(''));
   programs.start('firefox-esr', ['--headless', '--marionette', '--profile', home]);
-  const port = await until('Firefox', () =>
+  const port = await waitForValue('Firefox', () =>
     readFile(path.join(home, 'MarionetteActivePort'), 'utf8').catch(() => null),
   );
   const ask = connectMarionette(Number(port));
   await ask('WebDriver:NewSession', {});
-  return { home, send: (command, parameters) => ask(commands[command], parameters) };
+  return { home, send: (command, parameters) => ask(driverCommands[command], parameters) };
 }
 
 type Answer = readonly [error: unknown, result: { readonly value?: unknown } | null];

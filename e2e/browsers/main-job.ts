@@ -4,15 +4,17 @@ import path from 'node:path';
 import { testIds } from '../../src/page/ui/test-ids.ts';
 import { whole } from '../labels.ts';
 import { serveBuildBelow } from '../static-server.ts';
-import { Programs, until, type Browser } from './browser.ts';
+import { ProgramGroup, waitForValue, type Browser } from './browser.ts';
 import { ESCAPE, SHIFT, UserPage } from './page.ts';
 
 const byId = (id: string): string => `[data-testid="${id}"]`;
 const canvas = `${byId(testIds.canvas)} *`;
 
 /** Draws, checks, fixes, exports and shares a design. Returns the link, which opens it again. */
-export async function doMainJob(start: (programs: Programs) => Promise<Browser>): Promise<string> {
-  const programs = new Programs();
+export async function doMainJob(
+  start: (programs: ProgramGroup) => Promise<Browser>,
+): Promise<string> {
+  const programs = new ProgramGroup();
   const server = await serveBuildBelow('/');
   try {
     const browser = await start(programs);
@@ -47,7 +49,7 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
 
   await page.press(SHIFT, 'E');
   const END_OF_ZIP = 'PK\u0005\u0006';
-  await until('a whole zip', async () => {
+  await waitForValue('a whole zip', async () => {
     const zip = (await readdir(downloads)).find((file) => file.endsWith('.zip'));
     const content = zip && (await readFile(path.join(downloads, zip), 'latin1'));
     return content?.includes(END_OF_ZIP) ? content : null;

@@ -1,4 +1,4 @@
-import { until, type Browser } from './browser.ts';
+import { waitForValue, type Browser } from './browser.ts';
 
 /** Special keys, as the characters that WebDriver uses for them. */
 export const SHIFT = '\uE008';
@@ -40,7 +40,7 @@ export class UserPage {
   /** Waits until an element no longer moves. */
   async see(selector: string, name = /^/): Promise<Place> {
     let before: string | undefined;
-    return until(`${selector} ${name}`, async () => {
+    return waitForValue(`${selector} ${name}`, async () => {
       const seen = (await this.run(look, selector, name.source)) as Place | null;
       const stands = JSON.stringify(seen) === before;
       before = JSON.stringify(seen);

@@ -1,16 +1,16 @@
 import { testIds } from '../../src/page/ui/test-ids.ts';
 import { freePort } from '../free-port.ts';
 import { WorkingCopy } from '../working-copy.ts';
-import { Programs, until, type Browser } from './browser.ts';
+import { ProgramGroup, waitForValue, type Browser } from './browser.ts';
 import { UserPage } from './page.ts';
 
 const byId = (id: string): string => `[data-testid="${id}"]`;
 
 /** Adds a master on the page, and renames a zone in an editor. Returns the text of the file. */
 export async function editServedFile(
-  start: (programs: Programs) => Promise<Browser>,
+  start: (programs: ProgramGroup) => Promise<Browser>,
 ): Promise<string> {
-  const programs = new Programs();
+  const programs = new ProgramGroup();
   const copy = new WorkingCopy(String(await freePort()));
   try {
     await copy.start();
@@ -20,7 +20,7 @@ export async function editServedFile(
     await page.open(copy.url);
     await page.see(byId(testIds.saveState), /prod\.topology/);
     await page.click(byId(testIds.paletteItem('control-plane')));
-    await until('the master in the file', async () => /master-4/.exec(copy.read()));
+    await waitForValue('the master in the file', async () => /master-4/.exec(copy.read()));
     copy.replace('name: zone-a', 'name: fra');
     await page.see(`${byId(testIds.changes)} li`, /fra/);
     return copy.read();

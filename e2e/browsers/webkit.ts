@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { freePort } from '../free-port.ts';
-import { until, type Browser, type Programs } from './browser.ts';
+import { waitForValue, type Browser, type ProgramGroup } from './browser.ts';
 
 /** Starts WebKit, the engine of Safari, in a window on a screen that exists only in memory. */
-export async function startWebKit(programs: Programs): Promise<Browser> {
+export async function startWebKit(programs: ProgramGroup): Promise<Browser> {
   const screen = ['-screen', '0', '1500x1000x24', '-nolisten', 'tcp'];
   const { stdio } = programs.start('Xvfb', ['-displayfd', '3', ...screen]);
   const [display] = (await once(stdio[3] as Readable, 'data')) as [Buffer];
@@ -20,7 +20,9 @@ export async function startWebKit(programs: Programs): Promise<Browser> {
     if (!response.ok) throw new Error(`${where}: ${JSON.stringify(value)}`);
     return value;
   };
-  const session = await until('WebKit', () => ask('', { capabilities: {} }).catch(() => null));
+  const session = await waitForValue('WebKit', () =>
+    ask('', { capabilities: {} }).catch(() => null),
+  );
   const { sessionId } = session as { sessionId: string };
   const { home } = programs;
   return { home, send: (command, parameters) => ask(`/${sessionId}/${command}`, parameters) };

@@ -12,7 +12,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { connectAgent } from './agent.ts';
 import { commandLine } from './command-line.ts';
 
-const { folder, quorate, json, starter } = commandLine();
+const { folder, quorate, json, fromTemplate } = commandLine();
 const work = path.join(folder, 'work');
 const read = (file: string): string => readFileSync(path.join(work, file), 'utf8');
 const template = (name: string, file: string) =>
@@ -120,7 +120,7 @@ it('does eight everyday tasks in ten calls, with at most 8,000 characters of ans
 
 describe('files', () => {
   it('reads and writes nothing outside its folder, also through links', async () => {
-    const outside = await starter('stacked-3-zones');
+    const outside = await fromTemplate('stacked-3-zones');
     const before = readFileSync(path.join(folder, outside), 'utf8');
     await template('stacked-3-zones', 'a.json');
     symlinkSync(folder, path.join(work, 'up'));
@@ -249,7 +249,7 @@ it('says what a wrong call must be instead', async () => {
 });
 
 it('answers like the other commands, in the folder and the language that it is given', async () => {
-  const file = await starter('bad-two-zones-2-1');
+  const file = await fromTemplate('bad-two-zones-2-1');
   const other = await connectAgent(work, ['..', '--language', 'zh']);
   try {
     const { sentence } = await json(['simulate', file, '--fail', 'zone-a', '--language', 'zh']);

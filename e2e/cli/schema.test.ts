@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import { commandLine } from './command-line.ts';
 
-const { folder, quorate, starter } = commandLine();
+const { folder, quorate, fromTemplate } = commandLine();
 
 it('prints a schema that accepts every template, and rejects a wrong value', async () => {
   const { out } = await quorate(['schema']);
@@ -18,7 +18,7 @@ it('prints a schema that accepts every template, and rejects a wrong value', asy
 });
 
 it('keeps the name of the schema in a file that is edited', async () => {
-  const file = await starter('single-master');
+  const file = await fromTemplate('single-master');
   const read = (): string => readFileSync(path.join(folder, file), 'utf8');
   const start = '{\n  "$schema": "./topology.schema.json",';
   writeFileSync(path.join(folder, file), start + read().slice(1));

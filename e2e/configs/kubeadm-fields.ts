@@ -4,17 +4,17 @@
  * fields in use of k8s.io/kubelet/config/v1beta1 and k8s.io/kube-proxy/config/v1alpha1). kubeadm
  * decodes strictly: a field that is not there is an error.
  */
-export type Fields =
+export type KnownFields =
   | 'string'
   | 'boolean'
   | 'integer'
-  | { readonly list: Fields }
+  | { readonly list: KnownFields }
   | { readonly map: 'string' | 'boolean' }
-  | { readonly [field: string]: Fields };
+  | { readonly [field: string]: KnownFields };
 
-const argument: Fields = { name: 'string', value: 'string' };
-const environment: Fields = { name: 'string', value: 'string' };
-const mount: Fields = {
+const argument: KnownFields = { name: 'string', value: 'string' };
+const environment: KnownFields = { name: 'string', value: 'string' };
+const mount: KnownFields = {
   name: 'string',
   hostPath: 'string',
   mountPath: 'string',
@@ -26,8 +26,8 @@ const component = {
   extraVolumes: { list: mount },
   extraEnvs: { list: environment },
 };
-const localEndpoint: Fields = { advertiseAddress: 'string', bindPort: 'integer' };
-const nodeRegistration: Fields = {
+const localEndpoint: KnownFields = { advertiseAddress: 'string', bindPort: 'integer' };
+const nodeRegistration: KnownFields = {
   name: 'string',
   criSocket: 'string',
   taints: { list: { key: 'string', value: 'string', effect: 'string' } },
@@ -36,7 +36,7 @@ const nodeRegistration: Fields = {
   imagePullPolicy: 'string',
   imagePullSerial: 'boolean',
 };
-const timeouts: Fields = {
+const timeouts: KnownFields = {
   controlPlaneComponentHealthCheck: 'string',
   kubeletHealthCheck: 'string',
   kubernetesAPICall: 'string',
@@ -45,10 +45,10 @@ const timeouts: Fields = {
   discovery: 'string',
   upgradeManifests: 'string',
 };
-const patches: Fields = { directory: 'string' };
+const patches: KnownFields = { directory: 'string' };
 const typeMeta = { apiVersion: 'string', kind: 'string' } as const;
 
-export const fieldsOfKind: Readonly<Record<string, Fields>> = {
+export const fieldsOfKind: Readonly<Record<string, KnownFields>> = {
   'kubeadm.k8s.io/v1beta4 InitConfiguration': {
     ...typeMeta,
     bootstrapTokens: {
@@ -136,7 +136,7 @@ export const fieldsOfKind: Readonly<Record<string, Fields>> = {
 };
 
 /** Paths of fields that the kind does not have or that hold another type. */
-export function foreignFields(value: unknown, fields: Fields, at: string): string[] {
+export function foreignFields(value: unknown, fields: KnownFields, at: string): string[] {
   if (fields === 'integer') return Number.isInteger(value) ? [] : [`${at} is no integer`];
   if (typeof fields === 'string') return typeof value === fields ? [] : [`${at} is no ${fields}`];
   if (isListOf(fields)) {
@@ -154,9 +154,9 @@ export function foreignFields(value: unknown, fields: Fields, at: string): strin
   });
 }
 
-type Objects = Exclude<Fields, string>;
+type Objects = Exclude<KnownFields, string>;
 
-function isListOf(fields: Objects): fields is { readonly list: Fields } {
+function isListOf(fields: Objects): fields is { readonly list: KnownFields } {
   return 'list' in fields;
 }
 

@@ -1,11 +1,11 @@
-import type { Fields } from './kubeadm-fields.ts';
+import type { KnownFields } from './kubeadm-fields.ts';
 
 /**
  * The fields of kubekey 4 that an export may use: a host of its Inventory, and its Config. Sources:
  * kubesphere/kubekey, docs/en/installation/online.md and builtin/core/roles/defaults/defaults/main.
  * Left out on purpose: password and private_key_content, which no bundle may hold.
  */
-export const kubekeyHost: Fields = {
+export const kubekeyHost: KnownFields = {
   connector: {
     type: 'string',
     host: 'string',
@@ -18,7 +18,7 @@ export const kubekeyHost: Fields = {
   kubernetes: { custom_labels: { map: 'string' } },
 };
 
-export const kubekeyConfig: Fields = {
+export const kubekeyConfig: KnownFields = {
   apiVersion: 'string',
   kind: 'string',
   spec: {

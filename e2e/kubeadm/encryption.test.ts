@@ -8,7 +8,7 @@ import {
 } from '../../src/bundle/shell/encryption.ts';
 import { bankDesign } from '../../src/testing/bank-design.ts';
 import { interfacesOf, unpackBundle } from '../configs/bundles.ts';
-import { describeWith, inNetns, run } from '../configs/tools.ts';
+import { describeWith, inNetns, runProgram } from '../configs/tools.ts';
 import { toolsFolder } from '../lab/programs.ts';
 
 const tools = toolsFolder(path.resolve(import.meta.dirname, '../..'));
@@ -79,7 +79,7 @@ say decrypted
 describeWith(['etcdctl', 'namespaces'], 'the encryption of Secrets', () => {
   // `npm run lab:tools` builds the programs, if Go is installed.
   it.skipIf(!isBuilt)('works with kube-apiserver, also with a new key and without', async () => {
-    const version = await run(path.join(tools, 'kubeadm'), ['version', '-o', 'short']);
+    const version = await runProgram(path.join(tools, 'kubeadm'), ['version', '-o', 'short']);
     const design = bankDesign();
     design.cluster.kubernetesVersion = version.stdout.trim().replace(/^v/, '');
     const unpacked = unpackBundle(design);

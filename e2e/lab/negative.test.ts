@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { PlaceResult } from './agreement.ts';
 import { casesOf } from './cases.ts';
-import { readDesign } from './design.ts';
+import { readLabDesign } from './design.ts';
 import type { LaneEvent } from './lane-order.ts';
 import { judgeControl, negativeControls } from './negative.ts';
 
-const design = readDesign('stacked-3-zones');
+const design = readLabDesign('stacked-3-zones');
 const controls = negativeControls(design, casesOf(design));
 
 const booted = (...troubles: string[]): LaneEvent => ({

@@ -1,11 +1,11 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { testIds } from '../../src/page/ui/test-ids.ts';
-import { named, start, type KeyIn } from '../labels.ts';
+import { named, startingWith, type KeyIn } from '../labels.ts';
 
 type Side = 'before' | 'after';
 
 /** The changes between two states, and the versions of a design. */
-export class Changes {
+export class ChangesDriver {
   readonly root: Locator;
   /** The verdict before and after. */
   readonly line: Locator;
@@ -78,7 +78,9 @@ export class Changes {
     await expect(field).not.toHaveValue('');
     if (name !== undefined) await field.fill(name);
     if (note !== undefined) {
-      await this.saving.getByRole('textbox', { name: start('changes:version.note') }).fill(note);
+      await this.saving
+        .getByRole('textbox', { name: startingWith('changes:version.note') })
+        .fill(note);
     }
     await field.press('Enter');
     await expect(this.saving).toBeHidden();

@@ -1,8 +1,8 @@
 import type { Download, Locator, Page } from '@playwright/test';
-import { named, start, type KeyIn } from '../labels.ts';
+import { named, startingWith, type KeyIn } from '../labels.ts';
 
 /** The dialog with everything that leaves the page. */
-export class ExportDialog {
+export class ExportDriver {
   readonly root: Locator;
   /** The picture as documents show it. */
   readonly preview: Locator;
@@ -41,7 +41,7 @@ export class ExportDialog {
 
   /** Chooses an option that has an explanation. */
   async choose(option: KeyIn<'export:'>): Promise<void> {
-    await this.root.getByRole('radio', { name: start(`export:${option}`) }).click();
+    await this.root.getByRole('radio', { name: startingWith(`export:${option}`) }).click();
   }
 
   async chooseSize(size: KeyIn<'export:embed.sizes.'>): Promise<void> {

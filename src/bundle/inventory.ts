@@ -73,7 +73,7 @@ function row({ index }: ExportContext, at: SiteHost): string[] {
     at.address ?? '-',
     word(at.host.interface),
     word(zone),
-    roles(at).join(',') || '-',
+    rolesOn(at).join(',') || '-',
   ];
 }
 
@@ -81,7 +81,7 @@ function word(text: string): string {
   return plainText(text).replaceAll(/\s+/gu, '_') || '-';
 }
 
-export function roles({ loadBalancer, controlPlane, etcd, worker }: SiteHost): string[] {
+export function rolesOn({ loadBalancer, controlPlane, etcd, worker }: SiteHost): string[] {
   return [
     ...(loadBalancer === undefined ? [] : [loadBalancer.software]),
     ...(controlPlane === undefined ? [] : ['master']),

@@ -1,17 +1,17 @@
 import type { Component, EtcdCluster, Link, Topology } from '../design/model/topology.ts';
 import { message } from '../design/model/message.ts';
 import { isOutsideBalancer } from '../design/model/outside-balancer.ts';
-import { addEndpoint } from './steps/add-endpoint.ts';
-import { addEtcdMember } from './steps/add-etcd-member.ts';
-import { addLoadBalancer } from './steps/add-load-balancer.ts';
-import { addMaster } from './steps/add-master.ts';
-import { addWorkers } from './steps/add-workers.ts';
+import { planAddEndpoint } from './steps/add-endpoint.ts';
+import { planAddEtcdMember } from './steps/add-etcd-member.ts';
+import { planAddLoadBalancer } from './steps/add-load-balancer.ts';
+import { planAddMaster } from './steps/add-master.ts';
+import { planAddWorkers } from './steps/add-workers.ts';
 import { installFiles } from './steps/install-files.ts';
 import { switchEtcd } from './steps/switch-etcd.ts';
-import type { Draft } from './draft.ts';
-import { holdersOf, withArrivals, without, withLinks } from './evolve.ts';
+import type { PlanDraft } from './draft.ts';
+import { holderComponents, withArrivals, withoutElements, withLinks } from './evolve.ts';
 import { filesDesign } from './files-design.ts';
-import { isFree, leaveAsWorker, workersInTheWay } from './host-roles.ts';
+import { canTakeTargetRoles, leaveAsWorker, workersInTheWay } from './host-roles.ts';
 import { missing } from './hosts.ts';
 import { mainCluster } from './same-things.ts';
 
@@ -19,9 +19,11 @@ import { mainCluster } from './same-things.ts';
  * Adds everything that the target design has on some hosts and the running design lacks: load
  * balancers, endpoints, external etcd members, masters and workers.
  */
-export function addAll(draft: Draft, isMeant: (host: string) => boolean): void {
+export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): void {
   const free = new Set(
-    draft.goal.hosts.flatMap(({ id }) => (isMeant(id) && isFree(draft, id) ? [id] : [])),
+    draft.goal.hosts.flatMap(({ id }) =>
+      isMeant(id) && canTakeTargetRoles(draft, id) ? [id] : [],
+    ),
   );
   const meant = <T extends Component>(components: readonly T[]): readonly T[] =>
     components.filter(({ host }) => free.has(host));
@@ -35,13 +37,16 @@ export function addAll(draft: Draft, isMeant: (host: string) => boolean): void {
   const all = [...coming, ...waysIn.map(({ id }) => id)];
   const promoted = [...free].flatMap((host) => workersInTheWay(draft, host));
   const withAll = (): Topology =>
-    filesDesign(draft, withArrivals(without(draft.now, draft.goal, promoted), draft.goal, all));
+    filesDesign(
+      draft,
+      withArrivals(withoutElements(draft.now, draft.goal, promoted), draft.goal, all),
+    );
   let files = withAll();
   const workersOnly = waysIn.length === 0 && arriving.every(({ kind }) => kind === 'worker');
   // A VIP is added together with its first load balancer or master. A load balancer outside has
   // its own step.
   const atOnce = waysIn.filter((endpoint) => {
-    const holders = holdersOf(endpoint);
+    const holders = holderComponents(endpoint);
     const isHeld = holders.some((id) => draft.index.components.has(id));
     return endpoint.kind === 'vip' ? isHeld || holders.length === 0 : holders.length === 0;
   });
@@ -60,10 +65,10 @@ export function addAll(draft: Draft, isMeant: (host: string) => boolean): void {
   const masters = meant(missing(draft, 'control-plane'));
   const withMaster = new Set(masters.map(({ host }) => host));
   for (const balancer of meant(missing(draft, 'load-balancer'))) {
-    if (!withMaster.has(balancer.host)) addLoadBalancer(draft, balancer, files);
+    if (!withMaster.has(balancer.host)) planAddLoadBalancer(draft, balancer, files);
   }
   for (const member of meant(missing(draft, 'etcd'))) {
-    if (!draft.pods.has(member.id)) addEtcdMember(draft, member, files);
+    if (!draft.pods.has(member.id)) planAddEtcdMember(draft, member, files);
   }
   if (leaveStackedEtcd(draft) && masters.length > 0) {
     files = withAll();
@@ -78,22 +83,22 @@ export function addAll(draft: Draft, isMeant: (host: string) => boolean): void {
   // kubeadm would add a stacked member for a master that joins before.
   for (const master of leavesStackedEtcd(draft) ? [] : masters) {
     leaveAsWorker(draft, master.host);
-    if (!draft.index.components.has(master.id)) addMaster(draft, master, files);
+    if (!draft.index.components.has(master.id)) planAddMaster(draft, master, files);
   }
   for (const endpoint of waysIn) {
     if (endpoint.kind === 'kube-vip' || isOutsideBalancer(endpoint)) {
-      addEndpoint(draft, endpoint, files);
+      planAddEndpoint(draft, endpoint, files);
     }
   }
   const workers = meant(missing(draft, 'worker'));
-  if (workers.length > 0) addWorkers(draft, workers, files);
+  if (workers.length > 0) planAddWorkers(draft, workers, files);
 }
 
 /**
  * Switches the masters to the external etcd if it replaces the stacked one, because masters that
  * join from now on use it.
  */
-function leaveStackedEtcd(draft: Draft): boolean {
+function leaveStackedEtcd(draft: PlanDraft): boolean {
   const [now, goal] = [mainCluster(draft.now), mainCluster(draft.goal)];
   if (now === undefined || goal === undefined || !leavesStackedEtcd(draft)) return false;
   const known = new Set(now.members.map(({ component }) => component));
@@ -114,7 +119,7 @@ function leaveStackedEtcd(draft: Draft): boolean {
 }
 
 /** Whether the masters still use the stacked etcd that an external one will replace. */
-function leavesStackedEtcd({ now, goal }: Draft): boolean {
+function leavesStackedEtcd({ now, goal }: PlanDraft): boolean {
   return mainCluster(now)?.placement === 'stacked' && mainCluster(goal)?.placement === 'external';
 }
 

@@ -1,12 +1,10 @@
 import type { ApiState, EtcdState } from '../verdict/analysis/verdict.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
-import type { Commands, Step, Text } from '../bundle/shell/step.ts';
-
-export { commands, text as say } from '../bundle/shell/step.ts';
+import type { StepCommands, Step, StepText } from '../bundle/shell/step.ts';
 
 /** A paragraph in which text between backquotes is code, or shell commands. */
-export type PlanItem = Text | Commands;
+export type PlanItem = StepText | StepCommands;
 
 /** The state of the cluster at one moment of the plan, from an analysis of the design then. */
 export interface ClusterHealth {
@@ -20,7 +18,7 @@ export interface ClusterHealth {
 }
 
 /** The kinds of change, each a file of `changes/`. */
-export type ChangeKind =
+export type PlanStepKind =
   | 'prepare'
   | 'remove-dead-host'
   | 'change-package-source'
@@ -49,7 +47,7 @@ export type ChangeKind =
   | 'remove-endpoint';
 
 export interface ChangeStep extends Step {
-  readonly kind: ChangeKind;
+  readonly kind: PlanStepKind;
   readonly title: Message;
   /** Ids of the hosts that it changes. */
   readonly hosts: readonly string[];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { castDesign, type Role } from '../testing/cast-design.ts';
+import { castDesign, type CastRole } from '../testing/cast-design.ts';
 import { planned } from '../testing/planned.ts';
 import { replayPlan } from '../testing/replay-plan.ts';
 
@@ -7,7 +7,7 @@ const [M, W, E, L] = ['master', 'worker', 'etcd', 'balancer'] as const;
 const LW = 'balancing worker';
 const none = undefined;
 
-type Roles = readonly (Role | undefined)[];
+type Roles = readonly (CastRole | undefined)[];
 
 it.each<[string, Roles, Roles]>([
   ['a worker and a master', [M, M, M, W, W, L], [M, M, M, M, W, L]],

@@ -1,9 +1,9 @@
 import type { Component } from '../design/model/topology.ts';
 import { addAll } from './arrivals.ts';
 import { removeAll } from './departures.ts';
-import type { Draft } from './draft.ts';
-import { without } from './evolve.ts';
-import { isFree } from './host-roles.ts';
+import type { PlanDraft } from './draft.ts';
+import { withoutElements } from './evolve.ts';
+import { canTakeTargetRoles } from './host-roles.ts';
 
 const order: readonly Component['kind'][] = ['control-plane', 'etcd', 'load-balancer', 'worker'];
 
@@ -13,12 +13,15 @@ const order: readonly Component['kind'][] = ['control-plane', 'etcd', 'load-bala
  * needs has to wait for the next ones.
  * @param isMeant selects hosts by a component that they get
  */
-export function changeRoles(draft: Draft, isMeant: (coming: Component) => boolean): void {
+export function changeRoles(draft: PlanDraft, isMeant: (coming: Component) => boolean): void {
   for (;;) {
     const next = draft.goal.components
       .filter(({ id }) => !draft.index.components.has(id))
       .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind))
-      .find((each) => isMeant(each) && !isFree(draft, each.host) && canLeave(draft, each.host));
+      .find(
+        (each) =>
+          isMeant(each) && !canTakeTargetRoles(draft, each.host) && canLeave(draft, each.host),
+      );
     if (next === undefined) return;
     const { steps } = draft;
     const before = steps.length;
@@ -29,10 +32,10 @@ export function changeRoles(draft: Draft, isMeant: (coming: Component) => boolea
 }
 
 /** Whether the API is available without the parts of a host that the target design does not have. */
-function canLeave(draft: Draft, host: string): boolean {
+function canLeave(draft: PlanDraft, host: string): boolean {
   const wanted = new Set(draft.goal.components.map(({ id }) => id));
   const leaving = (draft.index.componentsOnHost.get(host) ?? []).flatMap(({ id }) =>
     wanted.has(id) ? [] : [id],
   );
-  return leaving.length > 0 && draft.wouldServe(without(draft.now, draft.goal, leaving));
+  return leaving.length > 0 && draft.wouldServe(withoutElements(draft.now, draft.goal, leaving));
 }

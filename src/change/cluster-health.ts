@@ -1,6 +1,6 @@
 import { elementsOfKind, relevantElements } from '../verdict/analysis/elements.ts';
 import { ScenarioEvaluator } from '../verdict/analysis/evaluate.ts';
-import { planOf } from '../verdict/analysis/structure/plan.ts';
+import { failureModelOf } from '../verdict/analysis/structure/failure-model.ts';
 import type { ClusterState } from '../verdict/analysis/verdict.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import type { ClusterHealth } from './change-plan.ts';
@@ -13,7 +13,7 @@ export class Assessor {
   readonly #cluster: string | undefined;
 
   constructor(index: TopologyIndex) {
-    const plan = planOf(index);
+    const plan = failureModelOf(index);
     this.#judge = new ScenarioEvaluator(plan, relevantElements(plan));
     this.#hosts = elementsOfKind(plan, 'host');
     this.#cluster = mainCluster(index.topology)?.id;

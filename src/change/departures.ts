@@ -4,11 +4,11 @@ import { removeEtcdMember } from './steps/remove-etcd-member.ts';
 import { removeLoadBalancer } from './steps/remove-load-balancer.ts';
 import { removeMaster } from './steps/remove-master.ts';
 import { removeWorkers } from './steps/remove-workers.ts';
-import type { Draft } from './draft.ts';
+import type { PlanDraft } from './draft.ts';
 import { surplus } from './hosts.ts';
 
 /** Removes everything on some hosts that the target design does not have, one by one. */
-export function removeAll(draft: Draft, isMeant: (host: string) => boolean): void {
+export function removeAll(draft: PlanDraft, isMeant: (host: string) => boolean): void {
   // Load balancers first, because the old ones do not forward to the new masters.
   for (const balancer of surplus(draft, 'load-balancer')) {
     if (isMeant(balancer.host)) removeLoadBalancer(draft, balancer);
@@ -24,7 +24,7 @@ export function removeAll(draft: Draft, isMeant: (host: string) => boolean): voi
 }
 
 /** Removes API endpoints that the target design does not have. */
-export function removeWaysIn(draft: Draft): void {
+export function removeWaysIn(draft: PlanDraft): void {
   const wanted = new Set(draft.goal.endpoints.map(({ id }) => id));
   for (const endpoint of draft.now.endpoints) {
     if (wanted.has(endpoint.id)) continue;

@@ -23,7 +23,7 @@ export interface StepDraft extends Pick<
 }
 
 /** Collects the steps of a plan, and the running design after them. */
-export class Draft {
+export class PlanDraft {
   readonly goal: Topology;
   readonly start: ClusterHealth;
   readonly steps: ChangeStep[] = [];

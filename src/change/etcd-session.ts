@@ -1,10 +1,11 @@
+import { commands, say } from '../bundle/shell/step.ts';
 import { assignment, command } from '../format/shell.ts';
 import { votersOf } from '../design/graph/topology-index.ts';
 import type { EtcdCluster, EtcdMember } from '../design/model/topology.ts';
 import { askLocalEtcd, onHost, retry, stackedEtcdctl } from '../bundle/shell/remote.ts';
 import { urlHost, type SiteHost } from '../design/site/site.ts';
-import { commands, say, type PlanItem } from './change-plan.ts';
-import type { Draft } from './draft.ts';
+import type { PlanItem } from './change-plan.ts';
+import type { PlanDraft } from './draft.ts';
 import { mainCluster } from './same-things.ts';
 
 /** Name and peer URL of an etcd member. Only the URL identifies it reliably. */
@@ -46,7 +47,10 @@ export interface EtcdSession {
 export const stopBackup = 'systemctl disable --now etcd-backup.timer';
 
 /** @param except components that must not be used, because they will be removed */
-export function etcdTalk(draft: Draft, except: readonly string[] = []): EtcdSession | undefined {
+export function etcdTalk(
+  draft: PlanDraft,
+  except: readonly string[] = [],
+): EtcdSession | undefined {
   const cluster = mainCluster(draft.now);
   if (cluster === undefined) return undefined;
   const stays = new Set(draft.goal.components.map(({ id }) => id));
@@ -57,7 +61,7 @@ export function etcdTalk(draft: Draft, except: readonly string[] = []): EtcdSess
   return member === undefined ? undefined : talkThrough(draft, member);
 }
 
-function talkThrough(draft: Draft, member: EtcdMember): EtcdSession | undefined {
+function talkThrough(draft: PlanDraft, member: EtcdMember): EtcdSession | undefined {
   const at = draft.at(member.host);
   if (at === undefined) return undefined;
   const etcdctl = draft.pods.has(member.id)
@@ -82,7 +86,7 @@ export function healthOf(talk: EtcdSession, ...more: readonly string[]): PlanIte
 }
 
 /** Returns the step that transfers leadership before a member leaves, to avoid an election. */
-export function handOver(draft: Draft, leaving: EtcdMember, to: EtcdSession): PlanItem[] {
+export function handOver(draft: PlanDraft, leaving: EtcdMember, to: EtcdSession): PlanItem[] {
   const talk = talkThrough(draft, leaving);
   if (talk === undefined) return [];
   return [
@@ -94,7 +98,7 @@ export function handOver(draft: Draft, leaving: EtcdMember, to: EtcdSession): Pl
   ];
 }
 
-export function peerOf(draft: Draft, member: EtcdMember, site = draft.site): Peer {
+export function peerOf(draft: PlanDraft, member: EtcdMember, site = draft.site): Peer {
   const at = site.hostById.get(member.host);
   // kubeadm calls its members after their nodes.
   const name = draft.pods.has(member.id) ? at?.name : site.memberNames.get(member.id);
@@ -105,7 +109,7 @@ export function peerOf(draft: Draft, member: EtcdMember, site = draft.site): Pee
 }
 
 /** The members of a cluster, learners included, that are part of it now. */
-export function membersNow({ index }: Draft, cluster: EtcdCluster): readonly EtcdMember[] {
+export function membersNow({ index }: PlanDraft, cluster: EtcdCluster): readonly EtcdMember[] {
   const ids = new Set(cluster.members.map(({ component }) => component));
   return index.etcdMembers.filter(({ id }) => ids.has(id));
 }

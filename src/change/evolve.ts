@@ -11,7 +11,7 @@ import type { Component, Endpoint, EtcdCluster, Link, Topology } from '../design
 type HasId = { readonly id: string };
 
 /** Returns the load balancers or masters that may hold a VIP. */
-export function holdersOf(endpoint: Endpoint | undefined): readonly string[] {
+export function holderComponents(endpoint: Endpoint | undefined): readonly string[] {
   return endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip' ? endpoint.members : [];
 }
 
@@ -39,7 +39,7 @@ export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<s
       ...endpoint,
       members: isNew
         ? endpoint.members.filter((id) => there.has(id))
-        : present(endpoint.members, holdersOf(wanted)),
+        : present(endpoint.members, holderComponents(wanted)),
     };
   });
   const ends = new Set([...there, ...endpoints.map(({ id }) => id)]);
@@ -134,7 +134,11 @@ function join<T extends HasId>(
  * Removes elements. Also removes hosts without components and VIPs without members, if the target
  * design does not have them.
  */
-export function without(now: Topology, goal: Topology, leaving: readonly string[]): Topology {
+export function withoutElements(
+  now: Topology,
+  goal: Topology,
+  leaving: readonly string[],
+): Topology {
   const there = new Set(
     [now.components, now.endpoints, now.hosts].flatMap((list) => list.map(({ id }) => id)),
   );

@@ -1,5 +1,5 @@
 import type { Topology } from '../design/model/topology.ts';
-import type { Draft } from './draft.ts';
+import type { PlanDraft } from './draft.ts';
 import { mainCluster } from './same-things.ts';
 import { withRunningVersions } from './upgrades.ts';
 
@@ -8,7 +8,7 @@ import { withRunningVersions } from './upgrades.ts';
  * Members on masters and on separate hosts can temporarily form one etcd cluster. The files need
  * two clusters for that: kubeadm runs the former members, and only the latter have their own files.
  */
-export function filesDesign(draft: Draft, topology: Topology): Topology {
+export function filesDesign(draft: PlanDraft, topology: Topology): Topology {
   const files = withRunningVersions(topology, draft.now);
   const [main, wanted] = [mainCluster(files), mainCluster(draft.goal)];
   if (main === undefined || wanted?.placement !== 'external') return files;

@@ -1,6 +1,6 @@
 import type { Component } from '../design/model/topology.ts';
 import { removeWorkers } from './steps/remove-workers.ts';
-import type { Draft } from './draft.ts';
+import type { PlanDraft } from './draft.ts';
 
 /**
  * This file knows what already runs on a host. A host cannot be two nodes, have two etcd members, or
@@ -11,7 +11,7 @@ import type { Draft } from './draft.ts';
  * Returns the running components that must leave a host, or change their port, before the target
  * design can start its components there. Those that stay as they are do not count.
  */
-function inTheWay({ now, goal, index }: Draft, host: string): readonly Component[] {
+function inTheWay({ now, goal, index }: PlanDraft, host: string): readonly Component[] {
   const wanted = new Map(goal.components.map((component) => [component.id, component]));
   const coming = goal.components.filter(
     (component) => component.host === host && !index.components.has(component.id),
@@ -40,17 +40,17 @@ function conflict(a: Component, b: Component, apiServerPort: number): boolean {
  * Whether a host can get the components of the target design now. A worker is no obstacle, because
  * {@link leaveAsWorker} removes it right before.
  */
-export function isFree(draft: Draft, host: string): boolean {
+export function canTakeTargetRoles(draft: PlanDraft, host: string): boolean {
   return inTheWay(draft, host).every(({ kind }) => kind === 'worker');
 }
 
 /** Returns ids of the workers that leave their host so that it can become something else. */
-export function workersInTheWay(draft: Draft, host: string): readonly string[] {
+export function workersInTheWay(draft: PlanDraft, host: string): readonly string[] {
   return inTheWay(draft, host).flatMap(({ id, kind }) => (kind === 'worker' ? [id] : []));
 }
 
 /** Drains and resets a host that is a worker now and joins again in another role. */
-export function leaveAsWorker(draft: Draft, host: string): void {
+export function leaveAsWorker(draft: PlanDraft, host: string): void {
   const ids = new Set(workersInTheWay(draft, host));
   const workers = draft.index.workers.filter(({ id }) => ids.has(id));
   if (workers.length > 0) removeWorkers(draft, workers, true);

@@ -1,9 +1,12 @@
 import type { Component } from '../design/model/topology.ts';
 import type { SiteHost } from '../design/site/site.ts';
-import type { Draft } from './draft.ts';
+import type { PlanDraft } from './draft.ts';
 
 /** Returns a working master, preferably one that stays. Undefined if there is none. */
-export function livingMaster(draft: Draft, except: readonly string[] = []): SiteHost | undefined {
+export function livingMaster(
+  draft: PlanDraft,
+  except: readonly string[] = [],
+): SiteHost | undefined {
   const living = livingMasters(draft).filter(
     ({ controlPlane }) => controlPlane === undefined || !except.includes(controlPlane.id),
   );
@@ -11,23 +14,23 @@ export function livingMaster(draft: Draft, except: readonly string[] = []): Site
 }
 
 /** The masters on hosts that are not lost, in design order. */
-export function livingMasters(draft: Draft): readonly SiteHost[] {
+export function livingMasters(draft: PlanDraft): readonly SiteHost[] {
   return draft.site.controlPlanes.filter(({ host }) => !draft.isDead(host.id));
 }
 
 /** Whether a host has an etcd member that systemd runs, now or after the step. */
-export function hasEtcdService({ pods }: Draft, { etcd }: SiteHost): boolean {
+export function hasEtcdService({ pods }: PlanDraft, { etcd }: SiteHost): boolean {
   return etcd !== undefined && !pods.has(etcd.id);
 }
 
 /** Whether the host is also a master in the target design. */
-export function stays(draft: Draft, { controlPlane }: SiteHost): boolean {
+export function stays(draft: PlanDraft, { controlPlane }: SiteHost): boolean {
   return draft.goal.components.some(({ id }) => id === controlPlane?.id);
 }
 
 /** Returns components of the target design that do not exist yet. */
 export function missing<K extends Component['kind']>(
-  draft: Draft,
+  draft: PlanDraft,
   kind: K,
 ): Extract<Component, { kind: K }>[] {
   return difference(draft.goal.components, draft.index.components, kind);
@@ -35,7 +38,7 @@ export function missing<K extends Component['kind']>(
 
 /** Returns components that the target design does not have. */
 export function surplus<K extends Component['kind']>(
-  draft: Draft,
+  draft: PlanDraft,
   kind: K,
 ): Extract<Component, { kind: K }>[] {
   const wanted = new Set(draft.goal.components.map(({ id }) => id));
@@ -55,7 +58,7 @@ function difference<K extends Component['kind']>(
 
 /** Groups hosts: those that affect the API one by one, then all with only workers together. */
 export function oneByOne<T extends { readonly id: string }>(
-  { now, goal }: Draft,
+  { now, goal }: PlanDraft,
   hosts: readonly T[],
 ): readonly (readonly T[])[] {
   const important = new Set(

@@ -8,7 +8,7 @@ import { restartEtcd } from './steps/restart-etcd.ts';
 import { restartMasters } from './steps/restart-masters.ts';
 import { switchEtcd } from './steps/switch-etcd.ts';
 import { filesDiffer } from './difference.ts';
-import type { Draft } from './draft.ts';
+import type { PlanDraft } from './draft.ts';
 import { mainCluster } from './same-things.ts';
 import { withRunningVersions } from './upgrades.ts';
 
@@ -16,7 +16,7 @@ import { withRunningVersions } from './upgrades.ts';
  * Installs the final files, without references to removed hosts, and restarts programs whose
  * settings have changed.
  */
-export function installFinalFiles(draft: Draft): void {
+export function installFinalFiles(draft: PlanDraft): void {
   const wanted = withRunningVersions(draft.goal, draft.now);
   const before = draft.now;
   const known = draft.filesOnHosts;
@@ -87,7 +87,7 @@ function sameSettings(a: EtcdCluster, b: EtcdCluster): boolean {
 }
 
 /** Points the masters to the new members of an external etcd cluster. */
-export function updateEtcdServers(draft: Draft, start: Topology): void {
+export function updateEtcdServers(draft: PlanDraft, start: Topology): void {
   const [then, now, goal] = [start, draft.now, draft.goal].map(mainCluster);
   if (then?.placement !== 'external' || now === undefined || goal === undefined) return;
   const ids = (cluster: EtcdCluster): string[] =>

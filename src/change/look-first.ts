@@ -1,11 +1,11 @@
+import { commands, say } from '../bundle/shell/step.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { fieldLines } from '../design/model/kubeadm-fields.ts';
 import { message } from '../design/model/message.ts';
 import { kubectl, onHost } from '../bundle/shell/remote.ts';
 import { buildSite } from '../design/site/site.ts';
-import { commands, say } from './change-plan.ts';
 import { installLine } from './steps/install-files.ts';
-import type { Draft } from './draft.ts';
+import type { PlanDraft } from './draft.ts';
 import { livingMaster } from './hosts.ts';
 
 /**
@@ -14,7 +14,7 @@ import { livingMaster } from './hosts.ts';
  * @param draft the finished plan for a running cluster
  * @param master a master that works before the first step
  */
-export function lookFirst(draft: Draft, master: ReturnType<typeof livingMaster>): void {
+export function lookFirst(draft: PlanDraft, master: ReturnType<typeof livingMaster>): void {
   const [first, ...more] = draft.steps;
   const [files] = draft.files;
   if (first === undefined || files === undefined || master === undefined) return;

@@ -7,11 +7,11 @@ import type { Endpoint, Topology } from '../design/model/topology.ts';
 import { apiServerSans } from '../design/site/cert-sans.ts';
 import { buildSite } from '../design/site/site.ts';
 import { installFiles } from './steps/install-files.ts';
-import { moveClients, type Front } from './steps/move-clients.ts';
+import { moveClients, type SiteEndpoint } from './steps/move-clients.ts';
 import { renewNames } from './steps/renew-names.ts';
-import type { Draft } from './draft.ts';
+import type { PlanDraft } from './draft.ts';
 import { startNodeProxies, stopNodeProxies } from './steps/node-proxies.ts';
-import { without, withArrivals } from './evolve.ts';
+import { withoutElements, withArrivals } from './evolve.ts';
 import { filesDesign } from './files-design.ts';
 import { withRunningVersions } from './upgrades.ts';
 
@@ -22,8 +22,8 @@ import { withRunningVersions } from './upgrades.ts';
  * @param certified names in the masters' certificates before the first step
  */
 export function moveClientsToEndpoint(
-  draft: Draft,
-  today: Front,
+  draft: PlanDraft,
+  today: SiteEndpoint,
   certified: readonly string[],
 ): void {
   const index = indexTopology(draft.goal);
@@ -49,7 +49,7 @@ export function moveClientsToEndpoint(
   if (old !== undefined && proxy === undefined) stopNodeProxies(draft, old);
 }
 
-function mustMove(today: Front, front: Front): boolean {
+function mustMove(today: SiteEndpoint, front: SiteEndpoint): boolean {
   // The files of the nodes tell their proxies which masters there are.
   const hasProxies = [today, front].every(({ endpoint }) => endpoint?.kind === 'node-proxy');
   if (hasProxies && today.host === front.host && today.port === front.port) return false;
@@ -64,7 +64,7 @@ function mustMove(today: Front, front: Front): boolean {
  * In a design without an endpoint, clients use the first load balancer or master. Adds an endpoint
  * for it, because otherwise new hosts would join through an endpoint that does not work yet.
  */
-export function keepWayIn(draft: Draft): void {
+export function keepWayIn(draft: PlanDraft): void {
   const { now, goal, index, site } = draft;
   const [first] = [...index.loadBalancers, ...index.controlPlanes];
   const front = buildSite(indexTopology(goal)).endpoint;
@@ -85,7 +85,7 @@ export function keepWayIn(draft: Draft): void {
  * Returns the running design with the endpoints of the target design first, because the first
  * endpoint is the one that clients use.
  */
-function withNewFront(draft: Draft): Topology {
+function withNewFront(draft: PlanDraft): Topology {
   const { goal } = draft;
   const proxy = nodeProxyOf(goal.endpoints);
   const now = proxy === undefined ? draft.now : withArrivals(draft.now, goal, [proxy.id]);
@@ -101,7 +101,7 @@ function withNewFront(draft: Draft): Topology {
     now.components.every(({ id }) => components.has(id)) &&
     now.endpoints.every((endpoint) => places.has(endpoint.id) || isOver(endpoint));
   if (nothingGoes) return withRunningVersions(goal, now);
-  const rest = without(
+  const rest = withoutElements(
     now,
     goal,
     over.map(({ id }) => id),

@@ -1,7 +1,7 @@
 import type { Host } from '../design/model/topology.ts';
 import { addAll } from './arrivals.ts';
 import { removeAll } from './departures.ts';
-import type { Draft } from './draft.ts';
+import type { PlanDraft } from './draft.ts';
 import { changeRoles } from './change-roles.ts';
 import { oneByOne } from './hosts.ts';
 import { nodeName } from './same-things.ts';
@@ -11,7 +11,7 @@ import { nodeName } from './same-things.ts';
  * so a new host with the name of an old one must wait until that is gone. These hosts are replaced
  * last, one after the other, and workers together.
  */
-export function addNewHosts(draft: Draft): void {
+export function addNewHosts(draft: PlanDraft): void {
   const staying = new Set(draft.goal.hosts.map(({ id }) => id));
   const leaving = new Map(
     draft.now.hosts.flatMap((host) => (staying.has(host.id) ? [] : [[nodeName(host), host.id]])),

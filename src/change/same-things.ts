@@ -50,7 +50,7 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
     from.hosts,
     to.hosts,
     [byId, ({ name }) => lower(name), addressOf],
-    (old, now) => !dead.has(old.id) && isSameMachine(old, now),
+    (old, now) => !dead.has(old.id) && isSameHost(old, now),
   );
   const hostId = (id: string, isOld: boolean): string => (isOld ? nameOf(id) : id);
   const [oldMain, newMain] = [mainCluster(from), mainCluster(to)];
@@ -128,7 +128,7 @@ function addressOf(host: Host): string | undefined {
   return address === undefined ? undefined : (canonicalIp(address) ?? address);
 }
 
-export function isSameMachine(a: Host, b: Host): boolean {
+export function isSameHost(a: Host, b: Host): boolean {
   const [one, other] = [addressOf(a), addressOf(b)];
   if (one === undefined || other === undefined) return lower(a.name) === lower(b.name);
   return one === other;

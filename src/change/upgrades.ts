@@ -1,12 +1,12 @@
 import type { Component, Topology } from '../design/model/topology.ts';
 import { etcdPath, kubernetesPath } from '../design/model/releases/upgrade-path.ts';
 import { upgradeEtcd } from './steps/upgrade-etcd.ts';
-import { upgradeKubelets, upgradeKubernetes } from './steps/upgrade-kubernetes.ts';
-import type { Draft } from './draft.ts';
+import { planKubeletUpgrade, upgradeKubernetes } from './steps/upgrade-kubernetes.ts';
+import type { PlanDraft } from './draft.ts';
 import { mainCluster } from './same-things.ts';
 
 /** Upgrades one minor version at a time: first external etcd, then Kubernetes. */
-export function upgrade(draft: Draft): void {
+export function upgrade(draft: PlanDraft): void {
   const [now, goal] = [mainCluster(draft.now), mainCluster(draft.goal)];
   if (now?.placement === 'external' && goal !== undefined) {
     for (const release of etcdPath(now.version, goal.version)) {
@@ -25,7 +25,7 @@ export function upgrade(draft: Draft): void {
   }
   const after = { ...draft.now, components: withVersions(draft.now.components, draft.goal) };
   const behind = after.components.some((each, at) => each !== draft.now.components[at]);
-  if (behind) upgradeKubelets(draft, kubernetesVersion, after);
+  if (behind) planKubeletUpgrade(draft, kubernetesVersion, after);
 }
 /** Returns a later design with the versions that run now. */
 export function withRunningVersions(later: Topology, now: Topology): Topology {

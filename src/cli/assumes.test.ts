@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { topology } from '../testing/topology-builder.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { run } from './run.ts';
+import { runCommandLine } from './run.ts';
 
 async function quorate(design: Topology, ...args: readonly string[]) {
   let out = '';
-  const status = await run([...args, '-'], {
+  const status = await runCommandLine([...args, '-'], {
     readStandardInput: async () => new TextEncoder().encode(JSON.stringify(design)),
     print: (text) => {
       out += text;

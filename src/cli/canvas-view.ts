@@ -171,7 +171,7 @@ export async function writePicture(format: DrawnFormat, job: DrawnJob): Promise<
  * Returns the file name of the picture for a block: the name of the design and the options that
  * change the picture.
  */
-export function pictureName(design: string, words: readonly string[]): string {
+export function pictureFileName(design: string, words: readonly string[]): string {
   const own = basename(design).replace(
     /(?:\.topology)?\.(?:json|ya?ml|zip|svg|png|pdf|html)$/i,
     '',

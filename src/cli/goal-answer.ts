@@ -1,7 +1,7 @@
 import { groupBlock, paragraph, closeTogether } from '../report/blocks/block.ts';
 import { printTerminal } from '../report/blocks/print-terminal.ts';
 import type { GoalAnswer } from '../verdict/goal/answer.ts';
-import type { Choice } from '../verdict/goal/choose.ts';
+import type { GoalChoice } from '../verdict/goal/choose.ts';
 import { describeHosts } from '../verdict/goal/describe-hosts.ts';
 import {
   describeDowntime,
@@ -10,7 +10,7 @@ import {
   describeSurvival,
   notesOn,
   reasonFor,
-  titleOf,
+  choiceTitle,
   warningOn,
 } from '../verdict/goal/describe.ts';
 import { sizeOf } from '../verdict/goal/layout.ts';
@@ -34,7 +34,7 @@ export function goalText(
 ): string {
   const designs = choices.map((choice, at) =>
     groupBlock(
-      at === 0 ? message(texts.recommended, { title: titleOf(choice) }) : titleOf(choice),
+      at === 0 ? message(texts.recommended, { title: choiceTitle(choice) }) : choiceTitle(choice),
       describeSurvival(choice.survives, goal.kind),
       describeHostToo(choice, goal.kind, choices),
       describeDowntime(choice),
@@ -97,7 +97,7 @@ export function goalJson({ goal, heading, choices, impossible }: GoalAnswer, lan
 }
 
 /** Names of the hosts in each zone. Without zones, a single list. */
-function hostsByZone({ design }: Choice): { zone: string | null; hosts: readonly string[] }[] {
+function hostsByZone({ design }: GoalChoice): { zone: string | null; hosts: readonly string[] }[] {
   const namesIn = (id?: string): readonly string[] =>
     design.hosts.filter(({ failureDomain }) => failureDomain === id).map(({ name }) => name);
   if (design.failureDomains.length === 0) return [{ zone: null, hosts: namesIn() }];

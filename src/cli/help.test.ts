@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { run } from './run.ts';
+import { runCommandLine } from './run.ts';
 
 async function help(...args: string[]): Promise<string> {
   const printed: string[] = [];
@@ -8,7 +8,7 @@ async function help(...args: string[]): Promise<string> {
     print: (text: string) => void printed.push(text),
     log: (text: string) => void printed.push(text),
   };
-  expect(await run([...args, '--help'], environment)).toBe(0);
+  expect(await runCommandLine([...args, '--help'], environment)).toBe(0);
   return printed.join('');
 }
 

@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { markedBlocks, type MarkedBlock } from '../picture/files/marked-blocks.ts';
 import { readBlockWords } from './block-words.ts';
-import { pictureName } from './canvas-view.ts';
+import { pictureFileName } from './canvas-view.ts';
 
 /** A picture that the pages of a folder need. */
 interface WantedPicture {
@@ -56,7 +56,7 @@ function wantedBy(
 ): WantedPicture {
   const named = designIn(words);
   const design = relative(folder, resolve(folder, named)).split(sep).join('/');
-  const plain = pictureName(named, words);
+  const plain = pictureFileName(named, words);
   const isShown = [plain, encodeURI(plain)].some((link) =>
     content
       .split(link)

@@ -27,7 +27,7 @@ export interface DrawioShape {
 type LineEnd = DrawioShape | { readonly x: number; readonly y: number };
 
 /** Collects the cells of one page of a draw.io file, from the bottom to the top. */
-export class DrawioPage {
+export class DrawioPageWriter {
   readonly #cells: SvgElement[] = [];
   #layer = '1';
 

@@ -1,5 +1,5 @@
 import { relativeUrl } from './relative-url.ts';
-import type { Span } from './span.ts';
+import type { TextSpan } from './span.ts';
 import { fileText, isPrintable, plainText, UnprintableError, plainPart } from './text.ts';
 
 /**
@@ -31,7 +31,7 @@ function atLineStart(line: string): string {
 }
 
 /** Free text, or a line in which some parts are code, links or strong. */
-export type MarkdownLine = string | readonly Span[];
+export type MarkdownLine = string | readonly TextSpan[];
 
 /** Prints a paragraph. */
 export function markdownLine(line: MarkdownLine): string {

@@ -1,5 +1,5 @@
 /** A part of a line of free text that has one look. */
-export interface Span {
+export interface TextSpan {
   readonly text: string;
   readonly code?: boolean;
   readonly strong?: boolean;

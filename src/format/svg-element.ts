@@ -20,7 +20,8 @@ export function svgElement(
 }
 
 export function tenth(value: number): number {
-  return Math.round(value * 10) / 10;
+  // Without a negative zero, which would be a difference.
+  return Math.round(value * 10) / 10 || 0;
 }
 
 /**

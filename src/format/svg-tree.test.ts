@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseSvg, textOf } from './svg-tree.ts';
+import { parseSvg, svgTextOf } from './svg-tree.ts';
 
 it('reads elements, attributes and texts', () => {
   const tree = parseSvg(
@@ -8,7 +8,7 @@ it('reads elements, attributes and texts', () => {
   expect(tree?.attributes).toEqual({ a: '1 & "2"' });
   const [group, text] = tree?.children ?? [];
   expect(group).toEqual({ name: 'g', attributes: {}, children: [] });
-  expect(typeof text === 'object' && textOf(text)).toBe('a\u00a0<b#A');
+  expect(typeof text === 'object' && svgTextOf(text)).toBe('a\u00a0<b#A');
 });
 
 it.each(['', 'text', '<svg>', '<svg></g></svg>', '<svg a=1></svg>', '<g></g>', '<svg></svg><'])(

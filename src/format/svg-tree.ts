@@ -1,9 +1,9 @@
 /** An element of an SVG that a program has written. */
-export interface SvgElement {
+export interface ParsedSvgElement {
   readonly name: string;
   readonly attributes: Readonly<Record<string, string>>;
   /** Elements and texts in order. */
-  readonly children: readonly (SvgElement | string)[];
+  readonly children: readonly (ParsedSvgElement | string)[];
 }
 
 const named: Readonly<Record<string, string>> = {
@@ -19,11 +19,11 @@ const named: Readonly<Record<string, string>> = {
  * Reads the SVG that a DOM or a printer has written: tags are closed and attributes are quoted.
  * Undefined for anything else. Names keep their case.
  */
-export function parseSvg(markup: string): SvgElement | undefined {
+export function parseSvg(markup: string): ParsedSvgElement | undefined {
   interface Open {
     readonly name: string;
     readonly attributes: Record<string, string>;
-    readonly children: (SvgElement | string)[];
+    readonly children: (ParsedSvgElement | string)[];
   }
   const root: Open = { name: '', attributes: {}, children: [] };
   const open: Open[] = [root];
@@ -54,9 +54,9 @@ export function parseSvg(markup: string): SvgElement | undefined {
 }
 
 /** All text in an element. */
-export function textOf(element: SvgElement): string {
+export function svgTextOf(element: ParsedSvgElement): string {
   return element.children
-    .map((child) => (typeof child === 'string' ? child : textOf(child)))
+    .map((child) => (typeof child === 'string' ? child : svgTextOf(child)))
     .join('');
 }
 

@@ -31,7 +31,7 @@ export function isUndecided({ about, claims }: Disagreement, topology: Topology)
 }
 
 /** Returns the edit that makes the design follow one file. */
-export function decide({ about }: Disagreement, claim: Claim, topology: Topology): Command {
+export function followFile({ about }: Disagreement, claim: Claim, topology: Topology): Command {
   const { value, text, place } = claim;
   const commands: Command[] =
     about === 'port'

@@ -1,4 +1,4 @@
-import { apiEntranceOf } from '../design/graph/api-entrance.ts';
+import { endpointTargetOf } from '../design/graph/endpoint-target.ts';
 import { portOf } from '../design/graph/flows.ts';
 import { domainChain, type TopologyIndex } from '../design/graph/topology-index.ts';
 import { holdersOf } from '../design/graph/virtual-ips.ts';
@@ -14,9 +14,9 @@ import {
   type Localized,
 } from '../design/model/message.ts';
 import { componentKinds, type Endpoint, type Host } from '../design/model/topology.ts';
-import { addressOf, endpointPort } from '../picture/drawn/endpoints.ts';
-import { nameOf } from '../picture/drawn/names.ts';
-import { texts as pictureTexts } from '../picture/drawn/words.ts';
+import { addressWithPort, endpointPort } from '../picture/drawn/endpoints.ts';
+import { pictureName } from '../picture/drawn/names.ts';
+import { pictureTexts } from '../picture/drawn/words.ts';
 import type { TableBlock } from './blocks/block.ts';
 
 const texts = localizedTexts({
@@ -63,7 +63,7 @@ export function addressTable(
   const rows = [
     ...front,
     ...listed.map((host) => [
-      nameOf(host),
+      pictureName(host),
       host.addresses.join(', '),
       locationOf(index, host),
       kindsOn(host)
@@ -90,13 +90,13 @@ function locationOf(index: TopologyIndex, host: Host): string {
   const chain = domainChain(index, host.failureDomain);
   return chain
     .filter(({ kind }) => kind !== 'region' || regions > 1 || chain.length === 1)
-    .map(nameOf)
+    .map(pictureName)
     .join(', ');
 }
 
 function frontRows(index: TopologyIndex, language: Language): string[][] {
   const { endpoints, cluster } = index.topology;
-  const entrance = apiEntranceOf(index);
+  const endpointTarget = endpointTargetOf(index);
   const api = inLanguage(texts.api, language);
   const rowOf = (endpoint: Endpoint): string[] => {
     const hosts =
@@ -110,14 +110,14 @@ function frontRows(index: TopologyIndex, language: Language): string[][] {
     });
     const kind = inLanguage(kindNames[endpoint.kind], language);
     return [
-      nameOf(endpoint),
-      addressOf(index, endpoint),
+      pictureName(endpoint),
+      addressWithPort(index, endpoint),
       places.length < 2 ? (places[0] ?? '') : renderMessage(either, language),
-      endpoint === entrance ? `${api}${inLanguage(comma, language)}${kind}` : kind,
+      endpoint === endpointTarget ? `${api}${inLanguage(comma, language)}${kind}` : kind,
     ];
   };
   const rows = endpoints
-    .toSorted((a, b) => Number(b === entrance) - Number(a === entrance))
+    .toSorted((a, b) => Number(b === endpointTarget) - Number(a === endpointTarget))
     .map(rowOf);
   // Clients may know a DNS name, or the address of a host, that no endpoint has.
   const known = cluster.endpoint.trim();
@@ -129,10 +129,11 @@ function frontRows(index: TopologyIndex, language: Language): string[][] {
     )
   )
     return rows;
-  const endpoint = entrance && index.endpoints.get(entrance.id);
+  const endpoint = endpointTarget && index.endpoints.get(endpointTarget.id);
   const port = endpoint
     ? endpointPort(index, endpoint)
-    : (portOf(index, entrance && index.components.get(entrance.id)) ?? cluster.apiServerPort);
+    : (portOf(index, endpointTarget && index.components.get(endpointTarget.id)) ??
+      cluster.apiServerPort);
   const host = known.includes(':') && !known.startsWith('[') ? `[${known}]` : known;
   return [
     [

@@ -7,7 +7,7 @@ import {
   changeNames,
   type ChangeDescription,
 } from '../design/diff/describe-diff.ts';
-import type { ChangeKind, TopologyDiff } from '../design/diff/diff-topologies.ts';
+import type { DiffKind, TopologyDiff } from '../design/diff/diff-topologies.ts';
 import { heading, listBlock, groupBlock, closeTogether, type BlockPart } from './blocks/block.ts';
 import { spaced, labelled, withSemicolons } from './blocks/inline.ts';
 import { printMarkdown } from './blocks/print-markdown.ts';
@@ -17,7 +17,7 @@ const texts = localizedTexts({
   title: 'From {a} to {b}',
 });
 
-export interface Compared {
+export interface ComparedDesigns {
   readonly before: Topology;
   readonly after: Topology;
   readonly diff: TopologyDiff;
@@ -34,7 +34,7 @@ export interface DiffNames {
  * each kind of change.
  */
 export function diffReport(
-  { before, after, diff }: Compared,
+  { before, after, diff }: ComparedDesigns,
   names: DiffNames,
   language: Language,
 ): string {
@@ -51,7 +51,7 @@ export function diffReport(
 const signs = { added: '+', removed: '-', moved: '>', changed: '~' } as const;
 
 /** Returns the same changes for the terminal. */
-export function diffText({ before, after, diff }: Compared, language: Language): string {
+export function diffText({ before, after, diff }: ComparedDesigns, language: Language): string {
   const told = describeDiff(diff, before, after);
   const report = [
     byKind(told, (kind, lines) =>
@@ -64,7 +64,7 @@ export function diffText({ before, after, diff }: Compared, language: Language):
 
 function byKind(
   told: readonly ChangeDescription[],
-  part: (kind: ChangeKind, lines: readonly Message[]) => BlockPart,
+  part: (kind: DiffKind, lines: readonly Message[]) => BlockPart,
 ): BlockPart {
   return changeKinds.map((kind) => {
     const lines = told.filter(({ change }) => change === kind).map(changeLine);

@@ -1,7 +1,7 @@
 import { durationText } from '../verdict/analysis/duration-text.ts';
 import { explainSteps } from '../verdict/analysis/scenario/explain-scenario.ts';
 import { stepClause } from '../verdict/analysis/scenario/explain/step-clause.ts';
-import { nameOf } from '../verdict/analysis/scenario/explain/names.ts';
+import { spokenName } from '../verdict/analysis/scenario/explain/names.ts';
 import type { AddressMove, SideReport } from '../verdict/analysis/scenario/scenario-report.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import { localizedTexts, message, type Language, type Message } from '../design/model/message.ts';
@@ -72,10 +72,10 @@ function describeMove(
   index: TopologyIndex,
   { endpoint, from, to, takes, why }: AddressMove,
 ): Message {
-  const said = { endpoint: nameOf(index, endpoint), why };
+  const said = { endpoint: spokenName(index, endpoint), why };
   if (to === null || takes === null) return message(texts.lost, said);
-  const taken = { ...said, to: nameOf(index, to), time: durationText(takes) };
+  const taken = { ...said, to: spokenName(index, to), time: durationText(takes) };
   return from === null
     ? message(texts.taken, taken)
-    : message(texts.moves, { ...taken, from: nameOf(index, from) });
+    : message(texts.moves, { ...taken, from: spokenName(index, from) });
 }

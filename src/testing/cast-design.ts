@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { topologySchema, type Topology, type TopologyInput } from '../design/model/topology.ts';
 
 /** What a host of the cast can be. */
-export type Role =
+export type CastRole =
   | 'master'
   | 'worker'
   | 'balancer'
@@ -14,8 +14,8 @@ export type Role =
  * A design in which every host of a fixed cast has a role or none. Two of these designs share hosts,
  * so a plan between them changes roles. With a host of role `etcd`, etcd is external.
  */
-export function castDesign(roles: readonly (Role | undefined)[], port = 6443): Topology {
-  const withRole = (...wanted: readonly Role[]): number[] =>
+export function castDesign(roles: readonly (CastRole | undefined)[], port = 6443): Topology {
+  const withRole = (...wanted: readonly CastRole[]): number[] =>
     roles.flatMap((role, at) => (role !== undefined && wanted.includes(role) ? [at + 1] : []));
   const masters = withRole('master', 'balancing master');
   const balancers = withRole('balancer', 'balancing worker', 'balancing master');
@@ -97,10 +97,10 @@ export function castDesign(roles: readonly (Role | undefined)[], port = 6443): T
 }
 
 /** The roles of eight hosts, with at least one master. */
-export const arbitraryCast: fc.Arbitrary<readonly (Role | undefined)[]> = fc
+export const arbitraryCast: fc.Arbitrary<readonly (CastRole | undefined)[]> = fc
   .record({
     roles: fc.array(
-      fc.constantFrom<Role | undefined>(
+      fc.constantFrom<CastRole | undefined>(
         'master',
         'master',
         'worker',
@@ -113,7 +113,7 @@ export const arbitraryCast: fc.Arbitrary<readonly (Role | undefined)[]> = fc
       { minLength: 7, maxLength: 7 },
     ),
     isExternal: fc.boolean(),
-    first: fc.constantFrom<Role>('master', 'master', 'balancing master'),
+    first: fc.constantFrom<CastRole>('master', 'master', 'balancing master'),
     at: fc.nat(7),
   })
   .map(({ roles, isExternal, first, at }) => {

@@ -10,13 +10,13 @@ export function tableOf(text: string): PastedTable {
   return reading.table;
 }
 
-export function plan(design: Topology, text: string): TablePlan {
+export function planRows(design: Topology, text: string): TablePlan {
   const table = tableOf(text);
   return planTable(design, table.rows, table.fields, !isOwnTable(table));
 }
 
-export function paste(design: Topology, text: string): Topology {
-  const { command } = plan(design, text);
+export function pasteRows(design: Topology, text: string): Topology {
+  const { command } = planRows(design, text);
   if (command === undefined) throw new Error('changes nothing');
   const result = applyCommand(design, command);
   if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));

@@ -14,7 +14,7 @@ export interface ProductText {
 }
 
 /** An English text in the code. */
-export interface WrittenText extends ProductText {
+export interface TextInCode extends ProductText {
   /** Its name in the files with translations. */
   readonly name: string;
 }
@@ -58,7 +58,7 @@ const textProperties: Readonly<Record<string, readonly string[]>> = {
 /**
  * Returns the texts in the code: `{ en: '…' }` objects, tables, and {@link textProperties}.
  */
-export function englishTexts(): readonly WrittenText[] {
+export function englishTexts(): readonly TextInCode[] {
   return readdirSync(path.join(root, 'src'), { recursive: true, encoding: 'utf8' }).flatMap(
     (name) => {
       const file = `src/${name.replaceAll('\\', '/')}`;
@@ -80,12 +80,12 @@ export function namesToTranslate(): ReadonlySet<string> {
 }
 
 /** @param file decides which properties are texts */
-export function textsInCode(file: string, code: string): WrittenText[] {
+export function textsInCode(file: string, code: string): TextInCode[] {
   const [, names] =
     Object.entries(textProperties).find(([folder]) => file.startsWith(folder)) ?? [];
   if (names === undefined && !/\ben:|TextTable|localizedTexts/.test(code)) return [];
   const source = ts.createSourceFile(file, code, ts.ScriptTarget.Latest);
-  const found: WrittenText[] = [];
+  const found: TextInCode[] = [];
   const add = (node: ts.Node, key: string, text: string, as?: string): void => {
     const line = source.getLineAndCharacterOfPosition(node.getStart(source)).line + 1;
     const name = translationKey(as === undefined ? { en: text } : { en: text, as });

@@ -2,7 +2,7 @@ import type { Topology } from '../design/model/topology.ts';
 import type { ChangePlan, ChangeStep } from '../change/change-plan.ts';
 import { login } from '../bundle/shell/remote.ts';
 import { urlHost, type Site, type SiteHost } from '../design/site/site.ts';
-import { installed, RunningHosts, type Installed, type Need } from './replay-hosts.ts';
+import { installed, RunningHosts, type Installed, type ReplayNeed } from './replay-hosts.ts';
 import { unrolled } from './unrolled.ts';
 
 /** What the commands of a plan have made of a master or worker so far. */
@@ -40,7 +40,7 @@ const serverOf = ({ endpoint }: Site): string => `${urlHost(endpoint.host ?? '')
 
 /** What a command can ask about the moment in which it runs. */
 interface Moment {
-  readonly need: Need;
+  readonly need: ReplayNeed;
   /** Whether the API answers at `host:port`. */
   readonly answering: (server: string) => boolean;
   readonly folders: ReadonlyMap<string, Installed>;
@@ -78,7 +78,7 @@ class Replay {
 
   run(step: ChangeStep, before: Topology, folders: ReadonlyMap<string, Installed>): string[] {
     const unmet: string[] = [];
-    const need: Need = (isMet, what) => {
+    const need: ReplayNeed = (isMet, what) => {
       if (!isMet) unmet.push(what);
     };
     const { topology } = step;
@@ -98,7 +98,7 @@ class Replay {
   /** The needs of a design that the commands have not met. */
   end(goal: Installed): string[] {
     const unmet: string[] = [];
-    const need: Need = (isMet, what) => {
+    const need: ReplayNeed = (isMet, what) => {
       if (!isMet) unmet.push(what);
     };
     this.#programs.check(goal, need);
@@ -174,7 +174,7 @@ class Replay {
     this.#programs.join(next, this.#kubeadm, isMaster, need);
   }
 
-  #certified(server: string, need: Need): void {
+  #certified(server: string, need: ReplayNeed): void {
     const host = server.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
     for (const { name, names, runsApiServer } of this.#nodes.values()) {
       need(!runsApiServer || names.has(host), `the certificate of ${name} has ${host}`);
@@ -223,7 +223,7 @@ class Replay {
     this.#programs.run(host, command, need);
   }
 
-  #changeMembers(command: string, need: Need): void {
+  #changeMembers(command: string, need: ReplayNeed): void {
     const [, added] = / member add .* --peer-urls (\S+?)"/.exec(command) ?? [];
     if (added !== undefined) this.#programs.addMember(added, need);
     if (command.includes(' member remove $id')) this.#programs.removeMember(this.#member);

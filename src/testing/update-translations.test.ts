@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { textsInCode, type WrittenText } from './product-texts.ts';
+import { textsInCode, type TextInCode } from './product-texts.ts';
 import { openTranslations, updateTranslations } from './update-translations.ts';
 
 const none = { texts: {}, review: {} };
 
-function code(texts: Readonly<Record<string, string>>, file = 'src/a.ts'): WrittenText[] {
+function code(texts: Readonly<Record<string, string>>, file = 'src/a.ts'): TextInCode[] {
   return textsInCode(file, `const texts = localizedTexts(${JSON.stringify(texts)});`);
 }
 
 function update(
   files: Parameters<typeof updateTranslations>[0],
-  now: readonly WrittenText[],
-  before: readonly WrittenText[] = [],
+  now: readonly TextInCode[],
+  before: readonly TextInCode[] = [],
 ) {
   const written = { texts: now, needed: new Set(now.map(({ name }) => name)) };
   const updated = updateTranslations(files, written, before);

@@ -1,5 +1,5 @@
 import type { Translations } from '../design/model/message.ts';
-import type { WrittenText } from './product-texts.ts';
+import type { TextInCode } from './product-texts.ts';
 
 /** A file with translations, and the one with those that belong to an earlier wording. */
 export interface TranslationFiles {
@@ -8,7 +8,7 @@ export interface TranslationFiles {
 }
 
 interface Code {
-  readonly texts: readonly WrittenText[];
+  readonly texts: readonly TextInCode[];
   /** The names of the texts that need a translation. */
   readonly needed: ReadonlySet<string>;
 }
@@ -23,7 +23,7 @@ interface Code {
 export function updateTranslations(
   { texts, review }: TranslationFiles,
   { texts: now, needed }: Code,
-  before: readonly WrittenText[],
+  before: readonly TextInCode[],
 ): TranslationFiles {
   const used = new Map(now.map((text) => [text.name, text]));
   const removed = Object.keys(texts).filter((name) => !used.has(name) && texts[name] !== '');
@@ -45,7 +45,7 @@ export function updateTranslations(
 
 /** The removed text that a new one replaces: the one at its place in the code, or a similar one. */
 function earlierName(
-  text: WrittenText,
+  text: TextInCode,
   removed: readonly string[],
   places: ReadonlyMap<string, string | undefined>,
 ): string | undefined {
@@ -59,7 +59,7 @@ function earlierName(
 }
 
 /** Undefined for a text without a name in the code, such as an argument of a function. */
-function placeOf({ file, key }: WrittenText): string | undefined {
+function placeOf({ file, key }: TextInCode): string | undefined {
   return key === '' ? undefined : `${file.replace(/:\d+$/, '')} ${key}`;
 }
 

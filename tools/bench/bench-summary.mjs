@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { build } from 'vite';
-import { ROOT, run } from './bench-tools.mjs';
+import { ROOT, runBenchmark } from './bench-tools.mjs';
 
 const PAGES = ['docs/performance.md', 'docs/performance.zh-CN.md'];
 const MARKS = /(?<=<!-- figures:start -->)[^]*(?=<!-- figures:end -->)/;
@@ -33,7 +33,7 @@ const compared = (ours, other, write = time) => [write(ours), (ours / other).toF
 /** @param {string} browser */
 function firstVisit(browser) {
   /** @type {Record<Page, readonly Visit[]>} */
-  const visits = JSON.parse(run('first-visit.js', [browser, String(RUNS)], 10));
+  const visits = JSON.parse(runBenchmark('first-visit.js', [browser, String(RUNS)], 10));
   const of = (/** @type {keyof Visit} */ key, /** @type {(value: number) => string} */ write) =>
     compared(
       median(visits.designer.map((visit) => visit[key])),
@@ -53,7 +53,9 @@ function firstVisit(browser) {
  */
 function canvas(browser, hosts) {
   /** @type {readonly Run[]} */
-  const runs = JSON.parse(run('canvas.js', [browser, String(hosts), String(RUNS), '0', 'few'], 15));
+  const runs = JSON.parse(
+    runBenchmark('canvas.js', [browser, String(hosts), String(RUNS), '0', 'few'], 15),
+  );
   const of = (/** @type {(page: Run[Page]) => number} */ measure) =>
     compared(
       median(runs.map(({ designer }) => measure(designer))),
@@ -92,7 +94,7 @@ function timeOf(args) {
 function commandLine() {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'));
   try {
-    run('files.js', [folder]);
+    runBenchmark('files.js', [folder]);
     const file = (/** @type {string} */ name) => path.join(folder, name);
     const quorate = path.join(ROOT, 'dist-cli/quorate.js');
     let written = 0;
@@ -147,7 +149,7 @@ export async function benchSummary(browser, update) {
     logLevel: 'warn',
   });
   const [hundred, thousand] = [canvas(browser, 100), canvas(browser, 1000)];
-  const { changes } = JSON.parse(run('analysis.js', ['thousand']));
+  const { changes } = JSON.parse(runBenchmark('analysis.js', ['thousand']));
   /** @type {readonly Figures[]} */
   const rows = [
     ...firstVisit(browser),

@@ -12,7 +12,7 @@ const MINUTES = 60_000;
  * @param {readonly string[]} args
  * @param {number} [minutes] time limit
  */
-export function run(script, args, minutes = 5) {
+export function runBenchmark(script, args, minutes = 5) {
   const file = path.join(ROOT, 'dist-bench', script);
   const { status, stdout, stderr } = spawnSync(process.execPath, [file, ...args], {
     cwd: ROOT,
@@ -26,7 +26,7 @@ export function run(script, args, minutes = 5) {
 }
 
 /** @param {readonly (readonly string[])[]} rows */
-export function table(rows) {
+export function printedTable(rows) {
   const widths =
     rows[0]?.map((_, at) => Math.max(...rows.map((row) => (row[at] ?? '').length))) ?? [];
   for (const row of rows) {

@@ -12,7 +12,7 @@ import { cpus, tmpdir } from 'node:os';
 import path from 'node:path';
 import { build } from 'vite';
 import { benchSummary } from './bench-summary.mjs';
-import { ROOT, run, table } from './bench-tools.mjs';
+import { ROOT, runBenchmark, printedTable } from './bench-tools.mjs';
 import { findBrowser } from '../check/browser.mjs';
 import { which } from '../check/tools.mjs';
 
@@ -47,7 +47,7 @@ function scramTime(scram, model) {
   try {
     const input = path.join(folder, 'model.xml');
     const report = path.join(folder, 'report.xml');
-    writeFileSync(input, run('scram.js', [model]));
+    writeFileSync(input, runBenchmark('scram.js', [model]));
     const times = Array.from({ length: SCRAM_RUNS }, () => {
       spawnSync(scram, ['--bdd', '--probability', '1', '-o', report, input], { timeout: MINUTES });
       const text = readFileSync(report, 'utf8');
@@ -97,7 +97,7 @@ function analysis() {
   ];
   const rows = [head];
   for (const model of MODELS) {
-    const found = JSON.parse(run('analysis.js', [model]));
+    const found = JSON.parse(runBenchmark('analysis.js', [model]));
     const theirs = scram !== null && FOR_SCRAM.has(model) ? scramTime(scram, model) : null;
     rows.push([
       model,
@@ -115,16 +115,16 @@ function analysis() {
       found.completeUpTo === null ? '' : `up to order ${found.completeUpTo}`,
     ]);
   }
-  table(rows);
+  printedTable(rows);
 }
 
 function rules() {
-  const judged = JSON.parse(run('diagnostics.js', []));
+  const judged = JSON.parse(runBenchmark('diagnostics.js', []));
   console.log(
     `\nThe ${judged.rules} rules, in milliseconds. all rules: on a design that was just indexed, the ` +
       'verdict included. per host: against the design of 100 hosts.\n',
   );
-  table([
+  printedTable([
     ['design', 'hosts', 'findings', 'verdict', 'all rules', 'per host', 'slowest rules'],
     ...['hundred', 'thousand', 'broken'].map((design) => {
       const found = judged[design];
@@ -147,11 +147,11 @@ function rules() {
 
 function layouts() {
   /** @type {{ name: string, hosts: number, ours: number, elk: number, crossings: number, elkCrossings: number }[]} */
-  const found = JSON.parse(run('layout.js', []));
+  const found = JSON.parse(runBenchmark('layout.js', []));
   console.log(
     '\nLayouts: milliseconds to arrange a design anew, and links that cross, by ours and by ELK.\n',
   );
-  table([
+  printedTable([
     ['design', 'hosts', 'ours', 'ELK', 'ELK/ours', 'crossings', 'with ELK'],
     ...found.map((each) => [
       each.name,

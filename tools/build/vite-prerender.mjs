@@ -115,7 +115,7 @@ function templates(pages) {
  * @param {string} page
  * @returns {import('vite').Plugin}
  */
-export function firstLook(page) {
+export function firstLookPlugin(page) {
   /** @type {Promise<Prerendered>} */
   let prerendered;
   return {

@@ -88,7 +88,7 @@ export function which(name) {
  * @param {string} executable
  * @param {readonly string[]} args
  */
-export function output(executable, args) {
+export function commandOutput(executable, args) {
   try {
     return execFileSync('/bin/sh', ['-c', 'exec "$@" 2>&1', 'sh', executable, ...args], {
       encoding: 'utf8',
@@ -106,7 +106,7 @@ export function output(executable, args) {
  * @param {string} executable
  */
 function nginxDefect(executable) {
-  const build = output(executable, ['-V']) ?? '';
+  const build = commandOutput(executable, ['-V']) ?? '';
   if (/--with-stream(\s|$)/.test(build)) return null;
   const modules = /--modules-path=(\S+)/.exec(build)?.[1] ?? '/usr/lib/nginx/modules';
   return existsSync(path.join(modules, 'ngx_stream_module.so')) ? null : 'has no stream module';

@@ -2,7 +2,7 @@ import type { HclBlock } from '../../format/hcl.ts';
 import {
   code,
   objectType,
-  output,
+  outputBlock,
   resource,
   targetsLocal,
   terraform,
@@ -110,7 +110,7 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
         'Connections and health checks come from the load balancer.',
       ),
     ),
-    output(
+    outputBlock(
       'endpoint',
       'Target for the DNS name of the API',
       'alicloud_nlb_load_balancer.api.dns_name',

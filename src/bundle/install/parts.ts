@@ -2,7 +2,7 @@ import { assignment, comments } from '../../format/shell.ts';
 
 /** The pieces of `install.sh` that every host has, each a list of lines of POSIX sh. */
 
-export const start: readonly string[] = [
+export const scriptStart: readonly string[] = [
   'cd "$(dirname -- "$0")"',
   ...comments(
     'Hardened hosts have 027 or 077. Then etcd and the proxy could not enter new folders.',

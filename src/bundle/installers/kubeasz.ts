@@ -11,7 +11,7 @@ import { message, type Message } from '../../design/model/message.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
 import type { ExportContext, Exporter, Note, Remarks } from '../exporter.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { addressIn, type SiteHost } from '../../design/site/site.ts';
+import { addressInFamily, type SiteHost } from '../../design/site/site.ts';
 import {
   nodeGroups,
   releaseComment,
@@ -88,7 +88,7 @@ export const kubeaszExporter: Exporter = {
 
 function hostsOf(nodes: readonly ToolNode[], named = true): AnsibleHost[] {
   return nodes.flatMap(({ at, name }): AnsibleHost[] => {
-    const address = addressIn(at, 'IPv4');
+    const address = addressInFamily(at, 'IPv4');
     if (address === undefined) return [];
     return [
       { name: address, ...(named ? { variables: [{ name: 'k8s_nodename', value: name }] } : {}) },
@@ -118,7 +118,7 @@ function loadBalancers(context: ExportContext): AnsibleSection {
   const hosts: AnsibleHost[] = [];
   if (vip !== undefined && address !== undefined && !address.includes(':')) {
     for (const at of vipHolders(context, vip)) {
-      const name = addressIn(at, 'IPv4');
+      const name = addressInFamily(at, 'IPv4');
       if (name === undefined || at.loadBalancer === undefined) continue;
       hosts.push({
         name,
@@ -162,10 +162,10 @@ function remarks(context: ExportContext, groups: NodeGroups): Remarks {
   const vip = vipOf(context);
   const holders = vip === undefined ? [] : vipHolders(context, vip);
   const unknown = [...groups.nodes.map(({ at }) => at), ...holders].filter(
-    (at) => addressIn(at, 'IPv4') === undefined,
+    (at) => addressInFamily(at, 'IPv4') === undefined,
   );
   const hasIpv6 =
-    groups.nodes.some(({ at }) => addressIn(at, 'IPv6') !== undefined) ||
+    groups.nodes.some(({ at }) => addressInFamily(at, 'IPv6') !== undefined) ||
     [...cluster.podSubnets, ...cluster.serviceSubnets].some((text) => text.includes(':')) ||
     (vip !== undefined && vip.address.includes(':'));
   const others = endpoints.filter(({ kind }) => !['vip', 'direct', 'node-proxy'].includes(kind));

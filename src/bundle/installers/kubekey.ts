@@ -10,7 +10,7 @@ import { apiServerSans } from '../../design/site/cert-sans.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { imageRegistry } from '../../design/site/images.ts';
-import { addressIn } from '../../design/site/site.ts';
+import { addressInFamily } from '../../design/site/site.ts';
 import { isRoot } from '../shell/ssh.ts';
 import {
   nodeGroups,
@@ -127,8 +127,8 @@ function host({ at, address, labels }: ToolNode): YamlValue {
       port: at.access.port === usualAccess.sshPort ? undefined : at.access.port,
       user: isRoot(at.access) ? undefined : at.access.user,
     },
-    internal_ipv4: addressIn(at, 'IPv4'),
-    internal_ipv6: addressIn(at, 'IPv6'),
+    internal_ipv4: addressInFamily(at, 'IPv4'),
+    internal_ipv6: addressInFamily(at, 'IPv6'),
     kubernetes: Object.keys(labels).length > 0 ? { custom_labels: labels } : undefined,
   };
 }

@@ -13,7 +13,7 @@ import { interfaceOf } from '../load-balancer/keepalived.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { proxyException, proxyUrl } from '../../design/site/proxy.ts';
-import { addressIn, urlHost } from '../../design/site/site.ts';
+import { addressInFamily, urlHost } from '../../design/site/site.ts';
 import {
   nodeGroupRemarks,
   nodeGroups,
@@ -122,12 +122,12 @@ function hostVariables(
   memberName: string | undefined,
   isNode: boolean,
 ): YamlValue {
-  const ipv4 = addressIn(at, 'IPv4');
+  const ipv4 = addressInFamily(at, 'IPv4');
   return {
     ansible_host: address,
     ip: ipv4,
     access_ip: ipv4,
-    ip6: addressIn(at, 'IPv6'),
+    ip6: addressInFamily(at, 'IPv6'),
     etcd_member_name: memberName,
     node_labels: isNode && Object.keys(labels).length > 0 ? labels : undefined,
   };

@@ -1,5 +1,5 @@
 import { localizedTexts } from '../../design/model/message.ts';
-import { commentBlock, heading } from '../../report/blocks/block.ts';
+import { hiddenComment, heading } from '../../report/blocks/block.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { noteList } from '../runbook/left-out-section.ts';
 import type { Exporter } from '../exporter.ts';
@@ -17,7 +17,7 @@ export const installerLimitsExporter: Exporter = {
   export: ({ language, header }, _written, { limits }) => {
     if (limits.length === 0) return { files: [], notes: [] };
     const content = printMarkdown(
-      [commentBlock(header), heading(1, texts.title), texts.intro, noteList(limits)],
+      [hiddenComment(header), heading(1, texts.title), texts.intro, noteList(limits)],
       language,
     );
     return {

@@ -14,7 +14,7 @@ export interface ForwardingChoices {
 }
 
 /** The sections that forward to the masters, for a load balancer and for the proxy of a node. */
-export function forwardToMasters(
+export function haproxyForwarding(
   loadBalancer: LoadBalancer,
   servers: readonly ApiServer[],
   binds: readonly HaproxyDirective[],

@@ -8,7 +8,7 @@ import type { ExternalLoadBalancer } from '../../design/model/topology.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { urlHost } from '../../design/site/site.ts';
 import {
-  commentBlock,
+  hiddenComment,
   heading,
   tableBlock,
   shellBlock,
@@ -36,7 +36,7 @@ export const networkTeamExporter: Exporter = {
     if (balancers.length === 0) return { files: [], notes: [] };
     const content = printMarkdown(
       [
-        commentBlock(context.header),
+        hiddenComment(context.header),
         balancers.map((balancer) => new Page(context, balancer).parts()),
       ],
       context.language,

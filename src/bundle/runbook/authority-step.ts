@@ -2,7 +2,8 @@ import { fetchFrom, onHost } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
-import { byHand, commands, firstMaster, text, type MakeStep } from './step.ts';
+import { byHand, commands, say } from '../shell/step.ts';
+import { firstMaster, type MakeStep } from './step.ts';
 
 /** Keys and requests stay here, because `kubeadm reset` empties its own folder. */
 const folder = '/root/kubernetes-ca';
@@ -46,7 +47,7 @@ export const authorityStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Certificate authorities' },
     run: [
-      text({
+      say({
         en: 'These commands make the keys of the cluster’s authorities on the first master, and fetch a request for each. The keys stay there.',
       }),
       commands(
@@ -67,16 +68,16 @@ export const authorityStep: MakeStep = (context, written) => {
         ...names.map(([name]) => `${onHost(first, `cat >${folder}/${name}.crt`)} <${name}.crt`),
         ...placeAuthorities(context, first),
       ),
-      text({ en: 'kubeadm uses these authorities instead of making its own.' }),
+      say({ en: 'kubeadm uses these authorities instead of making its own.' }),
     ],
     check: [
-      text({ en: 'The issuer is your company.' }),
+      say({ en: 'The issuer is your company.' }),
       commands(
         onHost(first, 'openssl x509 -in /etc/kubernetes/pki/ca.crt -noout -issuer -enddate'),
       ),
     ],
     undo: [
-      text({ en: 'Run this only before the cluster exists. It deletes the keys.' }),
+      say({ en: 'Run this only before the cluster exists. It deletes the keys.' }),
       commands(onHost(first, `rm -r ${folder} /etc/kubernetes/pki`)),
     ],
   };

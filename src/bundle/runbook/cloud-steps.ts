@@ -4,8 +4,9 @@ import { reachesItself, selfAccessProblem } from '../../design/model/self-access
 import type { CloudLoadBalancer, Cluster } from '../../design/model/topology.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
+import { byHand, say, type StepItem } from '../shell/step.ts';
 import { nameChecks } from './network-items.ts';
-import { byHand, text, type MakeStep, type RunbookItem } from './step.ts';
+import type { MakeStep } from './step.ts';
 
 /** Where the design does not name the provider, the load balancer is made by hand. */
 export const cloudLoadBalancerStep: MakeStep = (context) => {
@@ -21,7 +22,7 @@ export const cloudLoadBalancerStep: MakeStep = (context) => {
     run: items,
     check: nameChecks(context),
     undo: [
-      text({
+      say({
         en: 'Only if no cluster uses it: delete the load balancer at the provider, and its DNS record.',
       }),
     ],
@@ -29,7 +30,7 @@ export const cloudLoadBalancerStep: MakeStep = (context) => {
 };
 
 /** Explains how masters behind a load balancer outside the design reach their own API server. */
-export function selfAccessItems({ index }: ExportContext): RunbookItem[] {
+export function selfAccessItems({ index }: ExportContext): StepItem[] {
   const { cluster, endpoints } = index.topology;
   return endpoints.flatMap((endpoint) =>
     isOutsideBalancer(endpoint) ? selfAccess(cluster, endpoint) : [],
@@ -38,7 +39,7 @@ export function selfAccessItems({ index }: ExportContext): RunbookItem[] {
 
 const readyz = inlineCode('HTTPS /readyz');
 
-function describe({ index }: ExportContext, endpoint: CloudLoadBalancer): RunbookItem[] {
+function describe({ index }: ExportContext, endpoint: CloudLoadBalancer): StepItem[] {
   const { cluster } = index.topology;
   const behind = controlPlaneBackendsOf(index, endpoint.id);
   const name = endpoint.name;
@@ -64,35 +65,35 @@ function describe({ index }: ExportContext, endpoint: CloudLoadBalancer): Runboo
         ]),
     ...(zones.length === 0
       ? []
-      : [text({ en: 'Extend it to each of these zones: {where}.' }, { where: zones })]),
+      : [say({ en: 'Extend it to each of these zones: {where}.' }, { where: zones })]),
     ...targets(endpoint),
     ...balancing(endpoint),
     ...selfAccess(cluster, endpoint),
   ];
 }
 
-function targets({ targetType }: CloudLoadBalancer): RunbookItem[] {
+function targets({ targetType }: CloudLoadBalancer): StepItem[] {
   if (targetType === undefined) return [];
   return targetType === 'ip'
     ? [
-        text({
+        say({
           en: 'Use the masters’ IP addresses as targets (`target_type=ip`), without client IP preservation (`preserve_client_ip.enabled=false`).',
         }),
       ]
-    : [text({ en: 'Use the masters’ instances as targets (`target_type=instance`).' })];
+    : [say({ en: 'Use the masters’ instances as targets (`target_type=instance`).' })];
 }
 
-function balancing({ crossZone }: CloudLoadBalancer): RunbookItem[] {
+function balancing({ crossZone }: CloudLoadBalancer): StepItem[] {
   if (crossZone === undefined) return [];
   return crossZone
-    ? [text({ en: 'Turn on cross-zone balancing.' })]
-    : [text({ en: 'Turn off cross-zone balancing.' })];
+    ? [say({ en: 'Turn on cross-zone balancing.' })]
+    : [say({ en: 'Turn off cross-zone balancing.' })];
 }
 
-function selfAccess(cluster: Cluster, endpoint: OutsideBalancer): RunbookItem[] {
+function selfAccess(cluster: Cluster, endpoint: OutsideBalancer): StepItem[] {
   if (reachesItself(cluster, endpoint)) {
     return [
-      text({
+      say({
         en: '`/etc/hosts` resolves the API name to the master’s own address: on the first master from the start, on the others after they have joined.',
       }),
     ];
@@ -100,13 +101,13 @@ function selfAccess(cluster: Cluster, endpoint: OutsideBalancer): RunbookItem[] 
   switch (selfAccessProblem(cluster, endpoint)) {
     case 'no-name':
       return [
-        text({
+        say({
           en: '`/etc/hosts` cannot point masters to their own API server, because clients use an IP address, not a name.',
         }),
       ];
     case 'other-port':
       return [
-        text({
+        say({
           en: '`/etc/hosts` cannot point masters to their own API server, because the load balancer uses a different port.',
         }),
       ];

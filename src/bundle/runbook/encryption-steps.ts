@@ -9,9 +9,10 @@ import { externalEtcdctl, onHost, stackedEtcdctl } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
+import { commands, say, type StepItem } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
 import { externalHosts } from './restore-step.ts';
-import { commands, text, type MakeStep, type RunbookItem } from './step.ts';
+import type { MakeStep } from './step.ts';
 
 const usesKeys = ({ index }: ExportContext): boolean =>
   encryptionFileOf(index.topology.cluster) === encryptionFile;
@@ -22,10 +23,10 @@ export function firstKey(context: ExportContext, at: SiteHost): readonly string[
 }
 
 /** What the first master’s step says about the key. */
-export function keyItems(context: ExportContext): readonly RunbookItem[] {
+export function keyItems(context: ExportContext): readonly StepItem[] {
   return usesKeys(context)
     ? [
-        text(
+        say(
           {
             en: 'The commands also make the key that encrypts Secrets in etcd, in `{encryptionFile}`. Store a copy in a safe place, apart from the snapshots. Without the key, nobody can read the Secrets of a snapshot.',
           },
@@ -54,23 +55,23 @@ export const changeKeyStep: MakeStep = (context) => {
     title: chapters.changeKey,
     when: { en: 'somebody who should not may have the key for Secrets' },
     run: [
-      text({
+      say({
         en: 'The order matters: an API server that lacks a key cannot read the Secrets of the others. If a command fails, repair the cause, and run the block again before you go on. First, all masters learn to read with a new key:',
       }),
       commands(...changeKeys(masters, 'add-key'), restart),
-      text({ en: 'Then they write with the new key, and every Secret is written again:' }),
+      say({ en: 'Then they write with the new key, and every Secret is written again:' }),
       commands(...changeKeys(masters, 'use-new-key'), restart, rewriteSecrets(first)),
-      text({
+      say({
         en: 'Remove the old key last. Older snapshots still need it, so keep the copy of the old file as long as you keep them.',
       }),
       commands(...changeKeys(masters, 'remove-old-keys'), restart),
     ],
     check: [
-      text({ en: 'This number of Secrets can be read, so none needs the old key.' }),
+      say({ en: 'This number of Secrets can be read, so none needs the old key.' }),
       commands(onHost(first, secretsReadable), howSecretsAreStored(context)),
     ],
     undo: [
-      text(
+      say(
         {
           en: 'Before the old key is removed, nothing needs to be undone: both keys work. Afterwards, put the copy of `{encryptionFile}` back on every master, and restart the API servers.',
         },

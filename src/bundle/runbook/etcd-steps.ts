@@ -12,18 +12,19 @@ import {
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
+import { commands, say, type StepItem } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
 import { bringBackKeys, replaceMasterStep } from './replace-steps.ts';
 import {
   chooseSnapshot,
-  chosen,
+  chosenSnapshot,
   externalHosts,
   installEtcdutl,
   restoreExternal,
   restoreStacked,
   withoutApiServers,
 } from './restore-step.ts';
-import { commands, text, type MakeStep, type RunbookItem } from './step.ts';
+import type { MakeStep } from './step.ts';
 
 /** Shows how far a member has got, also if it has no leader and answers no etcdctl. */
 const raftIndex =
@@ -44,7 +45,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
     title: chapters.quorumLost,
     when: { en: 'most etcd members are down' },
     run: [
-      text(
+      say(
         {
           en: 'Workloads keep running. etcd accepts writes again as soon as {quorum} of its {voters} members are up and can reach each other. Bring the hosts and the network back. Do not remove members or restore a snapshot.',
         },
@@ -53,7 +54,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
       commands(
         onEach(hosts, stacked ? 'systemctl restart kubelet' : 'systemctl start --no-block etcd'),
       ),
-      text(
+      say(
         {
           en: '**Only if fewer than {quorum} members can be recovered:** make a new cluster from the data that is left. In these commands, {left} {leftCount|remains|remain}, and {lost} {lostCount|is|are} lost. Replace the names and addresses with yours.',
         },
@@ -65,7 +66,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
           lostCount: lost.length,
         },
       ),
-      text({
+      say({
         en: 'Keep the lost hosts switched off. If one of them returned, it would serve old data.',
       }),
       ...newestData(left),
@@ -75,7 +76,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
     ],
     check: [commands(onEach(stacked ? left : hosts, `hostname; ${untilHealthy(health)}`))],
     undo: [
-      text(
+      say(
         {
           en: 'A restore keeps the previous data next to the new data. {restore} explains how to go back.',
         },
@@ -98,15 +99,15 @@ function names(hosts: readonly SiteHost[]): string[] {
 }
 
 /** Finds the member that has the most, and copies its database. */
-function newestData(left: readonly SiteHost[]): RunbookItem[] {
+function newestData(left: readonly SiteHost[]): StepItem[] {
   const [first] = left;
   if (first === undefined) return [];
   return [
-    text({
+    say({
       en: 'The remaining members can differ. The one with the highest number (its raft index) has the newest data:',
     }),
     commands(onEach(left, raftIndex)),
-    text(
+    say(
       {
         en: 'Copy the database of that member, here {name}. Writes that it had not received yet are lost, also confirmed ones. If no member is left, copy the newest snapshot from your backup to `/var/backups/etcd/restore.db` instead.',
       },
@@ -116,15 +117,15 @@ function newestData(left: readonly SiteHost[]): RunbookItem[] {
   ];
 }
 
-function onRemainingMasters(context: ExportContext, left: readonly SiteHost[]): RunbookItem[] {
+function onRemainingMasters(context: ExportContext, left: readonly SiteHost[]): StepItem[] {
   return [
-    text({ en: 'The restore needs `etcdutl`. This installs it where it is missing:' }),
+    say({ en: 'The restore needs `etcdutl`. This installs it where it is missing:' }),
     commands(onEach(left, `command -v etcdutl || { ${installEtcdutl(context)}; }`)),
-    text({
+    say({
       en: 'Restore it on the remaining masters. The commands first ask each of them, and stop nothing if one is not ready:',
     }),
     restoreStacked(left, names(left)),
-    text({ en: 'Then replace each lost master: {replace}.' }, { replace: chapters.replaceMaster }),
+    say({ en: 'Then replace each lost master: {replace}.' }, { replace: chapters.replaceMaster }),
   ];
 }
 
@@ -133,7 +134,7 @@ function onNewMembers(
   written: readonly BundleFile[],
   hosts: readonly SiteHost[],
   lost: readonly SiteHost[],
-): RunbookItem[] {
+): StepItem[] {
   const { site } = context;
   const [first] = hosts;
   if (first === undefined) return [];
@@ -141,13 +142,13 @@ function onNewMembers(
     ...(site.controlPlanes.length === 0
       ? []
       : [
-          text({
+          say({
             en: 'Stop every kube-apiserver. Otherwise the new members, which are still empty, could become the cluster, and the kubelets would stop all pods.',
           }),
           ...(replaceMasterStep(context, written) === undefined
             ? []
             : [
-                text(
+                say(
                   {
                     en: 'If masters are lost too, delete their addresses from all of these commands, because each command ends at a host that does not respond. Replace them at the end: {replace}.',
                   },
@@ -156,7 +157,7 @@ function onNewMembers(
               ]),
           commands(...withoutApiServers(site.controlPlanes)),
         ]),
-    text(
+    say(
       {
         en: 'Then set up new hosts with the names and addresses of the lost ones, and put the etcd programs on them, as in {externalEtcd}. Their ssh keys are new:',
       },
@@ -165,10 +166,10 @@ function onNewMembers(
     commands(lost.map(forgetKey).join('; ')),
     bringBackKeys,
     commands('sh pki/gen-certs.sh', ...lost.flatMap((at) => installOn(at))),
-    text({
+    say({
       en: 'Copy the database to all members, and restore it. The commands first ask every host, and stop nothing if one is not ready:',
     }),
-    chooseSnapshot(first, chosen, hosts),
+    chooseSnapshot(first, chosenSnapshot, hosts),
     restoreExternal(hosts, site.controlPlanes),
   ];
 }
@@ -187,7 +188,7 @@ export const etcdFullStep: MakeStep = (context) => {
     title: chapters.etcdFull,
     when: { en: 'objects can be read, but not changed (“database space exceeded”)' },
     run: [
-      text({
+      say({
         en: 'The database has reached its size limit, so etcd rejects all writes. First delete the old versions of all objects. The error “required revision has been compacted” means that they are deleted already.',
       }),
       commands(
@@ -196,13 +197,13 @@ export const etcdFullStep: MakeStep = (context) => {
           `${etcdctl}; revision=$(etcdctl endpoint status -w json | grep -Eo "revision.:[0-9]+" | head -n 1 | cut -d: -f2) && etcdctl compact "$revision"`,
         ),
       ),
-      text({
+      say({
         en: 'Then free their space on one member after the other. Each does not respond while it does this, for some seconds. If a member is down, go on.',
       }),
       commands(onEach(hosts, `hostname; ${etcdctl}; etcdctl --command-timeout=10m defrag`)),
-      text({ en: 'Then let etcd accept writes again:' }),
+      say({ en: 'Then let etcd accept writes again:' }),
       commands(onHost(first, `${etcdctl}; etcdctl alarm disarm`)),
-      text({
+      say({
         en: 'Find out what fills the database, or this happens again. These are the kinds with the most objects:',
       }),
       commands(
@@ -211,7 +212,7 @@ export const etcdFullStep: MakeStep = (context) => {
           `${etcdctl}; etcdctl get /registry --prefix --keys-only | cut -d/ -f3 | grep . | sort | uniq -c | sort -n | tail`,
         ),
       ),
-      text(
+      say(
         {
           en: 'Delete what is not needed. If the cluster needs all of it, raise “{quota}” in the design, and let Quorate plan the change.',
         },
@@ -219,6 +220,6 @@ export const etcdFullStep: MakeStep = (context) => {
       ),
     ],
     check: [commands(onEach(hosts, `hostname; ${askOnce(health)}`))],
-    undo: [text({ en: 'Not needed. Only old versions of the objects were deleted.' })],
+    undo: [say({ en: 'Not needed. Only old versions of the objects were deleted.' })],
   };
 };

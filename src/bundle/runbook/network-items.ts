@@ -7,14 +7,14 @@ import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { onAll } from '../shell/remote.ts';
-import { commands, text, type RunbookItem } from './step.ts';
+import { commands, say, type StepItem } from '../shell/step.ts';
 
 /** Lists necessary settings outside the bundle: firewalls between locations, DHCP, DNS. */
-export function networkItems(context: ExportContext): RunbookItem[] {
+export function networkItems(context: ExportContext): StepItem[] {
   return [...firewallItems(context.index), ...dhcpItems(context.index), ...dnsItems(context)];
 }
 
-function firewallItems(index: TopologyIndex): RunbookItem[] {
+function firewallItems(index: TopologyIndex): StepItem[] {
   return declaredFirewalls(index).flatMap((firewall) => {
     const needed = new Set(
       requiredFlows(index).flatMap((flow) =>
@@ -30,7 +30,7 @@ function firewallItems(index: TopologyIndex): RunbookItem[] {
     const name = firewall.domain.name;
     const list = [...needed].map(inlineCode);
     return [
-      text(
+      say(
         {
           en: 'The firewall for “{name}” must allow this traffic between the hosts of this design: {list}.',
         },
@@ -40,7 +40,7 @@ function firewallItems(index: TopologyIndex): RunbookItem[] {
   });
 }
 
-function dhcpItems({ topology }: TopologyIndex): RunbookItem[] {
+function dhcpItems({ topology }: TopologyIndex): StepItem[] {
   const { dhcpRanges } = topology.network;
   return topology.endpoints.flatMap((endpoint) => {
     if (endpoint.kind !== 'vip' && endpoint.kind !== 'kube-vip') return [];
@@ -49,25 +49,25 @@ function dhcpItems({ topology }: TopologyIndex): RunbookItem[] {
     const range = dhcpRanges.find((each) => rangeContains(each, address));
     if (range === undefined) return [];
     const [vip, pool] = [inlineCode(address), inlineCode(range)];
-    return [text({ en: 'Exclude {vip} from the DHCP range {pool}.' }, { vip, pool })];
+    return [say({ en: 'Exclude {vip} from the DHCP range {pool}.' }, { vip, pool })];
   });
 }
 
-function dnsItems({ site, index }: ExportContext): RunbookItem[] {
+function dnsItems({ site, index }: ExportContext): StepItem[] {
   const name = site.endpoint.host === undefined ? undefined : dnsName(site.endpoint.host);
   const servers = index.topology.network.dnsServers.flatMap((each) => canonicalIp(each) ?? []);
   if (name === undefined || servers.length === 0) return [];
   return [
-    text({ en: 'Every DNS server resolves the API endpoint’s name.' }),
+    say({ en: 'Every DNS server resolves the API endpoint’s name.' }),
     commands(...new Set(servers.map((server) => command('nslookup', name, server)))),
   ];
 }
 
 /** Asks the masters for the API endpoint's name. The operator's machine can have another DNS. */
-export function nameChecks({ site }: ExportContext): RunbookItem[] {
+export function nameChecks({ site }: ExportContext): StepItem[] {
   const { host } = site.endpoint;
   return [
-    text({
+    say({
       en: 'The masters can resolve the name. The load balancer has no healthy member until the first master runs.',
     }),
     ...(host === undefined || site.controlPlanes.length === 0

@@ -7,7 +7,8 @@ import { untilNodesReady } from '../shell/nodes.ts';
 import { usesProxy } from '../../design/site/proxy.ts';
 import { kubectl, onHost } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { byHand, commands, firstMaster, text, type MakeStep, type RunbookItem } from './step.ts';
+import { byHand, commands, say, type StepItem } from '../shell/step.ts';
+import { firstMaster, type MakeStep } from './step.ts';
 
 const download =
   'curl -fsSL https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml';
@@ -22,18 +23,18 @@ export const networkStep: MakeStep = (context, written) => {
     title: { en: 'Pod network' },
     run: installItems(at, context.index.topology.cluster),
     check: [
-      text({ en: 'The node is Ready, and all pods are running.' }),
+      say({ en: 'The node is Ready, and all pods are running.' }),
       commands(untilNodesReady(at, [at]), onHost(at, `${kubectl} get nodes,pods -A -o wide`)),
     ],
     undo: [
-      text({
+      say({
         en: 'Run `kubectl delete -f` with the manifest that you installed the plugin from. Then delete the plugin’s files in `/etc/cni/net.d` on every node.',
       }),
     ],
   };
 };
 
-function installItems(at: SiteHost, cluster: Cluster): RunbookItem[] {
+function installItems(at: SiteHost, cluster: Cluster): StepItem[] {
   const apply = onHost(at, `${kubectl} apply -f -`);
   const manifest = plainText(cluster.podNetwork ?? '');
   if (manifest === 'none') {
@@ -45,7 +46,7 @@ function installItems(at: SiteHost, cluster: Cluster): RunbookItem[] {
   }
   if (manifest !== '') {
     return [
-      text({
+      say({
         en: 'This installs the network plugin of the design. Its manifest must have the pod network in `init.yaml`, and images that the hosts can pull.',
       }),
       commands(
@@ -66,7 +67,7 @@ function installItems(at: SiteHost, cluster: Cluster): RunbookItem[] {
   const registry = fullRegistry(cluster);
   const images = registry === undefined ? '' : `sed "s#image: .*/#image: ${registry}/#" | `;
   return [
-    text({
+    say({
       en: 'Install one network plugin. This command installs Flannel, the simplest one. It needs UDP port 8472 between all nodes. If you need network policies, install Cilium or Calico instead, with the pod network in `init.yaml`.',
     }),
     commands(

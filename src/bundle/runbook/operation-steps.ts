@@ -6,7 +6,8 @@ import type { ExportContext } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
 import { untilAllReady } from '../shell/nodes.ts';
 import { kubectl, onHost, untilReady } from '../shell/remote.ts';
-import { commands, isInstalled, text, type MakeStep, type RunbookItem } from './step.ts';
+import { commands, say, type StepItem } from '../shell/step.ts';
+import { isInstalled, type MakeStep } from './step.ts';
 
 export const backupStep: MakeStep = (context, written) => {
   const hosts = context.site.hosts.filter((at) => pathsOn(at, written).has(timerPath));
@@ -14,7 +15,7 @@ export const backupStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Backup' },
     run: [
-      text({
+      say({
         en: 'Every day, a timer saves a snapshot to `/var/backups/etcd` on each member’s host. To copy it off the host, write the executable script `/etc/etcd/backup-copy` there. It gets the path of the snapshot as `$1`. Also back up `/etc/kubernetes/pki` of one master.',
       }),
       ...backupTargetItems(context),
@@ -22,18 +23,18 @@ export const backupStep: MakeStep = (context, written) => {
     ],
     check: [commands(...hosts.map((at) => onHost(at, 'ls -l /var/backups/etcd')))],
     undo: [
-      text({ en: 'Stops the timer. Existing snapshots are kept.' }),
+      say({ en: 'Stops the timer. Existing snapshots are kept.' }),
       commands(...hosts.map((at) => onHost(at, 'systemctl disable --now etcd-backup.timer'))),
     ],
   };
 };
 
 /** The backup destinations of the design, one line per cluster. */
-function backupTargetItems({ index }: ExportContext): RunbookItem[] {
+function backupTargetItems({ index }: ExportContext): StepItem[] {
   return index.topology.etcdClusters.flatMap(({ name, backupTarget = '' }) => {
     if (backupTarget.trim() === '') return [];
     return [
-      text(
+      say(
         {
           en: 'Backup target of “{cluster}” in the design: {target}. The script must copy the snapshots there.',
         },
@@ -66,7 +67,7 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
     title: { en: 'Drill' },
     rehearsal: true,
     run: [
-      text({
+      say({
         en: 'Run one drill at a time, easiest first, with `kubectl get --raw /readyz` in a loop next to it. Compare the result with Quorate’s prediction, and wait until everything is healthy before the next drill.',
       }),
       ...(balancer === undefined
@@ -86,19 +87,19 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
         ? []
         : [commands(onHost(member.at, 'systemctl stop etcd; sleep 60; systemctl start etcd'))]),
       ...(written.some(({ path }) => path === 'docs/game-day.md')
-        ? [text({ en: '`docs/game-day.md` lists every drill with its expected result and time.' })]
+        ? [say({ en: '`docs/game-day.md` lists every drill with its expected result and time.' })]
         : []),
-      text(nodeOfStoppedMaster),
-      text({ en: 'Then stop a whole host, and a whole zone if the design should survive that.' }),
+      say(nodeOfStoppedMaster),
+      say({ en: 'Then stop a whole host, and a whole zone if the design should survive that.' }),
     ],
     check: [
-      text({
+      say({
         en: 'After each drill, every node is Ready, the API returns `ok`, and everything you stopped is running again.',
       }),
       commands(onHost(master, untilReady(port)), untilAllReady(master)),
     ],
     undo: [
-      text({ en: 'Each command restarts what it stopped. If one was interrupted:' }),
+      say({ en: 'Each command restarts what it stopped. If one was interrupted:' }),
       commands(
         ...(balancer === undefined ? [] : [onHost(balancer, 'systemctl start keepalived')]),
         onHost(
@@ -118,7 +119,7 @@ export const cleanUpStep: MakeStep = ({ site }, written) => {
   return {
     title: { en: 'Clean up' },
     run: [
-      text({
+      say({
         en: 'Tokens and uploaded certificates expire after two hours. This removes them now.',
       }),
       commands(
@@ -130,14 +131,14 @@ export const cleanUpStep: MakeStep = ({ site }, written) => {
       ),
       ...(hasKeys
         ? [
-            text({
+            say({
               en: 'Store the CA keys offline, then delete `pki/out` and the private keys under `hosts/` on this machine.',
             }),
           ]
         : []),
     ],
     check: [
-      text(
+      say(
         hasKeys
           ? { en: 'The secret is gone, and no private key is left on this machine.' }
           : { en: 'The secret is gone.' },
@@ -148,7 +149,7 @@ export const cleanUpStep: MakeStep = ({ site }, written) => {
       ),
     ],
     undo: [
-      text({
+      say({
         en: 'Not needed. `join-values.sh` creates new tokens and a new certificate key whenever a host joins.',
       }),
     ],

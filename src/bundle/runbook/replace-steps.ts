@@ -11,21 +11,22 @@ import {
   installOn,
   kubeadmFolder,
   kubectl,
-  memberId,
+  findMemberId,
   onHost,
   retry,
   stackedEtcdctl,
 } from '../shell/remote.ts';
 import { joinNode } from '../shell/join-node.ts';
+import { commands, say, type StepItem } from '../shell/step.ts';
 import { etcdOn } from './cluster-steps.ts';
 import { programItems } from './program-items.ts';
-import { commands, isInstalled, text, type MakeStep, type RunbookItem } from './step.ts';
+import { isInstalled, type MakeStep } from './step.ts';
 import { chapters } from './chapters.ts';
 
 /** The first commands for a host that takes the place of a lost one. */
-function newHost(at: SiteHost): RunbookItem[] {
+function newHost(at: SiteHost): StepItem[] {
   return [
-    text({
+    say({
       en: 'Set up a new host with the same name and address. Its ssh key is new, so this machine must forget the old one first. Otherwise ssh refuses to connect:',
     }),
     commands(forgetKey(at)),
@@ -36,7 +37,7 @@ function newHost(at: SiteHost): RunbookItem[] {
  * After the installation, the keys are moved off the operator's computer, so they must be brought
  * back or created first.
  */
-export const bringBackKeys = text({
+export const bringBackKeys = say({
   en: 'Copy `pki/out` back from where you stored it. It contains the etcd CA.',
 });
 
@@ -57,20 +58,20 @@ export const replaceMasterStep: MakeStep = (context, written) => {
     title: chapters.replaceMaster,
     when: { en: 'a master is lost' },
     run: [
-      text(
+      say(
         {
           en: 'In this example, {dead} has failed and {other} is running. Use the same steps for any other pair.',
         },
         { dead: dead.name, other: other.name },
       ),
       tookQuorum
-        ? text(
+        ? say(
             {
               en: 'With two etcd members, none can fail. First follow {quorumLost}. Then remove the failed node.',
             },
             { quorumLost: chapters.quorumLost },
           )
-        : text(
+        : say(
             stacked
               ? {
                   en: 'First remove the failed master from the cluster. Until its etcd member is removed, no other member may fail. If you restored etcd without this member, it is already gone.',
@@ -83,7 +84,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
           ? [
               onHost(
                 other,
-                `${memberId(etcdctl, dead.name)} && { [ -z "$id" ] || ${etcdctl} member remove "$id"; }`,
+                `${findMemberId(etcdctl, dead.name)} && { [ -z "$id" ] || ${etcdctl} member remove "$id"; }`,
               ),
             ]
           : []),
@@ -110,13 +111,13 @@ export const replaceMemberStep: MakeStep = ({ site }) => {
   const other = members?.[0];
   if (dead === undefined || other === undefined) return undefined;
   const etcdctl = '/usr/local/bin/etcdctl';
-  const idOf = memberId(etcdctl, dead.name);
+  const idOf = findMemberId(etcdctl, dead.name);
   const peer = `https://${urlHost(dead.address)}:2380`;
   return {
     title: chapters.replaceMember,
     when: { en: 'an etcd member is lost' },
     run: [
-      text(
+      say(
         {
           en: 'In this example, {dead} has failed and {other} is running. Use the same steps for any other pair. Remove the failed member first, then add its replacement as a learner, which does not vote yet.',
         },
@@ -134,7 +135,7 @@ export const replaceMemberStep: MakeStep = ({ site }) => {
       ),
       bringBackKeys,
       ...newHost(dead.at),
-      text(
+      say(
         {
           en: 'Put the etcd programs on it, as in {externalEtcd}. `/var/lib/etcd` must be empty. It joins the existing cluster:',
         },
@@ -145,7 +146,7 @@ export const replaceMemberStep: MakeStep = ({ site }) => {
         `sed -i 's/^ETCD_INITIAL_CLUSTER_STATE=new/ETCD_INITIAL_CLUSTER_STATE=existing/' ${dead.at.folder}/etc/etcd/etcd.env`,
         ...installOn(dead.at),
       ),
-      text({ en: 'When it has caught up, promote it:' }),
+      say({ en: 'When it has caught up, promote it:' }),
       commands(
         retry(onHost(other.at, `${askLocalEtcd}; ${idOf} && ${etcdctl} member promote "$id"`)),
       ),
@@ -157,7 +158,7 @@ export const replaceMemberStep: MakeStep = ({ site }) => {
       ),
     ],
     undo: [
-      text({
+      say({
         en: 'Remove the new member in the same way as the old one. Never restart a removed member with its old data.',
       }),
     ],
@@ -175,9 +176,9 @@ export const replaceLoadBalancerStep: MakeStep = ({ site }, written) => {
     title: chapters.replaceLoadBalancer,
     when: { en: 'a load balancer is lost' },
     run: [
-      text({ en: 'In this example, {dead} has failed.' }, { dead: dead.name }),
+      say({ en: 'In this example, {dead} has failed.' }, { dead: dead.name }),
       ...newHost(dead),
-      text({ en: 'It needs only its files:' }),
+      say({ en: 'It needs only its files:' }),
       commands(...installOn(dead)),
     ],
     check: [commands(onHost(dead, 'curl -fsS http://127.0.0.1:8404/alive && ip -br address'))],

@@ -8,26 +8,23 @@ import { externalEtcdctl, onAll, onHost, sendToEach, untilReady } from '../shell
 import { usesProxy } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
+import { commands, say, type StepItem } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
-import { commands, text, type MakeStep, type RunbookItem, type RunbookStep } from './step.ts';
+import type { MakeStep, RunbookStep } from './step.ts';
 
 /** Folder for snapshots on the host of every member. */
 const backups = '/var/backups/etcd';
 
 /** The snapshot that the commands restore, the same on the host of every member. */
-export const chosen = `${backups}/restore.db`;
+export const chosenSnapshot = `${backups}/restore.db`;
 
 /**
  * Copies a snapshot to the hosts of all members.
  * @param file shell code that prints the name of the file on the first host
  */
-export function chooseSnapshot(
-  from: SiteHost,
-  file: string,
-  hosts: readonly SiteHost[],
-): RunbookItem {
+export function chooseSnapshot(from: SiteHost, file: string, hosts: readonly SiteHost[]): StepItem {
   // Not directly to its final name, because that can be the file that is being read.
-  const take = `umask 077; mkdir -p ${backups}; cat >${chosen}.new; [ -s ${chosen}.new ] && mv ${chosen}.new ${chosen}`;
+  const take = `umask 077; mkdir -p ${backups}; cat >${chosenSnapshot}.new; [ -s ${chosenSnapshot}.new ] && mv ${chosenSnapshot}.new ${chosenSnapshot}`;
   return commands(sendToEach(from, `cat "${file}"`, hosts, take));
 }
 
@@ -39,7 +36,7 @@ const setTime = 'time=$(date +%s)';
 
 /** @param names the remaining members, if others are lost */
 const restore = (names: readonly string[] = []): string =>
-  [restoreScript, chosen, '$time', ...names].join(' ');
+  [restoreScript, chosenSnapshot, '$time', ...names].join(' ');
 
 /** Stops every kube-apiserver, so that the data no longer changes. */
 export function withoutApiServers(masters: readonly SiteHost[]): string[] {
@@ -52,7 +49,7 @@ export function withoutApiServers(masters: readonly SiteHost[]): string[] {
  * Replaces the data of stacked members. First asks all hosts, so that nothing stops if one of them
  * does not respond or lacks something.
  */
-export function restoreStacked(masters: readonly SiteHost[], names?: string[]): RunbookItem {
+export function restoreStacked(masters: readonly SiteHost[], names?: string[]): StepItem {
   return commands(
     setTime,
     onAll(masters, { expands: `${restore(names)} --dry-run` }),
@@ -66,7 +63,7 @@ export function restoreStacked(masters: readonly SiteHost[], names?: string[]): 
 export function restoreExternal(
   hosts: readonly SiteHost[],
   masters: readonly SiteHost[],
-): RunbookItem {
+): StepItem {
   const onMasters = (remote: string): string[] =>
     masters.length === 0 ? [] : [onAll(masters, remote)];
   return commands(
@@ -121,7 +118,7 @@ function stacked(context: ExportContext, written: readonly BundleFile[]): Runboo
   if (first === undefined) return undefined;
   return rehearsal(masters, {
     before: [
-      text({
+      say({
         en: 'Install `etcdutl` on every master, in the version of the running etcd. kubeadm does not install it. If the hosts cannot reach github.com, copy it from another machine to their `/usr/local/bin`.',
       }),
       commands(onAll(masters, installEtcdutl(context))),
@@ -148,8 +145,8 @@ function rehearsal(
     restoring,
     check,
   }: {
-    readonly before?: readonly RunbookItem[];
-    readonly restoring: RunbookItem;
+    readonly before?: readonly StepItem[];
+    readonly restoring: StepItem;
     readonly check: readonly string[];
   },
 ): RunbookStep | undefined {
@@ -160,30 +157,30 @@ function rehearsal(
     rehearsal: true,
     when: { en: 'Kubernetes objects were deleted by mistake' },
     run: [
-      text({
+      say({
         en: 'Do this in a maintenance window, while the cluster is healthy. The API does not respond for some minutes, and all changes since the snapshot are lost.',
       }),
       ...before,
-      text(
+      say(
         {
           en: 'Copy the newest snapshot of {host} to the hosts of all members. To restore another snapshot, replace the part in `$(…)` with its path.',
         },
         { host: first.name },
       ),
       chooseSnapshot(first, newestSnapshot, hosts),
-      text({
+      say({
         en: 'These commands first ask every host, and stop nothing if one of them is not ready. Then they stop every kube-apiserver, restore all members, and start everything again. If they end early, repair the cause and run all of them again.',
       }),
       restoring,
     ],
     check: [
-      text({
+      say({
         en: 'The API responds within two minutes and shows the state from the snapshot.',
       }),
       commands(...check),
     ],
     undo: [
-      text({
+      say({
         en: 'The script keeps the previous data next to the new data. Restore it like a snapshot. Never move the old folder back: its revisions are lower, so Kubernetes would stop reacting to changes.',
       }),
       chooseSnapshot(first, previousData, hosts),

@@ -5,14 +5,15 @@ import type { VipEndpoint } from '../../design/model/topology.ts';
 import { preempts, vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import { checkTakeover } from '../../design/model/vrrp-times.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
+import { asking, commands, say } from '../shell/step.ts';
 import { networkItems } from './network-items.ts';
 import { installOn, onHost, vrrpPasswordFile } from '../shell/remote.ts';
-import { asking, commands, isInstalled, text, type MakeStep } from './step.ts';
+import { isInstalled, type MakeStep } from './step.ts';
 import { registryItems } from './registry-items.ts';
 import type { BundleFile } from '../exporter.ts';
 import { fileAt, pathsOn } from '../files.ts';
 import { hostChecksPath } from '../host-checks.ts';
-import { addressProgram, isFree } from './free-address.ts';
+import { addressProgram, checkAddressIsFree } from './free-address.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { isRoot } from '../shell/ssh.ts';
 
@@ -31,17 +32,17 @@ export const preflightStep: MakeStep = (context) => {
     title: { en: 'Check the hosts' },
     run: [
       isRoot(site.access)
-        ? text({
+        ? say({
             en: 'All commands of this runbook run on your own machine, in the folder of this bundle. They use ssh as root.',
           })
-        : text(
+        : say(
             {
               en: 'All commands of this runbook run on your own machine, in the folder of this bundle. They use ssh as {user}, and sudo on the hosts, which must not ask for a password.',
             },
             { user: inlineCode(site.access.user) },
           ),
       ...registryItems(context),
-      text(
+      say(
         testsDisk
           ? {
               en: 'The script prints one line for each host. On the hosts of etcd members, install `fio` first. It tests the disk, for up to a minute a host.',
@@ -52,18 +53,18 @@ export const preflightStep: MakeStep = (context) => {
       ...networkItems(context),
     ],
     check: [
-      text({ en: 'Every host is “ready”. Otherwise the line says what is wrong.' }),
+      say({ en: 'Every host is “ready”. Otherwise the line says what is wrong.' }),
       ...vips.flatMap((vip) => [
-        text(
+        say(
           {
             en: 'The VIP is not in use yet, so there must be no reply. {host} needs {program} for this.',
           },
           { host: holder.name, program: addressProgram(vip) },
         ),
-        commands(onHost(holder, isFree(vip, holder))),
+        commands(onHost(holder, checkAddressIsFree(vip, holder))),
       ]),
     ],
-    undo: [text({ en: 'Nothing to roll back.' })],
+    undo: [say({ en: 'Nothing to roll back.' })],
   };
 };
 
@@ -72,7 +73,7 @@ export const certificatesStep: MakeStep = (_context, written) => {
   return {
     title: { en: 'etcd certificates' },
     run: [
-      text({
+      say({
         en: 'Run this on your own machine. The CA key stays in `pki/out`. Store it offline afterwards.',
       }),
       commands('sh pki/gen-certs.sh'),
@@ -100,7 +101,7 @@ export const loadBalancerStep: MakeStep = ({ site, index }, written) => {
     run: [
       ...(hosts.some((at) => usesPassword(at, written))
         ? [
-            text(
+            say(
               {
                 en: 'Choose a VRRP password of 1 to 8 letters or digits, and save it in `{vrrpPasswordFile}` on each host, readable only by root. install.sh reads it from there. The bundle contains no password.',
               },
@@ -119,10 +120,10 @@ export const loadBalancerStep: MakeStep = ({ site, index }, written) => {
           ]
         : []),
       holder === undefined
-        ? text({
+        ? say({
             en: 'Install one host at a time. Each takes some minutes, because packages are installed.',
           })
-        : text({
+        : say({
             en: 'Install one host at a time, highest priority first. The first one takes the VIP. Each takes some minutes, because packages are installed.',
           }),
       commands(...hosts.flatMap((at) => installOn(at))),
@@ -136,7 +137,7 @@ export const loadBalancerStep: MakeStep = ({ site, index }, written) => {
       ...(holder === undefined || front === undefined
         ? []
         : [
-            text({
+            say({
               en: 'Exactly one host shows the VIP. The port accepts the connection and closes it again, because there is no master yet.',
             }),
             commands(command('nc', '-v', '-w', 3, front, site.endpoint.port)),
@@ -144,7 +145,7 @@ export const loadBalancerStep: MakeStep = ({ site, index }, written) => {
       ...(holder === undefined || next === undefined || seconds === undefined
         ? []
         : [
-            text(
+            say(
               returns
                 ? {
                     en: 'Test a failover now, before the cluster is in use. The VIP leaves {holder} within {seconds} s. It returns when the load balancer is back.',
@@ -163,7 +164,7 @@ export const loadBalancerStep: MakeStep = ({ site, index }, written) => {
             ...(returns
               ? []
               : [
-                  text(
+                  say(
                     {
                       en: 'The VIP stays on {next} (nopreempt). Move it back, because later drills expect {holder} to hold it.',
                     },
@@ -177,7 +178,7 @@ export const loadBalancerStep: MakeStep = ({ site, index }, written) => {
       ...(holder === undefined
         ? []
         : [
-            text({
+            say({
               en: 'Stop the standby first, then the VIP holder. After that, no host holds the VIP.',
             }),
           ]),

@@ -3,9 +3,7 @@ import type { BundleFile, ExportContext } from '../exporter.ts';
 import { fileAt } from '../files.ts';
 import { kubeadmFolder } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import type { Item as RunbookItem, Step } from '../shell/step.ts';
-
-export { asking, byHand, commands, text, type Item as RunbookItem } from '../shell/step.ts';
+import type { StepItem, Step } from '../shell/step.ts';
 
 export interface RunbookStep extends Step {
   /** When an operator needs it, for the table at the start. Steps that come in turn have none. */
@@ -21,7 +19,7 @@ export type MakeStep = (
 ) => RunbookStep | undefined;
 
 /** What an operator can see, each with what to do. */
-export const list = (...items: readonly RunbookItem[]): RunbookItem => ({
+export const caseList = (...items: readonly StepItem[]): StepItem => ({
   list: items.flatMap((item) => ('text' in item ? item.text : [])),
 });
 

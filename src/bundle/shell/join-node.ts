@@ -4,13 +4,13 @@ import {
   installOn,
   joinThrough,
   kubectl,
-  memberId,
+  findMemberId,
   onHost,
   retry,
   stackedEtcdctl,
 } from './remote.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
-import { commands, type Commands, type Text } from './step.ts';
+import { commands, type StepCommands, type StepText } from './step.ts';
 
 export interface Join {
   readonly at: SiteHost;
@@ -28,14 +28,14 @@ export function joinNode({
   through,
   etcd,
   folder,
-}: Join): Record<'run' | 'check' | 'undo', (Text | Commands)[]> {
+}: Join): Record<'run' | 'check' | 'undo', (StepText | StepCommands)[]> {
   const role = at.controlPlane === undefined ? 'worker' : 'master';
   const etcdctl = stackedEtcdctl(through);
   const masters = `${kubectl} get nodes -l node-role.kubernetes.io/control-plane -o name`;
   const votes = `${etcdctl} member list | grep ", started, ${at.name}, .*, false$"`;
   // A member that never started has no name yet.
   const peerUrl = `https://${urlHost(at.address ?? at.name)}:2380`;
-  const leaves = `${memberId(etcdctl, peerUrl)} && { [ -z "$id" ] || ${etcdctl} member remove "$id"; }`;
+  const leaves = `${findMemberId(etcdctl, peerUrl)} && { [ -z "$id" ] || ${etcdctl} member remove "$id"; }`;
   return {
     run: [
       ...(etcd === 'pod' ? [{ text: learnerWarnings }] : []),

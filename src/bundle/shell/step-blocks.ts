@@ -1,6 +1,6 @@
 import type { Localized, Message } from '../../design/model/message.ts';
 import { listBlock, shellBlock, type BlockPart } from '../../report/blocks/block.ts';
-import type { Item, Step } from './step.ts';
+import type { StepItem, Step } from './step.ts';
 
 /** Names of the parts of a step. */
 export const stepParts = {
@@ -23,7 +23,7 @@ export function stepBlocks(
   part: (name: Localized, content: BlockPart) => BlockPart,
   linked: (text: Message) => Message = (text) => text,
 ): BlockPart {
-  const blockOf = (item: Item): BlockPart => {
+  const blockOf = (item: StepItem): BlockPart => {
     if ('text' in item) return linked(item.text);
     return 'list' in item ? listBlock(item.list.map(linked)) : shellBlock(item.commands);
   };

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { verbatim } from '../../design/model/message.ts';
 import { stepScript } from './step-script.ts';
-import { asking, byHand, commands, text, type Step } from './step.ts';
+import { asking, byHand, commands, say, type Step } from './step.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -33,7 +33,7 @@ function scriptOf(...parts: readonly Partial<Step>[]) {
 
 it('runs the commands and checks of each step once, and no roll back', () => {
   const run = scriptOf(
-    { run: [text({ en: 'Read' }), does('a')], check: [does('b')] },
+    { run: [say({ en: 'Read' }), does('a')], check: [does('b')] },
     { run: [does('c')] },
   );
   expect(run()).toMatchObject({ status: 0, did: ['a', 'b', 'c'] });

@@ -1,3 +1,4 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
@@ -5,8 +6,7 @@ import type { OutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { KubeVipEndpoint, Topology } from '../../design/model/topology.ts';
 import { kubeadmFolder, onHost, retry } from '../../bundle/shell/remote.ts';
 import { buildSite, urlHost } from '../../design/site/site.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { withArrivals } from '../evolve.ts';
 
 export const kubeVipManifest = '/etc/kubernetes/manifests/kube-vip.yaml';
@@ -15,8 +15,8 @@ export const kubeVipManifest = '/etc/kubernetes/manifests/kube-vip.yaml';
  * Adds an API endpoint next to the existing one. VIPs of keepalived need no step, because the
  * installed files contain them.
  */
-export function addEndpoint(
-  draft: Draft,
+export function planAddEndpoint(
+  draft: PlanDraft,
   endpoint: KubeVipEndpoint | OutsideBalancer,
   files: Topology,
 ): void {

@@ -1,24 +1,25 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
 import type { EtcdMember, Topology } from '../../design/model/topology.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
 import { buildSite, type SiteHost } from '../../design/site/site.ts';
-import { commands, say, type PlanItem } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanItem } from '../change-plan.ts';
+import type { PlanDraft } from '../draft.ts';
 import { etcdTalk, healthOf, membersNow, peerOf } from '../etcd-session.ts';
 import { withArrivals } from '../evolve.ts';
 import { mainCluster } from '../same-things.ts';
 import { admit, areFiltered } from './firewall-rules.ts';
 import { installLine } from './install-files.ts';
-import { forgetKey } from './forget-key.ts';
+import { forgetKeyItems } from './forget-key.ts';
 
 /**
  * Adds an etcd member on its own host. It first joins as a learner and copies the data, so the
  * quorum never depends on it.
  * @param files the design whose files the host gets
  */
-export function addEtcdMember(draft: Draft, member: EtcdMember, files: Topology): void {
+export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: Topology): void {
   const after = withArrivals(draft.now, draft.goal, [member.id]);
   const talk = etcdTalk(draft);
   const cluster = mainCluster(draft.now);
@@ -49,7 +50,7 @@ export function addEtcdMember(draft: Draft, member: EtcdMember, files: Topology)
         },
         { host: at.name },
       ),
-      ...forgetKey(draft, at),
+      ...forgetKeyItems(draft, at),
       // If the installation stops, etcd does not have the member yet. Until then, it does not start.
       commands(
         command(
@@ -97,7 +98,7 @@ export function addEtcdMember(draft: Draft, member: EtcdMember, files: Topology)
  * which the firewall rules of the bundle block. The change lasts until the host restarts. By then,
  * all members are of one kind.
  */
-function openTo(draft: Draft, at: SiteHost): PlanItem[] {
+function openTo(draft: PlanDraft, at: SiteHost): PlanItem[] {
   if (!areFiltered(draft)) return [];
   const lines = podHosts(draft).map((master) => admit(master, 'master', 'masters', [at]));
   return lines.length === 0
@@ -105,7 +106,7 @@ function openTo(draft: Draft, at: SiteHost): PlanItem[] {
     : [say({ en: 'Allow it in the masters’ firewall rules:' }), commands(...lines)];
 }
 
-function openFrom(draft: Draft, at: SiteHost): PlanItem[] {
+function openFrom(draft: PlanDraft, at: SiteHost): PlanItem[] {
   const masters = podHosts(draft);
   if (!areFiltered(draft) || masters.length === 0) return [];
   return [
@@ -114,7 +115,7 @@ function openFrom(draft: Draft, at: SiteHost): PlanItem[] {
   ];
 }
 
-function podHosts(draft: Draft): SiteHost[] {
+function podHosts(draft: PlanDraft): SiteHost[] {
   const hosts = draft.index.etcdMembers.filter(({ id }) => draft.pods.has(id));
   return hosts.flatMap(({ host }) => (draft.isDead(host) ? [] : (draft.at(host) ?? [])));
 }

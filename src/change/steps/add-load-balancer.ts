@@ -1,17 +1,22 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 import type { LoadBalancer, Topology, VipEndpoint } from '../../design/model/topology.ts';
 import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import { onHost, vrrpPasswordFile } from '../../bundle/shell/remote.ts';
 import { buildSite, type SiteHost } from '../../design/site/site.ts';
-import { commands, say, type PlanItem } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanItem } from '../change-plan.ts';
+import type { PlanDraft } from '../draft.ts';
 import { withArrivals } from '../evolve.ts';
-import { forgetKey } from './forget-key.ts';
+import { forgetKeyItems } from './forget-key.ts';
 import { installLine } from './install-files.ts';
 
 /** Adds a load balancer. The files of the existing ones already contain it. */
-export function addLoadBalancer(draft: Draft, balancer: LoadBalancer, files: Topology): void {
+export function planAddLoadBalancer(
+  draft: PlanDraft,
+  balancer: LoadBalancer,
+  files: Topology,
+): void {
   const after = withArrivals(draft.now, draft.goal, [balancer.id]);
   const index = indexTopology(after);
   const at = buildSite(index).hostById.get(balancer.host);
@@ -28,7 +33,7 @@ export function addLoadBalancer(draft: Draft, balancer: LoadBalancer, files: Top
     hosts: [balancer.host],
     after,
     run: [
-      ...forgetKey(draft, at),
+      ...forgetKeyItems(draft, at),
       ...passwordFor(draft, at, vips),
       commands(installLine(at, draft.folderOf(files))),
     ],
@@ -50,7 +55,7 @@ export function addLoadBalancer(draft: Draft, balancer: LoadBalancer, files: Top
  * Returns the steps that copy the VRRP password. With a different password, keepalived ignores the
  * advertisements of the others and takes the VIP as well.
  */
-function passwordFor(draft: Draft, at: SiteHost, vips: readonly VipEndpoint[]): PlanItem[] {
+function passwordFor(draft: PlanDraft, at: SiteHost, vips: readonly VipEndpoint[]): PlanItem[] {
   const secret = vips.find((vip) => {
     const { authentication, vrrpVersion } = vrrpSettings(vip);
     return authentication && vrrpVersion === 2;

@@ -1,3 +1,4 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology, Worker } from '../../design/model/topology.ts';
@@ -5,14 +6,17 @@ import { untilNodesReady } from '../../bundle/shell/nodes.ts';
 import { joinNode } from '../../bundle/shell/join-node.ts';
 import { installPrograms } from '../../bundle/shell/programs.ts';
 import { buildSite } from '../../design/site/site.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { withArrivals } from '../evolve.ts';
 import { hasEtcdService, livingMaster } from '../hosts.ts';
-import { forgetKey } from './forget-key.ts';
+import { forgetKeyItems } from './forget-key.ts';
 
 /** Adds all workers in one step, because they do not affect the quorum. */
-export function addWorkers(draft: Draft, workers: readonly Worker[], files: Topology): void {
+export function planAddWorkers(
+  draft: PlanDraft,
+  workers: readonly Worker[],
+  files: Topology,
+): void {
   const ids = workers.map(({ id }) => id);
   const after = withArrivals(draft.now, draft.goal, ids);
   const site = buildSite(indexTopology(after));
@@ -36,7 +40,7 @@ export function addWorkers(draft: Draft, workers: readonly Worker[], files: Topo
     hosts: hosts.map(({ host }) => host.id),
     after,
     run: [
-      ...hosts.flatMap((at) => forgetKey(draft, at)),
+      ...hosts.flatMap((at) => forgetKeyItems(draft, at)),
       { text: programs.text },
       commands(programs.command),
       ...joins.flatMap(({ run }) => run),

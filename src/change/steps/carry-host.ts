@@ -1,10 +1,10 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { message, type Message } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { drain, untilNodesReady } from '../../bundle/shell/nodes.ts';
 import { kubectl, onHost } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { livingMaster } from '../hosts.ts';
 import { etcdTalk } from '../etcd-session.ts';
 
@@ -12,7 +12,7 @@ import { etcdTalk } from '../etcd-session.ts';
  * Moves hosts to other racks or zones. Name, address and disks stay the same. The step has either
  * one host that affects the API, or any number of workers.
  */
-export function carryHosts(draft: Draft, hosts: readonly Host[]): void {
+export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
   const wanted = new Map(hosts.map((host) => [host.id, host]));
   const after = {
     ...draft.now,
@@ -57,7 +57,7 @@ export function carryHosts(draft: Draft, hosts: readonly Host[]): void {
   });
 }
 
-function titleOf({ goal }: Draft, hosts: readonly Host[], { name }: SiteHost): Message {
+function titleOf({ goal }: PlanDraft, hosts: readonly Host[], { name }: SiteHost): Message {
   const [host] = hosts;
   if (hosts.length > 1) {
     return message({ en: 'Move {count} workers, one at a time' }, { count: hosts.length });

@@ -1,3 +1,4 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
@@ -10,8 +11,8 @@ import {
 } from '../../bundle/shell/encryption.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { commands, say, type PlanItem } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanItem } from '../change-plan.ts';
+import type { PlanDraft } from '../draft.ts';
 import { etcdTalk } from '../etcd-session.ts';
 import { livingMasters } from '../hosts.ts';
 
@@ -27,7 +28,7 @@ export function keyChange(before: Topology, after: Topology): KeyChange | undefi
 }
 
 /** Stores all Secrets in plain text, before the API servers lose the keys. */
-export function decryptSecrets(draft: Draft, { from }: KeyChange): void {
+export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
   const masters = livingMasters(draft);
   const [first] = masters;
   if (first === undefined || from === undefined) return;
@@ -75,7 +76,7 @@ export function decryptSecrets(draft: Draft, { from }: KeyChange): void {
 }
 
 /** Gives every master the key, before an API server needs it. */
-export function prepareKeys(draft: Draft, { to }: KeyChange): void {
+export function prepareKeys(draft: PlanDraft, { to }: KeyChange): void {
   const masters = livingMasters(draft);
   if (to !== encryptionFile || masters.length === 0) return;
   draft.add({
@@ -97,7 +98,7 @@ export function prepareKeys(draft: Draft, { to }: KeyChange): void {
 }
 
 /** Encrypts the Secrets that exist, once all API servers can read the result. */
-export function encryptSecrets(draft: Draft, { to }: KeyChange): void {
+export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
   const masters = livingMasters(draft);
   const [first] = masters;
   if (first === undefined || to === undefined) return;
@@ -135,7 +136,7 @@ export function encryptSecrets(draft: Draft, { to }: KeyChange): void {
 }
 
 /** Asks etcd how it stores Secrets. */
-function asked(draft: Draft, words: string): PlanItem[] {
+function asked(draft: PlanDraft, words: string): PlanItem[] {
   const talk = etcdTalk(draft);
   if (talk === undefined) return [];
   const ask = (each: string): string => onHost(talk.at, `${talk.etcdctl} ${each}`);

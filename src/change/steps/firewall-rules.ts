@@ -1,8 +1,8 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { onAll, onHost } from '../../bundle/shell/remote.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 
 /** The roles whose rules the bundle loads, each in a table of its own. */
 type GuardedRole = 'master' | 'etcd';
@@ -15,7 +15,7 @@ const unit = 'k8s-ha-firewall.service';
 const deleteTable = (role: GuardedRole | 'lb'): string =>
   `add table inet ${tableOf(role)}; delete table inet ${tableOf(role)}`;
 
-export function areFiltered({ goal }: Draft): boolean {
+export function areFiltered({ goal }: PlanDraft): boolean {
   return goal.network.hostFirewall !== false;
 }
 
@@ -35,7 +35,7 @@ export function admit(
  * Returns the command that removes the rules of a role that a host gives up for another one. They
  * would still block etcd for everybody who is not in them. The next files load those of its new role.
  */
-export function dropRules(draft: Draft, at: SiteHost, role: GuardedRole): string[] {
+export function dropRules(draft: PlanDraft, at: SiteHost, role: GuardedRole): string[] {
   const stays = draft.goal.components.some(({ host }) => host === at.host.id);
   if (!stays || !areFiltered(draft)) return [];
   return [onHost(at, `nft "${deleteTable(role)}"; systemctl disable ${unit}`)];
@@ -45,7 +45,7 @@ export function dropRules(draft: Draft, at: SiteHost, role: GuardedRole): string
  * Unloads the rules of hosts that have them, if the target design has none. install.sh removes
  * nothing, and the old rules would block new hosts.
  */
-export function removeFirewall(draft: Draft): void {
+export function removeFirewall(draft: PlanDraft): void {
   const hosts = draft.site.hosts.filter(
     (at) =>
       (at.loadBalancer ?? at.controlPlane ?? at.etcd) !== undefined && !draft.isDead(at.host.id),

@@ -1,14 +1,15 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { knownAs } from '../../bundle/shell/ssh.ts';
-import { commands, say, type PlanItem } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanItem } from '../change-plan.ts';
+import type { PlanDraft } from '../draft.ts';
 
 /**
  * Returns the command that a host needs if it replaces a lost one at the same address. Every new
  * machine has another ssh key, and ssh refuses it as long as it remembers the old one.
  */
-export function forgetKey(draft: Draft, at: SiteHost): PlanItem[] {
+export function forgetKeyItems(draft: PlanDraft, at: SiteHost): PlanItem[] {
   const address = at.address ?? at.name;
   if (!draft.lostAddresses.has(address)) return [];
   return [

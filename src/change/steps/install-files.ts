@@ -1,3 +1,4 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import { hostnameSlug } from '../../format/slug.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
@@ -20,8 +21,8 @@ import {
   sendTo,
 } from '../../bundle/shell/remote.ts';
 import { buildSite, type Site, type SiteHost } from '../../design/site/site.ts';
-import { commands, say, type PlanItem } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanItem } from '../change-plan.ts';
+import type { PlanDraft } from '../draft.ts';
 import { networkFilesDiffer } from '../difference.ts';
 import { etcdTalk } from '../etcd-session.ts';
 import { mainCluster } from '../same-things.ts';
@@ -34,7 +35,7 @@ import { mainCluster } from '../same-things.ts';
  * @param isMeant selects the hosts. By default all hosts that need the files
  */
 export function installFiles(
-  draft: Draft,
+  draft: PlanDraft,
   title: Message,
   files: Topology,
   after: Topology,
@@ -176,7 +177,7 @@ function mirrorItems(known: Topology, files: Topology): (nodes: readonly SiteHos
 }
 
 /** Whether workers have to find the API under another name or address. */
-function namesChange(draft: Draft, { endpoint }: Site): boolean {
+function namesChange(draft: PlanDraft, { endpoint }: Site): boolean {
   const { host, addresses } = draft.site.endpoint;
   return host !== endpoint.host || addresses.join() !== endpoint.addresses.join();
 }
@@ -185,7 +186,7 @@ function namesChange(draft: Draft, { endpoint }: Site): boolean {
  * Returns the steps that create certificates for hosts with external etcd. They must come from the
  * same authority as those of the existing members.
  */
-export function certificates(draft: Draft, site: Site, folder: string): PlanItem[] {
+export function certificates(draft: PlanDraft, site: Site, folder: string): PlanItem[] {
   const wanted = new Set(mainCluster(draft.goal)?.members.map(({ component }) => component));
   const external = site.externalClusters.find(({ members }) =>
     members.some(({ member }) => wanted.has(member.id)),

@@ -1,3 +1,4 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { command, sh } from '../../format/shell.ts';
 import { message, type Localized } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -5,8 +6,8 @@ import { onEveryWorker } from '../../bundle/shell/nodes.ts';
 import { kubectl, onHost, retry } from '../../bundle/shell/remote.ts';
 import { urlHost, type Site, type SiteHost } from '../../design/site/site.ts';
 import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
-import { commands, say, type PlanItem } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanItem } from '../change-plan.ts';
+import type { PlanDraft } from '../draft.ts';
 import { livingMaster, livingMasters, surplus } from '../hosts.ts';
 
 const texts = {
@@ -17,15 +18,15 @@ const texts = {
 
 const restartKubeProxy = `${kubectl} -n kube-system rollout restart daemonset kube-proxy`;
 
-export type Front = Site['endpoint'];
+export type SiteEndpoint = Site['endpoint'];
 
 /** `name:port` as kubeconfigs have it. */
-export function serverOf({ host, port }: Front): string {
+export function serverOf({ host, port }: SiteEndpoint): string {
   return `${urlHost(host ?? '')}:${port}`;
 }
 
 /** Asks the API at an endpoint, and fails if its certificate does not have the name. */
-function asks(front: Front): string {
+function asks(front: SiteEndpoint): string {
   const server = command('--server', `https://${serverOf(front)}`);
   return `kubectl --kubeconfig=/etc/kubernetes/kubelet.conf ${server} get --raw /readyz && echo`;
 }
@@ -34,12 +35,12 @@ function asks(front: Front): string {
  * Whether the new endpoint has the old address, but another port. Only one host holds the address,
  * and its load balancer listens on only one port, so clients that use the other port fail.
  */
-export function isPortChange(from: Front, to: Front): boolean {
+export function isPortChange(from: SiteEndpoint, to: SiteEndpoint): boolean {
   return from.port !== to.port && to.addresses.some((each) => from.addresses.includes(each));
 }
 
 /** No file of the hosts changes the port of a load balancer that is none of them. */
-function changePortOutside({ endpoint, port }: Front): PlanItem[] {
+function changePortOutside({ endpoint, port }: SiteEndpoint): PlanItem[] {
   if (endpoint === undefined || !isOutsideBalancer(endpoint)) return [];
   return [
     say(
@@ -52,7 +53,12 @@ function changePortOutside({ endpoint, port }: Front): PlanItem[] {
 }
 
 /** Moves all clients to the new endpoint while the old one still works. */
-export function moveClients(draft: Draft, from: Front, to: Front, after: Topology): void {
+export function moveClients(
+  draft: PlanDraft,
+  from: SiteEndpoint,
+  to: SiteEndpoint,
+  after: Topology,
+): void {
   const master = livingMaster(draft);
   const masters = livingMasters(draft);
   const workers = draft.site.workers.filter(({ host }) => !draft.isDead(host.id));

@@ -1,3 +1,4 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { runsNodeProxy } from '../../design/graph/node-proxy.ts';
 import { message } from '../../design/model/message.ts';
 import { nodeProxyAddress } from '../../design/model/node-proxy.ts';
@@ -10,11 +11,10 @@ import {
   retry,
 } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 
 /** Starts the proxies whose files the workers already have, and lets their nodes use them. */
-export function startNodeProxies(draft: Draft): void {
+export function startNodeProxies(draft: PlanDraft): void {
   const workers = draft.site.workers.filter(
     ({ worker, host }) =>
       worker !== undefined && runsNodeProxy(draft.index, worker) && !draft.isDead(host.id),
@@ -51,7 +51,7 @@ export function startNodeProxies(draft: Draft): void {
 }
 
 /** Stops the proxies once every node uses the new endpoint. */
-export function stopNodeProxies(draft: Draft, { name }: NodeProxy): void {
+export function stopNodeProxies(draft: PlanDraft, { name }: NodeProxy): void {
   const withApiServer = new Set(draft.site.controlPlanes);
   const workers = draft.site.workers.filter(
     (at) => !withApiServer.has(at) && !draft.isDead(at.host.id),

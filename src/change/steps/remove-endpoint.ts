@@ -1,17 +1,20 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { OutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { KubeVipEndpoint } from '../../design/model/topology.ts';
 import { kubeadmFolder, onHost } from '../../bundle/shell/remote.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
-import { without } from '../evolve.ts';
+import type { PlanDraft } from '../draft.ts';
+import { withoutElements } from '../evolve.ts';
 import { kubeVipManifest } from './add-endpoint.ts';
 
 /**
  * Removes an API endpoint that is no longer used. VIPs of keepalived disappear with the next files.
  */
-export function removeEndpoint(draft: Draft, endpoint: KubeVipEndpoint | OutsideBalancer): void {
-  const after = without(draft.now, draft.goal, [endpoint.id]);
+export function removeEndpoint(
+  draft: PlanDraft,
+  endpoint: KubeVipEndpoint | OutsideBalancer,
+): void {
+  const after = withoutElements(draft.now, draft.goal, [endpoint.id]);
   const title = message({ en: 'Remove the old endpoint, {name}' }, { name: endpoint.name });
   const idle = say({ en: 'First check in its metrics that no client still uses it.' });
   if (endpoint.kind === 'external-lb') {

@@ -1,15 +1,15 @@
+import { say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { EtcdMember } from '../../design/model/topology.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
-import { say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { etcdTalk, handOver, healthOf, peerOf, stopBackup } from '../etcd-session.ts';
-import { without } from '../evolve.ts';
+import { withoutElements } from '../evolve.ts';
 import { dropRules } from './firewall-rules.ts';
 
 /** Removes a healthy etcd member, on its own host or on a master that already uses another etcd. */
-export function removeEtcdMember(draft: Draft, member: EtcdMember): void {
-  const after = without(draft.now, draft.goal, [member.id]);
+export function removeEtcdMember(draft: PlanDraft, member: EtcdMember): void {
+  const after = withoutElements(draft.now, draft.goal, [member.id]);
   const at = draft.at(member.host);
   const talk = etcdTalk(draft, [member.id]);
   if (at !== undefined && talk === undefined && draft.index.clusterOfMember.has(member.id)) return;

@@ -1,14 +1,14 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
 import { askOnce, onHost } from '../../bundle/shell/remote.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
-import { without } from '../evolve.ts';
+import type { PlanDraft } from '../draft.ts';
+import { withoutElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
 import { balancerTitle, stopBalancer } from './add-load-balancer.ts';
 import { serverOf } from './move-clients.ts';
 
-export function removeLoadBalancer(draft: Draft, balancer: LoadBalancer): void {
-  const after = without(draft.now, draft.goal, [balancer.id]);
+export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): void {
+  const after = withoutElements(draft.now, draft.goal, [balancer.id]);
   const at = draft.at(balancer.host);
   if (at === undefined) {
     draft.adoptUnplannedChanges(after);

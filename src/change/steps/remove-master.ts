@@ -1,17 +1,17 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { ControlPlane } from '../../design/model/topology.ts';
 import { drain, resetNode } from '../../bundle/shell/nodes.ts';
 import { kubectl, onHost } from '../../bundle/shell/remote.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { etcdTalk, handOver, healthOf, peerOf, stopBackup } from '../etcd-session.ts';
-import { without } from '../evolve.ts';
+import { withoutElements } from '../evolve.ts';
 import { hasEtcdService, livingMaster } from '../hosts.ts';
 import { removeTarget } from './outside-targets.ts';
 import { dropRules } from './firewall-rules.ts';
 
 /** Removes a healthy master, together with its stacked etcd member. */
-export function removeMaster(draft: Draft, master: ControlPlane): void {
+export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
   const beside = (draft.index.componentsOnHost.get(master.host) ?? []).filter(
     ({ id, kind }) =>
       id === master.id ||
@@ -20,7 +20,7 @@ export function removeMaster(draft: Draft, master: ControlPlane): void {
   );
   const member = beside.find((component) => component.kind === 'etcd');
   const ids = beside.map(({ id }) => id);
-  const after = without(draft.now, draft.goal, ids);
+  const after = withoutElements(draft.now, draft.goal, ids);
   const at = draft.at(master.host);
   const through = livingMaster(draft, ids);
   const talk = etcdTalk(draft, ids);

@@ -1,15 +1,19 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Worker } from '../../design/model/topology.ts';
 import { removeWorker } from '../../bundle/shell/nodes.ts';
 import { kubectl, onHost } from '../../bundle/shell/remote.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
-import { without } from '../evolve.ts';
+import type { PlanDraft } from '../draft.ts';
+import { withoutElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
 
 /** @param isChange whether the hosts join again in another role */
-export function removeWorkers(draft: Draft, workers: readonly Worker[], isChange = false): void {
-  const after = without(
+export function removeWorkers(
+  draft: PlanDraft,
+  workers: readonly Worker[],
+  isChange = false,
+): void {
+  const after = withoutElements(
     draft.now,
     draft.goal,
     workers.map(({ id }) => id),

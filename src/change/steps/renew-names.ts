@@ -1,12 +1,12 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { command, sh } from '../../format/shell.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { onHost, untilReady } from '../../bundle/shell/remote.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';
-import { serverOf, type Front } from './move-clients.ts';
+import { serverOf, type SiteEndpoint } from './move-clients.ts';
 
 const pki = '/etc/kubernetes/pki';
 
@@ -19,7 +19,7 @@ const namesOfToday =
  * and all old ones.
  * @param names all names that clients may use, old and new
  */
-export function renewNames(draft: Draft, front: Front, names: readonly string[]): void {
+export function renewNames(draft: PlanDraft, front: SiteEndpoint, names: readonly string[]): void {
   const masters = livingMasters(draft);
   const { cluster } = draft.now;
   if (masters.length === 0) return;

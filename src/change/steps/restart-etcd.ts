@@ -1,13 +1,13 @@
+import { say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
-import { say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { etcdTalk, healthOf, membersNow } from '../etcd-session.ts';
 import { mainCluster } from '../same-things.ts';
 
 /** Restarts external etcd, so that new timers, quota and flags from its files take effect. */
-export function restartEtcd(draft: Draft, after: Topology): void {
+export function restartEtcd(draft: PlanDraft, after: Topology): void {
   const cluster = mainCluster(draft.now);
   const talk = etcdTalk(draft);
   const members = cluster === undefined ? [] : membersNow(draft, cluster);

@@ -1,10 +1,10 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { askOnce, onHost, ownEtcdUrl, untilReady } from '../../bundle/shell/remote.ts';
 import { urlHost } from '../../design/site/site.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';
 import { mainCluster } from '../same-things.ts';
 
@@ -15,7 +15,7 @@ const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
  * afterwards. In a change from stacked to external etcd, the masters also stop depending on their
  * own members.
  */
-export function switchEtcd(draft: Draft, after: Topology): void {
+export function switchEtcd(draft: PlanDraft, after: Topology): void {
   const wanted = mainCluster(draft.goal);
   const masters = livingMasters(draft);
   const staying = new Set(wanted?.members.map(({ component }) => component));

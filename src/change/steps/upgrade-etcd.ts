@@ -1,15 +1,15 @@
+import { say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { onHost, sendTo } from '../../bundle/shell/remote.ts';
-import { say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { etcdTalk, healthOf, membersNow } from '../etcd-session.ts';
 import { mainCluster } from '../same-things.ts';
 
 /**
  * Upgrades external etcd by one version. kubeadm upgrades stacked etcd together with the masters.
  */
-export function upgradeEtcd(draft: Draft, release: string, after: Topology): void {
+export function upgradeEtcd(draft: PlanDraft, release: string, after: Topology): void {
   const cluster = mainCluster(draft.now);
   const talk = etcdTalk(draft);
   const members = cluster === undefined ? [] : membersNow(draft, cluster);

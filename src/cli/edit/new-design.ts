@@ -7,9 +7,9 @@ import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { goalOf } from '../goal-options.ts';
 import { designName } from '../output/numbered.ts';
-import type { Changes } from './changes.ts';
-import { readSource, type Source } from './read-source.ts';
-import { shortText, type Voice } from './voice.ts';
+import type { RequestedChanges } from './changes.ts';
+import { readSource, type DesignSource } from './read-source.ts';
+import { shortLine, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
   missing: '{file} does not exist. To create it, name hosts, a goal, or a design to start from.',
@@ -24,10 +24,10 @@ const texts = localizedTexts({
 /** The design from which a new file starts. Throws CliError if the changes name none. */
 export async function newDesign(
   file: string,
-  changes: Changes,
+  changes: RequestedChanges,
   environment: CliEnvironment,
   voice: Voice,
-): Promise<Source> {
+): Promise<DesignSource> {
   if (!/\.(?:json|ya?ml)$/i.test(file)) voice.refuse(texts.extension, { file });
   const { topology, notes } = await startOf(file, changes, environment, voice);
   const metadata = { ...topology.metadata, name: designName(file) };
@@ -36,10 +36,10 @@ export async function newDesign(
 
 async function startOf(
   file: string,
-  changes: Changes,
+  changes: RequestedChanges,
   environment: CliEnvironment,
   voice: Voice,
-): Promise<Source> {
+): Promise<DesignSource> {
   const { from, hosts = [] } = changes;
   if (from !== undefined) {
     if (existsSync(from)) return readSource(from, environment, voice);
@@ -54,7 +54,7 @@ async function startOf(
 }
 
 /** Whether a new design is found for a goal, instead of being drawn from the roles of its hosts. */
-export function isSearch({ from, survive, hosts = [] }: Changes): boolean {
+export function isSearch({ from, survive, hosts = [] }: RequestedChanges): boolean {
   return (
     from === undefined &&
     survive !== undefined &&
@@ -62,10 +62,13 @@ export function isSearch({ from, survive, hosts = [] }: Changes): boolean {
   );
 }
 
-function smallestDesign({ survive, zones, hosts = [], set = {} }: Changes, voice: Voice): Source {
+function smallestDesign(
+  { survive, zones, hosts = [], set = {} }: RequestedChanges,
+  voice: Voice,
+): DesignSource {
   const rows = hosts
     .filter(({ roles }) => roles === undefined)
-    .map(({ name, address = '', zone = '' }) => [name, address, zone].map(shortText).join('\t'));
+    .map(({ name, address = '', zone = '' }) => [name, address, zone].map(shortLine).join('\t'));
   const list = rows.length === 0 ? undefined : ['name\taddress\tzone', ...rows].join('\n');
   const environment = set['cluster.environment'];
   const options = { survive, zones, ...(typeof environment === 'string' && { environment }) };

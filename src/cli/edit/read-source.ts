@@ -9,8 +9,8 @@ import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { isFolder, readConfigFiles } from '../config-files.ts';
 import { readBytes } from '../files.ts';
-import { parseFlowchart } from '../mermaid-parser.ts';
-import { shortText, type Voice } from './voice.ts';
+import { parseFlowchartInNode } from '../mermaid-parser.ts';
+import { shortLine, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
   first: '{file} has {count} designs. Only the first one was read.',
@@ -21,7 +21,7 @@ const texts = localizedTexts({
 const mostGuesses = 12;
 
 /** A design, and what its reader should know about how it was made. */
-export interface Source {
+export interface DesignSource {
   readonly topology: Topology;
   readonly notes: readonly string[];
 }
@@ -31,19 +31,19 @@ export async function readSource(
   path: string,
   environment: CliEnvironment,
   { language, say, tell }: Voice,
-): Promise<Source> {
+): Promise<DesignSource> {
   const notes: string[] = [];
   const read = async (): Promise<readonly ImportCandidate[]> => {
     if (await isFolder(path)) {
       const log = (text: string): void =>
-        void notes.push(text.split(', ').map(shortText).join(', '));
+        void notes.push(text.split(', ').map(shortLine).join(', '));
       return [
         await importConfigs(await readConfigFiles([path], { ...environment, log }, language)),
       ];
     }
     const name = basename(path);
     const bytes = await readBytes(path, environment);
-    const reading = await readAnyFile(bytes, name, parseFlowchart, { path });
+    const reading = await readAnyFile(bytes, name, parseFlowchartInNode, { path });
     if (!reading.ok) throw new CliError(tell(reading.message));
     return candidatesOf(reading, name);
   };

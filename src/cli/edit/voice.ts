@@ -15,7 +15,7 @@ import { CliError } from '../cli-error.ts';
 const longestName = 120;
 
 /** A text from a file on one line, so that it cannot pose as a line of the answer. */
-export function shortText(text: string): string {
+export function shortLine(text: string): string {
   const letters = [...plainText(text)];
   return letters.length > longestName
     ? `${letters.slice(0, longestName).join('')}…`
@@ -51,7 +51,7 @@ function shortData(data: MessageData): MessageData {
 }
 
 function shortValue(value: MessageValue): MessageValue {
-  if (typeof value === 'string') return value.length > longestName ? shortText(value) : value;
+  if (typeof value === 'string') return value.length > longestName ? shortLine(value) : value;
   if (typeof value === 'number' || 'en' in value) return value;
   if ('text' in value) return { text: value.text, data: shortData(value.data ?? {}) };
   return value.map(shortValue);

@@ -1,6 +1,6 @@
 import type { z } from '../../design/model/schema/z.ts';
 import type { CliEnvironment } from '../command.ts';
-import { readSource, type Source } from '../edit/read-source.ts';
+import { readSource, type DesignSource } from '../edit/read-source.ts';
 import type { Voice } from '../edit/voice.ts';
 import { ownPath } from './own-folder.ts';
 
@@ -26,6 +26,9 @@ export function tool<Input extends z.ZodMiniType>(definition: Tool<Input>): Tool
 }
 
 /** Reads a design, a diagram or a folder of config files below the working folder. */
-export async function readOwn(path: string, { environment, voice }: ToolContext): Promise<Source> {
+export async function readOwn(
+  path: string,
+  { environment, voice }: ToolContext,
+): Promise<DesignSource> {
   return readSource(await ownPath(path, 'read', voice), environment, voice);
 }

@@ -15,7 +15,7 @@ import { buildDesignBundle } from '../../bundle/design-bundle.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { run } from '../run.ts';
+import { runCommandLine } from '../run.ts';
 
 const stacked = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
 const external = topology().controlPlanes(1).externalEtcd(1).build();
@@ -41,7 +41,7 @@ const put = (name: string, content: string): void => {
 async function quorate(line: string) {
   let err = '';
   const args = line.split(' ').map((word) => word.replace(/^@/, `${folder}/`));
-  const status = await run(args, {
+  const status = await runCommandLine(args, {
     readStandardInput: async () => new Uint8Array(),
     print: () => undefined,
     log: (text) => {

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { run } from '../run.ts';
+import { runCommandLine } from '../run.ts';
 import { servePage } from './page-server.ts';
 
 const parent = mkdtempSync(join(tmpdir(), 'quorate-serve-'));
@@ -46,7 +46,7 @@ it.each([
   [['a.json'], /^quorate: serve takes no file\. Remove a\.json/],
 ])('refuses %j', async (args, message) => {
   let told = '';
-  const status = await run(['serve', ...args], {
+  const status = await runCommandLine(['serve', ...args], {
     readStandardInput: async () => new Uint8Array(),
     print: () => undefined,
     log: (text) => {

@@ -6,7 +6,7 @@ import type { CommandDefinition } from './definition.ts';
 import { dropTargetId, hostForDrop } from './drop-target.ts';
 import { append, checked, idSource } from './edit.ts';
 import { newComponentName } from './names.ts';
-import { nameOf } from './references.ts';
+import { nameInLabel } from './references.ts';
 import { addControlPlane } from './wiring/add-control-plane.ts';
 import { addEtcdMember } from './wiring/add-etcd-member.ts';
 import { addLoadBalancer, vipToJoin } from './wiring/add-load-balancer.ts';
@@ -46,12 +46,12 @@ export const addComponent: CommandDefinition<'add-component'> = {
     const named = { kind: componentKindNames[kind], name };
     const vip = kind === 'load-balancer' ? vipToJoin(before) : undefined;
     if (vip !== undefined) {
-      return message(texts.toVip, { ...named, vip: nameOf(before, vip.id) });
+      return message(texts.toVip, { ...named, vip: nameInLabel(before, vip.id) });
     }
     const place = dropTargetId(target);
     return place === undefined
       ? message(texts.add, named)
-      : message(texts.addTo, { ...named, place: nameOf(before, place) });
+      : message(texts.addTo, { ...named, place: nameInLabel(before, place) });
   },
 };
 

@@ -2,7 +2,7 @@ import { indexTopology } from '../graph/topology-index.ts';
 import { failureDomainKindNames } from '../model/kind-names.ts';
 import { message, type Localized } from '../model/message.ts';
 import { failureDomainSchema } from '../model/topology.ts';
-import { Refusal, type CommandDefinition } from './definition.ts';
+import { EditRefusal, type CommandDefinition } from './definition.ts';
 import { append, checked, idSource, placeAt } from './edit.ts';
 import { newDomainName } from './names.ts';
 import { nestingProblem } from './nesting.ts';
@@ -16,7 +16,7 @@ export const addFailureDomain: CommandDefinition<'add-failure-domain'> = {
     if (parent !== undefined) {
       theDomain(index, parent);
       const problem = nestingProblem(index, kind, parent);
-      if (problem !== undefined) throw new Refusal(problem);
+      if (problem !== undefined) throw new EditRefusal(problem);
     }
     const domain = checked(failureDomainSchema, {
       id: idSource(topology)(kind),

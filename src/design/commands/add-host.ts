@@ -3,7 +3,7 @@ import type { CommandDefinition } from './definition.ts';
 import { append, placeAt } from './edit.ts';
 import { newHostName } from './names.ts';
 import { newHost } from './new-host.ts';
-import { nameOf, requireDomain } from './references.ts';
+import { nameInLabel, requireDomain } from './references.ts';
 
 export const addHost: CommandDefinition<'add-host'> = {
   apply(topology, { failureDomain, name = newHostName(topology), kind, addresses, position }) {
@@ -17,7 +17,7 @@ export const addHost: CommandDefinition<'add-host'> = {
       ? message({ en: 'Add host {name}' }, { name })
       : message(
           { en: 'Add host {name} to {domain}' },
-          { name, domain: nameOf(before, failureDomain) },
+          { name, domain: nameInLabel(before, failureDomain) },
         );
   },
 };

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Position } from '../layout/rect.ts';
 import { languages, renderMessage } from '../model/message.ts';
 import { parseTopology } from '../model/parse-topology.ts';
 import {
@@ -12,7 +13,7 @@ import {
   type Topology,
 } from '../model/topology.ts';
 import { applyCommand } from './apply.ts';
-import type { Command, DropTarget, Point } from './command.ts';
+import type { Command, DropTarget } from './command.ts';
 import { commandLabel } from './describe-command.ts';
 import { emptyHistory, record, redo, undo } from './history.ts';
 
@@ -84,7 +85,7 @@ const given = <T extends object>(object: T): T =>
 const someTarget = fc
   .tuple(fc.nat(2), idIn('hosts'), idIn('failureDomains'), somePosition)
   .map(([n, host, domain, position]) => (topology: Topology): DropTarget => {
-    const at = position === undefined ? {} : { position: position as Point };
+    const at = position === undefined ? {} : { position: position as Position };
     if (n === 0) return { host: host(topology) };
     return n === 1 ? { failureDomain: domain(topology), ...at } : at;
   });

@@ -2,15 +2,15 @@ import { message } from '../model/message.ts';
 import { vipEndpointSchema } from '../model/topology.ts';
 import { freeRouterId } from './add-endpoint.ts';
 import { planConnection } from './connection.ts';
-import { Refusal, type CommandDefinition } from './definition.ts';
+import { EditRefusal, type CommandDefinition } from './definition.ts';
 import { addLinks, addMembers, append, checked, idSource } from './edit.ts';
 import { newEndpointName } from './names.ts';
-import { nameOf } from './references.ts';
+import { nameInLabel } from './references.ts';
 
 export const connect: CommandDefinition<'connect'> = {
   apply(topology, { from, to }) {
     const plan = planConnection(topology, from, to);
-    if (!plan.ok) throw new Refusal(plan.reason);
+    if (!plan.ok) throw new EditRefusal(plan.reason);
     const { connection } = plan;
     switch (connection.kind) {
       case 'link':
@@ -34,7 +34,7 @@ export const connect: CommandDefinition<'connect'> = {
   label(before, { from, to }) {
     return message(
       { en: 'Connect {from} to {to}' },
-      { from: nameOf(before, from), to: nameOf(before, to) },
+      { from: nameInLabel(before, from), to: nameInLabel(before, to) },
     );
   },
 };

@@ -13,13 +13,13 @@ import { connectionTexts as texts } from './connection-texts.ts';
 import type { NewLink } from './edit.ts';
 
 /** What a link between two shapes adds: a link, members of an endpoint, or a new VIP. */
-export type Connection =
+export type LinkEffect =
   | { readonly kind: 'link'; readonly link: NewLink }
   | { readonly kind: 'join'; readonly endpoint: string; readonly members: readonly string[] }
   | { readonly kind: 'found-vip'; readonly members: readonly string[] };
 
 export type ConnectionPlan =
-  | { readonly ok: true; readonly connection: Connection }
+  | { readonly ok: true; readonly connection: LinkEffect }
   /** `near`: these two kinds can be linked in general, but not this pair at the moment. */
   | { readonly ok: false; readonly reason: Message; readonly near: boolean };
 
@@ -185,7 +185,7 @@ function vrrp(index: TopologyIndex, a: LoadBalancer, b: LoadBalancer): Connectio
     : yes({ kind: 'found-vip', members: [a.id, b.id] });
 }
 
-function yes(connection: Connection): ConnectionPlan {
+function yes(connection: LinkEffect): ConnectionPlan {
   return { ok: true, connection };
 }
 

@@ -10,13 +10,13 @@ import type { Command, CommandType } from './command.ts';
 
 export type CommandOf<T extends CommandType> = Extract<Command, { type: T }>;
 
-/** Applies any command. Throws {@link Refusal}. */
+/** Applies any command. Throws {@link EditRefusal}. */
 export type Edit = (topology: Topology, command: Command) => Topology;
 
 /** What a command type does, and the name of its undo step. */
 export interface CommandDefinition<T extends CommandType> {
   /**
-   * The edited document, or the same object if nothing changes. Throws {@link Refusal} if the edit
+   * The edited document, or the same object if nothing changes. Throws {@link EditRefusal} if the edit
    * cannot be made. `edit` is for commands that consist of others.
    */
   readonly apply: (topology: Topology, command: CommandOf<T>, edit: Edit) => Topology;
@@ -27,7 +27,7 @@ export interface CommandDefinition<T extends CommandType> {
 }
 
 /** Thrown for an edit that is not possible. `applyCommand` catches it and returns the reason. */
-export class Refusal extends Error {
+export class EditRefusal extends Error {
   readonly reason: Message;
 
   constructor(reason: Message) {
@@ -37,5 +37,5 @@ export class Refusal extends Error {
 }
 
 export function refuse(text: Localized, data?: MessageData): never {
-  throw new Refusal(message(text, data));
+  throw new EditRefusal(message(text, data));
 }

@@ -1,5 +1,6 @@
 import type { z } from 'zod/mini';
 import { isPlacedFreely } from '../layout/card-width.ts';
+import type { Position } from '../layout/rect.ts';
 import { identified, idsIn } from '../model/ids.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { describeIssue } from '../model/parse-topology.ts';
@@ -12,9 +13,8 @@ import {
   type Placement,
   type Topology,
 } from '../model/topology.ts';
-import type { Point } from './command.ts';
 import { currentPlaces } from './current-places.ts';
-import { Refusal, refuse } from './definition.ts';
+import { EditRefusal, refuse } from './definition.ts';
 import { toJsonValue } from './json-value.ts';
 
 /** This file has the building blocks of edits. None of them changes its arguments. */
@@ -36,7 +36,7 @@ export function checked<S extends z.ZodMiniType>(schema: S, input: unknown): z.o
   const [first] = result.error.issues;
   if (first === undefined) return refuse(texts.notPlain);
   const { path, message: problem } = describeIssue(first, plain);
-  throw new Refusal(message(texts.field, { field: path, problem }));
+  throw new EditRefusal(message(texts.field, { field: path, problem }));
 }
 
 /** Applies a patch to an object. `undefined` removes a property. */
@@ -147,7 +147,7 @@ export function setPlacements(
  * Moves a shape to a position in its container and keeps its size. Without a position, the
  * automatic layout places it.
  */
-export function placeAt(topology: Topology, id: string, position: Point | undefined): Topology {
+export function placeAt(topology: Topology, id: string, position: Position | undefined): Topology {
   const stored = storedPlacement(topology, id);
   if (position === undefined) {
     return stored === undefined ? topology : setPlacements(topology, [[id, undefined]]);

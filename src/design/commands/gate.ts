@@ -1,7 +1,7 @@
 import { findIntegrityIssues } from '../model/integrity.ts';
 import { localizedTexts, message, type Message } from '../model/message.ts';
 import { elementCollections, limits, type Topology } from '../model/topology.ts';
-import { Refusal } from './definition.ts';
+import { EditRefusal } from './definition.ts';
 
 const texts = localizedTexts({
   tooMany: 'A design can have at most {limit} elements. Split it, or remove some workers.',
@@ -22,5 +22,5 @@ export function documentProblem(topology: Topology): Message | undefined {
 
 export function refuseBrokenReferences(topology: Topology): void {
   const problem = documentProblem(topology);
-  if (problem !== undefined) throw new Refusal(problem);
+  if (problem !== undefined) throw new EditRefusal(problem);
 }

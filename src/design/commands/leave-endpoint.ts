@@ -1,7 +1,7 @@
 import { localizedTexts, message } from '../model/message.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
 import { replace } from './edit.ts';
-import { nameOf } from './references.ts';
+import { nameInLabel } from './references.ts';
 
 const texts = localizedTexts({
   notAMember: '{member} is not a member of {endpoint}.',
@@ -13,8 +13,8 @@ export const leaveEndpoint: CommandDefinition<'leave-endpoint'> = {
     const held = endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip';
     if (!held || !endpoint.members.includes(member)) {
       return refuse(texts.notAMember, {
-        member: nameOf(topology, member),
-        endpoint: nameOf(topology, id),
+        member: nameInLabel(topology, member),
+        endpoint: nameInLabel(topology, id),
       });
     }
     const members = endpoint.members.filter((each) => each !== member);
@@ -23,7 +23,7 @@ export const leaveEndpoint: CommandDefinition<'leave-endpoint'> = {
   label(before, { endpoint, member }) {
     return message(
       { en: 'Remove {member} from {endpoint}' },
-      { member: nameOf(before, member), endpoint: nameOf(before, endpoint) },
+      { member: nameInLabel(before, member), endpoint: nameInLabel(before, endpoint) },
     );
   },
 };

@@ -3,7 +3,7 @@ import { oncePerPart } from '../model/once-per-part.ts';
 import type { Topology } from '../model/topology.ts';
 import { refuse } from './definition.ts';
 import { storedPlacement } from './edit.ts';
-import { nameOf } from './references.ts';
+import { nameInLabel } from './references.ts';
 
 const texts = localizedTexts({
   locked: '{name} is locked and cannot be moved or deleted. To unlock it, select it and press L.',
@@ -44,7 +44,7 @@ export function refuseMovedLocks(before: Topology, after: Topology): void {
       from.get(id) === to.get(id) &&
       (now.locked !== true ||
         (['x', 'y', 'width', 'height'] as const).every((side) => now[side] === old?.[side]));
-    if (!stands) refuse(texts.locked, { name: nameOf(before, id) });
+    if (!stands) refuse(texts.locked, { name: nameInLabel(before, id) });
   }
 }
 

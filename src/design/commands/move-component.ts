@@ -3,7 +3,7 @@ import { localizedTexts, message } from '../model/message.ts';
 import type { CommandDefinition } from './definition.ts';
 import { dropTargetId, hostForDrop } from './drop-target.ts';
 import { replace } from './edit.ts';
-import { nameOf, requireComponent } from './references.ts';
+import { nameInLabel, requireComponent } from './references.ts';
 
 const texts = localizedTexts({
   alone: 'Move {kind} {name} to a new host',
@@ -25,9 +25,9 @@ export const moveComponent: CommandDefinition<'move-component'> = {
     const component = before.components.find((each) => each.id === id);
     const kind = component === undefined ? '' : componentKindNames[component.kind];
     const place = dropTargetId(target);
-    const name = nameOf(before, id);
+    const name = nameInLabel(before, id);
     return place === undefined
       ? message(texts.alone, { kind, name })
-      : message(texts.to, { kind, name, place: nameOf(before, place) });
+      : message(texts.to, { kind, name, place: nameInLabel(before, place) });
   },
 };

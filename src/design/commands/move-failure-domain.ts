@@ -2,10 +2,10 @@ import { domainChain, indexTopology } from '../graph/topology-index.ts';
 import { failureDomainKindNames } from '../model/kind-names.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { failureDomainSchema } from '../model/topology.ts';
-import { Refusal, refuse, type CommandDefinition } from './definition.ts';
+import { EditRefusal, refuse, type CommandDefinition } from './definition.ts';
 import { checked, patched, placeAt, replace } from './edit.ts';
 import { subtreeNestingProblem } from './nesting.ts';
-import { nameOf, theDomain } from './references.ts';
+import { nameInLabel, theDomain } from './references.ts';
 
 const texts = localizedTexts({
   out: 'Move {kind} {name} to the canvas',
@@ -25,7 +25,7 @@ export const moveFailureDomain: CommandDefinition<'move-failure-domain'> = {
       refuse(texts.intoItself, { name: domain.name });
     }
     const problem = subtreeNestingProblem(index, id, target);
-    if (problem !== undefined) throw new Refusal(problem);
+    if (problem !== undefined) throw new EditRefusal(problem);
     const moved = checked(failureDomainSchema, patched(domain, { parent: target }));
     return placeAt(
       replace(topology, 'failureDomains', id, () => moved),
@@ -36,9 +36,9 @@ export const moveFailureDomain: CommandDefinition<'move-failure-domain'> = {
   label(before, { domain: id, parent }) {
     const domain = before.failureDomains.find((each) => each.id === id);
     const kind = domain === undefined ? '' : failureDomainKindNames[domain.kind];
-    const name = nameOf(before, id);
+    const name = nameInLabel(before, id);
     return parent === null
       ? message(texts.out, { kind, name })
-      : message(texts.into, { kind, name, parent: nameOf(before, parent) });
+      : message(texts.into, { kind, name, parent: nameInLabel(before, parent) });
   },
 };

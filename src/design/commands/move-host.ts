@@ -2,7 +2,7 @@ import { message } from '../model/message.ts';
 import { hostSchema } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
 import { checked, patched, placeAt, replace } from './edit.ts';
-import { nameOf, requireDomain, theHostOf } from './references.ts';
+import { nameInLabel, requireDomain, theHostOf } from './references.ts';
 
 export const moveHost: CommandDefinition<'move-host'> = {
   apply(topology, { host: id, failureDomain, position }) {
@@ -19,12 +19,12 @@ export const moveHost: CommandDefinition<'move-host'> = {
     );
   },
   label(before, { host, failureDomain }) {
-    const name = nameOf(before, host);
+    const name = nameInLabel(before, host);
     return failureDomain === null
       ? message({ en: 'Move host {name} to the canvas' }, { name })
       : message(
           { en: 'Move host {name} to {domain}' },
-          { name, domain: nameOf(before, failureDomain) },
+          { name, domain: nameInLabel(before, failureDomain) },
         );
   },
 };

@@ -31,7 +31,7 @@ export function requireComponent({ components }: Topology, id: string): Componen
 }
 
 /** The name of an element in a label, or its id if it has no name. */
-export function nameOf(topology: Topology, id: string): string {
+export function nameInLabel(topology: Topology, id: string): string {
   const named = [
     topology.hosts,
     topology.components,

@@ -4,7 +4,7 @@ import { isOutsideBalancer, withLocations } from '../model/outside-balancer.ts';
 import type { Placement, Topology } from '../model/topology.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
 import { patched, storedPlacement } from './edit.ts';
-import { nameOf } from './references.ts';
+import { nameInLabel } from './references.ts';
 import { withoutTargets } from './scenarios.ts';
 
 const texts = localizedTexts({
@@ -39,10 +39,10 @@ export const remove: CommandDefinition<'remove'> = {
     }
     const link = before.links.find((each) => each.id === only);
     return link === undefined
-      ? message({ en: 'Delete {name}' }, { name: nameOf(before, only) })
+      ? message({ en: 'Delete {name}' }, { name: nameInLabel(before, only) })
       : message(
           { en: 'Delete link {from} – {to}' },
-          { from: nameOf(before, link.from), to: nameOf(before, link.to) },
+          { from: nameInLabel(before, link.from), to: nameInLabel(before, link.to) },
         );
   },
 };

@@ -2,7 +2,7 @@ import type { TopologyIndex } from '../graph/topology-index.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { elementCollections, type ElementCollection } from '../model/topology.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
-import { nameOf } from './references.ts';
+import { nameInLabel } from './references.ts';
 
 const texts = localizedTexts({
   empty: 'Enter a name.',
@@ -32,6 +32,6 @@ export const rename: CommandDefinition<'rename'> = {
     return edit(topology, { type: 'update-element', collection, id, patch: { name } });
   },
   label(before, { id, name }) {
-    return message({ en: 'Rename {before} to {name}' }, { before: nameOf(before, id), name });
+    return message({ en: 'Rename {before} to {name}' }, { before: nameInLabel(before, id), name });
   },
 };

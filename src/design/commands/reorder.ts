@@ -1,7 +1,7 @@
 import { localizedTexts, message } from '../model/message.ts';
 import { elementCollections, type Topology } from '../model/topology.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
-import { nameOf } from './references.ts';
+import { nameInLabel } from './references.ts';
 
 const texts = localizedTexts({
   gone: '“{id}” no longer exists.',
@@ -19,14 +19,14 @@ export const reorder: CommandDefinition<'reorder'> = {
     if (id === next) return topology;
     const others = list.filter((element) => element.id !== id);
     const at = others.findIndex((element) => element.id === next);
-    if (at < 0) return refuse(texts.otherList, { name: nameOf(topology, id) });
+    if (at < 0) return refuse(texts.otherList, { name: nameInLabel(topology, id) });
     const moved = list.filter((element) => element.id === id);
     const ordered = others.toSpliced(side === 'before' ? at : at + 1, 0, ...moved);
     if (ordered.every((element, position) => element === list[position])) return topology;
     return { ...topology, [collection]: ordered } as Topology;
   },
   label(before, { id, next, side }) {
-    const names = { name: nameOf(before, id), next: nameOf(before, next) };
+    const names = { name: nameInLabel(before, id), next: nameInLabel(before, next) };
     return side === 'before'
       ? message({ en: 'Move {name} before {next}' }, names)
       : message({ en: 'Move {name} after {next}' }, names);

@@ -2,7 +2,7 @@ import { localizedTexts, message } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
 import { setPlacements } from './edit.ts';
-import { nameOf } from './references.ts';
+import { nameInLabel } from './references.ts';
 
 const texts = localizedTexts({
   notPlaced: '“{id}” has no position. Only failure domains, hosts and endpoints can be moved.',
@@ -26,7 +26,7 @@ export const setLayout: CommandDefinition<'set-layout'> = {
     const [only] = ids;
     return only === undefined || ids.length > 1
       ? message({ en: 'Arrange {count} shapes' }, { count: ids.length })
-      : message({ en: 'Move {name}' }, { name: nameOf(before, only) });
+      : message({ en: 'Move {name}' }, { name: nameInLabel(before, only) });
   },
 };
 

@@ -20,7 +20,7 @@ const texts = localizedTexts({
 });
 
 /** Shapes of one container, to be arranged together. */
-export interface Scope {
+export interface TidyScope {
   readonly container: Container;
   /** None of them locked. */
   readonly ids: readonly string[];
@@ -33,7 +33,7 @@ export function scopesOf(
   index: TopologyIndex,
   layout: Layout,
   selection: readonly string[],
-): readonly Scope[] {
+): readonly TidyScope[] {
   const locked = new Set(lockedIds(index.topology));
   const free = (ids: readonly string[]): string[] => ids.filter((id) => !locked.has(id));
   const childrenOf = (container: Container): string[] =>
@@ -58,7 +58,7 @@ export function scopesOf(
 export function planTidy(
   index: TopologyIndex,
   layout: Layout,
-  scopes: readonly Scope[],
+  scopes: readonly TidyScope[],
   label: Localized = scopes.some(({ whole }) => whole) ? texts.all : texts.some,
 ): Command {
   const placements = scopes.map((scope) =>
@@ -74,7 +74,7 @@ export function planTidy(
 export function planByLinks(
   index: TopologyIndex,
   layout: Layout,
-  scopes: readonly Scope[],
+  scopes: readonly TidyScope[],
   found: readonly (readonly LinkGraphNode[])[],
 ): Command {
   const byLinks = placingByLinks(index, layout, scopes, found);
@@ -88,7 +88,7 @@ export function planByLinks(
 export function placingByLinks(
   index: TopologyIndex,
   layout: Layout,
-  scopes: readonly Scope[],
+  scopes: readonly TidyScope[],
   found: readonly (readonly LinkGraphNode[])[],
 ): Command {
   const placements = scopes.map((scope, at) => {
@@ -130,7 +130,7 @@ function clearedPlacements({ topology }: TopologyIndex): Record<string, null> {
 function arranged(
   index: TopologyIndex,
   layout: Layout,
-  { container, ids }: Scope,
+  { container, ids }: TidyScope,
   places: ReadonlyMap<string, Position>,
 ): Record<string, Placement | null> {
   const locked = new Set(lockedIds(index.topology));

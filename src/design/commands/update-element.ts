@@ -11,11 +11,11 @@ import {
   type ElementCollection,
   type Topology,
 } from '../model/topology.ts';
-import { Refusal, refuse, type CommandDefinition } from './definition.ts';
+import { EditRefusal, refuse, type CommandDefinition } from './definition.ts';
 import { checked, patched, placeAt } from './edit.ts';
 import { refuseBrokenReferences } from './gate.ts';
 import { nestingProblem } from './nesting.ts';
-import { nameOf } from './references.ts';
+import { nameInLabel } from './references.ts';
 
 const schemas = {
   failureDomains: failureDomainSchema,
@@ -64,8 +64,8 @@ export const updateElement: CommandDefinition<'update-element'> = {
     const link = before.links.find((each) => each.id === id);
     const name =
       link === undefined
-        ? nameOf(before, id)
-        : `${nameOf(before, link.from)} – ${nameOf(before, link.to)}`;
+        ? nameInLabel(before, id)
+        : `${nameInLabel(before, link.from)} – ${nameInLabel(before, link.to)}`;
     return message(texts.change, { name, fields });
   },
 };
@@ -98,7 +98,7 @@ function settle(
   const domain = after.failureDomains.find((each) => each.id === id);
   if (domain !== undefined) {
     const problem = nestingProblem(indexTopology(after), domain.kind, domain.parent);
-    if (problem !== undefined) throw new Refusal(problem);
+    if (problem !== undefined) throw new EditRefusal(problem);
   }
   return placeAt(after, id, undefined);
 }

@@ -20,7 +20,7 @@ import {
   type TopologyElement,
 } from '../model/topology.ts';
 import type {
-  ChangeKind,
+  DiffKind,
   ElementChange,
   FieldChange,
   ScenarioChange,
@@ -56,7 +56,7 @@ export interface ChangeDescription {
   /** The element, link or scenario. Null for settings. */
   readonly id: string | null;
   readonly group: 'elements' | 'links' | 'settings';
-  readonly change: ChangeKind;
+  readonly change: DiffKind;
   /** `load balancer lb-1`. */
   readonly title: Message;
   /** One for each property that differs: `VRRP priority: 100 → 90`. */
@@ -82,7 +82,7 @@ export function describeDiff(
   ];
 }
 
-const summaryTexts: Readonly<Record<ChangeKind, Localized>> = {
+const summaryTexts: Readonly<Record<DiffKind, Localized>> = {
   added: { en: '{count} added' },
   removed: { en: '{count} removed' },
   moved: { en: '{count} moved' },
@@ -96,14 +96,13 @@ export const changeKinds = [
   'removed',
   'moved',
   'changed',
-] as const satisfies readonly ChangeKind[];
+] as const satisfies readonly DiffKind[];
 
 /** Counts what was added, removed, moved and changed, including settings and scenarios. */
 export function countChanges(
   told: readonly ChangeDescription[],
-): Readonly<Record<ChangeKind, number>> {
-  const count = (change: ChangeKind): number =>
-    told.filter((each) => each.change === change).length;
+): Readonly<Record<DiffKind, number>> {
+  const count = (change: DiffKind): number => told.filter((each) => each.change === change).length;
   return {
     added: count('added'),
     removed: count('removed'),
@@ -365,7 +364,7 @@ function clip(text: string): string {
     : `${characters.slice(0, longestValue - 1).join('')}…`;
 }
 
-export const changeNames: Readonly<Record<ChangeKind, Localized>> = {
+export const changeNames: Readonly<Record<DiffKind, Localized>> = {
   added: { en: 'Added' },
   removed: { en: 'Removed' },
   moved: { en: 'Moved' },

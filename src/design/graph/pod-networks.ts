@@ -50,6 +50,6 @@ function readMask(options: Parameters<typeof optionValue>[0], name: string): num
 /**
  * Returns the number of nodes that a pod network has room for. 0 if a subnet exceeds the network.
  */
-export function partsOf({ prefixLength, nodeMask }: PodNetwork): number {
+export function nodeCapacityOf({ prefixLength, nodeMask }: PodNetwork): number {
   return nodeMask < prefixLength ? 0 : 2 ** (nodeMask - prefixLength);
 }

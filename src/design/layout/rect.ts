@@ -3,6 +3,11 @@ export interface Position {
   readonly y: number;
 }
 
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
 export interface Rect extends Position {
   readonly width: number;
   readonly height: number;

@@ -18,7 +18,7 @@ export interface Anchor {
   readonly side: Side;
 }
 
-export interface Route {
+export interface LinkRoute {
   readonly source: Anchor;
   readonly target: Anchor;
 }
@@ -36,7 +36,7 @@ const leastGap = 12;
  * the upper edge, because requests run down the picture. Cards that are next to each other, or have
  * another row in between, are connected at their sides.
  */
-export function routeLink(source: RouteEnd, target: RouteEnd): Route {
+export function routeLink(source: RouteEnd, target: RouteEnd): LinkRoute {
   const below = target.card.y - bottom(source.card) >= leastGap;
   const above = source.card.y - bottom(target.card) >= leastGap;
   if (below) return vertical(source, target, 'bottom', 'top', source.last, target.first);
@@ -51,7 +51,7 @@ function vertical(
   into: Side,
   freeOut: boolean,
   freeIn: boolean,
-): Route {
+): LinkRoute {
   const towards = centre(target.card) >= centre(source.card) ? 'right' : 'left';
   const against = towards === 'right' ? 'left' : 'right';
   return {
@@ -60,7 +60,7 @@ function vertical(
   };
 }
 
-function sideways(source: RouteEnd, target: RouteEnd): Route {
+function sideways(source: RouteEnd, target: RouteEnd): LinkRoute {
   // Other cards may be between distant ones, so the link runs below them.
   const dips = source.last && rowOf(target) > bottom(source.card) - rowSlack;
   const right = target.card.x - source.card.x - source.card.width;

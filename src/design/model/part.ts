@@ -1,7 +1,7 @@
 import { emptyTopology, type Topology } from './topology.ts';
 
 /** A copied part of a design, to be pasted into the same design or another one. */
-export interface Part {
+export interface CopiedPart {
   /**
    * The copied elements as a document without references to anything outside it. Placements of
    * top-level shapes are relative to the upper left corner of them all.
@@ -16,12 +16,12 @@ export interface Part {
   readonly partial: readonly string[];
 }
 
-export function emptyPart(name: string): Part {
+export function emptyPart(name: string): CopiedPart {
   return { topology: emptyTopology(name), carriers: [], partial: [] };
 }
 
 /** Ids of the top-level elements of a part: the shapes that a paste places. */
-export function rootsOf({ topology, carriers }: Part): readonly string[] {
+export function rootsOf({ topology, carriers }: CopiedPart): readonly string[] {
   const { failureDomains, hosts, endpoints } = topology;
   return [
     ...endpoints.map(({ id }) => id),

@@ -13,12 +13,19 @@ import {
 import { etcdCluster } from './properties/etcd.ts';
 import { forwards, storesIn } from './properties/links.ts';
 import { failureDomain, host } from './properties/places.ts';
-import type { Group, Property, PropertyTable, Words } from './properties/property.ts';
-import { assumptions, checks, cluster, metadata, network, views } from './properties/settings.ts';
+import type { PropertyGroup, Property, PropertyTable, Words } from './properties/property.ts';
+import {
+  assumptions,
+  checks,
+  cluster,
+  metadata,
+  network,
+  viewProperties,
+} from './properties/settings.ts';
 import type { z } from './schema/z.ts';
 import type { ElementCollection } from './topology.ts';
 
-export type { Control, Group, Property, Words } from './properties/property.ts';
+export type { Control, PropertyGroup, Property, Words } from './properties/property.ts';
 
 /**
  * Every property of a design: for each kind of element and each part of the settings. The forms,
@@ -46,7 +53,7 @@ export const properties = {
   cluster,
   network,
   assumptions,
-  views,
+  views: viewProperties,
 } as const satisfies Readonly<Record<string, PropertyTable>>;
 
 /** The parts of the settings inside a sentence. */
@@ -90,7 +97,7 @@ const yes = { en: 'yes' } satisfies Localized;
 const no = { en: 'no' } satisfies Localized;
 
 /** The properties of a group that an element or a part of the settings has. */
-export function settingsOf(owner: PropertyOwner, group: Group, element: object): string[] {
+export function settingsOf(owner: PropertyOwner, group: PropertyGroup, element: object): string[] {
   return Object.keys(element).filter((name) => propertyOf(owner, name)?.group === group);
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { templates } from './templates/registry.ts';
-import { findSecrets, pathText, withoutSecrets } from './secrets.ts';
+import { findSecrets, quotedPathText, withoutSecrets } from './secrets.ts';
 
 const hex = '3f9a0c7d5e1b8642'.repeat(4);
 const pem = '-----BEGIN EC PRIVATE KEY-----\nMHcCAQEEIJ\n-----END EC PRIVATE KEY-----';
@@ -8,7 +8,7 @@ const base64 = (text: string): string => btoa(text);
 const jwt = `eyJ${'hbGciOiJS'.repeat(2)}.eyJ${'pc3MiOiJr'.repeat(2)}.${'c2lnbmF0dXJl'.repeat(2)}`;
 
 const found = (document: unknown): string[] =>
-  findSecrets(document).map(({ kind, path }) => `${kind} ${pathText(path)}`);
+  findSecrets(document).map(({ kind, path }) => `${kind} ${quotedPathText(path)}`);
 
 describe('secrets', () => {
   it.each([
@@ -109,8 +109,8 @@ describe('withoutSecrets', () => {
 });
 
 it('writes a path that users can follow', () => {
-  expect(pathText(['hosts', 2, 'my notes', 'x'.repeat(50)])).toBe(
+  expect(quotedPathText(['hosts', 2, 'my notes', 'x'.repeat(50)])).toBe(
     `hosts[2]["my notes"].${'x'.repeat(40)}…`,
   );
-  expect(pathText(['a', 'x7k2pq.0a1b2c3d4e5f6a7b'])).toBe('a[…]');
+  expect(quotedPathText(['a', 'x7k2pq.0a1b2c3d4e5f6a7b'])).toBe('a[…]');
 });

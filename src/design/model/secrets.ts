@@ -128,7 +128,7 @@ function isName(path: Path): boolean {
 /**
  * Formats a path as text: `hosts[2].notes`. Unusual keys are quoted, and long ones are truncated.
  */
-export function pathText(path: Path): string {
+export function quotedPathText(path: Path): string {
   return path
     .map((part, at) => {
       if (typeof part === 'number') return `[${part}]`;

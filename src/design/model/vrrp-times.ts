@@ -2,7 +2,7 @@ import { vrrpCheckTimers } from './timers.ts';
 import { preemptDelaySeconds, type VrrpSettings } from './vrrp-settings.ts';
 
 /** A range of durations in seconds. */
-export interface Span {
+export interface TimeSpan {
   readonly min: number;
   readonly max: number;
 }
@@ -19,14 +19,14 @@ export function skewTime({ advertInterval }: VrrpSettings, priority: number): nu
  * Time from the holder's failure until a host of this priority holds the VIP. The holder's last
  * advertisement may be up to one interval old.
  */
-export function silenceTakeover(settings: VrrpSettings, priority: number): Span {
+export function silenceTakeover(settings: VrrpSettings, priority: number): TimeSpan {
   const { advertInterval } = settings;
   const skew = skewTime(settings, priority);
   return { min: 2 * advertInterval + skew, max: 3 * advertInterval + skew };
 }
 
 /** Time from the start of the only load balancer until it holds the VIP. */
-export function firstHold(settings: VrrpSettings, priority: number): Span {
+export function firstHold(settings: VrrpSettings, priority: number): TimeSpan {
   const { advertInterval, checkInterval } = settings;
   const waits = 3 * advertInterval + skewTime(settings, priority);
   if (settings.check === 'none') return { min: waits, max: waits };
@@ -35,7 +35,7 @@ export function firstHold(settings: VrrpSettings, priority: number): Span {
 }
 
 /** Time from a host's recovery until it has taken the VIP back, if it does so. */
-export function takeBack(settings: VrrpSettings, priority: number): Span {
+export function takeBack(settings: VrrpSettings, priority: number): TimeSpan {
   const { min, max } = firstHold(settings, priority);
   const delay = preemptDelaySeconds(settings);
   return { min: min + delay, max: max + delay };
@@ -74,7 +74,11 @@ export function keepsVipAfterFailure(
  * @param from priority of the holder
  * @param to priority of the next host
  */
-export function checkTakeover(settings: VrrpSettings, from: number, to: number): Span | undefined {
+export function checkTakeover(
+  settings: VrrpSettings,
+  from: number,
+  to: number,
+): TimeSpan | undefined {
   if (!seesLoadBalancer(settings)) return undefined;
   const { checkInterval, checkFall, checkWeight } = settings;
   const noticed = { min: (checkFall - 1) * checkInterval, max: checkFall * checkInterval };

@@ -1,4 +1,4 @@
-import type { Part } from '../model/part.ts';
+import type { CopiedPart } from '../model/part.ts';
 import { localizedTexts, message, type Message } from '../model/message.ts';
 import { maxDocumentLength } from './decode-text.ts';
 import { readDocument } from './read-document.ts';
@@ -15,7 +15,7 @@ export function looksLikePart(text: string): boolean {
 }
 
 export type PartResult =
-  | { readonly ok: true; readonly part: Part }
+  | { readonly ok: true; readonly part: CopiedPart }
   | { readonly ok: false; readonly message: Message };
 
 /**

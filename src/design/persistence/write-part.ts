@@ -1,4 +1,4 @@
-import type { Part } from '../model/part.ts';
+import type { CopiedPart } from '../model/part.ts';
 import { elementCollections } from '../model/topology.ts';
 
 /** The key of a document that marks it as a part of a design. */
@@ -8,7 +8,7 @@ export const partMark = 'part';
  * Prints a part as text for the clipboard: a topology document that contains only the part's
  * elements, and the key `part` ({ carriers, partial }). Quorate can also open it as a file.
  */
-export function writePart({ topology, carriers, partial }: Part): string {
+export function writePart({ topology, carriers, partial }: CopiedPart): string {
   const { apiVersion, kind, metadata, layout } = topology;
   const lists = Object.fromEntries(
     elementCollections.flatMap((list) =>

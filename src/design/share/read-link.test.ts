@@ -5,7 +5,7 @@ import { encodeTopology } from '../persistence/encoded-topology.ts';
 import { readLink } from './read-link.ts';
 
 const [template] = templates;
-if (template === undefined) throw new Error('there are starters');
+if (template === undefined) throw new Error('there are templates');
 const word = encodeTopology(template.build());
 
 describe('share link', () => {

@@ -1,6 +1,6 @@
 import { message, type Localized, type Message } from '../model/message.ts';
 import type { SecretKind } from '../model/secret-patterns.ts';
-import { findSecrets, pathText } from '../model/secrets.ts';
+import { findSecrets, quotedPathText } from '../model/secrets.ts';
 import type { Topology } from '../model/topology.ts';
 import { encodeTopology } from '../persistence/encoded-topology.ts';
 
@@ -49,7 +49,7 @@ const tooLong: Localized = {
 export function shareLink(topology: Topology, page: string): ShareLink {
   const [secret] = findSecrets(topology);
   if (secret !== undefined) {
-    const place = pathText(secret.path);
+    const place = quotedPathText(secret.path);
     return {
       ok: false,
       reason: 'secret',

@@ -1,4 +1,4 @@
-import { apiEndpointOf } from '../graph/api-entrance.ts';
+import { apiEndpointOf } from '../graph/endpoint-target.ts';
 import {
   backendsOf,
   controlPlaneBackendsOf,

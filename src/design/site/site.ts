@@ -151,7 +151,7 @@ function membersOf(
 /**
  * Returns a host's address in one family: the node address if possible, otherwise the first match.
  */
-export function addressIn(at: SiteHost, family: IpFamily): string | undefined {
+export function addressInFamily(at: SiteHost, family: IpFamily): string | undefined {
   return at.address !== undefined && ipFamily(at.address) === family
     ? at.address
     : at.addresses.find((address) => ipFamily(address) === family);

@@ -1,4 +1,4 @@
-import type { Source } from './term.ts';
+import type { FurtherReading } from './term.ts';
 
 /** Pages that are the source of several terms. */
 export const sources = {
@@ -51,4 +51,4 @@ export const sources = {
     title: 'Google SRE Book: Availability Table',
     address: 'https://sre.google/sre-book/availability-table/',
   },
-} satisfies Record<string, Source>;
+} satisfies Record<string, FurtherReading>;

@@ -23,7 +23,7 @@ export type TermId =
   | 'availability';
 
 /** Further reading about a term. */
-export interface Source {
+export interface FurtherReading {
   readonly title: string;
   readonly address: string;
 }
@@ -39,7 +39,7 @@ export interface Term<Text = Localized> {
   readonly matters: Text;
   /** Effect of its loss. Absent for terms that cannot be lost. */
   readonly lost?: Text;
-  readonly sources: readonly Source[];
+  readonly sources: readonly FurtherReading[];
   readonly related: readonly TermId[];
 }
 

@@ -1,7 +1,7 @@
 import { localizedTexts, type Localized } from '../../design/model/message.ts';
 import { endpointTerms } from './endpoints.ts';
 import { ideaTerms } from './ideas.ts';
-import { machineTerms } from './machines.ts';
+import { hostTerms } from './hosts.ts';
 import { placeTerms } from './places.ts';
 import type { Term, WrittenTerm } from './term.ts';
 
@@ -18,7 +18,7 @@ function localizedTerm({ id, sources, related, ...texts }: WrittenTerm): Term {
 /** All terms, in the order of the list. */
 export const termGroups: readonly TermGroup[] = [
   { id: 'ideas', name: { en: 'What the verdict says' }, terms: ideaTerms.map(localizedTerm) },
-  { id: 'machines', name: { en: 'Components and hosts' }, terms: machineTerms.map(localizedTerm) },
+  { id: 'machines', name: { en: 'Components and hosts' }, terms: hostTerms.map(localizedTerm) },
   { id: 'places', name: { en: 'Failure domains' }, terms: placeTerms.map(localizedTerm) },
   { id: 'endpoints', name: { en: 'Endpoints and links' }, terms: endpointTerms.map(localizedTerm) },
 ];

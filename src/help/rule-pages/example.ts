@@ -2,7 +2,7 @@ import { compareDesigns } from '../../verdict/advice/compare.ts';
 import { applyFix } from '../../verdict/diagnostics/fix.ts';
 import { ruleContext } from '../../verdict/diagnostics/context.ts';
 import {
-  findingKey,
+  problemKey,
   severities,
   type Diagnostic,
   type Fix,
@@ -112,10 +112,10 @@ function goodDesign(rule: Rule, bad: ProvenRule['invalid'][number]): Topology | 
 /** Whether a design has no new problem, and survives at least as much. */
 function isBetter(fixed: Topology, bad: Topology): boolean {
   const [before, after] = [indexTopology(bad), indexTopology(fixed)];
-  const known = new Set(runDiagnostics(before, { today: releasesReadOn }).map(findingKey));
+  const known = new Set(runDiagnostics(before, { today: releasesReadOn }).map(problemKey));
   return (
     compareDesigns(before, after).regressions.length === 0 &&
-    runDiagnostics(after, { today: releasesReadOn }).every((each) => known.has(findingKey(each)))
+    runDiagnostics(after, { today: releasesReadOn }).every((each) => known.has(problemKey(each)))
   );
 }
 

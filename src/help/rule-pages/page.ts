@@ -1,5 +1,5 @@
 import {
-  commentBlock,
+  hiddenComment,
   heading,
   tableBlock,
   listBlock,
@@ -29,7 +29,7 @@ import {
   fixLine,
 } from './words.ts';
 
-export const generatedMark = commentBlock('Generated from the rules and their test tables.');
+export const generatedMark = hiddenComment('Generated from the rules and their test tables.');
 
 const languageNames: Readonly<Record<Language, string>> = { en: 'English', zh: '简体中文' };
 

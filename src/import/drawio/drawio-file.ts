@@ -5,7 +5,7 @@ import { drawioFlowchart } from './drawio-flowchart.ts';
 import { drawioPages, type DrawioPage } from './drawio-pages.ts';
 import { flowchartLimits, type Flowchart } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
-import { baseName, readDrawing } from '../mermaid/mermaid-file.ts';
+import { fileStem, readDrawing } from '../mermaid/mermaid-file.ts';
 import type { Correction } from '../mermaid/corrections.ts';
 
 const texts = localizedTexts({
@@ -58,7 +58,7 @@ export function importDrawio(
     if (cells.length > most) return refusal(title, message(texts.tooMany, { most }));
     const flowchart = drawioFlowchart(cells);
     if (depthOf(flowchart) > flowchartLimits.depth) return refusal(title, message(texts.damaged));
-    const drawing = { flowchart, name: (isNamed ? name : baseName(file)).slice(0, 200) };
+    const drawing = { flowchart, name: (isNamed ? name : fileStem(file)).slice(0, 200) };
     return { ...readDrawing(drawing, 1, corrections), title, line: 1 };
   });
 }

@@ -1,9 +1,10 @@
+import type { Position } from '../../design/layout/rect.ts';
 import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../flowchart.ts';
 import { plainLabel } from '../mermaid/from-mermaid-db.ts';
-import type { Cell, Point } from './drawio-pages.ts';
+import type { Cell } from './drawio-pages.ts';
 
 /** A shape at its place on the page. */
-interface Shape extends Point {
+interface Shape extends Position {
   readonly id: string;
   readonly style: string;
   readonly width: number;
@@ -23,7 +24,7 @@ const lineGap = 12;
 export function drawioFlowchart(cells: readonly Cell[]): Flowchart {
   const byId = new Map(cells.map((cell) => [cell.id, cell]));
   const visible = cells.filter((cell) => ![cell, ...parentsOf(cell, byId)].some(isHidden));
-  const onPage = (cell: Cell, { x, y }: Point): Point =>
+  const onPage = (cell: Cell, { x, y }: Position): Position =>
     parentsOf(cell, byId).reduce((at, each) => ({ x: at.x + each.x, y: at.y + each.y }), { x, y });
   const all = visible
     .filter(({ kind, parent }) => kind === 'shape' && byId.get(parent)?.kind !== 'line')

@@ -1,15 +1,11 @@
 import { base64 } from '@scure/base';
 import { strFromU8 } from 'fflate';
 import { Parser } from 'saxen';
+import type { Position } from '../../design/layout/rect.ts';
 import { inflateUpTo } from '../../design/persistence/inflate-up-to.ts';
 
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
 /** A shape or line of draw.io. Its position is relative to its parent. */
-export interface Cell extends Point {
+export interface Cell extends Position {
   readonly id: string;
   readonly parent: string;
   readonly kind: 'shape' | 'line' | 'layer';
@@ -21,8 +17,8 @@ export interface Cell extends Point {
   readonly width: number;
   readonly height: number;
   /** For each end of a line: the id of its shape, or its position if it is not attached. */
-  readonly source?: string | Point | undefined;
-  readonly target?: string | Point | undefined;
+  readonly source?: string | Position | undefined;
+  readonly target?: string | Position | undefined;
 }
 
 export interface DrawioPage {

@@ -12,8 +12,8 @@ import { withUnknown } from '../unknown.ts';
 import type { DrawnCluster } from './clusters.ts';
 import { DesignNotes } from './design-notes.ts';
 import { originOf, readingOf } from './drawing.ts';
-import type { Findings } from './findings.ts';
-import { isLayerSymbol, type Part } from './parts.ts';
+import type { Recognised } from './recognised.ts';
+import { isLayerSymbol, type DiagramPart } from './parts.ts';
 import { prefixOf, type DrawnHost } from './places.ts';
 import { isForwarder } from './relations.ts';
 import { providerOfDrawing } from './readings.ts';
@@ -25,7 +25,7 @@ type Rows = {
 };
 
 /** Converts the results to a topology, with an element list and notes. */
-export function buildDesign(findings: Findings): ImportedDesign {
+export function buildDesign(findings: Recognised): ImportedDesign {
   return new Builder(findings).build();
 }
 
@@ -33,7 +33,10 @@ export function buildDesign(findings: Findings): ImportedDesign {
 const neverDrawn = ['kubernetes-version', 'pod-network', 'service-network', 'endpoint'] as const;
 
 /** Layers that a diagram leaves out. A layer that it shows counts as complete. */
-function notDrawn({ hosts, components, endpoints }: Topology, parts: readonly Part[]): FactId[] {
+function notDrawn(
+  { hosts, components, endpoints }: Topology,
+  parts: readonly DiagramPart[],
+): FactId[] {
   const count = (kind: ComponentKind): number =>
     components.filter((component) => component.kind === kind).length;
   const isSymbol = (kind: ComponentKind): boolean => isLayerSymbol(parts, kind);
@@ -49,7 +52,7 @@ function notDrawn({ hosts, components, endpoints }: Topology, parts: readonly Pa
 }
 
 class Builder {
-  readonly #findings: Findings;
+  readonly #findings: Recognised;
   readonly #notes: DesignNotes;
   readonly #rows: Rows = {
     failureDomains: [],
@@ -61,13 +64,13 @@ class Builder {
   };
   readonly #elements: ImportedElement[] = [];
   readonly #counters = new Map<string, number>();
-  readonly #partIds = new Map<Part, string>();
+  readonly #partIds = new Map<DiagramPart, string>();
   /** Ids of elements, by the id of their shape in the text. */
   readonly #elementsByShape = new Map<string, string[]>();
 
   readonly #provider: ReturnType<typeof providerOfDrawing>;
 
-  constructor(findings: Findings) {
+  constructor(findings: Recognised) {
     this.#findings = findings;
     this.#provider = providerOfDrawing(findings.drawing.original.flowchart);
     this.#notes = new DesignNotes(findings);
@@ -136,7 +139,7 @@ class Builder {
     else ids.push(id);
   }
 
-  #addPart(part: Part, id: string, readAs: string): void {
+  #addPart(part: DiagramPart, id: string, readAs: string): void {
     const [first, ...others] = part.shapes;
     this.#add(id, this.#findings.names.of(part), readAs, part.evidence, first);
     for (const shape of others) {
@@ -178,7 +181,7 @@ class Builder {
     }
   }
 
-  #addComponent(part: Part, { parts }: DrawnHost, host: string): void {
+  #addComponent(part: DiagramPart, { parts }: DrawnHost, host: string): void {
     const id = this.#idOf(part);
     const name = this.#findings.names.of(part);
     this.#addPart(part, id, part.kind);
@@ -211,13 +214,13 @@ class Builder {
   }
 
   /** Returns 110, 100, 90 …, in the order in which the load balancers take over the VIP. */
-  #priorityOf(part: Part): number {
+  #priorityOf(part: DiagramPart): number {
     const vip = this.#findings.vips.find(({ members }) => members.includes(part));
     const rank = vip?.members.indexOf(part) ?? -1;
     return rank < 0 ? 100 : Math.max(1, 110 - 10 * rank);
   }
 
-  #idOf(part: Part): string {
+  #idOf(part: DiagramPart): string {
     return this.#partIds.get(part) ?? '';
   }
 
@@ -302,7 +305,7 @@ class Builder {
     for (const part of parts) {
       if (part.kind !== 'control-plane') continue;
       const beside = hosts.find((host) => host.parts.includes(part))?.parts ?? [];
-      const stored = relations.stores.get(part) ?? new Set<Part>();
+      const stored = relations.stores.get(part) ?? new Set<DiagramPart>();
       const outside = [...stored].filter((member) => !stacked.has(member));
       const [only, ...others] = external;
       if (outside.length > 0) {
@@ -319,7 +322,7 @@ class Builder {
   }
 
   #storageTargets(
-    members: readonly Part[],
+    members: readonly DiagramPart[],
     clusters: readonly DrawnCluster[],
     clusterIds: ReadonlyMap<DrawnCluster, string>,
   ): string[] {
@@ -332,7 +335,7 @@ class Builder {
     });
   }
 
-  #store(part: Part, to: string): void {
+  #store(part: DiagramPart, to: string): void {
     this.#rows.links.push({
       id: this.#newId('link'),
       kind: 'stores-in',

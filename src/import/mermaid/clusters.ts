@@ -1,7 +1,7 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { domainOf, type Drawing } from './drawing.ts';
-import { boxesAround, type Box } from './outline.ts';
-import { partsByBox, type Part } from './parts.ts';
+import { domainOf, type ReadDiagram } from './drawing.ts';
+import { boxesAround, type SubgraphBox } from './outline.ts';
+import { partsByBox, type DiagramPart } from './parts.ts';
 import type { DrawnHost } from './places.ts';
 import type { Relations } from './relations.ts';
 import { nameIn } from './roles.ts';
@@ -9,7 +9,7 @@ import { nameIn } from './roles.ts';
 export interface DrawnCluster {
   readonly name: string;
   readonly placement: 'stacked' | 'external';
-  readonly members: readonly Part[];
+  readonly members: readonly DiagramPart[];
   readonly evidence: Message;
 }
 
@@ -25,16 +25,16 @@ const texts = localizedTexts({
  * cluster for each box that contains only etcd.
  */
 export function clustersOf(
-  drawing: Drawing,
-  parts: readonly Part[],
+  drawing: ReadDiagram,
+  parts: readonly DiagramPart[],
   hosts: readonly DrawnHost[],
   relations: Relations,
 ): readonly DrawnCluster[] {
   const { outline } = drawing;
   const members = parts.filter(({ kind }) => kind === 'etcd');
   const inBoxes = partsByBox(outline, parts);
-  const machines = new Map<Part, Box | undefined>();
-  const masterBeside = new Map<Part, Part | undefined>();
+  const machines = new Map<DiagramPart, SubgraphBox | undefined>();
+  const masterBeside = new Map<DiagramPart, DiagramPart | undefined>();
   for (const host of hosts) {
     const master = host.parts.find(({ kind }) => kind === 'control-plane');
     for (const part of host.parts) {
@@ -42,7 +42,7 @@ export function clustersOf(
       machines.set(part, host.box);
     }
   }
-  const linkedFromElsewhere = new Set<Part>();
+  const linkedFromElsewhere = new Set<DiagramPart>();
   for (const [master, stored] of relations.stores) {
     for (const member of stored) {
       if (masterBeside.get(member) !== master) linkedFromElsewhere.add(member);
@@ -56,7 +56,7 @@ export function clustersOf(
     const evidence = message(texts.stacked);
     clusters.push({ name: 'etcd', placement: 'stacked', members: stacked, evidence });
   }
-  const external = new Map<string, Part[]>();
+  const external = new Map<string, DiagramPart[]>();
   const isStacked = new Set(stacked);
   for (const member of members) {
     if (isStacked.has(member)) continue;
@@ -82,10 +82,10 @@ export function clustersOf(
 
 /** Returns the outermost box around a member's host that contains only etcd. */
 function clusterBoxOf(
-  drawing: Drawing,
-  inBoxes: ReadonlyMap<string, readonly Part[]>,
-  machine: Box | undefined,
-  member: Part,
+  drawing: ReadDiagram,
+  inBoxes: ReadonlyMap<string, readonly DiagramPart[]>,
+  machine: SubgraphBox | undefined,
+  member: DiagramPart,
 ): string | undefined {
   const start = machine?.id ?? member.shapes[0] ?? '';
   let found: string | undefined;

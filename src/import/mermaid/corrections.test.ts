@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchart } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { parseTopology } from '../../design/model/parse-topology.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -10,7 +10,7 @@ import { parseReadAs, readingNames, type Correction } from './corrections.ts';
 import { readFlowchart } from './read-flowchart.ts';
 
 async function flowchart(...lines: string[]): Promise<Flowchart> {
-  const parsed = await parseFlowchart(lines.join('\n'));
+  const parsed = await parseFlowchartInNode(lines.join('\n'));
   if (!parsed.ok) throw new Error(renderMessage(parsed.message, 'en'));
   return parsed.flowchart;
 }

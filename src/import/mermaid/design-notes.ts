@@ -1,17 +1,17 @@
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 import { clusterSchema, type LoadBalancer } from '../../design/model/topology.ts';
 import { originOf } from './drawing.ts';
-import type { Findings } from './findings.ts';
-import { listed, noteTexts } from './note-texts.ts';
+import type { Recognised } from './recognised.ts';
+import { shortList, noteTexts } from './note-texts.ts';
 import { boxesAround } from './outline.ts';
-import type { Part } from './parts.ts';
+import type { DiagramPart } from './parts.ts';
 import { oneLine } from './readings.ts';
 import { isPlural, wordsOf } from './roles.ts';
 import type { DrawnVip } from './sharing.ts';
 
 /** Collects notes on assumptions and omissions, with one sentence for each kind. */
 export class DesignNotes {
-  readonly #findings: Findings;
+  readonly #findings: Recognised;
   /** Ids of shapes that have become elements. */
   readonly #used: ReadonlySet<string>;
   readonly #vipNotes: Message[] = [];
@@ -21,7 +21,7 @@ export class DesignNotes {
   readonly #stores = new Map<string, string[]>();
   readonly #withoutEtcd: string[] = [];
 
-  constructor(findings: Findings) {
+  constructor(findings: Recognised) {
     this.#findings = findings;
     this.#used = new Set(
       findings.parts.flatMap(({ shapes }) => shapes.map((id) => originOf(findings.drawing, id))),
@@ -31,19 +31,19 @@ export class DesignNotes {
   /**
    * Returns the software of a load balancer. If the diagram does not show it, HAProxy with a note.
    */
-  softwareOf(part: Part): LoadBalancer['software'] {
+  softwareOf(part: DiagramPart): LoadBalancer['software'] {
     if (part.software === 'haproxy' || part.software === 'nginx') return part.software;
     const list = part.software === 'either' ? this.#eitherSoftware : this.#noSoftware;
     list.push(this.#name(part));
     return 'haproxy';
   }
 
-  sharesPort(part: Part): void {
+  sharesPort(part: DiagramPart): void {
     this.#onMasters.push(this.#name(part));
   }
 
   vip(vip: DrawnVip, name: string): void {
-    const members = listed(vip.members.map((part) => this.#name(part)));
+    const members = shortList(vip.members.map((part) => this.#name(part)));
     if (vip.assumed) {
       const text = vip.kind === 'vip' ? noteTexts.vipAssumed : noteTexts.kubeVipAssumed;
       this.#vipNotes.push(message(text, { name, members }));
@@ -55,17 +55,17 @@ export class DesignNotes {
       const priorities = vip.members.map(
         (part, rank) => `${this.#name(part)} ${Math.max(1, 110 - 10 * rank)}`,
       );
-      this.#vipNotes.push(message(noteTexts.priorities, { priorities: listed(priorities) }));
+      this.#vipNotes.push(message(noteTexts.priorities, { priorities: shortList(priorities) }));
     }
   }
 
-  storesIn(part: Part, cluster: string): void {
+  storesIn(part: DiagramPart, cluster: string): void {
     const list = this.#stores.get(cluster);
     if (list === undefined) this.#stores.set(cluster, [this.#name(part)]);
     else list.push(this.#name(part));
   }
 
-  withoutEtcd(part: Part): void {
+  withoutEtcd(part: DiagramPart): void {
     this.#withoutEtcd.push(this.#name(part));
   }
 
@@ -75,8 +75,8 @@ export class DesignNotes {
       .filter(({ drawnName, name }) => drawnName !== '' && drawnName !== name)
       .map(({ drawnName, name }) => `${oneLine(drawnName)} → ${name}`);
     const { kubernetesVersion: version, podSubnets, serviceSubnets } = clusterSchema.parse({});
-    const pods = listed(podSubnets);
-    const services = listed(serviceSubnets);
+    const pods = shortList(podSubnets);
+    const services = shortList(serviceSubnets);
     const open = hosts.filter(({ addresses }) => addresses.length === 0).map(({ name }) => name);
     return [
       ...this.#vipNotes,
@@ -85,7 +85,7 @@ export class DesignNotes {
       ...this.#list(noteTexts.portOnMaster, this.#onMasters),
       ...this.#endpointNotes(),
       ...[...this.#stores].map(([cluster, list]) =>
-        message(noteTexts.storesAssumed, { names: listed(list), cluster }),
+        message(noteTexts.storesAssumed, { names: shortList(list), cluster }),
       ),
       ...this.#list(noteTexts.noEtcd, this.#withoutEtcd),
       ...this.#list(
@@ -104,12 +104,12 @@ export class DesignNotes {
     ];
   }
 
-  #name(part: Part): string {
+  #name(part: DiagramPart): string {
     return this.#findings.names.of(part);
   }
 
   #list(text: Localized, names: readonly string[]): Message[] {
-    return names.length === 0 ? [] : [message(text, { names: listed(names) })];
+    return names.length === 0 ? [] : [message(text, { names: shortList(names) })];
   }
 
   #endpointNotes(): Message[] {
@@ -194,14 +194,16 @@ export class DesignNotes {
     const labels = this.#unusedLabels();
     const many = drawing.expansion.notExpanded.map(oneLine);
     return [
-      ...(lines.length === 0 ? [] : [message(noteTexts.unreadLines, { lines: listed(lines) })]),
-      ...(labels.length === 0 ? [] : [message(noteTexts.lineLabels, { labels: listed(labels) })]),
+      ...(lines.length === 0 ? [] : [message(noteTexts.unreadLines, { lines: shortList(lines) })]),
+      ...(labels.length === 0
+        ? []
+        : [message(noteTexts.lineLabels, { labels: shortList(labels) })]),
       ...this.#list(noteTexts.notExpanded, many),
     ];
   }
 }
 
-function isOnlyOne(parts: readonly Part[], part: Part): boolean {
+function isOnlyOne(parts: readonly DiagramPart[], part: DiagramPart): boolean {
   return parts.every((each) => each === part || each.kind !== part.kind);
 }
 

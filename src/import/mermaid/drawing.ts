@@ -3,22 +3,22 @@ import type { Flowchart } from '../flowchart.ts';
 import type { Correction } from './corrections.ts';
 import { expanded, type Expansion } from './expand.ts';
 import { outlineOf, type Outline } from './outline.ts';
-import { unread, type Reading } from './reading.ts';
+import { unread, type ShapeReading } from './reading.ts';
 import { readingsOf } from './readings.ts';
-import type { Role } from './roles.ts';
+import type { ShapeRole } from './roles.ts';
 
 /** A parsed flowchart, with the meaning of each shape and with all abbreviations expanded. */
-export interface Drawing {
+export interface ReadDiagram {
   /** The diagram as in the text. */
   readonly original: Outline;
   /** The expanded diagram, with one shape for each element. */
   readonly outline: Outline;
   /** By their ids in the text. */
-  readonly readings: ReadonlyMap<string, Reading>;
+  readonly readings: ReadonlyMap<string, ShapeReading>;
   readonly expansion: Expansion;
 }
 
-export function drawingOf(flowchart: Flowchart, corrections: readonly Correction[]): Drawing {
+export function drawingOf(flowchart: Flowchart, corrections: readonly Correction[]): ReadDiagram {
   const original = outlineOf(flowchart);
   const readings = readingsOf(original, corrections);
   const expansion = expanded(original, readings);
@@ -26,18 +26,18 @@ export function drawingOf(flowchart: Flowchart, corrections: readonly Correction
 }
 
 /** Returns the original id in the text for a shape of the expanded diagram. */
-export function originOf({ expansion }: Drawing, id: string): string {
+export function originOf({ expansion }: ReadDiagram, id: string): string {
   return expansion.originOf.get(id) ?? id;
 }
 
-export function readingOf(drawing: Drawing, id: string): Reading {
+export function readingOf(drawing: ReadDiagram, id: string): ShapeReading {
   return drawing.readings.get(originOf(drawing, id)) ?? unread;
 }
 
-export function roleOf({ expansion }: Drawing, id: string): Role | undefined {
+export function roleOf({ expansion }: ReadDiagram, id: string): ShapeRole | undefined {
   return expansion.roleOf.get(id);
 }
 
-export function domainOf(drawing: Drawing, box: string): FailureDomainKind | undefined {
+export function domainOf(drawing: ReadDiagram, box: string): FailureDomainKind | undefined {
   return readingOf(drawing, box).domain;
 }

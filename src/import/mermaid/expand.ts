@@ -1,14 +1,14 @@
 import type { Flowchart, FlowchartEdge, FlowchartSubgraph, FlowchartVertex } from '../flowchart.ts';
 import { singular, wholeOf, type LabelRole } from './labels.ts';
 import type { Outline } from './outline.ts';
-import type { Reading } from './reading.ts';
-import { addressesIn, firstLine, groupNamedBy, nameIn, type Role } from './roles.ts';
+import type { ShapeReading } from './reading.ts';
+import { addressesInLabel, firstLine, groupNamedBy, nameIn, type ShapeRole } from './roles.ts';
 
 /** A diagram in which each shape represents one element. */
 export interface Expansion {
   readonly flowchart: Flowchart;
   /** The role of each shape or subgraph. Those without a known role are missing. */
-  readonly roleOf: ReadonlyMap<string, Role>;
+  readonly roleOf: ReadonlyMap<string, ShapeRole>;
   /** The original id in the text for each shape. */
   readonly originOf: ReadonlyMap<string, string>;
   /** Boxes that represent one host, according to a label. */
@@ -25,13 +25,13 @@ const mostLines = 20_000;
  * lists programs becomes a box with these programs. A host's box with a count becomes that many
  * boxes.
  */
-export function expanded(outline: Outline, readings: ReadonlyMap<string, Reading>): Expansion {
+export function expanded(outline: Outline, readings: ReadonlyMap<string, ShapeReading>): Expansion {
   return new Expander(outline, readings).expand();
 }
 
 class Expander implements Expansion {
   readonly #outline: Outline;
-  readonly #readings: ReadonlyMap<string, Reading>;
+  readonly #readings: ReadonlyMap<string, ShapeReading>;
   readonly #vertices: FlowchartVertex[] = [];
   readonly #subgraphs: (Omit<FlowchartSubgraph, 'members'> & { members: string[] })[] = [];
   readonly #edges: FlowchartEdge[] = [];
@@ -39,7 +39,7 @@ class Expander implements Expansion {
   readonly #copies = new Map<string, string[]>();
   /** For each id, the enclosing box that has several copies. */
   readonly #copied = new Map<string, string>();
-  readonly roleOf = new Map<string, Role>();
+  readonly roleOf = new Map<string, ShapeRole>();
   readonly originOf = new Map<string, string>();
   readonly machines = new Set<string>();
   readonly notExpanded: string[] = [];
@@ -47,7 +47,7 @@ class Expander implements Expansion {
   readonly #vipAt = new Map<string, string>();
   #room: number;
 
-  constructor(outline: Outline, readings: ReadonlyMap<string, Reading>) {
+  constructor(outline: Outline, readings: ReadonlyMap<string, ShapeReading>) {
     this.#outline = outline;
     this.#readings = readings;
     const { vertices, boxes } = outline;
@@ -140,7 +140,7 @@ class Expander implements Expansion {
     let shapes = 0;
     // Several processes of one master count only once.
     const kinds: string[] = [];
-    const roles = new Set<Role>();
+    const roles = new Set<ShapeRole>();
     for (const vertex of box?.vertices ?? []) {
       shapes += 1;
       for (const each of this.#readings.get(vertex.id)?.roles ?? []) {
@@ -218,7 +218,7 @@ class Expander implements Expansion {
     }
   }
 
-  #inside(box: string, role: Role, origin: string, members: string[], label = ''): void {
+  #inside(box: string, role: ShapeRole, origin: string, members: string[], label = ''): void {
     const id = `${box} ${role}`;
     // Only load balancers are named after their program.
     const text = wholeOf(role) === 'load-balancer' ? label : '';
@@ -236,7 +236,7 @@ class Expander implements Expansion {
     members: string[],
   ): void {
     const at = vertex.label.search(/\bv-?ips?\b|virtual|floating|虚拟|浮动|漂移/i);
-    const address = addressesIn(vertex.label.slice(Math.max(0, at)))[0];
+    const address = addressesInLabel(vertex.label.slice(Math.max(0, at)))[0];
     const rest = roles.filter(({ role }) => role !== 'vip');
     const label = address === undefined ? vertex.label : vertex.label.replace(address, '');
     const [first] = rest;
@@ -255,7 +255,12 @@ class Expander implements Expansion {
     for (const to of this.#copies.get(vertex.id) ?? [own]) this.#edges.push({ ...line, to });
   }
 
-  #add(vertex: FlowchartVertex, role: Role | undefined, origin: string, members: string[]): void {
+  #add(
+    vertex: FlowchartVertex,
+    role: ShapeRole | undefined,
+    origin: string,
+    members: string[],
+  ): void {
     this.#vertices.push(vertex);
     members.push(vertex.id);
     if (role !== undefined) this.roleOf.set(vertex.id, role);
@@ -311,7 +316,7 @@ function numbered(label: string, n: number, address?: string): string {
 
 /** Returns the addresses of `count` hosts, if the label lists that many or has a range of them. */
 function addressRange(label: string, count: number): readonly string[] {
-  const listed = addressesIn(label);
+  const listed = addressesInLabel(label);
   if (listed.length === count) return listed;
   const [, net = '', from = '', to = ''] =
     /(?<![\d.])((?:\d{1,3}\.){3})(\d{1,3})\s*(?:-|–|~|\.{2,3}|至|到)\s*(?:(?:\d{1,3}\.){3})?(\d{1,3})(?![\d.])/.exec(

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchart } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { parseTopology } from '../../design/model/parse-topology.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { importMermaidFile } from './mermaid-file.ts';
 
 async function read(...lines: string[]): Promise<ImportCandidate> {
-  const [only] = await importMermaidFile(lines.join('\n'), 'hostile.mmd', parseFlowchart);
+  const [only] = await importMermaidFile(lines.join('\n'), 'hostile.mmd', parseFlowchartInNode);
   if (only === undefined) throw new Error('no candidate');
   return only;
 }
@@ -27,7 +27,7 @@ async function failureOf(...lines: string[]): Promise<string> {
 
 beforeAll(async () => {
   // Loads Mermaid, which takes a while on a busy machine.
-  await parseFlowchart('flowchart LR\n a');
+  await parseFlowchartInNode('flowchart LR\n a');
 });
 
 describe('hostile Mermaid', () => {

@@ -1,9 +1,16 @@
 import { otherCategoryOf } from './other-categories.ts';
-import { firstLine, isPlural, roleWordOf, wordsOf, type Role, type RoleWord } from './roles.ts';
+import {
+  firstLine,
+  isPlural,
+  roleWordOf,
+  wordsOf,
+  type ShapeRole,
+  type RoleWord,
+} from './roles.ts';
 
 /** One of the roles that a label names. */
 export interface LabelRole {
-  readonly role: Role;
+  readonly role: ShapeRole;
   /** The words that identify the role. */
   readonly words: readonly string[];
   readonly weak: boolean;
@@ -20,7 +27,7 @@ export interface LabelReading {
 
 const none: LabelReading = { roles: [], apart: false };
 
-const wholes: Readonly<Partial<Record<Role, 'control-plane' | 'load-balancer' | 'worker'>>> = {
+const wholes: Readonly<Partial<Record<ShapeRole, 'control-plane' | 'load-balancer' | 'worker'>>> = {
   'api-server': 'control-plane',
   'controller-manager': 'control-plane',
   scheduler: 'control-plane',
@@ -30,12 +37,12 @@ const wholes: Readonly<Partial<Record<Role, 'control-plane' | 'load-balancer' | 
 };
 
 type WholeRole = Exclude<
-  Role,
+  ShapeRole,
   'api-server' | 'controller-manager' | 'scheduler' | 'keepalived' | 'proxy' | 'worker-part'
 >;
 
 /** The component that a role is, or belongs to. */
-export function wholeOf(role: Role): WholeRole {
+export function wholeOf(role: ShapeRole): WholeRole {
   return wholes[role] ?? (role as WholeRole);
 }
 
@@ -52,7 +59,7 @@ const roleOfVrrp = /^ (?:master|backup|slave|active|standby|primary|secondary|ä¸
  * part of the label is its name. The following parts count if they list programs, but not if they
  * are remarks.
  */
-export function readLabel(label: string): LabelReading {
+export function rolesInLabel(label: string): LabelReading {
   const parts = label
     .split(separators)
     // Programs after the name of a master, as in `master-1 apiserver etcd`.
@@ -109,8 +116,8 @@ function combined(
   if (head === undefined) return none;
   const headIs = wholeOf(head.word.role);
   const groups = new Map<
-    Role,
-    { words: string[]; texts: string[]; roles: Set<Role>; weak: boolean }
+    ShapeRole,
+    { words: string[]; texts: string[]; roles: Set<ShapeRole>; weak: boolean }
   >();
   for (const { text, word } of found) {
     const whole = wholeOf(word.role);
@@ -152,7 +159,7 @@ function combined(
 }
 
 /** Whether a program can run on the same host as the first role of the label. */
-function belongsWith(head: Role, role: Role): boolean {
+function belongsWith(head: ShapeRole, role: ShapeRole): boolean {
   switch (head) {
     case 'control-plane':
       return ['etcd', 'proxy', 'keepalived', 'kube-vip', 'worker', 'worker-part'].includes(role);

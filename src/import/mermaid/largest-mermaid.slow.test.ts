@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseFlowchart } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { importMermaidFile } from './mermaid-file.ts';
 
 /** The lines of as many subgraphs inside each other, around a part. */
@@ -29,6 +29,6 @@ it.each([
   ],
 ])('reads the largest allowed drawing that is %s', async (_, lines) => {
   const text = ['flowchart LR', ...lines].join('\n');
-  const [candidate] = await importMermaidFile(text, 'large.mmd', parseFlowchart);
+  const [candidate] = await importMermaidFile(text, 'large.mmd', parseFlowchartInNode);
   expect(candidate?.result).toMatchObject({ ok: true });
 });

@@ -58,7 +58,7 @@ async function candidateOf(
     };
     return { title, line, result: { ok: false, failure } };
   }
-  const named = parsed.title ?? (heading === '' ? baseName(file) : heading);
+  const named = parsed.title ?? (heading === '' ? fileStem(file) : heading);
   const drawing = { flowchart: parsed.flowchart, name: named.slice(0, 200) };
   const shown = parsed.title === undefined ? title : `${file} · ${drawing.name}`;
   return { ...readDrawing(drawing, line, corrections), title: shown, line };
@@ -83,7 +83,7 @@ export function readDrawing(
 }
 
 /** `docs/ha.zh.md` → `ha.zh`. */
-export function baseName(file: string): string {
+export function fileStem(file: string): string {
   const last = file.split(/[/\\]/).at(-1) ?? file;
   return last.replace(/\.[^.]+$/, '') || last;
 }

@@ -67,7 +67,7 @@ function endOfFrontMatter(lines: readonly string[]): number {
 }
 
 /** Returns the title from the front matter of a diagram, or undefined. */
-export function titleOf(original: string): string | undefined {
+export function diagramTitle(original: string): string | undefined {
   const lines = original.replace(/\r\n?/g, '\n').split('\n');
   for (const line of lines.slice(0, endOfFrontMatter(lines))) {
     const title = /^title:\s*(\S.*)$/.exec(line.slice(0, 1_000))?.[1]?.trim();

@@ -1,12 +1,12 @@
 import { uniqueNames } from '../../format/slug.ts';
 import type { Outline } from './outline.ts';
-import type { Part } from './parts.ts';
+import type { DiagramPart } from './parts.ts';
 import { prefixOf, type DrawnHost } from './places.ts';
 import { oneLine } from './readings.ts';
 import { nameIn } from './roles.ts';
 
 export interface PartNames {
-  readonly of: (part: Part) => string;
+  readonly of: (part: DiagramPart) => string;
   /** `etcd → node1` for each name that differs from the label. */
   readonly changed: readonly string[];
 }
@@ -15,17 +15,17 @@ export interface PartNames {
  * Names components and endpoints by their label, or by the title of their box. If several have the
  * same label, their names come from their box, their host or a number.
  */
-export function namesOf(
+export function namesOfParts(
   outline: Outline,
-  parts: readonly Part[],
+  parts: readonly DiagramPart[],
   hosts: readonly DrawnHost[],
 ): PartNames {
   const hostOf = new Map(hosts.flatMap((host) => host.parts.map((part) => [part, host] as const)));
   const uses = new Map<string, number>();
-  const key = (part: Part): string => `${part.kind} ${nameIn(part.label).toLowerCase()}`;
+  const key = (part: DiagramPart): string => `${part.kind} ${nameIn(part.label).toLowerCase()}`;
   for (const part of parts) uses.set(key(part), (uses.get(key(part)) ?? 0) + 1);
   const counters = new Map<string, number>();
-  const numbered = (part: Part): string => {
+  const numbered = (part: DiagramPart): string => {
     const prefix = prefixOf(part.kind);
     const n = (counters.get(prefix) ?? 0) + 1;
     counters.set(prefix, n);
@@ -47,7 +47,7 @@ export function namesOf(
     return part.kind === 'load-balancer' ? host.drawnName : host.name;
   });
   // A master and its etcd member may both have the name of their host, as with kubeadm.
-  const names = new Map<Part, string>();
+  const names = new Map<DiagramPart, string>();
   for (const kind of new Set(parts.map((part) => part.kind))) {
     const alike = [...parts.entries()].filter(([, part]) => part.kind === kind);
     const unique = uniqueNames(

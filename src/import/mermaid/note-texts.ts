@@ -33,7 +33,7 @@ export const noteTexts = localizedTexts({
 const mostListed = 12;
 
 /** Shortens a list for use in a sentence. */
-export function listed(items: readonly string[]): readonly string[] {
+export function shortList(items: readonly string[]): readonly string[] {
   const distinct = [...new Set(items)];
   const shown = distinct.slice(0, mostListed).map((item) => item.slice(0, 80));
   const rest = distinct.length - shown.length;

@@ -1,7 +1,7 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { originOf, type Drawing } from './drawing.ts';
+import { originOf, type ReadDiagram } from './drawing.ts';
 import { otherCategoryOf, type OtherThing } from './other-categories.ts';
-import { isLayerSymbol, type Part } from './parts.ts';
+import { isLayerSymbol, type DiagramPart } from './parts.ts';
 import { isComponent } from './places.ts';
 import type { Relations } from './relations.ts';
 import { oneLine } from './readings.ts';
@@ -28,8 +28,8 @@ const texts = localizedTexts({
  * application has them.
  */
 export function otherDiagramMessage(
-  drawing: Drawing,
-  parts: readonly Part[],
+  drawing: ReadDiagram,
+  parts: readonly DiagramPart[],
   { forwards, vrrp }: Pick<Relations, 'forwards' | 'vrrp'>,
 ): Message | undefined {
   const { flowchart } = drawing.original;
@@ -88,8 +88,10 @@ export function otherDiagramMessage(
     return message(texts.application, examples(application));
   }
   if (core.length === 0) return message(texts.nothing);
-  const hasEntrance = parts.some(({ kind }) => kind === 'load-balancer' || kind === 'cloud-lb');
-  if (isLayerSymbol(parts, 'control-plane') && hasEntrance && !toMasters) {
+  const hasEndpointTarget = parts.some(
+    ({ kind }) => kind === 'load-balancer' || kind === 'cloud-lb',
+  );
+  if (isLayerSymbol(parts, 'control-plane') && hasEndpointTarget && !toMasters) {
     return message(
       texts.layers,
       examples(core.map(({ label }) => label).filter((label) => label !== '')),

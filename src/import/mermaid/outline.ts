@@ -1,7 +1,7 @@
 import type { Flowchart, FlowchartVertex } from '../flowchart.ts';
 
 /** A subgraph with its direct contents. */
-export interface Box {
+export interface SubgraphBox {
   readonly id: string;
   readonly title: string;
   readonly parent: string | undefined;
@@ -15,7 +15,7 @@ export interface Outline {
   readonly flowchart: Flowchart;
   readonly vertices: ReadonlyMap<string, FlowchartVertex>;
   /** Outer boxes come before their contents. */
-  readonly boxes: ReadonlyMap<string, Box>;
+  readonly boxes: ReadonlyMap<string, SubgraphBox>;
   /** Vertices outside all boxes. */
   readonly free: readonly FlowchartVertex[];
   readonly boxOf: ReadonlyMap<string, string>;
@@ -35,7 +35,7 @@ export function outlineOf(flowchart: Flowchart): Outline {
   const inside = (box: string | undefined): FlowchartVertex[] =>
     vertices.filter(({ id }) => boxOf.get(id) === box);
   const verticesIn = new Map([...known].map((id) => [id, inside(id)]));
-  const boxes = new Map<string, Box>();
+  const boxes = new Map<string, SubgraphBox>();
   const add = (id: string): void => {
     const parent = boxOf.get(id);
     if (boxes.has(id)) return;
@@ -77,8 +77,8 @@ export function isInside(
 }
 
 /** The boxes around an id, innermost first. */
-export function boxesAround({ boxOf, boxes }: Outline, id: string): Box[] {
-  const around: Box[] = [];
+export function boxesAround({ boxOf, boxes }: Outline, id: string): SubgraphBox[] {
+  const around: SubgraphBox[] = [];
   for (let at = boxOf.get(id); at !== undefined; at = boxOf.get(at)) {
     const box = boxes.get(at);
     if (box === undefined) break;

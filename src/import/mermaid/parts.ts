@@ -1,21 +1,21 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { FlowchartVertex } from '../flowchart.ts';
-import { originOf, readingOf, roleOf, type Drawing } from './drawing.ts';
+import { originOf, readingOf, roleOf, type ReadDiagram } from './drawing.ts';
 import { wholeOf } from './labels.ts';
-import { listed } from './note-texts.ts';
-import { boxesAround, type Box, type Outline } from './outline.ts';
+import { shortList } from './note-texts.ts';
+import { boxesAround, type SubgraphBox, type Outline } from './outline.ts';
 import { oneLine } from './readings.ts';
 import {
-  addressesIn,
+  addressesInLabel,
   groupNamedBy,
   softwareOf,
   wordsOf,
   type PartKind,
-  type Role,
+  type ShapeRole,
 } from './roles.ts';
 
 /** A component or endpoint in a diagram. */
-export interface Part {
+export interface DiagramPart {
   readonly kind: PartKind;
   /** The shapes that represent it. The first one determines its location. */
   readonly shapes: readonly string[];
@@ -34,17 +34,17 @@ const texts = localizedTexts({
   loose: 'The diagram shows {parts}.',
 });
 
-const controlPlaneParts: ReadonlySet<Role> = new Set([
+const controlPlaneParts: ReadonlySet<ShapeRole> = new Set([
   'api-server',
   'controller-manager',
   'scheduler',
 ]);
-const proxyParts: ReadonlySet<Role> = new Set(['keepalived', 'proxy']);
+const proxyParts: ReadonlySet<ShapeRole> = new Set(['keepalived', 'proxy']);
 
 /** Every component and endpoint, in the order of the text. */
-export function partsOf(drawing: Drawing): Part[] {
+export function diagramParts(drawing: ReadDiagram): DiagramPart[] {
   const { outline } = drawing;
-  const parts: Part[] = [];
+  const parts: DiagramPart[] = [];
   for (const box of [undefined, ...outline.boxes.values()]) {
     const vertices = (box?.vertices ?? outline.free).map(
       (vertex) => [vertex, roleOf(drawing, vertex.id)] as const,
@@ -61,14 +61,14 @@ export function partsOf(drawing: Drawing): Part[] {
     parts.push(...workerOfParts(box, vertices));
   }
   parts.push(...boxesAsParts(drawing, parts));
-  const place = (part: Part): number =>
+  const place = (part: DiagramPart): number =>
     Math.min(...part.shapes.map((id) => outline.order.get(id) ?? Number.MAX_SAFE_INTEGER));
   return parts.toSorted((a, b) => place(a) - place(b));
 }
 
-type Candidate = readonly [vertex: FlowchartVertex, role: Role | undefined];
+type Candidate = readonly [vertex: FlowchartVertex, role: ShapeRole | undefined];
 
-function kindOf(role: Role): PartKind | undefined {
+function kindOf(role: ShapeRole): PartKind | undefined {
   if (controlPlaneParts.has(role) || proxyParts.has(role) || role === 'worker-part') {
     return undefined;
   }
@@ -76,11 +76,11 @@ function kindOf(role: Role): PartKind | undefined {
 }
 
 function singlePart(
-  drawing: Drawing,
+  drawing: ReadDiagram,
   kind: PartKind,
   vertex: FlowchartVertex,
-  box: Box | undefined,
-): Part {
+  box: SubgraphBox | undefined,
+): DiagramPart {
   const whole = drawing.original.vertices.get(originOf(drawing, vertex.id))?.label ?? vertex.label;
   return {
     kind,
@@ -90,7 +90,7 @@ function singlePart(
     evidence: readingOf(drawing, vertex.id).evidence,
     software: softwareOf(whole),
     keepalived: kind === 'load-balancer' && saysKeepalived(whole),
-    addresses: addressesIn(vertex.label),
+    addresses: addressesInLabel(vertex.label),
   };
 }
 
@@ -105,12 +105,12 @@ function saysKeepalived(label: string): boolean {
  */
 function assembled(
   kind: 'control-plane' | 'load-balancer',
-  box: Box | undefined,
+  box: SubgraphBox | undefined,
   candidates: readonly Candidate[],
-  insides: ReadonlySet<Role>,
-): Part[] {
+  insides: ReadonlySet<ShapeRole>,
+): DiagramPart[] {
   const groups: FlowchartVertex[][] = [];
-  const counts = new Map<Role, number>();
+  const counts = new Map<ShapeRole, number>();
   for (const [vertex, role] of candidates) {
     if (role === undefined || !insides.has(role)) continue;
     const at = counts.get(role) ?? 0;
@@ -120,7 +120,7 @@ function assembled(
   return groups.map((vertices) => {
     const labels = vertices.map(({ label }) => label);
     const [only, ...others] = labels;
-    const data = { box: box?.title ?? '', parts: listed(labels.map(oneLine)) };
+    const data = { box: box?.title ?? '', parts: shortList(labels.map(oneLine)) };
     const software = labels.map(softwareOf).find((found) => found !== undefined);
     return {
       kind,
@@ -131,7 +131,7 @@ function assembled(
       evidence: message(box === undefined ? texts.loose : texts.parts, data),
       software,
       keepalived: labels.some(saysKeepalived),
-      addresses: labels.flatMap(addressesIn),
+      addresses: labels.flatMap(addressesInLabel),
     };
   });
 }
@@ -141,9 +141,9 @@ function assembled(
  * same master. Merges the two, and returns the shape.
  */
 function mergedMaster(
-  box: Box | undefined,
+  box: SubgraphBox | undefined,
   candidates: readonly Candidate[],
-  parts: Part[],
+  parts: DiagramPart[],
 ): FlowchartVertex | undefined {
   const [shape, another] = candidates.filter(([, role]) => role === 'control-plane');
   if (box === undefined || shape === undefined || another !== undefined) return undefined;
@@ -155,20 +155,23 @@ function mergedMaster(
     ...set,
     shapes: [vertex.id, ...set.shapes],
     label: vertex.label,
-    addresses: [...addressesIn(vertex.label), ...set.addresses],
+    addresses: [...addressesInLabel(vertex.label), ...set.addresses],
   };
   return vertex;
 }
 
 /** A box with a kubelet but no master is a worker. Masters have a kubelet too. */
-function workerOfParts(box: Box | undefined, candidates: readonly Candidate[]): Part[] {
+function workerOfParts(
+  box: SubgraphBox | undefined,
+  candidates: readonly Candidate[],
+): DiagramPart[] {
   const insides = candidates.filter(([, role]) => role === 'worker-part');
   const others = candidates.some(
     ([, role]) => role !== undefined && role !== 'worker-part' && role !== 'worker',
   );
   if (box === undefined || insides.length === 0 || others) return [];
   if (candidates.some(([, role]) => role === 'worker')) return [];
-  const parts = listed(insides.map(([vertex]) => oneLine(vertex.label)));
+  const parts = shortList(insides.map(([vertex]) => oneLine(vertex.label)));
   return [
     {
       kind: 'worker',
@@ -187,7 +190,7 @@ function workerOfParts(box: Box | undefined, candidates: readonly Candidate[]): 
  * Returns boxes that are themselves components, because they are named like one and contain nothing
  * known. A box named like a master may contain other components, for example its etcd member.
  */
-function boxesAsParts(drawing: Drawing, parts: readonly Part[]): Part[] {
+function boxesAsParts(drawing: ReadDiagram, parts: readonly DiagramPart[]): DiagramPart[] {
   const { outline } = drawing;
   const filled = new Set<string>();
   const withMaster = new Set<string>();
@@ -197,7 +200,7 @@ function boxesAsParts(drawing: Drawing, parts: readonly Part[]): Part[] {
       if (kind === 'control-plane') withMaster.add(id);
     }
   }
-  const found: Part[] = [];
+  const found: DiagramPart[] = [];
   const taken = new Set<string>();
   for (const box of outline.boxes.values()) {
     const role = roleOf(drawing, box.id);
@@ -216,7 +219,7 @@ function boxesAsParts(drawing: Drawing, parts: readonly Part[]): Part[] {
       evidence,
       software: softwareOf(box.title),
       keepalived: saysKeepalived(box.title),
-      addresses: addressesIn(box.title),
+      addresses: addressesInLabel(box.title),
     });
   }
   return found;
@@ -225,9 +228,9 @@ function boxesAsParts(drawing: Drawing, parts: readonly Part[]): Part[] {
 /** Returns the components in each box at any depth, and the one that the box itself represents. */
 export function partsByBox(
   outline: Outline,
-  parts: readonly Part[],
-): ReadonlyMap<string, readonly Part[]> {
-  const inside = new Map<string, Part[]>();
+  parts: readonly DiagramPart[],
+): ReadonlyMap<string, readonly DiagramPart[]> {
+  const inside = new Map<string, DiagramPart[]>();
   for (const part of parts) {
     const boxes = new Set(
       part.shapes.flatMap((shape) => [
@@ -245,7 +248,7 @@ export function partsByBox(
 }
 
 /** Whether one shape without a number or address, such as “Control plane”, stands for a whole layer. */
-export function isLayerSymbol(parts: readonly Part[], kind: PartKind): boolean {
+export function isLayerSymbol(parts: readonly DiagramPart[], kind: PartKind): boolean {
   const [only, second] = parts.filter((part) => part.kind === kind);
   if (only === undefined || second !== undefined || only.software !== undefined) return false;
   return only.addresses.length === 0 && !/ (?:\d+|single|one|only) |单/.test(wordsOf(only.label));

@@ -8,27 +8,27 @@ import {
 } from '../../design/model/message.ts';
 import type { ComponentKind, FailureDomainKind } from '../../design/model/topology.ts';
 import type { Correction } from './corrections.ts';
-import { domainOf, originOf, readingOf, type Drawing } from './drawing.ts';
-import { boxesAround, type Box } from './outline.ts';
-import { partsByBox, type Part } from './parts.ts';
+import { domainOf, originOf, readingOf, type ReadDiagram } from './drawing.ts';
+import { boxesAround, type SubgraphBox } from './outline.ts';
+import { partsByBox, type DiagramPart } from './parts.ts';
 import { oneLine } from './readings.ts';
-import { addressesIn, groupNamedBy, isHostLabel, nameIn, type PartKind } from './roles.ts';
+import { addressesInLabel, groupNamedBy, isHostLabel, nameIn, type PartKind } from './roles.ts';
 
 export interface DrawnHost {
   /** The box that represents the host, if there is one. */
-  readonly box: Box | undefined;
+  readonly box: SubgraphBox | undefined;
   readonly name: string;
   /** Its name in the diagram. */
   readonly drawnName: string;
   readonly addresses: readonly string[];
   /** Id of the box of its innermost failure domain. */
   readonly domain: string | undefined;
-  readonly parts: readonly Part[];
+  readonly parts: readonly DiagramPart[];
   readonly evidence: Message;
 }
 
 export interface DrawnDomain {
-  readonly box: Box;
+  readonly box: SubgraphBox;
   readonly kind: FailureDomainKind;
   readonly name: string;
   /** Id of the box of the domain around it. */
@@ -52,7 +52,7 @@ export function prefixOf(kind: PartKind): string {
   return namePrefixes[kind] ?? kind;
 }
 
-export function isComponent({ kind }: Part): boolean {
+export function isComponent({ kind }: DiagramPart): boolean {
   return namePrefixes[kind] !== undefined;
 }
 
@@ -63,10 +63,10 @@ export function isComponent({ kind }: Part): boolean {
  * @param forwardsOutside whether the load balancer in a box also forwards to masters outside the
  *   box
  */
-export function hostsOf(
-  drawing: Drawing,
-  parts: readonly Part[],
-  forwardsOutside: (loadBalancer: Part, box: Box) => boolean,
+export function diagramHosts(
+  drawing: ReadDiagram,
+  parts: readonly DiagramPart[],
+  forwardsOutside: (loadBalancer: DiagramPart, box: SubgraphBox) => boolean,
   corrections: readonly Correction[] = [],
 ): readonly DrawnHost[] {
   const { outline } = drawing;
@@ -78,7 +78,7 @@ export function hostsOf(
       isMachine(drawing, box, inBoxes.get(box.id) ?? [], forwardsOutside),
     ]),
   );
-  const placed = new Map<Part, Place>();
+  const placed = new Map<DiagramPart, Place>();
   for (const part of components) {
     const box = hostBoxOf(drawing, part, canBeHost);
     placed.set(
@@ -87,7 +87,7 @@ export function hostsOf(
     );
   }
   const places = new Map([...placed].map(([part, place]) => [part, corrected(part, place)]));
-  const groups = new Map<string, { box: Box | undefined; parts: Part[] }>();
+  const groups = new Map<string, { box: SubgraphBox | undefined; parts: DiagramPart[] }>();
   for (const [part, { key, box }] of places) {
     const known = groups.get(key);
     if (known === undefined) groups.set(key, { box, parts: [part] });
@@ -107,7 +107,10 @@ export function hostsOf(
       name,
       drawnName,
       addresses: [
-        ...new Set([...addressesIn(box?.title ?? ''), ...inside.flatMap((part) => part.addresses)]),
+        ...new Set([
+          ...addressesInLabel(box?.title ?? ''),
+          ...inside.flatMap((part) => part.addresses),
+        ]),
       ],
       domain: domainAround(drawing, corrections, box, inside),
       parts: inside,
@@ -118,7 +121,7 @@ export function hostsOf(
     };
   });
 
-  function corrected(part: Part, place: Place): Place {
+  function corrected(part: DiagramPart, place: Place): Place {
     const origin = originOf(drawing, part.shapes[0] ?? '');
     const said = corrections.find(({ node, host }) => node === origin && host !== undefined)?.host;
     if (said === undefined) return place;
@@ -132,17 +135,17 @@ export function hostsOf(
 
 interface Place {
   readonly key: string;
-  readonly box: Box | undefined;
+  readonly box: SubgraphBox | undefined;
 }
 
 /**
  * Returns the box of the host's innermost failure domain, or the one that the user has selected.
  */
 function domainAround(
-  drawing: Drawing,
+  drawing: ReadDiagram,
   corrections: readonly Correction[],
-  box: Box | undefined,
-  parts: readonly Part[],
+  box: SubgraphBox | undefined,
+  parts: readonly DiagramPart[],
 ): string | undefined {
   const shapes = [...(box === undefined ? [] : [box.id]), ...parts.flatMap((part) => part.shapes)];
   const origins = new Set(shapes.map((id) => originOf(drawing, id)));
@@ -153,17 +156,17 @@ function domainAround(
   return around.find(({ id }) => domainOf(drawing, id) !== undefined)?.id;
 }
 
-function kindsIn(parts: readonly Part[]): readonly Localized[] {
+function kindsIn(parts: readonly DiagramPart[]): readonly Localized[] {
   return parts.flatMap(({ kind }) =>
     kind in componentKindNames ? [componentKindNames[kind as ComponentKind]] : [],
   );
 }
 
 function isMachine(
-  drawing: Drawing,
-  box: Box,
-  contents: readonly Part[],
-  forwardsOutside: (loadBalancer: Part, box: Box) => boolean,
+  drawing: ReadDiagram,
+  box: SubgraphBox,
+  contents: readonly DiagramPart[],
+  forwardsOutside: (loadBalancer: DiagramPart, box: SubgraphBox) => boolean,
 ): boolean {
   const [first] = contents;
   const { domain, forced } = readingOf(drawing, box.id);
@@ -193,17 +196,17 @@ function isMachine(
 }
 
 function hostBoxOf(
-  drawing: Drawing,
-  part: Part,
+  drawing: ReadDiagram,
+  part: DiagramPart,
   canBeHost: ReadonlyMap<string, boolean>,
-): Box | undefined {
+): SubgraphBox | undefined {
   const { outline } = drawing;
   const own = part.box === undefined ? undefined : outline.boxes.get(part.box);
   if (own === undefined) return undefined;
   const around = [own, ...boxesAround(outline, own.id)];
   const said = around.find(({ id }) => readingOf(drawing, id).forced === 'host');
   if (said !== undefined) return said;
-  let host: Box | undefined;
+  let host: SubgraphBox | undefined;
   for (const box of around) {
     if (canBeHost.get(box.id) !== true && !drawing.expansion.machines.has(box.id)) break;
     host = box;
@@ -211,11 +214,11 @@ function hostBoxOf(
   return host;
 }
 
-function drawnNameOf(box: Box | undefined, parts: readonly Part[]): string {
+function drawnNameOf(box: SubgraphBox | undefined, parts: readonly DiagramPart[]): string {
   return box === undefined ? nameIn(parts[0]?.label ?? '') : nameIn(box.title) || box.title;
 }
 
-function hostName(drawn: string, part: Part | undefined, position: number): string {
+function hostName(drawn: string, part: DiagramPart | undefined, position: number): string {
   const prefix = part === undefined ? 'host' : prefixOf(part.kind);
   const fallback = `${prefix}-${position}`;
   const slug = hostnameSlug(drawn, fallback);
@@ -224,7 +227,10 @@ function hostName(drawn: string, part: Part | undefined, position: number): stri
 }
 
 /** The failure domains that contain a host, outer ones first. */
-export function domainsOf(drawing: Drawing, hosts: readonly DrawnHost[]): readonly DrawnDomain[] {
+export function domainsOf(
+  drawing: ReadDiagram,
+  hosts: readonly DrawnHost[],
+): readonly DrawnDomain[] {
   const { outline } = drawing;
   const used = new Set(
     hosts.flatMap(({ domain }) =>

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchart } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { seedPage } from '../../testing/seed-page.ts';
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -7,7 +7,7 @@ import type { ImportedDesign } from '../importer.ts';
 import { importMermaidFile } from './mermaid-file.ts';
 
 async function designs(page: string): Promise<ImportedDesign[]> {
-  const candidates = await importMermaidFile(page, 'page.md', parseFlowchart);
+  const candidates = await importMermaidFile(page, 'page.md', parseFlowchartInNode);
   return candidates.map(({ result }) => {
     if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
     return result.design;
@@ -22,7 +22,7 @@ async function design(...lines: string[]): Promise<ImportedDesign> {
 
 async function refusal(...lines: string[]): Promise<string> {
   const page = ['```mermaid', ...lines, '```'].join('\n');
-  const [only] = await importMermaidFile(page, 'page.md', parseFlowchart);
+  const [only] = await importMermaidFile(page, 'page.md', parseFlowchartInNode);
   if (only === undefined || only.result.ok) throw new Error('was read');
   return renderMessage(only.result.failure.message, 'en');
 }
@@ -62,7 +62,7 @@ function notesOf({ notes }: ImportedDesign): string {
 
 beforeAll(async () => {
   // Loads Mermaid, which takes a while on a busy machine.
-  await parseFlowchart('flowchart LR\n a');
+  await parseFlowchartInNode('flowchart LR\n a');
 });
 
 it('names a component after its host if its own box contains only the role', async () => {

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchart } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { readingFixtures, totalsOf, type ReadingFixture } from '../../testing/reading-fixtures.ts';
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { ImportedShape } from '../importer.ts';
 import { readFlowchart, type FlowchartReading } from './read-flowchart.ts';
 
 async function read(fixture: ReadingFixture): Promise<FlowchartReading> {
-  const parsed = await parseFlowchart(fixture.text);
+  const parsed = await parseFlowchartInNode(fixture.text);
   if (!parsed.ok) throw new Error(renderMessage(parsed.message, 'en'));
   return readFlowchart(parsed.flowchart, fixture.name);
 }
@@ -24,7 +24,7 @@ const reasons: Readonly<Record<string, RegExp>> = {
 
 beforeAll(async () => {
   // Loads Mermaid, which takes a while on a busy machine.
-  await parseFlowchart('flowchart LR\n a');
+  await parseFlowchartInNode('flowchart LR\n a');
 });
 
 // The held-out diagrams were written before the reader's word lists, and first read afterwards.

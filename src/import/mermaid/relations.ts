@@ -1,11 +1,11 @@
 import type { FlowchartEdge } from '../flowchart.ts';
 import type { Outline } from './outline.ts';
-import { partsByBox, type Part } from './parts.ts';
+import { partsByBox, type DiagramPart } from './parts.ts';
 import { wordsOf, type PartKind } from './roles.ts';
 
 export interface Forwarding {
-  readonly from: Part;
-  readonly to: Part;
+  readonly from: DiagramPart;
+  readonly to: DiagramPart;
   readonly mode: 'active' | 'standby';
 }
 
@@ -13,13 +13,13 @@ export interface Forwarding {
 export interface Relations {
   readonly forwards: readonly Forwarding[];
   /** The etcd members that each master is linked to. */
-  readonly stores: ReadonlyMap<Part, ReadonlySet<Part>>;
+  readonly stores: ReadonlyMap<DiagramPart, ReadonlySet<DiagramPart>>;
   /** Pairs of load balancers that share a VIP, according to an edge between them. */
-  readonly vrrp: readonly (readonly [Part, Part])[];
+  readonly vrrp: readonly (readonly [DiagramPart, DiagramPart])[];
   /** The load balancers or masters that may hold each VIP. */
-  readonly holders: ReadonlyMap<Part, ReadonlySet<Part>>;
+  readonly holders: ReadonlyMap<DiagramPart, ReadonlySet<DiagramPart>>;
   /** Holders whose line from the VIP is dotted. */
-  readonly waiting: ReadonlySet<Part>;
+  readonly waiting: ReadonlySet<DiagramPart>;
   readonly unread: readonly FlowchartEdge[];
 }
 
@@ -36,24 +36,24 @@ export function isForwarder(kind: PartKind): kind is (typeof forwarders)[number]
   return (forwarders as readonly PartKind[]).includes(kind);
 }
 
-export function relationsOf(outline: Outline, parts: readonly Part[]): Relations {
+export function relationsOf(outline: Outline, parts: readonly DiagramPart[]): Relations {
   const reader = new RelationReader(outline, parts);
   for (const edge of outline.flowchart.edges) reader.read(edge);
   return reader;
 }
 
 class RelationReader implements Relations {
-  readonly #byShape = new Map<string, readonly Part[]>();
-  readonly #inBoxes: ReadonlyMap<string, readonly Part[]>;
-  readonly #forwards = new Map<Part, Map<Part, 'active' | 'standby'>>();
-  readonly stores = new Map<Part, Set<Part>>();
-  readonly vrrp: [Part, Part][] = [];
-  readonly holders = new Map<Part, Set<Part>>();
-  readonly waiting = new Set<Part>();
+  readonly #byShape = new Map<string, readonly DiagramPart[]>();
+  readonly #inBoxes: ReadonlyMap<string, readonly DiagramPart[]>;
+  readonly #forwards = new Map<DiagramPart, Map<DiagramPart, 'active' | 'standby'>>();
+  readonly stores = new Map<DiagramPart, Set<DiagramPart>>();
+  readonly vrrp: [DiagramPart, DiagramPart][] = [];
+  readonly holders = new Map<DiagramPart, Set<DiagramPart>>();
+  readonly waiting = new Set<DiagramPart>();
   readonly #read = new Set<FlowchartEdge>();
   readonly #notRead = new Set<FlowchartEdge>();
 
-  constructor(outline: Outline, parts: readonly Part[]) {
+  constructor(outline: Outline, parts: readonly DiagramPart[]) {
     this.#inBoxes = partsByBox(outline, parts);
     for (const part of parts) {
       for (const shape of part.shapes) {
@@ -85,9 +85,13 @@ class RelationReader implements Relations {
     return [...this.#notRead].filter((edge) => !this.#read.has(edge));
   }
 
-  #readPair(edge: FlowchartEdge, left: readonly Part[], right: readonly Part[]): boolean {
+  #readPair(
+    edge: FlowchartEdge,
+    left: readonly DiagramPart[],
+    right: readonly DiagramPart[],
+  ): boolean {
     const mode = edge.stroke === 'dotted' ? 'standby' : 'active';
-    const holds = (vip: Part, member: Part): void => {
+    const holds = (vip: DiagramPart, member: DiagramPart): void => {
       addTo(this.holders, vip, member);
       if (mode === 'standby') this.waiting.add(member);
     };
@@ -109,8 +113,8 @@ class RelationReader implements Relations {
   }
 
   /** An edge between two hosts that each have a master and an etcd member connects peers. */
-  #readStores(left: readonly Part[], right: readonly Part[]): boolean {
-    const both = (side: readonly Part[]): boolean =>
+  #readStores(left: readonly DiagramPart[], right: readonly DiagramPart[]): boolean {
+    const both = (side: readonly DiagramPart[]): boolean =>
       side.some(({ kind }) => kind === 'control-plane') && side.some(({ kind }) => kind === 'etcd');
     if (both(left) && both(right)) return false;
     return this.#pairs(left, right, ['control-plane'], ['etcd'], (from, to) =>
@@ -118,7 +122,11 @@ class RelationReader implements Relations {
     );
   }
 
-  #readVrrp(edge: FlowchartEdge, left: readonly Part[], right: readonly Part[]): boolean {
+  #readVrrp(
+    edge: FlowchartEdge,
+    left: readonly DiagramPart[],
+    right: readonly DiagramPart[],
+  ): boolean {
     const said = / vrrp | keepalived | heartbeat |心跳|主备/.test(wordsOf(edge.label ?? ''));
     if (edge.arrows === 'to' && !said) return false;
     return this.#pairs(left, right, ['load-balancer'], ['load-balancer'], (a, b) => {
@@ -128,11 +136,11 @@ class RelationReader implements Relations {
 
   /** Calls `found` for each pair of these kinds, whatever the direction of the edge. */
   #pairs(
-    left: readonly Part[],
-    right: readonly Part[],
+    left: readonly DiagramPart[],
+    right: readonly DiagramPart[],
     fromKinds: readonly PartKind[],
     toKinds: readonly PartKind[],
-    found: (from: Part, to: Part) => void,
+    found: (from: DiagramPart, to: DiagramPart) => void,
   ): boolean {
     for (const [from, to] of [
       [left, right],
@@ -148,19 +156,23 @@ class RelationReader implements Relations {
     return false;
   }
 
-  #forward(from: Part, to: Part, mode: 'active' | 'standby'): void {
-    const targets = this.#forwards.get(from) ?? new Map<Part, 'active' | 'standby'>();
+  #forward(from: DiagramPart, to: DiagramPart, mode: 'active' | 'standby'): void {
+    const targets = this.#forwards.get(from) ?? new Map<DiagramPart, 'active' | 'standby'>();
     if (targets.get(to) !== 'active') targets.set(to, mode);
     this.#forwards.set(from, targets);
   }
 
   /** Returns the component of a shape, or those in a box. */
-  #partsAt(id: string): readonly Part[] {
+  #partsAt(id: string): readonly DiagramPart[] {
     return this.#byShape.get(id) ?? this.#inBoxes.get(id) ?? [];
   }
 }
 
-function addTo(map: Map<Part, Set<Part>>, key: Part, value: Part): void {
+function addTo(
+  map: Map<DiagramPart, Set<DiagramPart>>,
+  key: DiagramPart,
+  value: DiagramPart,
+): void {
   const set = map.get(key);
   if (set === undefined) map.set(key, new Set([value]));
   else set.add(value);
@@ -170,8 +182,9 @@ function addTo(map: Map<Part, Set<Part>>, key: Part, value: Part): void {
  * Whether an edge is within a component, between peers or between workers. Every cluster has such
  * connections, so the edge can be ignored.
  */
-function isImpliedEdge(left: readonly Part[], right: readonly Part[]): boolean {
-  const kindsOf = (side: readonly Part[]): Set<PartKind> => new Set(side.map(({ kind }) => kind));
+function isImpliedEdge(left: readonly DiagramPart[], right: readonly DiagramPart[]): boolean {
+  const kindsOf = (side: readonly DiagramPart[]): Set<PartKind> =>
+    new Set(side.map(({ kind }) => kind));
   const a = kindsOf(left);
   const b = kindsOf(right);
   if (left.every((part) => right.includes(part))) return true;

@@ -1,9 +1,9 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
 import type { ImportedShape } from '../importer.ts';
-import { originOf, readingOf, type Drawing } from './drawing.ts';
-import type { Findings } from './findings.ts';
+import { originOf, readingOf, type ReadDiagram } from './drawing.ts';
+import type { Recognised } from './recognised.ts';
 import { boxesAround } from './outline.ts';
-import type { Part } from './parts.ts';
+import type { DiagramPart } from './parts.ts';
 import type { DrawnHost } from './places.ts';
 import { oneLine } from './readings.ts';
 
@@ -16,7 +16,7 @@ const texts = localizedTexts({
  * @param elements ids of elements by their shape
  */
 export function reviewOf(
-  findings: Findings,
+  findings: Recognised,
   elements: ReadonlyMap<string, readonly string[]>,
 ): readonly ImportedShape[] {
   const review = new Review(findings, elements);
@@ -31,15 +31,15 @@ type Made = Pick<ImportedShape, 'readAs' | 'evidence' | 'confidence' | 'alternat
   Partial<ImportedShape>;
 
 class Review {
-  readonly #drawing: Drawing;
+  readonly #drawing: ReadDiagram;
   readonly #elements: ReadonlyMap<string, readonly string[]>;
-  readonly #parts = new Map<string, Part[]>();
-  readonly #hostOf = new Map<Part, DrawnHost>();
+  readonly #parts = new Map<string, DiagramPart[]>();
+  readonly #hostOf = new Map<DiagramPart, DrawnHost>();
   readonly #hosts = new Map<string, DrawnHost[]>();
-  readonly #kinds = new Map<Part, string>();
+  readonly #kinds = new Map<DiagramPart, string>();
 
   constructor(
-    { drawing, parts, hosts, vips }: Findings,
+    { drawing, parts, hosts, vips }: Recognised,
     elements: ReadonlyMap<string, readonly string[]>,
   ) {
     this.#drawing = drawing;

@@ -3,7 +3,7 @@ import { ipFamily } from '../../design/model/ip.ts';
 import type { CloudLoadBalancer, FailureDomainKind } from '../../design/model/topology.ts';
 
 /** Possible roles of a shape in a diagram. */
-export type Role =
+export type ShapeRole =
   | 'api-server'
   | 'controller-manager'
   | 'scheduler'
@@ -35,7 +35,7 @@ export type PartKind =
   | 'dns';
 
 /** Words that identify a role, specific ones first. `weak` words also have other meanings. */
-const roleWords: readonly (readonly [Role, RegExp, 'weak'?])[] = [
+const roleWords: readonly (readonly [ShapeRole, RegExp, 'weak'?])[] = [
   [
     'node-proxy',
     / (?:prox(?:y|ies)|nginx) on (?:each|every|all) (?:node|worker)s? | node prox(?:y|ies) | kube ?prism |节点(?:本地)?代理|本地代理/,
@@ -82,7 +82,7 @@ const roleWords: readonly (readonly [Role, RegExp, 'weak'?])[] = [
 
 /** A word that identifies a role, and whether it also has other meanings. */
 export interface RoleWord {
-  readonly role: Role;
+  readonly role: ShapeRole;
   readonly word: string;
   readonly weak: boolean;
 }
@@ -141,7 +141,7 @@ export function roleWordOf(text: string): RoleWord | undefined {
 }
 
 /** Returns the role that the first such word in a label identifies. */
-export function roleOfLabel(label: string): Role | undefined {
+export function roleOfLabel(label: string): ShapeRole | undefined {
   return roleWordOf(label)?.role;
 }
 
@@ -173,7 +173,7 @@ export function isPlural(label: string): boolean {
 /** Whether a label names a host without its role, for example `node-1`, `10.0.0.3` or `服务器2`. */
 export function isHostLabel(label: string, id: string): boolean {
   if (label === id) return true;
-  if (addressesIn(label).length > 0) return true;
+  if (addressesInLabel(label).length > 0) return true;
   const words = wordsOf(firstLine(label));
   return (
     / (?:nodes?|servers?|hosts?|vms?|machines?|instances?|ec 2|droplets?) |节点|服务器|主机|虚拟机|机器|ノード|노드/.test(
@@ -222,7 +222,7 @@ export function providerOf(label: string): CloudLoadBalancer['provider'] | undef
 }
 
 /** Addresses in a label, with or without a prefix length or a port. */
-export function addressesIn(label: string): string[] {
+export function addressesInLabel(label: string): string[] {
   return label
     .split(/[\s,;()[\]{}|"'<>=，；（）、：]+/)
     .map((word) =>
@@ -243,7 +243,7 @@ export function firstLine(label: string): string {
 /** The name in a label: its first line that contains more than an address, without emoji. */
 export function nameIn(label: string): string {
   const lines = label.split('\n').map((line) =>
-    addressesIn(line)
+    addressesInLabel(line)
       .reduce((text, address) => text.replace(address, ''), line)
       .replace(/\p{Extended_Pictographic}|[\ufe0f\u200d]/gu, '')
       .replace(/[([（][^\p{L}\p{N}([（]*[)\]）]/gu, '')

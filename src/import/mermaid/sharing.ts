@@ -1,16 +1,16 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { listed } from './note-texts.ts';
-import type { Part } from './parts.ts';
+import { shortList } from './note-texts.ts';
+import type { DiagramPart } from './parts.ts';
 import type { Relations } from './relations.ts';
 
 /** A VIP that several load balancers or masters may hold. */
 export interface DrawnVip {
   /** Its shape. Undefined if only edges or keepalived imply the VIP. */
-  readonly part: Part | undefined;
+  readonly part: DiagramPart | undefined;
   /** `kube-vip` if masters hold it. */
   readonly kind: 'vip' | 'kube-vip';
   /** Active ones first. */
-  readonly members: readonly Part[];
+  readonly members: readonly DiagramPart[];
   readonly evidence: Message;
   readonly assumed: boolean;
 }
@@ -24,21 +24,21 @@ const texts = localizedTexts({
 });
 
 /** Returns the VIPs in a diagram, including those that it only implies. */
-export function vipsOf(
-  parts: readonly Part[],
+export function diagramVips(
+  parts: readonly DiagramPart[],
   relations: Relations,
-  nameOf: (part: Part) => string,
+  nameOf: (part: DiagramPart) => string,
 ): readonly DrawnVip[] {
   const loadBalancers = parts.filter(({ kind }) => kind === 'load-balancer');
   const groups = joined(loadBalancers, relations.vrrp);
-  const shared = new Set<Part>();
+  const shared = new Set<DiagramPart>();
   const vips: DrawnVip[] = [];
-  const add = (vip: Omit<DrawnVip, 'members'>, members: readonly Part[]): void => {
+  const add = (vip: Omit<DrawnVip, 'members'>, members: readonly DiagramPart[]): void => {
     for (const member of members) shared.add(member);
     vips.push({ ...vip, members: activeFirst(members, relations) });
   };
-  const names = (members: readonly Part[]): { members: readonly string[] } => ({
-    members: listed(members.map(nameOf)),
+  const names = (members: readonly DiagramPart[]): { members: readonly string[] } => ({
+    members: shortList(members.map(nameOf)),
   });
 
   for (const part of parts.filter(({ kind }) => kind === 'vip' || kind === 'kube-vip')) {
@@ -87,24 +87,32 @@ export function vipsOf(
 }
 
 /** `standby` if all its edges to masters are. Undefined if it has none. */
-export function modeOf(part: Part, { forwards }: Relations): 'active' | 'standby' | undefined {
+export function modeOf(
+  part: DiagramPart,
+  { forwards }: Relations,
+): 'active' | 'standby' | undefined {
   const own = forwards.filter(({ from }) => from === part);
   if (own.length === 0) return undefined;
   return own.some(({ mode }) => mode === 'active') ? 'active' : 'standby';
 }
 
-function activeFirst(members: readonly Part[], relations: Relations): readonly Part[] {
-  const standby = (part: Part): number =>
+function activeFirst(
+  members: readonly DiagramPart[],
+  relations: Relations,
+): readonly DiagramPart[] {
+  const standby = (part: DiagramPart): number =>
     relations.waiting.has(part) || modeOf(part, relations) === 'standby' ? 1 : 0;
   return members.toSorted((a, b) => standby(a) - standby(b));
 }
 
 /** Groups parts that are connected directly or through others. Each group has the given order. */
 function joined(
-  parts: readonly Part[],
-  pairs: readonly (readonly [Part, Part])[],
-): ReadonlyMap<Part, readonly Part[]> {
-  const groupOf = new Map<Part, Set<Part>>(parts.map((part) => [part, new Set([part])]));
+  parts: readonly DiagramPart[],
+  pairs: readonly (readonly [DiagramPart, DiagramPart])[],
+): ReadonlyMap<DiagramPart, readonly DiagramPart[]> {
+  const groupOf = new Map<DiagramPart, Set<DiagramPart>>(
+    parts.map((part) => [part, new Set([part])]),
+  );
   for (const [a, b] of pairs) {
     const left = groupOf.get(a);
     const right = groupOf.get(b);
@@ -114,7 +122,7 @@ function joined(
       groupOf.set(part, left);
     }
   }
-  const lists = new Map<Set<Part>, readonly Part[]>();
+  const lists = new Map<Set<DiagramPart>, readonly DiagramPart[]>();
   return new Map(
     [...groupOf].map(([part, group]) => {
       const list = lists.get(group) ?? parts.filter((each) => group.has(each));

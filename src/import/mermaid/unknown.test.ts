@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchart } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { english } from '../../testing/tell-scenario.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
@@ -10,11 +10,11 @@ import { readFlowchart } from './read-flowchart.ts';
 
 beforeAll(async () => {
   // Loads Mermaid, which takes a while on a busy machine.
-  await parseFlowchart('flowchart LR\n a');
+  await parseFlowchartInNode('flowchart LR\n a');
 });
 
 async function checked(text: string) {
-  const parsed = await parseFlowchart(text);
+  const parsed = await parseFlowchartInNode(text);
   const reading = parsed.ok && readFlowchart(parsed.flowchart, 'sketch');
   if (!reading || !reading.ok) throw new Error('not read');
   const index = indexTopology(reading.design.topology);

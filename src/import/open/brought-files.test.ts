@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchart } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { haproxyFile, imported, seen } from '../../testing/imported.ts';
 import { planned } from '../../testing/planned.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -24,7 +24,7 @@ async function opened(name: string): Promise<ReturnType<typeof seen>> {
   const file = path.join(fixtures, name);
   if (statSync(file).isDirectory()) return imported(filesIn(name));
   const bytes = new Uint8Array(readFileSync(file));
-  const reading = await readAnyFile(bytes, path.basename(name), parseFlowchart);
+  const reading = await readAnyFile(bytes, path.basename(name), parseFlowchartInNode);
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
   const [design, second] = (await candidatesOf(reading, name)).map(seen);
   if (design === undefined || second !== undefined) throw new Error('not one design');
@@ -43,7 +43,7 @@ const threeMembers = { members: { length: 3 }, alarms: [] };
 const tcpCheck = ['lb/tcp-check'];
 
 // Loads Mermaid, which takes a while on a busy machine.
-beforeAll(() => parseFlowchart('flowchart TD\na-->b'));
+beforeAll(() => parseFlowchartInNode('flowchart TD\na-->b'));
 
 describe('files that people bring', () => {
   it.each<[string, object]>([

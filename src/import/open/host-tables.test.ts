@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseFlowchart } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { seen } from '../../testing/imported.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
@@ -17,7 +17,7 @@ const table = (head: string, ...rows: string[]): string =>
   [head, head.replace(/[^|]+/g, '---'), ...rows].map((row) => `| ${row} |\n`).join('');
 
 async function designs(text: string, name = 'hosts.md'): Promise<ReturnType<typeof seen>[]> {
-  const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchart);
+  const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchartInNode);
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
   return (await candidatesOf(reading, name)).map(seen);
 }
@@ -71,7 +71,11 @@ describe('a column of hypervisors', () => {
   const places = async (head: string, ...cells: readonly string[]): Promise<string[]> => {
     const rows = cells.map((cell, at) => `m${at} | ${cell} | master | 10.0.0.${at + 1}`);
     const text = table(`Name | ${head} | Role | IP`, ...rows);
-    const reading = await readAnyFile(new TextEncoder().encode(text), 'hosts.md', parseFlowchart);
+    const reading = await readAnyFile(
+      new TextEncoder().encode(text),
+      'hosts.md',
+      parseFlowchartInNode,
+    );
     const [candidate] = reading.ok ? await candidatesOf(reading, 'hosts.md') : [];
     const pasted = readTable(text);
     const { command } = pasted.ok

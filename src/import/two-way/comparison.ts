@@ -2,7 +2,7 @@ import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../flowchart.ts'
 import { outlineOf } from '../mermaid/outline.ts';
 
 /** A vertex or subgraph of a text. */
-export interface Shape {
+export interface TextShape {
   readonly id: string;
   readonly box: boolean;
   readonly label: string;
@@ -15,21 +15,21 @@ export interface Shape {
 export interface Chart {
   readonly flowchart: Flowchart;
   /** Subgraphs come before their contents. */
-  readonly shapes: ReadonlyMap<string, Shape>;
-  readonly children: ReadonlyMap<string, readonly Shape[]>;
+  readonly shapes: ReadonlyMap<string, TextShape>;
+  readonly children: ReadonlyMap<string, readonly TextShape[]>;
   readonly edgesOf: ReadonlyMap<string, readonly FlowchartEdge[]>;
 }
 
 export function chartOf(flowchart: Flowchart): Chart {
   const { boxes, boxOf } = outlineOf(flowchart);
-  const shapes = new Map<string, Shape>();
+  const shapes = new Map<string, TextShape>();
   for (const { id, title, parent } of boxes.values()) {
     shapes.set(id, { id, box: true, label: title, parent, form: 'box', classes: [] });
   }
   for (const { id, label, shape, classes } of flowchart.vertices) {
     shapes.set(id, { id, box: false, label, parent: boxOf.get(id), form: shape, classes });
   }
-  const children = new Map<string, Shape[]>();
+  const children = new Map<string, TextShape[]>();
   for (const shape of shapes.values()) {
     if (shape.parent !== undefined) push(children, shape.parent, shape);
   }
@@ -48,15 +48,15 @@ function push<T>(map: Map<string, T[]>, key: string, value: T): void {
 }
 
 /** The differences between the shapes of two texts. */
-export interface Comparison {
+export interface ShapeDifferences {
   /** Maps ids in the edited text to ids in the previous text, for shapes that are the same. */
   readonly before: ReadonlyMap<string, string>;
-  readonly added: readonly Shape[];
-  readonly removed: readonly Shape[];
+  readonly added: readonly TextShape[];
+  readonly removed: readonly TextShape[];
 }
 
 /** Matches the shapes of two texts by id, or else by their contents, location and edges. */
-export function compareCharts(old: Chart, edited: Chart): Comparison {
+export function compareCharts(old: Chart, edited: Chart): ShapeDifferences {
   const before = new Map<string, string>();
   const strays = new Set<string>();
   for (const shape of edited.shapes.values()) {
@@ -67,12 +67,12 @@ export function compareCharts(old: Chart, edited: Chart): Comparison {
     if (known.box && !shape.box && shape.label === shape.id) strays.add(shape.id);
     else before.set(shape.id, shape.id);
   }
-  const gone = (shape: Shape): boolean => !before.has(shape.id);
+  const gone = (shape: TextShape): boolean => !before.has(shape.id);
   let removed = [...old.shapes.values()].filter(gone);
   let added = [...edited.shapes.values()].filter((shape) => gone(shape) && !strays.has(shape.id));
   // Outer subgraphs first, because their contents can be matched by location afterwards.
   for (const shape of added) {
-    const alike = (candidate: Shape): boolean => isAlike(old, edited, before, candidate, shape);
+    const alike = (candidate: TextShape): boolean => isAlike(old, edited, before, candidate, shape);
     const candidates = removed.filter(alike);
     const [match] = candidates;
     const rivals = added.filter(
@@ -92,8 +92,8 @@ function isAlike(
   old: Chart,
   edited: Chart,
   before: ReadonlyMap<string, string>,
-  a: Shape,
-  b: Shape,
+  a: TextShape,
+  b: TextShape,
 ): boolean {
   const placed = b.parent === undefined ? undefined : (before.get(b.parent) ?? null);
   if (a.form !== b.form || a.parent !== placed) return false;

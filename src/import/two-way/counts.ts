@@ -1,9 +1,9 @@
 import type { DropTarget } from '../../design/commands/command.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import type { Shape } from './comparison.ts';
-import { oneLine } from './labels.ts';
-import type { Plan } from './plan.ts';
+import { oneLine } from '../mermaid/readings.ts';
+import type { TextShape } from './comparison.ts';
+import type { TextEdits } from './text-edits.ts';
 
 /** Maximum number of workers to add at once, in case of a typing error. */
 const mostAtOnce = 200;
@@ -21,9 +21,9 @@ const texts = localizedTexts({
  * @returns whether the labels are numbers of workers
  */
 export function planCount(
-  plan: Plan,
-  was: Shape,
-  is: Shape,
+  plan: TextEdits,
+  was: TextShape,
+  is: TextShape,
   around: ShapeMeaning | undefined,
 ): boolean {
   const [before, after] = [workersIn(was.label), workersIn(is.label)];
@@ -47,7 +47,7 @@ export function planCount(
 }
 
 /** Returns the location with the fewest workers. Undefined for the open canvas. */
-function emptiestPlace({ index }: Plan): string | undefined {
+function emptiestPlace({ index }: TextEdits): string | undefined {
   const counts = new Map<string | undefined, number>();
   for (const { host } of index.workers) {
     const place = index.hosts.get(host)?.failureDomain;

@@ -3,9 +3,9 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { FlowchartEdge } from '../flowchart.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Link } from '../../design/model/topology.ts';
+import { oneLine } from '../mermaid/readings.ts';
 import type { Chart } from './comparison.ts';
-import { oneLine } from './labels.ts';
-import type { Plan } from './plan.ts';
+import type { TextEdits } from './text-edits.ts';
 
 const texts = localizedTexts({
   implied:
@@ -42,7 +42,7 @@ function isDotted({ stroke }: FlowchartEdge): boolean {
 }
 
 export interface EdgeEdit {
-  readonly plan: Plan;
+  readonly plan: TextEdits;
   readonly old: Chart;
   readonly edited: Chart;
   /** Maps ids in the edited text to ids in the previous text. */
@@ -153,7 +153,7 @@ function what({ from, to }: Names): string {
 }
 
 function erase(
-  plan: Plan,
+  plan: TextEdits,
   a: ShapeMeaning | undefined,
   b: ShapeMeaning | undefined,
   names: Names,
@@ -168,7 +168,7 @@ function erase(
 }
 
 function draw(
-  plan: Plan,
+  plan: TextEdits,
   a: ShapeMeaning | undefined,
   b: ShapeMeaning | undefined,
   dotted: boolean,
@@ -213,7 +213,7 @@ function isImplied(index: TopologyIndex, from: readonly string[], to: readonly s
 }
 
 function restyle(
-  plan: Plan,
+  plan: TextEdits,
   a: ShapeMeaning | undefined,
   b: ShapeMeaning | undefined,
   dotted: boolean,

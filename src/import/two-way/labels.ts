@@ -7,8 +7,9 @@ import {
   loadBalancerSoftware,
   type TopologyElement,
 } from '../../design/model/topology.ts';
-import type { Shape } from './comparison.ts';
-import type { Plan } from './plan.ts';
+import { oneLine } from '../mermaid/readings.ts';
+import type { TextShape } from './comparison.ts';
+import type { TextEdits } from './text-edits.ts';
 
 const texts = localizedTexts({
   noName: 'The label of {shape} was not changed, because it needs a name.',
@@ -23,10 +24,10 @@ const texts = localizedTexts({
  * @param relabelled elements whose own shape also has a new label, which takes priority
  */
 export function planLabel(
-  plan: Plan,
+  plan: TextEdits,
   meaning: ShapeMeaning | undefined,
-  was: Shape,
-  is: Shape,
+  was: TextShape,
+  is: TextShape,
   relabelled: ReadonlySet<string>,
 ): void {
   const { index } = plan;
@@ -42,7 +43,12 @@ export function planLabel(
     return no(texts.noLabel, { shape: is.id });
   const name = 'name' in element && typeof element.name === 'string' ? element.name : '';
   const address = addressOf(index, meaning);
-  const read = readLabel(was.label, is.label, name === '' ? element.id : name, address?.value);
+  const read = readChangedLabel(
+    was.label,
+    is.label,
+    name === '' ? element.id : name,
+    address?.value,
+  );
   if (read === undefined) return no(texts.notAName, { label: oneLine(was.label) });
   if (read.name !== undefined && read.name !== name) {
     for (const id of meaning.names) {
@@ -62,7 +68,7 @@ export function planLabel(
  * Finds the name and address in a changed label by the text around them in the previous label.
  * Undefined if the user has changed the text that the view adds.
  */
-export function readLabel(
+export function readChangedLabel(
   was: string,
   is: string,
   name: string,
@@ -149,7 +155,11 @@ function addressOf(
   return undefined;
 }
 
-function planSoftware(plan: Plan, element: TopologyElement | undefined, is: Shape): boolean {
+function planSoftware(
+  plan: TextEdits,
+  element: TopologyElement | undefined,
+  is: TextShape,
+): boolean {
   const software = loadBalancerSoftware.find((each) => each === is.label.trim().toLowerCase());
   if (element === undefined || software === undefined) return false;
   if (plan.index.components.get(element.id)?.kind !== 'load-balancer') return false;
@@ -158,11 +168,7 @@ function planSoftware(plan: Plan, element: TopologyElement | undefined, is: Shap
   return true;
 }
 
-export function oneLine(label: string): string {
-  return label.replaceAll('\n', ' ').slice(0, 80);
-}
-
 /** Whether an id belongs to an element that still exists. */
-export function stands(plan: Plan, id: string): boolean {
+export function stands(plan: TextEdits, id: string): boolean {
   return elementCollections.some((list) => plan.topology[list].some((each) => each.id === id));
 }

@@ -1,9 +1,10 @@
 import type { Command } from '../../design/commands/command.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import type { Comparison, Chart, Shape } from './comparison.ts';
-import { oneLine, stands } from './labels.ts';
-import type { Plan } from './plan.ts';
+import { oneLine } from '../mermaid/readings.ts';
+import type { ShapeDifferences, Chart, TextShape } from './comparison.ts';
+import { stands } from './labels.ts';
+import type { TextEdits } from './text-edits.ts';
 
 const texts = localizedTexts({
   part: '{shape} is part of the shape around it and cannot be moved out.',
@@ -16,10 +17,10 @@ const texts = localizedTexts({
 });
 
 export interface PlaceEdit {
-  readonly plan: Plan;
+  readonly plan: TextEdits;
   readonly old: Chart;
   readonly edited: Chart;
-  readonly comparison: Comparison;
+  readonly comparison: ShapeDifferences;
   readonly oldShapes: ReadonlyMap<string, ShapeMeaning>;
   readonly shapes: ReadonlyMap<string, ShapeMeaning>;
 }
@@ -36,7 +37,11 @@ export function planMoves(edit: PlaceEdit): void {
   }
 }
 
-function isMoved({ comparison, oldShapes, old }: PlaceEdit, was: Shape, is: Shape): boolean {
+function isMoved(
+  { comparison, oldShapes, old }: PlaceEdit,
+  was: TextShape,
+  is: TextShape,
+): boolean {
   const place = is.parent === undefined ? undefined : (comparison.before.get(is.parent) ?? 'new');
   if (place === was.parent) return false;
   // The contents of a deleted domain move up automatically and keep their position on the canvas.
@@ -50,9 +55,9 @@ function isMoved({ comparison, oldShapes, old }: PlaceEdit, was: Shape, is: Shap
 
 function planMove(
   { plan, edited, shapes }: PlaceEdit,
-  shape: Shape,
+  shape: TextShape,
   meaning: ShapeMeaning | undefined,
-  was: Shape,
+  was: TextShape,
 ): void {
   const label = oneLine(shape.label);
   const { index } = plan;
@@ -99,18 +104,18 @@ function planMove(
 }
 
 /** Whether a shape represents an element or its host. */
-function isIn(plan: Plan, id: string, shape: ShapeMeaning | undefined): boolean {
+function isIn(plan: TextEdits, id: string, shape: ShapeMeaning | undefined): boolean {
   const host = plan.index.components.get(id)?.host;
   return shape?.elements.some((each) => each === id || each === host) ?? false;
 }
 
-function placeName(edited: Chart, shape: Shape): string {
+function placeName(edited: Chart, shape: TextShape): string {
   const around = shape.parent === undefined ? undefined : edited.shapes.get(shape.parent);
   return around === undefined ? '–' : oneLine(around.label);
 }
 
 /** Moves an etcd member from its cluster to another one. */
-function joinCluster(plan: Plan, component: string, to: string, label: string): boolean {
+function joinCluster(plan: TextEdits, component: string, to: string, label: string): boolean {
   const { index } = plan;
   const target = index.clusters.get(to);
   if (index.components.get(component)?.kind !== 'etcd' || target === undefined) return false;
@@ -171,9 +176,9 @@ export function planRemovals({ plan, comparison, old, oldShapes, edited }: Place
  * Removing a cluster also removes its members, so this is allowed only if they were deleted too.
  */
 function mayGo(
-  plan: Plan,
+  plan: TextEdits,
   meaning: ShapeMeaning,
-  { before }: Comparison,
+  { before }: ShapeDifferences,
   oldShapes: ReadonlyMap<string, ShapeMeaning>,
 ): boolean {
   const members = meaning.elements.flatMap((id) =>

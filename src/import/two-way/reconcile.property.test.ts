@@ -12,7 +12,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { verbatim } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { chartOf, type Shape } from './comparison.ts';
+import { chartOf, type TextShape } from './comparison.ts';
 import { reconcile, type KnownText } from './reconcile.ts';
 
 const design = fc.oneof(arbitraryDesign, arbitrarySoundDesign);
@@ -25,7 +25,7 @@ async function known(topology: Topology, view: ViewId): Promise<KnownText> {
 /** The text of a chart, as a person could have written it. */
 function textOf(flowchart: Flowchart): string {
   const { shapes, children } = chartOf(flowchart);
-  const print = (shape: Shape): MermaidStatement =>
+  const print = (shape: TextShape): MermaidStatement =>
     shape.box
       ? {
           kind: 'subgraph',
@@ -87,7 +87,7 @@ function without(flowchart: Flowchart, gone: ReadonlySet<string>): Flowchart {
   };
 }
 
-function editable({ flowchart, shapes }: KnownText): (Shape & { meaning: ShapeMeaning })[] {
+function editable({ flowchart, shapes }: KnownText): (TextShape & { meaning: ShapeMeaning })[] {
   return [...chartOf(flowchart).shapes.values()].flatMap((shape) => {
     const meaning = shapes.get(shape.id);
     return meaning === undefined || meaning.part ? [] : [{ ...shape, meaning }];

@@ -9,7 +9,7 @@ import { planEdges } from './edges.ts';
 import { planLabel } from './labels.ts';
 import { planNewShapes } from './new-shapes.ts';
 import { planMoves, planRemovals } from './places.ts';
-import { Plan } from './plan.ts';
+import { TextEdits } from './text-edits.ts';
 
 /** A Mermaid text from the time when it matched the canvas. */
 export interface KnownText {
@@ -39,7 +39,7 @@ export function reconcile(
   known: KnownText,
   text: Flowchart,
 ): Reconciled {
-  const plan = new Plan(base);
+  const plan = new TextEdits(base);
   const old = chartOf(known.flowchart);
   const edited = chartOf(text);
   const comparison = compareCharts(old, edited);

@@ -1,4 +1,4 @@
-import { planByLinks, planTidy, scopesOf, type Scope } from '../../design/commands/tidy.ts';
+import { planByLinks, planTidy, scopesOf, type TidyScope } from '../../design/commands/tidy.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { layoutTopology, type Layout } from '../../design/layout/layout-topology.ts';
 import { linkGraph, type LinkGraphNode } from '../../design/layout/link-graph.ts';
@@ -15,7 +15,7 @@ const texts = localizedTexts({
 interface Drawn {
   readonly index: TopologyIndex;
   readonly layout: Layout;
-  readonly scopes: readonly Scope[];
+  readonly scopes: readonly TidyScope[];
 }
 
 function drawn({ document, session }: Workspace): Drawn {

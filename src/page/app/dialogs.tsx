@@ -23,7 +23,8 @@ const chooser = () => import('../features/command-palette/choose-target.tsx');
 
 /** Loads each dialog when it opens. */
 export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<DialogProps>>>> = {
-  starters: async () => (await import('../features/starters/starters-dialog.tsx')).StartersDialog,
+  starters: async () =>
+    (await import('../features/templates/templates-dialog.tsx')).TemplatesDialog,
   goal: async () => (await import('../features/goal/goal-dialog.tsx')).GoalDialog,
   library: async () => (await import('../features/library/library-dialog.tsx')).LibraryDialog,
   import: async () => (await import('../features/import/import-source.tsx')).ImportSource,

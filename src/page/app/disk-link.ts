@@ -5,7 +5,7 @@ import type { FileLink } from '../../design/working-copy/file-protocol.ts';
 import type { DiskFileStorage } from '../platform/disk/disk-file-storage.ts';
 import type { DiskSaves } from '../platform/disk/disk-saves.ts';
 import { oneTabAtATime } from '../platform/disk/one-tab.ts';
-import { readServed, type ServedFile } from '../platform/disk/served-file.ts';
+import { readServed, type ServedFileHandle } from '../platform/disk/served-file.ts';
 import { newId } from '../platform/new-id.ts';
 import type { DocumentStore } from '../store/document-store.ts';
 import type { SessionStore } from '../store/session-store.ts';
@@ -41,7 +41,7 @@ async function open(
 ): Promise<void> {
   const { notify } = session.getState();
   const content = await readServed(link).catch(() => undefined);
-  const handle: ServedFile = { ...link, kind: 'served', name: content?.name ?? '' };
+  const handle: ServedFileHandle = { ...link, kind: 'served', name: content?.name ?? '' };
   const known = await files.designOf(handle).catch(() => undefined);
   if (known !== undefined) {
     // An old address must not replace the token of the current run.

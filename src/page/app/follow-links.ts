@@ -5,7 +5,7 @@ import { isPhone } from '../platform/react/narrow.ts';
 import type { Workspace } from '../platform/react/workspace.tsx';
 import { openToRead } from './open-to-read.ts';
 
-export const texts = localizedTexts({
+export const linkTexts = localizedTexts({
   link: 'Shared link',
   offline:
     'The link was not opened, because part of the page did not load. Check the connection and open the link again.',
@@ -24,7 +24,7 @@ export function followLinks(workspace: Workspace, storage: DesignStorage): Promi
     try {
       await openWord(workspace, storage, word);
     } catch {
-      notify('error', message(texts.offline));
+      notify('error', message(linkTexts.offline));
     }
   };
   addEventListener('hashchange', () => void follow());
@@ -44,6 +44,6 @@ async function openWord(workspace: Workspace, storage: DesignStorage, word: stri
   const openDesign: Workspace['openDesign'] = isPhone()
     ? (topology) => openToRead(workspace, topology, word)
     : workspace.openDesign;
-  const name = message(texts.link);
+  const name = message(linkTexts.link);
   await receiveDesign({ ...workspace, openDesign }, storage, reading.topology, { name });
 }

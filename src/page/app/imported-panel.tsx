@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ImportPanel } from '../features/import/import-panel.tsx';
-import { Questions } from '../features/problems/questions.tsx';
+import { OpenQuestions } from '../features/problems/questions.tsx';
 import { chooseFiles } from '../platform/files.ts';
 import { useSession, useWorkspace } from '../platform/react/workspace.tsx';
 import { openFiles } from './open-files.ts';
@@ -15,7 +15,7 @@ export function ImportedPanel(): ReactNode {
   };
   return (
     <ImportPanel
-      questions={unknown.length === 0 ? null : <Questions facts={unknown} assumption={null} />}
+      questions={unknown.length === 0 ? null : <OpenQuestions facts={unknown} assumption={null} />}
       onAdd={(files) => void add(files)}
     />
   );

@@ -3,7 +3,7 @@ import { message } from '../../design/model/message.ts';
 import { useSession } from '../platform/react/workspace.tsx';
 import { NotLoaded, PartBoundary } from '../ui/lazy-part.tsx';
 import { lazyFeature } from './lazy-feature.ts';
-import { faults } from './report-load-errors.ts';
+import { loadErrorTexts } from './report-load-errors.ts';
 
 /**
  * A dialog that is loaded when it opens. If loading fails, a toast reports it and the dialog
@@ -20,7 +20,10 @@ export function lazyDialog<Props extends object>(
       <PartBoundary
         onMissing={(error) => {
           set({ dialog: null });
-          notify('warning', message(error instanceof NotLoaded ? faults.notLoaded : faults.broke));
+          notify(
+            'warning',
+            message(error instanceof NotLoaded ? loadErrorTexts.notLoaded : loadErrorTexts.broke),
+          );
         }}
       >
         <Dialog {...props} />

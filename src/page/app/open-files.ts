@@ -53,7 +53,7 @@ export async function openFiles(
   const designs: { file: string; topology: Topology; origin?: Origin }[] = [];
   for (const file of files) {
     const { name } = file;
-    const reading = await readFile(file);
+    const reading = await readSingleFile(file);
     const rows = files.length === 1 ? await rowsIn(file, reading) : undefined;
     if (rows !== undefined) {
       session.set({ dialog: { id: 'paste-rows', text: rows } });
@@ -150,7 +150,7 @@ export async function readCompared(design: Topology, files: readonly File[]): Pr
   const candidates: ImportCandidate[] = [];
   const configs: GivenConfig[] = [];
   for (const file of files) {
-    const reading = await readFile(file);
+    const reading = await readSingleFile(file);
     if (!reading.ok) return reading;
     if ('config' in reading) configs.push(reading.config);
     else candidates.push(...(await candidatesOf(reading, file.name)));
@@ -197,7 +197,7 @@ function wholeDesign(
 }
 
 /** Reads a single file. Returns the reason if it cannot be read. */
-export async function readFile(file: File): Promise<FileReading> {
+export async function readSingleFile(file: File): Promise<FileReading> {
   const content = await readContent(file);
   return content.ok ? readAnyFile(content.bytes, file.name, parseFlowchart) : content;
 }

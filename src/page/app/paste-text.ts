@@ -3,7 +3,7 @@ import { looksLikeTable } from '../../design/commands/table/read-table.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { layoutTopology } from '../../design/layout/layout-topology.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
-import type { Part } from '../../design/model/part.ts';
+import type { CopiedPart } from '../../design/model/part.ts';
 import { isKnownText } from '../../import/open/read-any-file.ts';
 import { looksLikePart, readPart } from '../../design/persistence/part-text.ts';
 import { topologyIndex, type Workspace } from '../platform/react/workspace.tsx';
@@ -78,12 +78,12 @@ function pastePart({ document, session }: Workspace, text: string): void {
 }
 
 /** Whether no element of a part is in the design: it was cut, and the cut was not undone. */
-function isGone({ elements }: TopologyIndex, { topology }: Part): boolean {
+function isGone({ elements }: TopologyIndex, { topology }: CopiedPart): boolean {
   return [...topology.components, ...topology.endpoints].every(({ id }) => !elements.has(id));
 }
 
 /** Whether a host has room for the pasted components, which means none of the same kind yet. */
-function takesAll(index: TopologyIndex, part: Part, host: string | undefined): boolean {
+function takesAll(index: TopologyIndex, part: CopiedPart, host: string | undefined): boolean {
   const there = new Set(index.componentsOnHost.get(host ?? '')?.map(({ kind }) => kind));
   return part.topology.components
     .filter((component) => part.carriers.includes(component.host))

@@ -10,7 +10,7 @@ import { readStoredDesign } from '../platform/stored-design.ts';
 import { givenState, now } from '../store/comparison.ts';
 import { showDesign } from './open-design.ts';
 
-export const texts = localizedTexts({
+export const receivedTexts = localizedTexts({
   here: '{name} has no changes. This browser already has the design, so that one is open.',
   published: 'As published',
 });
@@ -35,7 +35,7 @@ export async function receiveDesign(
   if (known === undefined || (known.isEqual && handle !== undefined)) {
     openApart();
     if (edited === undefined) return;
-    const before = givenState(message(texts.published), edited.from);
+    const before = givenState(message(receivedTexts.published), edited.from);
     session.getState().compare({ before, after: now, notes: edited.notes });
     return;
   }
@@ -45,7 +45,7 @@ export async function receiveDesign(
   const notes = edited?.notes ?? [];
   if (known.isEqual && notes.length === 0) {
     session.getState().leave('compare');
-    session.getState().notify('info', message(texts.here, { name }));
+    session.getState().notify('info', message(receivedTexts.here, { name }));
     return;
   }
   const after = givenState(name, topology);

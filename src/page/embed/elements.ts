@@ -1,5 +1,5 @@
 import { severities, type Severity } from '../../verdict/diagnostics/diagnostic.ts';
-import { addressIn } from '../../design/graph/api-entrance.ts';
+import { addressIn } from '../../design/graph/endpoint-target.ts';
 import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { ElementKind } from '../../design/model/kind-names.ts';
 import type { DrawnDesign } from '../../picture/drawn/draw-picture.ts';
@@ -37,14 +37,17 @@ export function listedElements(index: TopologyIndex): readonly ListedElement[] {
   ];
 }
 
-export interface Badge {
+export interface SeverityBadge {
   readonly area: Area;
   readonly severity: Severity;
 }
 
 /** One badge for each shape that has problems. It shows the worst one. */
-export function badgesOf(areas: DrawnDesign['areas'], severityOf: Severities): readonly Badge[] {
-  const badges = new Map<string, Badge>();
+export function badgesOf(
+  areas: DrawnDesign['areas'],
+  severityOf: Severities,
+): readonly SeverityBadge[] {
+  const badges = new Map<string, SeverityBadge>();
   for (const [id, severity] of severityOf) {
     const area = areas.get(id);
     if (area === undefined) continue;

@@ -9,7 +9,7 @@ import type { Assessment } from '../store/assessment.ts';
 import { SeverityIcon } from '../ui/severity-icon.tsx';
 import styles from './embed.module.css';
 import type { Loaded } from './load-design.ts';
-import { Picture } from './picture.tsx';
+import { EmbeddedPicture } from './picture.tsx';
 import { texts, type Translator } from './texts.ts';
 import { VerdictLine } from './verdict-line.tsx';
 
@@ -58,7 +58,7 @@ function Design({ topology, theme, speech }: DesignProps): ReactNode {
           <p>{speech.pick(texts.empty)}</p>
         </main>
       ) : (
-        <Picture index={index} theme={theme} severities={severities} speech={speech} />
+        <EmbeddedPicture index={index} theme={theme} severities={severities} speech={speech} />
       )}
     </div>
   );

@@ -14,7 +14,7 @@ import hidden from '../ui/visually-hidden.module.css';
 import {
   badgesOf,
   listedElements,
-  type Badge,
+  type SeverityBadge,
   type ListedElement,
   type Severities,
 } from './elements.ts';
@@ -40,7 +40,7 @@ export interface PictureProps {
  * A read-only picture of the design. Pan by dragging or arrow keys, zoom by keys, buttons, pinch or
  * wheel.
  */
-export function Picture({ index, theme, severities, speech }: PictureProps): ReactNode {
+export function EmbeddedPicture({ index, theme, severities, speech }: PictureProps): ReactNode {
   const { pick, language } = speech;
   const frame = useRef<HTMLElement>(null);
   const upright = useMedia('(width < 600px) and (orientation: portrait)');
@@ -160,7 +160,7 @@ const Elements = memo(function Elements(props: ElementsProps): ReactNode {
   );
 });
 
-function Badges({ badges }: { readonly badges: readonly Badge[] }): ReactNode {
+function Badges({ badges }: { readonly badges: readonly SeverityBadge[] }): ReactNode {
   return badges.map(({ area: { x, y, width }, severity }) => (
     <span key={`${x} ${y}`} className={styles['badge']} style={{ left: x + width, top: y }}>
       <SeverityIcon severity={severity} size={14} />

@@ -1,12 +1,13 @@
 import { useCallback, useLayoutEffect, useRef, useState, type RefObject } from 'react';
-import { moved, viewOfAll, zoomed, type Point, type Size, type View } from './view.ts';
+import type { Position, Size } from '../../design/layout/rect.ts';
+import { moved, viewOfAll, zoomed, type FrameView } from './view.ts';
 
 export interface ViewTools {
   /** `null` until the frame is measured. */
-  readonly view: View | null;
+  readonly view: FrameView | null;
   readonly move: (x: number, y: number) => void;
   /** @param at point of the frame that keeps its position. The default is the centre. */
-  readonly zoom: (factor: number, at?: Point) => void;
+  readonly zoom: (factor: number, at?: Position) => void;
   readonly showAll: () => void;
 }
 
@@ -16,7 +17,7 @@ export function useView(
   width: number,
   height: number,
 ): ViewTools {
-  const [view, setView] = useState<View | null>(null);
+  const [view, setView] = useState<FrameView | null>(null);
   const size = useRef<Size>({ width: 0, height: 0 });
   const touched = useRef(false);
   const showAll = useCallback((): void => {
@@ -38,7 +39,7 @@ export function useView(
     touched.current = true;
     setView((now) => now && moved(now, x, y));
   }, []);
-  const zoom = useCallback((factor: number, at?: Point): void => {
+  const zoom = useCallback((factor: number, at?: Position): void => {
     touched.current = true;
     const middle = { x: size.current.width / 2, y: size.current.height / 2 };
     setView((now) => now && zoomed(now, factor, at ?? middle));

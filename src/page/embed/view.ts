@@ -1,18 +1,10 @@
+import type { Size, Position } from '../../design/layout/rect.ts';
+
 /** Position of the drawing in its frame: scaled, then moved by `x` and `y` CSS pixels. */
-export interface View {
+export interface FrameView {
   readonly x: number;
   readonly y: number;
   readonly scale: number;
-}
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
 }
 
 const scales = { least: 0.05, most: 2 };
@@ -20,7 +12,7 @@ const scales = { least: 0.05, most: 2 };
 const margin = 20;
 
 /** Fits the whole drawing into the frame, without enlarging it. */
-export function viewOfAll(drawing: Size, { width, height }: Size): View {
+export function viewOfAll(drawing: Size, { width, height }: Size): FrameView {
   const room = { width: width - 2 * margin, height: height - 2 * margin };
   const scale = clamp(Math.min(1, room.width / drawing.width, room.height / drawing.height));
   return {
@@ -31,13 +23,13 @@ export function viewOfAll(drawing: Size, { width, height }: Size): View {
 }
 
 /** Changes the scale and keeps the point `at` of the frame in place. */
-export function zoomed({ x, y, scale }: View, factor: number, at: Point): View {
+export function zoomed({ x, y, scale }: FrameView, factor: number, at: Position): FrameView {
   const next = clamp(scale * factor);
   const change = next / scale;
   return { scale: next, x: at.x - (at.x - x) * change, y: at.y - (at.y - y) * change };
 }
 
-export function moved(view: View, x: number, y: number): View {
+export function moved(view: FrameView, x: number, y: number): FrameView {
   return { ...view, x: view.x + x, y: view.y + y };
 }
 

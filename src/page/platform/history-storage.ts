@@ -7,9 +7,9 @@ import { readOwnText, writeOwnText } from '../../design/persistence/own-text.ts'
 import { lazyDatabase } from './database.ts';
 
 /** The undo and redo steps of a design. */
-export type Steps = Pick<History, 'past' | 'future'>;
+export type UndoSteps = Pick<History, 'past' | 'future'>;
 
-interface Row extends Steps {
+interface Row extends UndoSteps {
   readonly designId: string;
   /** Milliseconds since 1970. */
   readonly savedAt: number;
@@ -35,7 +35,7 @@ const database = lazyDatabase<HistorySchema>('quorate-history', (db) => {
 export async function saveSteps(
   designId: string,
   topology: Topology,
-  { past, future }: Steps,
+  { past, future }: UndoSteps,
 ): Promise<void> {
   const transaction = (await database()).transaction('steps', 'readwrite');
   const { store } = transaction;
@@ -52,9 +52,9 @@ export async function saveSteps(
 }
 
 /** Returns the steps of a design with this stored text. */
-export async function loadSteps(designId: string, text: string): Promise<Steps | undefined> {
+export async function loadSteps(designId: string, text: string): Promise<UndoSteps | undefined> {
   const row = await (await database()).get('steps', designId);
-  return row && stepsTo(text, row);
+  return row && undoStepsTo(text, row);
 }
 
 const latest = message({ en: 'Latest edits' });
@@ -63,10 +63,10 @@ const latest = message({ en: 'Latest edits' });
  * Returns steps that lead to a stored text. If the page closed before it stored its last steps, one
  * step stands for them.
  */
-export function stepsTo(
+export function undoStepsTo(
   text: string,
-  { topology, past, future }: Steps & Pick<Row, 'topology'>,
-): Steps | undefined {
+  { topology, past, future }: UndoSteps & Pick<Row, 'topology'>,
+): UndoSteps | undefined {
   const isWhole = writeOwnText(topology) === text;
   const steps = isWhole
     ? { past, future }

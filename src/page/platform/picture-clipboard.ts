@@ -3,7 +3,7 @@
  * made. Call it directly in the handler of a click or key and pass the unfinished picture: Safari
  * refuses a write that starts later.
  */
-export async function writePicture(png: Promise<BlobPart>): Promise<void> {
+export async function copyPng(png: Promise<BlobPart>): Promise<void> {
   const type = 'image/png';
   const blob = png.then((bytes) => new Blob([bytes], { type }));
   await navigator.clipboard.write([new ClipboardItem({ [type]: blob })]);

@@ -32,7 +32,7 @@ export function isGiven({ id }: ComparedState): boolean {
  * Two states of a design, shown as one picture on the canvas. Accepting a change takes it into the
  * earlier state, and undoing it takes it out of the later one. So each decision shortens the list.
  */
-export interface Comparison {
+export interface ShownComparison {
   readonly before: ComparedState;
   readonly after: ComparedState;
   readonly tab?: 'changes' | 'meaning' | 'steps';
@@ -47,7 +47,7 @@ export interface Comparison {
 /** The last decision, so that it can be undone. */
 export interface Decided {
   readonly label: Message;
-  readonly previous: Comparison;
+  readonly previous: ShownComparison;
   /** Whether it is also the last step in the history of the design. */
   readonly isEdit: boolean;
   /** The earlier state before any change was accepted. Verdicts and plans start from it. */

@@ -18,7 +18,7 @@ interface Drawn {
 }
 
 /** Adds one palette entry after another, as a user does who clicks them. */
-export function click(
+export function clickPalette(
   items: readonly PaletteItem[],
   start: Drawn = { topology: blankTopology() },
 ): Drawn {
@@ -54,7 +54,7 @@ export function followSteps(start: Drawn): {
     steps.push(step.part);
     drawn =
       step.command === undefined
-        ? click([step.item], drawn)
+        ? clickPalette([step.item], drawn)
         : { ...drawn, topology: edit(drawn.topology, step.command) };
   }
   throw new Error(`The steps do not end: ${steps.join(', ')}`);

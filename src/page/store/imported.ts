@@ -10,12 +10,12 @@ export interface Imported {
   /** The designs in the files. */
   readonly candidates: readonly ImportCandidate[];
   /** Each way in which the files were read, the latest last. Undo returns to an earlier one. */
-  readonly readings: readonly Reading[];
+  readonly readings: readonly ChosenReading[];
   /** The user has answered these with the value that the design had already. */
   readonly confirmed?: readonly Disagreement[];
 }
 
-export interface Reading {
+export interface ChosenReading {
   /** Position in the candidates. */
   readonly chosen: number;
   /** By the id of a shape in a diagram. */

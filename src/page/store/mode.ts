@@ -1,6 +1,6 @@
 import type { Command } from '../../design/commands/command.ts';
 import type { Message } from '../../design/model/message.ts';
-import type { Comparison } from './comparison.ts';
+import type { ShownComparison } from './comparison.ts';
 import type { Simulation } from './simulation.ts';
 
 /** What the canvas shows. A new mode replaces the last one. */
@@ -9,7 +9,7 @@ export type Mode =
   /** The design is read-only. */
   | { readonly kind: 'simulate'; readonly simulation: Simulation }
   /** The design is read-only. */
-  | { readonly kind: 'compare'; readonly comparison: Comparison }
+  | { readonly kind: 'compare'; readonly comparison: ShownComparison }
   /** Edits that the canvas shows until the user accepts them. */
   | {
       readonly kind: 'preview';
@@ -41,7 +41,7 @@ export function simulationIn({ mode }: InMode): Simulation | null {
 }
 
 /** The comparison on the canvas, or null. */
-export function comparisonIn({ mode }: InMode): Comparison | null {
+export function comparisonIn({ mode }: InMode): ShownComparison | null {
   return mode.kind === 'compare' ? mode.comparison : null;
 }
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
-import { click, followSteps } from './follow-steps.ts';
+import { clickPalette, followSteps } from './follow-steps.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { nextStep, partsOf } from './next-step.ts';
+import { nextStep, presentParts } from './next-step.ts';
 import { itemKind, paletteItems } from './place-item.ts';
 
 describe('the next steps', () => {
   it.each(paletteItems.map((item) => [itemKind(item), item] as const))(
     'lead from one %s to an API that works',
     (_kind, item) => {
-      expect(followSteps(click([item])).intact.api).not.toBe('unavailable');
+      expect(followSteps(clickPalette([item])).intact.api).not.toBe('unavailable');
     },
   );
 
@@ -21,12 +21,12 @@ describe('the next steps', () => {
   });
 
   it('add a load balancer to a VIP that none can hold', () => {
-    const { topology: design } = click([
+    const { topology: design } = clickPalette([
       { make: 'component', kind: 'control-plane' },
       { make: 'component', kind: 'etcd' },
       { make: 'endpoint', kind: 'vip' },
     ]);
-    expect([...partsOf(indexTopology(design))]).toEqual([
+    expect([...presentParts(indexTopology(design))]).toEqual([
       ['endpoint', true],
       ['load-balancer', false],
       ['control-plane', true],
@@ -37,7 +37,7 @@ describe('the next steps', () => {
 
   it('need no load balancer where another endpoint leads to the masters', () => {
     const design = topology().controlPlanes(3).kubeVip('10.0.0.9').build();
-    expect([...partsOf(indexTopology(design)).keys()]).not.toContain('load-balancer');
+    expect([...presentParts(indexTopology(design)).keys()]).not.toContain('load-balancer');
     expect(followSteps({ topology: design }).steps).toEqual(['etcd']);
   });
 

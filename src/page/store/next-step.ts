@@ -29,7 +29,10 @@ const labels = {
  * Returns whether a design has each part. Parts that it works without are left out: with a cloud
  * load balancer, for example, it needs no load balancer of its own.
  */
-export function partsOf(index: TopologyIndex, intact?: Intact): ReadonlyMap<DesignPart, boolean> {
+export function presentParts(
+  index: TopologyIndex,
+  intact?: Intact,
+): ReadonlyMap<DesignPart, boolean> {
   const parts = new Map<DesignPart, boolean>();
   if (index.topology.endpoints.length > 0) parts.set('endpoint', true);
   if (index.loadBalancers.length > 0) parts.set('load-balancer', true);

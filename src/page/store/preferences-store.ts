@@ -1,4 +1,4 @@
-import { number, text, whole } from '../../design/model/schema/primitives.ts';
+import { number, textUpTo, wholeBetween } from '../../design/model/schema/primitives.ts';
 import { pictureThemes } from '../../design/model/schema/views.ts';
 import { z } from '../../design/model/schema/z.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -27,7 +27,7 @@ const preferencesSchema = z.object({
   /** Whether dragged shapes snap to the grid and to other shapes. */
   snapping: z.catch(z.boolean(), true),
   /** Pixels per unit of a downloaded picture. */
-  pictureScale: z.catch(whole(1, 4), 2),
+  pictureScale: z.catch(wholeBetween(1, 4), 2),
   /** What the drawn picture of a design shows. */
   drawnPicture: z.catch(
     z.object({
@@ -44,7 +44,7 @@ const preferencesSchema = z.object({
   /** Whether copied and downloaded diagrams contain the design, so that Quorate can open them. */
   carryDesign: z.catch(z.boolean(), true),
   /** Ids of the actions chosen in the command palette, newest first. */
-  recentActions: z.catch(z.array(text(64)).check(z.maxLength(mostRecent)), []),
+  recentActions: z.catch(z.array(textUpTo(64)).check(z.maxLength(mostRecent)), []),
   /**
    * When to remind the user that the browser may delete its storage, in milliseconds since 1970.
    * Null until something is drawn.

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Point } from '../../design/commands/command.ts';
+import type { Position } from '../../design/layout/rect.ts';
 import type { ViewId } from '../../picture/mermaid/view.ts';
 import type { Language, Localized, Message } from '../../design/model/message.ts';
 import type { PropertyOwner } from '../../design/model/properties.ts';
@@ -10,7 +10,7 @@ import type {
   Topology,
 } from '../../design/model/topology.ts';
 import type { AnalysisState, Assessment } from './assessment.ts';
-import type { Comparison } from './comparison.ts';
+import type { ShownComparison } from './comparison.ts';
 import type { Imported } from './imported.ts';
 import { editing, isReadOnly, type Mode } from './mode.ts';
 import type { OpenDialog } from './open-dialog.ts';
@@ -53,9 +53,9 @@ export interface ViewRequest {
 
 /** A point on the canvas, in canvas units, and the elements under it. */
 export interface PointerTarget {
-  readonly point: Point;
+  readonly point: Position;
   /** The same position in the viewport, in CSS pixels. */
-  readonly client: Point;
+  readonly client: Position;
   readonly host?: string | undefined;
   readonly domain?: string | undefined;
 }
@@ -187,7 +187,7 @@ export interface SessionCommands {
    */
   enter(mode: Mode): void;
   /** Shows the changes between two states, and all of them on the canvas. */
-  compare(comparison: Comparison): void;
+  compare(comparison: ShownComparison): void;
   /** Returns to editing, if the canvas is in this mode. */
   leave(kind: Mode['kind']): void;
   /** Updates the running simulation. Does nothing if there is none. */

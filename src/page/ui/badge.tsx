@@ -2,11 +2,11 @@ import type { ReactElement, ReactNode } from 'react';
 import styles from './badge.module.css';
 import { cx } from './cx.ts';
 import type { IconComponent } from './icon.ts';
-import type { Severity } from './severity-icon.tsx';
+import type { IconSeverity } from './severity-icon.tsx';
 import { VisuallyHidden } from './visually-hidden.tsx';
 
 /** Colours of badges and similar small marks. */
-export type Tone = Severity | 'neutral' | 'accent' | 'etcd';
+export type Tone = IconSeverity | 'neutral' | 'accent' | 'etcd';
 
 export interface BadgeProps {
   tone?: Tone | undefined;

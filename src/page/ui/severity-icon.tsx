@@ -4,7 +4,7 @@ import { cx } from './cx.ts';
 import styles from './severity-icon.module.css';
 
 /** Severities, worst first. `ok` means that there is no problem. */
-export type Severity = 'error' | 'warning' | 'info' | 'ok';
+export type IconSeverity = 'error' | 'warning' | 'info' | 'ok';
 
 export const severityIcons = {
   error: OctagonX,
@@ -14,7 +14,7 @@ export const severityIcons = {
 };
 
 export interface SeverityIconProps {
-  severity: Severity;
+  severity: IconSeverity;
   /** Accessible name, if there is no text next to the icon. */
   label?: string | undefined;
   size?: number | undefined;

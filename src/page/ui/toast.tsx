@@ -13,7 +13,7 @@ import {
 } from 'react';
 import { Button } from './button.tsx';
 import { IconButton } from './icon-button.tsx';
-import { SeverityIcon, type Severity } from './severity-icon.tsx';
+import { SeverityIcon, type IconSeverity } from './severity-icon.tsx';
 import { testIds } from './test-ids.ts';
 import styles from './toast.module.css';
 
@@ -27,7 +27,7 @@ const MAX_TOASTS = 4;
 export interface Toast {
   /** A toast replaces a visible one with the same id. */
   id?: string | undefined;
-  severity?: Severity | undefined;
+  severity?: IconSeverity | undefined;
   title: string;
   text?: string | undefined;
   /** A single action. Choosing it closes the toast. */

@@ -1,6 +1,6 @@
 import { svgElement, type SvgElement } from '../../format/svg-element.ts';
 import { widthOf, type TextStyle } from '../../design/layout/text-size.ts';
-import type { Box } from './table.ts';
+import type { PictureBox } from './table.ts';
 
 /**
  * Widths of DejaVu Sans from the space to the tilde, in hundredths of the size. Linux falls back to
@@ -41,7 +41,7 @@ export interface PlacedText extends TextStyle {
 const clear = 3;
 
 /** The area of a text in the font that the layout is made for. */
-export function areaOf(text: PlacedText): Box {
+export function areaOf(text: PlacedText): PictureBox {
   const width = widthOf(text.words, text);
   const before = { start: 0, middle: width / 2, end: width }[text.anchor ?? 'start'];
   return { x: text.x - before, y: text.y - 0.7 * text.size, width, height: 0.7 * text.size };
@@ -56,7 +56,7 @@ export function areaOf(text: PlacedText): Box {
 export function inAnyFont(
   element: SvgElement,
   text: PlacedText,
-  edges: readonly Box[],
+  edges: readonly PictureBox[],
 ): SvgElement {
   const own = areaOf(text);
   let [before, after] = [Infinity, Infinity];

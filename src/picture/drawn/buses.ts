@@ -1,5 +1,5 @@
 import type { LinkGroup } from './link-groups.ts';
-import { middleOf, type Bar, type Card, type Spot } from './table.ts';
+import { middleOf, type Bar, type Card, type Boxed } from './table.ts';
 
 /** A line that skips a row, on its way down between margin and columns. */
 export interface Passing {
@@ -11,8 +11,8 @@ export interface Passing {
 
 /** A horizontal line in the space between two rows, where several links meet. */
 export interface Lane {
-  readonly sources: readonly Spot[];
-  readonly targets: readonly Spot[];
+  readonly sources: readonly Boxed[];
+  readonly targets: readonly Boxed[];
   /** Where lines join it that skipped the row above. */
   readonly came: readonly { readonly x: number }[];
   /** Where lines leave it that skip the next row. */

@@ -1,13 +1,13 @@
 import type { LinkLane } from '../../design/layout/link-path.ts';
 import { stackBuses, type Lane } from './buses.ts';
 import { groupedBy } from './link-groups.ts';
-import { bottomOf, middleOf, type Spot } from './table.ts';
+import { bottomOf, middleOf, type Boxed } from './table.ts';
 
 /** A link between two cards on the canvas. */
 export interface CanvasLine {
   readonly id: string;
-  readonly source: Spot;
-  readonly target: Spot;
+  readonly source: Boxed;
+  readonly target: Boxed;
   /** Links of different kinds never share a line. */
   readonly kind: string;
   readonly standby: boolean;

@@ -1,7 +1,7 @@
 import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
-import type { Scope } from './scope.ts';
-import { texts } from './words.ts';
+import type { PictureScope } from './scope.ts';
+import { pictureTexts } from './words.ts';
 
 /**
  * What a host or place cannot reach in the simulation, itself or because of a place around it.
@@ -9,7 +9,7 @@ import { texts } from './words.ts';
  */
 export function cutText(
   index: TopologyIndex,
-  { scene }: Scope,
+  { scene }: PictureScope,
   id: string,
   language: Language,
 ): string {
@@ -21,6 +21,6 @@ export function cutText(
     .find((each) => each !== undefined);
   if (names === undefined) return '';
   return names === ''
-    ? inLanguage(texts.isolated, language)
-    : renderMessage(message(texts.disconnected, { names }), language);
+    ? inLanguage(pictureTexts.isolated, language)
+    : renderMessage(message(pictureTexts.disconnected, { names }), language);
 }

@@ -2,15 +2,15 @@ import { portOf } from '../../design/graph/flows.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { canvasOrder } from './canvas-order.ts';
-import { CardWriter, rowOf, type RowFacts } from './cards.ts';
+import { CardWriter, rowOfHost, type RowFacts } from './cards.ts';
 import { columnsOf, placeFinder, regionsAround } from './columns.ts';
-import { barOf, entranceWithoutEndpoint, missingBar } from './endpoints.ts';
-import { flowsOf, type Flow } from './flows.ts';
+import { barOf, directTargetOf, missingBar } from './endpoints.ts';
+import { flowsOf, type RequestFlow } from './flows.ts';
 import { balancersFormOne } from './joined-balancers.ts';
 import { layerKeyOf, layerOrder, layerWords, type LayerWords } from './layers.ts';
-import { nameOf } from './names.ts';
+import { pictureName } from './names.ts';
 import type { ContentOptions } from './options.ts';
-import { scopeOf, type Scope } from './scope.ts';
+import { scopeOf, type PictureScope } from './scope.ts';
 import type { Bar, Card, CardLink, DesignTable, LayerKey, Row, Slot } from './table.ts';
 
 const noWords: LayerWords = { name: '', needs: '', lacks: false };
@@ -27,7 +27,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   const isPlaced = ({ failureDomain }: Host): boolean =>
     finder.placeOf(failureDomain) !== undefined;
   const hostsOf = new Map<LayerKey, Host[]>(keys.map((key) => [key, []]));
-  for (const host of scope.hosts) hostsOf.get(rowOf(index, scope, host))?.push(host);
+  for (const host of scope.hosts) hostsOf.get(rowOfHost(index, scope, host))?.push(host);
   const balancers = hostsOf.get('load-balancer') ?? [];
   // If all load balancers are outside the places, they get a row above them.
   const above = balancers.length > 0 && !balancers.some(isPlaced) && scope.hosts.some(isPlaced);
@@ -83,23 +83,28 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
       ports: options.ports === true,
     }),
     regions: around.length > 1 || regionFrame ? around : [],
-    region: around.length === 1 && around[0] !== undefined && !small ? nameOf(around[0]) : '',
+    region: around.length === 1 && around[0] !== undefined && !small ? pictureName(around[0]) : '',
     framed: columns.some(({ place }) => place !== undefined),
   };
 }
 
 /** What clients reach if the design has no endpoint. */
-function directFlow(index: TopologyIndex, scope: Scope, bar: Bar | undefined): Flow[] {
-  const entrance = entranceWithoutEndpoint(index);
-  if (bar === undefined || entrance === undefined || !scope.works(entrance.id)) return [];
-  return [{ from: bar.id, to: entrance.id, colour: 'line', standby: false }];
+function directFlow(
+  index: TopologyIndex,
+  scope: PictureScope,
+  bar: Bar | undefined,
+): RequestFlow[] {
+  const endpointTarget = directTargetOf(index);
+  if (bar === undefined || endpointTarget === undefined || !scope.works(endpointTarget.id))
+    return [];
+  return [{ from: bar.id, to: endpointTarget.id, colour: 'line', standby: false }];
 }
 
 /** Links from card to card, each once. Those inside a card are left out. */
 function cardLinks(
   index: TopologyIndex,
-  scope: Scope,
-  flows: readonly Flow[],
+  scope: PictureScope,
+  flows: readonly RequestFlow[],
   { rows, bars, ports }: { rows: readonly Row[]; bars: readonly Bar[]; ports: boolean },
 ): readonly CardLink[] {
   const cardOf = new Map<string, Card>();

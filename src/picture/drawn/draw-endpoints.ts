@@ -1,5 +1,5 @@
 import { barWidth, edge, left } from './place-columns.ts';
-import { dashes, type LineOptions, type Sheet } from './sheet.ts';
+import { dashes, type LineOptions, type PictureSheet } from './sheet.ts';
 import { drawLabel, layerLabel } from './draw-labels.ts';
 import { rightOf, type Bar, type DesignTable } from './table.ts';
 import { widthOf, wrap } from '../../design/layout/text-size.ts';
@@ -47,7 +47,7 @@ function placeBar({ links, rows, framed }: DesignTable, bar: Bar, right: number)
 }
 
 /** Draws the bars at the height of the sheet, and moves it below them. */
-export function drawEndpoints(sheet: Sheet, endpoints: readonly Bar[]): void {
+export function drawEndpoints(sheet: PictureSheet, endpoints: readonly Bar[]): void {
   if (endpoints.length === 0) return;
   const short = endpoints.every((bar) => barWidth(bar) <= bar.box.width);
   const lines = endpoints.map((bar) => (short ? [] : linesOf(sheet, bar)));
@@ -62,7 +62,7 @@ export function drawEndpoints(sheet: Sheet, endpoints: readonly Bar[]): void {
 }
 
 /** Writes left of the endpoints who uses them. */
-export function drawClients(sheet: Sheet, endpoints: readonly Bar[]): void {
+export function drawClients(sheet: PictureSheet, endpoints: readonly Bar[]): void {
   const [first, second] = endpoints;
   if (first === undefined) return;
   const middle = first.box.y + first.box.height / 2;
@@ -82,7 +82,7 @@ export function drawClients(sheet: Sheet, endpoints: readonly Bar[]): void {
 
 type Words = readonly [text: string, fill: string, options: LineOptions];
 
-function linesOf({ colours }: Sheet, { name, address, box }: Bar): readonly Words[] {
+function linesOf({ colours }: PictureSheet, { name, address, box }: Bar): readonly Words[] {
   const room = box.width - 56;
   return [
     ...wrap(name, room, nameStyle).map((text): Words => [text, colours.text, nameStyle]),
@@ -90,7 +90,7 @@ function linesOf({ colours }: Sheet, { name, address, box }: Bar): readonly Word
   ];
 }
 
-function drawBar(sheet: Sheet, bar: Bar, lines: readonly Words[]): void {
+function drawBar(sheet: PictureSheet, bar: Bar, lines: readonly Words[]): void {
   const { id, box, kind, name, address, note, state } = bar;
   const { text, muted, cards } = sheet.colours;
   const { ink, fill, edge: rim } = cards[state === 'up' ? 'endpoint' : state];

@@ -2,9 +2,9 @@ import { tenth } from '../../format/svg-element.ts';
 import { plainText } from '../../format/text.ts';
 import { widthOf, wrap, type TextStyle } from '../../design/layout/text-size.ts';
 import { evenLines } from './even-lines.ts';
-import type { PictureOptions, Sign } from './options.ts';
+import type { PictureOptions, SurvivalSign } from './options.ts';
 import { edge } from './place-columns.ts';
-import type { Sheet } from './sheet.ts';
+import type { PictureSheet } from './sheet.ts';
 
 const titleStyle = { size: 18, bold: true };
 const signStyle = { size: 14, bold: true };
@@ -13,7 +13,7 @@ const signGap = 6;
 const mostDescriptionLines = 3;
 
 /** Lines, because not every font has these signs. Each begins at the left middle of its square. */
-const marks: Readonly<Record<Sign['state'], string>> = {
+const marks: Readonly<Record<SurvivalSign['state'], string>> = {
   good: 'm0 0.5l3.5 3.5l6.5 -8',
   bad: 'm1 -4l8 8m0 -8l-8 8',
   open: 'm1.5 -3c0 -4.5 7 -4.5 7 -0.5c0 3 -3.5 2.5 -3.5 5.5m0 3v0.5',
@@ -21,7 +21,7 @@ const marks: Readonly<Record<Sign['state'], string>> = {
 
 /** Draws title, description and verdict, and beside the title what the design survives. */
 export function drawHead(
-  sheet: Sheet,
+  sheet: PictureSheet,
   title: string,
   options: PictureOptions,
   width: number,
@@ -53,14 +53,14 @@ function describedIn(description: string, room: number): readonly string[] {
   return [...lines.slice(0, last), `${lines[last] ?? ''}…`];
 }
 
-function signWidth({ text }: Sign): number {
+function signWidth({ text }: SurvivalSign): number {
   return Math.round(widthOf(text, signStyle)) + 36;
 }
 
 /** Returns the bottom of the signs. */
 function drawSigns(
-  sheet: Sheet,
-  signs: readonly Sign[],
+  sheet: PictureSheet,
+  signs: readonly SurvivalSign[],
   start: number,
   top: number,
   width: number,

@@ -1,18 +1,18 @@
 import { edge, margin } from './place-columns.ts';
-import type { Sheet } from './sheet.ts';
+import type { PictureSheet } from './sheet.ts';
 import { widthOf, wrap } from '../../design/layout/text-size.ts';
 
 const lineHeight = 14;
 
 /** The name of a layer, and below it how many the API needs, as lines for the margin. */
-export interface LayerLabel {
+export interface LayerCaption {
   readonly name: readonly string[];
   readonly needs: readonly string[];
   /** Whether fewer are up. */
   readonly lacks: boolean;
 }
 
-export function layerLabel(name: string, needs: string, lacks = false): LayerLabel {
+export function layerLabel(name: string, needs: string, lacks = false): LayerCaption {
   const room = margin - 12;
   // Too long for one line, `needs 2 of 3 · 1 up` breaks in the middle.
   const parts = widthOf(needs, { size: 11 }) > room ? needs.split(' · ') : [needs];
@@ -24,12 +24,16 @@ export function layerLabel(name: string, needs: string, lacks = false): LayerLab
 }
 
 /** The height that a label takes. */
-export function labelHeight({ name, needs }: LayerLabel): number {
+export function captionHeight({ name, needs }: LayerCaption): number {
   return lineHeight * (name.length + needs.length);
 }
 
 /** @param y of the first line of text */
-export function drawLabel(sheet: Sheet, y: number, { name, needs, lacks }: LayerLabel): void {
+export function drawLabel(
+  sheet: PictureSheet,
+  y: number,
+  { name, needs, lacks }: LayerCaption,
+): void {
   const { text, muted, bad } = sheet.colours;
   name.forEach((line, at) =>
     sheet.text('labels', line, edge, y + lineHeight * at, text, { bold: true }),

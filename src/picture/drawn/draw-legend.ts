@@ -8,9 +8,9 @@ import {
 } from '../../design/model/message.ts';
 import type { LinkLines } from './link-lines.ts';
 import { edge } from './place-columns.ts';
-import { dashes, type Sheet } from './sheet.ts';
+import { dashes, type PictureSheet } from './sheet.ts';
 import type { DesignTable, LineColour } from './table.ts';
-import { texts } from './words.ts';
+import { pictureTexts } from './words.ts';
 
 type Sample = 'arrow' | 'dashes' | 'thick' | 'gap' | 'none';
 
@@ -32,7 +32,7 @@ export interface Explained {
 const style = { size: 11 };
 
 /** Explains what the picture has, and nothing else. */
-export function drawLegend(sheet: Sheet, explained: Explained, width: number): void {
+export function drawLegend(sheet: PictureSheet, explained: Explained, width: number): void {
   let x = edge;
   itemsOf(sheet, explained).forEach((item, at) => {
     const indent = item.sample === 'none' ? 0 : 34;
@@ -51,7 +51,7 @@ export function drawLegend(sheet: Sheet, explained: Explained, width: number): v
   });
 }
 
-function itemsOf(sheet: Sheet, { table, lines, endings, ports = false }: Explained): Item[] {
+function itemsOf(sheet: PictureSheet, { table, lines, endings, ports = false }: Explained): Item[] {
   const items: Item[] = [];
   const add = (
     sample: Sample,
@@ -63,31 +63,31 @@ function itemsOf(sheet: Sheet, { table, lines, endings, ports = false }: Explain
   };
   const joins = (colour: LineColour): boolean =>
     sheet.layers.joins.some(({ attributes }) => attributes['stroke'] === sheet.colours[colour]);
-  if (lines.hasArrows('line')) add('arrow', texts.requests);
-  if (lines.dashed) add('dashes', texts.takesOver);
-  if (lines.hasBalancerBus || joins('line')) add('thick', texts.eachToEach);
-  if (lines.hasArrows('etcdLine')) add('arrow', texts.toEtcd, 'etcdLine');
+  if (lines.hasArrows('line')) add('arrow', pictureTexts.requests);
+  if (lines.dashed) add('dashes', pictureTexts.takesOver);
+  if (lines.hasBalancerBus || joins('line')) add('thick', pictureTexts.eachToEach);
+  if (lines.hasArrows('etcdLine')) add('arrow', pictureTexts.toEtcd, 'etcdLine');
   if (joins('etcdLine') || table.links.some(({ peers }) => peers)) {
-    add('thick', ports ? texts.replicateOn : texts.replicate, 'etcdLine', {
+    add('thick', ports ? pictureTexts.replicateOn : pictureTexts.replicate, 'etcdLine', {
       port: String(flowPorts.etcdPeers),
     });
   }
-  if (lines.crossed) add('gap', texts.noMeeting);
+  if (lines.crossed) add('gap', pictureTexts.noMeeting);
   const needs = table.rows
     .flatMap((row) => [row, ...row.slots])
     .find(({ key, needs: text }) => key.startsWith('etcd:') && text !== '')?.needs;
   if (needs !== undefined) {
-    add('none', texts.explainNeeds, 'line', { needs: needs.split(' · ')[0] ?? needs });
+    add('none', pictureTexts.explainNeeds, 'line', { needs: needs.split(' · ')[0] ?? needs });
   }
   const cards = table.rows.flatMap((row) => row.cards);
   if (cards.some(({ dashed, parts }) => dashed || parts.some(({ learner }) => learner))) {
-    add('none', texts.explainLearner);
+    add('none', pictureTexts.explainLearner);
   }
-  if (endings.length > 0) add('none', texts.withoutEndings, 'line', { endings });
+  if (endings.length > 0) add('none', pictureTexts.withoutEndings, 'line', { endings });
   return items;
 }
 
-function drawSample(sheet: Sheet, { sample, colour }: Item, x: number): void {
+function drawSample(sheet: PictureSheet, { sample, colour }: Item, x: number): void {
   if (sample === 'none') return;
   const stroke = sheet.colours[colour];
   const at = `M${x} ${sheet.y - 4}`;

@@ -1,8 +1,8 @@
-import { nameOf } from './names.ts';
+import { pictureName } from './names.ts';
 import { evenLines } from './even-lines.ts';
 import { edge, margin, regionPadding } from './place-columns.ts';
-import type { Sheet } from './sheet.ts';
-import type { Column, DesignTable } from './table.ts';
+import type { PictureSheet } from './sheet.ts';
+import type { PictureColumn, DesignTable } from './table.ts';
 import { widthOf, wrap } from '../../design/layout/text-size.ts';
 
 const nameStyle = { size: 12, bold: true };
@@ -16,19 +16,19 @@ export interface PlacesTop {
 /**
  * Begins the places at the height of the sheet, and moves it to their first cards. If a line would
  * cross a name, all names go to the bottom, so that the lines stay in the middle of their cards.
- * @param entrances where lines come down
+ * @param lineEntries where lines come down
  */
 export function beginPlaces(
-  sheet: Sheet,
+  sheet: PictureSheet,
   { columns, region }: DesignTable,
-  entrances: readonly number[],
+  lineEntries: readonly number[],
 ): PlacesTop {
   const top = sheet.y;
   const named = columns.every((column) => {
     const start = column.box.x + indentOf(column);
     const widths = linesOf(column).map((line) => widthOf(line, nameStyle));
     return widths.every((width) =>
-      entrances.every((x) => x < column.box.x || x > start + width + 4),
+      lineEntries.every((x) => x < column.box.x || x > start + width + 4),
     );
   });
   if (widthOf(region, { size: 11 }) < margin - 12) {
@@ -39,16 +39,16 @@ export function beginPlaces(
 }
 
 /** As the cards, which have less room around them in narrow places. */
-function indentOf({ box }: Column): number {
+function indentOf({ box }: PictureColumn): number {
   return box.width < 120 ? 7 : 10;
 }
 
-function linesOf(column: Column): readonly string[] {
+function linesOf(column: PictureColumn): readonly string[] {
   return evenLines(column.name, column.box.width - 2 * indentOf(column), nameStyle);
 }
 
 /** Returns the height of the lines after the first one. */
-function drawNames(sheet: Sheet, columns: readonly Column[], y: number): number {
+function drawNames(sheet: PictureSheet, columns: readonly PictureColumn[], y: number): number {
   const { bad, muted } = sheet.colours;
   const heights = columns.map((column) => {
     const lines = linesOf(column);
@@ -63,7 +63,7 @@ function drawNames(sheet: Sheet, columns: readonly Column[], y: number): number 
 
 /** Draws the frames of places and regions from their top down to the height of the sheet. */
 export function drawPlaces(
-  sheet: Sheet,
+  sheet: PictureSheet,
   { columns, regions }: DesignTable,
   { top, named }: PlacesTop,
 ): void {
@@ -80,7 +80,7 @@ export function drawPlaces(
       id: region.id,
       x,
       width: right - x,
-      lines: sheet.small ? [] : wrap(nameOf(region), right - x - 12, nameStyle),
+      lines: sheet.small ? [] : wrap(pictureName(region), right - x - 12, nameStyle),
     };
   });
   const below =

@@ -6,9 +6,9 @@ import { groupLinks, idleBalancers, type LinkGroup } from './link-groups.ts';
 import { LinkLines } from './link-lines.ts';
 import { LinkRouter } from './link-space.ts';
 import type { PlacedTable } from './place-columns.ts';
-import type { Sheet } from './sheet.ts';
+import type { PictureSheet } from './sheet.ts';
 import type { Bar, Card } from './table.ts';
-import { texts } from './words.ts';
+import { pictureTexts } from './words.ts';
 
 /**
  * With more sets of targets, lines would be unreadable, so each load balancer names its targets.
@@ -16,7 +16,7 @@ import { texts } from './words.ts';
 const mostTargetSets = 4;
 
 /** Draws all rows, from the endpoints down, and the links between them. */
-export function drawTable(sheet: Sheet, { table, right }: PlacedTable): LinkLines {
+export function drawTable(sheet: PictureSheet, { table, right }: PlacedTable): LinkLines {
   const { rows, endpoints, framed, regions } = table;
   const levels = new Map<Bar | Card, number>();
   rows.forEach(({ cards }, at) => {
@@ -48,7 +48,7 @@ export function drawTable(sheet: Sheet, { table, right }: PlacedTable): LinkLine
     });
     if (enters) {
       if (regions.length > 0) sheet.y += 6;
-      places = beginPlaces(sheet, table, router.entrances);
+      places = beginPlaces(sheet, table, router.lineEntries);
     }
     sheet.y = router.end(sheet.y, enters);
     drawRow(sheet, row, named);
@@ -60,7 +60,7 @@ export function drawTable(sheet: Sheet, { table, right }: PlacedTable): LinkLine
 
 /** The groups of links that end in each row, and what is said in words for want of lines. */
 function groupsByRow(
-  { language, small }: Sheet,
+  { language, small }: PictureSheet,
   links: PlacedTable['table']['links'],
   rows: number,
   levelOf: (spot: Bar | Card) => number,
@@ -76,7 +76,7 @@ function groupsByRow(
     if (at === 0 || own.length <= mostTargetSets) return own;
     for (const { sources, targets } of own) {
       const masters = targets.map(({ name }) => name).join(inLanguage(comma, language));
-      const words = renderMessage(message(texts.forwardsTo, { masters }), language);
+      const words = renderMessage(message(pictureTexts.forwardsTo, { masters }), language);
       for (const source of sources) if ('parts' in source && !small) named.set(source, words);
     }
     return [];

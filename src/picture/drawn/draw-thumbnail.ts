@@ -4,7 +4,7 @@ import { pictureColours } from './colours.ts';
 import { designTable } from './design-table.ts';
 import { drawTable } from './draw-table.ts';
 import { edge, left, placeColumns } from './place-columns.ts';
-import { Sheet } from './sheet.ts';
+import { PictureSheet } from './sheet.ts';
 import { smallSizes } from './sizes.ts';
 
 export interface ThumbnailOptions {
@@ -28,7 +28,7 @@ export function drawThumbnail(
   );
   const table = designTable(index, { language: 'en', small: true, regionFrame });
   const placed = placeColumns(table, left + usual.width - 2 * space + edge, smallSizes, 'en');
-  const sheet = new Sheet(pictureColours[theme], 'en', {
+  const sheet = new PictureSheet(pictureColours[theme], 'en', {
     small: true,
     marked: marked && { ids: marked },
   });

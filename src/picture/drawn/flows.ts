@@ -7,11 +7,11 @@ import {
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
 import type { Component, Endpoint } from '../../design/model/topology.ts';
-import type { Scope } from './scope.ts';
+import type { PictureScope } from './scope.ts';
 import type { LineColour } from './table.ts';
 
 /** A request from an endpoint or component to a component. Both are up. */
-export interface Flow {
+export interface RequestFlow {
   readonly from: string;
   readonly to: string;
   readonly colour: LineColour;
@@ -19,7 +19,7 @@ export interface Flow {
 }
 
 /** What passes between endpoints, load balancers, masters and etcd, without what has failed. */
-export function flowsOf(index: TopologyIndex, scope: Scope): readonly Flow[] {
+export function flowsOf(index: TopologyIndex, scope: PictureScope): readonly RequestFlow[] {
   const { components, endpoints } = index.topology;
   return [
     ...endpoints
@@ -31,13 +31,17 @@ export function flowsOf(index: TopologyIndex, scope: Scope): readonly Flow[] {
   ];
 }
 
-function fromEndpoint(index: TopologyIndex, scope: Scope, endpoint: Endpoint): Flow[] {
+function fromEndpoint(
+  index: TopologyIndex,
+  scope: PictureScope,
+  endpoint: Endpoint,
+): RequestFlow[] {
   const { id: from, kind } = endpoint;
   const process = kind === 'vip' ? 'keepalived' : 'kube-vip';
-  const holders = holdersOf(index, endpoint).filter(({ id }) => scope.works(id));
+  const holders = possibleHolders(index, endpoint).filter(({ id }) => scope.works(id));
   return [
     // One holds the address, and the next ones take it over in this order.
-    ...holders.flatMap(({ id: to }, at): Flow[] => {
+    ...holders.flatMap(({ id: to }, at): RequestFlow[] => {
       const state = scope.scene?.link({ id: `${from} ${to}`, from, to, process });
       if (state === 'failed') return [];
       const standby = scope.scene === undefined ? at > 0 : state !== 'carries';
@@ -48,13 +52,13 @@ function fromEndpoint(index: TopologyIndex, scope: Scope, endpoint: Endpoint): F
 }
 
 /** The components that may hold the address of an endpoint, the first one first. */
-export function holdersOf(index: TopologyIndex, endpoint: Endpoint): readonly Component[] {
+export function possibleHolders(index: TopologyIndex, endpoint: Endpoint): readonly Component[] {
   if (endpoint.kind === 'vip') return vipMembers(index, endpoint);
   if (endpoint.kind !== 'kube-vip') return [];
   return endpoint.members.flatMap((id) => index.components.get(id) ?? []);
 }
 
-function forwards(index: TopologyIndex, scope: Scope, from: string): Flow[] {
+function forwards(index: TopologyIndex, scope: PictureScope, from: string): RequestFlow[] {
   return backendsOf(index, from)
     .filter(({ component, link }) => scope.works(component.id) && carries(scope, link))
     .map(({ component, link }) => ({
@@ -66,17 +70,21 @@ function forwards(index: TopologyIndex, scope: Scope, from: string): Flow[] {
 }
 
 /** Whether requests can pass a link: it has not failed, and its ends can reach each other. */
-function carries(scope: Scope, link: PlayedLine): boolean {
+function carries(scope: PictureScope, link: PlayedLine): boolean {
   return !scope.isDown(link.id) && scope.scene?.link(link) !== 'cut';
 }
 
-function fromComponent(index: TopologyIndex, scope: Scope, { id, kind }: Component): Flow[] {
+function fromComponent(
+  index: TopologyIndex,
+  scope: PictureScope,
+  { id, kind }: Component,
+): RequestFlow[] {
   if (kind !== 'control-plane') return forwards(index, scope, id);
   return storesInLinks(index, id).flatMap((link) =>
     membersUsedBy(index, link)
       .filter(
         (to) => index.components.has(to) && scope.works(to) && carries(scope, { ...link, to }),
       )
-      .map((to): Flow => ({ from: id, to, colour: 'etcdLine', standby: false })),
+      .map((to): RequestFlow => ({ from: id, to, colour: 'etcdLine', standby: false })),
   );
 }

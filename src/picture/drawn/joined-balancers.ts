@@ -1,13 +1,13 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Host } from '../../design/model/topology.ts';
-import type { Flow } from './flows.ts';
-import type { Scope } from './scope.ts';
+import type { RequestFlow } from './flows.ts';
+import type { PictureScope } from './scope.ts';
 
 /** Whether every master of a row has a load balancer, and each of these reaches all masters. */
 export function balancersFormOne(
   index: TopologyIndex,
-  scope: Scope,
-  flows: readonly Flow[],
+  scope: PictureScope,
+  flows: readonly RequestFlow[],
   hosts: readonly Host[],
 ): boolean {
   const masters = index.controlPlanes.filter(({ id }) => scope.works(id));

@@ -4,7 +4,7 @@ import { hostHeaderHeight } from '../../design/layout/metrics.ts';
 import type { Rect } from '../../design/layout/rect.ts';
 import { inLanguage, type Language } from '../../design/model/message.ts';
 import { layerKeyOf, layerOrder, layerWords } from './layers.ts';
-import { nameOf } from './names.ts';
+import { pictureName } from './names.ts';
 import { scopeOf } from './scope.ts';
 import type { LayerKey } from './table.ts';
 import { clientWords } from './words.ts';
@@ -98,7 +98,9 @@ function regionOf(index: TopologyIndex, layout: Layout): Unplaced[] {
   if (region === undefined || rect === undefined) return [];
   const middle = rect.y + labelHeight / 2;
   const { id } = region;
-  return [{ key: 'region', name: nameOf(region), needs: '', element: id, members: [id], middle }];
+  return [
+    { key: 'region', name: pictureName(region), needs: '', element: id, members: [id], middle },
+  ];
 }
 
 interface Row {

@@ -1,10 +1,10 @@
 import { quorumSize, votersOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
 import type { Component } from '../../design/model/topology.ts';
-import { nameOf } from './names.ts';
-import type { Scope } from './scope.ts';
+import { pictureName } from './names.ts';
+import type { PictureScope } from './scope.ts';
 import type { LayerKey } from './table.ts';
-import { layerNames, texts } from './words.ts';
+import { layerNames, pictureTexts } from './words.ts';
 
 /** The layer of a component: its kind, and of etcd the cluster. */
 export function layerKeyOf(index: TopologyIndex, { id, kind }: Component): LayerKey {
@@ -39,7 +39,7 @@ export interface LayerWords {
 /** Counts the whole design, also if only a part of it is drawn. */
 export function layerWords(
   index: TopologyIndex,
-  scope: Scope,
+  scope: PictureScope,
   key: LayerKey,
   language: Language,
 ): LayerWords {
@@ -58,10 +58,10 @@ export function layerWords(
   // In a partition, only members that reach each other count.
   const up = (cluster && scope.scene?.shapes.get(cluster.id)?.up) ?? running;
   const needed = cluster === undefined ? 1 : quorumSize(count);
-  const text = up < count ? texts.needsNow : texts.needs;
+  const text = up < count ? pictureTexts.needsNow : pictureTexts.needs;
   const several = index.clusters.size > 1 && cluster !== undefined;
   return {
-    name: several ? nameOf(cluster) : inLanguage(layerNames[plainKey(key)], language),
+    name: several ? pictureName(cluster) : inLanguage(layerNames[plainKey(key)], language),
     needs: count === 0 ? '' : renderMessage(message(text, { needed, count, up }), language),
     needed,
     count,

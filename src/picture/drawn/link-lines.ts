@@ -1,6 +1,6 @@
 import { svgElement, tenth } from '../../format/svg-element.ts';
 import { groupedBy, type LinkGroup } from './link-groups.ts';
-import { dashes, type Sheet } from './sheet.ts';
+import { dashes, type PictureSheet } from './sheet.ts';
 import type { Card, LineColour } from './table.ts';
 
 interface LineBase {
@@ -70,7 +70,7 @@ export class LinkLines {
     return this.#levels.some((level) => this.#cutsOf(level).length > 0);
   }
 
-  draw(sheet: Sheet): void {
+  draw(sheet: PictureSheet): void {
     const heads = new Map<string, string>();
     for (const { group, x, top, bottom, ends, dashed } of this.#uprights) {
       const colour = sheet.colours[group.colour];
@@ -96,7 +96,7 @@ export class LinkLines {
   }
 
   /** Right of the last arrow into each card, where no other line is in the way. */
-  #writePorts(sheet: Sheet): void {
+  #writePorts(sheet: PictureSheet): void {
     for (const arrows of groupedBy(this.#uprights, ({ ends }) => ends).values()) {
       const ports = new Set(
         arrows.flatMap(({ group, ends }) => (ends && group.ports.get(ends)) ?? []),
@@ -107,7 +107,7 @@ export class LinkLines {
     }
   }
 
-  #path(sheet: Sheet, d: string, stroke: string, dashed: boolean, width?: number): void {
+  #path(sheet: PictureSheet, d: string, stroke: string, dashed: boolean, width?: number): void {
     const attributes = {
       d,
       stroke,

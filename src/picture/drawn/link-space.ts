@@ -2,7 +2,7 @@ import { stackBuses, type Bus, type Passing } from './buses.ts';
 import { groupedBy, type LinkGroup } from './link-groups.ts';
 import type { LinkLines } from './link-lines.ts';
 import { left } from './place-columns.ts';
-import { bottomOf, middleOf, type Bar, type Card, type Spot } from './table.ts';
+import { bottomOf, middleOf, type Bar, type Card, type Boxed } from './table.ts';
 
 /** The surroundings of the links between two rows. */
 export interface LinkSpace {
@@ -76,7 +76,7 @@ export class LinkRouter {
   }
 
   /** Where the lines to the lower row enter the places. */
-  get entrances(): readonly number[] {
+  get lineEntries(): readonly number[] {
     return this.#entries.flatMap((entry) => cellsOf(entry, true).map(({ x }) => x));
   }
 
@@ -238,7 +238,7 @@ function cellsOf({ group, offset }: Entry, enters: boolean): Cell[] {
   return Array.from(places.values(), (targets) => {
     const [first] = targets;
     const parts = targets.length > 1;
-    const spot: Spot | undefined = parts ? first?.column : first;
+    const spot: Boxed | undefined = parts ? first?.column : first;
     return { targets, x: (spot === undefined ? 0 : middleOf(spot)) + offset, parts };
   });
 }

@@ -8,13 +8,13 @@ import {
 import { groupedBy } from './link-groups.ts';
 import { cardLooks, mergedCard, withCards } from './merge-hosts.ts';
 import { spanOf } from './names.ts';
-import { emptyBox, type Card, type Column, type DesignTable } from './table.ts';
-import { placeCounts, texts } from './words.ts';
+import { emptyBox, type Card, type PictureColumn, type DesignTable } from './table.ts';
+import { placeCounts, pictureTexts } from './words.ts';
 
 /** The table with equal places as one column. Equal places have equal hosts. */
 export function mergeEqualColumns(table: DesignTable, language: Language): DesignTable {
   const lookOf = cardLooks(table);
-  const cardsIn = (column: Column): readonly Card[] =>
+  const cardsIn = (column: PictureColumn): readonly Card[] =>
     table.rows.flatMap(({ cards }) => cards.filter((card) => card.column === column));
   const groups = groupedBy(table.columns, (column) => {
     const { place, region, down, cut } = column;
@@ -35,7 +35,7 @@ export function mergeEqualColumns(table: DesignTable, language: Language): Desig
   return { ...withCards(table, now), columns };
 }
 
-function mergedColumn(columns: readonly Column[], language: Language): Column {
+function mergedColumn(columns: readonly PictureColumn[], language: Language): PictureColumn {
   const [first] = columns;
   if (first === undefined) throw new Error('A group of columns is never empty.');
   const { place, name } = first;
@@ -52,7 +52,9 @@ function mergedColumn(columns: readonly Column[], language: Language): Column {
     ...first,
     elements: columns.flatMap(({ elements }) => elements),
     name:
-      name === '' ? '' : renderMessage(message(texts.countedPlaces, { count, names }), language),
+      name === ''
+        ? ''
+        : renderMessage(message(pictureTexts.countedPlaces, { count, names }), language),
     box: emptyBox(),
   };
 }

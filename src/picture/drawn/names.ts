@@ -1,9 +1,9 @@
 import { plainText } from '../../format/text.ts';
 import { message, renderMessage, type Language } from '../../design/model/message.ts';
-import { texts } from './words.ts';
+import { pictureTexts } from './words.ts';
 
 /** The name of an element as one printable line, or its id if it has none. */
-export function nameOf({ id, name }: { readonly id: string; readonly name: string }): string {
+export function pictureName({ id, name }: { readonly id: string; readonly name: string }): string {
   return plainText(name) || id;
 }
 
@@ -11,7 +11,7 @@ export function nameOf({ id, name }: { readonly id: string; readonly name: strin
 export function withState(name: string, state: string, language: Language): string {
   return state === ''
     ? name
-    : renderMessage(message(texts.nameAndState, { name, state }), language);
+    : renderMessage(message(pictureTexts.nameAndState, { name, state }), language);
 }
 
 /** Whether two names differ at most in case. */

@@ -31,7 +31,7 @@ export interface Marks {
 }
 
 /** Whether the API survives the loss of something, such as `zone` or `2 hosts`. */
-export interface Sign {
+export interface SurvivalSign {
   readonly text: string;
   readonly state: 'good' | 'bad' | 'open';
 }
@@ -45,7 +45,7 @@ export interface PictureOptions extends Omit<ContentOptions, 'small' | 'regionFr
   readonly heading?: string | undefined;
   /** What the author says about the design. */
   readonly description?: string | undefined;
-  readonly signs?: readonly Sign[] | undefined;
+  readonly signs?: readonly SurvivalSign[] | undefined;
   /** What the analysis says about the design, below the title. The picture never works it out. */
   readonly verdict?: string;
   /** Drawn unless it is false. */

@@ -6,7 +6,7 @@ import {
   middleOf,
   type Bar,
   type Card,
-  type Column,
+  type PictureColumn,
   type DesignTable,
   type LayerKey,
   type Row,
@@ -121,12 +121,12 @@ function place(
 }
 
 /** Number of cards per row and column. */
-type CardCounts = ReadonlyMap<LayerKey, ReadonlyMap<Column, number>>;
+type CardCounts = ReadonlyMap<LayerKey, ReadonlyMap<PictureColumn, number>>;
 
 function cardCounts({ rows }: DesignTable): CardCounts {
   return new Map(
     rows.map(({ key, cards }) => {
-      const counts = new Map<Column, number>();
+      const counts = new Map<PictureColumn, number>();
       for (const { column } of cards) {
         if (column !== undefined) counts.set(column, (counts.get(column) ?? 0) + 1);
       }
@@ -136,7 +136,7 @@ function cardCounts({ rows }: DesignTable): CardCounts {
 }
 
 function columnWidths(
-  columns: readonly Column[],
+  columns: readonly PictureColumn[],
   counts: CardCounts,
   { padding, gap }: Spacing,
   card: number,
@@ -195,7 +195,7 @@ export function barWidth({ name, address }: Bar): number {
 
 function placeCards(
   cards: readonly Card[],
-  column: Column,
+  column: PictureColumn,
   width: number,
   { gap, padding }: Spacing,
 ): void {

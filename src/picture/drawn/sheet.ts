@@ -6,7 +6,7 @@ import type { PictureColours } from './colours.ts';
 import type { Marks } from './options.ts';
 import { edge } from './place-columns.ts';
 import { smallSizes, usualSizes, type PictureSizes } from './sizes.ts';
-import type { Box } from './table.ts';
+import type { PictureBox } from './table.ts';
 
 /** The layers of the drawing, from bottom to top. */
 export const sheetLayers = [
@@ -42,7 +42,7 @@ const pens: Readonly<Partial<Record<SheetLayer, Readonly<Record<string, string |
 };
 
 type Rect = readonly [
-  box: Box,
+  box: PictureBox,
   radius: number,
   fill: string,
   stroke: string,
@@ -59,7 +59,7 @@ export interface SheetLook {
 }
 
 /** The paper of one picture: collects its elements by layer. */
-export class Sheet {
+export class PictureSheet {
   readonly colours: PictureColours;
   readonly language: Language;
   readonly small: boolean;
@@ -77,10 +77,10 @@ export class Sheet {
     legend: [],
   };
   /** Where each element is drawn, by its id. */
-  readonly areas = new Map<string, Readonly<Box>>();
+  readonly areas = new Map<string, Readonly<PictureBox>>();
   readonly #texts = new Map<SvgElement, PlacedText>();
   /** What no text may run into. */
-  readonly #edges: Box[] = [];
+  readonly #edges: PictureBox[] = [];
   /** How far down the picture is drawn. */
   y: number = edge;
 
@@ -122,7 +122,7 @@ export class Sheet {
   }
 
   /** Keeps texts from running into or out of an area in a wider font. */
-  keepFree(area: Box): void {
+  keepFree(area: PictureBox): void {
     this.#edges.push({ ...area });
   }
 

@@ -10,7 +10,7 @@ import type {
  * boxes. Everything else is fixed.
  */
 export interface DesignTable {
-  readonly columns: readonly Column[];
+  readonly columns: readonly PictureColumn[];
   readonly rows: readonly Row[];
   readonly endpoints: readonly Bar[];
   readonly links: readonly CardLink[];
@@ -23,25 +23,25 @@ export interface DesignTable {
 }
 
 /** Position and size in the picture, in pixels. */
-export interface Box {
+export interface PictureBox {
   x: number;
   y: number;
   width: number;
   height: number;
 }
 
-export const emptyBox = (): Box => ({ x: 0, y: 0, width: 0, height: 0 });
-export const middleOf = ({ box }: Spot): number => box.x + box.width / 2;
-export const rightOf = ({ box }: Spot): number => box.x + box.width;
-export const bottomOf = ({ box }: Spot): number => box.y + box.height;
+export const emptyBox = (): PictureBox => ({ x: 0, y: 0, width: 0, height: 0 });
+export const middleOf = ({ box }: Boxed): number => box.x + box.width / 2;
+export const rightOf = ({ box }: Boxed): number => box.x + box.width;
+export const bottomOf = ({ box }: Boxed): number => box.y + box.height;
 
 /** Something that has a box. */
-export interface Spot {
+export interface Boxed {
   readonly id: string;
-  readonly box: Box;
+  readonly box: PictureBox;
 }
 
-export interface Column extends Spot {
+export interface PictureColumn extends Boxed {
   /** Ids of the places. More than one if equal places are drawn as one. */
   readonly elements: readonly string[];
   readonly name: string;
@@ -83,10 +83,10 @@ export interface Slot {
   readonly joined: LineColour | undefined;
 }
 
-export interface Card extends Spot {
+export interface Card extends Boxed {
   readonly row: LayerKey;
   /** Undefined in a row above the places. */
-  readonly column: Column | undefined;
+  readonly column: PictureColumn | undefined;
   /** More than one if equal hosts are drawn as one. */
   readonly hosts: readonly Host[];
   /** Ids of the hosts, and of their components if these have no part of the card. */
@@ -95,19 +95,19 @@ export interface Card extends Spot {
   readonly name: string;
   /** Small lines below the name. */
   readonly details: readonly string[];
-  readonly parts: readonly Part[];
+  readonly parts: readonly CardPart[];
   readonly down: boolean;
   /** Whether it runs, but cannot serve requests. */
   readonly unusable: boolean;
   readonly dashed: boolean;
 }
 
-export function isInSlot(part: Part, { key, turn }: Slot): boolean {
+export function isInSlot(part: CardPart, { key, turn }: Slot): boolean {
   return part.slot === key && part.turn === turn;
 }
 
 /** A component inside a card. */
-export interface Part {
+export interface CardPart {
   readonly id: string;
   /** Its id, and those of the same parts of the other hosts of the card. */
   readonly elements: readonly string[];
@@ -125,7 +125,7 @@ export interface Part {
 }
 
 /** An API endpoint: a bar above everything that it reaches. */
-export interface Bar extends Spot {
+export interface Bar extends Boxed {
   readonly kind: EndpointKind;
   readonly name: string;
   /** With its port. Can be empty. */

@@ -51,7 +51,7 @@ export const placeCounts = {
 
 export const apiServerCount: Localized = { en: '{count} API servers' };
 
-export const texts = localizedTexts({
+export const pictureTexts = localizedTexts({
   missing: '{name}{address}.',
   untitled: 'Control plane',
   needs: 'needs {needed} of {count}',
@@ -106,6 +106,6 @@ export function clientWords(
   endpoints: readonly { readonly kind: EndpointKind }[],
 ): readonly [name: Localized, more: Localized] {
   return endpoints.every(({ kind }) => kind === 'node-proxy')
-    ? [texts.workers, texts.oneEach]
-    : [texts.clients, texts.andWorkers];
+    ? [pictureTexts.workers, pictureTexts.oneEach]
+    : [pictureTexts.clients, pictureTexts.andWorkers];
 }

@@ -4,7 +4,7 @@ import { viewOptions, type AskedOptions } from '../mermaid/view-options.ts';
 import type { ViewId } from '../mermaid/view.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { inLanguage, localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { findSecrets, pathText } from '../../design/model/secrets.ts';
+import { findSecrets, quotedPathText } from '../../design/model/secrets.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
@@ -69,7 +69,7 @@ export function carriedDesign(
   if (!carry) return { carried: undefined, notes: [] };
   const [secret] = findSecrets(topology);
   if (secret !== undefined) {
-    const notes = [message(texts.secret, { place: pathText(secret.path) })];
+    const notes = [message(texts.secret, { place: quotedPathText(secret.path) })];
     return { carried: undefined, notes };
   }
   const carried = { word: encodeTopology(topology), document: writeDocument(topology) };

@@ -17,7 +17,7 @@ interface PictureColours {
   readonly labelGround: string;
 }
 
-export const pictureColours: Readonly<Record<PaintTheme, PictureColours>> = {
+export const mermaidColours: Readonly<Record<PaintTheme, PictureColours>> = {
   light: {
     text: '#1b2140',
     line: '#4d5670',

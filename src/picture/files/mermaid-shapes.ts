@@ -1,12 +1,9 @@
-import type { SvgElement } from '../../format/svg-tree.ts';
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import type { Position } from '../../design/layout/rect.ts';
+import { tenth } from '../../format/svg-element.ts';
+import type { ParsedSvgElement } from '../../format/svg-tree.ts';
 
 /** The numbers of a path or of points, in pairs. */
-export function pointsOf(text: string): Point[] {
+export function pointsOf(text: string): Position[] {
   const numbers = text.match(/-?(?:\d+\.?\d*|\.\d+)(?:e-?\d+)?/gi)?.map(Number) ?? [];
   return Array.from({ length: Math.floor(numbers.length / 2) }, (_, at) => ({
     x: numbers[2 * at] ?? 0,
@@ -34,7 +31,7 @@ export function pillOf(path: string): Pill | undefined {
   const [width, height] = [Math.max(...xs) - x, Math.max(...ys) - y];
   const radius = height / 2;
   if (width < height) return undefined;
-  const isOn = (point: Point): boolean => {
+  const isOn = (point: Position): boolean => {
     const nearest = Math.min(Math.max(point.x, x + radius), x + width - radius);
     return Math.abs(Math.hypot(point.x - nearest, point.y - y - radius) - radius) < 1;
   };
@@ -54,8 +51,8 @@ export interface ArrowHead {
  * @param end the end of the line, and a point of the line before it
  */
 export function headAt(
-  marker: SvgElement,
-  { end, before }: { readonly end: Point; readonly before: Point },
+  marker: ParsedSvgElement,
+  { end, before }: { readonly end: Position; readonly before: Position },
 ): ArrowHead | undefined {
   const { viewBox = '', refX, refY, markerWidth } = marker.attributes;
   const [, , width = 10] = viewBox.split(/\s+/).map(Number);
@@ -94,9 +91,4 @@ export function headAt(
   });
   const closed = /z\s*$/i.test(d);
   return { path: `${path.join('')}${closed ? 'Z' : ''}`, open: !closed, width: line };
-}
-
-export function tenth(value: number): number {
-  // Without a negative zero, which would be a difference.
-  return Math.round(value * 10) / 10 || 0;
 }

@@ -1,8 +1,9 @@
+import { tenth } from '../../format/svg-element.ts';
 import { svg, svgText, type SvgAttributes } from '../../format/svg.ts';
-import { parseSvg, textOf, type SvgElement } from '../../format/svg-tree.ts';
+import { parseSvg, svgTextOf, type ParsedSvgElement } from '../../format/svg-tree.ts';
 import { showCodes } from './label-codes.ts';
-import { pictureColours, type PaintTheme } from './mermaid-look.ts';
-import { headAt, pillOf, pointsOf, tenth } from './mermaid-shapes.ts';
+import { mermaidColours, type PaintTheme } from './mermaid-look.ts';
+import { headAt, pillOf, pointsOf } from './mermaid-shapes.ts';
 
 /** In pixels. Mermaid's themes use this size. */
 const fontSize = 16;
@@ -43,19 +44,19 @@ export function plainSvg(drawn: string, theme: PaintTheme, fontFamily: string): 
     'font-family': fontFamily.replaceAll('"', ''),
     'font-size': fontSize,
     'text-anchor': 'middle',
-    fill: pictureColours[theme].text,
+    fill: mermaidColours[theme].text,
   }).markup.replace(/\/>$/, '>');
   return `${[head, ...lines, '</svg>'].join('\n')}\n`;
 }
 
 class PlainPicture {
-  readonly #tree: SvgElement;
-  readonly #colours: (typeof pictureColours)[PaintTheme];
-  readonly #markers = new Map<string, SvgElement>();
+  readonly #tree: ParsedSvgElement;
+  readonly #colours: (typeof mermaidColours)[PaintTheme];
+  readonly #markers = new Map<string, ParsedSvgElement>();
 
-  constructor(tree: SvgElement, theme: PaintTheme) {
+  constructor(tree: ParsedSvgElement, theme: PaintTheme) {
     this.#tree = tree;
-    this.#colours = pictureColours[theme];
+    this.#colours = mermaidColours[theme];
     this.#collectMarkers(tree);
   }
 
@@ -63,21 +64,21 @@ class PlainPicture {
     return this.#inside(this.#tree, { x: 0, y: 0, part: 'node' });
   }
 
-  #collectMarkers(element: SvgElement): void {
+  #collectMarkers(element: ParsedSvgElement): void {
     for (const child of elementsIn(element)) {
       if (child.name === 'marker') this.#markers.set(child.attributes['id'] ?? '', child);
       else this.#collectMarkers(child);
     }
   }
 
-  #inside(element: SvgElement, place: Place): string[] {
+  #inside(element: ParsedSvgElement, place: Place): string[] {
     const children = elementsIn(element);
     const outline = outlineOf(children);
     if (outline !== undefined) return this.#shape(outline, place);
     return children.flatMap((child) => this.#element(child, place));
   }
 
-  #element(element: SvgElement, place: Place): string[] {
+  #element(element: ParsedSvgElement, place: Place): string[] {
     switch (element.name) {
       case 'g':
         return this.#group(element, place);
@@ -96,7 +97,7 @@ class PlainPicture {
     }
   }
 
-  #group(element: SvgElement, place: Place): string[] {
+  #group(element: ParsedSvgElement, place: Place): string[] {
     const classes = (element.attributes['class'] ?? '').split(/\s+/);
     const { x, y } = shiftOf(element);
     const at = { x: place.x + x, y: place.y + y };
@@ -125,11 +126,11 @@ class PlainPicture {
     return this.#inside(element, { ...place, ...at, part });
   }
 
-  #text(element: SvgElement, place: Place): string[] {
+  #text(element: ParsedSvgElement, place: Place): string[] {
     const rows = elementsIn(element).filter(({ name }) => name === 'tspan');
     const { fill, ...style } = styleOf(element, ['fill', 'opacity']);
     return (rows.length === 0 ? [element] : rows).flatMap((row) => {
-      const text = showCodes(textOf(row)).replace(/\s+/g, ' ').trim();
+      const text = showCodes(svgTextOf(row)).replace(/\s+/g, ' ').trim();
       if (text === '') return [];
       const { y, dy } = row.attributes;
       const x = tenth(place.centre ?? place.x);
@@ -144,7 +145,7 @@ class PlainPicture {
     });
   }
 
-  #shape(element: SvgElement, place: Place): string[] {
+  #shape(element: ParsedSvgElement, place: Place): string[] {
     const { attributes, name } = element;
     const number = (key: string): number => Number(attributes[key] ?? 0);
     const paint = this.#paintOf(element, place.part);
@@ -189,7 +190,7 @@ class PlainPicture {
   }
 
   /** A line between shapes, with its arrow heads. */
-  #line(element: SvgElement, place: Place): string[] {
+  #line(element: ParsedSvgElement, place: Place): string[] {
     const { d = '', class: classes = '' } = element.attributes;
     const own = styleOf(element, ['stroke', 'stroke-width', 'stroke-dasharray', 'opacity']);
     if (classes.includes('edge-thickness-invisible') || own['stroke'] === 'none') return [];
@@ -219,7 +220,7 @@ class PlainPicture {
   }
 
   #head(
-    element: SvgElement,
+    element: ParsedSvgElement,
     side: 'marker-start' | 'marker-end',
     points: ReturnType<typeof pointsOf>,
   ): ReturnType<typeof headAt> {
@@ -235,7 +236,7 @@ class PlainPicture {
     return headAt(marker, { end, before: side === 'marker-end' ? before : along });
   }
 
-  #paintOf(element: SvgElement, part: Part): SvgAttributes {
+  #paintOf(element: ParsedSvgElement, part: Part): SvgAttributes {
     const own = styleOf(element, ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'opacity']);
     if (part === 'words') return { fill: this.#colours.labelGround, opacity: 0.5 };
     const { fill, stroke } = part === 'box' ? this.#colours.box : this.#colours.node;
@@ -243,7 +244,7 @@ class PlainPicture {
   }
 }
 
-function elementsIn(element: SvgElement): SvgElement[] {
+function elementsIn(element: ParsedSvgElement): ParsedSvgElement[] {
   return element.children.filter((child) => typeof child !== 'string');
 }
 
@@ -251,7 +252,7 @@ function elementsIn(element: SvgElement): SvgElement[] {
  * Mermaid draws some shapes twice, first filled and then as an outline. Returns the first with the
  * paint of both.
  */
-function outlineOf(children: readonly SvgElement[]): SvgElement | undefined {
+function outlineOf(children: readonly ParsedSvgElement[]): ParsedSvgElement | undefined {
   const [filled, outline, ...others] = children;
   if (filled?.name !== 'path' || outline?.name !== 'path' || others.length > 0) return undefined;
   if (filled.attributes['stroke'] !== 'none' || outline.attributes['fill'] !== 'none') {
@@ -261,7 +262,7 @@ function outlineOf(children: readonly SvgElement[]): SvgElement | undefined {
   return { name: 'path', attributes: { d, style }, children: [] };
 }
 
-function shiftOf({ attributes }: SvgElement): { readonly x: number; readonly y: number } {
+function shiftOf({ attributes }: ParsedSvgElement): { readonly x: number; readonly y: number } {
   const found = /translate\(\s*([^\s,)]+)[\s,]*([^\s,)]*)/.exec(attributes['transform'] ?? '');
   return { x: Number(found?.[1] ?? 0) || 0, y: Number(found?.[2] ?? 0) || 0 };
 }
@@ -272,7 +273,10 @@ function translation(x: number, y: number): string | undefined {
 }
 
 /** The properties of an element's own style that are wanted. The last of a name counts. */
-function styleOf({ attributes }: SvgElement, wanted: readonly string[]): Record<string, string> {
+function styleOf(
+  { attributes }: ParsedSvgElement,
+  wanted: readonly string[],
+): Record<string, string> {
   const found: Record<string, string> = {};
   for (const each of (attributes['style'] ?? '').split(';')) {
     const [name = '', value = ''] = each.replace('!important', '').split(':');
@@ -283,7 +287,7 @@ function styleOf({ attributes }: SvgElement, wanted: readonly string[]): Record<
 }
 
 /** Whether a whole line is bold or italic. */
-function letters(row: SvgElement): SvgAttributes {
+function letters(row: ParsedSvgElement): SvgAttributes {
   const words = elementsIn(row);
   const all = (name: string, value: string): string | undefined =>
     words.length > 0 && words.every(({ attributes }) => attributes[name] === value)

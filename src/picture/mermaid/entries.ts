@@ -1,8 +1,8 @@
-import { addressIn } from '../../design/graph/api-entrance.ts';
+import { addressIn } from '../../design/graph/endpoint-target.ts';
 import { backendsOf, vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Localized, MessageData } from '../../design/model/message.ts';
 import type { Endpoint, ForwardsLink, VipEndpoint } from '../../design/model/topology.ts';
-import { meaningOfElements, vertex, type Drawing, type Fan } from './drawing.ts';
+import { meaningOfElements, vertex, type DiagramWriter, type Fan } from './drawing.ts';
 
 /** Maps component ids to the shapes that represent them. */
 export type Shapes = ReadonlyMap<string, string>;
@@ -22,7 +22,7 @@ const kindLabels: Readonly<Record<Endpoint['kind'], Localized>> = {
  * holds it and, with dotted lines, to its standbys.
  */
 export function drawEndpoint(
-  drawing: Drawing,
+  drawing: DiagramWriter,
   index: TopologyIndex,
   endpoint: Endpoint,
   shapes: Shapes,
@@ -69,7 +69,7 @@ export function forwardFans(
   ];
 }
 
-function endpointLabel(drawing: Drawing, index: TopologyIndex, endpoint: Endpoint): string {
+function endpointLabel(drawing: DiagramWriter, index: TopologyIndex, endpoint: Endpoint): string {
   const address = addressIn(endpoint) ?? index.topology.cluster.endpoint;
   const name = drawing.name(endpoint);
   const kind = drawing.say(kindLabels[endpoint.kind]);

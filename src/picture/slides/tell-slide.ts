@@ -3,7 +3,7 @@ import { explainScenario, explainSteps } from '../../verdict/analysis/scenario/e
 import { tellFailure, type FailureHeadline } from '../../verdict/analysis/scenario/tell-failure.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { verdictHeadline } from '../../verdict/analysis/verdict-sentence.ts';
-import { nameOf } from '../../verdict/analysis/scenario/explain/names.ts';
+import { spokenName } from '../../verdict/analysis/scenario/explain/names.ts';
 import { stepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
 import type { ScenarioReport } from '../../verdict/analysis/scenario/scenario-report.ts';
 import { scenarioAfter } from '../../verdict/analysis/scenario/scenario-steps.ts';
@@ -62,13 +62,13 @@ function intactHeadline(index: TopologyIndex, { sentence }: ScenarioReport): Fai
 function timesOf(index: TopologyIndex, { sides }: ScenarioReport): Message[] {
   return sides.flatMap(({ moves, interruptions }) => [
     ...moves.map(({ endpoint, from, to, takes }): Message => {
-      const name = nameOf(index, endpoint);
+      const name = spokenName(index, endpoint);
       if (to === null || takes === null) return message(texts.lost, { endpoint: name });
       const time = durationText(takes);
-      const said = { endpoint: name, to: nameOf(index, to), time };
+      const said = { endpoint: name, to: spokenName(index, to), time };
       return from === null
         ? message(texts.taken, said)
-        : message(texts.moves, { ...said, from: nameOf(index, from) });
+        : message(texts.moves, { ...said, from: spokenName(index, from) });
     }),
     ...interruptions.map(({ what, takes }) =>
       message(texts.interrupted, { what, time: durationText(takes) }),

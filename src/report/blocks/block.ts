@@ -61,7 +61,7 @@ export const heading = (level: HeadingLevel, text: Inline): Block => ({
 export const paragraph = (text: Inline): Block => ({ kind: 'paragraph', text });
 export const warningBlock = (text: Inline): Block => ({ kind: 'warning', text });
 export const listBlock = (items: readonly Inline[]): Block => ({ kind: 'list', items });
-export const commentBlock = (text: string): Block => ({ kind: 'comment', text });
+export const hiddenComment = (text: string): Block => ({ kind: 'comment', text });
 
 export function tableBlock<Cell extends Inline = Inline>(
   head: readonly NoInfer<Cell>[],

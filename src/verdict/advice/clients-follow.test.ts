@@ -6,7 +6,7 @@ import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { verdictSentence } from '../analysis/verdict-sentence.ts';
 import { applyFix } from '../diagnostics/fix.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
-import { apiEntranceOf } from '../../design/graph/api-entrance.ts';
+import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
@@ -70,7 +70,7 @@ it.each(starts)('clients use the new endpoint of a grown master: %s', (_, start)
   for (const [way, grown] of ways) {
     const index = indexTopology(grown);
     if (index.controlPlanes.length < 3) continue;
-    const kind = apiEntranceOf(index)?.kind;
+    const kind = endpointTargetOf(index)?.kind;
     const tolerated = computeVerdict(index).tolerates.host?.tolerated;
     expect({ way, kind, tolerated }).toMatchObject({
       kind: expect.stringMatching(/vip$|^external-lb$/),

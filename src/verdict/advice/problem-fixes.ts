@@ -4,7 +4,7 @@ import type { Diagnostic, Fix } from '../diagnostics/diagnostic.ts';
 import { fixFor } from '../diagnostics/fix.ts';
 import { ruleById } from '../diagnostics/registry.ts';
 import { runRule } from '../diagnostics/run.ts';
-import { Draft } from '../../design/commands/draft.ts';
+import { DesignDraft } from '../../design/commands/draft.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import {
@@ -79,7 +79,7 @@ function fixAllProblems(
   rule: string,
   findings: readonly Diagnostic[],
 ): readonly Offer[] {
-  const draft = new Draft(index);
+  const draft = new DesignDraft(index);
   let label: Fix['label'] | undefined;
   for (const finding of findings) {
     const fix = fixFor(draft.index, finding);

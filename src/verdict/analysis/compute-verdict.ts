@@ -5,7 +5,7 @@ import { smallestFailure } from './exact/smallest-failure.ts';
 import { elementsOfKind, relevantElements, singleElements } from './elements.ts';
 import { ScenarioEvaluator } from './evaluate.ts';
 import { neededWithoutZone } from './needed-hosts.ts';
-import { planOf, type Plan } from './structure/plan.ts';
+import { failureModelOf, type FailureModel } from './structure/failure-model.ts';
 import { toleranceKinds, type Tolerance, type ToleranceKind, type Verdict } from './verdict.ts';
 
 /** Bounds the size of `single`, which grows with the square of the design. */
@@ -19,7 +19,7 @@ const singleWork = 4_000_000;
  * affect the API: workers, and hosts with nothing else on them.
  */
 export function computeVerdict(index: TopologyIndex): Verdict {
-  const plan = planOf(index);
+  const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, relevantElements(plan));
   const [refusal] = refusalsOf(index);
   const [missing] = missingIn(index);
@@ -37,7 +37,7 @@ export function computeVerdict(index: TopologyIndex): Verdict {
 
 /** Computes only the tolerances of {@link computeVerdict}. */
 export function computeTolerances(index: TopologyIndex): Verdict['tolerates'] {
-  const plan = planOf(index);
+  const plan = failureModelOf(index);
   return tolerancesOf(new ScenarioEvaluator(plan, relevantElements(plan)));
 }
 
@@ -56,7 +56,7 @@ function toleranceOf(judge: ScenarioEvaluator, kind: ToleranceKind): Tolerance |
   return { ...found, elements: elements.length, consequence };
 }
 
-function singleStates(plan: Plan, judge: ScenarioEvaluator): Verdict['single'] {
+function singleStates(plan: FailureModel, judge: ScenarioEvaluator): Verdict['single'] {
   const elements = singleElements(plan);
   const most = Math.max(1, Math.floor(singleWork / Math.max(1, elements.length)));
   return elements.slice(0, most).map((id) => ({ id, state: judge.state([id]) }));

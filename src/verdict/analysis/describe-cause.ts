@@ -18,7 +18,7 @@ const causeTexts = localizedTexts({
 });
 
 /** The VIP is up, but nothing works behind it, and keepalived is not set to release it. */
-export const keptByDead: Localized = { en: 'a failed load balancer still holds the VIP' };
+export const keptByFailed: Localized = { en: 'a failed load balancer still holds the VIP' };
 
 /** Why the API is unavailable, as a part of a sentence. */
 export function describeCause(
@@ -28,7 +28,7 @@ export function describeCause(
 ): Message {
   const twice = cause === 'no-endpoint' ? describeHeldTwice(index, state) : undefined;
   if (twice !== undefined) return twice;
-  if (isKeptByDead(state, cause)) return message(keptByDead);
+  if (isKeptByFailed(state, cause)) return message(keptByFailed);
   if (cause !== 'no-quorum') return message(causeTexts[cause]);
   const cluster = clusterToName(index, state);
   if (cluster === undefined) return message(causeTexts['no-voters']);
@@ -36,7 +36,7 @@ export function describeCause(
   return message(causeTexts['no-quorum'], { up, voters, quorumSize });
 }
 
-export function isKeptByDead({ vipHolders }: ClusterState, cause: UnavailabilityCause): boolean {
+export function isKeptByFailed({ vipHolders }: ClusterState, cause: UnavailabilityCause): boolean {
   const isKept = vipHolders.some(({ holder, unused }) => holder !== null && unused !== true);
   return cause === 'no-endpoint' && isKept;
 }

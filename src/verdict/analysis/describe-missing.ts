@@ -1,4 +1,4 @@
-import type { Missing } from '../conditions/missing.ts';
+import type { MissingValue } from '../conditions/missing.ts';
 import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
@@ -14,7 +14,7 @@ const texts = localizedTexts({
 });
 
 /** Says what has to be chosen, as a condition: “once api-vip has an address”. */
-export function describeMissing(index: TopologyIndex, { rule, about }: Missing): Message {
+export function describeMissing(index: TopologyIndex, { rule, about }: MissingValue): Message {
   if (rule === 'control-plane/no-endpoint') return message(texts.endpoint);
   if (about.length > 1 && rule === 'network/ip-invalid') {
     return message(texts.validAll);

@@ -1,4 +1,4 @@
-import type { Refusal } from '../conditions/refusals.ts';
+import type { InstallRefusal } from '../conditions/refusals.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 
 const texts = localizedTexts({
@@ -18,6 +18,6 @@ const texts = localizedTexts({
 });
 
 /** Says why kubeadm or etcd refuses to install the cluster. */
-export function describeRefusal({ rule, data }: Refusal): Message {
+export function describeRefusal({ rule, data }: InstallRefusal): Message {
   return message(texts.refused, { why: message(texts[rule], data) });
 }

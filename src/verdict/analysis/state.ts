@@ -1,4 +1,4 @@
-import type { Plan } from './structure/plan.ts';
+import type { FailureModel } from './structure/failure-model.ts';
 import { lostSpares, redundancyOf, type Redundancy } from './structure/redundancy.ts';
 import type { StructureFunction } from './structure/structure-function.ts';
 import type { ApiState, ClusterState, UnavailabilityCause } from './verdict.ts';
@@ -8,7 +8,7 @@ import type { ApiState, ClusterState, UnavailabilityCause } from './verdict.ts';
  * failures. `fn` may also evaluate the structure as seen from one side of a cut.
  */
 export function readState(
-  plan: Plan,
+  plan: FailureModel,
   fn: StructureFunction,
   intact: Redundancy,
   up: readonly string[],
@@ -16,7 +16,7 @@ export function readState(
   const causes = causesOf(fn);
   const lost = fn.writable ? lostSpares(intact, redundancyOf(fn)) : [];
   const isServing = (at: number): boolean =>
-    fn.entranceServes[at] === 1 && fn.isKnown(fn.structure.entrances[at]!);
+    fn.endpointTargetServes[at] === 1 && fn.isKnown(fn.structure.endpointTargets[at]!);
   const ids = (all: readonly string[], holds: (at: number) => boolean): string[] =>
     all.filter((_, at) => holds(at));
   return {
@@ -36,7 +36,7 @@ export function readState(
     up,
     usableControlPlanes: ids(plan.masterIds, (at) => fn.usable[at] === 1),
     servingLoadBalancers: ids(plan.balancerIds, servingBalancers(fn)),
-    servingEndpoints: ids(plan.entranceIds, isServing),
+    servingEndpoints: ids(plan.endpointTargetIds, isServing),
     vipHolders: vipHolders(plan, fn),
     controllers: { controllerManager: fn.controllerManager, scheduler: fn.scheduler },
     outOfSpace: fn.outOfSpace ? ids(plan.clusterIds, (at) => isOutOfSpace(fn, at)) : [],
@@ -63,8 +63,8 @@ function causesOf(fn: StructureFunction): UnavailabilityCause[] {
 /** Why no endpoint works. */
 function serviceCauses(fn: StructureFunction): UnavailabilityCause[] {
   const causes: UnavailabilityCause[] = [];
-  const anyUp = fn.structure.entrances.some(
-    (entrance, at) => fn.entranceUp[at] === 1 && fn.counts(entrance),
+  const anyUp = fn.structure.endpointTargets.some(
+    (endpointTarget, at) => fn.endpointTargetUp[at] === 1 && fn.counts(endpointTarget),
   );
   if (!anyUp) causes.push('no-endpoint');
   const { clusters } = fn.structure;
@@ -81,7 +81,7 @@ function serviceCauses(fn: StructureFunction): UnavailabilityCause[] {
 function servingBalancers(fn: StructureFunction): (at: number) => boolean {
   const inVip = new Set<number>();
   const addressed = new Set<number>();
-  for (const { kind, targets } of fn.structure.entrances) {
+  for (const { kind, targets } of fn.structure.endpointTargets) {
     for (const { balancer } of targets) (kind === 'vip' ? inVip : addressed).add(balancer);
   }
   return (at) => {
@@ -91,10 +91,10 @@ function servingBalancers(fn: StructureFunction): (at: number) => boolean {
   };
 }
 
-function vipHolders(plan: Plan, fn: StructureFunction): ClusterState['vipHolders'] {
-  return fn.structure.entrances.flatMap((entrance, at) => {
-    const { kind, targets } = entrance;
-    const endpoint = plan.entranceIds[at];
+function vipHolders(plan: FailureModel, fn: StructureFunction): ClusterState['vipHolders'] {
+  return fn.structure.endpointTargets.flatMap((endpointTarget, at) => {
+    const { kind, targets } = endpointTarget;
+    const endpoint = plan.endpointTargetIds[at];
     if (endpoint === undefined || (kind !== 'vip' && kind !== 'kube-vip')) return [];
     const first = fn.holder[at] ?? -1;
     const target = targets[first];
@@ -104,14 +104,14 @@ function vipHolders(plan: Plan, fn: StructureFunction): ClusterState['vipHolders
         : kind === 'vip'
           ? plan.balancerIds[target.balancer]
           : plan.masterIds[target.master];
-    const rivals = kind === 'vip' && holder !== undefined ? fn.rivals(entrance, first) : [];
+    const rivals = kind === 'vip' && holder !== undefined ? fn.rivals(endpointTarget, first) : [];
     const others = rivals.flatMap((position) => plan.balancerIds[position] ?? []);
     return [
       {
         endpoint,
         holder: holder ?? null,
         ...(others.length > 0 && { others }),
-        ...(!fn.isKnown(entrance) && { unused: true }),
+        ...(!fn.isKnown(endpointTarget) && { unused: true }),
       },
     ];
   });

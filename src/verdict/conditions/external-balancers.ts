@@ -9,7 +9,7 @@ import type { ExternalLoadBalancer, FailureDomain } from '../../design/model/top
 import { nameList, type Condition } from './condition.ts';
 
 /** Without this part, all devices fail together with the zone in which they may be. */
-export function zonesOf({ id }: { readonly id: string }): string {
+export function deviceZonesOf({ id }: { readonly id: string }): string {
   return partId(id, 'zones');
 }
 
@@ -47,7 +47,7 @@ export const devicesTogether: Condition<ExternalLoadBalancer, 'single' | 'oneZon
   const masters = masterZones(index);
   const places = deviceZones(index, endpoint);
   const isPlaced = places.length > 0 && places.length === endpoint.devices.length;
-  const stops = isPlaced || masters.length < 2 ? [] : [zonesOf(endpoint)];
+  const stops = isPlaced || masters.length < 2 ? [] : [deviceZonesOf(endpoint)];
   if (endpoint.devices.length === 1 && index.controlPlanes.length > 1) {
     return { says: 'single', stops };
   }

@@ -21,12 +21,12 @@ export const terminatesTls: Condition<LoadBalancer> = (balancer) =>
   loadBalancerSettings(balancer).mode === 'http' && { stops: [proxyOf(balancer)] };
 
 /** Open files that a load balancer needs. */
-export const openFiles = { perConnection: 2, others: 64 } as const;
+export const neededOpenFiles = { perConnection: 2, others: 64 } as const;
 
 export const lacksFiles: Condition<LoadBalancer, LoadBalancer['software']> = (balancer) => {
   const { software } = balancer;
   const { maxConnections: connections, fileLimit: files } = loadBalancerSettings(balancer);
-  const needed = openFiles.perConnection * connections + openFiles.others;
+  const needed = neededOpenFiles.perConnection * connections + neededOpenFiles.others;
   if (files >= needed) return false;
   const problem = { says: software, data: { files, needed, connections } };
   return software === 'nginx'

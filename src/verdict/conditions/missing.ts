@@ -78,7 +78,7 @@ const conditions = {
 } as const satisfies Readonly<Record<string, readonly [FactId, ReturnType<typeof problemsOf>]>>;
 
 /** Something that the design needs before it can be installed, and that nobody has chosen. */
-export interface Missing {
+export interface MissingValue {
   /** The rule that reports it. */
   readonly rule: keyof typeof conditions;
   /** The elements that lack it. */
@@ -89,10 +89,10 @@ export interface Missing {
  * Returns what is missing, in the order in which to choose it. A value that exists, but is unknown, is
  * not missing.
  */
-export function missingIn(index: TopologyIndex): readonly Missing[] {
+export function missingIn(index: TopologyIndex): readonly MissingValue[] {
   const { checks } = index.topology;
   const unknown = listedUnknown(index.topology);
-  return (Object.keys(conditions) as Missing['rule'][]).flatMap((rule): Missing[] => {
+  return (Object.keys(conditions) as MissingValue['rule'][]).flatMap((rule): MissingValue[] => {
     const [fact, problems] = conditions[rule];
     const open = new Set(unknown.flatMap((each) => (each.fact === fact ? [each.element] : [])));
     if (open.has(undefined)) return [];

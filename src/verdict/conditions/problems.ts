@@ -2,7 +2,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { clusterSettings, type Condition, type Problem } from './condition.ts';
 
 /** A problem, with the element that a waiver names. */
-export interface Found extends Problem {
+export interface WaivableProblem extends Problem {
   readonly about: string;
 }
 
@@ -10,7 +10,7 @@ export interface Found extends Problem {
 export function problemsOf<Element extends object>(
   elementsOf: (index: TopologyIndex) => readonly Element[],
   condition: Condition<Element, string>,
-): (index: TopologyIndex) => readonly Found[] {
+): (index: TopologyIndex) => readonly WaivableProblem[] {
   return (index) =>
     elementsOf(index).flatMap((element) => {
       const wrong = condition(element, { index });

@@ -8,7 +8,7 @@ import * as kubeadm from './kubeadm.ts';
 import { problemsOf } from './problems.ts';
 
 /** A problem because of which the cluster cannot be installed. */
-export interface Refusal {
+export interface InstallRefusal {
   /** The rule that reports it. */
   readonly rule: RefusalRule;
   readonly about: string;
@@ -38,7 +38,7 @@ const conditions = {
 export type RefusalRule = keyof typeof conditions;
 
 /** Returns the problems because of which a new cluster cannot be installed. */
-export function refusalsOf(index: TopologyIndex): readonly Refusal[] {
+export function refusalsOf(index: TopologyIndex): readonly InstallRefusal[] {
   const { waivers } = index.topology.checks;
   const stated = statedIndex(index);
   return (Object.keys(conditions) as RefusalRule[]).flatMap((rule) =>

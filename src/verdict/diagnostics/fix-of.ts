@@ -1,8 +1,8 @@
 import type { Command } from '../../design/commands/command.ts';
 import { localized } from '../../design/model/message.ts';
 import type { Fix } from './diagnostic.ts';
-import type { Facts, Finding, Rule, RuleFix } from './rule.ts';
-import { Draft } from '../../design/commands/draft.ts';
+import type { Facts, RuleProblem, Rule, RuleFix } from './rule.ts';
+import { DesignDraft } from '../../design/commands/draft.ts';
 import { clusterSettings, networkSettings } from '../conditions/condition.ts';
 import { patchOf } from './support/target.ts';
 
@@ -11,7 +11,7 @@ export function fixOf(
   { fix }: Rule,
   context: Facts,
   checked: never,
-  finding: Finding,
+  finding: RuleProblem,
 ): Fix | undefined {
   const { index, design } = context;
   const facts = { ...context, index: design } as Facts;
@@ -30,10 +30,10 @@ function commandsOf(
   { patch, cluster, network, commands = [], edit }: RuleFix<never>,
   { index }: Facts,
   element: never,
-  finding: Finding,
+  finding: RuleProblem,
 ): readonly Command[] | undefined {
   if (edit !== undefined) {
-    const draft = new Draft(index);
+    const draft = new DesignDraft(index);
     edit(draft, element, finding);
     return draft.commands;
   }

@@ -3,7 +3,7 @@ import type { Command } from '../../design/commands/command.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { factsFor, ruleContext, type DiagnosticOptions } from './context.ts';
-import { findingKey, severities, type Diagnostic, type Fix } from './diagnostic.ts';
+import { problemKey, severities, type Diagnostic, type Fix } from './diagnostic.ts';
 import { fixOf } from './fix-of.ts';
 import { ruleById } from './registry.ts';
 import { runDiagnostics } from './run.ts';
@@ -57,9 +57,9 @@ export function fixAllSafe(topology: Topology): SafeFixes {
   const resolved: Diagnostic[] = [];
   const commands: Command[] = [];
   for (;;) {
-    const done = new Set(resolved.map(findingKey));
+    const done = new Set(resolved.map(problemKey));
     const fixable = state.diagnostics.filter(
-      (each) => each.fix?.kind === 'safe' && !done.has(findingKey(each)),
+      (each) => each.fix?.kind === 'safe' && !done.has(problemKey(each)),
     );
     const steps = [...fixable.map((each) => [each]), ...(fixable.length > 1 ? [fixable] : [])];
     const before = state;
@@ -69,8 +69,8 @@ export function fixAllSafe(topology: Topology): SafeFixes {
     });
     if (step === undefined) return { topology: state.topology, resolved, commands };
     commands.push(...step.flatMap(({ fix }) => fix?.commands ?? []));
-    const left = new Set(state.diagnostics.map(findingKey));
-    resolved.push(...fixable.filter((each) => !left.has(findingKey(each))));
+    const left = new Set(state.diagnostics.map(problemKey));
+    resolved.push(...fixable.filter((each) => !left.has(problemKey(each))));
   }
 }
 
@@ -110,13 +110,13 @@ export function isImprovement(
   before: readonly Diagnostic[],
   after: readonly Diagnostic[],
 ): boolean {
-  const known = new Set(before.map(findingKey));
-  const key = findingKey(fixed);
+  const known = new Set(before.map(problemKey));
+  const key = problemKey(fixed);
   const limit = severities.indexOf(fixed.severity);
   return after.every(
     (diagnostic) =>
-      findingKey(diagnostic) !== key &&
-      (known.has(findingKey(diagnostic)) ||
+      problemKey(diagnostic) !== key &&
+      (known.has(problemKey(diagnostic)) ||
         diagnostic.severity === 'info' ||
         severities.indexOf(diagnostic.severity) > limit),
   );

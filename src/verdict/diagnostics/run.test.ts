@@ -5,12 +5,12 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { languages } from '../../design/model/message.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { templates } from '../../design/model/templates/registry.ts';
-import { findingKey, severities } from './diagnostic.ts';
+import { problemKey, severities } from './diagnostic.ts';
 import { rules } from './registry.ts';
 import { renderDiagnostic } from './render.ts';
 import { runDiagnostics } from './run.ts';
 
-const starters = templates.map((template) => [template.id, template] as const);
+const everyTemplate = templates.map((template) => [template.id, template] as const);
 
 describe('runDiagnostics', () => {
   it('finds nothing on an empty canvas', () => {
@@ -52,7 +52,7 @@ describe('runDiagnostics', () => {
     expect(runDiagnostics(index, { verdict })).toEqual(runDiagnostics(index));
   });
 
-  it.each(starters.filter(([, { good }]) => good))(
+  it.each(everyTemplate.filter(([, { good }]) => good))(
     'finds no error and no warning in the template %s',
     (_, { build }) => {
       const found = runDiagnostics(indexTopology(build()));
@@ -60,7 +60,7 @@ describe('runDiagnostics', () => {
     },
   );
 
-  it.each(starters.filter(([, { teaches }]) => teaches !== undefined))(
+  it.each(everyTemplate.filter(([, { teaches }]) => teaches !== undefined))(
     'finds an error in the bad example %s',
     (_, { build }) => {
       const found = runDiagnostics(indexTopology(build()));
@@ -68,9 +68,9 @@ describe('runDiagnostics', () => {
     },
   );
 
-  it.each(starters)('reports each problem of %s once, in both languages', (_, { build }) => {
+  it.each(everyTemplate)('reports each problem of %s once, in both languages', (_, { build }) => {
     const found = runDiagnostics(indexTopology(build()));
-    const keys = found.map(findingKey);
+    const keys = found.map(problemKey);
     expect(new Set(keys).size).toBe(keys.length);
     for (const language of languages) {
       const messages = found.map((diagnostic) => renderDiagnostic(diagnostic, language).message);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology, Waiver } from '../../design/model/topology.ts';
-import { findingKey } from './diagnostic.ts';
+import { problemKey } from './diagnostic.ts';
 import { checkDesign } from './run.ts';
 import { unusedWaivers } from './waivers.ts';
 
@@ -21,8 +21,8 @@ describe('waivers', () => {
   it('hide problems and keep them with the reason', () => {
     const before = judged(lonely);
     const after = judged(lonely, single);
-    expect(after.findings.map(findingKey)).toEqual(
-      before.findings.map(findingKey).filter((key) => !key.startsWith('etcd/single-member')),
+    expect(after.findings.map(problemKey)).toEqual(
+      before.findings.map(problemKey).filter((key) => !key.startsWith('etcd/single-member')),
     );
     expect(after.waived).toMatchObject([
       {

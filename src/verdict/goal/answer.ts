@@ -1,6 +1,6 @@
 import type { Topology } from '../../design/model/topology.ts';
-import { build } from './build.ts';
-import { choose, type Choice } from './choose.ts';
+import { buildGoalDesign } from './build.ts';
+import { choose, type GoalChoice } from './choose.ts';
 import { headingOf } from './describe.ts';
 import type { Goal } from './goal.ts';
 import { whyImpossible, type Impossible } from './why-impossible.ts';
@@ -11,7 +11,7 @@ export interface GoalAnswer {
   readonly goal: Goal;
   readonly heading: Message;
   /** The recommended design first. */
-  readonly choices: readonly Choice[];
+  readonly choices: readonly GoalChoice[];
   readonly impossible: (Impossible & { readonly proof: Proof | undefined }) | undefined;
 }
 
@@ -42,6 +42,6 @@ function proofFor(goal: Goal, { demands }: Impossible): Proof | undefined {
   if (goal.zones.length !== 2 || demands.join() !== 'zones') return undefined;
   const none = [0, 0];
   const layout = { front: 'kube-vip', masters: [2, 1], etcd: none, balancers: none } as const;
-  const design = build({ ...goal, environment: 'on-premises' }, layout);
+  const design = buildGoalDesign({ ...goal, environment: 'on-premises' }, layout);
   return { design, failed: design.failureDomains[0]!.id };
 }

@@ -9,12 +9,12 @@ import {
   headingOf,
   notesOn,
   reasonFor,
-  titleOf,
+  choiceTitle,
   warningOn,
 } from './describe.ts';
 import type { Survival } from '../../design/model/demand.ts';
 import { usualGoal, type Goal, type GoalZone } from './goal.ts';
-import { sum, type Layout } from './layout.ts';
+import { sum, type GoalLayout } from './layout.ts';
 import { whyImpossible } from './why-impossible.ts';
 
 const say = (told: Message): string => renderMessage(told, 'en');
@@ -179,7 +179,7 @@ const cases: readonly Case[] = [
   },
 ];
 
-function told({ front, masters, etcd, balancers }: Layout): string {
+function told({ front, masters, etcd, balancers }: GoalLayout): string {
   const own = front === 'own-hosts' ? ` ${balancers.join('+')}` : '';
   return `${masters.join('+')} ${front}${own}${sum(etcd) > 0 ? `, etcd ${etcd.join('+')}` : ''}`;
 }
@@ -247,7 +247,7 @@ it('keeps addresses, and invents none', () => {
 it('says what is equal in all designs once, and why to choose each', () => {
   const choices = choose(usualGoal);
   expect(say(headingOf(choices[0]!))).toBe('Three hosts are enough');
-  expect(choices.map((choice) => say(titleOf(choice)))).toEqual([
+  expect(choices.map((choice) => say(choiceTitle(choice)))).toEqual([
     'Three hosts',
     'Three hosts',
     'Five hosts',

@@ -3,27 +3,27 @@ import { availabilityOf } from '../analysis/exact/availability.ts';
 import { fixAllSafe } from '../diagnostics/fix.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { build } from './build.ts';
+import { buildGoalDesign } from './build.ts';
 import type { Survival } from '../../design/model/demand.ts';
 import { hasRealHosts, type Goal } from './goal.ts';
-import { hostsOf, sum, type Layout } from './layout.ts';
+import { hostTotal, sum, type GoalLayout } from './layout.ts';
 import { survivalOf } from './survival.ts';
 import { survivors } from './survivors.ts';
 
 /** A design that reaches the goal. */
-export interface Choice {
-  readonly layout: Layout;
+export interface GoalChoice {
+  readonly layout: GoalLayout;
   readonly design: Topology;
   readonly hosts: number;
   readonly survives: Survival;
   /** Null if the analysis exceeded its budget. */
   readonly downtime: OwnDowntime | null;
   /** What it offers that no smaller choice does. Empty for the recommended one. */
-  readonly offers: readonly Offer[];
+  readonly offers: readonly GoalOffer[];
 }
 
 export const offers = ['hosts', 'zones', 'hostToo', 'shared', 'separate', 'etcd'] as const;
-export type Offer = (typeof offers)[number];
+export type GoalOffer = (typeof offers)[number];
 
 const mostChoices = 5;
 
@@ -33,24 +33,24 @@ const mostChoices = 5;
  * Less downtime alone is no reason: its figures are assumptions, and a design that halves it always
  * survives more, too.
  */
-export function choose(goal: Goal): readonly Choice[] {
-  const chosen: Choice[] = [];
+export function choose(goal: Goal): readonly GoalChoice[] {
+  const chosen: GoalChoice[] = [];
   for (const { size, layout } of survivors(goal)) {
     const survives = survivalOf(layout);
     const found = newOffers(chosen, layout, survives);
     if (chosen.length > 0 && found.length === 0) continue;
-    const drawn = build(goal, layout);
+    const drawn = buildGoalDesign(goal, layout);
     // A fix could rename hosts, which is wrong for those that exist.
     const design = hasRealHosts(goal) ? drawn : fixAllSafe(drawn).topology;
-    const downtime = downtimeOf(design);
+    const downtime = ownDowntimeOf(design);
     if (isTooLong(goal, downtime)) continue;
-    chosen.push({ layout, design, hosts: hostsOf(size), survives, downtime, offers: found });
+    chosen.push({ layout, design, hosts: hostTotal(size), survives, downtime, offers: found });
     if (chosen.length === mostChoices) break;
   }
   return chosen;
 }
 
-export function downtimeOf(design: Topology): OwnDowntime | null {
+export function ownDowntimeOf(design: Topology): OwnDowntime | null {
   return availabilityOf(indexTopology(design))?.own ?? null;
 }
 
@@ -60,16 +60,16 @@ export function isTooLong({ mostMinutes }: Goal, downtime: OwnDowntime | null): 
 }
 
 function newOffers(
-  chosen: readonly Choice[],
-  layout: Layout,
+  chosen: readonly GoalChoice[],
+  layout: GoalLayout,
   survives: Survival,
-): readonly Offer[] {
+): readonly GoalOffer[] {
   if (chosen.length === 0) return [];
   const isMore = (of: 'hosts' | 'zones'): boolean =>
     chosen.every((choice) => survives[of] > choice.survives[of]);
-  const isFirst = (test: (layout: Layout) => boolean): boolean =>
+  const isFirst = (test: (layout: GoalLayout) => boolean): boolean =>
     test(layout) && !chosen.some((choice) => test(choice.layout));
-  const isNew: Readonly<Record<Offer, boolean>> = {
+  const isNew: Readonly<Record<GoalOffer, boolean>> = {
     hosts: isMore('hosts'),
     zones: isMore('zones'),
     hostToo: survives.hostToo && !chosen.some((choice) => choice.survives.hostToo),

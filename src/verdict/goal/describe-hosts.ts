@@ -1,6 +1,6 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { ComponentKind } from '../../design/model/topology.ts';
-import type { Choice } from './choose.ts';
+import type { GoalChoice } from './choose.ts';
 import type { Goal } from './goal.ts';
 
 const texts = localizedTexts({
@@ -20,7 +20,7 @@ const roles = [
 
 /** Which of the hosts that exist gets which role, and which ones stay free. Empty without any. */
 export function describeHosts(
-  { design: { hosts, components } }: Choice,
+  { design: { hosts, components } }: GoalChoice,
   { zones }: Goal,
 ): readonly Message[] {
   const existing = zones.flatMap((zone) => zone.hosts ?? []).map(({ name }) => name);
@@ -38,7 +38,9 @@ export function describeHosts(
 }
 
 /** “Hosts: 2 in FRA, 2 in MUC, 1 in BER”, because the picture has no names. Undefined without zones. */
-export function describeSpread({ design: { hosts, failureDomains } }: Choice): Message | undefined {
+export function describeSpread({
+  design: { hosts, failureDomains },
+}: GoalChoice): Message | undefined {
   const zones = failureDomains.flatMap(({ id, name }) => {
     const count = hosts.filter(({ failureDomain }) => failureDomain === id).length;
     return count === 0 ? [] : [message(texts.inZone, { count, zone: name })];

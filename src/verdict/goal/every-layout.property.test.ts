@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { computeTolerances } from '../analysis/compute-verdict.ts';
 import { elementsOfKind, relevantElements } from '../analysis/elements.ts';
 import { ScenarioEvaluator } from '../analysis/evaluate.ts';
-import { planOf } from '../analysis/structure/plan.ts';
+import { failureModelOf } from '../analysis/structure/failure-model.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { build } from './build.ts';
+import { buildGoalDesign } from './build.ts';
 import { choose } from './choose.ts';
 import type { Survival } from '../../design/model/demand.ts';
 import { usualGoal, zonesNamed, type Goal } from './goal.ts';
-import { hostsOf, sizeOf, sum, type Front, type Layout } from './layout.ts';
+import { hostTotal, sizeOf, sum, type GoalFront, type GoalLayout } from './layout.ts';
 
 const mostHosts = 5;
 
@@ -21,10 +21,10 @@ function spreads(count: number, zones: number): readonly (readonly number[])[] {
   ).flat();
 }
 
-function* layouts(zones: number): Generator<Layout> {
+function* layouts(zones: number): Generator<GoalLayout> {
   const none = Array.from({ length: zones }, () => 0);
   for (const masters of [1, 3, 5]) {
-    const fronts: readonly Front[] =
+    const fronts: readonly GoalFront[] =
       masters === 1 ? ['direct'] : ['kube-vip', 'on-masters', 'own-hosts'];
     for (const front of fronts) {
       const balancers = front === 'own-hosts' ? [2, 3, 4] : [0];
@@ -46,10 +46,10 @@ const goalWith = (zones: number): Goal => ({
 });
 
 /** What the exact analysis says, which knows nothing of layouts. */
-function analysed(layout: Layout): Survival {
-  const index = indexTopology(build(goalWith(layout.masters.length), layout));
+function analysed(layout: GoalLayout): Survival {
+  const index = indexTopology(buildGoalDesign(goalWith(layout.masters.length), layout));
   const { host, zone } = computeTolerances(index);
-  const plan = planOf(index);
+  const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, relevantElements(plan));
   const survives = (failed: readonly string[]): boolean =>
     judge.state(failed).api !== 'unavailable';
@@ -86,7 +86,7 @@ it('finds a design whenever there is one, and the smallest', () => {
       const fitting = known[room.length - 1]!.filter(
         ({ layout, survives }) =>
           isEnough(survives, survive) &&
-          hostsOf(sizeOf(layout)) <= most &&
+          hostTotal(sizeOf(layout)) <= most &&
           room.every((free, at) => layout.masters[at]! + layout.balancers[at]! <= free),
       );
       const usual = goalWith(room.length);
@@ -98,7 +98,7 @@ it('finds a design whenever there is one, and the smallest', () => {
       });
       expect(choices.length > 0).toBe(fitting.length > 0);
       if (choices.length === 0) return;
-      const fewest = Math.min(...fitting.map(({ layout }) => hostsOf(sizeOf(layout))));
+      const fewest = Math.min(...fitting.map(({ layout }) => hostTotal(sizeOf(layout))));
       expect(choices[0]!.hosts).toBe(fewest);
       for (const { layout, survives } of choices) {
         expect(analysed(layout)).toEqual(survives);

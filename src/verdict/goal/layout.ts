@@ -3,11 +3,17 @@
  * `on-masters` and `own-hosts`: through load balancers with a VIP, on the masters or beside them.
  * `node-proxy`: each node has its own proxy.
  */
-export type Front = 'direct' | 'outside' | 'node-proxy' | 'kube-vip' | 'on-masters' | 'own-hosts';
+export type GoalFront =
+  | 'direct'
+  | 'outside'
+  | 'node-proxy'
+  | 'kube-vip'
+  | 'on-masters'
+  | 'own-hosts';
 
 /** Number of hosts by role. */
-export interface Size {
-  readonly front: Front;
+export interface HostCounts {
+  readonly front: GoalFront;
   readonly masters: number;
   /** Hosts with only an etcd member. 0: etcd runs on the masters. */
   readonly etcd: number;
@@ -16,8 +22,8 @@ export interface Size {
 }
 
 /** The same, by zone. */
-export interface Layout {
-  readonly front: Front;
+export interface GoalLayout {
+  readonly front: GoalFront;
   readonly masters: readonly number[];
   readonly etcd: readonly number[];
   readonly balancers: readonly number[];
@@ -25,8 +31,9 @@ export interface Layout {
 
 export const sum = (counts: readonly number[]): number => counts.reduce((all, n) => all + n, 0);
 
-export function sizeOf({ front, masters, etcd, balancers }: Layout): Size {
+export function sizeOf({ front, masters, etcd, balancers }: GoalLayout): HostCounts {
   return { front, masters: sum(masters), etcd: sum(etcd), balancers: sum(balancers) };
 }
 
-export const hostsOf = ({ masters, etcd, balancers }: Size): number => masters + etcd + balancers;
+export const hostTotal = ({ masters, etcd, balancers }: HostCounts): number =>
+  masters + etcd + balancers;

@@ -1,6 +1,6 @@
 import { elementsOfKind, relevantElements } from '../analysis/elements.ts';
 import { ScenarioEvaluator } from '../analysis/evaluate.ts';
-import { planOf } from '../analysis/structure/plan.ts';
+import { failureModelOf } from '../analysis/structure/failure-model.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Demand } from '../../design/model/demand.ts';
 
@@ -18,7 +18,7 @@ export function missingSurvival(
   { survive, kind }: Demand,
   index: TopologyIndex,
 ): number | undefined {
-  const plan = planOf(index);
+  const plan = failureModelOf(index);
   const hosts = elementsOfKind(plan, 'host');
   const zones = elementsOfKind(plan, kind);
   if (hosts.length > mostHosts) return undefined;

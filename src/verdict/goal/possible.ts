@@ -1,8 +1,8 @@
 import type { OwnDowntime } from '../analysis/exact/analysis.ts';
-import { build } from './build.ts';
-import { downtimeOf, isTooLong } from './choose.ts';
+import { buildGoalDesign } from './build.ts';
+import { ownDowntimeOf, isTooLong } from './choose.ts';
 import { mostGoalHosts, type Goal } from './goal.ts';
-import type { Layout } from './layout.ts';
+import type { GoalLayout } from './layout.ts';
 import { survivors } from './survivors.ts';
 
 /** The demands that can be given up, first those that are easiest to change. */
@@ -10,7 +10,7 @@ export const goalParts = ['minutes', 'mostHosts', 'room', 'hosts', 'hostToo', 'z
 export type GoalPart = (typeof goalParts)[number];
 
 /** The goal without some of its demands. */
-export function without(goal: Goal, given: readonly GoalPart[]): Goal {
+export function relaxedGoal(goal: Goal, given: readonly GoalPart[]): Goal {
   const { survive, zones } = goal;
   const has = (demand: GoalPart): boolean => given.includes(demand);
   return {
@@ -35,6 +35,6 @@ export function isPossible(goal: Goal): boolean {
   return false;
 }
 
-export function downtimeOfLayout(goal: Goal, layout: Layout): OwnDowntime | null {
-  return downtimeOf(build(goal, layout));
+export function downtimeOfLayout(goal: Goal, layout: GoalLayout): OwnDowntime | null {
+  return ownDowntimeOf(buildGoalDesign(goal, layout));
 }

@@ -3,7 +3,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { demandOf } from '../../design/model/demand.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { goalChangeId, mostGoalHosts, mostGoalZones, usualGoal } from './goal.ts';
-import { stepsTo, type Step, type StepLimits } from './steps.ts';
+import { stepsToGoal, type GoalStep, type StepLimits } from './steps.ts';
 
 const texts = localizedTexts({ all: 'Reach the goal with {count} changes' });
 
@@ -26,13 +26,13 @@ export function* recommendedChanges(
   return [way, ...others.filter(({ commands }) => JSON.stringify(commands) !== same)];
 }
 
-/** The fewest changes with which a design reaches its goal, see {@link stepsTo}. */
-export function wayToGoal(index: TopologyIndex): ReturnType<typeof stepsTo> {
-  return stepsTo(demandOf(index.topology.checks), limitsFor(index), index);
+/** The fewest changes with which a design reaches its goal, see {@link stepsToGoal}. */
+export function wayToGoal(index: TopologyIndex): ReturnType<typeof stepsToGoal> {
+  return stepsToGoal(demandOf(index.topology.checks), limitsFor(index), index);
 }
 
 /** One change that makes all steps. */
-function wayOf(steps: readonly Step[]): Pick<NextChange, 'id' | 'label' | 'commands'> {
+function wayOf(steps: readonly GoalStep[]): Pick<NextChange, 'id' | 'label' | 'commands'> {
   const [only, another] = steps;
   const commands = steps.flatMap(({ command }) =>
     command.type === 'batch' ? command.commands : [command],

@@ -1,9 +1,9 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { mostGoalZones, zoneName, type Goal } from './goal.ts';
-import { hostsOf } from './layout.ts';
-import { downtimeOfLayout, isPossible, without, type GoalPart } from './possible.ts';
+import { hostTotal } from './layout.ts';
+import { downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
 import { survivors } from './survivors.ts';
-import { numberWord, zoneNoun } from './words.ts';
+import { smallNumberWord, zoneNoun } from './words.ts';
 
 /** A change of the goal with which there is a design. */
 export interface Remedy {
@@ -55,11 +55,11 @@ function oneZoneMore(goal: Goal): Remedy | undefined {
 }
 
 function moreHosts(goal: Goal): Remedy | undefined {
-  const wide = without(goal, ['minutes', 'mostHosts', 'room']);
+  const wide = relaxedGoal(goal, ['minutes', 'mostHosts', 'room']);
   const [smallest] = survivors(wide);
   if (smallest === undefined) return undefined;
-  const count = hostsOf(smallest.size);
-  const data = { number: numberWord(count), count, zones: zoneNoun(goal.kind, 2) };
+  const count = hostTotal(smallest.size);
+  const data = { number: smallNumberWord(count), count, zones: zoneNoun(goal.kind, 2) };
   const allowed = { ...goal, mostHosts: Math.max(count, goal.mostHosts) };
   if (isPossible(allowed)) return { label: message(texts.allow, data), goal: allowed };
   const text = goal.zones.length > 1 ? texts.provideAround : texts.provide;
@@ -67,11 +67,11 @@ function moreHosts(goal: Goal): Remedy | undefined {
 }
 
 function moreMinutes(goal: Goal): Remedy | undefined {
-  const [smallest] = survivors(without(goal, ['minutes']));
+  const [smallest] = survivors(relaxedGoal(goal, ['minutes']));
   if (goal.mostMinutes === Infinity || smallest === undefined) return undefined;
   const count = Math.ceil(downtimeOfLayout(goal, smallest.layout)?.minutesPerYear ?? Infinity);
   return {
-    label: message(texts.minutes, { number: numberWord(count), count }),
+    label: message(texts.minutes, { number: smallNumberWord(count), count }),
     goal: { ...goal, mostMinutes: count },
   };
 }
@@ -88,15 +88,15 @@ function* fewerFailures(goal: Goal): Generator<Remedy> {
   }
   if (survive.hosts > 1) {
     const count = survive.hosts - 1;
-    const data = { number: numberWord(count), count, before: numberWord(survive.hosts) };
+    const data = { number: smallNumberWord(count), count, before: smallNumberWord(survive.hosts) };
     yield { label: message(texts.hosts, data), goal: survives({ hosts: count }) };
   }
   if (survive.zones === 0) return;
   const count = survive.zones - 1;
   const data = {
-    number: numberWord(count),
+    number: smallNumberWord(count),
     zones: zoneNoun(kind, count),
-    before: numberWord(survive.zones),
+    before: smallNumberWord(survive.zones),
   };
   yield {
     label: count === 0 ? message(texts.noZone, { zone }) : message(texts.zones, data),

@@ -10,14 +10,14 @@ import { choose } from './choose.ts';
 import { usualGoal, zonesNamed } from './goal.ts';
 import { missingSurvival } from './missing.ts';
 import { recommendedChanges } from './recommended-changes.ts';
-import { stepsTo } from './steps.ts';
+import { stepsToGoal } from './steps.ts';
 
 const zone: Survival = { hosts: 1, zones: 1, hostToo: false };
 const limits = { mostHosts: 15, mostZones: 3 };
 const design = (id: string): Topology => templateById(id)!.build();
 
 function way(topology: Topology, survive: Survival): readonly string[] | undefined {
-  const steps = runToEnd(stepsTo({ survive, kind: 'zone' }, limits, indexTopology(topology)));
+  const steps = runToEnd(stepsToGoal({ survive, kind: 'zone' }, limits, indexTopology(topology)));
   return steps?.map(({ label }) => renderMessage(label, 'en'));
 }
 
@@ -34,7 +34,7 @@ describe('the way to a goal', () => {
     for (const { build } of templates) {
       const start = build();
       const steps = runToEnd(
-        stepsTo({ survive: zone, kind: 'zone' }, limits, indexTopology(start)),
+        stepsToGoal({ survive: zone, kind: 'zone' }, limits, indexTopology(start)),
       );
       const end = (steps ?? []).reduce((topology, { command }) => {
         const applied = applyCommand(topology, command);
@@ -49,10 +49,12 @@ describe('the way to a goal', () => {
     const zones = zonesNamed(['zone-a', 'zone-b']);
     const survive = { hosts: 1, zones: 0, hostToo: false };
     const start = choose({ ...usualGoal, environment: 'aws', zones, survive })[0]!.design;
-    const steps = runToEnd(stepsTo({ survive: zone, kind: 'zone' }, limits, indexTopology(start)));
+    const steps = runToEnd(
+      stepsToGoal({ survive: zone, kind: 'zone' }, limits, indexTopology(start)),
+    );
     expect(steps?.at(-1)?.withoutAddress).toEqual(['master-3']);
     const shared = indexTopology(design('bad-two-zones-2-1'));
-    const moved = runToEnd(stepsTo({ survive: zone, kind: 'zone' }, limits, shared));
+    const moved = runToEnd(stepsToGoal({ survive: zone, kind: 'zone' }, limits, shared));
     expect(moved?.at(-1)?.withoutAddress).toEqual([]);
   });
 

@@ -2,7 +2,7 @@ import { possibleOffers } from '../../design/commands/offers/offer.ts';
 import { familiesWithFixes } from '../advice/problem-fixes.ts';
 import { computeTolerances } from '../analysis/compute-verdict.ts';
 import { elementsOfKind } from '../analysis/elements.ts';
-import { planOf } from '../analysis/structure/plan.ts';
+import { failureModelOf } from '../analysis/structure/failure-model.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
 import type { Command } from '../../design/commands/command.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -14,7 +14,7 @@ import { missingSurvival } from './missing.ts';
 import { needAddress } from './needs-address.ts';
 
 /** A change on the way to the goal. */
-export interface Step {
+export interface GoalStep {
   readonly label: Message;
   readonly command: Command;
   /** What the design survives after this change and those before it. */
@@ -58,11 +58,11 @@ const mostPerFamily = 12;
  *
  * Yields the completed share, 0 to 1, after each design, so that a worker can stop.
  */
-export function* stepsTo(
+export function* stepsToGoal(
   goal: Demand,
   limits: StepLimits,
   start: TopologyIndex,
-): Generator<number, readonly Step[] | undefined> {
+): Generator<number, readonly GoalStep[] | undefined> {
   const missing = missingSurvival(goal, start);
   if (missing === undefined) return undefined;
   let paths: readonly Path[] = [{ changes: [], index: start, missing, changed: 0 }];
@@ -96,7 +96,10 @@ function* longerPaths(
     const index = indexTopology(applied.topology);
     if (outsideBalancers(index) > outsideBalancers(start)) continue;
     const zones = applied.topology.failureDomains.filter(({ kind }) => kind === goal.kind);
-    if (zones.length > mostZones || elementsOfKind(planOf(index), 'host').length > mostHosts) {
+    if (
+      zones.length > mostZones ||
+      elementsOfKind(failureModelOf(index), 'host').length > mostHosts
+    ) {
       continue;
     }
     const missing = missingSurvival(goal, index);
@@ -142,7 +145,11 @@ function changedHosts(before: TopologyIndex, after: TopologyIndex): number {
     .length;
 }
 
-function describe(goal: Demand, start: TopologyIndex, changes: readonly Change[]): readonly Step[] {
+function describe(
+  goal: Demand,
+  start: TopologyIndex,
+  changes: readonly Change[],
+): readonly GoalStep[] {
   let { topology } = start;
   return changes.map(({ label, command }) => {
     const applied = applyCommand(topology, command);
@@ -152,7 +159,7 @@ function describe(goal: Demand, start: TopologyIndex, changes: readonly Change[]
       label,
       command,
       survives: survivalIn(goal.kind, index),
-      hosts: elementsOfKind(planOf(index), 'host').length,
+      hosts: elementsOfKind(failureModelOf(index), 'host').length,
       withoutAddress: needAddress(start, index),
     };
   });

@@ -1,6 +1,6 @@
 import { quorumSize } from '../../design/graph/topology-index.ts';
 import type { Survival } from '../../design/model/demand.ts';
-import { sum, type Layout } from './layout.ts';
+import { sum, type GoalLayout } from './layout.ts';
 
 /** Whether enough hosts of a role remain after the worst failures that must be survived. */
 export function holds(
@@ -15,7 +15,7 @@ export function holds(
 
 /** Whether a layout survives failures. Counts only, and so agrees with the exact analysis. */
 export function isSurvivor(
-  { masters, etcd, balancers, front }: Layout,
+  { masters, etcd, balancers, front }: GoalLayout,
   survive: Survival,
 ): boolean {
   const voters = sum(etcd) > 0 ? etcd : masters;
@@ -27,7 +27,7 @@ export function isSurvivor(
 }
 
 /** All that a layout survives. */
-export function survivalOf(layout: Layout): Survival {
+export function survivalOf(layout: GoalLayout): Survival {
   const most = (of: 'hosts' | 'zones'): number => {
     let n = 0;
     while (isSurvivor(layout, { hosts: 0, zones: 0, hostToo: false, [of]: n + 1 })) n += 1;

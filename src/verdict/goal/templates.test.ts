@@ -2,21 +2,22 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
-import { build } from './build.ts';
-import { downtimeOf } from './choose.ts';
+import { buildGoalDesign } from './build.ts';
+import { ownDowntimeOf } from './choose.ts';
 import { usualGoal, type Goal } from './goal.ts';
-import { hostsOf, type Front, type Size } from './layout.ts';
+import { hostTotal, type GoalFront, type HostCounts } from './layout.ts';
 import { survivalIn } from './steps.ts';
 import { survivors } from './survivors.ts';
 
 /** Templates for which the search knows the same parts. Five masters share the load of many nodes. */
-const cases: readonly (readonly [id: string, front: Front, masters: number, nodes: number])[] = [
-  ['stacked-3-zones', 'own-hosts', 3, 100],
-  ['lb-on-masters', 'on-masters', 3, 100],
-  ['stacked-5-2-2-1', 'own-hosts', 5, 100],
-  ['external-5-5-3-zones', 'own-hosts', 5, 1000],
-  ['cloud-3-zones', 'outside', 3, 100],
-];
+const cases: readonly (readonly [id: string, front: GoalFront, masters: number, nodes: number])[] =
+  [
+    ['stacked-3-zones', 'own-hosts', 3, 100],
+    ['lb-on-masters', 'on-masters', 3, 100],
+    ['stacked-5-2-2-1', 'own-hosts', 5, 100],
+    ['external-5-5-3-zones', 'own-hosts', 5, 1000],
+    ['cloud-3-zones', 'outside', 3, 100],
+  ];
 
 it.each(cases)('no design beats %s at its own demand', (id, front, masters, nodes) => {
   const template = templateById(id)!.build();
@@ -25,14 +26,16 @@ it.each(cases)('no design beats %s at its own demand', (id, front, masters, node
   const survive = survivalIn('zone', index);
   const goal: Goal = { ...usualGoal, survive, environment, nodes, mostHosts: 15 };
   const isExternal = template.etcdClusters[0]!.placement === 'external';
-  const isAlike = (size: Size): boolean =>
+  const isAlike = (size: HostCounts): boolean =>
     size.front === front && size.masters === masters && size.etcd > 0 === isExternal;
   const best = [...survivors(goal)].find(({ size }) => isAlike(size))!;
   const used = new Set(
     template.components.filter(({ kind }) => kind !== 'worker').map(({ host }) => host),
   );
-  expect(used.size).toBe(hostsOf(best.size));
-  const own = downtimeOf(template)!.minutesPerYear;
-  expect(own).toBeLessThan(downtimeOf(build(goal, best.layout))!.minutesPerYear * 1.001);
+  expect(used.size).toBe(hostTotal(best.size));
+  const own = ownDowntimeOf(template)!.minutesPerYear;
+  expect(own).toBeLessThan(
+    ownDowntimeOf(buildGoalDesign(goal, best.layout))!.minutesPerYear * 1.001,
+  );
   expect(runDiagnostics(index).filter(({ severity }) => severity !== 'info')).toEqual([]);
 });

@@ -8,10 +8,10 @@ import {
 import type { Survival, ZoneKind } from '../../design/model/demand.ts';
 import type { Goal } from './goal.ts';
 import { sum } from './layout.ts';
-import { goalParts, downtimeOfLayout, isPossible, without, type GoalPart } from './possible.ts';
+import { goalParts, downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
 import { remediesFor, type Remedy } from './remedies.ts';
 import { survivors } from './survivors.ts';
-import { firstWord, numberWord, zoneNoun } from './words.ts';
+import { firstWord, smallNumberWord, zoneNoun } from './words.ts';
 
 /** Why no design reaches a goal, and the smallest changes of the goal that help. */
 export interface Impossible {
@@ -55,13 +55,13 @@ export function whyImpossible(goal: Goal): Impossible | undefined {
   if (isPossible(goal)) return undefined;
   const given: GoalPart[] = [];
   for (const demand of goalParts) {
-    if (!isPossible(without(goal, [...given, demand]))) given.push(demand);
+    if (!isPossible(relaxedGoal(goal, [...given, demand]))) given.push(demand);
   }
   const core = goalParts.filter((demand) => !given.includes(demand));
   return {
     demands: core,
     heading: headingFor(goal, core),
-    reason: reasonFor(without(goal, given), core),
+    reason: reasonFor(relaxedGoal(goal, given), core),
     remedies: remediesFor(goal, core),
   };
 }
@@ -84,23 +84,23 @@ function reasonFor(goal: Goal, core: readonly GoalPart[]): Message {
   const open = zones.filter(({ room }) => room > 0).length;
   if (core.includes('zones') && open <= 2 * survive.zones) return splitReason(open, survive, kind);
   // The fewest etcd members that can survive the failures, if there is room for them anywhere.
-  const [smallest] = survivors(without(goal, ['minutes', 'mostHosts', 'room']));
+  const [smallest] = survivors(relaxedGoal(goal, ['minutes', 'mostHosts', 'room']));
   if (smallest === undefined) {
     if (!survive.hostToo) return message(texts.voters);
     return open === 3
       ? message(texts.hostTooOfThree, { zone: zoneNoun(kind) })
       : message(texts.hostToo, {
-          all: numberWord(open),
+          all: smallNumberWord(open),
           zones: zoneNoun(kind, open),
-          lost: numberWord(survive.zones),
+          lost: smallNumberWord(survive.zones),
           lostZones: zoneNoun(kind, survive.zones),
         });
   }
   const voters = smallest.size.masters;
   return message(texts.need, {
     losses: lossesIn(survive, kind, core),
-    voters: numberWord(voters),
-    rest: numberWord((voters + 1) / 2),
+    voters: smallNumberWord(voters),
+    rest: smallNumberWord((voters + 1) / 2),
     limit: limitReason(goal, core, voters),
   });
 }
@@ -111,24 +111,30 @@ function limitReason(
   voters: number,
 ): Message {
   if (core.includes('mostHosts')) {
-    return message(texts.allowed, { number: numberWord(mostHosts) });
+    return message(texts.allowed, { number: smallNumberWord(mostHosts) });
   }
   if (survive.zones === 0 || !core.includes('zones')) {
-    return message(texts.room, { number: numberWord(sum(zones.map(({ room }) => room))) });
+    return message(texts.room, { number: smallNumberWord(sum(zones.map(({ room }) => room))) });
   }
   const share = (voters - 1) / 2 - (survive.hostToo ? 1 : 0);
   const room = sum(zones.map((zone) => Math.min(zone.room, share)));
-  const data = { zone: zoneNoun(kind), share: numberWord(share), number: numberWord(room) };
+  const data = {
+    zone: zoneNoun(kind),
+    share: smallNumberWord(share),
+    number: smallNumberWord(room),
+  };
   return message(texts.share, data);
 }
 
 function lossesIn({ hosts, zones }: Survival, kind: ZoneKind, core: readonly GoalPart[]): Message {
   const losses: Message[] = [];
   if (hosts > 0 && core.includes('hosts')) {
-    losses.push(message(texts.hosts, { number: numberWord(hosts), count: hosts }));
+    losses.push(message(texts.hosts, { number: smallNumberWord(hosts), count: hosts }));
   }
   if (core.includes('zones')) {
-    losses.push(message(texts.zones, { number: numberWord(zones), zones: zoneNoun(kind, zones) }));
+    losses.push(
+      message(texts.zones, { number: smallNumberWord(zones), zones: zoneNoun(kind, zones) }),
+    );
   }
   if (core.includes('hostToo')) losses.push(message(texts.another));
   return losses.reduce((one, next) => message(texts.and, { one, next }));
@@ -141,10 +147,10 @@ function minutesReason(goal: Goal, core: readonly GoalPart[]): Message {
     ),
   );
   const count = Math.ceil(least);
-  const minutes: MessageValue = numberWord(count);
+  const minutes: MessageValue = smallNumberWord(count);
   if (!core.includes('mostHosts')) return message(texts.minutes, { minutes, count });
   const { mostHosts: most } = goal;
-  return message(texts.minutesWithin, { hosts: numberWord(most), most, minutes, count });
+  return message(texts.minutesWithin, { hosts: smallNumberWord(most), most, minutes, count });
 }
 
 function splitReason(zones: number, survive: Survival, kind: ZoneKind): Message {
@@ -153,6 +159,6 @@ function splitReason(zones: number, survive: Survival, kind: ZoneKind): Message 
   return message(texts.split, {
     All: firstWord(zones),
     zones: zoneNoun(kind, zones),
-    size: numberWord(survive.zones),
+    size: smallNumberWord(survive.zones),
   });
 }

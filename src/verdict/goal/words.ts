@@ -38,7 +38,7 @@ function written(numbers: Numbers, n: number): Localized | Message {
   return numbers[n] ?? verbatim(n);
 }
 
-export const numberWord = (n: number): Localized | Message => written(small, n);
+export const smallNumberWord = (n: number): Localized | Message => written(small, n);
 export const firstWord = (n: number): Localized | Message => written(large, n);
 
 const nouns: Readonly<Record<ZoneKind, Readonly<Record<'one' | 'several', Localized>>>> = {

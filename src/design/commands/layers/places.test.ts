@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
-import { Draft } from '../draft.ts';
+import { DesignDraft } from '../draft.ts';
 import { ensureDomainFor, domainsForHosts } from './places.ts';
 
 const racks = () =>
@@ -23,7 +23,7 @@ describe('possible locations for hosts', () => {
 });
 
 describe('location inside a domain', () => {
-  const draft = () => new Draft(indexTopology(racks().host('x', 'rack-1').build()));
+  const draft = () => new DesignDraft(indexTopology(racks().host('x', 'rack-1').build()));
 
   it('is the emptiest one with the same kinds around it', () => {
     expect(ensureDomainFor(draft(), 'zone-a', 'rack-1')).toBe('rack-2');

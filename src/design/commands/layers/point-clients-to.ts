@@ -1,11 +1,11 @@
-import { apiEntranceOf } from '../../graph/api-entrance.ts';
+import { endpointTargetOf } from '../../graph/endpoint-target.ts';
 import { isOutsideBalancer } from '../../model/outside-balancer.ts';
 import type { Component, Endpoint } from '../../model/topology.ts';
 import { sharedEndpoint } from '../../site/shared-endpoint.ts';
-import type { Draft } from '../draft.ts';
+import type { DesignDraft } from '../draft.ts';
 
 /** Makes an endpoint the one that clients use. Removes those that are only a name or an address. */
-export function pointClientsTo(draft: Draft, id: string): void {
+export function pointClientsTo(draft: DesignDraft, id: string): void {
   const replaced = draft.index.topology.endpoints.filter(
     (each) => each.id !== id && !isProgram(each),
   );
@@ -14,18 +14,21 @@ export function pointClientsTo(draft: Draft, id: string): void {
   if (first !== undefined && first.id !== id) {
     draft.run({ type: 'reorder', id, next: first.id, side: 'before' });
   }
-  if (apiEntranceOf(draft.index)?.id === id) return;
+  if (endpointTargetOf(draft.index)?.id === id) return;
   // If the endpoint has neither a name nor an address yet, the user must enter one.
   const patch = { endpoint: sharedEndpoint(draft.index) ?? '' };
   draft.run({ type: 'update-settings', part: 'cluster', patch });
 }
 
 /** The same for a new endpoint, unless clients already use one that can fail over. */
-export function pointClientsToNew(draft: Draft, id: string): void {
-  const entrance = apiEntranceOf(draft.index);
-  if (entrance === undefined || !isProgram(entrance)) pointClientsTo(draft, id);
+export function pointClientsToNew(draft: DesignDraft, id: string): void {
+  const endpointTarget = endpointTargetOf(draft.index);
+  if (endpointTarget === undefined || !isProgram(endpointTarget)) pointClientsTo(draft, id);
 }
 
-function isProgram(entrance: Endpoint | Component): boolean {
-  return ['vip', 'kube-vip', 'node-proxy'].includes(entrance.kind) || isOutsideBalancer(entrance);
+function isProgram(endpointTarget: Endpoint | Component): boolean {
+  return (
+    ['vip', 'kube-vip', 'node-proxy'].includes(endpointTarget.kind) ||
+    isOutsideBalancer(endpointTarget)
+  );
 }

@@ -1,7 +1,7 @@
 import { groupByDomain } from '../../graph/domains.ts';
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import type { Component } from '../../model/topology.ts';
-import type { Draft } from '../draft.ts';
+import type { DesignDraft } from '../draft.ts';
 import { companionsOf } from './companions.ts';
 
 /**
@@ -9,7 +9,7 @@ import { companionsOf } from './companions.ts';
  * What belongs to them goes, too, and so does a host on which nothing else runs.
  */
 export function shrinkLayer(
-  draft: Draft,
+  draft: DesignDraft,
   layer: readonly Component[],
   count: number,
 ): readonly Component[] {
@@ -23,7 +23,7 @@ export function shrinkLayer(
 }
 
 /** Removes components, and the hosts on which nothing else runs. */
-export function removeWithHosts(draft: Draft, components: readonly Component[]): void {
+export function removeWithHosts(draft: DesignDraft, components: readonly Component[]): void {
   const leaving = new Set(components);
   const ids = components.map(({ id, host }) =>
     (draft.index.componentsOnHost.get(host) ?? []).every((each) => leaving.has(each)) ? host : id,

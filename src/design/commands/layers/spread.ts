@@ -1,7 +1,7 @@
 import { domainOfKind, failureTolerance, hostOf, votersOf } from '../../graph/topology-index.ts';
 import type { Component, EtcdCluster, FailureDomainKind, Host } from '../../model/topology.ts';
 import { domainsOfKind, groupByDomain } from '../../graph/domains.ts';
-import type { Draft } from '../draft.ts';
+import type { DesignDraft } from '../draft.ts';
 import { ensureDomainFor } from './places.ts';
 
 /**
@@ -9,7 +9,7 @@ import { ensureDomainFor } from './places.ts';
  * has more than `most`. Marks the draft as failed if the domains of the design do not allow it.
  */
 export function spreadHosts(
-  draft: Draft,
+  draft: DesignDraft,
   componentsNow: () => readonly Component[],
   kind: FailureDomainKind,
   most: number,
@@ -40,7 +40,11 @@ export function spreadHosts(
 }
 
 /** Spreads the voters so that quorum survives the loss of any domain of the kind. */
-export function spreadVoters(draft: Draft, cluster: EtcdCluster, kind: FailureDomainKind): void {
+export function spreadVoters(
+  draft: DesignDraft,
+  cluster: EtcdCluster,
+  kind: FailureDomainKind,
+): void {
   const now = (): readonly Component[] => {
     const current = draft.index.clusters.get(cluster.id);
     return current === undefined ? [] : votersOf(draft.index, current);
@@ -49,7 +53,7 @@ export function spreadVoters(draft: Draft, cluster: EtcdCluster, kind: FailureDo
 }
 
 /** Adds zones until the design has `count` of them. */
-export function ensureZones(draft: Draft, count: number): void {
+export function ensureZones(draft: DesignDraft, count: number): void {
   const zones = domainsOfKind(draft.index, 'zone');
   const parent = zones[0]?.parent;
   for (let n = zones.length; n < count; n += 1) {
@@ -62,19 +66,19 @@ export function ensureZones(draft: Draft, count: number): void {
 }
 
 /** Moves the host of a component to a domain, unless it is already directly in it. */
-export function moveHostOf(draft: Draft, component: Component, domain: string): void {
+export function moveHostOf(draft: DesignDraft, component: Component, domain: string): void {
   const host = hostOf(draft.index, component);
   if (host === undefined || host.failureDomain === domain) return;
   moveHost(draft, host, domain);
 }
 
-function moveHost(draft: Draft, host: Host, domain: string): void {
+function moveHost(draft: DesignDraft, host: Host, domain: string): void {
   const failureDomain = ensureDomainFor(draft, domain, host.failureDomain);
   draft.run({ type: 'move-host', host: host.id, failureDomain });
 }
 
 /** Returns the id of the zone that contains a component. */
-export function zoneIdOf(draft: Draft, component: Component): string | undefined {
+export function zoneIdOf(draft: DesignDraft, component: Component): string | undefined {
   const host = hostOf(draft.index, component);
   return host === undefined ? undefined : domainOfKind(draft.index, host, 'zone')?.id;
 }

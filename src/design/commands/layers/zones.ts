@@ -1,17 +1,17 @@
 import { planCopy } from '../parts/plan-paste.ts';
 import { planSpread } from '../spread-hosts.ts';
-import type { Draft } from '../draft.ts';
+import type { DesignDraft } from '../draft.ts';
 import { ensureDomainFor } from './places.ts';
 import { ensureZones } from './spread.ts';
 
 /** Adds copies of a zone with everything in it, connected like the original. */
-export function addZonesLike(draft: Draft, zone: string, count: number): void {
+export function addZonesLike(draft: DesignDraft, zone: string, count: number): void {
   const parent = draft.index.domains.get(zone)?.parent;
   for (let n = 0; n < count; n += 1) draft.run(planCopy(draft.index, zone, parent));
 }
 
 /** Spreads all hosts evenly over this number of zones. Adds those that are missing. */
-export function spreadOverZones(draft: Draft, count: number): void {
+export function spreadOverZones(draft: DesignDraft, count: number): void {
   ensureZones(draft, count);
   const { index } = draft;
   const plan = planSpread(

@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import type { Message } from '../../model/message.ts';
 import type { Command } from '../command.ts';
-import { Draft } from '../draft.ts';
+import { DesignDraft } from '../draft.ts';
 import type { LayerChangeId } from './layer-change-ids.ts';
 
 /** A change that a design could get. Only its evaluation shows whether it helps. */
@@ -19,7 +19,7 @@ export interface Offer {
   };
   /** It is another design, not a better one. So it is never advised, unless the goal needs it. */
   readonly onRequest?: boolean;
-  readonly edit: (draft: Draft) => void;
+  readonly edit: (draft: DesignDraft) => void;
 }
 
 /**
@@ -44,7 +44,7 @@ export function* possibleOffers(
 ): Generator<PossibleOffer> {
   for (const offer of offers) {
     if (!isWanted(offer)) continue;
-    const draft = new Draft(index);
+    const draft = new DesignDraft(index);
     offer.edit(draft);
     const { commands } = draft;
     if (commands !== undefined) yield { ...offer, commands };
@@ -52,7 +52,7 @@ export function* possibleOffers(
 }
 
 /** The edit of an offer whose label needs the result, so that it was drafted already. */
-export function replay({ commands = [] }: Pick<Draft, 'commands'>): Offer['edit'] {
+export function replay({ commands = [] }: Pick<DesignDraft, 'commands'>): Offer['edit'] {
   return (draft) => {
     for (const command of commands) draft.run(command);
   };

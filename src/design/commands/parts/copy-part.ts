@@ -1,7 +1,7 @@
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import type { Layout } from '../../layout/layout-topology.ts';
 import { boundsOf } from '../../layout/rect.ts';
-import { emptyPart, rootsOf, type Part } from '../../model/part.ts';
+import { emptyPart, rootsOf, type CopiedPart } from '../../model/part.ts';
 import { isOutsideBalancer, withLocations } from '../../model/outside-balancer.ts';
 import type { Placement, Topology } from '../../model/topology.ts';
 
@@ -9,7 +9,11 @@ import type { Placement, Topology } from '../../model/topology.ts';
  * Copies the selection as a part: domains and hosts with their contents, components with their
  * host, etcd clusters with their members, and the links and memberships between all of these.
  */
-export function copyPart(index: TopologyIndex, layout: Layout, selection: Iterable<string>): Part {
+export function copyPart(
+  index: TopologyIndex,
+  layout: Layout,
+  selection: Iterable<string>,
+): CopiedPart {
   const { topology } = index;
   const selected = new Set(selection);
   const domains = new Set(
@@ -46,7 +50,7 @@ export function copyPart(index: TopologyIndex, layout: Layout, selection: Iterab
     kept.add(cluster.id);
     return [{ ...cluster, members }];
   });
-  const part: Part = {
+  const part: CopiedPart = {
     carriers: [...carriers],
     partial,
     topology: {
@@ -91,7 +95,7 @@ function withoutOutside<T extends object, K extends keyof T & string>(
  * Returns the placements of the part. Those of top-level elements are relative to the upper left
  * corner of all of them. The others are copied as stored.
  */
-function placementsOf(index: TopologyIndex, layout: Layout, part: Part): Topology['layout'] {
+function placementsOf(index: TopologyIndex, layout: Layout, part: CopiedPart): Topology['layout'] {
   const roots = rootsOf(part);
   const bounds = boundsOf(roots.flatMap((id) => layout.shapes.get(id)?.rect ?? []));
   const { failureDomains, hosts, endpoints } = part.topology;
@@ -117,7 +121,7 @@ function unlocked({ layout }: Topology, id: string): Placement | undefined {
   return placement;
 }
 
-export function isEmptyPart({ topology }: Part): boolean {
+export function isEmptyPart({ topology }: CopiedPart): boolean {
   const { failureDomains, hosts, endpoints } = topology;
   return failureDomains.length + hosts.length + endpoints.length === 0;
 }

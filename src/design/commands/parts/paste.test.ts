@@ -4,7 +4,7 @@ import { indexTopology } from '../../graph/topology-index.ts';
 import { layoutTopology } from '../../layout/layout-topology.ts';
 import { parseTopology } from '../../model/parse-topology.ts';
 import { usedIds } from '../../model/ids.ts';
-import { rootsOf, type Part } from '../../model/part.ts';
+import { rootsOf, type CopiedPart } from '../../model/part.ts';
 import { emptyTopology, type Topology } from '../../model/topology.ts';
 import { templateById } from '../../model/templates/registry.ts';
 import { readPart, looksLikePart } from '../../persistence/part-text.ts';
@@ -17,7 +17,7 @@ import type { Command } from '../command.ts';
 import { copyPart, isEmptyPart } from './copy-part.ts';
 import { pastedRoots, planDuplicate, planPaste, type PastePlace } from './plan-paste.ts';
 
-function copied(design: Topology, ids: Iterable<string>): Part {
+function copied(design: Topology, ids: Iterable<string>): CopiedPart {
   const index = indexTopology(design);
   return copyPart(index, layoutTopology(index), ids);
 }
@@ -29,7 +29,7 @@ function run(design: Topology, command: Command | undefined): Topology {
   return result.topology;
 }
 
-function pasted(design: Topology, part: Part, place: PastePlace = {}): Topology {
+function pasted(design: Topology, part: CopiedPart, place: PastePlace = {}): Topology {
   const index = indexTopology(design);
   return run(design, planPaste(index, layoutTopology(index), part, place));
 }

@@ -4,9 +4,9 @@ import { layoutTopology, type Layout } from '../../layout/layout-topology.ts';
 import { shapeGap } from '../../layout/metrics.ts';
 import type { Position } from '../../layout/rect.ts';
 import { hasId } from '../../model/ids.ts';
-import { rootsOf, type Part } from '../../model/part.ts';
+import { rootsOf, type CopiedPart } from '../../model/part.ts';
 import type { Topology } from '../../model/topology.ts';
-import type { Command, Point } from '../command.ts';
+import type { Command } from '../command.ts';
 import { hasPositions, isArranged, pinSiblings, withPinned, type Container } from '../pin.ts';
 import { copyPart, isEmptyPart } from './copy-part.ts';
 import { nearestAllowedContainer } from './paste.ts';
@@ -29,7 +29,7 @@ export interface PastePlace {
 export function planPaste(
   index: TopologyIndex,
   layout: Layout,
-  part: Part,
+  part: CopiedPart,
   { host, domain, point }: PastePlace,
   cutFrom?: Topology,
 ): Command {
@@ -38,7 +38,7 @@ export function planPaste(
     point ??
     (shapes.size === 0 ? { x: 0, y: 0 } : { x: bounds.x + bounds.width + shapeGap, y: bounds.y });
   const containers: Record<string, string | null> = {};
-  const positions: Record<string, Point> = {};
+  const positions: Record<string, Position> = {};
   for (const id of rootsOf(part)) {
     const container = containerFor(index, part, id, domain);
     containers[id] = container ?? null;
@@ -71,7 +71,7 @@ export function planDuplicate(
   const part = copyPart(index, layout, selection);
   if (isEmptyPart(part)) return undefined;
   const containers: Record<string, string | null> = {};
-  const positions: Record<string, Point> = {};
+  const positions: Record<string, Position> = {};
   for (const id of rootsOf(part)) {
     const shape = layout.shapes.get(id);
     const container = shape?.parent;
@@ -116,7 +116,7 @@ export function pastedRoots(before: Topology, after: Topology): readonly string[
 
 function containerFor(
   index: TopologyIndex,
-  part: Part,
+  part: CopiedPart,
   id: string,
   domain: string | undefined,
 ): Container {

@@ -4,7 +4,7 @@ import { ipFamily, parseCidr } from '../../model/ip.ts';
  * Splits a cell with several addresses. The prefix length or the network mask of a host address is
  * removed, as in `10.0.0.1/24` and `10.0.0.1 255.255.255.0`.
  */
-export function addressesIn(cell: string): string[] {
+export function addressesInCell(cell: string): string[] {
   const parts = cell
     // Chinese keyboards also write full-width digits and dots.
     .normalize('NFKC')

@@ -10,7 +10,7 @@ import type { Command } from '../command.ts';
 import { commandLabel } from '../describe-command.ts';
 import { componentPrefixes } from '../names.ts';
 import { namesakes } from '../rename.ts';
-import { isSame } from './row-plan.ts';
+import { isSameIgnoringCase } from './row-plan.ts';
 import type { TablePlan } from './plan-table.ts';
 import { readRoles } from './words.ts';
 
@@ -121,7 +121,10 @@ function pairZones(ours: TopologyIndex, theirs: TopologyIndex): ReadonlyMap<stri
     }
     const known = other.topology.failureDomains;
     return index.topology.failureDomains
-      .filter(({ kind, name }) => kind === 'zone' && !known.some((each) => isSame(each.name, name)))
+      .filter(
+        ({ kind, name }) =>
+          kind === 'zone' && !known.some((each) => isSameIgnoringCase(each.name, name)),
+      )
       .toSorted((a, b) => (sizes.get(b.id) ?? 0) - (sizes.get(a.id) ?? 0));
   };
   const free = zonesOf(ours, theirs);
@@ -162,7 +165,9 @@ function pairHosts(
         if (!hasRoles) return true;
         if (layerOf(ours, own) !== layer) return false;
         const zone = domainOfKind(ours, own, 'zone');
-        return !inZone || zone?.id === zones.get(name) || isSame(zone?.name ?? '', name);
+        return (
+          !inZone || zone?.id === zones.get(name) || isSameIgnoringCase(zone?.name ?? '', name)
+        );
       };
       for (const own of free) {
         if (!fits(own)) continue;

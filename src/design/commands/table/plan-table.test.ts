@@ -9,13 +9,13 @@ import { applyCommand } from '../apply.ts';
 import { planTable } from './plan-table.ts';
 import { readTable } from './read-table.ts';
 import { writeRows } from './write-rows.ts';
-import { paste, plan, tableOf } from '../../../testing/pasted-rows.ts';
+import { pasteRows, planRows, tableOf } from '../../../testing/pasted-rows.ts';
 
 const empty = topology().build();
 
 describe('planning a table', () => {
   it('adds hosts, their components, and the locations that they name', () => {
-    const design = paste(
+    const design = pasteRows(
       empty,
       'name,role,address,zone,rack\nm1,"master, etcd",10.0.0.11,zone-a,r1\nm2,"master, etcd",10.0.0.12,zone-b,r1',
     );
@@ -39,13 +39,17 @@ describe('planning a table', () => {
   });
 
   it('changes existing hosts by name, and reports unchanged ones', () => {
-    const before = paste(
+    const before = pasteRows(
       empty,
       'name,role,address,zone\nm1,master,10.0.0.11,zone-a\nm2,master,10.0.0.12,zone-a',
     );
     const table = 'name,role,address,zone\nM1,master,10.0.0.21,zone-b\nm2,master,,\nm3,worker,,';
-    expect(plan(before, table).rows.map(({ change }) => change)).toEqual(['add', 'same', 'add']);
-    const after = paste(before, table);
+    expect(planRows(before, table).rows.map(({ change }) => change)).toEqual([
+      'add',
+      'same',
+      'add',
+    ]);
+    const after = pasteRows(before, table);
     expect(after.hosts.map(({ addresses }) => addresses)).toEqual([
       ['10.0.0.21'],
       ['10.0.0.12'],
@@ -55,7 +59,7 @@ describe('planning a table', () => {
   });
 
   it('adds endpoints and locations by their rows', () => {
-    const after = paste(
+    const after = pasteRows(
       empty,
       'name,role,address,region\nr,region,,\nz,可用区,,r\nvip-1,VIP,10.0.0.100,',
     );
@@ -64,7 +68,7 @@ describe('planning a table', () => {
   });
 
   it('reports errors by row and column, and applies the other rows', () => {
-    const result = plan(
+    const result = planRows(
       empty,
       'name,role,address,port\n,master,,\na,wizard,,\nb,master,10.0.0.300,\nc,lb,,70000\nd,"zone, master",,\ne,worker,,\ne,worker,,',
     );
@@ -83,14 +87,14 @@ describe('planning a table', () => {
   });
 
   it('stops at a table without names, with one message', () => {
-    const result = plan(empty, 'zone,ip\nzone-a,10.0.0.1');
+    const result = planRows(empty, 'zone,ip\nzone-a,10.0.0.1');
     expect(result).toMatchObject({ rows: [], command: undefined });
     expect(renderMessage(result.problem ?? { text: { en: '' } }, 'en')).toContain('name');
   });
 
   it('refuses only the row that does not fit its location', () => {
-    const before = paste(empty, 'name,role,zone\nz,zone,\nr,region,');
-    const result = plan(before, 'name,role,zone\nr,region,z\nm1,master,z');
+    const before = pasteRows(empty, 'name,role,zone\nz,zone,\nr,region,');
+    const result = planRows(before, 'name,role,zone\nr,region,z\nm1,master,z');
     expect(result.rows.map(({ change }) => change)).toEqual(['wrong', 'add']);
   });
 });
@@ -105,9 +109,9 @@ describe('merged cells', () => {
   it('put new hosts at the location of the rows above, with or without headings', () => {
     const rows = 'zone-a\tm1\t10.0.0.1\n\tm2\t10.0.0.2\nzone-b\tm3\t10.0.0.3\n\tm4\t10.0.0.4';
     const expected = ['m1,zone-a', 'm2,zone-a', 'm3,zone-b', 'm4,zone-b'];
-    expect(placed(paste(empty, `zone\tname\tip\n${rows}`))).toEqual(expected);
-    expect(placed(paste(empty, rows))).toEqual(expected);
-    expect(plan(empty, rows).rows.map(({ above }) => above)).toEqual([
+    expect(placed(pasteRows(empty, `zone\tname\tip\n${rows}`))).toEqual(expected);
+    expect(placed(pasteRows(empty, rows))).toEqual(expected);
+    expect(planRows(empty, rows).rows.map(({ above }) => above)).toEqual([
       {},
       { zone: 'zone-a' },
       {},
@@ -116,7 +120,7 @@ describe('merged cells', () => {
   });
 
   it('repeat the component on new hosts, but create no second VIP', () => {
-    const { components, endpoints, hosts } = paste(
+    const { components, endpoints, hosts } = pasteRows(
       empty,
       'role,name\nmaster + etcd,m1\n,m2\nworker,w1\n,w2\nvip,api\n,spare',
     );
@@ -134,7 +138,7 @@ describe('merged cells', () => {
 
   it('include racks, but only within their zone', () => {
     const text = 'zone,rack,name\na,r1,m1\n,,m2\n,r2,m3\nb,,m4\n,,m5\n,r3,m6';
-    expect(placed(paste(empty, text))).toEqual([
+    expect(placed(pasteRows(empty, text))).toEqual([
       'm1,r1,a',
       'm2,r1,a',
       'm3,r2,a',
@@ -145,18 +149,18 @@ describe('merged cells', () => {
   });
 
   it('are none where a column begins empty or repeats itself', () => {
-    expect(placed(paste(empty, 'name,zone\nm1,\nm2,a\nm3,'))).toEqual(['m1', 'm2,a', 'm3']);
-    expect(placed(paste(empty, 'name,zone\nm1,a\nm2,a\nm3,'))).toEqual(['m1,a', 'm2,a', 'm3']);
+    expect(placed(pasteRows(empty, 'name,zone\nm1,\nm2,a\nm3,'))).toEqual(['m1', 'm2,a', 'm3']);
+    expect(placed(pasteRows(empty, 'name,zone\nm1,a\nm2,a\nm3,'))).toEqual(['m1,a', 'm2,a', 'm3']);
   });
 
   it('move no existing host, and ignore rows copied from a design', () => {
-    const before = paste(empty, 'name,zone\nm1,a\nm2,b');
-    const after = paste(before, 'name,zone,ip\nm1,c,\nm2,,10.0.0.2');
+    const before = pasteRows(empty, 'name,zone\nm1,a\nm2,b');
+    const after = pasteRows(before, 'name,zone,ip\nm1,c,\nm2,,10.0.0.2');
     expect(placed(after)).toEqual(['m1,c', 'm2,b']);
     const design = topology().zones(2).host('m1', 'zone-a').host('m2', 'zone-b').host('free');
     const ids = design.build().hosts.map(({ id }) => id);
     const text = writeRows(indexTopology(design.build()), ids);
-    expect(placed(paste(empty, text))).toEqual(['m1,zone-a', 'm2,zone-b', 'free']);
+    expect(placed(pasteRows(empty, text))).toEqual(['m1,zone-a', 'm2,zone-b', 'free']);
   });
 });
 
@@ -170,7 +174,7 @@ describe('writing rows', () => {
         ({ id }) => id,
       ),
     );
-    const result = plan(design, text);
+    const result = planRows(design, text);
     expect(result.rows.flatMap(({ problems }) => problems)).toEqual([]);
     expect(new Set(result.rows.map(({ change }) => change))).toEqual(new Set(['same']));
     expect(result.command).toBeUndefined();
@@ -178,7 +182,7 @@ describe('writing rows', () => {
 
   it('prevents formulas in names, and restores the name', () => {
     const name = '=HYPERLINK("http://evil")';
-    const design = paste(empty, `name\n"${name.replaceAll('"', '""')}"`);
+    const design = pasteRows(empty, `name\n"${name.replaceAll('"', '""')}"`);
     const text = writeRows(indexTopology(design), [design.hosts[0]?.id ?? '']);
     expect(text.split('\n')[1]).toMatch(/^"'=/);
     expect(tableOf(text).rows[0]?.[0]).toBe(name);

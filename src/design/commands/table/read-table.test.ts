@@ -8,7 +8,7 @@ import { inLanguage, languages, type Localized } from '../../model/message.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { looksLikeTable, readTable } from './read-table.ts';
 import { readRoles } from './words.ts';
-import { paste, plan, tableOf } from '../../../testing/pasted-rows.ts';
+import { pasteRows, planRows, tableOf } from '../../../testing/pasted-rows.ts';
 
 const empty = topology().build();
 
@@ -60,12 +60,12 @@ describe('reading a table', () => {
   });
 
   it('accepts addresses with a prefix length, but no network addresses', () => {
-    const { hosts } = paste(empty, 'name,ip\nm1,10.0.0.11/24\nm2,"fd00::2/64, 10.0.0.12"');
+    const { hosts } = pasteRows(empty, 'name,ip\nm1,10.0.0.11/24\nm2,"fd00::2/64, 10.0.0.12"');
     expect(hosts.map(({ addresses }) => addresses)).toEqual([
       ['10.0.0.11'],
       ['fd00::2', '10.0.0.12'],
     ]);
-    expect(plan(empty, 'name,ip\nm1,10.0.0.0/24').command).toBeUndefined();
+    expect(planRows(empty, 'name,ip\nm1,10.0.0.0/24').command).toBeUndefined();
   });
 
   it('finds the headers below a title', () => {
@@ -117,7 +117,7 @@ describe('reading a table', () => {
     ],
   ])('understands the whole table with %s', (_what, text) => {
     expect(looksLikeTable(text)).toBe(true);
-    const { hosts, components, failureDomains } = paste(empty, text);
+    const { hosts, components, failureDomains } = pasteRows(empty, text);
     expect(hosts.map(({ name, addresses }) => [name, ...addresses])).toEqual([
       ['m1', '10.0.0.1'],
       ['m2', '10.0.0.2'],
@@ -133,7 +133,7 @@ describe('reading a table', () => {
     ['master 节点', 'control-plane'],
     ['etcd（外部）', 'etcd'],
   ])('recognises the role of a %s', (role, kind) => {
-    expect(paste(empty, `name,role\na,${role}`).components).toMatchObject([{ kind }]);
+    expect(pasteRows(empty, `name,role\na,${role}`).components).toMatchObject([{ kind }]);
   });
 
   it('treats a single “host” column as the name', () => {

@@ -1,6 +1,6 @@
 import { componentKinds } from '../../model/topology.ts';
 import { componentPrefixes } from '../names.ts';
-import { addressesIn } from './cell-addresses.ts';
+import { addressesInCell } from './cell-addresses.ts';
 import { isMaster, isNumbered, listsPrograms, type Table } from './column-fields.ts';
 import { programsIn, rolesOfPrograms } from './programs.ts';
 import { readRoles, type RowRole } from './words.ts';
@@ -104,7 +104,7 @@ function withVips(table: Table): Table {
     const vip = markedVip.exec(cell)?.[1];
     if (vip === undefined) return row;
     if (rolesIn(row[role]).includes('vip')) return row.with(address, vip);
-    const own = addressesIn(cell.replace(markedVip, ''));
+    const own = addressesInCell(cell.replace(markedVip, ''));
     if (own.length === 0) return row;
     beside.add(vip);
     return row.with(address, own.join(', '));

@@ -5,20 +5,20 @@ import {
   loadBalancerSchema,
   workerSchema,
 } from '../schema/components.ts';
-import { availability, faults } from './places.ts';
-import { table, type Property } from './property.ts';
+import { availabilityProperty, faultsProperty } from './places.ts';
+import { propertyTable, type Property } from './property.ts';
 
 const base = {
   name: { label: { en: 'Name' }, own: true },
   host: { label: { en: 'Runs on' }, control: 'host', own: true },
-  availability: { ...availability, label: { en: 'Software availability' } },
+  availability: { ...availabilityProperty, label: { en: 'Software availability' } },
 } satisfies Readonly<Record<string, Property>>;
 
-export const port = {
+export const portProperty = {
   label: { en: 'Port' },
 } satisfies Property;
 
-export const loadBalancer = table(
+export const loadBalancer = propertyTable(
   loadBalancerSchema,
   {
     ...base,
@@ -48,7 +48,7 @@ export const loadBalancer = table(
         },
       },
     },
-    port: { ...port, group: 'listening' },
+    port: { ...portProperty, group: 'listening' },
     priority: {
       label: { en: 'VRRP priority' },
       help: { en: 'The running load balancer with the highest priority holds the VIP.' },
@@ -120,7 +120,7 @@ export const loadBalancer = table(
       group: 'listening',
       fact: 'stated',
     },
-    faults,
+    faults: faultsProperty,
   },
   loadBalancerSettings(
     loadBalancerSchema.parse({ kind: 'load-balancer', id: 'lb', host: 'host', name: '' }),
@@ -134,9 +134,9 @@ const version = {
   fact: 'stated',
 } satisfies Property;
 
-export const controlPlane = table(controlPlaneSchema, { ...base, version });
-export const etcdMember = table(etcdMemberSchema, base);
-export const worker = table(workerSchema, {
+export const controlPlane = propertyTable(controlPlaneSchema, { ...base, version });
+export const etcdMember = propertyTable(etcdMemberSchema, base);
+export const worker = propertyTable(workerSchema, {
   ...base,
   // The API does not depend on workers.
   availability: { ...base.availability, control: 'none' },

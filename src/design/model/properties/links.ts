@@ -1,12 +1,12 @@
 import { forwardsLinkSchema, storesInLinkSchema } from '../topology.ts';
-import { table, type Property } from './property.ts';
+import { propertyTable, type Property } from './property.ts';
 
 const ends = {
   from: { label: { en: 'From' }, control: 'none' },
   to: { label: { en: 'To' }, control: 'none' },
 } satisfies Readonly<Record<string, Property>>;
 
-export const forwards = table(forwardsLinkSchema, {
+export const forwards = propertyTable(forwardsLinkSchema, {
   ...ends,
   mode: {
     label: { en: 'Mode' },
@@ -17,4 +17,4 @@ export const forwards = table(forwardsLinkSchema, {
   },
 });
 
-export const storesIn = table(storesInLinkSchema, ends);
+export const storesIn = propertyTable(storesInLinkSchema, ends);

@@ -1,6 +1,6 @@
 import { z } from './z.ts';
 import { faults, loadBalancerFaults } from './faults.ts';
-import { availability, id, name, number, port, shortText, whole } from './primitives.ts';
+import { availability, id, name, number, port, shortText, wholeBetween } from './primitives.ts';
 
 export const componentKinds = ['load-balancer', 'control-plane', 'etcd', 'worker'] as const;
 export const loadBalancerSoftware = ['haproxy', 'nginx'] as const;
@@ -32,15 +32,15 @@ export const loadBalancerSchema = z.looseObject({
   /** Whether the host can bind to an address that it does not hold (net.ipv4.ip_nonlocal_bind). */
   nonlocalBind: z.optional(z.boolean()),
   /** Maximum number of simultaneous connections. */
-  maxConnections: z.optional(whole(1, 100_000_000)),
+  maxConnections: z.optional(wholeBetween(1, 100_000_000)),
   /** Open file limit of the service (LimitNOFILE). */
-  fileLimit: z.optional(whole(1, 1_000_000_000)),
+  fileLimit: z.optional(wholeBetween(1, 1_000_000_000)),
   /** Idle timeout in seconds. */
   idleTimeout: z.optional(number(0, 31_536_000)),
   /** Seconds between two checks of a master. */
   checkInterval: z.optional(number(0.1, 3_600)),
   /** Failed checks until a master counts as down. */
-  checkFall: z.optional(whole(1, 1_000)),
+  checkFall: z.optional(wholeBetween(1, 1_000)),
   /** Addresses at which Prometheus can read the load balancer's metrics. */
   metrics: z.optional(z.enum(['off', 'loopback', 'any'])),
   /** Faults that an import found in its files. */

@@ -1,4 +1,4 @@
-import { design, loadBalancerHost, stackedMaster } from './design.ts';
+import { buildTemplate, loadBalancerHost, stackedMaster } from './design.ts';
 import type { Template } from './template.ts';
 
 export const badLoadBalancersOneZone: Template = {
@@ -12,7 +12,7 @@ export const badLoadBalancersOneZone: Template = {
   },
   good: false,
   build: () =>
-    design({
+    buildTemplate({
       name: 'bad-load-balancers-one-zone',
       profile: 'multi-zone',
       zones: ['a', 'b', 'c'],

@@ -1,4 +1,4 @@
-import { design, loadBalancerHost, stackedMaster } from './design.ts';
+import { buildTemplate, loadBalancerHost, stackedMaster } from './design.ts';
 import type { Template } from './template.ts';
 
 export const badTwoZones: Template = {
@@ -10,7 +10,7 @@ export const badTwoZones: Template = {
   },
   good: false,
   build: () =>
-    design({
+    buildTemplate({
       name: 'bad-two-zones-2-1',
       profile: 'multi-zone',
       zones: ['a', 'b'],

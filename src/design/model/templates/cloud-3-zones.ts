@@ -1,4 +1,4 @@
-import { design, stackedMaster, workerHost } from './design.ts';
+import { buildTemplate, stackedMaster, workerHost } from './design.ts';
 import type { Template } from './template.ts';
 
 export const cloudThreeZones: Template = {
@@ -9,7 +9,7 @@ export const cloudThreeZones: Template = {
   },
   good: true,
   build: () =>
-    design({
+    buildTemplate({
       name: 'cloud-3-zones',
       profile: 'multi-zone',
       zones: ['a', 'b', 'c'],

@@ -1,4 +1,4 @@
-import { design, etcdPart, hostPlan, loadBalancerHost, masterPart } from './design.ts';
+import { buildTemplate, etcdPart, hostPlan, loadBalancerHost, masterPart } from './design.ts';
 import type { Template } from './template.ts';
 
 const spread = [
@@ -17,7 +17,7 @@ export const externalFive: Template = {
   },
   good: true,
   build: () =>
-    design({
+    buildTemplate({
       name: 'external-5-5-3-zones',
       profile: 'multi-zone',
       zones: ['a', 'b', 'c'],

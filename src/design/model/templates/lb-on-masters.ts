@@ -1,4 +1,4 @@
-import { design, loadBalancerPart, stackedMaster } from './design.ts';
+import { buildTemplate, loadBalancerPart, stackedMaster } from './design.ts';
 import type { Template } from './template.ts';
 
 export const loadBalancersOnMasters: Template = {
@@ -9,7 +9,7 @@ export const loadBalancersOnMasters: Template = {
   },
   good: true,
   build: () =>
-    design({
+    buildTemplate({
       name: 'lb-on-masters',
       profile: 'multi-zone',
       zones: ['a', 'b', 'c'],

@@ -1,4 +1,4 @@
-import { design, etcdPart, hostPlan, loadBalancerPart, masterPart } from './design.ts';
+import { buildTemplate, etcdPart, hostPlan, loadBalancerPart, masterPart } from './design.ts';
 import type { Template } from './template.ts';
 
 /** Fourth diagram of “服务高可用设计”: an etcd cluster on separate hosts, for large clusters. */
@@ -8,7 +8,7 @@ export const seedExternalEtcd: Template = {
   description: { en: 'Three masters behind one load balancer, with etcd on three separate hosts.' },
   good: false,
   build: () =>
-    design({
+    buildTemplate({
       name: 'external-etcd',
       profile: 'production',
       hosts: [

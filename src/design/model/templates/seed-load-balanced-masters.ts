@@ -1,4 +1,4 @@
-import { design, hostPlan, loadBalancerPart, masterPart } from './design.ts';
+import { buildTemplate, hostPlan, loadBalancerPart, masterPart } from './design.ts';
 import type { Template } from './template.ts';
 
 /**
@@ -13,7 +13,7 @@ export const seedLoadBalancedMasters: Template = {
   },
   good: false,
   build: () =>
-    design({
+    buildTemplate({
       name: 'load-balanced-masters',
       profile: 'production',
       hosts: [

@@ -1,4 +1,4 @@
-import { design, etcdPart, hostPlan, loadBalancerPart, masterPart } from './design.ts';
+import { buildTemplate, etcdPart, hostPlan, loadBalancerPart, masterPart } from './design.ts';
 import type { Template } from './template.ts';
 
 /** Third diagram of “服务高可用设计”: etcd on the masters, for small and medium clusters. */
@@ -10,7 +10,7 @@ export const seedStacked: Template = {
   },
   good: false,
   build: () =>
-    design({
+    buildTemplate({
       name: 'stacked',
       profile: 'production',
       hosts: [

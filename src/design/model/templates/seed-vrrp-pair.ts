@@ -1,4 +1,4 @@
-import { design, hostPlan, loadBalancerPart } from './design.ts';
+import { buildTemplate, hostPlan, loadBalancerPart } from './design.ts';
 import type { Template } from './template.ts';
 
 /** First diagram of “服务高可用设计”: only two load balancers with VRRP between them. */
@@ -10,7 +10,7 @@ export const seedVrrpPair: Template = {
   },
   good: false,
   build: () =>
-    design({
+    buildTemplate({
       name: 'vrrp-pair',
       profile: 'production',
       hosts: [

@@ -1,4 +1,4 @@
-import { design, loadBalancerHost, stackedMaster, workerHost } from './design.ts';
+import { buildTemplate, loadBalancerHost, stackedMaster, workerHost } from './design.ts';
 import type { Template } from './template.ts';
 
 export const stackedThreeZones: Template = {
@@ -9,7 +9,7 @@ export const stackedThreeZones: Template = {
   },
   good: true,
   build: () =>
-    design({
+    buildTemplate({
       name: 'stacked-3-zones',
       profile: 'multi-zone',
       zones: ['a', 'b', 'c'],

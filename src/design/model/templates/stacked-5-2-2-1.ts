@@ -1,4 +1,4 @@
-import { design, loadBalancerHost, stackedMaster } from './design.ts';
+import { buildTemplate, loadBalancerHost, stackedMaster } from './design.ts';
 import type { Template } from './template.ts';
 
 export const stackedFive: Template = {
@@ -9,7 +9,7 @@ export const stackedFive: Template = {
   },
   good: true,
   build: () =>
-    design({
+    buildTemplate({
       name: 'stacked-5-2-2-1',
       profile: 'multi-zone',
       zones: ['a', 'b', 'c'],

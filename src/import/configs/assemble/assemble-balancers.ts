@@ -2,9 +2,9 @@ import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { LoadBalancer } from '../../../design/model/topology.ts';
 import { isOnNode, type Evidence } from './evidence.ts';
-import type { Place, ProxyFact } from '../facts.ts';
+import type { FileLine, ProxyFact } from '../facts.ts';
 import { roleOfName } from '../text/role-of-name.ts';
-import { placeText, type Machine } from './machines.ts';
+import { placeText, type KnownHost } from './known-hosts.ts';
 
 const texts = localizedTexts({
   oneMachine: 'No file says which host this load balancer runs on, so it gets its own host.',
@@ -22,18 +22,18 @@ const texts = localizedTexts({
 
 /** A load balancer, with the host that it runs on. */
 export interface FoundBalancer {
-  readonly machine: Machine;
+  readonly machine: KnownHost;
   readonly settings: ProxyFact['settings'];
   /** Masters behind it, each with its standby flag. */
-  readonly backends: ReadonlyMap<Machine, boolean>;
+  readonly backends: ReadonlyMap<KnownHost, boolean>;
   /** Empty if no file describes the load balancer itself. */
-  readonly places: readonly Place[];
+  readonly places: readonly FileLine[];
 }
 
 /** Returns the load balancers from all files, one per host. */
 export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
-  const found = new Map<Machine, FoundBalancer>();
-  const put = (machine: Machine, proxy: ProxyFact): void => {
+  const found = new Map<KnownHost, FoundBalancer>();
+  const put = (machine: KnownHost, proxy: ProxyFact): void => {
     const before = found.get(machine);
     if (before === undefined) found.set(machine, onMachine(evidence, machine, proxy));
     else if (before.settings.port !== proxy.settings.port) {
@@ -94,7 +94,7 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
  * Returns hosts that must have a load balancer: possible holders of the VIP, and those that an
  * inventory lists as load balancers.
  */
-function hostsNeedingLoadBalancer(evidence: Evidence): readonly Machine[] {
+function hostsNeedingLoadBalancer(evidence: Evidence): readonly KnownHost[] {
   const holders = evidence.virtualAddresses.flatMap((fact) => {
     const { by, machine, peers } = fact;
     if (by !== 'keepalived' || evidence.isWithoutProxy(fact)) return [];
@@ -107,7 +107,7 @@ function hostsNeedingLoadBalancer(evidence: Evidence): readonly Machine[] {
 }
 
 /** Returns the host with the address of the API endpoint, if only a file like /etc/hosts has it. */
-function hostOfEndpoint(evidence: Evidence): Machine | undefined {
+function hostOfEndpoint(evidence: Evidence): KnownHost | undefined {
   const [machine] = evidence.clusters.flatMap(
     ({ settings }) => evidence.find(canonicalIp(settings.endpoint ?? '') ?? '') ?? [],
   );
@@ -131,8 +131,8 @@ export function unexplainedEndpoints(evidence: Evidence): readonly string[] {
   });
 }
 
-function onMachine(evidence: Evidence, machine: Machine, proxy: ProxyFact): FoundBalancer {
-  const backends = new Map<Machine, boolean>();
+function onMachine(evidence: Evidence, machine: KnownHost, proxy: ProxyFact): FoundBalancer {
+  const backends = new Map<KnownHost, boolean>();
   for (const { machine: clue, standby } of proxy.backends) {
     const master = evidence.machineOf(clue);
     if (!backends.has(master)) backends.set(master, standby);
@@ -142,7 +142,7 @@ function onMachine(evidence: Evidence, machine: Machine, proxy: ProxyFact): Foun
   return { machine, settings, backends, places: [proxy.at] };
 }
 
-function implied(evidence: Evidence, machine: Machine): FoundBalancer {
+function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
   const own = evidence.virtualAddresses.find(
     (fact) => fact.machine !== undefined && evidence.machineOf(fact.machine) === machine,
   );
@@ -158,7 +158,7 @@ function implied(evidence: Evidence, machine: Machine): FoundBalancer {
 
 /** Adds notes on masters that a proxy does not know, and on servers that are the same host. */
 function noteBackends(evidence: Evidence, { at, backends }: ProxyFact): void {
-  const seen = new Map<Machine, Place>();
+  const seen = new Map<KnownHost, FileLine>();
   for (const { machine: clue, at: place } of backends) {
     const machine = evidence.machineOf(clue);
     const before = seen.get(machine);

@@ -3,9 +3,9 @@ import { cloudProviders, type Cluster } from '../../../design/model/topology.ts'
 import { unexplainedEndpoints, type FoundBalancer } from './assemble-balancers.ts';
 import type { FoundVips } from './assemble-vips.ts';
 import type { Evidence } from './evidence.ts';
-import type { CloudBalancerFact, Place } from '../facts.ts';
-import { keptFields } from './kubeadm-fields.ts';
-import type { Machine } from './machines.ts';
+import type { CloudBalancerFact, FileLine } from '../facts.ts';
+import { mergeKeptFields } from './kubeadm-fields.ts';
+import type { KnownHost } from './known-hosts.ts';
 
 const texts = localizedTexts({
   endpoint: 'No file contains the API endpoint (controlPlaneEndpoint). {address} is assumed.',
@@ -20,13 +20,13 @@ const texts = localizedTexts({
 });
 
 /** An API endpoint that is neither a VIP nor a load balancer of the design. */
-export interface FoundEntrance {
+export interface FoundEndpointTarget {
   readonly kind: 'cloud-lb' | 'external-lb' | 'dns' | 'direct';
   readonly name: string;
   readonly address: string;
   readonly port: number;
-  readonly masters: readonly Machine[];
-  readonly at: Place;
+  readonly masters: readonly KnownHost[];
+  readonly at: FileLine;
   readonly settings?: CloudBalancerFact['settings'];
 }
 
@@ -76,7 +76,7 @@ export function clusterOf(
   // containerd has one file for each registry.
   const mirrors = evidence.clusters.flatMap((fact) => fact.settings.registryMirrors ?? []);
   if (mirrors.length > 0) settings['registryMirrors'] = [...new Set(mirrors)];
-  return { ...settings, ...keptFields(evidence) };
+  return { ...settings, ...mergeKeptFields(evidence) };
 }
 
 /** Settings that differ between clusters, although every design has a value for them. */
@@ -90,12 +90,12 @@ const usualWhereUntold = [
  * Returns the API endpoint if no file describes what is in front of the masters.
  * @param hasNodeProxy only clients outside the cluster use it then
  */
-export function entranceOf(
+export function impliedEndpointTarget(
   evidence: Evidence,
   balancers: readonly FoundBalancer[],
   { vips }: FoundVips,
   hasNodeProxy: boolean,
-): FoundEntrance | undefined {
+): FoundEndpointTarget | undefined {
   const [cloud] = evidence.cloudBalancers;
   if (cloud !== undefined) {
     const { at, name, settings, targets } = cloud;

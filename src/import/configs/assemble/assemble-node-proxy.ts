@@ -1,16 +1,16 @@
 import type { NodeProxy } from '../../../design/model/topology.ts';
 import { isOnNode, type Evidence } from './evidence.ts';
-import type { Place } from '../facts.ts';
-import type { Machine } from './machines.ts';
+import type { FileLine } from '../facts.ts';
+import type { KnownHost } from './known-hosts.ts';
 
 /** The proxy that each node has for itself, from the files of one or several nodes. */
 export interface FoundNodeProxy {
   readonly settings: Partial<NodeProxy>;
   /** Masters behind it, each with its standby flag. */
-  readonly backends: ReadonlyMap<Machine, boolean>;
+  readonly backends: ReadonlyMap<KnownHost, boolean>;
   /** The nodes whose files describe it. */
-  readonly machines: readonly Machine[];
-  readonly places: readonly Place[];
+  readonly machines: readonly KnownHost[];
+  readonly places: readonly FileLine[];
 }
 
 /**
@@ -38,14 +38,14 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
     idleTimeout,
     faults: others.length === 0 ? undefined : others,
   };
-  const backends = new Map<Machine, boolean>();
+  const backends = new Map<KnownHost, boolean>();
   for (const { machine, standby } of first.backends) {
     const master = evidence.machineOf(machine);
     if (!backends.has(master)) backends.set(master, standby);
   }
   if (backends.size === 0) for (const master of evidence.masters) backends.set(master, false);
   const listsWorkers = evidence.machines.some(({ roles }) => roles.includes('worker'));
-  const machines = found.flatMap((proxy): Machine[] => {
+  const machines = found.flatMap((proxy): KnownHost[] => {
     if (proxy.machine !== undefined) return [evidence.machineOf(proxy.machine)];
     // The file is on some node.
     const isOnly = proxy === first && proxy.backends.length > 0 && !listsWorkers;

@@ -5,7 +5,7 @@ import type { Fact, HostReference } from '../facts.ts';
 import { isLoopback } from '../text/address-port.ts';
 
 /** What one reader found in one file, or in one block of a page. */
-export interface Source {
+export interface FactSource {
   readonly file: string;
   readonly reader: string;
   readonly facts: readonly Fact[];
@@ -16,7 +16,9 @@ export interface Source {
  * or name are two clusters, and so are masters with different API endpoints. A source that fits several
  * clusters equally well is in none of them, unless it only adds to others.
  */
-export function clustersApart<Each extends Source>(sources: readonly Each[]): (readonly Each[])[] {
+export function clustersApart<Each extends FactSource>(
+  sources: readonly Each[],
+): (readonly Each[])[] {
   const linked = joinedBy(
     sources.map((source) => [source]),
     addressesOf,
@@ -56,10 +58,10 @@ export function clustersApart<Each extends Source>(sources: readonly Each[]): (r
     .map((cluster) => sources.filter((source) => cluster.has(source)));
 }
 
-type Group = readonly Source[];
+type Group = readonly FactSource[];
 
 /** Joins the groups that share a key. A folder can have thousands of files, so no pairs are compared. */
-function joinedBy<Each extends Source>(
+function joinedBy<Each extends FactSource>(
   groups: readonly (readonly Each[])[],
   keysOf: (group: Group) => readonly string[],
 ): Each[][] {
@@ -84,7 +86,7 @@ function joinedBy<Each extends Source>(
   return all;
 }
 
-function merged<Each extends Source>(
+function merged<Each extends FactSource>(
   groups: readonly (readonly Each[])[],
   belong: (one: Group, other: Group) => boolean,
 ): (readonly Each[])[] {
@@ -187,7 +189,7 @@ function nearness(group: Group, cluster: Group): number {
 }
 
 /** Whether a source says nothing without others, such as a script or /etc/hosts. */
-export function onlyAdds({ facts }: Pick<Source, 'facts'>): boolean {
+export function onlyAdds({ facts }: Pick<FactSource, 'facts'>): boolean {
   return facts.every(
     (fact) =>
       fact.kind === 'script' ||

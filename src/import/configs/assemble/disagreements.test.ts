@@ -4,7 +4,7 @@ import { applyCommand } from '../../../design/commands/apply.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { decide, isUndecided, type Disagreement } from '../../disagreement.ts';
+import { followFile, isUndecided, type Disagreement } from '../../disagreement.ts';
 import { importConfigs } from '../read-configs.ts';
 
 const kubeadm = (lines = '', port = 6443): string => `apiVersion: kubeadm.k8s.io/v1beta4
@@ -36,7 +36,7 @@ function answered(topology: Topology, question: Disagreement | undefined, text: 
   const claim = question?.claims.find((each) => each.text === text);
   if (question === undefined || claim === undefined) throw new Error(`no answer ${text}`);
   expect(isUndecided(question, topology)).toBe(true);
-  const result = applyCommand(topology, decide(question, claim, topology));
+  const result = applyCommand(topology, followFile(question, claim, topology));
   if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));
   expect(isUndecided(question, result.topology)).toBe(false);
   return result.topology;

@@ -2,10 +2,10 @@ import { faultTexts, type Fault } from '../../../design/model/faults.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message, type Localized } from '../../../design/model/message.ts';
 import type { Claim, Disagreement } from '../../disagreement.ts';
-import type { Place } from '../facts.ts';
+import type { FileLine } from '../facts.ts';
 import type { FoundBalancer } from './assemble-balancers.ts';
 import { placed, type Evidence } from './evidence.ts';
-import { placeText } from './machines.ts';
+import { placeText } from './known-hosts.ts';
 
 export const differs: Localized = {
   en: '{setting} is {value} here but {other} in {place}. {value} is used.',
@@ -28,7 +28,7 @@ const keywords = {
   imageRegistry: 'imageRepository',
 } as const;
 
-function claimOf(value: unknown, at: Place): Claim {
+function claimOf(value: unknown, at: FileLine): Claim {
   return { value, text: [value].flat().join(','), place: placeText(at) };
 }
 

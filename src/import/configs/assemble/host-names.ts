@@ -1,13 +1,13 @@
 import { hostnameSlug } from '../../../format/slug.ts';
 import { isHostName } from '../../../design/model/host-name.ts';
-import type { Machine } from './machines.ts';
+import type { KnownHost } from './known-hosts.ts';
 
 /** Unique names for hosts. A host that no file names gets its role and a number. */
 export class HostNames {
-  readonly #names = new Map<Machine, string>();
+  readonly #names = new Map<KnownHost, string>();
   readonly #used = new Set<string>();
 
-  of(machine: Machine, role: string): string {
+  of(machine: KnownHost, role: string): string {
     const known = this.#names.get(machine);
     if (known !== undefined) return known;
     // The name of an etcd member is not suitable for a host that also has other components.

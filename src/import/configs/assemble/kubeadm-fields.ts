@@ -15,14 +15,14 @@ import { proxyException, proxyVariables } from '../../../design/site/proxy.ts';
 import { known } from '../text/known.ts';
 import { differs } from './disagreements.ts';
 import type { Evidence } from './evidence.ts';
-import { placeText } from './machines.ts';
+import { placeText } from './known-hosts.ts';
 
 const texts = localizedTexts({
   kept: 'The design has no properties for these kubeadm settings: {fields}. They are kept and exported unchanged.',
 });
 
 /** Merges the kept fields of all files. If two files differ, the first one counts. */
-export function keptFields(evidence: Evidence): { readonly kubeadm?: KubeadmFields } {
+export function mergeKeptFields(evidence: Evidence): { readonly kubeadm?: KubeadmFields } {
   const first = new Map<string, (typeof evidence.clusters)[number]>();
   const kubeadm: Record<string, FieldTree> = {};
   for (const fact of evidence.clusters) {

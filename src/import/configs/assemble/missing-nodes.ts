@@ -1,22 +1,22 @@
 import type { Fault } from '../../../design/model/faults.ts';
-import type { HostReference, Place } from '../facts.ts';
+import type { HostReference, FileLine } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
-import { placeText, type Machine } from './machines.ts';
+import { placeText, type KnownHost } from './known-hosts.ts';
 
 /**
  * Returns hosts that other files name as masters or etcd members, although the list of all nodes
  * lacks them. Deleting a node removes neither its etcd member nor its entry in a load balancer.
  */
-export function missingNodes(evidence: Evidence): ReadonlyMap<Machine, Fault<'not-a-node'>> {
+export function missingNodes(evidence: Evidence): ReadonlyMap<KnownHost, Fault<'not-a-node'>> {
   const nodes = evidence.machines.filter(({ isNode }) => isNode);
   const known = new Set(nodes.map(({ machine }) => evidence.machineOf(machine)));
-  const listed: readonly (readonly (readonly [HostReference, Place])[])[] = [
+  const listed: readonly (readonly (readonly [HostReference, FileLine])[])[] = [
     evidence.proxies.flatMap(({ backends }) =>
       backends.map(({ machine, at }) => [machine, at] as const),
     ),
     evidence.etcd.flatMap(({ members, at }) => members.map((member) => [member, at] as const)),
   ];
-  const missing = new Map<Machine, Fault<'not-a-node'>>();
+  const missing = new Map<KnownHost, Fault<'not-a-node'>>();
   for (const entries of listed) {
     const machines = entries.map(([clue, at]) => [evidence.machineOf(clue), at] as const);
     // Some clusters list no master as a node, and an external etcd has its own hosts.

@@ -1,7 +1,7 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { ConfigNote, Fact, HostReference, MachineFact, VirtualAddressFact } from '../facts.ts';
+import type { ConfigNote, Fact, HostReference, HostFact, VirtualAddressFact } from '../facts.ts';
 import { known } from '../text/known.ts';
-import { roleOfName, type Role } from '../text/role-of-name.ts';
+import { roleOfName, type ConfigRole } from '../text/role-of-name.ts';
 import { Evidence } from './evidence.ts';
 import { isNameless, joinFolders } from './join-folders.ts';
 
@@ -49,12 +49,12 @@ function withPublishedPorts(facts: readonly Fact[]): readonly Fact[] {
 
 /** Hosts without a role, as in /etc/hosts, get that of their name, unless a file lists such hosts. */
 function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts> {
-  const isBare = (fact: Fact): fact is MachineFact =>
+  const isBare = (fact: Fact): fact is HostFact =>
     fact.kind === 'machine' && fact.roles.length === 0;
   if (!facts.some(isBare)) return { facts, notes: [] };
   const evidence = new Evidence(facts);
   const { machines, proxies, etcd, masters } = evidence;
-  const isListed = (role: Role): boolean =>
+  const isListed = (role: ConfigRole): boolean =>
     machines.some(({ roles, isOnlyOwn }) => roles.includes(role) && !isOnlyOwn);
   const isOpen = {
     'control-plane':
@@ -64,7 +64,7 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
       !isListed('load-balancer') && proxies.every((proxy) => !evidence.machineOfProxy(proxy)),
     worker: !isListed('worker'),
   };
-  const roles = new Map<Fact, Role>();
+  const roles = new Map<Fact, ConfigRole>();
   for (const fact of machines.filter(isBare)) {
     const { names } = fact.machine;
     const role = names.map(roleOfName).find((each) => each !== undefined);
@@ -78,7 +78,7 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
   const hasMasters = masters.size > 0 || [...roles.values()].includes('control-plane');
   if (!hasMasters) return { facts, notes: [] };
   const names = machines.flatMap((fact) => (roles.has(fact) ? fact.machine.names.slice(0, 1) : []));
-  const hasEntrance =
+  const hasEndpointTarget =
     evidence.virtual.size > 0 || evidence.clusters.some(({ settings }) => settings.endpoint);
   return {
     facts: facts.map((fact): Fact => {
@@ -86,7 +86,7 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
       const { at, machine } = fact;
       const [address] = machine.addresses;
       const isVip = fact.isCalledVip ?? machine.names.map(roleOfName).includes('vip');
-      if (!hasEntrance && address !== undefined && isVip) {
+      if (!hasEndpointTarget && address !== undefined && isVip) {
         return { kind: 'virtual-address', at, by: 'keepalived', peers: [], settings: { address } };
       }
       const role = roles.get(fact);

@@ -2,7 +2,7 @@ import type { Fault } from '../../../design/model/faults.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import type { VirtualAddressFact } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
-import { placeText } from './machines.ts';
+import { placeText } from './known-hosts.ts';
 
 /** kubeadm puts only the API endpoint, the master's own names and `certSANs` into the certificate. */
 export function uncertified(

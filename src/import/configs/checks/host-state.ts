@@ -28,7 +28,7 @@ export interface HostState {
 }
 
 /** What happens to a connection. */
-export type Connection = 'refused' | 'silent' | 'answered';
+export type ConnectionOutcome = 'refused' | 'silent' | 'answered';
 
 const processIds = { balancer: 101, apiServer: 102, keepalived: 103 } as const;
 export type ProcessName = keyof typeof processIds;
@@ -49,7 +49,7 @@ export class SimulatedHost {
     this.state = state;
   }
 
-  connect(name: string, port: number): Connection {
+  connect(name: string, port: number): ConnectionOutcome {
     const address = canonicalIp(name.replace(/^\[|\]$/g, '')) ?? name;
     const isVip = address === canonicalIp(this.host.vip);
     if (isVip && this.state.vipElsewhere) return 'answered';
@@ -60,7 +60,7 @@ export class SimulatedHost {
     return found;
   }
 
-  #connectHere(port: number): Connection {
+  #connectHere(port: number): ConnectionOutcome {
     const { balancerPorts, apiServerPort } = this.host;
     const { balancer, masters, apiServer } = this.state;
     const isBalancer = balancerPorts?.includes(port) ?? port !== apiServerPort;

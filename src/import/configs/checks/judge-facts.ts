@@ -2,8 +2,8 @@ import type { Fault, VipFault } from '../../../design/model/faults.ts';
 import type { VrrpCheck } from '../../../design/model/topology.ts';
 import { balancersOf, type FoundBalancer } from '../assemble/assemble-balancers.ts';
 import { Evidence } from '../assemble/evidence.ts';
-import { placeText } from '../assemble/machines.ts';
-import type { Fact, HostReference, Place, VirtualAddressFact } from '../facts.ts';
+import { placeText } from '../assemble/known-hosts.ts';
+import type { Fact, HostReference, FileLine, VirtualAddressFact } from '../facts.ts';
 import type { CheckedHost } from './host-state.ts';
 import { judgeCheck, mayStartBalancer, stopsBalancer, type JudgedCheck } from './judge-check.ts';
 
@@ -104,7 +104,7 @@ function isIsolated(evidence: Evidence, machine: HostReference | undefined): boo
 /** The imported scripts that a command runs, directly or from another script, by their path. */
 function scriptsFor(
   command: string,
-  at: Place,
+  at: FileLine,
   scripts: Evidence['scripts'],
 ): Readonly<Record<string, string>> {
   const found: Record<string, string> = {};

@@ -1,7 +1,7 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { ConfigReader, Fact, MachineFact } from '../facts.ts';
-import { kubernetesRelease, subnetsOf } from '../kubernetes/kubernetes-values.ts';
+import type { ConfigReader, Fact, HostFact } from '../facts.ts';
+import { readKubernetesVersion, subnetsOf } from '../kubernetes/kubernetes-values.ts';
 import { clueOf, readAddressPort } from '../text/address-port.ts';
 import { known } from '../text/known.ts';
 import { standsForAddress } from '../text/placeholder.ts';
@@ -14,7 +14,7 @@ const texts = localizedTexts({
     'This file of {tool} contains no hosts. Import the file that was used to create the cluster.',
 });
 
-type Roles = MachineFact['roles'];
+type Roles = HostFact['roles'];
 
 interface ListedHost {
   readonly line: number;
@@ -165,7 +165,7 @@ export const hostListReader: ConfigReader = {
 };
 
 function factsOf(list: HostList, document: ConfigValue, file: string): Fact[] {
-  const machines = list.hosts(document).map(({ line, at, name, roles }): MachineFact => ({
+  const machines = list.hosts(document).map(({ line, at, name, roles }): HostFact => ({
     kind: 'machine',
     at: { file, line },
     machine: clueOf(at ?? '', ...(name === undefined ? [] : [name])),
@@ -182,7 +182,7 @@ function factsOf(list: HostList, document: ConfigValue, file: string): Fact[] {
       kind: 'cluster',
       at,
       settings: known({
-        kubernetesVersion: kubernetesRelease(list.version(document)),
+        kubernetesVersion: readKubernetesVersion(list.version(document)),
         endpoint: endpoint === '' || standsForAddress(endpoint) ? undefined : endpoint,
         podSubnets: subnetsOf(pods),
         serviceSubnets: subnetsOf(services),

@@ -2,7 +2,7 @@ import { FileNotes } from '../text/notes.ts';
 import { readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 
 /** Returns the document that a JSON patch makes from an empty one. Any other document is unchanged. */
-export function patched(document: ConfigValue): readonly ConfigValue[] {
+export function fromJsonPatch(document: ConfigValue): readonly ConfigValue[] {
   const operations = document.items();
   if (operations === undefined) return [document];
   let whole: unknown = {};

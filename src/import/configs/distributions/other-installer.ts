@@ -1,5 +1,5 @@
 import type { Localized } from '../../../design/model/message.ts';
-import type { ConfigNote, Place } from '../facts.ts';
+import type { ConfigNote, FileLine } from '../facts.ts';
 import { message } from '../../../design/model/message.ts';
 
 const said: Localized = {
@@ -7,6 +7,6 @@ const said: Localized = {
 };
 
 /** Says before all other notes that Quorate does not change such a cluster. */
-export function otherInstaller(tool: string, at: Place): ConfigNote {
+export function otherInstaller(tool: string, at: FileLine): ConfigNote {
   return { at, message: message(said, { tool }), isFirst: true };
 }

@@ -1,7 +1,7 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
-import type { ConfigReader, Fact, MachineFact } from '../facts.ts';
-import { kubernetesRelease, portOf, subnetsOf } from '../kubernetes/kubernetes-values.ts';
+import type { ConfigReader, Fact, HostFact } from '../facts.ts';
+import { readKubernetesVersion, readPort, subnetsOf } from '../kubernetes/kubernetes-values.ts';
 import { placeLabels } from '../kubernetes/place-labels.ts';
 import { isLoopback, readAddressPort } from '../text/address-port.ts';
 import { known } from '../text/known.ts';
@@ -10,7 +10,7 @@ import { hasPlaceholder, standsForAddress } from '../text/placeholder.ts';
 import { roleOfName } from '../text/role-of-name.ts';
 import { templateFault } from '../text/template.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
-import { patched } from './json-patch.ts';
+import { fromJsonPatch } from './json-patch.ts';
 import { otherInstaller } from './other-installer.ts';
 
 const nothing: Localized = {
@@ -33,7 +33,7 @@ export const talosReader: ConfigReader = {
     const notes = new FileNotes(file);
     const read = readYamlFile(text, notes);
     if (!read.ok) return templateFault(text) ?? read;
-    const facts = factsOf(read.documents.flatMap(patched), file);
+    const facts = factsOf(read.documents.flatMap(fromJsonPatch), file);
     const [first] = facts;
     return first === undefined
       ? (templateFault(text) ?? { ok: false, message: message(nothing) })
@@ -99,11 +99,11 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
       at: { file, line: (cluster ?? own ?? at).line },
       settings: known({
         clusterName: textAt(cluster, 'clusterName') ?? textAt(own, 'clusterName'),
-        kubernetesVersion: kubernetesRelease(/:(v1\.[\d.]+)/.exec(image ?? '')?.[1]),
+        kubernetesVersion: readKubernetesVersion(/:(v1\.[\d.]+)/.exec(image ?? '')?.[1]),
         dnsDomain: textAt(cluster, 'network', 'dnsDomain'),
         podSubnets: networks('podSubnets'),
         serviceSubnets: networks('serviceSubnets'),
-        apiServerPort: portOf(textAt(cluster, 'controlPlane', 'localAPIServerPort')),
+        apiServerPort: readPort(textAt(cluster, 'controlPlane', 'localAPIServerPort')),
         endpoint: isEndpoint ? host : undefined,
       }),
       ...(isEndpoint && { endpointPort: port ?? 443 }),
@@ -126,11 +126,7 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
 }
 
 /** A patch has no type. Only masters can hold the VIP. */
-function rolesOf(
-  type: string | undefined,
-  vip: string | undefined,
-  name = '',
-): MachineFact['roles'] {
+function rolesOf(type: string | undefined, vip: string | undefined, name = ''): HostFact['roles'] {
   if (type === 'controlplane' || type === 'init') return ['control-plane'];
   if (type === 'worker' || type === 'join') return ['worker'];
   if (vip !== undefined) return ['control-plane'];

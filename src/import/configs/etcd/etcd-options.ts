@@ -1,11 +1,11 @@
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { EtcdCluster, ProgramOption } from '../../../design/model/topology.ts';
 import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
-import type { EtcdFact, HostReference, MachineFact } from '../facts.ts';
+import type { EtcdFact, HostReference, HostFact } from '../facts.ts';
 import { optionsToKeep, wholeNumber } from '../kubernetes/kubernetes-values.ts';
 import type { GivenOption } from '../text/command-words.ts';
 import { known } from '../text/known.ts';
-import { machineOfPath } from '../text/machine-of-path.ts';
+import { hostOfPath } from '../text/host-of-path.ts';
 import type { FileNotes } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 
@@ -37,7 +37,7 @@ export function etcdFacts(
   given: readonly GivenOption[],
   file: string,
   notes: FileNotes,
-): (EtcdFact | MachineFact)[] {
+): (EtcdFact | HostFact)[] {
   // If an option is repeated, the last one counts.
   const options = new Map(given.map((option) => [option.name, option]));
   const value = (name: string): string | undefined => options.get(name)?.value;
@@ -61,13 +61,13 @@ export function etcdFacts(
   const token = options.get('initial-cluster-token');
   if (token?.value.includes('=http') === true) notes.add(token.line, texts.token);
   const isKnown = self.names.length + self.addresses.length > 0;
-  const host = machineOfPath(file);
+  const host = hostOfPath(file);
   return [
     {
       kind: 'etcd',
       at: { file, line },
       members: members.length === 0 && isKnown ? [self] : members,
-      settings: etcdSettings(options),
+      settings: readEtcdSettings(options),
     },
     // The folder of the file names the host, while etcd only names its member.
     ...(host === undefined || (!isKnown && found === undefined)
@@ -162,7 +162,7 @@ function selfOf(options: ReadonlyMap<string, GivenOption>): HostReference {
 }
 
 /** Returns the settings that apply to all members, from options by name. */
-export function etcdSettings(options: ReadonlyMap<string, GivenOption>): Partial<EtcdCluster> {
+export function readEtcdSettings(options: ReadonlyMap<string, GivenOption>): Partial<EtcdCluster> {
   const number = (name: string): number | undefined => wholeNumber(options.get(name)?.value);
   const kept = [...optionsToKeep([...options.values()].filter(isOfCluster)), ...faults(options)];
   return known({

@@ -4,7 +4,7 @@ import { etcdCommands } from './etcd-command.ts';
 import { etcdFacts, hostOfUrl, loopbackUrl } from './etcd-options.ts';
 import type { ConfigReader, ConfigReading, Fact } from '../facts.ts';
 import type { GivenOption } from '../text/command-words.ts';
-import { machineOfPath } from '../text/machine-of-path.ts';
+import { hostOfPath } from '../text/host-of-path.ts';
 import { FileNotes } from '../text/notes.ts';
 import { withoutShell, withVariables } from '../text/shell-text.ts';
 import { templateFault, unfilledValue } from '../text/template.ts';
@@ -53,7 +53,7 @@ export const etcdReader: ConfigReader = {
     const [first] = commands;
     const [, settings] = /^EnvironmentFile=-?(\S+)/m.exec(text) ?? [];
     if (first === undefined && settings !== undefined) {
-      const machine = machineOfPath(file);
+      const machine = hostOfPath(file);
       if (machine === undefined) {
         return { ok: false, message: message(texts.elsewhere, { file: settings }) };
       }

@@ -1,7 +1,7 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
 import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
-import type { ClusterFact, MachineFact } from '../facts.ts';
+import type { ClusterFact, HostFact } from '../facts.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
@@ -19,7 +19,7 @@ export function mastersOfCertificate(
   document: ConfigValue,
   endpoint: string,
   { file, notes }: KubeadmContext,
-): (MachineFact | ClusterFact)[] {
+): (HostFact | ClusterFact)[] {
   const lists = [
     document.at('apiServer', 'certSANs') ?? document.at('apiServerCertSANs'),
     // Stacked members run on the masters.

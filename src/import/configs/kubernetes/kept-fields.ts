@@ -6,7 +6,7 @@ import {
   type KubeadmKind,
 } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
-import { findSecrets, pathText, withoutSecrets } from '../../../design/model/secrets.ts';
+import { findSecrets, quotedPathText, withoutSecrets } from '../../../design/model/secrets.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
@@ -33,7 +33,7 @@ export function keptFields(
     notes.add(document.line, texts.unreadable, { kind });
     return {};
   }
-  const secrets = findSecrets(data).map(({ path }) => pathText(path));
+  const secrets = findSecrets(data).map(({ path }) => quotedPathText(path));
   if (secrets.length > 0) notes.add(document.line, texts.secret, { fields: secrets });
   const timeout = document.at('apiServer', 'timeoutForControlPlane');
   const value = timeout?.text();

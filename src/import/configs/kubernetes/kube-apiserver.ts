@@ -4,8 +4,8 @@ import { commandWords, flagsOf, type GivenOption } from '../text/command-words.t
 import { etcdEndpoints } from '../etcd/etcd-options.ts';
 import type { ConfigReader, Fact } from '../facts.ts';
 import { known } from '../text/known.ts';
-import { kubernetesRelease, optionsToKeep, portOf, subnetsOf } from './kubernetes-values.ts';
-import { machineOfPath } from '../text/machine-of-path.ts';
+import { readKubernetesVersion, optionsToKeep, readPort, subnetsOf } from './kubernetes-values.ts';
+import { hostOfPath } from '../text/host-of-path.ts';
 import { FileNotes } from '../text/notes.ts';
 import { podContainers } from './pod-containers.ts';
 import { templateFault } from '../text/template.ts';
@@ -57,7 +57,7 @@ function factsOf(options: readonly GivenOption[], image: string, file: string): 
   const line = options[0]?.line ?? 1;
   const address = option('advertise-address')?.value ?? '';
   const clue = clueOf(address);
-  const names = [...clue.names, ...(machineOfPath(file)?.names ?? [])];
+  const names = [...clue.names, ...(hostOfPath(file)?.names ?? [])];
   const urls = (option('etcd-servers')?.value ?? '').split(',').filter(Boolean);
   const remote = urls.filter((url) => !isLoopback(readAddressPort(url).host));
   const kept = optionsToKeep(options.filter(({ name }) => !notKept.test(name)));
@@ -77,9 +77,9 @@ function factsOf(options: readonly GivenOption[], image: string, file: string): 
       kind: 'cluster',
       at: { file, line },
       settings: known({
-        kubernetesVersion: kubernetesRelease(/:(v?1\.[\d.]+)/.exec(image)?.[1]),
+        kubernetesVersion: readKubernetesVersion(/:(v?1\.[\d.]+)/.exec(image)?.[1]),
         serviceSubnets: subnetsOf(option('service-cluster-ip-range')?.value),
-        apiServerPort: portOf(option('secure-port')?.value),
+        apiServerPort: readPort(option('secure-port')?.value),
         apiServerOptions: kept.length === 0 ? undefined : kept,
       }),
     },

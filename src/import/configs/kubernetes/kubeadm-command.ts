@@ -4,7 +4,7 @@ import { flagsOf } from '../text/command-words.ts';
 import { commandsIn } from '../text/commands-in.ts';
 import { known } from '../text/known.ts';
 import { hasPlaceholder, standsForAddress } from '../text/placeholder.ts';
-import { kubernetesRelease, subnetsOf } from './kubernetes-values.ts';
+import { readKubernetesVersion, subnetsOf } from './kubernetes-values.ts';
 
 function factsIn(text: string, file: string): Fact[] {
   return commandsIn(text, /\bkubeadm +init +(?:\\\s+)?--/).flatMap((words): Fact[] => {
@@ -15,7 +15,7 @@ function factsIn(text: string, file: string): Fact[] {
     const { host, port } = readAddressPort(value('control-plane-endpoint') ?? '');
     const settings = known({
       endpoint: host === '' || standsForAddress(host) ? undefined : host,
-      kubernetesVersion: kubernetesRelease(value('kubernetes-version')),
+      kubernetesVersion: readKubernetesVersion(value('kubernetes-version')),
       podSubnets: subnetsOf(value('pod-network-cidr')),
       serviceSubnets: subnetsOf(value('service-cidr')),
     });

@@ -4,8 +4,8 @@ import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
 import type { HostReference } from '../facts.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
 import { keptFields } from './kept-fields.ts';
-import { extraArgs, portOf } from './kubernetes-values.ts';
-import { machineOfPath } from '../text/machine-of-path.ts';
+import { extraArgs, readPort } from './kubernetes-values.ts';
+import { hostOfPath } from '../text/host-of-path.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
@@ -67,7 +67,7 @@ export function nodeConfiguration(document: ConfigValue, context: KubeadmContext
   }
   const joined = document.at('discovery', 'bootstrapToken', 'apiServerEndpoint');
   const { host, port } = readAddressPort(joined?.text() ?? '');
-  const apiServerPort = portOf(api?.at('bindPort')?.text());
+  const apiServerPort = readPort(api?.at('bindPort')?.text());
   if (host === '' && apiServerPort === undefined) return;
   const isEndpoint = host !== '' && !hasPlaceholder(host) && !isLoopback(host);
   facts.push({
@@ -103,7 +103,7 @@ function together(
     .map((address) => address.trim())
     .filter((address) => address !== '' && !hasPlaceholder(address) && !isLoopback(address))
     .map((address) => clueOf(address));
-  const own = name === undefined || hasPlaceholder(name) ? machineOfPath(file)?.names : [name];
+  const own = name === undefined || hasPlaceholder(name) ? hostOfPath(file)?.names : [name];
   const names = [...(own ?? []), ...clues.flatMap((clue) => clue.names)];
   const found = [...new Set(clues.flatMap((clue) => clue.addresses))];
   return names.length + found.length === 0 ? undefined : { names, addresses: found };

@@ -1,7 +1,7 @@
 import type { clusterKinds } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader } from '../facts.ts';
-import { clusterConfiguration, networksDiffer } from './kubeadm-cluster.ts';
+import { readClusterConfiguration, networksDiffer } from './kubeadm-cluster.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
 import { roomForOneNode } from './kubeadm-mistakes.ts';
 import { clusterStatus, nodeConfiguration } from './kubeadm-node.ts';
@@ -91,7 +91,7 @@ function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
   if (!api.startsWith('kubeadm.k8s.io/')) return false;
   switch (kind) {
     case 'ClusterConfiguration':
-      clusterConfiguration(document, context);
+      readClusterConfiguration(document, context);
       keepForCluster(kind, document, context);
       break;
     case 'InitConfiguration':
@@ -99,7 +99,7 @@ function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
       nodeConfiguration(document, context);
       break;
     case 'MasterConfiguration':
-      clusterConfiguration(document, context);
+      readClusterConfiguration(document, context);
       nodeConfiguration(document, context);
       break;
     case 'ClusterStatus':

@@ -1,9 +1,9 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { Cluster } from '../../../design/model/topology.ts';
 import { clueOf } from '../text/address-port.ts';
-import type { ConfigReader, Fact, MachineFact } from '../facts.ts';
+import type { ConfigReader, Fact, HostFact } from '../facts.ts';
 import { known } from '../text/known.ts';
-import { kubernetesRelease, oldestRelease } from './kubernetes-values.ts';
+import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
 import { isNodeTable, readNodeTable } from './kubectl-table.ts';
 import { FileNotes } from '../text/notes.ts';
 import { placeLabels } from './place-labels.ts';
@@ -74,7 +74,7 @@ function environmentOf(nodes: readonly ConfigValue[]): Cluster['environment'] | 
   return id === undefined ? undefined : clouds.find(([pattern]) => pattern.test(id))?.[1];
 }
 
-function machineOf(node: ConfigValue, file: string, notes: FileNotes): MachineFact {
+function machineOf(node: ConfigValue, file: string, notes: FileNotes): HostFact {
   const name = node.at('metadata', 'name')?.text() ?? '';
   const labels = node.at('metadata', 'labels');
   const status = node.at('status');
@@ -102,13 +102,13 @@ function machineOf(node: ConfigValue, file: string, notes: FileNotes): MachineFa
       cpus,
       memoryGiB: memory === undefined ? undefined : Math.round(memory / 2 ** 30),
     }),
-    ...known({ version: kubernetesRelease(status?.at('nodeInfo', 'kubeletVersion')?.text()) }),
+    ...known({ version: readKubernetesVersion(status?.at('nodeInfo', 'kubeletVersion')?.text()) }),
     ...placeLabels(labels),
   };
 }
 
 /** Returns the roles from the node's labels. A master without a taint is also a worker. */
-function rolesOf(node: ConfigValue, labels: ConfigValue | undefined): MachineFact['roles'] {
+function rolesOf(node: ConfigValue, labels: ConfigValue | undefined): HostFact['roles'] {
   const own = new Set(
     (labels?.entries() ?? []).flatMap(([key]) =>
       key.startsWith(rolePrefix) ? [key.slice(rolePrefix.length)] : [],

@@ -1,9 +1,9 @@
 import { localizedTexts } from '../../../design/model/message.ts';
-import type { ConfigReading, MachineFact } from '../facts.ts';
+import type { ConfigReading, HostFact } from '../facts.ts';
 import { clueOf } from '../text/address-port.ts';
 import { known } from '../text/known.ts';
 import type { FileNotes } from '../text/notes.ts';
-import { kubernetesRelease, oldestRelease } from './kubernetes-values.ts';
+import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
 
 const texts = localizedTexts({
   notReady: 'node “{node}” was not ready when this table was printed.',
@@ -24,7 +24,7 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
   const lines = text.split('\n');
   const from = lines.findIndex((line) => head.test(line));
   const heads = cellsOf(lines[from] ?? '');
-  const machines: MachineFact[] = [];
+  const machines: HostFact[] = [];
   for (const [at, line] of lines.slice(from + 1).entries()) {
     const cells = cellsOf(line);
     const cell = (name: string): string | undefined => {
@@ -43,7 +43,7 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
       roles: rolesIn(cell('ROLES')),
       isNode: true,
       ...known({
-        version: kubernetesRelease(cell('VERSION')),
+        version: readKubernetesVersion(cell('VERSION')),
         region: cell('REGION'),
         zone: cell('ZONE'),
       }),
@@ -66,7 +66,7 @@ function cellsOf(line: string): string[] {
 }
 
 /** The table does not show whether a master also runs other pods. By default, it does not. */
-function rolesIn(cell: string | undefined): MachineFact['roles'] {
+function rolesIn(cell: string | undefined): HostFact['roles'] {
   const words = new Set((cell ?? '').split(','));
   const isMaster = ['control-plane', 'master', 'controlplane'].some((word) => words.has(word));
   const isEtcd = words.has('etcd');

@@ -7,7 +7,7 @@ import type { ConfigValue } from '../text/yaml-file.ts';
  * Returns a version without `v` and without a suffix such as `+k3s1`. Undefined for `stable` and
  * other texts without a version.
  */
-export function kubernetesRelease(text: string | undefined): string | undefined {
+export function readKubernetesVersion(text: string | undefined): string | undefined {
   return /^v?(1\.\d{1,3}(?:\.\d{1,3})?)(?![\d.])/.exec(text ?? '')?.[1];
 }
 
@@ -34,7 +34,7 @@ export function wholeNumber(text: string | undefined): number | undefined {
   return /^\d{1,15}$/.test(text ?? '') ? Number(text) : undefined;
 }
 
-export function portOf(text: string | undefined): number | undefined {
+export function readPort(text: string | undefined): number | undefined {
   const port = wholeNumber(text);
   return port !== undefined && port > 0 && port < 65_536 ? port : undefined;
 }

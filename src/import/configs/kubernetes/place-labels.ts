@@ -1,11 +1,11 @@
-import type { MachineFact } from '../facts.ts';
+import type { HostFact } from '../facts.ts';
 import { known } from '../text/known.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
 /** Returns the location of a host from its node labels. There is no standard label for racks. */
 export function placeLabels(
   labels: ConfigValue | undefined,
-): Pick<MachineFact, 'region' | 'zone' | 'rack'> {
+): Pick<HostFact, 'region' | 'zone' | 'rack'> {
   const entries = labels?.entries() ?? [];
   const label = (pattern: RegExp): string | undefined =>
     entries.find(([key]) => pattern.test(key))?.[1].text();

@@ -1,10 +1,10 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
-import type { ConfigReader, Fact, HostReference, Place } from '../facts.ts';
-import { portOf, wholeNumber } from '../kubernetes/kubernetes-values.ts';
+import type { ConfigReader, Fact, HostReference, FileLine } from '../facts.ts';
+import { readPort, wholeNumber } from '../kubernetes/kubernetes-values.ts';
 import { podContainers } from '../kubernetes/pod-containers.ts';
 import { clueOf } from '../text/address-port.ts';
 import { known } from '../text/known.ts';
-import { machineOfPath } from '../text/machine-of-path.ts';
+import { hostOfPath } from '../text/host-of-path.ts';
 import { FileNotes } from '../text/notes.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 
@@ -26,7 +26,7 @@ export const keepalivedContainerReader: ConfigReader = {
   read: (text, file) => {
     const seesHost = /^[ \t]*(?:hostPID[ \t]*:[ \t]*true|pid[ \t]*:[ \t]*["']?host)\b/m.test(text);
     const at = { file, line: text.slice(0, image.exec(text)?.index ?? 0).split('\n').length };
-    const machine = machineOfPath(file);
+    const machine = hostOfPath(file);
     const read = readYamlFile(text, new FileNotes(file));
     const documents = read.ok ? read.documents : [];
     const services = documents.flatMap((each) => each.at('services')?.entries() ?? []);
@@ -60,7 +60,11 @@ function variablesOf(environment: ConfigValue | undefined): Variables {
 }
 
 /** The image osixia/keepalived writes its keepalived.conf from variables. It has no health check. */
-function virtualAddress(variables: Variables, at: Place, host: HostReference | undefined): Fact[] {
+function virtualAddress(
+  variables: Variables,
+  at: FileLine,
+  host: HostReference | undefined,
+): Fact[] {
   const value = (name: string): string | undefined => variables.get(`KEEPALIVED_${name}`);
   const addresses = (name: string): string[] =>
     (value(name) ?? '').split(/[\s,'"[\]/]+/).flatMap((word) => canonicalIp(word) ?? []);
@@ -91,8 +95,8 @@ function publishedPorts(service: ConfigValue, file: string): Fact[] {
   if (!/haproxy|nginx/.test(textAt(service, 'image') ?? '')) return [];
   return itemsAt(service, 'ports').flatMap((item): Fact[] => {
     const parts = (item.text() ?? '').replace(/\/tcp$/, '').split(':');
-    const inside = portOf(textAt(item, 'target') ?? parts.at(-1));
-    const outside = portOf(textAt(item, 'published') ?? parts.at(-2));
+    const inside = readPort(textAt(item, 'target') ?? parts.at(-1));
+    const outside = readPort(textAt(item, 'published') ?? parts.at(-2));
     const at = { file, line: item.line };
     return inside && outside ? [{ kind: 'published-port', at, inside, outside }] : [];
   });

@@ -3,12 +3,12 @@ import { nginxClients } from '../../../design/model/nginx-connections.ts';
 import { clueOf, readAddressPort, type AddressPort } from '../text/address-port.ts';
 import { leadsToApiServers } from './api-server.ts';
 import type { ConfigReader, ProxyFact } from '../facts.ts';
-import { machineOfPath } from '../text/machine-of-path.ts';
+import { hostOfPath } from '../text/host-of-path.ts';
 import { known } from '../text/known.ts';
 import { FileNotes } from '../text/notes.ts';
 import { parseNginx } from './nginx-syntax.ts';
 import { seconds } from './seconds.ts';
-import { allOf, lastOf, numberOf, valueOf, type Statement } from './statements.ts';
+import { allOf, lastOf, statementNumber, valueOf, type Statement } from './statements.ts';
 import { isExpanded, withoutScript } from '../text/shell-text.ts';
 import { templateFault } from '../text/template.ts';
 
@@ -149,9 +149,9 @@ function factOf(
   const stream = root.find(({ words }) => words[0] === 'stream')?.block;
   const timeout = valueOf(server.block, 'proxy_timeout') ?? valueOf(stream, 'proxy_timeout');
   const events = root.find(({ words }) => words[0] === 'events')?.block;
-  const connections = numberOf(events, 'worker_connections');
-  const fileLimit = numberOf(root, 'worker_rlimit_nofile');
-  const machine = machineOfPath(file);
+  const connections = statementNumber(events, 'worker_connections');
+  const fileLimit = statementNumber(root, 'worker_rlimit_nofile');
+  const machine = hostOfPath(file);
   return {
     kind: 'proxy',
     at: { file, line: server.line },
@@ -176,7 +176,9 @@ function factOf(
       ...(connections === undefined
         ? {}
         : {
-            maxConnections: clientsOf(connections * (numberOf(root, 'worker_processes') ?? 1)),
+            maxConnections: clientsOf(
+              connections * (statementNumber(root, 'worker_processes') ?? 1),
+            ),
           }),
       ...(fileLimit === undefined ? {} : { fileLimit }),
     },

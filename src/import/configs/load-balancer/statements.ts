@@ -27,7 +27,7 @@ export function valueOf(
   return lastOf(block, keyword)?.words[1];
 }
 
-export function numberOf(
+export function statementNumber(
   block: readonly Statement[] | undefined,
   keyword: string,
 ): number | undefined {

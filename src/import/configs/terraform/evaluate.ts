@@ -1,19 +1,19 @@
 import { callFunction } from './functions.ts';
-import { childrenOf, type Expression, type Node } from './hcl.ts';
+import { childNodesOf, type Expression, type Node } from './hcl.ts';
 import {
   entriesOf,
   isList,
   itemOf,
   mostItems,
-  numberOf,
-  textOf,
+  hclNumber,
+  hclText,
   truthOf,
   Unfinished,
   type Value,
 } from './values.ts';
 
 /** The value of each name, such as `var` or `count`. */
-export type Scope = (name: string) => Value;
+export type NameScope = (name: string) => Value;
 
 /** From the loosest to the tightest binding. */
 const operators = [
@@ -40,7 +40,7 @@ export class Evaluator {
     this.#steps -= steps;
   }
 
-  valueOf(expression: Expression | undefined, scope: Scope): Value {
+  valueOf(expression: Expression | undefined, scope: NameScope): Value {
     if (expression === undefined || this.isExhausted || this.#depth > mostDepth) return undefined;
     this.#depth += 1;
     const value = this.#sequence(flattened(expression.node), expression.source, scope);
@@ -50,7 +50,7 @@ export class Evaluator {
     return size > mostItems ? undefined : value;
   }
 
-  #sequence(nodes: readonly Node[], source: string, scope: Scope): Value {
+  #sequence(nodes: readonly Node[], source: string, scope: NameScope): Value {
     if (nodes.length > mostDepth) return undefined;
     const text = (node: Node | undefined): string => source.slice(node?.from ?? 0, node?.to ?? 0);
     const part = (from: number, to?: number): Value =>
@@ -100,7 +100,7 @@ export class Evaluator {
     return follow(this.#term(first, source, scope), steps);
   }
 
-  #term(node: Node, source: string, scope: Scope): Value {
+  #term(node: Node, source: string, scope: NameScope): Value {
     const text = (each: Node | null): string => source.slice(each?.from ?? 0, each?.to ?? 0);
     const value = (each: Node | null | undefined): Value =>
       this.valueOf(each ? { node: each, source } : undefined, scope);
@@ -119,7 +119,7 @@ export class Evaluator {
         return null;
       case 'StringLit':
       case 'QuotedTemplate': {
-        const parts = childrenOf(node)
+        const parts = childNodesOf(node)
           .slice(1, -1)
           .map((each) =>
             each.name === 'TemplateLiteral'
@@ -128,7 +128,7 @@ export class Evaluator {
           );
         // `"${list}"` is the list itself.
         if (parts.length === 1) return parts[0];
-        const texts = parts.map(textOf);
+        const texts = parts.map(hclText);
         const open = texts.indexOf(undefined);
         return open < 0 ? texts.join('') : new Unfinished(texts.slice(0, open).join(''));
       }
@@ -138,7 +138,7 @@ export class Evaluator {
         return new Map(
           node.getChildren('ObjectElem').map((element) => {
             const key = element.getChild('ObjectKey');
-            const name = /^[\w-]+$/.test(text(key)) ? text(key) : textOf(value(key?.firstChild));
+            const name = /^[\w-]+$/.test(text(key)) ? text(key) : hclText(value(key?.firstChild));
             return [name ?? '', value(element.getChild('Expression'))];
           }),
         );
@@ -156,9 +156,9 @@ export class Evaluator {
     }
   }
 
-  #loop(node: Node, source: string, scope: Scope): Value {
+  #loop(node: Node, source: string, scope: NameScope): Value {
     const intro = node.getChild('ForIntro');
-    const value = (each: Node | null | undefined, inner: Scope): Value =>
+    const value = (each: Node | null | undefined, inner: NameScope): Value =>
       this.valueOf(each ? { node: each, source } : undefined, inner);
     const entries = entriesOf(value(intro?.getChild('Expression'), scope));
     if (entries === undefined || node.getChild('Ellipsis') !== null) return undefined;
@@ -168,13 +168,13 @@ export class Evaluator {
     const condition = node.getChild('ForCond')?.getChild('Expression');
     const rows: Value[][] = [];
     for (const [at, each] of entries) {
-      const inner: Scope = (name) => (name === item ? each : name === key ? at : scope(name));
+      const inner: NameScope = (name) => (name === item ? each : name === key ? at : scope(name));
       const isKept = condition ? truthOf(value(condition, inner)) : true;
       if (isKept === undefined || this.isExhausted) return undefined;
       if (isKept) rows.push(node.getChildren('Expression').map((result) => value(result, inner)));
     }
     if (node.name === 'ForTupleExpr') return rows.map(([result]) => result);
-    const keys = rows.map(([name]) => textOf(name));
+    const keys = rows.map(([name]) => hclText(name));
     return keys.includes(undefined)
       ? undefined
       : new Map(rows.map(([, result], at) => [keys[at] ?? '', result]));
@@ -190,11 +190,11 @@ const wrappers =
  */
 function flattened(expression: Node): Node[] {
   const nodes: Node[] = [];
-  const open = childrenOf(expression).toReversed();
+  const open = childNodesOf(expression).toReversed();
   for (let node = open.pop(); node !== undefined; node = open.pop()) {
     const isGroup = node.prevSibling?.name === '(' || node.nextSibling?.name === ')';
     if (wrappers.test(node.name) || (node.name === 'Expression' && !isGroup))
-      open.push(...childrenOf(node).toReversed());
+      open.push(...childNodesOf(node).toReversed());
     else if (node.name !== '(' && node.name !== ')') nodes.push(node);
   }
   return nodes;
@@ -207,10 +207,10 @@ function operate(operator: string, left: Value, right: Value): Value {
     return both.includes(decides) ? decides : both.includes(undefined) ? undefined : !decides;
   }
   if (operator === '==' || operator === '!=') {
-    const isPlain = (value: Value): boolean => value === null || textOf(value) !== undefined;
+    const isPlain = (value: Value): boolean => value === null || hclText(value) !== undefined;
     return isPlain(left) && isPlain(right) ? (left === right) === (operator === '==') : undefined;
   }
-  const [a, b] = [numberOf(left), numberOf(right)];
+  const [a, b] = [hclNumber(left), hclNumber(right)];
   if (a === undefined || b === undefined) return undefined;
   const results = {
     '+': a + b,

@@ -5,8 +5,8 @@ import {
   isMapping,
   itemOf,
   mostItems,
-  numberOf,
-  textOf,
+  hclNumber,
+  hclText,
   type Value,
 } from './values.ts';
 
@@ -16,13 +16,13 @@ const same: Call = (value) => value;
 const onText =
   (call: (...texts: string[]) => Value): Call =>
   (...values) => {
-    const texts = values.map(textOf);
+    const texts = values.map(hclText);
     return texts.every((text) => text !== undefined) ? call(...texts) : undefined;
   };
 const onNumbers =
   (call: (...numbers: number[]) => Value): Call =>
   (...values) => {
-    const numbers = values.map(numberOf);
+    const numbers = values.map(hclNumber);
     return numbers.every((number) => number !== undefined) ? call(...numbers) : undefined;
   };
 const flat = (value: Value, depth = 5): Value[] =>
@@ -34,7 +34,7 @@ const flat = (value: Value, depth = 5): Value[] =>
 const functions: Readonly<Record<string, Call>> = {
   length: (value) => (typeof value === 'string' ? value.length : entriesOf(value)?.length),
   element: (list, at) =>
-    isList(list) ? list[(numberOf(at) ?? Number.NaN) % list.length] : undefined,
+    isList(list) ? list[(hclNumber(at) ?? Number.NaN) % list.length] : undefined,
   lookup: (mapping, key, usual) =>
     isMapping(mapping) && typeof key === 'string' && !mapping.has(key)
       ? usual
@@ -53,7 +53,7 @@ const functions: Readonly<Record<string, Call>> = {
   map: (...pairs) =>
     new Map(
       pairs.flatMap((key, at) =>
-        at % 2 === 0 ? [[textOf(key) ?? '', pairs[at + 1]] as const] : [],
+        at % 2 === 0 ? [[hclText(key) ?? '', pairs[at + 1]] as const] : [],
       ),
     ),
   list: (...items) => items,
@@ -61,8 +61,8 @@ const functions: Readonly<Record<string, Call>> = {
   tolist: same,
   tomap: same,
   try: same,
-  tostring: textOf,
-  tonumber: numberOf,
+  tostring: hclText,
+  tonumber: hclNumber,
   coalesce: (...values) => values.find((value) => value !== null && value !== ''),
   lower: onText((text = '') => text.toLowerCase()),
   upper: onText((text = '') => text.toUpperCase()),

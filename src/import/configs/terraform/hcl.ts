@@ -10,23 +10,26 @@ export interface Expression {
 }
 
 /** `type "label" { … }`, or a whole file. */
-export interface Block {
+export interface HclInputBlock {
   readonly type: string;
   readonly labels: readonly string[];
   readonly file: string;
   readonly line: number;
   readonly attributes: ReadonlyMap<string, Expression>;
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly HclInputBlock[];
 }
 
-export function childrenOf(node: Node): Node[] {
+export function childNodesOf(node: Node): Node[] {
   const children: Node[] = [];
   for (let each = node.firstChild; each !== null; each = each.nextSibling) children.push(each);
   return children;
 }
 
 /** Returns the file as a block, and the line of its first syntax error. */
-export function parseHcl(text: string, file: string): { body: Block; wrong: number | undefined } {
+export function parseHcl(
+  text: string,
+  file: string,
+): { body: HclInputBlock; wrong: number | undefined } {
   const source = unambiguous(text);
   const tree = hclLanguage.parser.parse(source);
   const textOf = ({ from, to }: Node): string => source.slice(from, to);
@@ -38,7 +41,7 @@ export function parseHcl(text: string, file: string): { body: Block; wrong: numb
     counted = offset;
     return line;
   };
-  const blockOf = (node: Node, depth: number): Block => {
+  const blockOf = (node: Node, depth: number): HclInputBlock => {
     const body = node.getChild('Body');
     const type = node.getChild('BlockType');
     return {

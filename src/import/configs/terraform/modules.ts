@@ -1,21 +1,21 @@
-import type { Evaluator, Scope } from './evaluate.ts';
-import type { Block } from './hcl.ts';
+import type { Evaluator, NameScope } from './evaluate.ts';
+import type { HclInputBlock } from './hcl.ts';
 import {
   entriesOf,
   isList,
   isMapping,
   Lazy,
   mostItems,
-  numberOf,
-  textOf,
+  hclNumber,
+  hclText,
   type Value,
 } from './values.ts';
 
 /** The files of each folder, each as one block. */
-export type Folders = ReadonlyMap<string, readonly Block[]>;
+export type Folders = ReadonlyMap<string, readonly HclInputBlock[]>;
 
 /** An attribute that the provider sets, such as an id. It tells which resource another one uses. */
-export class Computed extends Lazy {
+export class ComputedAttribute extends Lazy {
   readonly resource: Resource;
 
   constructor(resource: Resource) {
@@ -26,15 +26,20 @@ export class Computed extends Lazy {
 
 /** One instance of a `resource` block. */
 export class Resource extends Lazy {
-  readonly block: Block;
+  readonly block: HclInputBlock;
   /** Its role and key, the label of its block and the names of its modules, the nearest first. */
   readonly labels: readonly string[];
   /** Its attributes, also those in nested blocks, by paths such as `network.ip`. */
   readonly settings: () => readonly (readonly [path: string, value: Value])[];
 
-  constructor(block: Block, labels: readonly string[], scope: Scope, evaluator: Evaluator) {
+  constructor(
+    block: HclInputBlock,
+    labels: readonly string[],
+    scope: NameScope,
+    evaluator: Evaluator,
+  ) {
     const own = attributesOf(block, scope, evaluator);
-    super((name) => own(name) ?? new Computed(this));
+    super((name) => own(name) ?? new ComputedAttribute(this));
     this.block = block;
     this.labels = labels;
     this.settings = once(() => settingsOf(block, '', scope, evaluator)) as Resource['settings'];
@@ -46,9 +51,9 @@ export class Resource extends Lazy {
 }
 
 function settingsOf(
-  { attributes, blocks }: Block,
+  { attributes, blocks }: HclInputBlock,
   path: string,
-  scope: Scope,
+  scope: NameScope,
   evaluator: Evaluator,
 ): (readonly [string, Value])[] {
   return [
@@ -65,7 +70,7 @@ function settingsOf(
         evaluator.spend(10);
         if (evaluator.isExhausted) return [];
         const item = new Map<string, Value>(Object.entries({ key, value }));
-        const own: Scope = (name) => (name === label ? item : scope(name));
+        const own: NameScope = (name) => (name === label ? item : scope(name));
         return inner.blocks.flatMap((each) => settingsOf(each, `${path}${label}.`, own, evaluator));
       });
     }),
@@ -74,7 +79,7 @@ function settingsOf(
 
 /** A `resource` or `module` block whose number of instances is not in the files. */
 export interface Uncounted {
-  readonly block: Block;
+  readonly block: HclInputBlock;
   readonly labels: readonly string[];
 }
 
@@ -100,12 +105,19 @@ function byName(compute: (name: string) => Value): (name: string) => Value {
   };
 }
 
-function attributesOf(block: Block, scope: Scope, evaluator: Evaluator): (name: string) => Value {
+function attributesOf(
+  block: HclInputBlock,
+  scope: NameScope,
+  evaluator: Evaluator,
+): (name: string) => Value {
   return byName((name) => evaluator.valueOf(block.attributes.get(name), scope));
 }
 
 /** The folder that a `module` block uses. Undefined if it is not among the files. */
-export function folderOfModule({ file, attributes }: Block, folders: Folders): string | undefined {
+export function folderOfModule(
+  { file, attributes }: HclInputBlock,
+  folders: Folders,
+): string | undefined {
   const source = attributes.get('source');
   const parts = file.split('/').slice(0, -1);
   for (const part of source?.source.slice(source.node.from + 1, source.node.to - 1).split('/') ?? [
@@ -135,21 +147,21 @@ export function expand(
     input: (name: string) => (() => Value) | undefined,
   ): Lazy => {
     const blocks = (folders.get(folder) ?? []).flatMap((file) => file.blocks);
-    const find = (type: string, label: string): Block | undefined =>
+    const find = (type: string, label: string): HclInputBlock | undefined =>
       blocks.find((block) => block.type === type && block.labels[0] === label);
     const repeated = (
-      block: Block,
-      make: (inner: Scope, labels: readonly string[]) => Value,
+      block: HclInputBlock,
+      make: (inner: NameScope, labels: readonly string[]) => Value,
     ): Value => {
       const labels = [block.labels.at(-1) ?? '', ...around];
       const withName =
-        (name: string, values: Readonly<Record<string, Value>>): Scope =>
+        (name: string, values: Readonly<Record<string, Value>>): NameScope =>
         (wanted) =>
           wanted === name ? new Map(Object.entries(values)) : scope(wanted);
       const [count, each] = [block.attributes.get('count'), block.attributes.get('for_each')];
       if (count === undefined && each === undefined) return make(scope, labels);
       const value = evaluator.valueOf(count ?? each, scope);
-      const length = count === undefined ? entriesOf(value)?.length : numberOf(value);
+      const length = count === undefined ? entriesOf(value)?.length : hclNumber(value);
       evaluator.spend(10 * Math.max(0, Math.min(length ?? 0, mostItems)));
       if (length === undefined || length > mostItems || evaluator.isExhausted)
         return void uncounted.push({ block, labels });
@@ -157,9 +169,9 @@ export function expand(
         return Array.from({ length }, (_, index) => make(withName('count', { index }), labels));
       return new Map(
         entriesOf(value)?.map(([at, item]) => {
-          const key = textOf(isList(value) ? item : at) ?? String(at);
+          const key = hclText(isList(value) ? item : at) ?? String(at);
           const roles = isMapping(item)
-            ? ['role', 'node_type'].flatMap((name) => textOf(item.get(name)) ?? [])
+            ? ['role', 'node_type'].flatMap((name) => hclText(item.get(name)) ?? [])
             : [];
           return [key, make(withName('each', { key, value: item }), [...roles, key, ...labels])];
         }),
@@ -194,7 +206,7 @@ export function expand(
           ];
         }),
     );
-    const scope: Scope = byName(
+    const scope: NameScope = byName(
       (first) =>
         new Lazy(
           byName((name) => {

@@ -26,17 +26,17 @@ export const mostItems = 5_000;
 export const isList = (value: Value): value is readonly Value[] => Array.isArray(value);
 export const isMapping = (value: Value): value is Mapping => value instanceof Map;
 
-export function textOf(value: Value): string | undefined {
+export function hclText(value: Value): string | undefined {
   return value === undefined || typeof value === 'object' ? undefined : String(value);
 }
 
-export function numberOf(value: Value): number | undefined {
-  const text = textOf(value);
+export function hclNumber(value: Value): number | undefined {
+  const text = hclText(value);
   return text === undefined || text === '' || Number.isNaN(Number(text)) ? undefined : Number(text);
 }
 
 export function truthOf(value: Value): boolean | undefined {
-  const text = textOf(value);
+  const text = hclText(value);
   return text === 'true' ? true : text === 'false' ? false : undefined;
 }
 
@@ -47,9 +47,9 @@ export function entriesOf(value: Value): (readonly [string | number, Value])[] |
 }
 
 export function itemOf(value: Value, key: Value): Value {
-  const name = textOf(key);
+  const name = hclText(key);
   if (name === undefined) return undefined;
-  if (isList(value)) return value[numberOf(name) ?? -1];
+  if (isList(value)) return value[hclNumber(name) ?? -1];
   return isMapping(value) || value instanceof Lazy ? value.get(name) : undefined;
 }
 

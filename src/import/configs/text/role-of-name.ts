@@ -1,9 +1,9 @@
-import type { MachineFact } from '../facts.ts';
+import type { HostFact } from '../facts.ts';
 
-export type Role = MachineFact['roles'][number];
+export type ConfigRole = HostFact['roles'][number];
 
 /** Specific words first: `k8s-master-lb` is a load balancer, and `master-node-1` a master. */
-const roleWords: readonly (readonly [Role | 'vip' | 'other', RegExp])[] = [
+const roleWords: readonly (readonly [ConfigRole | 'vip' | 'other', RegExp])[] = [
   [
     'other',
     / (?:bastion|jump|ansible|jenkins|mysql|redis|db|postgres|nfs|harbor|salt|puppet|metal ?lb|ingress) /,
@@ -16,7 +16,7 @@ const roleWords: readonly (readonly [Role | 'vip' | 'other', RegExp])[] = [
 ];
 
 /** The role that a name such as `k8s-master01` suggests. The domain does not count. */
-export function roleOfName(name: string): Role | 'vip' | 'other' | undefined {
+export function roleOfName(name: string): ConfigRole | 'vip' | 'other' | undefined {
   const [short = ''] = name.split('.');
   const words = short
     .replace(/([a-z])([A-Z])/g, '$1 $2')

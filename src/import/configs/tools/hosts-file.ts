@@ -3,7 +3,7 @@ import { canonicalIp } from '../../../design/model/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { writesFiles } from '../text/shell-text.ts';
-import type { ConfigReader, MachineFact } from '../facts.ts';
+import type { ConfigReader, HostFact } from '../facts.ts';
 
 const nothing: Localized = { en: 'This hosts file contains only its own host.' };
 
@@ -24,7 +24,7 @@ export const hostsFileReader: ConfigReader = {
     hasAliases(text),
   read: (text, file) => {
     const lines = text.split('\n');
-    const facts = lines.flatMap((line, at): MachineFact[] => {
+    const facts = lines.flatMap((line, at): HostFact[] => {
       const [first = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
       const address = canonicalIp(first);
       if (address === undefined || isLoopback(address) || names.length === 0) return [];

@@ -1,10 +1,16 @@
 import { registryOf } from '../../../design/model/kubeadm-fields.ts';
 import type { Inventory, InventoryHost, Variables } from './ansible-inventory.ts';
-import type { ClusterFact, HostReference, Place, ProxyFact, VirtualAddressFact } from '../facts.ts';
+import type {
+  ClusterFact,
+  HostReference,
+  FileLine,
+  ProxyFact,
+  VirtualAddressFact,
+} from '../facts.ts';
 import { known } from '../text/known.ts';
 import {
-  kubernetesRelease,
-  portOf,
+  readKubernetesVersion,
+  readPort,
   subnetsOf,
   wholeNumber,
 } from '../kubernetes/kubernetes-values.ts';
@@ -29,11 +35,11 @@ export function kubeaszFacts(variables: Variables, file: string): ClusterFact[] 
   const text = textIn(variables);
   const [[, first] = []] = [...variables].filter(([name]) => kubeaszVariables.test(name));
   const settings = known({
-    kubernetesVersion: kubernetesRelease(text('K8S_VER')),
+    kubernetesVersion: readKubernetesVersion(text('K8S_VER')),
     podSubnets: subnetsOf(text('CLUSTER_CIDR')),
     serviceSubnets: subnetsOf(text('SERVICE_CIDR') ?? text('SERVICE_CLUSTER_IP_RANGE')),
     dnsDomain: text('CLUSTER_DNS_DOMAIN')?.replace(/\.$/, ''),
-    apiServerPort: portOf(text('SECURE_PORT') ?? text('APISERVER_SECURE_PORT')),
+    apiServerPort: readPort(text('SECURE_PORT') ?? text('APISERVER_SECURE_PORT')),
     // The tag is often a placeholder.
     imageRegistry: registryOfPause(variables.get('SANDBOX_IMAGE')?.text()),
     auditLog: /^(?:true|yes|on)$/i.test(text('ENABLE_CLUSTER_AUDIT') ?? '') || undefined,
@@ -55,7 +61,7 @@ export function kubeaszLoadBalancers(
   clueOfHost: (host: InventoryHost) => HostReference,
   file: string,
 ): (ProxyFact | VirtualAddressFact)[] {
-  const port = portOf(textIn(variables)('SECURE_PORT')) ?? 6443;
+  const port = readPort(textIn(variables)('SECURE_PORT')) ?? 6443;
   const backends = masters.map((master) => ({
     at: { file, line: master.line },
     machine: clueOfHost(master),
@@ -73,10 +79,10 @@ export function kubeaszLoadBalancers(
   }
   return balancers.flatMap((host) => {
     const text = textIn(host.variables);
-    const at: Place = { file, line: host.line };
+    const at: FileLine = { file, line: host.line };
     const machine = clueOfHost(host);
     const facts: (ProxyFact | VirtualAddressFact)[] = [];
-    const own = portOf(text('EX_APISERVER_PORT'));
+    const own = readPort(text('EX_APISERVER_PORT'));
     if (own !== undefined) {
       facts.push({
         kind: 'proxy',

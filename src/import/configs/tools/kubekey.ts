@@ -2,11 +2,11 @@ import { registryOf } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import { clueOf, isLoopback } from '../text/address-port.ts';
 import { hostsOfPattern } from './host-pattern.ts';
-import type { ConfigReader, Fact, HostReference, MachineFact, Place } from '../facts.ts';
+import type { ConfigReader, Fact, HostReference, HostFact, FileLine } from '../facts.ts';
 import { known } from '../text/known.ts';
 import {
-  kubernetesRelease,
-  portOf,
+  readKubernetesVersion,
+  readPort,
   subnetsOf,
   wholeNumber,
 } from '../kubernetes/kubernetes-values.ts';
@@ -21,7 +21,7 @@ const texts = localizedTexts({
   nothing: 'This file contains no kubekey Cluster, Inventory or Config.',
 });
 
-type Role = MachineFact['roles'][number];
+type Role = HostFact['roles'][number];
 
 /** Groups of kubekey 1 to 4. */
 const roleOfGroup: Readonly<Record<string, Role>> = {
@@ -95,7 +95,7 @@ function logins(spec: ConfigValue, file: string, notes: FileNotes): Fact[] {
   return loginFacts(given, file, notes);
 }
 
-function membersAmong(machines: readonly MachineFact[]): HostReference[] {
+function membersAmong(machines: readonly HostFact[]): HostReference[] {
   return machines.flatMap(({ roles, machine }) => (roles.includes('etcd') ? [machine] : []));
 }
 
@@ -104,7 +104,7 @@ function machines(
   groupsKey: string,
   file: string,
   notes: FileNotes,
-): MachineFact[] {
+): HostFact[] {
   const hosts = hostsOf(spec.at('hosts'));
   const roles = new Map<string, Set<Role>>();
   for (const [group, body] of spec.at(groupsKey)?.entries() ?? []) {
@@ -119,7 +119,7 @@ function machines(
       }
     }
   }
-  return [...hosts].flatMap(([name, { line, machine, labels }]): MachineFact[] => {
+  return [...hosts].flatMap(([name, { line, machine, labels }]): HostFact[] => {
     const own = roles.get(name);
     if (own === undefined) return [];
     return [
@@ -171,7 +171,7 @@ function clusterFacts(spec: ConfigValue, members: readonly HostReference[], file
       kind: 'cluster',
       at: { file, line: (spec.at('kubernetes') ?? spec).line },
       settings: known({
-        kubernetesVersion: kubernetesRelease(text('kubernetes', 'version')),
+        kubernetesVersion: readKubernetesVersion(text('kubernetes', 'version')),
         clusterName: text('kubernetes', 'clusterName'),
         // By default, kubekey uses the name of the cluster as its domain.
         dnsDomain: text('kubernetes', 'dnsDomain') ?? text('kubernetes', 'clusterName'),
@@ -181,7 +181,7 @@ function clusterFacts(spec: ConfigValue, members: readonly HostReference[], file
         imageRegistry: privateRegistry(spec),
       }),
       ...known({
-        endpointPort: portOf(text('controlPlaneEndpoint', 'port')),
+        endpointPort: readPort(text('controlPlaneEndpoint', 'port')),
         endpointAddress: address,
       }),
       ...(text('kubernetes', 'proxyMode') === 'ipvs' &&
@@ -226,12 +226,12 @@ function configFacts(spec: ConfigValue, file: string): Fact[] {
   const type = text(...front, 'type')?.replace('_', '-');
   const deployment = text('etcd', 'deployment_type');
   const settings = known({
-    kubernetesVersion: kubernetesRelease(text('kubernetes', 'kube_version')),
+    kubernetesVersion: readKubernetesVersion(text('kubernetes', 'kube_version')),
     clusterName: text('kubernetes', 'cluster_name'),
     dnsDomain: text('dns', 'domain'),
     podSubnets: subnetsOf(text('cni', 'pod_cidr')),
     serviceSubnets: subnetsOf(text('cni', 'service_cidr')),
-    apiServerPort: portOf(text('kubernetes', 'apiserver', 'port')),
+    apiServerPort: readPort(text('kubernetes', 'apiserver', 'port')),
     endpoint: text(...front, 'host'),
     imageRegistry: registryOf(text('kubernetes', 'image_repository')),
   });
@@ -241,7 +241,7 @@ function configFacts(spec: ConfigValue, file: string): Fact[] {
       at: { file, line: (spec.at('kubernetes') ?? spec).line },
       settings,
       ...known({
-        endpointPort: portOf(text(...front, 'port')),
+        endpointPort: readPort(text(...front, 'port')),
         endpointAddress: type === 'kube-vip' ? vip : text(...front, 'local', 'address'),
       }),
     },
@@ -264,7 +264,7 @@ function configFacts(spec: ConfigValue, file: string): Fact[] {
 }
 
 /** Load balancing that kubekey itself sets up: kube-vip, or a proxy on every node. */
-function inFront(type: string | undefined, address: string | undefined, at: Place): Fact[] {
+function inFront(type: string | undefined, address: string | undefined, at: FileLine): Fact[] {
   if (type === 'haproxy') {
     return [
       {

@@ -1,11 +1,11 @@
 import { registryOf } from '../../../design/model/kubeadm-fields.ts';
 import type { Variables } from './ansible-inventory.ts';
-import type { EtcdFact, Fact, Place } from '../facts.ts';
+import type { EtcdFact, Fact, FileLine } from '../facts.ts';
 import { readAddressPort } from '../text/address-port.ts';
 import { known } from '../text/known.ts';
 import {
-  kubernetesRelease,
-  portOf,
+  readKubernetesVersion,
+  readPort,
   subnetsOf,
   wholeNumber,
 } from '../kubernetes/kubernetes-values.ts';
@@ -30,7 +30,7 @@ export function kubesprayFacts(variables: Variables, file: string): Fact[] {
     const value = variables.get(name)?.text();
     return value === undefined || hasPlaceholder(value) ? undefined : value;
   };
-  const placeOf = (...names: string[]): Place => {
+  const placeOf = (...names: string[]): FileLine => {
     const lines = names.flatMap((name) => variables.get(name)?.line ?? []);
     return { file, line: lines[0] ?? 1 };
   };
@@ -54,11 +54,11 @@ export function kubesprayFacts(variables: Variables, file: string): Fact[] {
   const endpoint =
     text('apiserver_loadbalancer_domain_name') ?? (url.host === '' ? address : url.host);
   const settings = known({
-    kubernetesVersion: kubernetesRelease(text('kube_version')),
+    kubernetesVersion: readKubernetesVersion(text('kube_version')),
     dnsDomain: text('dns_domain') ?? text('cluster_name'),
     podSubnets: networks(...families.map((family) => `kube_pods_subnet${family}`)),
     serviceSubnets: networks(...families.map((family) => `kube_service_addresses${family}`)),
-    apiServerPort: portOf(text('kube_apiserver_port')),
+    apiServerPort: readPort(text('kube_apiserver_port')),
     endpoint,
     imageRegistry: registryOf(text('kube_image_repo')),
     httpProxy: text('https_proxy') || text('http_proxy') || undefined,
@@ -73,7 +73,7 @@ export function kubesprayFacts(variables: Variables, file: string): Fact[] {
       settings,
       ...(usesIpv6 === true ? { ipv6: 'on' } : hasIpv6 && { ipv6: 'if-on' }),
       ...known({
-        endpointPort: portOf(balancer?.at('port')?.text()) ?? url.port,
+        endpointPort: readPort(balancer?.at('port')?.text()) ?? url.port,
         endpointAddress: address === endpoint ? undefined : address,
       }),
     });

@@ -3,7 +3,7 @@ import { clusterSchema } from '../../../design/model/schema/cluster.ts';
 import type { Cluster } from '../../../design/model/topology.ts';
 import { usualAccess } from '../../../design/site/access.ts';
 import type { Fact } from '../facts.ts';
-import { portOf } from '../kubernetes/kubernetes-values.ts';
+import { readPort } from '../kubernetes/kubernetes-values.ts';
 import { known } from '../text/known.ts';
 import type { FileNotes } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
@@ -31,7 +31,7 @@ export function loginFacts(logins: readonly GivenLogin[], file: string, notes: F
     return others.length > 0 || one === undefined || hasPlaceholder(one) ? undefined : one;
   };
   const user = common('user');
-  const port = portOf(common('port'));
+  const port = readPort(common('port'));
   const settings = known<Pick<Cluster, 'sshUser' | 'sshPort' | 'sshJumpHost'>>({
     sshUser: user === usualAccess.sshUser ? undefined : valid('sshUser', user),
     sshPort: port === usualAccess.sshPort ? undefined : port,

@@ -1,6 +1,6 @@
 import { hasContent } from '../../../design/model/has-content.ts';
 import { localizedTexts, type Localized } from '../../../design/model/message.ts';
-import type { Need } from '../../platform/react/actions.tsx';
+import type { UnmetNeed } from '../../platform/react/actions.tsx';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { onlyReading } from '../../store/document-store.ts';
 import type { OpenDialog } from '../../store/open-dialog.ts';
@@ -15,12 +15,12 @@ export const reasons = localizedTexts({
 });
 
 /** A condition that is met if `test` returns true. */
-export function need(test: (workspace: Workspace) => boolean, reason: Localized): Need {
+export function need(test: (workspace: Workspace) => boolean, reason: Localized): UnmetNeed {
   return (workspace) => (test(workspace) ? undefined : reason);
 }
 
 /** During a simulation or comparison, the design cannot be edited. */
-export const editing: Need = ({ document, session }) => {
+export const needsEditing: UnmetNeed = ({ document, session }) => {
   if (document.getState().readOnly) return onlyReading;
   const { mode } = session.getState();
   if (mode.kind === 'compare') return reasons.comparing;
@@ -28,7 +28,7 @@ export const editing: Need = ({ document, session }) => {
 };
 
 export function canEdit(workspace: Workspace): boolean {
-  return editing(workspace) === undefined;
+  return needsEditing(workspace) === undefined;
 }
 
 export const selection = need(

@@ -8,7 +8,7 @@ import type { PaletteItem } from '../../store/session-store.ts';
 import { addAtBestLocation } from '../../store/suggest-locations.ts';
 import { announce } from '../../ui/announce.ts';
 import type { Services } from '../services.ts';
-import { editing } from './action-helpers.ts';
+import { needsEditing } from './action-helpers.ts';
 
 const added = { en: '{name} added and selected.' };
 
@@ -19,7 +19,7 @@ export const add = ({ language }: Services) =>
     'quick-add': {
       icon: Plus,
       shortcuts: ['A'],
-      needs: [editing],
+      needs: [needsEditing],
       run: ({ session }) => session.getState().set({ quickAdd: true }),
     },
   }) satisfies ActionRows;
@@ -29,7 +29,7 @@ function addElements(language: () => Language) {
   const rows = paletteItems.map((item): [string, ActionRow] => {
     const kind = itemKind(item);
     const run = (workspace: Workspace): void => addElement(workspace, item, language());
-    return [`add-${kind}`, { icon: kindIcons[kind], needs: [editing], run }];
+    return [`add-${kind}`, { icon: kindIcons[kind], needs: [needsEditing], run }];
   });
   return Object.fromEntries(rows) as Record<`add-${ReturnType<typeof itemKind>}`, ActionRow>;
 }

@@ -29,7 +29,7 @@ import { message, type Localized } from '../../../design/model/message.ts';
 import type { ActionRow, ActionRows } from '../../platform/react/actions.tsx';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 import { existingIds } from '../../store/membership.ts';
-import { editing, need } from './action-helpers.ts';
+import { needsEditing, need } from './action-helpers.ts';
 import { runTask } from './long-task.ts';
 
 const texts = {
@@ -51,7 +51,7 @@ const texts = {
   ungrouped: { en: 'Ungroup {count} {count|failure domain|failure domains}' },
 } satisfies Record<string, Localized | Record<string, Localized>>;
 
-export const arrange = {
+export const arrangeActions = {
   // Arranges the selected shapes in rows, or all shapes that are not locked.
   'tidy-layout': {
     icon: Grid2x2,
@@ -59,7 +59,7 @@ export const arrange = {
       what: texts.what[hasPartToArrange(workspace) ? 'some' : 'all'],
     }),
     needs: [
-      editing,
+      needsEditing,
       need(
         (workspace) => hasPartToArrange(workspace) || hasMovablePlacements(workspace),
         texts.tidyAlready,
@@ -74,13 +74,13 @@ export const arrange = {
   'place-freely': {
     icon: Move,
     isChecked: ({ document }) => isPlacedFreely(document.getState().topology),
-    needs: [editing, need(hasShapes, texts.shapes)],
+    needs: [needsEditing, need(hasShapes, texts.shapes)],
     run: placeFreely,
   },
   // Arranges the selected shapes, or the whole design, so that fewer links cross.
   'arrange-by-links': {
     icon: Workflow,
-    needs: [editing, need(hasLinks, texts.noLinks)],
+    needs: [needsEditing, need(hasLinks, texts.noLinks)],
     run: arrangeByLinks,
   },
   'align-left': align('left', AlignStartVertical),
@@ -94,7 +94,7 @@ export const arrange = {
   'toggle-lock': {
     icon: Lock,
     shortcuts: ['L'],
-    needs: [editing, need((workspace) => selectedShapes(workspace).length > 0, texts.one)],
+    needs: [needsEditing, need((workspace) => selectedShapes(workspace).length > 0, texts.one)],
     isChecked: (workspace) => {
       const index = topologyIndex(workspace.document.getState().topology);
       const ids = selectedShapes(workspace);
@@ -106,13 +106,13 @@ export const arrange = {
   // Removes the selected containers, keeps their contents and selects them.
   ungroup: {
     icon: Ungroup,
-    needs: [editing, need((workspace) => insideOf(workspace).length > 0, texts.notEmpty)],
+    needs: [needsEditing, need((workspace) => insideOf(workspace).length > 0, texts.notEmpty)],
     run: ungroup,
   },
   // Spreads the selected hosts, or all of them. Without zones, adds some.
   'spread-over-zones': {
     icon: Split,
-    needs: [editing, need(hasHosts, texts.hosts)],
+    needs: [needsEditing, need(hasHosts, texts.hosts)],
     run: async (workspace) => {
       const plan = (index: TopologyIndex, ids: readonly string[]): Command | undefined =>
         planSpread(index, selectedHosts(index, ids).length > 0 ? ids : index.hosts.keys());
@@ -164,7 +164,7 @@ async function apply(workspace: Workspace, plan: Plan): Promise<void> {
 function align(to: Alignment, icon: LucideIcon): ActionRow {
   return {
     icon,
-    needs: [editing, need((workspace) => movableCount(workspace) >= 2, texts.two)],
+    needs: [needsEditing, need((workspace) => movableCount(workspace) >= 2, texts.two)],
     run: (workspace) =>
       apply(workspace, (plans, index, layout, ids) => plans.planAlign(index, layout, ids, to)),
   };
@@ -173,7 +173,7 @@ function align(to: Alignment, icon: LucideIcon): ActionRow {
 function distribute(axis: Axis, icon: LucideIcon): ActionRow {
   return {
     icon,
-    needs: [editing, need((workspace) => movableCount(workspace) >= 3, texts.three)],
+    needs: [needsEditing, need((workspace) => movableCount(workspace) >= 3, texts.three)],
     run: (workspace) =>
       apply(workspace, (plans, index, layout, ids) =>
         plans.planDistribute(index, layout, ids, axis),

@@ -3,7 +3,7 @@ import {
   type LayerChangeId,
 } from '../../../design/commands/offers/layer-change-ids.ts';
 import type { ActionRow } from '../../platform/react/actions.tsx';
-import { editing, need } from './action-helpers.ts';
+import { needsEditing, need } from './action-helpers.ts';
 
 const masters = need(
   ({ document }) =>
@@ -12,13 +12,13 @@ const masters = need(
 );
 
 /** One action for each change of topology. “Spread hosts across zones” includes `spread`. */
-export const change = Object.fromEntries(
+export const changeActions = Object.fromEntries(
   layerChangeIds
     .filter((id) => id !== 'spread')
     .map((id): [string, ActionRow] => [
       `change-${id}`,
       {
-        needs: [editing, masters],
+        needs: [needsEditing, masters],
         run: async (workspace) => {
           const { changeTopology } = await import('../change-topology.ts');
           changeTopology(workspace, id);

@@ -2,7 +2,7 @@ import { copyPart, isEmptyPart } from '../../../design/commands/parts/copy-part.
 import { pastedRoots, planDuplicate } from '../../../design/commands/parts/plan-paste.ts';
 import { layoutTopology } from '../../../design/layout/layout-topology.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { Part } from '../../../design/model/part.ts';
+import type { CopiedPart } from '../../../design/model/part.ts';
 import { writePart } from '../../../design/persistence/write-part.ts';
 import { writeClipboard } from '../../platform/clipboard.ts';
 import { deleteElements } from '../../platform/react/edit.ts';
@@ -17,7 +17,7 @@ const texts = localizedTexts({
 });
 
 /** The selected part of the design. Undefined if nothing in it can be copied. */
-function selectedPart({ document, session }: Workspace): Part | undefined {
+function selectedPart({ document, session }: Workspace): CopiedPart | undefined {
   const { topology } = document.getState();
   const index = topologyIndex(topology);
   const ids = existingIds(topology, session.getState().selection);
@@ -60,7 +60,7 @@ export async function copy(workspace: Workspace): Promise<string | undefined> {
   }
 }
 
-export async function paste(workspace: Workspace): Promise<void> {
+export async function pasteFromClipboard(workspace: Workspace): Promise<void> {
   let text: string;
   try {
     text = await navigator.clipboard.readText();

@@ -21,7 +21,7 @@ import { pickFiles } from '../../platform/disk/file-pickers.ts';
 import { chooseFiles, saveFile } from '../../platform/files.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import type { Workspace } from '../../platform/react/workspace.tsx';
-import { now, type Comparison } from '../../store/comparison.ts';
+import { now, type ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
 import type { Services } from '../services.ts';
 import { components, content, need, opens } from './action-helpers.ts';
@@ -32,7 +32,7 @@ const noChooser = {
 
 const copyOf = { en: '{name} (copy)' };
 
-export const design = ({ disk }: Services) =>
+export const designActions = ({ disk }: Services) =>
   ({
     'new-design': { icon: FilePlus2, run: ({ openDesign }) => openDesign(blankTopology()) },
     'open-file': { icon: FolderOpen, shortcuts: ['Mod+O'], run: openFile },
@@ -102,7 +102,7 @@ export const design = ({ disk }: Services) =>
   }) satisfies ActionRows;
 
 /** Without a comparison, the panel chooses the earlier state once it has read the versions. */
-function showsChanges(tab: NonNullable<Comparison['tab']>) {
+function showsChanges(tab: NonNullable<ShownComparison['tab']>) {
   return ({ session }: Workspace): void => {
     const comparison = comparisonIn(session.getState()) ?? { before: now, after: now };
     session.getState().compare({ ...comparison, tab });

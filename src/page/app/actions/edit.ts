@@ -24,8 +24,8 @@ import { topologyIndex, type Workspace } from '../../platform/react/workspace.ts
 import { describeStep } from '../../store/describe-step.ts';
 import { beginSimulation, stepBack, stepForward } from '../../store/simulation.ts';
 import { isApplePlatform } from '../../ui/shortcut.ts';
-import { components, editing, need, opens, reasons, selection } from './action-helpers.ts';
-import { copy, cutAs, duplicate, paste } from './clipboard.ts';
+import { components, needsEditing, need, opens, reasons, selection } from './action-helpers.ts';
+import { copy, cutAs, duplicate, pasteFromClipboard } from './clipboard.ts';
 import { comparisonIn, isSimulating, simulationIn } from '../../store/mode.ts';
 
 const shapes = need(hasSelectedShape, reasons.nothingSelected);
@@ -55,7 +55,7 @@ export const edit = {
     icon: Scissors,
     shortcuts: ['Mod+X'],
     byBrowser: true,
-    needs: [editing, shapes],
+    needs: [needsEditing, shapes],
     run: async (workspace) => {
       // Delete only what was copied successfully.
       const text = await copy(workspace);
@@ -66,24 +66,24 @@ export const edit = {
     icon: ClipboardPaste,
     shortcuts: ['Mod+V'],
     byBrowser: true,
-    needs: [editing],
-    run: paste,
+    needs: [needsEditing],
+    run: pasteFromClipboard,
   },
   'paste-rows': {
     icon: TableRowsSplit,
-    needs: [editing],
+    needs: [needsEditing],
     run: opens('paste-rows'),
   },
   'duplicate-selection': {
     icon: CopyPlus,
     shortcuts: ['Mod+D'],
-    needs: [editing, shapes],
+    needs: [needsEditing, shapes],
     run: duplicate,
   },
   'delete-selection': {
     icon: Trash2,
     shortcuts: ['Delete', 'Backspace'],
-    needs: [editing, selection],
+    needs: [needsEditing, selection],
     run: (workspace) => {
       deleteElements(workspace, workspace.session.getState().selection);
     },
@@ -92,7 +92,7 @@ export const edit = {
     icon: TextCursorInput,
     shortcuts: ['F2'],
     needs: [
-      editing,
+      needsEditing,
       need(({ session }) => session.getState().selection.size === 1, {
         en: 'Select one element first.',
       }),
@@ -105,19 +105,19 @@ export const edit = {
   'connect-to': {
     icon: Spline,
     shortcuts: ['C'],
-    needs: [editing, selection],
+    needs: [needsEditing, selection],
     run: opens('connect'),
   },
   'move-to': {
     icon: FolderInput,
     shortcuts: ['M'],
-    needs: [editing, selection],
+    needs: [needsEditing, selection],
     run: opens('move'),
   },
   'assign-addresses': {
     icon: Network,
     needs: [
-      editing,
+      needsEditing,
       need(({ document }) => document.getState().topology.hosts.length > 0, {
         en: 'The design has no hosts yet. Add one from the palette.',
       }),
@@ -127,7 +127,7 @@ export const edit = {
   'fix-all-safe': {
     icon: Wrench,
     shortcuts: ['Shift+F'],
-    needs: [editing, need(hasSafeFix, { en: 'No problem has a safe fix.' })],
+    needs: [needsEditing, need(hasSafeFix, { en: 'No problem has a safe fix.' })],
     run: opens('fix-all'),
   },
   'toggle-simulation': {

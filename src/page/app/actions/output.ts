@@ -38,7 +38,7 @@ const texts = localizedTexts({
     'Link copied ({length} characters). Some chat and mail programs cut links after 2,000. Test the link where you paste it, or send the topology file.',
 });
 
-export const output = ({ language }: Services) =>
+export const outputActions = ({ language }: Services) =>
   ({
     present: {
       icon: Presentation,

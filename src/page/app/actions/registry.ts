@@ -9,12 +9,12 @@ import {
 } from '../../platform/react/actions.tsx';
 import type { Services } from '../services.ts';
 import { add } from './add.ts';
-import { arrange } from './arrange.ts';
-import { change } from './change.ts';
-import { design } from './design.ts';
+import { arrangeActions } from './arrange.ts';
+import { changeActions } from './change.ts';
+import { designActions } from './design.ts';
 import { edit } from './edit.ts';
 import { help } from './help.ts';
-import { output } from './output.ts';
+import { outputActions } from './output.ts';
 import { panels } from './panels.ts';
 import { select } from './select.ts';
 import { view } from './view.ts';
@@ -24,13 +24,13 @@ const tablesWith = (services: Services) =>
   ({
     edit,
     add: add(services),
-    change,
-    arrange,
+    change: changeActions,
+    arrange: arrangeActions,
     select,
     view: view(services),
     panels,
-    design: design(services),
-    output: output(services),
+    design: designActions(services),
+    output: outputActions(services),
     help,
   }) satisfies Record<ActionGroup, ActionRows>;
 

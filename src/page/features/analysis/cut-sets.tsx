@@ -20,7 +20,7 @@ const fewGroups = 40;
  * Minimal cut sets: the smallest combinations of failures that take the API down. Similar ones
  * share a row.
  */
-export function CutSets({ analysis }: { analysis: Analysis }): ReactNode {
+export function CutSetList({ analysis }: { analysis: Analysis }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { topology, revision } = useDocument(({ topology, revision }) => ({ topology, revision }));

@@ -19,7 +19,7 @@ import { testIds } from '../../ui/test-ids.ts';
 import { Toolbar } from '../../ui/toolbar.tsx';
 import styles from './failures.module.css';
 import { MatrixTable } from './matrix-table.tsx';
-import { chosenRows, isLost, matrixRows, type Choice } from './matrix-rows.ts';
+import { chosenRows, isLost, matrixRows, type MatrixFilter } from './matrix-rows.ts';
 import { texts } from './texts.ts';
 
 const copied = { en: 'The matrix was copied as a Markdown table.' };
@@ -64,7 +64,7 @@ interface MatrixProps {
 function Matrix({ topology, matrix }: MatrixProps): ReactElement {
   const t = useTexts(texts);
   const { language } = useText();
-  const [choice, setChoice] = useState<Choice>({ lostOnly: false, query: '', sorting: null });
+  const [choice, setChoice] = useState<MatrixFilter>({ lostOnly: false, query: '', sorting: null });
   const index = topologyIndex(topology);
   const table = useMemo(() => matrixTable(index, matrix, language), [index, matrix, language]);
   const rows = useMemo(() => matrixRows(matrix, table), [matrix, table]);

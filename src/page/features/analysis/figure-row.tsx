@@ -7,7 +7,7 @@ import {
 } from '../../../verdict/analysis/exact/availability-text.ts';
 import { defaultAvailability, type FigureInfo } from '../../../verdict/analysis/exact/figures.ts';
 import { message } from '../../../design/model/message.ts';
-import { useDraft, type WriteResult } from '../../platform/react/draft.ts';
+import { useFieldDraft, type WriteResult } from '../../platform/react/draft.ts';
 import { useDocument, useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -41,7 +41,7 @@ export function AssumptionRow(props: { info: FigureInfo; use: FigureUse | undefi
     );
     return result.ok ? undefined : result.reason;
   };
-  const draft = useDraft(own === undefined ? null : toPercent(own), write);
+  const draft = useFieldDraft(own === undefined ? null : toPercent(own), write);
   const label = t('assumptions.yoursOf', { name: pick(name) });
   return (
     <tr data-changed={own !== undefined || undefined}>

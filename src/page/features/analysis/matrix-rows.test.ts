@@ -6,7 +6,14 @@ import {
 import { matrixTable } from '../../../report/failure-matrix-table.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { apiColumn, chosenRows, isLost, matrixRows, nextSorting, stepOf } from './matrix-rows.ts';
+import {
+  apiColumn,
+  chosenRows,
+  isLost,
+  matrixRows,
+  nextSorting,
+  scenarioStepOf,
+} from './matrix-rows.ts';
 
 const index = indexTopology(
   topology().zones(3).stacked(3).loadBalancers(1).vip('10.0.0.100').build(),
@@ -61,7 +68,10 @@ describe('rows of the failure matrix', () => {
 
   it('can be simulated as a step', () => {
     const isolated = rows.find(({ failure }) => failure.how === 'isolated');
-    expect(isolated && stepOf(isolated.failure).action).toBe('cut');
-    expect(rows[0] && stepOf(rows[0].failure)).toEqual({ action: 'fail', targets: ['zone-a'] });
+    expect(isolated && scenarioStepOf(isolated.failure).action).toBe('cut');
+    expect(rows[0] && scenarioStepOf(rows[0].failure)).toEqual({
+      action: 'fail',
+      targets: ['zone-a'],
+    });
   });
 });

@@ -22,7 +22,7 @@ export interface Sorting {
   readonly descending: boolean;
 }
 
-export interface Choice {
+export interface MatrixFilter {
   /** Shows only failures that take the API down or cause some requests to fail. */
   readonly lostOnly: boolean;
   readonly query: string;
@@ -56,7 +56,7 @@ export function isLost({ failure }: MatrixRow): boolean {
 /** Filters and sorts the rows. */
 export function chosenRows(
   rows: readonly MatrixRow[],
-  { lostOnly, query, sorting }: Choice,
+  { lostOnly, query, sorting }: MatrixFilter,
   language: string,
 ): readonly MatrixRow[] {
   const wanted = query.trim().toLowerCase();
@@ -85,6 +85,6 @@ export function nextSorting(sorting: Sorting | null, column: number): Sorting | 
 }
 
 /** The scenario step that simulates a row. */
-export function stepOf({ id, how }: FailureRow): ScenarioStep {
+export function scenarioStepOf({ id, how }: FailureRow): ScenarioStep {
   return { action: how === 'isolated' ? 'cut' : 'fail', targets: [id] };
 }

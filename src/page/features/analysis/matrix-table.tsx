@@ -18,7 +18,7 @@ import {
   apiColumn,
   eventColumn,
   nextSorting,
-  stepOf,
+  scenarioStepOf,
   type MatrixRow,
   type Sorting,
 } from './matrix-rows.ts';
@@ -101,7 +101,7 @@ function Row({ row }: { row: MatrixRow }): ReactElement {
   const index = useTopologyIndex();
   const { enter, requestView } = useSessionCommands();
   const { failure, cells } = row;
-  const step = stepOf(failure);
+  const step = scenarioStepOf(failure);
   const playing = useSession((state) => {
     const simulation = simulationIn(state);
     const { failed, cuts = [] } = simulation === null ? { failed: [] } : scenarioOf(simulation);

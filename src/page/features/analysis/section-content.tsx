@@ -12,7 +12,7 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import type { AnalysisSection } from '../../store/session-store.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import styles from './analysis.module.css';
-import { CutSets } from './cut-sets.tsx';
+import { CutSetList } from './cut-sets.tsx';
 import { Downtime } from './downtime.tsx';
 import { SingleFailures } from './failures.tsx';
 import { ImportanceChart } from './importance.tsx';
@@ -67,7 +67,7 @@ function Analysed(props: { section: 'cut-sets' | 'importance'; analysis: Analysi
   const { section, analysis } = props;
   if (!analysis.available) return <DownAsDrawn />;
   return section === 'cut-sets' ? (
-    <CutSets analysis={analysis} />
+    <CutSetList analysis={analysis} />
   ) : (
     <ImportanceChart analysis={analysis} />
   );

@@ -1,12 +1,12 @@
 import type { ReactFlowState } from '@xyflow/react';
-import type { View } from './interaction/snapper.ts';
+import type { VisibleArea } from './interaction/snapper.ts';
 
 /** The visible part of the canvas. */
-export function viewOf({
+export function visibleAreaOf({
   transform: [x, y, zoom],
   width,
   height,
-}: Pick<ReactFlowState, 'transform' | 'width' | 'height'>): View {
+}: Pick<ReactFlowState, 'transform' | 'width' | 'height'>): VisibleArea {
   return {
     rect: { x: -x / zoom, y: -y / zoom, width: width / zoom, height: height / zoom },
     zoom,

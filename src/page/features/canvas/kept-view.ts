@@ -1,9 +1,9 @@
 import { windowSize } from '../../platform/first-look/kept-look.ts';
 import { viewStorage } from '../../platform/text-storage.ts';
-import type { View } from './view-fit.ts';
+import type { CanvasViewport } from './view-fit.ts';
 
 /** The view in which the user left a design, if the window still has the same size. */
-export function keptView(design: string): View | undefined {
+export function keptView(design: string): CanvasViewport | undefined {
   try {
     const [of, size, ...numbers] = JSON.parse(viewStorage.read() ?? '[]') as unknown[];
     const [x, y, zoom] = numbers.map(Number);
@@ -19,7 +19,7 @@ export function keptView(design: string): View | undefined {
  * @param current the design and the view to open it with, or null to show all of it
  */
 export function keepView(
-  current: () => { readonly design: string; readonly view: View } | null,
+  current: () => { readonly design: string; readonly view: CanvasViewport } | null,
 ): () => void {
   const keep = (): void => {
     if (document.visibilityState !== 'hidden') return;

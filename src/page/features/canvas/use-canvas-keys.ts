@@ -12,7 +12,7 @@ import { nudgeCommand } from './interaction/move.ts';
 import { stepCommand } from './interaction/table-move.ts';
 import { nextShape, type Direction } from './interaction/walk.ts';
 import type { Scene } from './scene/use-scene.ts';
-import { isTree } from './use-shape-tree.ts';
+import { isTreeFocused } from './use-shape-tree.ts';
 import { texts } from './texts.ts';
 
 const directions: Readonly<Record<string, { x: number; y: number; name: Direction }>> = {
@@ -123,7 +123,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
   return {
     onKeyDownCapture: (event) => {
       const id = shapeUnder(event.target);
-      const enters = id === undefined && isTree(event.target) && event.key in directions;
+      const enters = id === undefined && isTreeFocused(event.target) && event.key in directions;
       if (enters) goTo(nodes[0]?.id, true);
       else if (id === undefined || event.altKey || !press(event, id)) return;
       // Otherwise, React Flow would also react to these keys.

@@ -13,7 +13,7 @@ import { treeIn } from './use-shape-tree.ts';
  * - If the start page is replaced by a design, the canvas gets it.
  * - After copying, the copy gets it.
  */
-export function useKeptFocus({ nodes }: Scene): void {
+export function useCanvasFocus({ nodes }: Scene): void {
   const flow = useStoreApi();
   const { session } = useWorkspace();
   const before = useRef(nodes);

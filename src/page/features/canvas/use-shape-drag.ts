@@ -5,7 +5,7 @@ import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
 import type { Position } from '../../../design/layout/rect.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
-import { viewOf } from './canvas-view.ts';
+import { visibleAreaOf } from './canvas-view.ts';
 import { clearDrag, noGuides, type CanvasUiStore } from './canvas-ui.ts';
 import { createCarrier, type Carrier } from './interaction/carrier.ts';
 import { copyCommand } from './interaction/copy.ts';
@@ -18,9 +18,9 @@ import { spotForShape, spotTarget, type Moved } from './interaction/spot.ts';
 import { farZoom, manyShapes } from './overview/use-large-canvas.ts';
 import type { CanvasNode } from './scene/nodes.ts';
 import type { Scene } from './scene/use-scene.ts';
-import type { Parted, Places } from './scene/with-dragged.ts';
+import type { Parted, DraggedPositions } from './scene/with-dragged.ts';
 
-const still: Places = new Map();
+const still: DraggedPositions = new Map();
 
 /** The last positions that React drew, and what moves the shapes from there. */
 interface Lifted {
@@ -36,7 +36,7 @@ function putBack(lifted: Lifted | undefined): void {
 
 export interface ShapeDrag {
   /** Current positions of the dragged shapes. */
-  readonly dragged: Places;
+  readonly dragged: DraggedPositions;
   readonly parted: Parted | undefined;
   readonly onDragStart: OnNodeDrag<CanvasNode>;
   readonly onDrag: OnNodeDrag<CanvasNode>;
@@ -53,7 +53,7 @@ export function useShapeDrag(
   toCanvas: (event: { clientX: number; clientY: number }) => Position,
 ): ShapeDrag {
   // The positions stay in this state during the drag. The design changes only once, at the end.
-  const [dragged, setDragged] = useState<Places>(still);
+  const [dragged, setDragged] = useState<DraggedPositions>(still);
   const [parted, setParted] = useState<Parted | undefined>(undefined);
   const order = useRef('');
   const flow = useStoreApi();
@@ -72,7 +72,7 @@ export function useShapeDrag(
 
   /** Shows the dragged shapes at their new positions. */
   const show = useCallback(
-    (held: Position, places: Places): void => {
+    (held: Position, places: DraggedPositions): void => {
       const { domNode, transform } = flow.getState();
       const { nodes, links } = latest.current;
       const last = lifted.current;
@@ -137,7 +137,9 @@ export function useShapeDrag(
       const free =
         layout.isTable || event.ctrlKey || event.metaKey || !preferences.getState().snapping;
       const { domain } = spotForShape(index, layout, node.id, at);
-      const snapped = free ? undefined : snapper.current?.(corner, domain, viewOf(flow.getState()));
+      const snapped = free
+        ? undefined
+        : snapper.current?.(corner, domain, visibleAreaOf(flow.getState()));
       const by = {
         x: (snapped?.corner.x ?? corner.x) - corner.x,
         y: (snapped?.corner.y ?? corner.y) - corner.y,

@@ -27,7 +27,7 @@ export function useShapeTree(
 }
 
 /** Whether the tree itself has the focus, and not a shape in it. */
-export function isTree(target: EventTarget): boolean {
+export function isTreeFocused(target: EventTarget): boolean {
   return target instanceof HTMLElement && target.role === 'tree';
 }
 

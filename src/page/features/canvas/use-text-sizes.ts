@@ -1,6 +1,6 @@
 import { useStore } from '@xyflow/react';
 import { useLayoutEffect, useRef, type RefObject } from 'react';
-import { stepOf, textSizes } from './view/text-steps.ts';
+import { zoomStepOf, textSizes } from './view/text-steps.ts';
 
 /** Milliseconds without a new step after which a zoom has ended. */
 const rest = 120;
@@ -10,7 +10,7 @@ const rest = 120;
  * @param isLarge new sizes then take longer than a frame, so they wait for the end of a zoom
  */
 export function useTextSizes(frame: RefObject<HTMLElement | null>, isLarge: boolean): void {
-  const step = useStore((state) => stepOf(state.transform[2]));
+  const step = useStore((state) => zoomStepOf(state.transform[2]));
   const changed = useRef(-Infinity);
   useLayoutEffect(() => {
     const element = frame.current;

@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { frameFor, hasRoomForMap, isFree, isShown, viewFor, viewWith } from './view-fit.ts';
+import {
+  frameFor,
+  hasRoomForMap,
+  isClearOfControls,
+  isInView,
+  viewFor,
+  viewWith,
+} from './view-fit.ts';
 
 const zooms = { least: 0.1, most: 1 };
 const size = { width: 950, height: 540 };
@@ -50,7 +57,7 @@ describe('viewFor', () => {
     const inView = fc.property(coordinate, coordinate, extent, extent, (x, y, w, h) => {
       const bounds = { x, y, width: w, height: h };
       const view = viewFor(bounds, frame, zooms);
-      return isShown(bounds, view, frame) && isFree(bounds, view, frame);
+      return isInView(bounds, view, frame) && isClearOfControls(bounds, view, frame);
     });
     expect(fc.check(inView)).toMatchObject({ failed: false });
   });
@@ -61,7 +68,7 @@ describe('viewWith', () => {
   const shape = { x: 0, y: 0, width: 240, height: 120 };
 
   it('centres the first shape of a design', () => {
-    expect(isShown(shape, view, frame)).toBe(false);
+    expect(isInView(shape, view, frame)).toBe(false);
     expect(viewWith(shape, shape, view, frame)).toEqual({ x: 355, y: 242, zoom: 1 });
   });
 
@@ -82,7 +89,7 @@ describe('viewWith', () => {
         const bounds = { x, y, width, height };
         const drawing = { x: -5000, y: -5000, width: 11_000, height: 11_000 };
         const next = viewWith(bounds, drawing, { ...view, zoom: at }, frame);
-        expect(isShown(bounds, next, frame)).toBe(true);
+        expect(isInView(bounds, next, frame)).toBe(true);
       }),
     );
     const wide = { x: 0, y: 0, width: 2000, height: 100 };
@@ -94,7 +101,7 @@ describe('viewWith', () => {
 it('detects what the controls cover', () => {
   const low = { y: size.height - 60, width: 40, height: 40 };
   const at = { x: 0, y: 0, zoom: 1 };
-  expect([0, 300].map((x) => isFree({ ...low, x }, at, size))).toEqual([false, true]);
+  expect([0, 300].map((x) => isClearOfControls({ ...low, x }, at, size))).toEqual([false, true]);
 });
 
 describe('hasRoomForMap', () => {

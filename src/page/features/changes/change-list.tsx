@@ -9,15 +9,18 @@ import { useSession, useText, useWorkspace } from '../../platform/react/workspac
 import type { VersionStorage } from '../../platform/version-storage.ts';
 import { Button } from '../../ui/button.tsx';
 import styles from './changes.module.css';
-import { decide, type Decision } from './decide.ts';
+import { decideChanges, type ChangeDecision } from './decide.ts';
 import { texts } from './texts.ts';
-import type { Compared } from './use-compared.ts';
+import type { ComparedStates } from './use-compared.ts';
 
 /** Each row costs two verdicts. */
 const portion = 25;
 
 /** Each change with its effect on the verdict, to accept or undo. */
-export function ChangeList(props: { compared: Compared; versions: VersionStorage }): ReactNode {
+export function ChangeList(props: {
+  compared: ComparedStates;
+  versions: VersionStorage;
+}): ReactNode {
   const t = useTexts(texts);
   const workspace = useWorkspace();
   const { comparison, before, after, changes, canDecide } = props.compared;
@@ -29,7 +32,7 @@ export function ChangeList(props: { compared: Compared; versions: VersionStorage
   const keys = useMemo(() => rows.map(({ key }) => key), [rows]);
   const { result, error } = useJob('effects', rows.length > 0 ? { before, after, keys } : null);
   const list = useRef<HTMLUListElement>(null);
-  const decided = useRef<{ readonly at: number; readonly decision: Decision }>(undefined);
+  const decided = useRef<{ readonly at: number; readonly decision: ChangeDecision }>(undefined);
   // The row with the focus is gone. The same button of the next row takes it.
   useLayoutEffect(() => {
     if (decided.current === undefined) return;
@@ -55,7 +58,7 @@ export function ChangeList(props: { compared: Compared; versions: VersionStorage
               canDecide
                 ? (decision) => {
                     decided.current = { at, decision };
-                    decide(workspace, props.versions, decision, row);
+                    decideChanges(workspace, props.versions, decision, row);
                   }
                 : undefined
             }
@@ -78,7 +81,7 @@ interface RowProps {
   readonly effect: Effect | undefined;
   /** Shown while there is no effect. */
   readonly waiting: string;
-  readonly onDecide: ((decision: Decision) => void) | undefined;
+  readonly onDecide: ((decision: ChangeDecision) => void) | undefined;
 }
 
 function Row({ change, effect, waiting, onDecide }: RowProps): ReactNode {

@@ -11,9 +11,9 @@ import { Button } from '../../ui/button.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import styles from './changes-line.module.css';
-import { decide } from './decide.ts';
+import { decideChanges } from './decide.ts';
 import { texts } from './texts.ts';
-import { useCompared, type Compared } from './use-compared.ts';
+import { useCompared, type ComparedStates } from './use-compared.ts';
 
 /** The verdict before and after, above the canvas, with the decision about all changes. */
 export function ChangesLine({ versions }: { readonly versions: VersionStorage }): ReactNode {
@@ -75,7 +75,7 @@ function Verdict({ stance, side }: { stance: Stance; side: 'before' | 'after' })
 }
 
 interface DecideAllProps {
-  readonly compared: Compared;
+  readonly compared: ComparedStates;
   readonly versions: VersionStorage;
   /** Accepting is suggested only if the design is known to be no worse. */
   readonly isSafe?: boolean;
@@ -89,13 +89,13 @@ export function DecideAll({ compared, versions, isSafe = false }: DecideAllProps
   const amount = length === 1 ? 'one' : length === 2 ? 'both' : 'all';
   return (
     <span className={styles['decide']}>
-      <Button size="s" onClick={() => decide(workspace, versions, 'undo')}>
+      <Button size="s" onClick={() => decideChanges(workspace, versions, 'undo')}>
         {t(`undoAll.${amount}`)}
       </Button>
       <Button
         size="s"
         variant={isSafe ? 'primary' : 'default'}
-        onClick={() => decide(workspace, versions, 'accept')}
+        onClick={() => decideChanges(workspace, versions, 'accept')}
       >
         {t(`acceptAll.${amount}`)}
       </Button>

@@ -13,10 +13,10 @@ import { DecideAll } from './changes-line.tsx';
 import styles from './changes.module.css';
 import { Meaning } from './meaning.tsx';
 import { StateChoice } from './state-choice.tsx';
-import { Steps } from './steps.tsx';
+import { PlanSteps } from './steps.tsx';
 import { texts } from './texts.ts';
 import { useCompared } from './use-compared.ts';
-import type { Places } from './use-sources.ts';
+import type { DesignOrigins } from './use-sources.ts';
 
 const tabs = ['changes', 'meaning', 'steps'] as const;
 
@@ -25,7 +25,7 @@ function takeFocus(title: HTMLElement | null): void {
 }
 
 /** What changed between two states, what that means, and the steps on a running cluster. */
-export function ChangesPanel(places: Places): ReactNode {
+export function ChangesPanel(places: DesignOrigins): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const narrow = useNarrow();
@@ -69,7 +69,7 @@ export function ChangesPanel(places: Places): ReactNode {
         <TabPanel value={tab}>
           {tab === 'changes' && <ChangeList compared={compared} versions={places.versions} />}
           {tab === 'meaning' && <Meaning compared={compared} />}
-          {tab === 'steps' && <Steps key={comparison.before.id} compared={compared} />}
+          {tab === 'steps' && <PlanSteps key={comparison.before.id} compared={compared} />}
         </TabPanel>
       </Tabs>
       {openApart !== undefined && (

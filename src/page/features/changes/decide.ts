@@ -9,7 +9,7 @@ import { newVersion } from '../../platform/new-version.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { storageFault } from '../../platform/storage-fault.ts';
 import type { VersionStorage } from '../../platform/version-storage.ts';
-import type { Comparison } from '../../store/comparison.ts';
+import type { ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
 import { comparedIn } from './use-compared.ts';
 
@@ -26,16 +26,16 @@ const texts = localizedTexts({
     'The previous state could not be saved as a version ({error}). Undo still brings it back.',
 });
 
-export type Decision = 'accept' | 'undo';
+export type ChangeDecision = 'accept' | 'undo';
 
 /**
  * Accepts or undoes one change, or all. The design becomes a version before its first edit. The
  * comparison ends with the last decision.
  */
-export function decide(
+export function decideChanges(
   { document, session }: Pick<Workspace, 'document' | 'session'>,
   versions: VersionStorage,
-  decision: Decision,
+  decision: ChangeDecision,
   change?: { readonly key: string; readonly name: Message },
 ): void {
   const { notify, leave, enter, language } = session.getState();
@@ -81,6 +81,6 @@ export function decide(
   enter({ kind: 'compare', comparison: { ...comparison, [side]: state, decided } });
 }
 
-function hasEdited({ decided }: Comparison): boolean {
+function hasEdited({ decided }: ShownComparison): boolean {
   return decided !== undefined && (decided.isEdit || hasEdited(decided.previous));
 }

@@ -2,12 +2,12 @@ import { CircleHelp, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { assumptionSentences, compareReport } from '../../../report/compare-report.ts';
 import {
-  downtimeOf,
+  serviceDowntime,
   type DesignComparison,
   type DesignSummary,
   type Trend,
 } from '../../../verdict/advice/comparison.ts';
-import type { Outcome } from '../../../verdict/advice/consequences.ts';
+import type { ApiOutcome } from '../../../verdict/advice/consequences.ts';
 import { describeRow } from '../../../verdict/advice/describe-comparison.ts';
 import { ownDowntimeText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { message, renderMessage, type Localized } from '../../../design/model/message.ts';
@@ -22,12 +22,12 @@ import { Spinner } from '../../ui/spinner.tsx';
 import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import styles from './changes.module.css';
 import { texts } from './texts.ts';
-import type { Compared } from './use-compared.ts';
+import type { ComparedStates } from './use-compared.ts';
 
 const copied: Localized = { en: 'The comparison was copied as Markdown.' };
 
 /** What each state survives, its downtime and size, and the problems that come or go. */
-export function Meaning({ compared }: { readonly compared: Compared }): ReactNode {
+export function Meaning({ compared }: { readonly compared: ComparedStates }): ReactNode {
   const t = useTexts(texts);
   const { say, language } = useText();
   const copy = useCopyText();
@@ -96,7 +96,7 @@ function Table(props: { first: string; counts?: true; children: ReactNode }): Re
 
 const severities = { works: 'ok', partly: 'warning', stops: 'error' } as const;
 
-function OutcomeCell({ outcome }: { readonly outcome: Outcome }): ReactNode {
+function OutcomeCell({ outcome }: { readonly outcome: ApiOutcome }): ReactNode {
   const t = useTexts(texts);
   return (
     <td data-outcome={outcome}>
@@ -114,7 +114,7 @@ function Figures({ comparison }: { readonly comparison: DesignComparison }): Rea
   const t = useTexts(texts);
   const { say, pick } = useText();
   const downtime = (summary: DesignSummary): string => {
-    const own = downtimeOf(summary, 'api-writable')?.own;
+    const own = serviceDowntime(summary, 'api-writable')?.own;
     return own === undefined ? t('unknown') : say(ownDowntimeText(own));
   };
   return comparison.rows.flatMap((row) => {

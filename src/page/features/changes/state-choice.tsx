@@ -9,7 +9,7 @@ import {
   isGiven,
   now,
   type ComparedState,
-  type Comparison,
+  type ShownComparison,
 } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
 import { Failure } from '../../ui/failure.tsx';
@@ -17,19 +17,28 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { BareSelect } from '../../ui/select.tsx';
 import styles from './changes.module.css';
 import { texts } from './texts.ts';
-import { sourceOf, useSources, versionId, type Places, type Source } from './use-sources.ts';
+import {
+  sourceOf,
+  useSources,
+  versionId,
+  type DesignOrigins,
+  type ComparisonSource,
+} from './use-sources.ts';
 import { useVersions } from './use-versions.ts';
 import { VersionDetails } from './version-details.tsx';
 
 const sides = ['before', 'after'] as const;
 type Side = (typeof sides)[number];
 
-type Reading = Awaited<ReturnType<Source['read']>>;
+type Reading = Awaited<ReturnType<ComparisonSource['read']>>;
 
 const chooser = 'choose a file';
 
 /** “From” and “To”: each is the open design, a version, an earlier state, another design or a file. */
-export function StateChoice(props: { comparison: Comparison; places: Places }): ReactNode {
+export function StateChoice(props: {
+  comparison: ShownComparison;
+  places: DesignOrigins;
+}): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { document, session } = useWorkspace();
@@ -55,7 +64,7 @@ export function StateChoice(props: { comparison: Comparison; places: Places }): 
     setProblem(null);
     session.getState().compare({ before, after, tab, notes, [side]: { ...state, topology } });
   };
-  const take = (side: Side, { id, name }: Source, reading: Reading): void => {
+  const take = (side: Side, { id, name }: ComparisonSource, reading: Reading): void => {
     if (reading.ok) put(side, { id, name, topology: reading.topology });
     else setProblem(reading.message);
   };

@@ -14,12 +14,12 @@ import { Failure } from '../../ui/failure.tsx';
 import styles from './changes.module.css';
 import { PlanView } from './plan-view.tsx';
 import { texts } from './texts.ts';
-import type { Compared } from './use-compared.ts';
+import type { ComparedStates } from './use-compared.ts';
 
 const copied: Localized = { en: 'The plan was copied as Markdown.' };
 
 /** The steps that safely take a cluster from the earlier state to the later one. */
-export function Steps({ compared }: { readonly compared: Compared }): ReactNode {
+export function PlanSteps({ compared }: { readonly compared: ComparedStates }): ReactNode {
   const t = useTexts(texts);
   const { say, language } = useText();
   const copy = useCopyText();

@@ -1,11 +1,11 @@
 import { listChanges, type Change } from '../../../design/diff/list-changes.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { useDocument, useSession } from '../../platform/react/workspace.tsx';
-import type { Comparison } from '../../store/comparison.ts';
+import type { ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
 
-export interface Compared {
-  readonly comparison: Comparison;
+export interface ComparedStates {
+  readonly comparison: ShownComparison;
   /** The earlier state before any change was accepted. */
   readonly start: Topology;
   readonly before: Topology;
@@ -19,7 +19,7 @@ export interface Compared {
 /** The line, the panel and the top bar all need the list. */
 const lists = new WeakMap<Topology, { after: Topology; changes: readonly Change[] }>();
 
-export function comparedIn(comparison: Comparison, design: Topology): Compared {
+export function comparedIn(comparison: ShownComparison, design: Topology): ComparedStates {
   const before = comparison.before.topology ?? design;
   const after = comparison.after.topology ?? design;
   const known = lists.get(before);
@@ -42,7 +42,7 @@ function structureFirst(changes: readonly Change[]): readonly Change[] {
 }
 
 /** The comparison on the canvas. Null if there is none. */
-export function useCompared(): Compared | null {
+export function useCompared(): ComparedStates | null {
   const comparison = useSession(comparisonIn);
   const design = useDocument((state) => state.topology);
   return comparison && comparedIn(comparison, design);

@@ -18,7 +18,7 @@ export interface FoundAction {
   readonly ranges: readonly TextRange[];
 }
 
-export interface FoundGroup {
+export interface FoundActions {
   readonly id: ActionGroup | 'recent';
   readonly entries: readonly FoundAction[];
   /** Score of the best match in the group. */
@@ -37,7 +37,7 @@ export function findActions(
   entries: readonly ActionEntry[],
   query: string,
   recent: readonly string[],
-): readonly FoundGroup[] {
+): readonly FoundActions[] {
   if (query.trim() === '') {
     const enabled = entries.filter((entry) => entry.enabled);
     const lately = recent.flatMap((id) => enabled.find((entry) => entry.id === id) ?? []);

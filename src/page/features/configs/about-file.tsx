@@ -4,14 +4,14 @@ import type { Remark } from '../../../bundle/bundle.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { cx } from '../../ui/cx.ts';
-import { SeverityIcon, type Severity } from '../../ui/severity-icon.tsx';
+import { SeverityIcon, type IconSeverity } from '../../ui/severity-icon.tsx';
 import styles from './about-file.module.css';
-import type { FileNotes } from './file-notes.ts';
+import type { FileRemarks } from './file-notes.ts';
 import { texts } from './texts.ts';
 
 export interface AboutFileProps {
   readonly explained: ExplainedFile | undefined;
-  readonly said: FileNotes;
+  readonly said: FileRemarks;
   /** The line whose reason is highlighted. */
   readonly current: number | undefined;
   readonly onLine: (line: number) => void;
@@ -60,7 +60,7 @@ export function AboutFile({ explained, said, current, onLine }: AboutFileProps):
 
 interface RemarksProps {
   readonly title: string;
-  readonly severity: Severity;
+  readonly severity: IconSeverity;
   readonly remarks: readonly Remark[];
 }
 

@@ -26,7 +26,7 @@ import { fileToShow } from './bundle-file.ts';
 import { notesOf } from './file-notes.ts';
 import { FileView } from './file-view.tsx';
 import { isChanged, listedFiles } from './listed-files.ts';
-import { usePanelMemory } from './panel-memory.ts';
+import { useConfigsMemory } from './panel-memory.ts';
 import { useBundle } from './use-bundle.ts';
 import { texts } from './texts.ts';
 
@@ -80,7 +80,7 @@ function Files({ bundle, writing, error }: FilesProps): ReactNode {
     [bundle, changes, kept],
   );
   const changedCount = listed.filter((each) => isChanged(each, changes)).length;
-  const { path, treeWidth, treeHeight, set } = usePanelMemory();
+  const { path, treeWidth, treeHeight, set } = useConfigsMemory();
   const by = usePreferences((state) => state.filesBy);
   const { preferences } = useWorkspace();
   const [changedOnly, setChangedOnly] = useState(false);

@@ -18,7 +18,7 @@ import {
   type FileNode,
 } from './file-tree.ts';
 import { isChanged, type ListedFile } from './listed-files.ts';
-import { usePanelMemory } from './panel-memory.ts';
+import { useConfigsMemory } from './panel-memory.ts';
 import { texts } from './texts.ts';
 
 export interface FileListProps {
@@ -33,7 +33,7 @@ export interface FileListProps {
 /** The files as a tree that can be filtered by name. */
 export function FileList({ listed, changes, changedOnly, by, selected }: FileListProps): ReactNode {
   const t = useTexts(texts);
-  const { toggled, set } = usePanelMemory();
+  const { toggled, set } = useConfigsMemory();
   const [query, setQuery] = useState('');
   const filtered = changedOnly || query.trim() !== '';
   const nodes = useMemo(() => {

@@ -1,13 +1,13 @@
 import type { Bundle, Remark } from '../../../bundle/bundle.ts';
 
 /** Remarks on one file: missing parts, and settings that its tool does not support. */
-export interface FileNotes {
+export interface FileRemarks {
   readonly notes: readonly Remark[];
   readonly limits: readonly Remark[];
 }
 
 /** The limits of a tool or cloud provider are shown for each file in its folder. */
-export function notesOf({ notes, limits }: Bundle, path: string): FileNotes {
+export function notesOf({ notes, limits }: Bundle, path: string): FileRemarks {
   const folder = /^(?:tools|cloud)\/[^/]+\//.exec(path)?.[0];
   const isAbout = ({ paths }: Remark): boolean => paths.includes(path);
   return {

@@ -19,14 +19,14 @@ import { changeStarts } from './bundle-changes.ts';
 import { baseName, octalMode, symbolicMode } from './bundle-file.ts';
 import styles from './configs.module.css';
 import { changeCount } from './file-list.tsx';
-import type { FileNotes } from './file-notes.ts';
+import type { FileRemarks } from './file-notes.ts';
 import { FilePath } from './file-path.tsx';
 import { texts } from './texts.ts';
 
 export interface FileViewProps {
   readonly file: BundleFile;
   readonly change: FileChange | undefined;
-  readonly said: FileNotes;
+  readonly said: FileRemarks;
   /** The bundle that `change` compares with. Undefined if nothing was exported. */
   readonly before: BundleState | undefined;
   readonly after: BundleState;

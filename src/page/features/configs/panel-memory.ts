@@ -25,6 +25,6 @@ const memory = createStore<PanelMemory>()((set) => ({
   set: (patch) => set(patch),
 }));
 
-export function usePanelMemory(): PanelMemory {
+export function useConfigsMemory(): PanelMemory {
   return useStore(memory);
 }

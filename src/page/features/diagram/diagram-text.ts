@@ -7,8 +7,3 @@ export function countBoxes(text: string): number {
     .split('\n')
     .filter((line) => /^\s+(?:subgraph \S|(?!end$)[\w-]+(?:[[({]|:::|$))/.test(line)).length;
 }
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}

@@ -12,7 +12,7 @@ import type { CodeMarker } from '../../ui/code-view/types.ts';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import styles from './mermaid-editor.module.css';
 import { texts } from './texts.ts';
-import { useDraft, type DraftState } from './use-draft.ts';
+import { useMermaidDraft, type DraftState } from './use-draft.ts';
 
 const editedText: Localized = { en: 'Edited Mermaid text' };
 
@@ -31,7 +31,7 @@ export function MermaidEditor({ view, diagram, changed, label }: MermaidEditorPr
   const { document, session } = useWorkspace();
   const labels = useCodeLabels();
   const frame = useRef<HTMLElement>(null);
-  const draft = useDraft(view, diagram);
+  const draft = useMermaidDraft(view, diagram);
   const { text, isEdited, proposal, discard } = draft;
   const status = statusOf(draft);
   const markers = useMemo<readonly CodeMarker[]>(() => {

@@ -1,6 +1,7 @@
 /* oxlint-disable jsx-a11y/no-noninteractive-tabindex -- what scrolls has to be reachable by keyboard */
 /* oxlint-disable jsx-a11y/no-noninteractive-element-interactions -- zoom and pan, besides the buttons */
 import { Maximize, Minus, Plus } from 'lucide-react';
+import type { Size } from '../../../design/layout/rect.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import {
   useEffect,
@@ -16,13 +17,12 @@ import { cx } from '../../ui/cx.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { Toolbar } from '../../ui/toolbar.tsx';
 import styles from './diagram.module.css';
-import type { Size } from './diagram-text.ts';
-import type { Picture } from './use-picture.ts';
+import type { DecodedPicture } from './use-picture.ts';
 import { clampZoom, scaleOf, scrollForZoom, zoomBy, type Zoom } from './zoom.ts';
 import { texts } from './texts.ts';
 
 export interface PictureViewProps {
-  readonly picture: Picture;
+  readonly picture: DecodedPicture;
   /** Accessible name of the picture. */
   readonly label: string;
   /** CSS colour behind the picture. */
@@ -102,7 +102,7 @@ export function PictureView({ picture, label, ground }: PictureViewProps): React
 }
 
 /** Keeps the chosen zoom. Resets it to `fit` when another view or direction is shown. */
-function useZoom({ source: { title, text } }: Picture): [Zoom, (zoom: Zoom) => void] {
+function useZoom({ source: { title, text } }: DecodedPicture): [Zoom, (zoom: Zoom) => void] {
   const shape = `${title} ${text.slice(0, text.indexOf('\n'))}`;
   const [chosen, setChosen] = useState<{ shape: string; zoom: Zoom }>({ shape, zoom: 'fit' });
   return [chosen.shape === shape ? chosen.zoom : 'fit', (zoom: Zoom) => setChosen({ shape, zoom })];

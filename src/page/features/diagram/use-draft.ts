@@ -42,7 +42,7 @@ export interface DraftState {
 }
 
 /** The Mermaid text of a view. It follows the canvas until the user edits it. */
-export function useDraft(view: ViewId, diagram: Diagram): DraftState {
+export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
   const { designId, topology } = useDocument(({ designId, topology }) => ({ designId, topology }));
   const key = `${designId} ${view}`;
   const draft = useStore(drafts, (all) => all[key]);

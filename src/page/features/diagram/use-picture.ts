@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
+import type { Size } from '../../../design/layout/rect.ts';
 import { message, type Message } from '../../../design/model/message.ts';
 import { drawDiagramImage, undrawable } from '../../platform/diagram-image.ts';
 import type { DiagramTheme } from '../../platform/mermaid-renderer.ts';
-import type { Size } from './diagram-text.ts';
 import { createNewestOnly, type NewestOnly } from './newest-only.ts';
 
 /** Everything that determines a picture. */
@@ -14,7 +14,7 @@ export interface PictureSource {
 }
 
 /** A picture that the browser has decoded and can show at once. */
-export interface Picture {
+export interface DecodedPicture {
   readonly source: PictureSource;
   readonly url: string;
   readonly size: Size;
@@ -22,7 +22,7 @@ export interface Picture {
 
 export interface PictureState {
   /** The latest successful picture. It can belong to an earlier text. */
-  readonly picture: Picture | null;
+  readonly picture: DecodedPicture | null;
   readonly drawing: boolean;
   /** Why the current text could not be drawn. */
   readonly error: Message | null;
@@ -32,7 +32,7 @@ export interface PictureState {
 const pauses = { least: 200, most: 2500 } as const;
 
 type Drawing =
-  | { readonly ok: true; readonly picture: Picture }
+  | { readonly ok: true; readonly picture: DecodedPicture }
   | { readonly ok: false; readonly error: Message };
 
 async function draw(source: PictureSource): Promise<Drawing> {
@@ -42,7 +42,7 @@ async function draw(source: PictureSource): Promise<Drawing> {
 
 /** Draws the latest source after a short pause. Null draws nothing. */
 export function usePicture(source: PictureSource | null): PictureState {
-  const [picture, setPicture] = useState<Picture | null>(null);
+  const [picture, setPicture] = useState<DecodedPicture | null>(null);
   const [failure, setFailure] = useState<{ source: PictureSource; error: Message } | null>(null);
   const work = useRef<NewestOnly<PictureSource> | null>(null);
   // Mermaid blocks the page while it draws, so slow pictures wait for a longer pause in typing.

@@ -1,4 +1,4 @@
-import type { Size } from './diagram-text.ts';
+import type { Size } from '../../../design/layout/rect.ts';
 
 /** `fit` shows the whole picture, enlarged only slightly. */
 export type Zoom = 'fit' | number;

@@ -10,7 +10,10 @@ interface ChoiceProps<Value extends string> extends SegmentedControlProps<Value>
 }
 
 /** A row of options with a visible label. */
-export function Choice<Value extends string>({ hint, ...control }: ChoiceProps<Value>): ReactNode {
+export function OptionRow<Value extends string>({
+  hint,
+  ...control
+}: ChoiceProps<Value>): ReactNode {
   return (
     <Field label={control.label} hint={hint} group>
       {() => <SegmentedControl {...control} />}
@@ -27,7 +30,7 @@ export interface ThemeChoiceProps {
 export function ThemeChoice({ value, onChange }: ThemeChoiceProps): ReactNode {
   const t = useTexts(texts);
   return (
-    <Choice
+    <OptionRow
       label={t('colours')}
       hint={value === 'both' ? t('auto') : undefined}
       value={value}

@@ -13,7 +13,7 @@ import { useCopyText } from '../../platform/react/copy-text.ts';
 import { useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
-import { ExportResult } from './export-tab.tsx';
+import { ExportOutput } from './export-tab.tsx';
 import { Blocks, Paper } from './paper.tsx';
 import { texts } from './texts.ts';
 
@@ -36,7 +36,7 @@ export function ConnectionsDocument(): ReactNode {
     saveFile(`${name}-connections.csv`, connectionCsv(index, language), 'text/csv');
   };
   return (
-    <ExportResult
+    <ExportOutput
       actions={
         <>
           <Button icon={Copy} disabled={isEmpty} onClick={copy}>
@@ -55,6 +55,6 @@ export function ConnectionsDocument(): ReactNode {
           <Blocks blocks={[table, { kind: 'paragraph', text: pick(connectionLimits) }]} />
         </Paper>
       )}
-    </ExportResult>
+    </ExportOutput>
   );
 }

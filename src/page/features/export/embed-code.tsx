@@ -9,7 +9,7 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Select } from '../../ui/select.tsx';
 import { TextField } from '../../ui/text-field.tsx';
-import { Choice, ThemeChoice } from './choice.tsx';
+import { OptionRow, ThemeChoice } from './choice.tsx';
 import { ExportTab } from './export-tab.tsx';
 import { PublishedPreview } from './published-preview.tsx';
 import { texts } from './texts.ts';
@@ -50,7 +50,7 @@ export function EmbedCode({ children, ...embedded }: EmbedCodeProps): ReactNode 
     <ExportTab
       options={
         <>
-          <Choice
+          <OptionRow
             label={t('embed.form')}
             segments={[
               { value: 'iframe', label: t('embed.forms.iframe') },

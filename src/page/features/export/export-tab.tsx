@@ -16,13 +16,13 @@ export function ExportTab({ options, actions, children }: ExportTabProps): React
   return (
     <div className={styles['tab']}>
       <div className={styles['options']}>{options}</div>
-      <ExportResult actions={actions}>{children}</ExportResult>
+      <ExportOutput actions={actions}>{children}</ExportOutput>
     </div>
   );
 }
 
 /** The parts of a tab after its options. */
-export function ExportResult({ actions, children }: Omit<ExportTabProps, 'options'>): ReactNode {
+export function ExportOutput({ actions, children }: Omit<ExportTabProps, 'options'>): ReactNode {
   const t = useTexts(texts);
   return (
     <>

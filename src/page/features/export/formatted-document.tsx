@@ -9,7 +9,7 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Failure } from '../../ui/failure.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
-import { ExportResult } from './export-tab.tsx';
+import { ExportOutput } from './export-tab.tsx';
 import { LinkChoice } from './link-choice.tsx';
 import { Blocks, Paper } from './paper.tsx';
 import { texts } from './texts.ts';
@@ -25,7 +25,7 @@ export function FormattedDocument({ isReview }: { readonly isReview: boolean }):
   const { result, error } = useJob('documentPage', { topology, language });
   const copy = (): void => void copyDocument(workspace, language, { withLink, known: result });
   return (
-    <ExportResult
+    <ExportOutput
       actions={
         isReview ? (
           <Button variant="primary" icon={Download} disabled={!review.enabled} onClick={review.run}>
@@ -46,7 +46,7 @@ export function FormattedDocument({ isReview }: { readonly isReview: boolean }):
       {error !== null && <Failure>{t('document.failed', { error })}</Failure>}
       {result === null && error === null && <Spinner label={t('document.writing')} showLabel />}
       {result !== null && <Page page={result} />}
-    </ExportResult>
+    </ExportOutput>
   );
 }
 

@@ -26,7 +26,7 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { TextField } from '../../ui/text-field.tsx';
-import { ExportResult } from './export-tab.tsx';
+import { ExportOutput } from './export-tab.tsx';
 import styles from './export.module.css';
 import { FailuresChoice, type FailuresProps } from './failures.tsx';
 import { LinkChoice } from './link-choice.tsx';
@@ -59,7 +59,7 @@ export function PageDocument({ target, ...failures }: PageDocumentProps): ReactN
   );
   const file = target === 'html' || target === 'mermaid' ? target : 'svg';
   return (
-    <ExportResult
+    <ExportOutput
       actions={
         <>
           {text !== null && (
@@ -101,7 +101,7 @@ export function PageDocument({ target, ...failures }: PageDocumentProps): ReactN
         />
       )}
       {target !== 'mermaid' && <PublishedPreview options={options} />}
-    </ExportResult>
+    </ExportOutput>
   );
 }
 

@@ -8,7 +8,7 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Field } from '../../ui/field.tsx';
-import { Choice, ThemeChoice } from './choice.tsx';
+import { OptionRow, ThemeChoice } from './choice.tsx';
 import { ExportTab } from './export-tab.tsx';
 import styles from './export.module.css';
 import { FailuresChoice, type FailuresProps } from './failures.tsx';
@@ -38,7 +38,7 @@ export function PictureTab(failures: FailuresProps): ReactNode {
       options={
         <>
           <FailuresChoice {...failures} />
-          <Choice
+          <OptionRow
             label={t('picture.format')}
             hint={t(`picture.about.${format}`)}
             value={format}
@@ -49,7 +49,7 @@ export function PictureTab(failures: FailuresProps): ReactNode {
             }))}
           />
           {format === 'png' && (
-            <Choice
+            <OptionRow
               label={t('picture.scale')}
               value={String(pictureScale)}
               onChange={(scale) => set({ pictureScale: Number(scale) })}
@@ -74,7 +74,7 @@ export function PictureTab(failures: FailuresProps): ReactNode {
               </fieldset>
             )}
           </Field>
-          <Choice
+          <OptionRow
             label={t('picture.area')}
             value={area}
             onChange={setArea}

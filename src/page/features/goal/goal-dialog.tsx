@@ -12,7 +12,7 @@ import { Designs } from './answer.tsx';
 import styles from './goal.module.css';
 import { NoDesign } from './no-design.tsx';
 import { OwnDesign } from './own-design.tsx';
-import { Questions } from './questions.tsx';
+import { GoalQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
 
 /** Asks what the control plane must survive, and shows the smallest designs that do. */
@@ -40,7 +40,7 @@ export function GoalDialog(): ReactElement {
           <IconButton icon={X} label={t('close')} shortcut="Escape" onClick={close} />
         </header>
         <div className={styles['columns']}>
-          <Questions goal={goal} onChange={setGoal} />
+          <GoalQuestions goal={goal} onChange={setGoal} />
           <section ref={result} className={styles['answer']} aria-busy={latest?.input !== goal}>
             {hasContent(topology) && (
               <>

@@ -5,7 +5,7 @@ import { Checkbox } from '../../ui/checkbox.tsx';
 import { ChoiceChips } from '../../ui/chips.tsx';
 import { NumberField } from '../../ui/number-field.tsx';
 import styles from './goal.module.css';
-import { Question, useZoneWords, type QuestionProps } from './question.tsx';
+import { GoalQuestion, useZoneWords, type QuestionProps } from './question.tsx';
 import { RoundTrip } from './round-trip.tsx';
 import { texts } from './texts.ts';
 
@@ -20,14 +20,14 @@ export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
   return (
     <details className={styles['limits']}>
       <summary>{t('limits.title')}</summary>
-      <Question title={t('limits.minutes')}>
+      <GoalQuestion title={t('limits.minutes')}>
         <ChoiceChips
           label={t('limits.minutes')}
           choices={durations.map((value) => ({ value, label: t(`limits.${value}`) }))}
           value={durations.find((each) => minutes[each] === mostMinutes) ?? null}
           onChange={(value) => onChange({ ...goal, mostMinutes: minutes[value] })}
         />
-      </Question>
+      </GoalQuestion>
       <NumberField
         label={t('limits.nodes')}
         value={nodes}

@@ -10,7 +10,7 @@ export interface QuestionProps {
   readonly onChange: (goal: Goal) => void;
 }
 
-export function Question(props: { title: string; children: ReactNode }): ReactElement {
+export function GoalQuestion(props: { title: string; children: ReactNode }): ReactElement {
   return (
     <fieldset className={styles['question']}>
       <legend>{props.title}</legend>

@@ -12,13 +12,13 @@ import { NumberField } from '../../ui/number-field.tsx';
 import styles from './goal.module.css';
 import { MoreLimits } from './more-limits.tsx';
 import { OwnHosts } from './own-hosts.tsx';
-import { Question, useZoneWords, type QuestionProps } from './question.tsx';
+import { GoalQuestion, useZoneWords, type QuestionProps } from './question.tsx';
 import { Regions } from './round-trip.tsx';
 import { texts } from './texts.ts';
 import { ZoneNames } from './zone-names.tsx';
 
 /** The demand. Each change gives a new answer, so there is no button to search. */
-export function Questions({ goal, onChange }: QuestionProps): ReactElement {
+export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const { pick } = useText();
   const set = (patch: Partial<Goal>): void => onChange({ ...goal, ...patch });
@@ -26,14 +26,14 @@ export function Questions({ goal, onChange }: QuestionProps): ReactElement {
   const choices = cluster.rows.environment.choices;
   return (
     <form className={styles['questions']} onSubmit={(event) => event.preventDefault()}>
-      <Question title={t('fail.question')}>
+      <GoalQuestion title={t('fail.question')}>
         <Failures
           kind={goal.kind}
           survive={goal.survive}
           onChange={(survive) => set({ survive })}
         />
-      </Question>
-      <Question title={t('zones.question', words)}>
+      </GoalQuestion>
+      <GoalQuestion title={t('zones.question', words)}>
         <div className={styles['kinds']}>
           <ChoiceChips
             label={t('zones.kind')}
@@ -45,18 +45,18 @@ export function Questions({ goal, onChange }: QuestionProps): ReactElement {
         <ZoneNames goal={goal} onChange={onChange} />
         {goal.kind === 'region' && <Regions goal={goal} onChange={onChange} />}
         <OwnHosts goal={goal} onChange={onChange} />
-      </Question>
-      <Question title={t('hosts.question')}>
+      </GoalQuestion>
+      <GoalQuestion title={t('hosts.question')}>
         <MostHosts value={goal.mostHosts} onChange={(mostHosts) => set({ mostHosts })} />
-      </Question>
-      <Question title={t('environment')}>
+      </GoalQuestion>
+      <GoalQuestion title={t('environment')}>
         <ChoiceChips
           label={t('environment')}
           choices={environments.map((value) => ({ value, label: pick(choices[value].label) }))}
           value={goal.environment}
           onChange={(environment) => set({ environment })}
         />
-      </Question>
+      </GoalQuestion>
       <MoreLimits goal={goal} onChange={onChange} />
     </form>
   );

@@ -10,7 +10,7 @@ import {
 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { TermId } from '../../../help/glossary/term.ts';
-import { familyOf, kindIcons, type ElementKind } from '../../platform/react/kind-icon.tsx';
+import { kindFamilyOf, kindIcons, type ElementKind } from '../../platform/react/kind-icon.tsx';
 import type { IconComponent } from '../../ui/icon.ts';
 import styles from './help.module.css';
 
@@ -34,7 +34,7 @@ function isDrawn(id: TermId): id is TermId & ElementKind {
 export function TermIcon({ id }: { id: TermId }): ReactNode {
   const Icon = isDrawn(id) ? kindIcons[id] : icons[id];
   return (
-    <span className={styles['icon']} data-family={isDrawn(id) ? familyOf(id) : undefined}>
+    <span className={styles['icon']} data-family={isDrawn(id) ? kindFamilyOf(id) : undefined}>
       <Icon size={13} aria-hidden />
     </span>
   );

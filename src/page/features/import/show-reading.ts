@@ -2,14 +2,14 @@ import { withKeptNotes } from '../../../import/kept-notes.ts';
 import { readDrawing } from '../../../import/mermaid/mermaid-file.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
-import type { Imported, Reading } from '../../store/imported.ts';
+import type { Imported, ChosenReading } from '../../store/imported.ts';
 
 const texts = localizedTexts({ step: 'Read {file} again' });
 
 type Files = Pick<Imported, 'files' | 'candidates'>;
 
 /** The reading that the open design still is. Undefined if the design was edited since. */
-export function uneditedReading({ document, session }: Workspace): Reading | undefined {
+export function uneditedReading({ document, session }: Workspace): ChosenReading | undefined {
   const { topology } = document.getState();
   return session.getState().imported?.readings.find((each) => each.topology === topology);
 }
@@ -22,7 +22,7 @@ export function uneditedReading({ document, session }: Workspace): Reading | und
 export function showReading(
   workspace: Workspace,
   { files, candidates }: Files,
-  { chosen, corrections }: Pick<Reading, 'chosen' | 'corrections'>,
+  { chosen, corrections }: Pick<ChosenReading, 'chosen' | 'corrections'>,
   again: boolean,
 ): void {
   const { document, session, openDesign } = workspace;

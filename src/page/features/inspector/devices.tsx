@@ -9,7 +9,7 @@ import { useCommon, type ControlProps } from './controls.tsx';
 import { DomainProperty } from './domain-property.tsx';
 import { TextProperty } from './fields.tsx';
 import styles from './inspector.module.css';
-import { FindingTexts } from './parts.tsx';
+import { ProblemTexts } from './parts.tsx';
 import { texts } from './texts.ts';
 
 type Device = ExternalLoadBalancer['devices'][number];
@@ -54,7 +54,7 @@ export function Devices(props: ControlProps): ReactElement {
           />
         </div>
       ))}
-      <FindingTexts findings={findings} />
+      <ProblemTexts findings={findings} />
       <div>
         <Button size="s" icon={Plus} onClick={() => void add()}>
           {t('addDevice')}

@@ -9,7 +9,7 @@ import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { TextProperty } from './fields.tsx';
 import styles from './inspector.module.css';
-import { FindingTexts } from './parts.tsx';
+import { ProblemTexts } from './parts.tsx';
 import { texts } from './texts.ts';
 
 export interface ProgramOptionsProps {
@@ -72,7 +72,7 @@ export function ProgramOptions(props: ProgramOptionsProps): ReactElement {
           />
         </div>
       ))}
-      <FindingTexts findings={props.findings ?? []} />
+      <ProblemTexts findings={props.findings ?? []} />
       <div>
         <Button size="s" icon={Plus} disabled={adding} onClick={() => setAdding(true)}>
           {t('addOption')}

@@ -7,7 +7,7 @@ import {
   propertyOf,
   valueText,
   valueType,
-  type Group,
+  type PropertyGroup,
   type Property,
 } from '../../../design/model/properties.ts';
 import { useSession, useText } from '../../platform/react/workspace.tsx';
@@ -16,11 +16,17 @@ import { controls } from './controls.tsx';
 import styles from './inspector.module.css';
 import { Section } from './parts.tsx';
 import { gibibyte, specialControls } from './special-controls.tsx';
-import { commonValue, shownRows, type Subject } from './subject.ts';
+import { commonValue, shownRows, type FormSubject } from './subject.ts';
 import { texts } from './texts.ts';
 
 /** The field of a property. Its type and limits come from the schema, its words from the table. */
-function PropertyField({ subject, name }: { subject: Subject; name: string }): ReactElement | null {
+function PropertyField({
+  subject,
+  name,
+}: {
+  subject: FormSubject;
+  name: string;
+}): ReactElement | null {
   const property = propertyOf(subject.owner, name);
   if (property === undefined) return null;
   const Control =
@@ -35,20 +41,20 @@ function PropertyField({ subject, name }: { subject: Subject; name: string }): R
 }
 
 /** The properties of a group. Without a group, those that come first in the form. */
-function rowsOf({ owner, elements }: Subject, group?: Group) {
+function rowsOf({ owner, elements }: FormSubject, group?: PropertyGroup) {
   return shownRows(owner, elements).filter(
     ([, row]) => row.group === group && row.control !== 'none',
   );
 }
 
 /** Whether there are properties to edit before those of the groups. */
-export function hasFields(subject: Subject): boolean {
+export function hasFields(subject: FormSubject): boolean {
   return rowsOf(subject).length > 0;
 }
 
 export interface PropertyFieldsProps {
-  readonly subject: Subject;
-  readonly group?: Group;
+  readonly subject: FormSubject;
+  readonly group?: PropertyGroup;
   readonly without?: readonly string[];
 }
 
@@ -68,9 +74,9 @@ export function PropertyFields({
 }
 
 export interface PropertySectionProps {
-  readonly group: Group;
+  readonly group: PropertyGroup;
   /** Elements that are edited together, such as a host and its only component. */
-  readonly subjects: readonly Subject[];
+  readonly subjects: readonly FormSubject[];
   /** Goes before the title, where several kinds have such a section. */
   readonly of?: string | undefined;
   /** Replaces the values beside the title. */

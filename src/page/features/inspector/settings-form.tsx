@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
 import { useDocument, useSession } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { elementFindings } from './element-findings.ts';
+import { elementProblems } from './element-problems.ts';
 import styles from './inspector.module.css';
-import { CloseInspector, FindingTexts, Section } from './parts.tsx';
+import { CloseInspector, ProblemTexts, Section } from './parts.tsx';
 import { PropertyFields, PropertySection } from './property-section.tsx';
 import { shownRows, useSettings } from './subject.ts';
 import { texts } from './texts.ts';
@@ -16,7 +16,7 @@ export function SettingsForm(): ReactElement {
   const topology = useDocument((state) => state.topology);
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   const parts = ['cluster', 'network'] as const;
-  const { byField, others } = elementFindings(
+  const { byField, others } = elementProblems(
     diagnostics ?? [],
     parts,
     parts.flatMap((part) => shownRows(part, [topology[part]]).map(([name]) => name)),
@@ -33,7 +33,7 @@ export function SettingsForm(): ReactElement {
         <CloseInspector />
       </header>
       <div className={styles['top']}>
-        <FindingTexts findings={others} />
+        <ProblemTexts findings={others} />
       </div>
       <Section title={t('sections.design')}>
         <PropertyFields subject={useSettings('metadata')} />

@@ -2,7 +2,12 @@ import { Spline, Trash2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { moveInto, outermost } from '../../../design/commands/move-into.ts';
 import { useAction } from '../../platform/react/actions.tsx';
-import { familyOf, kindIcons, kindOf, type ElementKind } from '../../platform/react/kind-icon.tsx';
+import {
+  kindFamilyOf,
+  kindIcons,
+  kindOf,
+  type ElementKind,
+} from '../../platform/react/kind-icon.tsx';
 import {
   useSession,
   useSessionCommands,
@@ -65,7 +70,7 @@ export function SeveralForm(): ReactElement {
             <li key={kind} className={styles['count']}>
               <span
                 className={styles['mark']}
-                data-family={kind === 'link' ? 'place' : familyOf(kind)}
+                data-family={kind === 'link' ? 'place' : kindFamilyOf(kind)}
               >
                 <Icon size={14} aria-hidden />
               </span>

@@ -4,7 +4,7 @@ import { useDocument } from '../../platform/react/workspace.tsx';
 const ipv4 = /^(\d+\.\d+\.\d+\.)\d+$/;
 
 /** The example in an empty field. That of an address begins like the addresses of the design. */
-export function useExample(name: string, { example = '' }: Property): string {
+export function useFieldExample(name: string, { example = '' }: Property): string {
   return useDocument(({ topology }) => {
     if (!name.startsWith('address') || !ipv4.test(example)) return example;
     const known = topology.hosts.find(({ addresses }) => ipv4.test(addresses[0] ?? ''));

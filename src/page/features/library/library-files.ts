@@ -16,7 +16,7 @@ import type { StoredDesign } from '../../platform/stored-design.ts';
 import { TooManyVersionsError, type VersionStorage } from '../../platform/version-storage.ts';
 
 /** A design from a zip, with its versions. */
-export interface ImportedDesign {
+export interface RestoredDesign {
   readonly design: StoredDesign;
   readonly versions: readonly LibraryVersion[];
 }
@@ -24,7 +24,7 @@ export interface ImportedDesign {
 export type ImportReading =
   | {
       readonly ok: true;
-      readonly designs: readonly ImportedDesign[];
+      readonly designs: readonly RestoredDesign[];
       /** Why some files of the zip were skipped. */
       readonly refused: readonly Message[];
     }
@@ -52,7 +52,7 @@ export async function downloadLibrary(
 
 /** Adds imported designs and their versions. Never replaces an existing design. */
 export async function addDesigns(
-  imported: readonly ImportedDesign[],
+  imported: readonly RestoredDesign[],
   storage: DesignStorage,
   versions: VersionStorage,
 ): Promise<Added> {
@@ -85,7 +85,7 @@ export async function chooseLibrary(
   if (file.size > libraryLimits.totalBytes) return { ok: false, message: tooLarge(file.name) };
   const zip = readLibraryZip(new Uint8Array(await file.arrayBuffer()), file.name);
   if (!zip.ok) return zip;
-  const designs: ImportedDesign[] = [];
+  const designs: RestoredDesign[] = [];
   const refused: Message[] = [];
   for (const { file: path, text, id, savedAt, versions } of zip.entries) {
     // Yield between two files, so that the page stays responsive.

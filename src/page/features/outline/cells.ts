@@ -10,7 +10,7 @@ import { partOfRow } from './outline-tree.ts';
 
 /** The columns of the outline, in order. `kind` and `findings` are read-only. */
 export const columns = ['name', 'address', 'kind', 'place', 'detail', 'findings'] as const;
-export type Column = (typeof columns)[number];
+export type OutlineColumn = (typeof columns)[number];
 
 const texts = localizedTexts({
   notAddress: '{value} is not an IP address. Write it as 10.0.1.11 or fd00::11.',
@@ -32,7 +32,7 @@ export type CellEdit =
   | { readonly ok: false; readonly reason: Message };
 
 /** The text of a cell that has its own value. */
-export function cellText(index: TopologyIndex, id: string, column: Column): string {
+export function cellText(index: TopologyIndex, id: string, column: OutlineColumn): string {
   const editor = cellEditor(index, id, column);
   if (editor?.type === 'text') return editor.value;
   if (editor?.type !== 'place' || editor.value === null) return '';
@@ -42,7 +42,7 @@ export function cellText(index: TopologyIndex, id: string, column: Column): stri
 export function cellEditor(
   index: TopologyIndex,
   id: string,
-  column: Column,
+  column: OutlineColumn,
 ): CellEditor | undefined {
   const text = (value: string): CellEditor => ({ type: 'text', value });
   switch (column) {
@@ -116,7 +116,7 @@ export function detailOf(
 export function writeCell(
   index: TopologyIndex,
   id: string,
-  column: Column,
+  column: OutlineColumn,
   typed: string,
 ): CellEdit | undefined {
   const text = typed.trim();

@@ -1,7 +1,7 @@
 import { applyCommand } from '../../../design/commands/apply.ts';
 import type { Command } from '../../../design/commands/command.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { itemKind, paletteItems, placeItem, type Place } from '../../store/place-item.ts';
+import { itemKind, paletteItems, placeItem, type DropPlace } from '../../store/place-item.ts';
 import type { PaletteItem } from '../../store/session-store.ts';
 
 /** A kind of element that can be added at a row. */
@@ -41,7 +41,7 @@ export function additionsAt(index: TopologyIndex, id: string | undefined): reado
     .toSorted((a, b) => rank(a.item) - rank(b.item));
 }
 
-function placeAtRow(index: TopologyIndex, id: string | undefined): Place {
+function placeAtRow(index: TopologyIndex, id: string | undefined): DropPlace {
   if (id === undefined) return {};
   if (index.domains.has(id)) return { failureDomain: id };
   const host = index.components.get(id)?.host ?? id;

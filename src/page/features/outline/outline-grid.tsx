@@ -20,14 +20,14 @@ import { MenuAt } from '../../ui/menu.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { findByPrefix, useTypeahead } from '../../ui/typeahead.ts';
 import { CellField } from './cell-field.tsx';
-import { cellEditor, columns, type Column } from './cells.ts';
+import { cellEditor, columns, type OutlineColumn } from './cells.ts';
 import { gridIntent, isCellText, type At } from './grid-keys.ts';
 import { moveByKey, type MoveKey } from './moves.ts';
 import { outlineMemory } from './outline-memory.ts';
 import { OutlineRow } from './outline-row.tsx';
 import styles from './outline.module.css';
-import { rowOf } from './outline-tree.ts';
-import { findingsByElement, rowFindings } from './row-findings.ts';
+import { rowIdOf } from './outline-tree.ts';
+import { problemsByElement, rowProblems } from './row-problems.ts';
 import { useCellEditing } from './use-cell-editing.ts';
 import { useGridClipboard } from './use-grid-clipboard.ts';
 import { useGridSelection } from './use-grid-selection.ts';
@@ -65,7 +65,7 @@ export function OutlineGrid(props: OutlineGridProps): ReactElement {
   const typeahead = useTypeahead({ lettersFirst: true });
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   const found = useMemo(
-    () => findingsByElement(diagnostics ?? [], (id) => rowOf(index, id)),
+    () => problemsByElement(diagnostics ?? [], (id) => rowIdOf(index, id)),
     [diagnostics, index],
   );
 
@@ -90,7 +90,8 @@ export function OutlineGrid(props: OutlineGridProps): ReactElement {
     goTo,
     choose,
   });
-  const here = places.get(rowOf(index, at.id ?? '')) ?? places.get([...selection].at(0) ?? '') ?? 0;
+  const here =
+    places.get(rowIdOf(index, at.id ?? '')) ?? places.get([...selection].at(0) ?? '') ?? 0;
 
   useLayoutEffect(() => {
     const grid = root.current;
@@ -108,7 +109,7 @@ export function OutlineGrid(props: OutlineGridProps): ReactElement {
     if (grid === null || wish === null || editing !== null) return;
     wanted.current = null;
     // A component that gets the name of its host joins the row of the host.
-    const id = rowOf(index, wish.id ?? '');
+    const id = rowIdOf(index, wish.id ?? '');
     const row = places.get(id);
     if (row === undefined) return;
     // The header covers the height of one row.
@@ -130,7 +131,7 @@ export function OutlineGrid(props: OutlineGridProps): ReactElement {
     }
     outlineMemory.getState().set({ closed });
   };
-  const edit = (id: string, column: Column, typed?: string): void => {
+  const edit = (id: string, column: OutlineColumn, typed?: string): void => {
     if (readOnly || cellEditor(index, id, column) === undefined) return;
     setAt({ id, column: columns.indexOf(column) });
     begin({ id, column, typed });
@@ -348,7 +349,7 @@ export function OutlineGrid(props: OutlineGridProps): ReactElement {
                   selected={selection.has(id)}
                   cut={clipboard.cut.has(id)}
                   stop={position === here ? at.column : undefined}
-                  findings={rowFindings(found, row.node, row.expanded || !row.expandable)}
+                  findings={rowProblems(found, row.node, row.expanded || !row.expandable)}
                   readOnly={readOnly}
                   onToggle={() => setOpen([id], !row.expanded)}
                   field={

@@ -1,15 +1,15 @@
 import { ChevronRight } from 'lucide-react';
 import { useId, type ReactElement, type ReactNode } from 'react';
-import { familyOf, kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';
+import { kindFamilyOf, kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';
 import { useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { cx } from '../../ui/cx.ts';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import type { TreeRow } from '../../ui/tree-model.ts';
-import { cellEditor, cellText, columns, type Column } from './cells.ts';
+import { cellEditor, cellText, columns, type OutlineColumn } from './cells.ts';
 import styles from './outline.module.css';
 import type { OutlineNode } from './outline-tree.ts';
-import type { RowFindings } from './row-findings.ts';
+import type { RowProblems } from './row-problems.ts';
 import { rowHeight } from './window.ts';
 import { texts } from './texts.ts';
 
@@ -24,11 +24,11 @@ export interface OutlineRowProps {
    * none.
    */
   readonly stop: number | undefined;
-  readonly findings: RowFindings | undefined;
+  readonly findings: RowProblems | undefined;
   readonly readOnly: boolean;
   readonly onToggle: () => void;
   /** The input field, if a cell is being edited. */
-  readonly field: { readonly column: Column; readonly content: ReactNode } | undefined;
+  readonly field: { readonly column: OutlineColumn; readonly content: ReactNode } | undefined;
 }
 
 /** One element as a row of the grid. */
@@ -82,7 +82,7 @@ function RowLead({ row, onToggle }: Pick<OutlineRowProps, 'row' | 'onToggle'>): 
       <span className={styles['chevron']} aria-hidden onClick={onToggle}>
         {row.expandable && <ChevronRight size={13} />}
       </span>
-      <span className={styles['icon']} data-family={familyOf(row.node.kind)}>
+      <span className={styles['icon']} data-family={kindFamilyOf(row.node.kind)}>
         <Icon size={13} aria-hidden />
       </span>
     </>
@@ -93,7 +93,7 @@ function CellContent({
   row,
   column,
   findings,
-}: OutlineRowProps & { column: Column }): ReactElement | null {
+}: OutlineRowProps & { column: OutlineColumn }): ReactElement | null {
   const t = useTexts(texts);
   const { language } = useText();
   const index = useTopologyIndex();

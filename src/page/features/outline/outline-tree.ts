@@ -17,7 +17,7 @@ export function partOfRow(index: TopologyIndex, id: string): Component | undefin
 }
 
 /** Id of the row that shows an element. */
-export function rowOf(index: TopologyIndex, id: string): string {
+export function rowIdOf(index: TopologyIndex, id: string): string {
   const host = index.components.get(id)?.host ?? id;
   return partOfRow(index, host) === undefined ? id : host;
 }
@@ -79,7 +79,7 @@ export function openNodes(
 }
 
 /** Ids of the parents of an element, innermost first. */
-export function holdersOf(index: TopologyIndex, id: string): readonly string[] {
+export function parentIdsOf(index: TopologyIndex, id: string): readonly string[] {
   const holders: string[] = [];
   const next = (at: string): string | undefined =>
     index.components.get(at)?.host ??

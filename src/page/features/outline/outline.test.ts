@@ -9,9 +9,9 @@ import { cellEditor, cellText, columns, writeCell } from './cells.ts';
 import { additionsAt } from './children.ts';
 import { gridIntent, isCellText } from './grid-keys.ts';
 import { moveByKey, type MoveKey } from './moves.ts';
-import { holdersOf, openNodes, outlineTree } from './outline-tree.ts';
+import { parentIdsOf, openNodes, outlineTree } from './outline-tree.ts';
 import { pasteCells } from './paste-cells.ts';
-import { findingsByElement, rowFindings } from './row-findings.ts';
+import { problemsByElement, rowProblems } from './row-problems.ts';
 import { drawnRows, rowHeight, scrollTopFor } from './window.ts';
 
 const design = topology().zones(2).stacked(2).loadBalancers(1).vip('10.0.0.100').build();
@@ -58,7 +58,7 @@ describe('the tree', () => {
     const ids = rowsOf(indexTopology(circle)).map((row) => row.node.id);
     expect(ids).toHaveLength(new Set(ids).size);
     expect(ids).toHaveLength(rows.length);
-    expect(holdersOf(indexTopology(circle), 'host-m1')).toHaveLength(2);
+    expect(parentIdsOf(indexTopology(circle), 'host-m1')).toHaveLength(2);
   });
 });
 
@@ -226,14 +226,14 @@ describe('problems', () => {
   it('of a closed row include those of its hidden children, each once', () => {
     const finding = (severity: string, ...ids: string[]) =>
       ({ severity, targets: ids.map((id) => ({ id })) }) as unknown as ExplainedDiagnostic;
-    const found = findingsByElement([
+    const found = problemsByElement([
       finding('error', 'm1', 'host-m1'),
       finding('warning', 'host-m1'),
     ]);
     const [zone] = outlineTree(index);
     if (zone === undefined) throw new Error('no zone');
-    expect(rowFindings(found, zone, true)).toBeUndefined();
-    expect(rowFindings(found, zone, false)).toEqual({ count: 2, worst: 'error' });
+    expect(rowProblems(found, zone, true)).toBeUndefined();
+    expect(rowProblems(found, zone, false)).toEqual({ count: 2, worst: 'error' });
   });
 });
 

@@ -2,7 +2,7 @@ import type { Command } from '../../../design/commands/command.ts';
 import { looksLikeTable } from '../../../design/commands/table/read-table.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { message } from '../../../design/model/message.ts';
-import { cellEditor, writeCell, type Column } from './cells.ts';
+import { cellEditor, writeCell, type OutlineColumn } from './cells.ts';
 
 const label = { en: 'Paste into {count} cells' };
 
@@ -13,7 +13,7 @@ const label = { en: 'Paste into {count} cells' };
 export function pasteCells(
   index: TopologyIndex,
   ids: readonly string[],
-  column: Column,
+  column: OutlineColumn,
   text: string,
 ): Command | undefined {
   const lines = text.replace(/\r?\n$/, '').split(/\r?\n/);

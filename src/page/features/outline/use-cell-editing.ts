@@ -1,13 +1,13 @@
 import { useCallback, useState } from 'react';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { Leaving } from './cell-field.tsx';
-import { cellEditor, columns, type Column } from './cells.ts';
+import { cellEditor, columns, type OutlineColumn } from './cells.ts';
 import type { OutlineRows } from './use-outline-rows.ts';
 
 /** The cell that is being edited. */
 export interface EditedCell {
   readonly id: string;
-  readonly column: Column;
+  readonly column: OutlineColumn;
   /** Text that replaces the content when the user starts to type. */
   readonly typed?: string | undefined;
 }

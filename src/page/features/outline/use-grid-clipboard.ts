@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useState, type RefObject } from 'react';
 import { writeRows } from '../../../design/commands/table/write-rows.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { TreeRow } from '../../ui/tree-model.ts';
-import type { Column } from './cells.ts';
+import type { OutlineColumn } from './cells.ts';
 import { partOfRow, type OutlineNode } from './outline-tree.ts';
 import { pasteCells } from './paste-cells.ts';
 import type { RowEdits } from './use-row-edits.ts';
@@ -20,7 +20,7 @@ interface Options {
   readonly rows: readonly TreeRow<OutlineNode>[];
   readonly selection: ReadonlySet<string>;
   /** Position of the focus: cut rows move into this row, and pasted cells start here. */
-  readonly at: { readonly row: number; readonly column: Column | undefined };
+  readonly at: { readonly row: number; readonly column: OutlineColumn | undefined };
   readonly edits: RowEdits;
   readonly readOnly: boolean;
 }

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useMemo, useRef, type RefObject } from 'react';
 import { useSession, useTopologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';
 import { outlineMemory } from './outline-memory.ts';
-import { holdersOf, rowOf } from './outline-tree.ts';
+import { parentIdsOf, rowIdOf } from './outline-tree.ts';
 import type { OutlineRows } from './use-outline-rows.ts';
 
 export interface GridSelection {
@@ -24,7 +24,7 @@ export function useGridSelection(
   const index = useTopologyIndex();
   const selection = useSession((state) => state.selection);
   const shown = useMemo(
-    () => new Set([...selection].map((id) => rowOf(index, id))),
+    () => new Set([...selection].map((id) => rowIdOf(index, id))),
     [selection, index],
   );
   const ours: RefObject<ReadonlySet<string> | null> = useRef(null);
@@ -41,7 +41,7 @@ export function useGridSelection(
     [session],
   );
 
-  const holders = useCallback((id: string) => holdersOf(index, id), [index]);
+  const holders = useCallback((id: string) => parentIdsOf(index, id), [index]);
   useEffect(() => {
     if (ours.current === selection) return;
     ours.current = selection;

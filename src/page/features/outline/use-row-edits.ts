@@ -5,13 +5,13 @@ import type { Message } from '../../../design/model/message.ts';
 import { deleteElements, useEdit } from '../../platform/react/edit.ts';
 import { topologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';
 import { addedElementId } from '../../store/place-item.ts';
-import { writeCell, type Column } from './cells.ts';
+import { writeCell, type OutlineColumn } from './cells.ts';
 import type { Addition } from './children.ts';
-import { rowOf } from './outline-tree.ts';
+import { rowIdOf } from './outline-tree.ts';
 
 export interface RowEdits {
   /** Writes a cell. Returns the reason if the value is refused. */
-  readonly write: (id: string, column: Column, value: string | null) => Message | undefined;
+  readonly write: (id: string, column: OutlineColumn, value: string | null) => Message | undefined;
   /** Adds an element and selects it. Returns the id of its row, or undefined if it was refused. */
   readonly add: (addition: Addition) => string | undefined;
   readonly remove: (ids: readonly string[]) => boolean;
@@ -47,7 +47,7 @@ export function useRowEdits(): RowEdits {
         if (!run(command)) return undefined;
         const { topology: after } = document.getState();
         const added = addedElementId(before, after, item);
-        const made = added && rowOf(topologyIndex(after), added);
+        const made = added && rowIdOf(topologyIndex(after), added);
         if (made !== undefined) session.getState().select([made]);
         return made;
       },

@@ -3,7 +3,7 @@ import { ChevronUp, CircleQuestionMark, Ellipsis, Lock } from 'lucide-react';
 import { useState, type DragEvent, type KeyboardEvent, type ReactElement } from 'react';
 import { writePaletteItem } from '../../platform/palette-drag.ts';
 import { useAction } from '../../platform/react/actions.tsx';
-import { familyOf, kindIcons } from '../../platform/react/kind-icon.tsx';
+import { kindFamilyOf, kindIcons } from '../../platform/react/kind-icon.tsx';
 import { useNarrow } from '../../platform/react/narrow.ts';
 import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -94,7 +94,7 @@ function PaletteEntry({ item, locked }: EntryProps): ReactElement {
           aria-disabled={locked || undefined}
           aria-keyshortcuts="?"
           className={styles['entry']}
-          data-family={familyOf(kind)}
+          data-family={kindFamilyOf(kind)}
           data-testid={testIds.paletteItem(kind)}
           draggable={!locked}
           onDragStart={carry}

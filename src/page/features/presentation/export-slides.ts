@@ -16,7 +16,7 @@ export interface ExportInput {
   readonly language: Language;
 }
 
-export type ExportResult =
+export type SlidesExport =
   | { readonly ok: true; readonly zip: Uint8Array<ArrayBuffer> }
   | { readonly ok: false; readonly message: Message };
 
@@ -43,7 +43,7 @@ export function pictureNames(
 export async function exportSlides(
   { index, slides, format, theme, language }: ExportInput,
   onPicture: (number: number) => void,
-): Promise<ExportResult> {
+): Promise<SlidesExport> {
   const names = pictureNames(slides, format, language);
   const design = index.topology.metadata.name;
   const files: Record<string, Uint8Array> = {};

@@ -19,7 +19,7 @@ import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import styles from './presentation.module.css';
 import { severityOfState } from '../../platform/react/severity-of-state.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useAskedSlide, useTold } from './use-slides.ts';
+import { useAskedSlide, useToldSlides } from './use-slides.ts';
 import { texts } from './texts.ts';
 
 /** Shows the effects of one failure per slide, full screen. Turn slides by keyboard or pointer. */
@@ -30,7 +30,7 @@ export function Presentation(): ReactElement {
   const design = useDocument((state) => state.topology.metadata.name);
   const { shown, first } = useAskedSlide();
   const theme = useTheme();
-  const slides = useTold(shown);
+  const slides = useToldSlides(shown);
   const [at, setAt] = useState(first);
   const [notes, setNotes] = useState(false);
   const last = slides.length - 1;

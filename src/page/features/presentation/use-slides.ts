@@ -42,7 +42,7 @@ export function useSlides(): Slides {
 }
 
 /** Adds the texts and results to each slide. */
-export function useTold(slides: readonly Slide[]): readonly ToldSlide[] {
+export function useToldSlides(slides: readonly Slide[]): readonly ToldSlide[] {
   const index = useTopologyIndex();
   return useMemo(() => slides.map((slide) => tellSlide(index, slide)), [index, slides]);
 }

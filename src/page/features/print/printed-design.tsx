@@ -15,7 +15,7 @@ import { PictureImage } from '../../platform/react/picture-image.tsx';
 import { useSession, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useTime } from '../../platform/react/use-time.ts';
-import { PrintedFindings } from './printed-findings.tsx';
+import { PrintedProblems } from './printed-problems.tsx';
 import styles from './print.module.css';
 import { texts } from './texts.ts';
 
@@ -49,7 +49,7 @@ export function PrintedDesign(): ReactElement {
       {assessment !== null && topology.components.length > 0 && (
         <>
           <Survival verdict={assessment.verdict} />
-          <PrintedFindings findings={assessment.diagnostics} waived={assessment.waived} />
+          <PrintedProblems findings={assessment.diagnostics} waived={assessment.waived} />
           <Assumptions />
         </>
       )}

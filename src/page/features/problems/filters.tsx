@@ -15,12 +15,12 @@ import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import {
   categories,
   categoryOf,
-  groupings,
+  problemGroupings,
   hasSafeFix,
   type Filter,
   type Listed,
-} from './findings.ts';
-import { usePanelMemory } from './panel-memory.ts';
+} from './problem-groups.ts';
+import { useProblemsMemory } from './panel-memory.ts';
 import styles from './problems.module.css';
 import { texts } from './texts.ts';
 
@@ -33,7 +33,7 @@ export interface FiltersProps {
 /** Filters and grouping of the list, and the button that applies all safe fixes. */
 export function Filters({ all, plain }: FiltersProps): ReactNode {
   const t = useTexts(texts);
-  const { severity, category, fixableOnly, query, grouping, set } = usePanelMemory();
+  const { severity, category, fixableOnly, query, grouping, set } = useProblemsMemory();
   const count = (test: (finding: Listed['finding']) => boolean): number =>
     all.filter(({ finding }) => test(finding)).length;
   const narrow = useNarrowPanel();
@@ -94,7 +94,7 @@ export function Filters({ all, plain }: FiltersProps): ReactNode {
           size="s"
           value={grouping}
           onChange={(value) => set({ grouping: value })}
-          options={groupings.map((each) => ({ value: each, label: t(`grouping.${each}`) }))}
+          options={problemGroupings.map((each) => ({ value: each, label: t(`grouping.${each}`) }))}
         />
       </div>
       <Checkbox

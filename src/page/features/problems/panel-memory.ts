@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Filter, Grouping } from './findings.ts';
+import type { Filter, ProblemGrouping } from './problem-groups.ts';
 
 /** State of the panel, kept while another tab is open and the panel is unmounted. */
 interface PanelMemory extends Filter {
-  readonly grouping: Grouping;
+  readonly grouping: ProblemGrouping;
   /** Key of the open problem. */
   readonly open: string | null;
   /** Closed groups, as `grouping id`. */
@@ -25,6 +25,6 @@ export const panelMemory = createStore<PanelMemory>()((set) => ({
   set: (patch) => set(patch),
 }));
 
-export function usePanelMemory(): PanelMemory {
+export function useProblemsMemory(): PanelMemory {
   return useStore(panelMemory);
 }

@@ -8,13 +8,18 @@ import type { Assessment, ExplainedDiagnostic } from '../../store/assessment.ts'
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
-import { SeverityIcon, type Severity } from '../../ui/severity-icon.tsx';
-import { categories, type Group, type Grouping, type Listed } from './findings.ts';
-import { panelMemory, usePanelMemory } from './panel-memory.ts';
+import { SeverityIcon, type IconSeverity } from '../../ui/severity-icon.tsx';
+import {
+  categories,
+  type ProblemGroup,
+  type ProblemGrouping,
+  type Listed,
+} from './problem-groups.ts';
+import { panelMemory, useProblemsMemory } from './panel-memory.ts';
 import { ProblemRow } from './problem-row.tsx';
 import styles from './problems.module.css';
 import { useElementName } from './use-element-name.ts';
-import { useKeptFocus, useSteadyRow, walk, type WalkActions } from './use-walk.ts';
+import { useListFocus, useSteadyRow, walk, type WalkActions } from './use-walk.ts';
 import { WaiveDialog } from './waive-dialog.tsx';
 import { unusedKey, WaivedRows } from './waived-group.tsx';
 import { texts } from './texts.ts';
@@ -27,7 +32,7 @@ const portion = { rows: 100, groups: 40 } as const;
 const moreGroups = 'more groups';
 
 export interface ProblemListProps {
-  readonly groups: readonly Group[];
+  readonly groups: readonly ProblemGroup[];
   readonly waived: readonly Listed[];
   readonly unused: Assessment['unusedWaivers'];
   /** Without headings of groups, because the list is short. */
@@ -38,7 +43,7 @@ export interface ProblemListProps {
 export function ProblemList({ groups, waived, unused, plain }: ProblemListProps): ReactNode {
   const t = useTexts(texts);
   const list = useRef<HTMLElement>(null);
-  const { grouping, open, closed, waivedOpen } = usePanelMemory();
+  const { grouping, open, closed, waivedOpen } = useProblemsMemory();
   const [waiving, setWaiving] = useState<ExplainedDiagnostic | null>(null);
   const [current, setCurrent] = useState<string | null>(null);
   const [further, setFurther] = useState<ReadonlyMap<string, number>>(new Map());
@@ -123,7 +128,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
       },
     };
   }, [shown, onOpenChange]);
-  const kept = useKeptFocus(list, shown.keys);
+  const kept = useListFocus(list, shown.keys);
   useSteadyRow(list, open);
   const tabbable = current !== null && shown.above.has(current) ? current : (shown.keys[0] ?? null);
 
@@ -215,7 +220,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
   );
 }
 
-function headKey(grouping: Grouping, id: string): string {
+function headKey(grouping: ProblemGrouping, id: string): string {
   return `group ${grouping} ${id}`;
 }
 
@@ -269,7 +274,7 @@ function GroupHead({
   );
 }
 
-function GroupName({ grouping, id }: { grouping: Grouping; id: string }): ReactNode {
+function GroupName({ grouping, id }: { grouping: ProblemGrouping; id: string }): ReactNode {
   const t = useTexts(texts);
   const index = usePositionFreeIndex();
   const nameOf = useElementName();
@@ -277,8 +282,8 @@ function GroupName({ grouping, id }: { grouping: Grouping; id: string }): ReactN
     case 'severity':
       return (
         <>
-          <SeverityIcon severity={id as Severity} size={14} />
-          {t(`many.${id as Exclude<Severity, 'ok'>}`)}
+          <SeverityIcon severity={id as IconSeverity} size={14} />
+          {t(`many.${id as Exclude<IconSeverity, 'ok'>}`)}
         </>
       );
     case 'category': {

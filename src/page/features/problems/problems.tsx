@@ -10,11 +10,11 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { Filters } from './filters.tsx';
-import { grouped, listed, matches, type Listed } from './findings.ts';
-import { usePanelMemory } from './panel-memory.ts';
+import { grouped, withKeys, matches, type Listed } from './problem-groups.ts';
+import { useProblemsMemory } from './panel-memory.ts';
 import { ProblemList } from './problem-list.tsx';
 import styles from './problems.module.css';
-import { Questions } from './questions.tsx';
+import { OpenQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
 import { useAskedProblem } from './use-asked-problem.ts';
 
@@ -33,15 +33,15 @@ export function Problems(): ReactNode {
     ({ topology }) =>
       topology.components.length + topology.hosts.length + topology.endpoints.length === 0,
   );
-  const { severity, category, fixableOnly, query, grouping } = usePanelMemory();
+  const { severity, category, fixableOnly, query, grouping } = useProblemsMemory();
   const place = usePlaces();
 
-  const all = useMemo(() => listed(assessment?.diagnostics ?? []), [assessment]);
+  const all = useMemo(() => withKeys(assessment?.diagnostics ?? []), [assessment]);
   useAskedProblem(all);
   // Once the filters are there, they stay, so that the list does not jump while it is worked off.
   const [wasLong, setLong] = useState(false);
   if (!wasLong && all.length >= many) setLong(true);
-  const waived = useMemo(() => listed(assessment?.waived ?? []), [assessment]);
+  const waived = useMemo(() => withKeys(assessment?.waived ?? []), [assessment]);
   const unused = assessment?.unusedWaivers ?? [];
   const kept = useMemo(() => {
     const filter = { severity, category, fixableOnly, query };
@@ -69,7 +69,7 @@ export function Problems(): ReactNode {
     );
   }
   const { unknown, assumption } = assessment;
-  const questions = unknown.length > 0 && <Questions facts={unknown} assumption={assumption} />;
+  const questions = unknown.length > 0 && <OpenQuestions facts={unknown} assumption={assumption} />;
   if (all.length + waived.length + unused.length === 0) {
     if (nothingDrawn) {
       return <EmptyState icon={ListChecks} title={t('empty')} text={t('emptyText')} />;

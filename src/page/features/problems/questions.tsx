@@ -21,7 +21,7 @@ export interface QuestionsProps {
  * What nobody knows. A question has its answers beside it. Any other fact leads to the element whose
  * property says it.
  */
-export function Questions({ facts, assumption }: QuestionsProps): ReactNode {
+export function OpenQuestions({ facts, assumption }: QuestionsProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const [most, setMost] = useState<number>(portion.first);

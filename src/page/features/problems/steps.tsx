@@ -9,7 +9,7 @@ import { texts } from './texts.ts';
 const mostShown = 12;
 
 /** Describes commands, one per line. */
-export function Steps({ steps }: { steps: readonly Message[] }): ReactNode {
+export function FixSteps({ steps }: { steps: readonly Message[] }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const [all, setAll] = useState(false);

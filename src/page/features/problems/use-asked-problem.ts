@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useSession } from '../../platform/react/workspace.tsx';
-import type { Listed } from './findings.ts';
+import type { Listed } from './problem-groups.ts';
 import { panelMemory } from './panel-memory.ts';
 
 /** Opens the problem that a click outside the panel has asked for. */

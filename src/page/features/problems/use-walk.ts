@@ -70,7 +70,7 @@ function goTo(stop: HTMLElement | undefined): boolean {
  * Keeps the focus in the list: if the focused row is removed, the row that takes its place gets it.
  * `keys` contains all visible headings and rows.
  */
-export function useKeptFocus(
+export function useListFocus(
   list: RefObject<HTMLElement | null>,
   keys: readonly string[],
 ): { onFocus: (key: string) => void; onLeave: () => void } {

@@ -9,7 +9,7 @@ import type { Assessment, ExplainedDiagnostic } from '../../store/assessment.ts'
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
-import type { Listed } from './findings.ts';
+import type { Listed } from './problem-groups.ts';
 import styles from './problems.module.css';
 import { useElementName } from './use-element-name.ts';
 import { useRemoveWaiver } from './use-remove-waiver.ts';

@@ -20,7 +20,7 @@ import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { ExampleDesigns } from './example-designs.tsx';
 import styles from './rules.module.css';
-import { useExample } from './use-example.ts';
+import { useRuleExample } from './use-example.ts';
 import { texts } from './texts.ts';
 
 export interface RulePageProps {
@@ -36,7 +36,7 @@ export interface RulePageProps {
 export function RulePage({ rule, count }: RulePageProps): ReactNode {
   const t = useTexts(texts);
   const { pick } = useText();
-  const { example, error } = useExample(groupOf(rule), rule.id);
+  const { example, error } = useRuleExample(groupOf(rule), rule.id);
   return (
     <ReaderArticle title={pick(rule.title)}>
       <div className={styles['here']}>{count === 0 ? t('hereNone') : t('here', { count })}</div>

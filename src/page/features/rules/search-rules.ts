@@ -2,7 +2,7 @@ import { groupOf, ruleGroupIds, ruleGroups } from '../../../verdict/diagnostics/
 import type { Rule, RuleGroup } from '../../../verdict/diagnostics/rule.ts';
 import { inLanguage, type Language } from '../../../design/model/message.ts';
 
-export interface FoundGroup {
+export interface FoundRules {
   readonly group: RuleGroup;
   readonly rules: readonly Rule[];
 }
@@ -15,7 +15,7 @@ export function searchRules(
   rules: readonly Rule[],
   query: string,
   language: Language,
-): readonly FoundGroup[] {
+): readonly FoundRules[] {
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
   const found = rules.filter((rule) => {
     const text = textOf(rule, language);

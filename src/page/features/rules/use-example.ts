@@ -15,7 +15,7 @@ export interface LoadedExample {
 const waiting: LoadedExample = { example: null, error: null };
 
 /** The example of a rule, from the generated file of its group. */
-export function useExample(group: RuleGroup, id: string): LoadedExample {
+export function useRuleExample(group: RuleGroup, id: string): LoadedExample {
   const [loaded, setLoaded] = useState<LoadedExample & { readonly id: string }>();
   useEffect(() => {
     let wanted = true;

@@ -4,7 +4,7 @@ import { useAction } from '../../platform/react/actions.tsx';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useNarrow } from '../../platform/react/narrow.ts';
 import { useCalmPositionFreeIndex, useSession } from '../../platform/react/workspace.tsx';
-import { partsOf, type NextStep } from '../../store/next-step.ts';
+import { presentParts, type NextStep } from '../../store/next-step.ts';
 import { Button } from '../../ui/button.tsx';
 import styles from './verdict.module.css';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -41,7 +41,7 @@ export function NextStepLine({ step }: { step: NextStep }): ReactNode {
 function Parts(): ReactNode {
   const t = useTexts(texts);
   const intact = useSession((state) => state.assessment?.verdict.intact);
-  const parts = partsOf(useCalmPositionFreeIndex(), intact);
+  const parts = presentParts(useCalmPositionFreeIndex(), intact);
   return (
     <ul className={styles['parts']}>
       {Array.from(parts, ([part, isThere]) => (

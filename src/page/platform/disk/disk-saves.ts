@@ -13,8 +13,8 @@ import type { DiskFile, DiskFileStorage } from './disk-file-storage.ts';
 import {
   isFault,
   mayUse,
-  readFile,
-  writeFile,
+  readHandle,
+  writeHandle,
   type FileHandle,
   type FileText,
 } from './file-handle.ts';
@@ -114,7 +114,7 @@ export function startDiskSaves(
     // Remember both texts: after a crash, the file can contain either.
     await remember({ ...file, texts: [text, next] });
     try {
-      await writeFile(file.handle, next, tag);
+      await writeHandle(file.handle, next, tag);
     } catch (error) {
       // Without an answer, the file can contain either, too.
       if (!isFault(error, 'NetworkError')) await remember({ ...file, texts: [text] });
@@ -139,7 +139,7 @@ export function startDiskSaves(
     const { handle } = file;
     const { name } = handle;
     if (!(await mayUse(handle, 'read'))) return onState({ file: name, state: 'asks' });
-    const found = await readFile(handle).catch((error: unknown) => ({ text: undefined, error }));
+    const found = await readHandle(handle).catch((error: unknown) => ({ text: undefined, error }));
     if (isLeft()) return;
     const { topology } = documentStore.getState();
     const content = found.text ?? String(found.error);
@@ -278,7 +278,7 @@ export function startDiskSaves(
     choice: 'mine' | 'theirs',
   ): Promise<ReadResult | undefined> => {
     const { name } = file.handle;
-    const found = await readFile(file.handle).catch((error: unknown) => {
+    const found = await readHandle(file.handle).catch((error: unknown) => {
       const isGone = file.handle.kind === 'served' && isFault(error, 'NotFoundError');
       if (!isGone || choice === 'theirs') throw error;
       return undefined;
@@ -289,7 +289,7 @@ export function startDiskSaves(
       if (choice === 'theirs') return result;
       // The last whole text has the format and the comments. The edits follow with the next look.
       const whole = file.texts.findLast((text) => readDocument(text, name).ok);
-      if (whole !== undefined) await writeFile(file.handle, whole, found?.tag);
+      if (whole !== undefined) await writeHandle(file.handle, whole, found?.tag);
       await remember({ ...file, texts: [whole ?? found?.text ?? ''] });
     } else if (choice === 'theirs') {
       await onReplace(name, topology);
@@ -305,7 +305,7 @@ export function startDiskSaves(
   return {
     async saveTo(handle, text) {
       const { designId } = documentStore.getState();
-      const texts = [text ?? (await readFile(handle)).text];
+      const texts = [text ?? (await readHandle(handle)).text];
       await oneTabAtATime(designId, () => remember({ designId, handle, texts }));
       memory = { earlier: new EarlierTexts() };
       await run();

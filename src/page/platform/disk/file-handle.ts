@@ -1,10 +1,10 @@
 import { readText } from '../../../design/persistence/read-text.ts';
 import { goneTag } from '../../../design/working-copy/file-protocol.ts';
 import { hasFilePermission } from './file-pickers.ts';
-import { readServed, writeServed, type ServedFile } from './served-file.ts';
+import { readServed, writeServed, type ServedFileHandle } from './served-file.ts';
 
 /** A file that the user chose in the browser, or one that `quorate open` serves. */
-export type FileHandle = FileSystemFileHandle | ServedFile;
+export type FileHandle = FileSystemFileHandle | ServedFileHandle;
 
 export interface FileText {
   readonly text: string;
@@ -14,7 +14,7 @@ export interface FileText {
 }
 
 /** Rejects with a `NotFoundError` if the file is gone. */
-export async function readFile(handle: FileHandle): Promise<FileText> {
+export async function readHandle(handle: FileHandle): Promise<FileText> {
   const { bytes, ...about } =
     handle.kind === 'served'
       ? await readServed(handle)
@@ -29,7 +29,7 @@ export async function readFile(handle: FileHandle): Promise<FileText> {
  * Replaces a file in one go.
  * @param tag of the content that is replaced. Without it, a served file must be gone.
  */
-export async function writeFile(handle: FileHandle, text: string, tag = goneTag): Promise<void> {
+export async function writeHandle(handle: FileHandle, text: string, tag = goneTag): Promise<void> {
   if (handle.kind === 'served') return writeServed(handle, text, tag);
   const stream = await handle.createWritable();
   try {

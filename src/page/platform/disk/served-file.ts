@@ -6,7 +6,7 @@ import {
 } from '../../../design/working-copy/file-protocol.ts';
 
 /** A file that `quorate open` serves. Plain data, so that the browser can store it. */
-export interface ServedFile extends FileLink {
+export interface ServedFileHandle extends FileLink {
   readonly kind: 'served';
   readonly name: string;
 }

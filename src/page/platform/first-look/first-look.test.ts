@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { build, describe as drawn } from './drawn-tree.ts';
+import { buildElements, describeElement as drawn } from './drawn-tree.ts';
 import { keepLook } from './keep.ts';
 import { forgetLook, readLook, windowSize, writeLook } from './kept-look.ts';
 import { firstLook, leaveFirstLook } from './leave.ts';
@@ -39,7 +39,9 @@ it('draws a page again as it was, without what opens later or only programs read
   if (field) field.value = 'new';
   const page = document.body.firstElementChild;
   if (page === null) throw new Error('no page');
-  const again = build(drawn(page, (element) => element.hasAttribute('data-passing'))) as Element;
+  const again = buildElements(
+    drawn(page, (element) => element.hasAttribute('data-passing')),
+  ) as Element;
   expect(again.outerHTML).toBe(
     '<div class="a"><input value="new"><svg width="1"><path d="M0 0"></path></svg>' +
       '&lt;img onerror=x&gt;</div>',

@@ -1,4 +1,4 @@
-import { describe } from './drawn-tree.ts';
+import { describeElement } from './drawn-tree.ts';
 import { forgetLook, windowSize, writeLook } from './kept-look.ts';
 import { firstLook } from './leave.ts';
 
@@ -18,7 +18,7 @@ export function keepLook(root: HTMLElement, shown: () => Shown): void {
     const page = root.firstElementChild;
     if (lasting && page !== null) {
       const styles = Array.from(document.styleSheets).flatMap(rulesOf).join('\n');
-      writeLook({ design, size: windowSize(), styles, page: describe(page, isPassing) });
+      writeLook({ design, size: windowSize(), styles, page: describeElement(page, isPassing) });
     } else forgetLook([design]);
   });
 }

@@ -1,4 +1,4 @@
-import type { Drawn } from './drawn-tree.ts';
+import type { DrawnNode } from './drawn-tree.ts';
 
 /** What the page looked like when it was left. */
 export interface KeptLook {
@@ -7,7 +7,7 @@ export interface KeptLook {
   /** Size of the window in CSS pixels. */
   readonly size: string;
   readonly styles: string;
-  readonly page: Drawn;
+  readonly page: DrawnNode;
 }
 
 const key = 'quorate.look';

@@ -5,7 +5,7 @@
 import { languageTags, type Language } from '../../../design/model/message.ts';
 import { initialLanguage } from '../initial-language.ts';
 import { preferenceStorage, tabDesignStorage } from '../text-storage.ts';
-import { build } from './drawn-tree.ts';
+import { buildElements } from './drawn-tree.ts';
 import { firstLookId } from './leave.ts';
 import { readLook, windowSize } from './kept-look.ts';
 
@@ -38,7 +38,7 @@ function keptPage(): HTMLElement | undefined {
   if (kept.size !== windowSize()) return undefined;
   const style = document.createElement('style');
   style.textContent = kept.styles;
-  const host = covering(style, build(kept.page));
+  const host = covering(style, buildElements(kept.page));
   host.dataset['design'] = kept.design;
   return host;
 }

@@ -1,7 +1,7 @@
 import { answerTo, type GoalAnswer } from '../../../verdict/goal/answer.ts';
 import type { Goal } from '../../../verdict/goal/goal.ts';
 import { wayToGoal } from '../../../verdict/goal/recommended-changes.ts';
-import type { Step } from '../../../verdict/goal/steps.ts';
+import type { GoalStep } from '../../../verdict/goal/steps.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 
@@ -10,6 +10,6 @@ export function designs(goal: Goal): GoalAnswer {
 }
 
 /** The changes with which a design reaches its goal. Null if there is no short way. */
-export function* wayThere(topology: Topology): Generator<number, readonly Step[] | null> {
+export function* wayThere(topology: Topology): Generator<number, readonly GoalStep[] | null> {
   return (yield* wayToGoal(indexTopology(topology))) ?? null;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { followUpdates, type UpdatedPage } from './app-updates.ts';
+import { followUpdates, type UpdateBrowser } from './app-updates.ts';
 import { runningEntries } from './protocol.ts';
 
 class Worker extends EventTarget {
@@ -74,7 +74,7 @@ async function open({ visited = true, refuses = false, failures = 0 } = {}) {
       },
     },
     reload,
-  } as unknown as UpdatedPage;
+  } as unknown as UpdateBrowser;
   const updates = followUpdates(ENTRY, page);
   const heard = vi.fn<() => void>();
   updates.subscribe(heard);

@@ -15,7 +15,7 @@ export interface AppUpdates {
 }
 
 /** Functions of the browser that this module needs. */
-export interface UpdatedPage {
+export interface UpdateBrowser {
   /** Undefined if the browser has no service workers or the page came over plain HTTP. */
   readonly workers: ServiceWorkerContainer | undefined;
   readonly locks: LockManager | undefined;
@@ -41,7 +41,7 @@ const patience = 3;
  * @param entry URL of the script that started the page. The service worker keeps the build that
  *   contains it.
  */
-export function followUpdates(entry: string, page: UpdatedPage = browserPage()): AppUpdates {
+export function followUpdates(entry: string, page: UpdateBrowser = browserPage()): AppUpdates {
   const { workers } = page;
   const listeners = new Set<() => void>();
   let offers = 0;
@@ -143,7 +143,7 @@ const failuresKey = 'quorate.failed-updates';
 /** Milliseconds after the page load before the service worker may use the network. */
 const REST = 3000;
 
-function browserPage(): UpdatedPage {
+function browserPage(): UpdateBrowser {
   return {
     workers: navigator.serviceWorker as ServiceWorkerContainer | undefined,
     locks: navigator.locks as LockManager | undefined,

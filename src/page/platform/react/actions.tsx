@@ -30,7 +30,7 @@ export type ActionGroup = (typeof actionGroups)[number];
  * What a condition of an action returns: why it is not met, and what to do about it. Undefined if
  * it is met.
  */
-export type Need = (workspace: Workspace) => Localized | undefined;
+export type UnmetNeed = (workspace: Workspace) => Localized | undefined;
 
 /** An action as the tables in `app/actions` describe it. */
 export interface ActionRow {
@@ -47,7 +47,7 @@ export interface ActionRow {
    */
   readonly byBrowser?: boolean;
   /** Conditions, most important first. The action is disabled until all are met. */
-  readonly needs?: readonly Need[];
+  readonly needs?: readonly UnmetNeed[];
   readonly isChecked?: (workspace: Workspace) => boolean;
   /** Values for the placeholders in the label, for example the step that will be undone. */
   readonly labelData?: (workspace: Workspace) => MessageData;

@@ -6,7 +6,7 @@ import { PictureError } from '../../../picture/files/painter.ts';
 import { fileTypeOf, type FileFormat } from '../../../picture/files/registry.ts';
 import type { PageDocFile } from '../doc-file.ts';
 import { saveFile } from '../files.ts';
-import { writePicture } from '../picture-clipboard.ts';
+import { copyPng } from '../picture-clipboard.ts';
 import { notifyCopyResult, useCopyText } from './copy-text.ts';
 import { useWorkspace } from './workspace.tsx';
 
@@ -85,7 +85,7 @@ export function useDocFiles<Format extends FileFormat>(
     },
     copyPicture() {
       const made = contentOf('png');
-      void notifyCopyResult(session.getState().notify, writePicture(made), {
+      void notifyCopyResult(session.getState().notify, copyPng(made), {
         made,
         done: message(texts.copied),
         refused: message(texts.pictureRefused),

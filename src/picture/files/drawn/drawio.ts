@@ -1,5 +1,5 @@
 import {
-  DrawioPage,
+  DrawioPageWriter,
   type DrawioShape,
   type DrawioStyle,
   type LabelLine,
@@ -10,9 +10,16 @@ import { areaOf } from '../../drawn/any-font.ts';
 import { pictureColours, type CardColours, type PictureColours } from '../../drawn/colours.ts';
 import { drawWithAreas, type DrawnDesign } from '../../drawn/draw-picture.ts';
 import { groupLinks } from '../../drawn/link-groups.ts';
-import { nameOf } from '../../drawn/names.ts';
+import { pictureName } from '../../drawn/names.ts';
 import { left } from '../../drawn/place-columns.ts';
-import { isInSlot, middleOf, type Bar, type Card, type Part, type Row } from '../../drawn/table.ts';
+import {
+  isInSlot,
+  middleOf,
+  type Bar,
+  type Card,
+  type CardPart,
+  type Row,
+} from '../../drawn/table.ts';
 import { oneTheme } from '../draw-svg.ts';
 import type { DrawnJob } from './drawn-job.ts';
 
@@ -22,7 +29,7 @@ const notesLayer: Localized = { en: 'Title and legend' };
 export function writeDrawio(job: DrawnJob): string {
   const theme = oneTheme(job.theme);
   const colours = pictureColours[theme];
-  const page = new DrawioPage();
+  const page = new DrawioPageWriter();
   const drawn = drawWithAreas(job.index, { ...job.shown, theme });
   new Converter(page, drawn, colours).convert(inLanguage(notesLayer, job.language));
   return page.print(job.title, colours.ground, { quorate: job.carried?.word });
@@ -37,12 +44,12 @@ const rounded = (radius: number): DrawioStyle => ({
 const holds: DrawioStyle = { container: 1, collapsible: 0 };
 
 class Converter {
-  readonly #page: DrawioPage;
+  readonly #page: DrawioPageWriter;
   readonly #drawn: DrawnDesign;
   readonly #colours: PictureColours;
   readonly #shapes = new Map<object, DrawioShape>();
 
-  constructor(page: DrawioPage, drawn: DrawnDesign, colours: PictureColours) {
+  constructor(page: DrawioPageWriter, drawn: DrawnDesign, colours: PictureColours) {
     this.#page = page;
     this.#drawn = drawn;
     this.#colours = colours;
@@ -73,7 +80,10 @@ class Converter {
         fontColor: text,
         verticalAlign: 'bottom',
       };
-      this.#shapes.set(each, this.#page.shape(area, [{ text: nameOf(each), bold: true }], style));
+      this.#shapes.set(
+        each,
+        this.#page.shape(area, [{ text: pictureName(each), bold: true }], style),
+      );
     }
     const names = layerOf(picture, 'labels').filter(
       (each) => each.name === 'text' && each.attributes['font-weight'] === 'bold',
@@ -194,7 +204,7 @@ class Converter {
 
   /** The thick lines between parts or cards that work together. */
   #joins({ key, cards, slots }: Row): void {
-    const works = ({ down, unusable }: Card | Part): boolean => !down && !unusable;
+    const works = ({ down, unusable }: Card | CardPart): boolean => !down && !unusable;
     const fromLeft = cards.filter(works).toSorted((a, b) => a.box.x - b.box.x);
     const chains =
       slots.length === 0 && key.startsWith('etcd:')

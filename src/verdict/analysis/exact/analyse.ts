@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { planOf, type Plan } from '../structure/plan.ts';
+import { failureModelOf, type FailureModel } from '../structure/failure-model.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
 import {
   services,
@@ -46,7 +46,7 @@ export function* analyse(
   options: AnalysisOptions = {},
 ): Generator<number, Analysis> {
   const { mostNodes, maxOrder, mostListed } = { ...defaults, ...options };
-  const plan = planOf(index);
+  const plan = failureModelOf(index);
   const events = planEvents(plan);
   const limits = new Set<Limit>();
   yield 0.05;
@@ -90,7 +90,7 @@ interface Diagram {
 }
 
 function* diagramOf(
-  plan: Plan,
+  plan: FailureModel,
   events: readonly PlannedEvent[],
   mostNodes: number,
 ): Generator<number, Diagram | undefined> {
@@ -110,7 +110,7 @@ function* diagramOf(
 }
 
 function* boundedSearch(
-  plan: Plan,
+  plan: FailureModel,
   events: readonly PlannedEvent[],
 ): Generator<number, CutSetSource> {
   const fn = new StructureFunction(plan.structure);

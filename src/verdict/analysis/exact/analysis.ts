@@ -14,7 +14,7 @@ export const services = ['api-writable', 'api-readable', 'controllers'] as const
  * - `api-readable`: the same, but etcd may be out of space and accept only reads and deletes.
  * - `controllers`: controller manager and scheduler work, whether or not clients reach the API.
  */
-export type Service = (typeof services)[number];
+export type ClusterService = (typeof services)[number];
 
 /** A part that can fail independently of all others. */
 export interface FailureEvent {
@@ -28,7 +28,7 @@ export interface FailureEvent {
 }
 
 export interface ServiceAvailability {
-  readonly service: Service;
+  readonly service: ClusterService;
   /** Probability that the service is unavailable, 0 to 1. Exact except for rounding. */
   readonly unavailability: number;
   /** Unavailability times 525,960, the minutes of a year of 365.25 days. */

@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { planOf, type Plan } from '../structure/plan.ts';
-import { minutesPerYear, type Service, type ServiceAvailability } from './analysis.ts';
+import { failureModelOf, type FailureModel } from '../structure/failure-model.ts';
+import { minutesPerYear, type ClusterService, type ServiceAvailability } from './analysis.ts';
 import { BddManager } from './bdd.ts';
 import { Compiler } from './compile.ts';
 import { planEvents, type PlannedEvent } from './events.ts';
@@ -20,17 +20,17 @@ export const mostDiagramEvents = 4_000;
  */
 export function availabilityOf(
   index: TopologyIndex,
-  service: Service = 'api-writable',
+  service: ClusterService = 'api-writable',
 ): ServiceAvailability | null {
-  const plan = planOf(index);
+  const plan = failureModelOf(index);
   return serviceAvailability(plan, planEvents(plan), service, quickBudget);
 }
 
 /** Like {@link availabilityOf}, with a node limit. */
 export function serviceAvailability(
-  plan: Plan,
+  plan: FailureModel,
   events: readonly PlannedEvent[],
-  service: Service,
+  service: ClusterService,
   mostNodes: number,
 ): ServiceAvailability | null {
   const unavailability = unavailabilityByDiagram(plan, events, service, mostNodes);
@@ -48,9 +48,9 @@ export function serviceAvailability(
  * exceeds the budget.
  */
 export function unavailabilityByDiagram(
-  plan: Plan,
+  plan: FailureModel,
   events: readonly PlannedEvent[],
-  service: Service,
+  service: ClusterService,
   mostNodes: number,
 ): number | undefined {
   if (events.length > mostDiagramEvents) return undefined;

@@ -5,11 +5,11 @@ import { naiveState } from '../../../testing/naive/evaluator.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { stopsOf } from '../../conditions/stops.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { planOf } from '../structure/plan.ts';
+import { failureModelOf } from '../structure/failure-model.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
 import { analyse, usualNodes } from './analyse.ts';
 import { runToEnd } from '../../../design/model/run-to-end.ts';
-import { services, type Service } from './analysis.ts';
+import { services, type ClusterService } from './analysis.ts';
 import { unavailabilityByDiagram } from './availability.ts';
 import { listCutSets } from './cut-set-listing.ts';
 import { planEvents, type PlannedEvent } from './events.ts';
@@ -74,7 +74,7 @@ const assumedDesign = fc
     const topology: Topology = structuredClone(design);
     for (const name of wrong) problems[name]!(topology);
     for (const process of own) topology.assumptions.availability[process as 'keepalived'] = 0.9;
-    const events = planEvents(planOf(indexTopology(topology)));
+    const events = planEvents(failureModelOf(indexTopology(topology)));
     const elements = new Map<string, { availability?: number | undefined }>(
       [...topology.failureDomains, ...topology.hosts, ...topology.components].map((each) => [
         each.id,
@@ -91,18 +91,18 @@ const assumedDesign = fc
     });
     return topology;
   })
-  .filter((topology) => planEvents(planOf(indexTopology(topology))).length <= mostEvents);
+  .filter((topology) => planEvents(failureModelOf(indexTopology(topology))).length <= mostEvents);
 
 /**
  * Whether each service is unavailable, for every set of failures. The bits of the index are the
  * set.
  */
 function everySet(topology: Topology, events: readonly PlannedEvent[]) {
-  const { structure } = planOf(indexTopology(topology));
+  const { structure } = failureModelOf(indexTopology(topology));
   const fn = new StructureFunction(structure);
   const down = Object.fromEntries(
     services.map((service) => [service, new Uint8Array(2 ** events.length)]),
-  ) as Record<Service, Uint8Array>;
+  ) as Record<ClusterService, Uint8Array>;
   for (let set = 0; set < 2 ** events.length; set += 1) {
     fn.reset();
     events.forEach(({ kills }, at) => {
@@ -149,7 +149,7 @@ describe('the exact analysis against every set of failures', () => {
   it('finds the probability of every service', () => {
     fc.assert(
       fc.property(assumedDesign, (topology) => {
-        const plan = planOf(indexTopology(topology));
+        const plan = failureModelOf(indexTopology(topology));
         const events = planEvents(plan);
         const down = everySet(topology, events);
         for (const service of services) {
@@ -165,7 +165,7 @@ describe('the exact analysis against every set of failures', () => {
     fc.assert(
       fc.property(assumedDesign, (topology) => {
         const index = indexTopology(topology);
-        const events = planEvents(planOf(index));
+        const events = planEvents(failureModelOf(index));
         const minimal = minimalSets(everySet(topology, events)['api-writable']);
         const expected = minimal
           .filter((set) => set !== 0)
@@ -196,7 +196,7 @@ describe('the exact analysis against every set of failures', () => {
     fc.assert(
       fc.property(assumedDesign, (topology) => {
         const index = indexTopology(topology);
-        const events = planEvents(planOf(index));
+        const events = planEvents(failureModelOf(index));
         const down = everySet(topology, events)['api-writable'];
         const whole = probabilityOf(down, events);
         const given = (at: number, unavailability: number): number =>
@@ -219,7 +219,7 @@ describe('the exact analysis against every set of failures', () => {
     fc.assert(
       fc.property(assumedDesign, fc.array(fc.nat(), { maxLength: 12 }), (topology, picks) => {
         const index = indexTopology(topology);
-        const events = planEvents(planOf(index));
+        const events = planEvents(failureModelOf(index));
         const down = everySet(topology, events);
         const stopped = stopsOf(index).flatMap(({ ids }) => ids);
         // The other implementation knows no addresses, and fails whole parts only.

@@ -1,4 +1,4 @@
-import type { Plan } from '../structure/plan.ts';
+import type { FailureModel } from '../structure/failure-model.ts';
 import {
   neverFails,
   type BalancerPlan,
@@ -8,7 +8,7 @@ import {
   type Structure,
   type TargetPlan,
 } from '../structure/structure.ts';
-import type { Service } from './analysis.ts';
+import type { ClusterService } from './analysis.ts';
 import { no, yes, type Bdd, type BddManager } from './bdd.ts';
 import { always, atLeastFailed, chainFailed, joinChains, type Chain } from './failure-chains.ts';
 
@@ -34,7 +34,7 @@ export class Compiler {
   readonly #allUnusable = new Map<string, Bdd>();
   readonly #unusable = new Map<number, Bdd>();
 
-  constructor(bdds: BddManager, plan: Plan, events: readonly Failing[]) {
+  constructor(bdds: BddManager, plan: FailureModel, events: readonly Failing[]) {
     this.#bdds = bdds;
     this.#broken = new Set(plan.structure.broken);
     this.#structure = withLostMaster(plan.structure, this.#broken);
@@ -45,10 +45,10 @@ export class Compiler {
   }
 
   /** Returns the function "the service is unavailable". */
-  failureOf(service: Service): Bdd {
+  failureOf(service: ClusterService): Bdd {
     switch (service) {
       case 'api-readable':
-        return this.#unlessQuorum(this.#noEntranceServes());
+        return this.#unlessQuorum(this.#noEndpointTargetServes());
       case 'api-writable':
         return this.#bdds.or(this.failureOf('api-readable'), this.#outOfSpace());
       case 'controllers':
@@ -215,38 +215,38 @@ export class Compiler {
     return some;
   }
 
-  #noEntranceServes(): Bdd {
-    const known = this.#structure.entrances.filter(
+  #noEndpointTargetServes(): Bdd {
+    const known = this.#structure.endpointTargets.filter(
       ({ clients, isForOutsiders }) => isForOutsiders !== true && !this.#broken.has(clients),
     );
-    return this.#every(known, (entrance) =>
-      this.#bdds.or(this.#failed(entrance.unit), this.#entranceFails(entrance)),
+    return this.#every(known, (endpointTarget) =>
+      this.#bdds.or(this.#failed(endpointTarget.unit), this.#endpointTargetFails(endpointTarget)),
     );
   }
 
   /** Some requests through this endpoint are not answered. */
-  #entranceFails(entrance: EndpointPlan): Bdd {
-    switch (entrance.kind) {
+  #endpointTargetFails(endpointTarget: EndpointPlan): Bdd {
+    switch (endpointTarget.kind) {
       case 'vip':
-        return this.#vipFails(entrance);
+        return this.#vipFails(endpointTarget);
       case 'kube-vip':
-        return this.#every(entrance.targets, ({ master, kubeVip, link }) =>
+        return this.#every(endpointTarget.targets, ({ master, kubeVip, link }) =>
           this.#broken.has(link)
             ? yes
             : this.#bdds.or(this.#failed(kubeVip), this.#takesNoWrites(master)),
         );
       case 'cloud-lb':
-        return this.#cloudFails(entrance);
+        return this.#cloudFails(endpointTarget);
       case 'node-proxy':
       case 'dns':
       case 'direct':
-        return this.#nameFails(entrance);
+        return this.#nameFails(endpointTarget);
     }
   }
 
-  #vipFails(entrance: EndpointPlan): Bdd {
-    const { targets, walls = [] } = entrance;
-    const { staysAfterFailure = false, checksBackends = false } = entrance;
+  #vipFails(endpointTarget: EndpointPlan): Bdd {
+    const { targets, walls = [] } = endpointTarget;
+    const { staysAfterFailure = false, checksBackends = false } = endpointTarget;
     const split = walls.filter(({ unit }) => this.#broken.has(unit));
     const members = targets.map(({ balancer }) => this.#structure.balancers[balancer]!);
     const [first] = members;

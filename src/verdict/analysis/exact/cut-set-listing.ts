@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { planOf } from '../structure/plan.ts';
+import { failureModelOf } from '../structure/failure-model.ts';
 import type { CutSetGroup } from './analysis.ts';
 import { mostDiagramEvents } from './availability.ts';
 import { BddManager } from './bdd.ts';
@@ -24,7 +24,7 @@ export interface CutSetListing {
  * if the diagram needs more nodes than allowed.
  */
 export function listCutSets(index: TopologyIndex, mostNodes: number): CutSetListing | null {
-  const plan = planOf(index);
+  const plan = failureModelOf(index);
   const events = planEvents(plan);
   const idOf = (event: number): string => events[event]!.id;
   if (events.length > mostDiagramEvents) return null;

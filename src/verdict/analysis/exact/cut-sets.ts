@@ -1,4 +1,4 @@
-import type { Plan } from '../structure/plan.ts';
+import type { FailureModel } from '../structure/failure-model.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
 import type { Failing } from './compile.ts';
 import { emptySet, noSet, type Family, type MinimalSolutions } from './minimal-solutions.ts';
@@ -130,7 +130,7 @@ function list(
  * @param mostWork number of structure parts to evaluate
  */
 export function* searchCutSets(
-  plan: Plan,
+  plan: FailureModel,
   events: readonly Failing[],
   breaks: (fn: StructureFunction) => boolean,
   mostWork: number,
@@ -164,12 +164,12 @@ export function* searchCutSets(
 }
 
 /** Cost of one evaluation of the structure. */
-function partsOf({ structure }: Plan): number {
-  const { clusters, masters, balancers, entrances } = structure;
+function partsOf({ structure }: FailureModel): number {
+  const { clusters, masters, balancers, endpointTargets } = structure;
   let parts = 1 + masters.length;
   for (const { voters } of clusters) parts += voters.length;
   for (const { masters: backends } of balancers) parts += 1 + backends.length;
-  for (const { targets } of entrances) parts += 1 + targets.length;
+  for (const { targets } of endpointTargets) parts += 1 + targets.length;
   return parts;
 }
 

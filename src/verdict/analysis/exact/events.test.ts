@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { planOf } from '../structure/plan.ts';
+import { failureModelOf } from '../structure/failure-model.ts';
 import { planEvents } from './events.ts';
 import { inLocationOrder } from './location-order.ts';
 
 function idsOf(document: Topology): string[] {
-  return planEvents(planOf(indexTopology(document))).map(({ id }) => id);
+  return planEvents(failureModelOf(indexTopology(document))).map(({ id }) => id);
 }
 
 describe('planEvents', () => {
@@ -48,7 +48,7 @@ describe('planEvents', () => {
     const document = topology().stacked(1).build();
     document.hosts[0]!.availability = 1;
     document.components[0]!.availability = 0.25;
-    const events = planEvents(planOf(indexTopology(document)));
+    const events = planEvents(failureModelOf(indexTopology(document)));
     expect(
       events.map(({ id, unavailability, overridden }) => [id, unavailability, overridden]),
     ).toEqual([
@@ -63,7 +63,7 @@ describe('inLocationOrder', () => {
     const document = topology().zones(3).stacked(3).loadBalancers(2).build();
     document.failureDomains[0]!.parent = 'zone-b';
     document.failureDomains[1]!.parent = 'zone-a';
-    const order = inLocationOrder(planOf(indexTopology(document)));
+    const order = inLocationOrder(failureModelOf(indexTopology(document)));
     const { failureDomains, hosts, components } = document;
     expect(order.toSorted()).toEqual(
       [...failureDomains, ...hosts, ...components].map(({ id }) => id).toSorted(),

@@ -1,4 +1,4 @@
-import type { Plan } from '../structure/plan.ts';
+import type { FailureModel } from '../structure/failure-model.ts';
 
 /**
  * Returns the ids of the domains, hosts and components that the API needs, depth first, each
@@ -8,7 +8,7 @@ import type { Plan } from '../structure/plan.ts';
 export function inLocationOrder({
   index,
   units,
-}: Pick<Plan, 'index' | 'units'>): readonly string[] {
+}: Pick<FailureModel, 'index' | 'units'>): readonly string[] {
   const { topology, domains } = index;
   const { matters } = units;
   const order = new Set<string>();

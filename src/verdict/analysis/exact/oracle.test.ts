@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { oracleResults, oracleTopology } from '../../../testing/oracle-models.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { planOf } from '../structure/plan.ts';
+import { failureModelOf } from '../structure/failure-model.ts';
 import { runToEnd } from '../../../design/model/run-to-end.ts';
 import { analyse } from './analyse.ts';
 import { unavailabilityByDiagram } from './availability.ts';
@@ -18,7 +18,7 @@ function relative(found: number | undefined, expected: number): number {
 
 describe('an independent tool', () => {
   it.each(results)('agrees on %s: events and probability', (name, result) => {
-    const plan = planOf(indexTopology(oracleTopology(name)));
+    const plan = failureModelOf(indexTopology(oracleTopology(name)));
     const events = planEvents(plan);
     const found = unavailabilityByDiagram(plan, events, 'api-writable', 2_000_000);
     expect(events.length).toBe(result.basicEvents);

@@ -1,13 +1,13 @@
 import { hostsBelow } from '../../../design/graph/topology-index.ts';
 import { elementsOfKind } from '../elements.ts';
-import type { Plan } from '../structure/plan.ts';
+import type { FailureModel } from '../structure/failure-model.ts';
 import { minutesPerYear, type OwnDowntime } from './analysis.ts';
 import type { PlannedEvent } from './events.ts';
 import { isMeasured } from './figures.ts';
 
 /** Takes the region out of an unavailability that holds everything. */
 export function ownDowntime(
-  plan: Plan,
+  plan: FailureModel,
   events: readonly PlannedEvent[],
   unavailability: number,
 ): OwnDowntime {
@@ -28,7 +28,7 @@ export function ownDowntime(
 }
 
 /** The region that holds every host that the API needs. */
-function regionAround(plan: Plan): string | undefined {
+function regionAround(plan: FailureModel): string | undefined {
   const [region, another] = elementsOfKind(plan, 'region');
   if (region === undefined || another !== undefined) return undefined;
   const inside = new Set(hostsBelow(plan.index, region).map(({ id }) => id));

@@ -5,13 +5,13 @@ import { oracleTopology } from '../../../testing/oracle-models.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { elementsOfKind } from '../elements.ts';
-import { planOf, type Plan } from '../structure/plan.ts';
+import { failureModelOf, type FailureModel } from '../structure/failure-model.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
 import { toleranceKinds } from '../verdict.ts';
 import { smallestFailure } from './smallest-failure.ts';
 
 /** The first of the smallest fatal sets, found by trying every set. */
-function plainSearch(plan: Plan, elements: readonly string[]): readonly string[] | null {
+function plainSearch(plan: FailureModel, elements: readonly string[]): readonly string[] | null {
   const fn = new StructureFunction(plan.structure);
   const chosen: string[] = [];
   const extend = (from: number, missing: number): boolean => {
@@ -39,7 +39,7 @@ it.each([
 ])('finds the first smallest set with %s', (_, mostNodes) => {
   fc.assert(
     fc.property(fc.oneof(arbitraryDesign, arbitrarySoundDesign), (document) => {
-      const plan = planOf(indexTopology(document));
+      const plan = failureModelOf(indexTopology(document));
       for (const kind of toleranceKinds) {
         const elements = elementsOfKind(plan, kind);
         const { counterExample, exhaustive } = smallestFailure(plan, elements, mostNodes);
@@ -51,7 +51,7 @@ it.each([
 });
 
 it('finds how many of 51 voters in five zones may fail', () => {
-  const plan = planOf(indexTopology(oracleTopology('x51-ext')));
+  const plan = failureModelOf(indexTopology(oracleTopology('x51-ext')));
   const tolerated = (kind: 'component' | 'zone'): number =>
     smallestFailure(plan, elementsOfKind(plan, kind)).tolerated;
   expect(tolerated('zone')).toBe(2);
@@ -62,7 +62,7 @@ it('finds a lower bound if neither the diagram nor the search ends', () => {
   const design = topology().stacked(40).loadBalancers(40).vip('').build();
   // Every load balancer uses other masters, so a diagram would have to keep them apart.
   design.links = design.links.filter((_, at) => (at * at * 7) % 11 < 5);
-  const plan = planOf(indexTopology(design));
+  const plan = failureModelOf(indexTopology(design));
   expect(smallestFailure(plan, elementsOfKind(plan, 'component'))).toEqual({
     tolerated: 2,
     counterExample: null,

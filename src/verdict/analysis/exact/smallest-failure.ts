@@ -1,5 +1,5 @@
 import { runToEnd } from '../../../design/model/run-to-end.ts';
-import type { Plan } from '../structure/plan.ts';
+import type { FailureModel } from '../structure/failure-model.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
 import type { Tolerance } from '../verdict.ts';
 import { mostDiagramEvents } from './availability.ts';
@@ -21,7 +21,7 @@ type SmallestFailure = Pick<Tolerance, 'tolerated' | 'counterExample' | 'exhaust
  * of size, as far as time allows.
  */
 export function smallestFailure(
-  plan: Plan,
+  plan: FailureModel,
   elements: readonly string[],
   nodes = mostNodes,
 ): SmallestFailure {
@@ -32,7 +32,7 @@ export function smallestFailure(
 }
 
 function fromDiagram(
-  plan: Plan,
+  plan: FailureModel,
   elements: readonly string[],
   nodes: number,
 ): readonly string[] | null {
@@ -44,7 +44,7 @@ function fromDiagram(
   return new Cheapest(bdds, root, ordered).first(elements);
 }
 
-function bySearch(plan: Plan, elements: readonly string[]): SmallestFailure {
+function bySearch(plan: FailureModel, elements: readonly string[]): SmallestFailure {
   const fn = new StructureFunction(plan.structure);
   fn.run();
   if (!fn.survives) return { tolerated: 0, counterExample: [], exhaustive: true };
@@ -60,7 +60,7 @@ function bySearch(plan: Plan, elements: readonly string[]): SmallestFailure {
   return { tolerated, counterExample: first.map((at) => elements[at]!), exhaustive: true };
 }
 
-function failing({ units }: Plan, ids: readonly string[]): Failing[] {
+function failing({ units }: FailureModel, ids: readonly string[]): Failing[] {
   return ids.map((id) => ({ kills: units.unitsFailingWith(id) }));
 }
 

@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { planOf } from '../structure/plan.ts';
+import { failureModelOf } from '../structure/failure-model.ts';
 import { planEvents } from './events.ts';
 import { figureInfos, type FigureInfo } from './figures.ts';
 
@@ -11,7 +11,7 @@ export interface UsedFigures {
 }
 
 export function usedFigures(index: TopologyIndex): UsedFigures {
-  const events = planEvents(planOf(index));
+  const events = planEvents(failureModelOf(index));
   const used = new Set(events.flatMap(({ overridden, figure }) => (overridden ? [] : [figure])));
   return {
     figures: figureInfos.filter(({ key }) => used.has(key)),

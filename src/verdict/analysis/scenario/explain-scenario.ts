@@ -6,7 +6,7 @@ import { describeState } from '../describe.ts';
 import { addressMoves, unmovedAddresses } from './explain/address-moves.ts';
 import { consequences, splitAddresses } from './explain/consequences.ts';
 import { interruptions } from './explain/interruptions.ts';
-import { namesOf } from './explain/names.ts';
+import { spokenNames } from './explain/names.ts';
 import { nodesWithoutApi } from './explain/node-proxies.ts';
 import { recoveries } from './explain/recoveries.ts';
 import { sideLocation } from './explain/side-location.ts';
@@ -95,7 +95,7 @@ function wholeSentence(
   const told = new Set(sides.map(({ state }) => vipHeldTwice(state)));
   const untold = heldTwice.filter((id) => !told.has(id));
   if (untold.length > 0) {
-    parts.push(message(texts.twice, { addresses: namesOf(index, untold) }));
+    parts.push(message(texts.twice, { addresses: spokenNames(index, untold) }));
   }
   return inTurn(texts.sides, parts);
 }

@@ -37,9 +37,9 @@ export function lostSpares(before: Redundancy, now: Redundancy): Layer[] {
 function hasEndpointSpare(fn: StructureFunction): boolean {
   let serving = 0;
   let spare = false;
-  fn.structure.entrances.forEach((entrance, at) => {
-    const { kind, targets, homes, hasDevices = false, staysAfterFailure = false } = entrance;
-    if (fn.entranceServes[at] !== 1 || !fn.counts(entrance)) return;
+  fn.structure.endpointTargets.forEach((endpointTarget, at) => {
+    const { kind, targets, homes, hasDevices = false, staysAfterFailure = false } = endpointTarget;
+    if (fn.endpointTargetServes[at] !== 1 || !fn.counts(endpointTarget)) return;
     serving += 1;
     if (staysAfterFailure) return;
     if (hasDevices) {
@@ -69,9 +69,9 @@ function usableBehindEndpoints(fn: StructureFunction): number {
       if (fn.isUp(balancer.links[i] ?? 0)) add(master);
     });
   };
-  fn.structure.entrances.forEach((entrance, at) => {
-    const { kind, targets } = entrance;
-    if (fn.entranceServes[at] !== 1 || !fn.counts(entrance)) return;
+  fn.structure.endpointTargets.forEach((endpointTarget, at) => {
+    const { kind, targets } = endpointTarget;
+    if (fn.endpointTargetServes[at] !== 1 || !fn.counts(endpointTarget)) return;
     targets.forEach((target, i) => {
       if (kind === 'vip' && i !== fn.holder[at]) return;
       if (!fn.targetServes(target)) return;

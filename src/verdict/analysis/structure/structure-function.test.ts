@@ -46,7 +46,7 @@ const structure: Structure = {
       actives: 2,
     },
   ],
-  entrances: [
+  endpointTargets: [
     {
       kind: 'vip',
       unit: 11,
@@ -103,14 +103,14 @@ describe('StructureFunction', () => {
     } as const;
     const fn = new StructureFunction({
       ...structure,
-      entrances: [0, 1].map((at) => ({
+      endpointTargets: [0, 1].map((at) => ({
         ...direct,
         targets: [{ balancer: -1, master: at, link: neverFails, kubeVip: neverFails }],
       })),
     });
     fn.fail(Int32Array.of(1));
     fn.run();
-    expect([...fn.entranceStale]).toEqual([1, 0]);
+    expect([...fn.endpointTargetStale]).toEqual([1, 0]);
     expect(fn).toMatchObject({ serves: true, stale: false });
   });
 
@@ -133,7 +133,7 @@ describe('StructureFunction', () => {
     const kubeVip: Structure = {
       ...structure,
       unitCount: 19,
-      entrances: [
+      endpointTargets: [
         {
           kind: 'kube-vip',
           unit: 11,

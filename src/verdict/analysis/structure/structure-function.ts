@@ -33,10 +33,10 @@ export class StructureFunction {
   /** No request is served fully, but an API server answers reads from its watch cache. */
   readonly balancerStale: Uint8Array;
   /** Something responds at the address, whether or not the API works behind it. */
-  readonly entranceUp: Uint8Array;
-  readonly entranceServes: Uint8Array;
-  readonly entranceShare: Float64Array;
-  readonly entranceStale: Uint8Array;
+  readonly endpointTargetUp: Uint8Array;
+  readonly endpointTargetServes: Uint8Array;
+  readonly endpointTargetShare: Float64Array;
+  readonly endpointTargetStale: Uint8Array;
   /** Index in `targets` of the holder of a VIP or kube-vip address, or -1. */
   readonly holder: Int32Array;
 
@@ -63,11 +63,11 @@ export class StructureFunction {
     this.balancerReady = new Uint8Array(structure.balancers.length);
     this.balancerShare = new Float64Array(structure.balancers.length);
     this.balancerStale = new Uint8Array(structure.balancers.length);
-    this.entranceUp = new Uint8Array(structure.entrances.length);
-    this.entranceServes = new Uint8Array(structure.entrances.length);
-    this.entranceShare = new Float64Array(structure.entrances.length);
-    this.entranceStale = new Uint8Array(structure.entrances.length);
-    this.holder = new Int32Array(structure.entrances.length);
+    this.endpointTargetUp = new Uint8Array(structure.endpointTargets.length);
+    this.endpointTargetServes = new Uint8Array(structure.endpointTargets.length);
+    this.endpointTargetShare = new Float64Array(structure.endpointTargets.length);
+    this.endpointTargetStale = new Uint8Array(structure.endpointTargets.length);
+    this.holder = new Int32Array(structure.endpointTargets.length);
   }
 
   fail(units: Numbers): void {
@@ -98,7 +98,7 @@ export class StructureFunction {
   }
 
   run(): void {
-    const { clusters, masters, balancers, entrances } = this.structure;
+    const { clusters, masters, balancers, endpointTargets } = this.structure;
     this.outOfSpace = false;
     for (let i = 0; i < clusters.length; i += 1) this.#countVoters(clusters[i]!, i);
     this.controllerManager = false;
@@ -108,14 +108,14 @@ export class StructureFunction {
     this.serves = false;
     this.share = 0;
     this.stale = false;
-    for (let i = 0; i < entrances.length; i += 1) {
-      this.#enter(entrances[i]!, i);
-      if (!this.counts(entrances[i]!)) continue;
-      if (this.entranceServes[i] === 1) {
-        const share = this.entranceShare[i]!;
+    for (let i = 0; i < endpointTargets.length; i += 1) {
+      this.#enter(endpointTargets[i]!, i);
+      if (!this.counts(endpointTargets[i]!)) continue;
+      if (this.endpointTargetServes[i] === 1) {
+        const share = this.endpointTargetShare[i]!;
         this.share = this.serves ? Math.min(this.share, share) : share;
         this.serves = true;
-      } else if (this.entranceStale[i] === 1) this.stale = true;
+      } else if (this.endpointTargetStale[i] === 1) this.stale = true;
     }
     if (this.serves) this.stale = false;
   }
@@ -126,8 +126,8 @@ export class StructureFunction {
   }
 
   /** Whether the API is available to nodes through the endpoint, if it works. */
-  counts(entrance: EndpointPlan): boolean {
-    return entrance.isForOutsiders !== true && this.isKnown(entrance);
+  counts(endpointTarget: EndpointPlan): boolean {
+    return endpointTarget.isForOutsiders !== true && this.isKnown(endpointTarget);
   }
 
   isUp(unit: number): boolean {
@@ -203,10 +203,10 @@ export class StructureFunction {
   }
 
   #enter(plan: EndpointPlan, at: number): void {
-    this.entranceUp[at] = 0;
-    this.entranceServes[at] = 0;
-    this.entranceShare[at] = 0;
-    this.entranceStale[at] = 0;
+    this.endpointTargetUp[at] = 0;
+    this.endpointTargetServes[at] = 0;
+    this.endpointTargetShare[at] = 0;
+    this.endpointTargetStale[at] = 0;
     this.holder[at] = -1;
     if (this.dead[plan.unit] !== 0) return;
     switch (plan.kind) {
@@ -231,10 +231,10 @@ export class StructureFunction {
     if (this.rivals(plan, first).length > 0) return;
     const { balancer, link } = targets[first]!;
     if (this.dead[link] !== 0) return;
-    this.entranceUp[at] = this.dead[this.structure.balancers[balancer]!.proxy] === 0 ? 1 : 0;
-    this.entranceServes[at] = this.balancerServes[balancer]!;
-    this.entranceShare[at] = this.balancerShare[balancer]!;
-    this.entranceStale[at] = this.balancerStale[balancer]!;
+    this.endpointTargetUp[at] = this.dead[this.structure.balancers[balancer]!.proxy] === 0 ? 1 : 0;
+    this.endpointTargetServes[at] = this.balancerServes[balancer]!;
+    this.endpointTargetShare[at] = this.balancerShare[balancer]!;
+    this.endpointTargetStale[at] = this.balancerStale[balancer]!;
   }
 
   /** Position of the next target that may hold the VIP, or the number of targets. */
@@ -281,8 +281,8 @@ export class StructureFunction {
     for (let i = 0; i < targets.length; i += 1) {
       if (!this.targetServes(targets[i]!)) continue;
       this.holder[at] = i;
-      this.entranceUp[at] = 1;
-      this.entranceServes[at] = 1;
+      this.endpointTargetUp[at] = 1;
+      this.endpointTargetServes[at] = 1;
       return;
     }
   }
@@ -292,7 +292,7 @@ export class StructureFunction {
     let up = homes.length === 0;
     for (let i = 0; i < homes.length; i += 1) if (this.dead[homes[i]!] === 0) up = true;
     if (!up) return;
-    this.entranceUp[at] = 1;
+    this.endpointTargetUp[at] = 1;
     let size = 0;
     let failing = 0;
     for (let i = 0; i < targets.length; i += 1) {
@@ -302,8 +302,8 @@ export class StructureFunction {
       if (target.balancer >= 0) failing += this.balancerShare[target.balancer]!;
     }
     if (size === 0) return;
-    this.entranceServes[at] = 1;
-    this.entranceShare[at] = failing / size;
+    this.endpointTargetServes[at] = 1;
+    this.endpointTargetShare[at] = failing / size;
   }
 
   /** Nothing checks the health of the targets of a name or an address. */
@@ -317,7 +317,7 @@ export class StructureFunction {
       const { apiserver, routes } = master >= 0 ? this.structure.masters[master]! : noMaster;
       const linked = this.dead[link] === 0;
       if (balancer < 0 || (linked && this.dead[this.structure.balancers[balancer]!.proxy] === 0)) {
-        this.entranceUp[at] = 1;
+        this.endpointTargetUp[at] = 1;
       }
       if (this.targetServes(target)) {
         serving += 1;
@@ -331,9 +331,9 @@ export class StructureFunction {
       } else if (this.dead[apiserver] === 0 && routes.length > 0) stale = 1;
     }
     if (serving > 0) {
-      this.entranceServes[at] = 1;
-      this.entranceShare[at] = failing / targets.length;
-    } else this.entranceStale[at] = stale;
+      this.endpointTargetServes[at] = 1;
+      this.endpointTargetShare[at] = failing / targets.length;
+    } else this.endpointTargetStale[at] = stale;
   }
 
   /**

@@ -25,7 +25,7 @@ export interface ClusterPlan {
 }
 
 /** A connection of a kube-apiserver, with the voters that it can use while the link is up. */
-export interface Route {
+export interface EtcdRoute {
   readonly link: number;
   readonly voters: Numbers;
 }
@@ -34,7 +34,7 @@ export interface MasterPlan {
   readonly apiserver: number;
   /** Position in {@link Structure.clusters}, or -1 without etcd. */
   readonly cluster: number;
-  readonly routes: readonly Route[];
+  readonly routes: readonly EtcdRoute[];
   /**
    * kube-controller-manager and kube-scheduler use the API server on their own host (k/k PR 94398).
    */
@@ -64,11 +64,11 @@ export interface BalancerPlan {
 }
 
 /** `cloud-lb`: any load balancer that is no host of the design. */
-export type EntranceKind = 'vip' | 'kube-vip' | 'cloud-lb' | 'node-proxy' | 'dns' | 'direct';
+export type EndpointTargetKind = 'vip' | 'kube-vip' | 'cloud-lb' | 'node-proxy' | 'dns' | 'direct';
 
 /** An API endpoint, or the component that clients use instead. */
 export interface EndpointPlan {
-  readonly kind: EntranceKind;
+  readonly kind: EndpointTargetKind;
   readonly unit: number;
   /** Fails if clients do not know the endpoint. It may work, but the API does not need it. */
   readonly clients: number;
@@ -128,5 +128,5 @@ export interface Structure {
   readonly clusters: readonly ClusterPlan[];
   readonly masters: readonly MasterPlan[];
   readonly balancers: readonly BalancerPlan[];
-  readonly entrances: readonly EndpointPlan[];
+  readonly endpointTargets: readonly EndpointPlan[];
 }

@@ -3,7 +3,7 @@ import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 /** The properties with the user's flags for each control plane program. */
 export type OptionList = 'apiServerOptions' | 'controllerManagerOptions' | 'schedulerOptions';
 
-export const programOf = {
+export const programOfOptions = {
   apiServerOptions: 'kube-apiserver',
   controllerManagerOptions: 'kube-controller-manager',
   schedulerOptions: 'kube-scheduler',

@@ -4,7 +4,7 @@ import { parseRelease, type Release } from '../../../design/model/releases/relea
 import type { RuleFix } from '../rule.ts';
 
 /** The Kubernetes version of the cluster. Undefined if it is not a version. */
-export function kubernetesRelease({ topology }: TopologyIndex): Release | undefined {
+export function knownKubernetesVersion({ topology }: TopologyIndex): Release | undefined {
   return parseRelease(topology.cluster.kubernetesVersion);
 }
 

@@ -1,4 +1,4 @@
-import { apiEndpointOf } from '../../../design/graph/api-entrance.ts';
+import { apiEndpointOf } from '../../../design/graph/endpoint-target.ts';
 import {
   backendsOf,
   hostOf,

@@ -5,9 +5,9 @@ import type { RuleContext } from '../rule.ts';
 export type LossCause = Exclude<UnavailabilityCause, 'no-space'>;
 
 /** Why clients lose the API. `partial`: some of their requests keep failing. */
-export type Loss = LossCause | 'partial';
+export type ApiLoss = LossCause | 'partial';
 
-export function lossIn(state: ClusterState): Loss | undefined {
+export function lossIn(state: ClusterState): ApiLoss | undefined {
   if (state.api === 'available' || state.api === 'degraded') return undefined;
   return state.api === 'partial' ? 'partial' : (legsIn(state)[0] ?? 'no-endpoint');
 }
@@ -23,7 +23,7 @@ export function isAvailableWithoutFailures(context: RuleContext): boolean {
 
 export interface FatalFailure {
   readonly id: string;
-  readonly loss: Loss;
+  readonly loss: ApiLoss;
   readonly causes: readonly LossCause[];
 }
 

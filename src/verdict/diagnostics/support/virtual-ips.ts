@@ -4,7 +4,7 @@ import type { RuleContext, RuleFix } from '../rule.ts';
 import { freeAddressBeside } from '../../../design/commands/parts/proposed-addresses.ts';
 
 /** {@link virtualAddress} as a fact that a rule needs. */
-export function addressOf(_: TopologyIndex, endpoint: VirtualIp): string | undefined {
+export function vipAddressFact(_: TopologyIndex, endpoint: VirtualIp): string | undefined {
   return virtualAddress(endpoint);
 }
 

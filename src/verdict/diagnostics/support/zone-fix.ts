@@ -2,7 +2,7 @@ import { growLayer } from '../../../design/commands/layers/grow.ts';
 import { evaluateScenario } from '../../analysis/evaluate.ts';
 import { votersOf } from '../../../design/graph/topology-index.ts';
 import { domainsOfKind, groupByDomain } from '../../../design/graph/domains.ts';
-import type { Draft } from '../../../design/commands/draft.ts';
+import type { DesignDraft } from '../../../design/commands/draft.ts';
 import {
   ensureZones,
   moveHostOf,
@@ -10,7 +10,7 @@ import {
   spreadVoters,
   zoneIdOf,
 } from '../../../design/commands/layers/spread.ts';
-import { lossIn, type Loss } from './survival.ts';
+import { lossIn, type ApiLoss } from './survival.ts';
 import { growIntoZone } from '../../../design/commands/layers/witness.ts';
 
 /** At most one change for each cause. */
@@ -21,7 +21,7 @@ const MOST_REMEDIES = 3;
  * cause is fixed in turn and the design is evaluated again, so that a fix is offered only if it
  * works.
  */
-export function surviveLoss(draft: Draft, zone: string): void {
+export function surviveLoss(draft: DesignDraft, zone: string): void {
   for (let n = 0; n <= MOST_REMEDIES && !draft.refused; n += 1) {
     const [state] = evaluateScenario(draft.index, { failed: [zone] });
     const loss = state === undefined ? 'no-endpoint' : lossIn(state);
@@ -31,7 +31,7 @@ export function surviveLoss(draft: Draft, zone: string): void {
   draft.refuse();
 }
 
-function remedy(draft: Draft, loss: Loss, zone: string): void {
+function remedy(draft: DesignDraft, loss: ApiLoss, zone: string): void {
   switch (loss) {
     case 'no-quorum':
       spreadEtcd(draft);
@@ -53,7 +53,7 @@ function remedy(draft: Draft, loss: Loss, zone: string): void {
   }
 }
 
-function spreadEtcd(draft: Draft): void {
+function spreadEtcd(draft: DesignDraft): void {
   for (const cluster of draft.index.topology.etcdClusters) {
     const { groups } = groupByDomain(draft.index, votersOf(draft.index, cluster), 'zone');
     if (groups.length !== 2) {
@@ -72,7 +72,7 @@ function spreadEtcd(draft: Draft): void {
  * Moves a load balancer out of the zone. If its host also has other components, a new load balancer
  * is added elsewhere instead.
  */
-function spareLoadBalancer(draft: Draft, zone: string): void {
+function spareLoadBalancer(draft: DesignDraft, zone: string): void {
   ensureZones(draft, 2);
   const { index } = draft;
   const inside = index.loadBalancers.filter((each) => zoneIdOf(draft, each) === zone);

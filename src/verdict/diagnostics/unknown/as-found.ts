@@ -1,13 +1,13 @@
 import type { Command } from '../../../design/commands/command.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { UnknownFact } from '../../../design/model/unknown.ts';
-import type { Draft } from '../../../design/commands/draft.ts';
+import type { DesignDraft } from '../../../design/commands/draft.ts';
 
 /** Adds parts that exist already, so the rest about them is not free to choose, but unknown. */
 export function asFound(
   { elements, clusters }: TopologyIndex,
-  add: (draft: Draft) => void,
-): (draft: Draft) => void {
+  add: (draft: DesignDraft) => void,
+): (draft: DesignDraft) => void {
   return (draft) => {
     add(draft);
     const { hosts, endpoints, etcdClusters } = draft.index.topology;

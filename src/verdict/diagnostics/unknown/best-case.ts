@@ -5,7 +5,7 @@ import { groupBy } from '../../../design/model/group-by.ts';
 import { freeId, usedIds } from '../../../design/model/ids.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { listedUnknown, type FactId, type UnknownFact } from '../../../design/model/unknown.ts';
-import { Draft } from '../../../design/commands/draft.ts';
+import { DesignDraft } from '../../../design/commands/draft.ts';
 import { placeEtcd } from './etcd-question.ts';
 
 /**
@@ -23,7 +23,7 @@ export function bestCase(
   }
   const grown = facts.flatMap(({ fact }) => grow[fact] ?? []);
   if (grown.length > 0) {
-    const draft = new Draft(topology === index.topology ? index : indexTopology(topology));
+    const draft = new DesignDraft(topology === index.topology ? index : indexTopology(topology));
     for (const add of grown) add(draft);
     ({ topology } = draft.index);
   }
@@ -84,19 +84,19 @@ function withEtcd(topology: Topology, elements: Elements, patch: object): Topolo
 }
 
 /** Additions that also create links, in the order in which they need each other. */
-const grow: Readonly<Partial<Record<FactId, (draft: Draft) => void>>> = {
+const grow: Readonly<Partial<Record<FactId, (draft: DesignDraft) => void>>> = {
   masters: addUsualMasters,
   'etcd-placement': placeEtcd,
   'load-balancers': addPartner,
 };
 
 /** Adds masters up to the usual three. */
-export function addUsualMasters(draft: Draft): void {
+export function addUsualMasters(draft: DesignDraft): void {
   growMastersTo(draft, 3);
 }
 
 /** Adds what may be missing between clients and masters, so that two hosts can hold the VIP. */
-export function addPartner(draft: Draft): void {
+export function addPartner(draft: DesignDraft): void {
   if (draft.index.loadBalancers.length === 0) ensureFront(draft);
   else pairLoadBalancers(draft);
 }

@@ -1,5 +1,5 @@
 import { localizedTexts, type Localized, type MessageData } from '../../../design/model/message.ts';
-import type { Draft } from '../../../design/commands/draft.ts';
+import type { DesignDraft } from '../../../design/commands/draft.ts';
 
 /** How one kind of question is asked and answered. */
 export interface Definition {
@@ -7,8 +7,8 @@ export interface Definition {
   readonly condition: Localized;
   readonly data?: MessageData;
   /** Absent if only a value can say it. */
-  readonly yes?: readonly [Localized, (draft: Draft) => void];
-  readonly no?: readonly [Localized, (draft: Draft) => void];
+  readonly yes?: readonly [Localized, (draft: DesignDraft) => void];
+  readonly no?: readonly [Localized, (draft: DesignDraft) => void];
 }
 
 /** Short answers, for buttons. */

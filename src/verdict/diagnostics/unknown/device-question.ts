@@ -2,7 +2,7 @@ import { deviceZones, masterZones } from '../../conditions/external-balancers.ts
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { FailureDomain } from '../../../design/model/topology.ts';
 import type { UnknownFact } from '../../../design/model/unknown.ts';
-import type { Draft } from '../../../design/commands/draft.ts';
+import type { DesignDraft } from '../../../design/commands/draft.ts';
 import { answers, type Definition } from './definition.ts';
 
 /** Whether the devices of the company’s own load balancer fail together with a zone. */
@@ -19,7 +19,7 @@ export function deviceQuestion(
   const taken = deviceZones(index, endpoint);
   const others = zones.filter((zone) => !taken.includes(zone));
   const [here = zones[0]] = taken;
-  const place = (zoneOf: (at: number) => FailureDomain | undefined) => (draft: Draft) =>
+  const place = (zoneOf: (at: number) => FailureDomain | undefined) => (draft: DesignDraft) =>
     draft.patch('endpoints', element, {
       devices: devices.map((device, at) => ({ failureDomain: zoneOf(at)?.id, ...device })),
     });

@@ -1,7 +1,7 @@
 import { separateEtcd } from '../../../design/commands/layers/etcd-placement.ts';
 import { votersOf, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { UnknownFact } from '../../../design/model/unknown.ts';
-import type { Draft } from '../../../design/commands/draft.ts';
+import type { DesignDraft } from '../../../design/commands/draft.ts';
 import { addToHost, growLayer } from '../../../design/commands/layers/grow.ts';
 import { asFound, forget } from './as-found.ts';
 import { answers, type Definition } from './definition.ts';
@@ -24,7 +24,7 @@ export function etcdQuestion(index: TopologyIndex, unknown: UnknownFact): Defini
 }
 
 /** Lets etcd run where it survives most. */
-export function placeEtcd(draft: Draft): void {
+export function placeEtcd(draft: DesignDraft): void {
   if (isBestOnMasters(draft.index)) addToMasters(draft);
   else addEtcdHosts(draft);
 }
@@ -33,12 +33,12 @@ function isBestOnMasters({ topology, controlPlanes }: TopologyIndex): boolean {
   return topology.etcdClusters.length === 0 && controlPlanes.length >= enoughMembers;
 }
 
-function addToMasters(draft: Draft): void {
+function addToMasters(draft: DesignDraft): void {
   for (const { host } of draft.index.controlPlanes) addToHost(draft, host, 'etcd');
 }
 
 /** Moves etcd to its own hosts, with as many members as it needs. */
-function addEtcdHosts(draft: Draft): void {
+function addEtcdHosts(draft: DesignDraft): void {
   for (const cluster of draft.index.topology.etcdClusters) separateEtcd(draft, cluster);
   const voters = (): number =>
     draft.index.topology.etcdClusters.flatMap((cluster) => votersOf(draft.index, cluster)).length;

@@ -10,7 +10,7 @@ import {
 } from '../../../design/model/unknown.ts';
 import type { Fix } from '../diagnostic.ts';
 import { domainsOfKind } from '../../../design/graph/domains.ts';
-import { Draft } from '../../../design/commands/draft.ts';
+import { DesignDraft } from '../../../design/commands/draft.ts';
 import { ensureZones, moveHostOf } from '../../../design/commands/layers/spread.ts';
 import { addUsualMasters, addPartner } from './best-case.ts';
 import { asFound, forget } from './as-found.ts';
@@ -40,7 +40,7 @@ export function questionOf(index: TopologyIndex, unknown: UnknownFact): Question
     answers: [yes, no].flatMap((answer): Fix[] => {
       if (answer === undefined) return [];
       const [label, edit] = answer;
-      const draft = new Draft(index);
+      const draft = new DesignDraft(index);
       edit(draft);
       const { commands } = draft;
       return commands === undefined

@@ -14,7 +14,7 @@ import { cidrContains, cidrsOverlap, ipFamily, parseCidr } from '../../../design
 import { message, type Message } from '../../../design/model/message.ts';
 import type { Host } from '../../../design/model/topology.ts';
 import type { UnknownFact } from '../../../design/model/unknown.ts';
-import type { Draft } from '../../../design/commands/draft.ts';
+import type { DesignDraft } from '../../../design/commands/draft.ts';
 import { answers, type Definition } from './definition.ts';
 
 /** Whether a VIP can move to hosts whose addresses look like another network. */
@@ -32,7 +32,7 @@ export function subnetQuestion(
     (address) => ipFamily(address) === ipFamily(vip.address),
   );
   const { hostSubnets } = index.topology.network;
-  const set = (subnets: readonly object[]) => (draft: Draft) =>
+  const set = (subnets: readonly object[]) => (draft: DesignDraft) =>
     draft.run({
       type: 'update-settings',
       part: 'network',

@@ -1,4 +1,4 @@
-import { Draft } from '../../draft.ts';
+import { DesignDraft } from '../../draft.ts';
 import { addVoter, growLayer } from '../../layers/grow.ts';
 import { votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
 import { localizedTexts, message } from '../../../model/message.ts';
@@ -38,7 +38,7 @@ export function* moreVoters(index: TopologyIndex): Iterable<Offer> {
     const places = placesFor(index, cluster);
     if (even) for (const place of places) yield offer(index, cluster, [place]);
     for (const first of even ? [] : places.slice(0, mostPairs)) {
-      const then = new Draft(index);
+      const then = new DesignDraft(index);
       addVoter(then, cluster, first);
       for (const second of placesFor(then.index, cluster))
         yield offer(index, cluster, [first, second]);

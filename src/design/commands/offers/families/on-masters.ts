@@ -1,4 +1,4 @@
-import { Draft } from '../../draft.ts';
+import { DesignDraft } from '../../draft.ts';
 import { hostsOf } from '../../../graph/domains.ts';
 import { addToHost } from '../../layers/grow.ts';
 import type { TopologyIndex } from '../../../graph/topology-index.ts';
@@ -22,7 +22,7 @@ export function* onMasters(index: TopologyIndex): Iterable<Offer> {
     (index.componentsOnHost.get(id) ?? []).every(({ kind }) => kind === 'load-balancer'),
   );
   if (hosts.length === 0 || !dedicated) return;
-  const draft = new Draft(index);
+  const draft = new DesignDraft(index);
   draft.run({ type: 'remove', ids: hosts.map(({ id }) => id) });
   for (const { id } of hostsOf(index, index.controlPlanes)) addToHost(draft, id, 'load-balancer');
   const port = draft.index.loadBalancers[0]?.port ?? 0;

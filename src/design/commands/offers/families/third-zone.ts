@@ -1,5 +1,5 @@
 import { apiComponents, domainsOfKind, groupByDomain } from '../../../graph/domains.ts';
-import { Draft } from '../../draft.ts';
+import { DesignDraft } from '../../draft.ts';
 import { ensureZones, spreadHosts } from '../../layers/spread.ts';
 import { growIntoZone } from '../../layers/witness.ts';
 import { votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
@@ -21,7 +21,7 @@ export function* thirdZone(index: TopologyIndex): Iterable<Offer> {
   const zones = domainsOfKind(index, 'zone');
   if (zones.length === 0 || zones.length > 2) return;
   if (apiComponents(index).length > mostTouched) return;
-  const draft = new Draft(index);
+  const draft = new DesignDraft(index);
   ensureZones(draft, 3);
   const spread = (componentsNow: Parameters<typeof spreadHosts>[1]): void =>
     spreadHosts(draft, componentsNow, 'zone', Math.ceil(componentsNow().length / 3));
@@ -37,7 +37,7 @@ function* witness(index: TopologyIndex, cluster: EtcdCluster): Iterable<Offer> {
   const voters = votersOf(index, cluster);
   const { groups, outside } = groupByDomain(index, voters, 'zone');
   if (voters.length > mostTouched || groups.length !== 2 || outside.length > 0) return;
-  const draft = new Draft(index);
+  const draft = new DesignDraft(index);
   ensureZones(draft, 3);
   const used = new Set(groups.map(({ domain }) => domain.id));
   const zone = domainsOfKind(draft.index, 'zone').find(({ id }) => !used.has(id));

@@ -1,10 +1,11 @@
-import type { Command, Point } from '../../../../design/commands/command.ts';
+import type { Command } from '../../../../design/commands/command.ts';
 import { copyPart, isEmptyPart } from '../../../../design/commands/parts/copy-part.ts';
 import { isArranged, pinSiblings, withPinned } from '../../../../design/commands/pin.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { toRelative } from '../../../../design/layout/hit.ts';
 import type { Layout } from '../../../../design/layout/layout-topology.ts';
 import { hostHeaderHeight } from '../../../../design/layout/metrics.ts';
+import type { Position } from '../../../../design/layout/rect.ts';
 import type { Moved } from './spot.ts';
 
 /**
@@ -27,7 +28,7 @@ export function copyCommand(
   );
   if (isEmptyPart(part)) return undefined;
   const containers: Record<string, string | null> = {};
-  const positions: Record<string, Point> = {};
+  const positions: Record<string, Position> = {};
   let onto: string | undefined;
   for (const { id, spot, corner } of moved) {
     const carrier = hostOf(index, id);

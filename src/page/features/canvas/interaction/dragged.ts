@@ -3,7 +3,7 @@ import { innerCorner } from '../../../../design/layout/hit.ts';
 import type { Layout } from '../../../../design/layout/layout-topology.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 import type { Moved } from './spot.ts';
-import { spotForShape, type Spot } from './spot.ts';
+import { spotForShape, type DropSpot } from './spot.ts';
 
 /**
  * Finds the new positions of shapes that are dragged together. The pointer decides for the shape
@@ -28,14 +28,14 @@ export function movedShapes(
 }
 
 /** The current location of a shape. */
-function homeOf(index: TopologyIndex, id: string): Spot {
+function homeOf(index: TopologyIndex, id: string): DropSpot {
   const host = index.components.get(id)?.host;
   if (host !== undefined) return { host, domain: index.hosts.get(host)?.failureDomain };
   return { domain: index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent };
 }
 
 /** The part of a position that can contain a shape. */
-function spotBeside(index: TopologyIndex, id: string, { host, domain }: Spot): Spot {
+function spotBeside(index: TopologyIndex, id: string, { host, domain }: DropSpot): DropSpot {
   if (index.endpoints.has(id)) return {};
   return index.components.has(id) ? { host, domain } : { domain };
 }

@@ -13,7 +13,7 @@ import {
 import type { Position } from '../../../../design/layout/rect.ts';
 import { placeItem } from '../../../store/place-item.ts';
 import type { PaletteItem } from '../../../store/session-store.ts';
-import type { Spot } from './spot.ts';
+import type { DropSpot } from './spot.ts';
 
 /**
  * Returns the command for a dropped palette entry. If the user places shapes by hand, the new one
@@ -23,7 +23,7 @@ export function dropCommand(
   index: TopologyIndex,
   layout: Layout,
   item: PaletteItem,
-  spot: Spot,
+  spot: DropSpot,
   point: Position,
 ): Command {
   const corner = cornerFor(item, point, cardWidthOf(index));

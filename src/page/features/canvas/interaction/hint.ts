@@ -4,7 +4,7 @@ import type { ElementKind } from '../../../platform/react/kind-icon.tsx';
 import type { PaletteItem } from '../../../store/session-store.ts';
 import type { Moved } from './spot.ts';
 import type { texts } from '../texts.ts';
-import { spotTarget, type Spot } from './spot.ts';
+import { spotTarget, type DropSpot } from './spot.ts';
 
 /** Describes what a drop will do: a text key below `hints` and its data. */
 export interface Hint {
@@ -19,7 +19,7 @@ export interface Hint {
   readonly beside?: 'stackedMaster' | 'stackedEtcd' | 'sharesMaster' | 'bringsEtcd';
 }
 
-export function hintForItem(index: TopologyIndex, item: PaletteItem, spot: Spot): Hint {
+export function hintForItem(index: TopologyIndex, item: PaletteItem, spot: DropSpot): Hint {
   const kind: ElementKind = item.make === 'host' ? 'host' : item.kind;
   const place = nameOf(index, spotTarget(spot));
   if (item.make !== 'component') {
@@ -38,7 +38,7 @@ function isStacked({ topology }: TopologyIndex): boolean {
 }
 
 /** Undefined if the drop changes only positions. */
-export function hintForMove(index: TopologyIndex, id: string, spot: Spot): Hint | undefined {
+export function hintForMove(index: TopologyIndex, id: string, spot: DropSpot): Hint | undefined {
   const name = nameOf(index, id);
   if (name === undefined) return undefined;
   const component = index.components.get(id);

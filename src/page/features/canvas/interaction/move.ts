@@ -9,7 +9,7 @@ import { hostHeaderHeight } from '../../../../design/layout/metrics.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
 import type { Placement } from '../../../../design/model/topology.ts';
-import type { Moved, Spot } from './spot.ts';
+import type { Moved, DropSpot } from './spot.ts';
 import { tableCommand } from './table-move.ts';
 
 const texts = localizedTexts({
@@ -77,7 +77,7 @@ function componentCommand(
   index: TopologyIndex,
   layout: Layout,
   id: string,
-  { host, domain }: Spot,
+  { host, domain }: DropSpot,
   corner: Position,
 ): Command | undefined {
   if (host !== undefined) {
@@ -98,7 +98,7 @@ function containersOf(
   index: TopologyIndex,
   layout: Layout,
   id: string,
-  { host, domain }: Spot,
+  { host, domain }: DropSpot,
 ): (string | undefined)[] {
   if (!index.components.has(id)) return [domain];
   return host === undefined && hasPositions(index, layout, domain) ? [domain] : [];

@@ -4,7 +4,7 @@ import { indexTopology, type TopologyIndex } from '../../../../design/graph/topo
 import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
 import { toRelative } from '../../../../design/layout/hit.ts';
 import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
-import type { Places } from '../scene/with-dragged.ts';
+import type { DraggedPositions } from '../scene/with-dragged.ts';
 
 /**
  * Positions of the shapes that make room for a dragged one. Only for a new order: if a shape goes to
@@ -14,7 +14,7 @@ export function partedPlaces(
   index: TopologyIndex,
   layout: Layout,
   command: Command | undefined,
-): Places {
+): DraggedPositions {
   const places = new Map<string, { x: number; y: number }>();
   if (command?.type !== 'reorder') return places;
   const result = applyCommand(index.topology, command);

@@ -8,14 +8,18 @@ import { snapTargets } from '../../../../design/layout/snap-targets.ts';
 const reach = 6;
 
 /** The visible part of the canvas. */
-export interface View {
+export interface VisibleArea {
   /** In canvas units. */
   readonly rect: Rect;
   readonly zoom: number;
 }
 
 /** Returns the snapped position of a shape in a container. `corner` is its upper left corner. */
-export type Snapper = (corner: Position, container: string | undefined, view: View) => Snapped;
+export type Snapper = (
+  corner: Position,
+  container: string | undefined,
+  view: VisibleArea,
+) => Snapped;
 
 /**
  * Creates the snapper for one drag of the shape `id` and everything in `moving`. Possible targets

@@ -6,7 +6,7 @@ import { domainAmong } from './domain-among.ts';
 import type { PaletteItem } from '../../../store/session-store.ts';
 
 /** The host and failure domain at a point, which a shape can be dropped into. */
-export interface Spot {
+export interface DropSpot {
   readonly host?: string | undefined;
   readonly domain?: string | undefined;
 }
@@ -14,12 +14,12 @@ export interface Spot {
 /** A dragged shape, with its new location and upper left corner. */
 export interface Moved {
   readonly id: string;
-  readonly spot: Spot;
+  readonly spot: DropSpot;
   readonly corner: Position;
 }
 
 /** Id of the shape to highlight as the target. Also identifies the spot. */
-export function spotTarget(spot: Spot): string | undefined {
+export function spotTarget(spot: DropSpot): string | undefined {
   return spot.host ?? spot.domain;
 }
 
@@ -33,7 +33,7 @@ export function spotForItem(
   layout: Layout,
   item: PaletteItem,
   point: Position,
-): Spot {
+): DropSpot {
   if (item.make === 'endpoint') return {};
   const domain = hitDomain(layout, point);
   const host = item.make === 'component' ? hitHost(layout, point) : undefined;
@@ -49,7 +49,7 @@ export function spotForShape(
   id: string,
   point: Position,
   moving: ReadonlySet<string> = new Set([id]),
-): Spot {
+): DropSpot {
   if (index.endpoints.has(id)) return {};
   const host = index.components.has(id) ? hitHost(layout, point, moving) : undefined;
   const domain = hitDomain(layout, point, moving);

@@ -2,7 +2,7 @@ import { clipText } from '../../../../format/svg.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
 import type { CanvasNode } from '../scene/nodes.ts';
 import type { Brush } from './brush.ts';
-import { iconOf, signsOf, type Sign } from './signs.ts';
+import { iconOf, signsOf, type ShapeSign } from './signs.ts';
 
 /** Smaller text and signs, in CSS pixels, are not painted. */
 const leastText = 11;
@@ -126,7 +126,7 @@ function strokeSign(
 /** Returns the width. */
 function paintWords(
   { context, colour, ground, fonts }: Brush,
-  { words, ink, fill, edge, struck = false }: Extract<Sign, { words: unknown }>,
+  { words, ink, fill, edge, struck = false }: Extract<ShapeSign, { words: unknown }>,
   right: number,
   middle: number,
   height: number,

@@ -1,4 +1,4 @@
-import { familyOf } from '../../../platform/react/kind-icon.tsx';
+import { kindFamilyOf } from '../../../platform/react/kind-icon.tsx';
 import { heatLevel, type HeatLevel } from '../scene/heat.ts';
 import type { CanvasLink } from '../scene/links.ts';
 import type { CanvasNode } from '../scene/nodes.ts';
@@ -87,7 +87,7 @@ function plainLook(type: CanvasNode['type'], data: CanvasNode['data']): PaintSty
   if (kind === undefined) {
     return { ...solid('--color-raised', '--kind-host-border', '--color-text'), width: 1 };
   }
-  const family = familyOf(kind as 'worker');
+  const family = kindFamilyOf(kind as 'worker');
   if (family === 'etcd') {
     return { ...solid('--color-etcd', '--color-etcd-border', '--color-on-etcd'), width: 1 };
   }

@@ -1,7 +1,7 @@
-import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
+import { boundsOf, overlaps, type Rect } from '../../../../design/layout/rect.ts';
 import type { CanvasLink } from '../scene/links.ts';
 import type { CanvasNode } from '../scene/nodes.ts';
-import { overlaps, type Placed } from './placed.ts';
+import type { Placed } from './placed.ts';
 
 const hiddenCopies = new WeakMap<CanvasNode | CanvasLink, CanvasNode | CanvasLink>();
 

@@ -1,26 +1,26 @@
 import { useStore, ViewportPortal } from '@xyflow/react';
 import { useLayoutEffect, useMemo, useRef, type ReactElement } from 'react';
-import { boundsOf } from '../../../../design/layout/rect.ts';
+import { boundsOf, overlaps } from '../../../../design/layout/rect.ts';
 import { useSession } from '../../../platform/react/workspace.tsx';
 import { useCanvasUi } from '../canvas-ui.ts';
 import type { CanvasLink } from '../scene/links.ts';
 import type { CanvasNode } from '../scene/nodes.ts';
-import { withDragged, type Places } from '../scene/with-dragged.ts';
+import { withDragged, type DraggedPositions } from '../scene/with-dragged.ts';
 import { changedParts } from './changed-parts.ts';
 import { useInk, type PaintResources } from './ink.ts';
 import { paintFrame, paintScene, signRoom } from './painter.ts';
-import { grown, overlaps, placeNodes, type Placed } from './placed.ts';
+import { grown, placeNodes, type Placed } from './placed.ts';
 import { placeLinks } from './placed-links.ts';
 import styles from './overview.module.css';
-import { common, paintSheet, type Sheet } from './sheet.ts';
+import { common, paintSheet, type PaintedSheet } from './sheet.ts';
 
 export interface OverviewPictureProps {
   readonly placed: Placed;
   /** The same nodes in the same order. */
   readonly nodes: readonly CanvasNode[];
-  readonly dragged: Places;
+  readonly dragged: DraggedPositions;
   readonly links: readonly CanvasLink[];
-  readonly sheet: Sheet;
+  readonly sheet: PaintedSheet;
   /** Ids of the shapes in the current marquee. */
   readonly caught: readonly string[];
 }
@@ -47,9 +47,9 @@ export function OverviewPicture({
     const shapes = gone.size === 0 ? placed : new Map([...placed].filter(([id]) => !gone.has(id)));
     return { shapes, links: placeLinks(shapes, links) };
   }, [placed, links, carried]);
-  const painted = useRef<{ still: typeof still; sheet: Sheet; ink: PaintResources } | undefined>(
-    undefined,
-  );
+  const painted = useRef<
+    { still: typeof still; sheet: PaintedSheet; ink: PaintResources } | undefined
+  >(undefined);
   useLayoutEffect(() => {
     if (below.current === null) return;
     const last = painted.current;

@@ -61,10 +61,6 @@ export function nodeAt(
   return found?.id;
 }
 
-export function overlaps(a: Rect, b: Rect): boolean {
-  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-}
-
 /** Whether `outer` contains all of `inner`. */
 export function covers(outer: Rect, inner: Rect): boolean {
   return (

@@ -2,10 +2,10 @@ import type { Rect } from '../../../../design/layout/rect.ts';
 import type { PaintResources } from './ink.ts';
 import type { Brush } from './brush.ts';
 import { covers } from './placed.ts';
-import type { View } from '../interaction/snapper.ts';
+import type { VisibleArea } from '../interaction/snapper.ts';
 
 /** A painted part of the canvas. It is larger than the view, so that panning needs no repaint. */
-export interface Sheet {
+export interface PaintedSheet {
   readonly rect: Rect;
   /** Zoom level that it was painted for. */
   readonly zoom: number;
@@ -18,7 +18,7 @@ const around = 60;
 /** Enlarged by more than this, a sheet looks too coarse and must be repainted at once. */
 const coarse = 1.6;
 
-export function sheetFor({ rect, zoom }: View, bounds: Rect): Sheet {
+export function sheetFor({ rect, zoom }: VisibleArea, bounds: Rect): PaintedSheet {
   const wide = {
     x: rect.x - ahead * rect.width,
     y: rect.y - ahead * rect.height,
@@ -29,7 +29,7 @@ export function sheetFor({ rect, zoom }: View, bounds: Rect): Sheet {
 }
 
 /** Whether a sheet can be shown in a view, at least for a moment. */
-export function serves(sheet: Sheet, { rect, zoom }: View, bounds: Rect): boolean {
+export function serves(sheet: PaintedSheet, { rect, zoom }: VisibleArea, bounds: Rect): boolean {
   return zoom / sheet.zoom < coarse && covers(sheet.rect, common(rect, bounds));
 }
 
@@ -50,7 +50,7 @@ export function common(a: Rect, bounds: Rect): Rect {
  */
 export function paintSheet(
   canvas: HTMLCanvasElement,
-  { rect, zoom }: Sheet,
+  { rect, zoom }: PaintedSheet,
   ink: PaintResources,
   paint: (brush: Brush) => void,
   parts?: readonly Rect[],

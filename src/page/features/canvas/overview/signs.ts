@@ -7,7 +7,7 @@ import type { Mark } from '../scene/preview.ts';
 import { heatLook } from './looks.ts';
 
 /** A sign to the right of a shape's name. Colours are theme tokens. */
-export type Sign =
+export type ShapeSign =
   | { readonly strokes: string; readonly ink: string }
   | {
       readonly words: string;
@@ -49,10 +49,10 @@ export function iconOf({ type, data }: CanvasNode): string {
 }
 
 /** The signs of a shape, from its right edge, in the same order as on the shape itself. */
-export function signsOf({ data }: CanvasNode): readonly Sign[] {
+export function signsOf({ data }: CanvasNode): readonly ShapeSign[] {
   const { severity, mark, heat, locked, played } = data;
   const { fate, holds, lost, cutFrom } = played ?? {};
-  const signs: Sign[] = [];
+  const signs: ShapeSign[] = [];
   if (fate !== undefined) signs.push({ strokes: fateStrokes[fate], ink: fateInks[fate] });
   if (severity !== undefined) {
     signs.push({ strokes: severityStrokes[severity], ink: `--color-${severity}` });

@@ -14,7 +14,7 @@ import {
   shapesIn,
 } from './nodes-for-react-flow.ts';
 import { createPlacer, type Placed } from './placed.ts';
-import type { Sheet } from './sheet.ts';
+import type { PaintedSheet } from './sheet.ts';
 import { useLiveElements, type PressPainted } from './use-live-elements.ts';
 import { useMarquee } from './use-marquee.ts';
 import { useSheet } from './use-sheet.ts';
@@ -28,7 +28,7 @@ export const manyShapes = 100;
 const dotsZoom = 0.2;
 
 /** Attributes that the style sheet of a painted canvas needs. */
-export function paintedProps({ zoom }: Sheet): {
+export function paintedProps({ zoom }: PaintedSheet): {
   'data-overview': 'near' | 'far';
   style: CSSProperties;
 } {
@@ -45,7 +45,7 @@ export interface LargeCanvas {
   readonly large: boolean;
   /** The painted picture. Undefined if all visible shapes have elements. */
   readonly painted:
-    | { readonly placed: Placed; readonly sheet: Sheet; readonly caught: readonly string[] }
+    | { readonly placed: Placed; readonly sheet: PaintedSheet; readonly caught: readonly string[] }
     | undefined;
 }
 

@@ -1,15 +1,15 @@
 import { useStore, useStoreApi } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { Rect } from '../../../../design/layout/rect.ts';
+import { overlaps, type Rect } from '../../../../design/layout/rect.ts';
 import { useSession } from '../../../platform/react/workspace.tsx';
 import { setElementCreator } from '../focus-shape.ts';
 import { useCanvasUi } from '../canvas-ui.ts';
-import type { View } from '../interaction/snapper.ts';
+import type { VisibleArea } from '../interaction/snapper.ts';
 import type { CanvasLink } from '../scene/links.ts';
 import { shapeUnder } from '../use-canvas-keys.ts';
 import { linkAt } from './link-at.ts';
-import { nodeAt, overlaps, type Placed } from './placed.ts';
+import { nodeAt, type Placed } from './placed.ts';
 import { placeLinks } from './placed-links.ts';
 
 /** Called for a click on a painted shape or link without an element. */
@@ -41,7 +41,7 @@ export function useLiveElements(
   on: boolean,
   placed: Placed,
   links: readonly CanvasLink[],
-  view: View,
+  view: VisibleArea,
   onPress: PressPainted,
 ): LiveElements {
   const flow = useStoreApi();

@@ -1,38 +1,38 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useState } from 'react';
 import type { Rect } from '../../../../design/layout/rect.ts';
-import type { View } from '../interaction/snapper.ts';
+import type { VisibleArea } from '../interaction/snapper.ts';
 import { covers } from './placed.ts';
-import { serves, sheetFor, type Sheet } from './sheet.ts';
-import { viewOf } from '../canvas-view.ts';
+import { serves, sheetFor, type PaintedSheet } from './sheet.ts';
+import { visibleAreaOf } from '../canvas-view.ts';
 
 /** Milliseconds without movement after which the view is at rest. */
 const rest = 120;
 
-export interface Drawn {
-  readonly sheet: Sheet;
+export interface DrawnSheet {
+  readonly sheet: PaintedSheet;
   /** The view when it last came to rest, or before it left the sheet. */
-  readonly view: View;
+  readonly view: VisibleArea;
 }
 
 /**
  * The part of the canvas to draw. It is larger than the view, so that it changes only when the view
  * leaves it or comes to rest elsewhere.
  */
-export function useSheet(on: boolean, bounds: Rect): Drawn {
+export function useSheet(on: boolean, bounds: Rect): DrawnSheet {
   const flow = useStoreApi();
-  const [drawn, setDrawn] = useState(() => drawnFor(viewOf(flow.getState()), bounds));
+  const [drawn, setDrawn] = useState(() => drawnFor(visibleAreaOf(flow.getState()), bounds));
   useEffect(() => {
     if (!on) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const renew = (): void =>
-      setDrawn((last) => drawnFor(viewOf(flow.getState()), bounds, last.sheet));
+      setDrawn((last) => drawnFor(visibleAreaOf(flow.getState()), bounds, last.sheet));
     renew();
     const stop = flow.subscribe((now, before) => {
       if (now.transform === before.transform && now.width === before.width) return;
       clearTimeout(timer);
       timer = setTimeout(renew, rest);
-      const view = viewOf(now);
+      const view = visibleAreaOf(now);
       setDrawn((last) => (serves(last.sheet, view, bounds) ? last : drawnFor(view, bounds)));
     });
     return () => {
@@ -44,7 +44,7 @@ export function useSheet(on: boolean, bounds: Rect): Drawn {
 }
 
 /** Keeps the last sheet if a new one would be the same. */
-function drawnFor(view: View, bounds: Rect, last?: Sheet): Drawn {
+function drawnFor(view: VisibleArea, bounds: Rect, last?: PaintedSheet): DrawnSheet {
   const sheet = sheetFor(view, bounds);
   const same =
     last !== undefined &&

@@ -1,7 +1,7 @@
 type Flat = Readonly<Record<string, unknown>>;
 
 /** Whether two objects have the same content. */
-export function isSame(a: object, b: object): boolean {
+export function hasSameContent(a: object, b: object): boolean {
   return a === b || sameFlat(a as Flat, b as Flat);
 }
 
@@ -37,7 +37,7 @@ function sameNested(a: unknown, b: unknown): boolean {
 export function keepSame<T extends { readonly id: string }>(
   previous: readonly T[],
   next: readonly T[],
-  isKept: (before: T, now: T) => boolean = isSame,
+  isKept: (before: T, now: T) => boolean = hasSameContent,
 ): readonly T[] {
   let old: ReadonlyMap<string, T> | undefined;
   const find = (id: string): T | undefined => {

@@ -2,10 +2,10 @@ import { membersUsedBy, type TopologyIndex } from '../../../../design/graph/topo
 import type { Layout } from '../../../../design/layout/layout-topology.ts';
 import type { LinkLane } from '../../../../design/layout/link-path.ts';
 import { canvasLanes } from '../../../../picture/drawn/canvas-lanes.ts';
-import { flowsOf, holdersOf } from '../../../../picture/drawn/flows.ts';
+import { flowsOf, possibleHolders } from '../../../../picture/drawn/flows.ts';
 import { balancersFormOne } from '../../../../picture/drawn/joined-balancers.ts';
 import { scopeOf } from '../../../../picture/drawn/scope.ts';
-import type { Spot } from '../../../../picture/drawn/table.ts';
+import type { Boxed } from '../../../../picture/drawn/table.ts';
 import { membershipId } from '../../../store/membership.ts';
 
 /**
@@ -80,7 +80,7 @@ function linkLines(index: TopologyIndex): Line[] {
 
 function membershipLines(index: TopologyIndex): Line[] {
   return index.topology.endpoints.flatMap((endpoint) =>
-    holdersOf(index, endpoint).map(({ id: member }, turn): Line => {
+    possibleHolders(index, endpoint).map(({ id: member }, turn): Line => {
       const id = membershipId(endpoint.id, member);
       return {
         id,
@@ -136,7 +136,7 @@ function lanesOf(
   layout: Layout,
   lines: readonly Line[],
 ): ReadonlyMap<string, LinkLane> {
-  const cardOf = (id: string): Spot | undefined => {
+  const cardOf = (id: string): Boxed | undefined => {
     const card = index.components.get(id)?.host ?? id;
     const rect = layout.shapes.get(card)?.rect;
     return rect && { id: card, box: rect };

@@ -7,15 +7,15 @@ import { hostsWithoutMember } from '../../../store/next-step.ts';
 const most = 9;
 
 /** Where etcd members are missing: the distance from the top of each host. */
-export type Missing = ReadonlyMap<string, number>;
+export type MissingMembers = ReadonlyMap<string, number>;
 
-const none: Missing = new Map();
+const none: MissingMembers = new Map();
 
 /** Lays out a design with room on its hosts for the etcd members that their masters lack. */
 export function layoutWithMissing(
   index: TopologyIndex,
   layoutOf: (index: TopologyIndex) => Layout,
-): { readonly layout: Layout; readonly missing: Missing } {
+): { readonly layout: Layout; readonly missing: MissingMembers } {
   const hosts = hostsWithoutMember(index);
   if (hosts.length === 0 || hosts.length > most) return { layout: layoutOf(index), missing: none };
   const { topology } = index;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagnostic, Severity } from '../../../../verdict/diagnostics/diagnostic.ts';
-import { createProblemMarks, findingCounts, severitiesByElement } from './severities.ts';
+import { createProblemMarks, problemCounts, severitiesByElement } from './severities.ts';
 
 const finding = (severity: Severity, first: string, ...others: string[]): Diagnostic => ({
   rule: 'x/y',
@@ -31,7 +31,7 @@ describe('severitiesByElement', () => {
 
 describe('findingCounts', () => {
   it('counts a problem once for an element that it names twice', () => {
-    expect(findingCounts([finding('info', 'a', 'a', 'b')]).get('a')).toBe(1);
+    expect(problemCounts([finding('info', 'a', 'a', 'b')]).get('a')).toBe(1);
   });
 });
 

@@ -24,7 +24,7 @@ export function severitiesByElement(
 }
 
 /** Number of problems that mention an element. */
-export function findingCounts(diagnostics: readonly Diagnostic[]): ReadonlyMap<string, number> {
+export function problemCounts(diagnostics: readonly Diagnostic[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { targets } of diagnostics) {
     for (const id of new Set(targets.map((target) => target.id))) {
@@ -47,7 +47,7 @@ export function createProblemMarks(): (diagnostics: readonly Diagnostic[]) => Pr
   let last: ProblemMarks = { severities: new Map(), findings: new Map() };
   return (diagnostics) => {
     const worst = severitiesByElement(diagnostics);
-    const findings = findingCounts(diagnostics);
+    const findings = problemCounts(diagnostics);
     if (!sameMap(last.severities, worst) || !sameMap(last.findings, findings)) {
       last = { severities: worst, findings };
     }

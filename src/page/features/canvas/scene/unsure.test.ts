@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import { overlaps } from '../../../../design/layout/rect.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { covers, overlaps } from '../overview/placed.ts';
+import { covers } from '../overview/placed.ts';
 import { layoutWithUnsure } from './unsure.ts';
 
 const design = topology().stacked(3).loadBalancers(1).build();

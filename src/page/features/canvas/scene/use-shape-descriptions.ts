@@ -3,7 +3,7 @@ import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-s
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { soleComponent } from '../../../../design/layout/layout-topology.ts';
 import { useText } from '../../../platform/react/workspace.tsx';
-import { describePlayed, describeShape, type Found } from './describe.ts';
+import { describePlayed, describeShape, type ShapeProblems } from './describe.ts';
 import type { Mark } from './preview.ts';
 import type { Texts } from '../texts.ts';
 
@@ -14,7 +14,7 @@ interface Told {
   readonly index: TopologyIndex;
   /** The previewed design, for elements that it still contains. */
   readonly preview: TopologyIndex | undefined;
-  readonly found: Found;
+  readonly found: ShapeProblems;
   readonly played: ReadonlyMap<string, PlayedShape> | undefined;
   /** Changes of shapes between two compared states. Undefined without a comparison. */
   readonly compared: ReadonlyMap<string, Mark> | undefined;

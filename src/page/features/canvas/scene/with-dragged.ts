@@ -3,13 +3,16 @@ import { depthOf } from './depth-of.ts';
 import type { CanvasNode } from './nodes.ts';
 
 /** Positions of dragged shapes by id, relative to their parents. */
-export type Places = ReadonlyMap<string, Position>;
+export type DraggedPositions = ReadonlyMap<string, Position>;
 
 /**
  * Moves dragged shapes to the pointer and above the others. All other shapes keep their objects,
  * because this runs on every pointer move.
  */
-export function withDragged(nodes: readonly CanvasNode[], dragged: Places): readonly CanvasNode[] {
+export function withDragged(
+  nodes: readonly CanvasNode[],
+  dragged: DraggedPositions,
+): readonly CanvasNode[] {
   if (dragged.size === 0) return nodes;
   return nodes.map((node): CanvasNode => {
     const position = dragged.get(node.id);
@@ -24,7 +27,7 @@ export function withDragged(nodes: readonly CanvasNode[], dragged: Places): read
 
 /** Shapes that make room for a dragged one, and what is dragged. */
 export interface Parted {
-  readonly places: Places;
+  readonly places: DraggedPositions;
   readonly dragged: ReadonlySet<string>;
 }
 

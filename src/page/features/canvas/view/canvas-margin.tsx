@@ -21,7 +21,7 @@ function Arrow({ from, to }: { from: number; to: number }): ReactElement {
 }
 
 /** The name of a layer, and how many of it the API needs. */
-export function LayerWords({ title, needs }: { title: string; needs: string }): ReactElement {
+export function LayerName({ title, needs }: { title: string; needs: string }): ReactElement {
   return (
     <span className={styles['words']}>
       <b title={title}>{title}</b>
@@ -64,7 +64,7 @@ export const CanvasMargin = memo(function CanvasMargin({
             disabled={readOnly}
             onClick={() => select(members)}
           >
-            <LayerWords title={name} needs={needs} />
+            <LayerName title={name} needs={needs} />
             {arrow !== undefined && arrow - rect.x < mostArrow && (
               <Arrow from={100} to={arrow - rect.x} />
             )}

@@ -1,8 +1,7 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { soleComponent } from '../../../../design/layout/layout-topology.ts';
-import { boundsOf, type Position, type Rect } from '../../../../design/layout/rect.ts';
-import { familyOf, kindOf, type KindFamily } from '../../../platform/react/kind-icon.tsx';
-import type { Size } from '../view-fit.ts';
+import { boundsOf, type Position, type Rect, type Size } from '../../../../design/layout/rect.ts';
+import { kindFamilyOf, kindOf, type KindFamily } from '../../../platform/react/kind-icon.tsx';
 
 /** Free space around the design on the minimap, in CSS pixels. */
 const margin = 8;
@@ -52,7 +51,7 @@ export function mapOutlines(
       rect.width * scale,
       rect.height * scale,
     ].map((each) => Math.round(each * 10) / 10);
-    const family = familyOf(kind);
+    const family = kindFamilyOf(kind);
     const outline = `M${x} ${y}h${width}v${height}h-${width}z`;
     outlines.set(family, (outlines.get(family) ?? '') + outline);
   }

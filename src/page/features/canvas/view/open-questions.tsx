@@ -8,7 +8,7 @@ import { texts } from '../texts.ts';
 import styles from './open-questions.module.css';
 
 /** Dashed places for what nobody has said. Each leads to the panel with its question. */
-export function OpenQuestions({ unsure }: { unsure: readonly Unsure[] }): ReactElement {
+export function QuestionPlaces({ unsure }: { unsure: readonly Unsure[] }): ReactElement {
   const t = useTexts(texts);
   const { session } = useWorkspace();
   const ask = (): void => {

@@ -11,7 +11,7 @@ import {
 } from 'react';
 import type { Position } from '../../../../design/layout/rect.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
-import { viewOf } from '../canvas-view.ts';
+import { visibleAreaOf } from '../canvas-view.ts';
 import type { Scene } from '../scene/use-scene.ts';
 import { mapSize } from '../view-fit.ts';
 import { frameOnMap, mapOutlines, placeOnMap } from './map-picture.ts';
@@ -43,7 +43,7 @@ export const OverviewMap = memo(function OverviewMap({
     const follow = (state: ReactFlowState): void => {
       const { style } = frame.current ?? {};
       if (style === undefined) return;
-      const { x, y, width, height } = frameOnMap(viewOf(state).rect, place, mapSize);
+      const { x, y, width, height } = frameOnMap(visibleAreaOf(state).rect, place, mapSize);
       style.transform = `translate(${x}px, ${y}px)`;
       style.width = `${width}px`;
       style.height = `${height}px`;
@@ -81,7 +81,7 @@ export const OverviewMap = memo(function OverviewMap({
         onPointerDown={(event) => {
           if (event.button !== 0) return;
           event.currentTarget.setPointerCapture(event.pointerId);
-          const { x, y, width, height } = viewOf(store.getState()).rect;
+          const { x, y, width, height } = visibleAreaOf(store.getState()).rect;
           const at = pointOf(event);
           const off = { x: at.x - x - width / 2, y: at.y - y - height / 2 };
           const taken = Math.abs(off.x) < width / 2 && Math.abs(off.y) < height / 2;

@@ -16,7 +16,7 @@ import type { AddressMove, Duration } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
 import { timeToNotice } from './backend-notice.ts';
 import { leaseTakeover } from './lease.ts';
-import { figure, nameOf } from './names.ts';
+import { figure, spokenName } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
@@ -98,7 +98,10 @@ function vrrpMove(
   const { rise } = vrrpCheckTimers;
   const { priority } = component;
   const delay = preemptDelaySeconds(settings);
-  const names = { to: nameOf(now.index, to), ...(from && { from: nameOf(now.index, from) }) };
+  const names = {
+    to: spokenName(now.index, to),
+    ...(from && { from: spokenName(now.index, from) }),
+  };
   const skew = figure(skewTime(settings, priority));
   const figures = { advert, priority, skew, interval, fall, rise, delay };
   const isChecked = settings.check !== 'none';
@@ -155,6 +158,6 @@ function leaseMove(now: Situation, from: string | null, to: string | null): Timi
   }
   return {
     takes: takeover,
-    why: message(texts.lease, { from: nameOf(now.index, from), duration, retry }),
+    why: message(texts.lease, { from: spokenName(now.index, from), duration, retry }),
   };
 }

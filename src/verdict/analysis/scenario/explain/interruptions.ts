@@ -17,9 +17,9 @@ import { partId } from '../../../../design/model/ids.ts';
 import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import type { Interruption } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
-import { checkConnect, timeToNotice, type Notice } from './backend-notice.ts';
+import { checkConnect, timeToNotice, type FailureDetection } from './backend-notice.ts';
 import { leaseTakeover } from './lease.ts';
-import { namesOf } from './names.ts';
+import { spokenNames } from './names.ts';
 import { proxyWaits } from './node-proxies.ts';
 import type { Situation } from './situation.ts';
 import { zoneAddresses } from './zone-addresses.ts';
@@ -73,7 +73,10 @@ function killedHolders(before: Situation, now: Situation, side: SideState): Inte
       now.scenario.failed.includes(partId(from, 'keepalived')) &&
       now.runs(from);
     if (!isKilled) return [];
-    const names = { from: namesOf(now.index, [from]), endpoint: namesOf(now.index, [endpoint.id]) };
+    const names = {
+      from: spokenNames(now.index, [from]),
+      endpoint: spokenNames(now.index, [endpoint.id]),
+    };
     return [
       { what: message(texts.killed, { ...names, restart }), takes: { min: 0, max: restart } },
     ];
@@ -103,8 +106,8 @@ function silentMembers(before: Situation, now: Situation): Interruption[] {
   const { ping, timeout } = etcdClientTimers;
   return [...groups.values()].map(({ members, masters }) => ({
     what: message(texts.etcdClients, {
-      masters: namesOf(now.index, masters),
-      members: namesOf(now.index, members),
+      masters: spokenNames(now.index, masters),
+      members: spokenNames(now.index, members),
       timeout,
       idle: ping + timeout,
     }),
@@ -122,7 +125,7 @@ function elections(before: Situation, now: Situation, side: SideState): Interrup
     );
     if (lost.length === 0) return [];
     const { electionTimeout: timeout } = etcdTimersOf(cluster);
-    const members = namesOf(
+    const members = spokenNames(
       now.index,
       lost.map((voter) => voter.id),
     );
@@ -150,7 +153,7 @@ function isInQuorum(situation: Situation, voter: string, host: string, cluster: 
 function backendLosses(before: Situation, now: Situation, side: SideState): Interruption[] {
   const groups = new Map<
     string,
-    { notice: Notice; pace: HaproxyPace; masters: readonly string[]; balancers: string[] }
+    { notice: FailureDetection; pace: HaproxyPace; masters: readonly string[]; balancers: string[] }
   >();
   for (const id of side.servingLoadBalancers) {
     const balancer = now.index.components.get(id);
@@ -168,8 +171,8 @@ function backendLosses(before: Situation, now: Situation, side: SideState): Inte
   }
   return [...groups.values()].map(({ notice, pace, masters, balancers }) => {
     const names = {
-      masters: namesOf(now.index, masters),
-      balancers: namesOf(now.index, balancers),
+      masters: spokenNames(now.index, masters),
+      balancers: spokenNames(now.index, balancers),
     };
     return {
       what: message(texts[notice], { ...names, ...figuresOf(notice, pace) }),
@@ -182,7 +185,7 @@ function lostBackends(
   before: Situation,
   now: Situation,
   balancer: LoadBalancer,
-  notice: Notice,
+  notice: FailureDetection,
 ): string[] {
   return controlPlaneBackendsOf(now.index, balancer.id).flatMap(({ component, link }) => {
     const answered = (situation: Situation): boolean =>
@@ -204,13 +207,13 @@ function noticeOf(
   balancer: LoadBalancer,
   master: string,
   isThere: boolean,
-): Notice | undefined {
+): FailureDetection | undefined {
   if (!isThere) return balancer.software === 'haproxy' ? 'silent' : 'passive';
   if (balancer.software !== 'haproxy') return undefined;
   return now.answersCheck(balancer, master) ? undefined : 'refused';
 }
 
-function figuresOf(notice: Notice, pace: HaproxyPace): Readonly<Record<string, number>> {
+function figuresOf(notice: FailureDetection, pace: HaproxyPace): Readonly<Record<string, number>> {
   if (notice === 'passive') {
     const { connect, maxFails: fails, failTimeout: pause } = nginxTimers;
     return { connect, fails, pause };
@@ -243,7 +246,7 @@ function controllerTakeovers(before: Situation, now: Situation, side: SideState)
   }
   return [...takeovers.values()].map(({ masters, processes, lease }) => ({
     what: message(texts.controllers, {
-      masters: namesOf(now.index, masters),
+      masters: spokenNames(now.index, masters),
       processes,
       duration: lease.duration,
     }),

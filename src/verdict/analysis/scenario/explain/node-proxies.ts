@@ -1,4 +1,4 @@
-import { outsideEntrances } from '../../../../design/graph/api-entrance.ts';
+import { outsideEndpointTargets } from '../../../../design/graph/endpoint-target.ts';
 import { runsNodeProxy } from '../../../../design/graph/node-proxy.ts';
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
 import { nodeLossTimers } from '../../../../design/model/control-plane-timers.ts';
@@ -6,7 +6,7 @@ import { localizedTexts, message, type Message } from '../../../../design/model/
 import { nodeProxyOf, nodeProxySettings } from '../../../../design/model/node-proxy.ts';
 import type { SideState } from '../../verdict.ts';
 import type { Duration } from '../scenario-report.ts';
-import { namesOf } from './names.ts';
+import { spokenNames } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
@@ -14,9 +14,9 @@ const texts = localizedTexts({
   withoutProxy:
     'The proxy on {workers} failed. Pods there keep running. {count|The node becomes|The nodes become} NotReady after {grace} s. After another {toleration} s, Kubernetes starts the pods elsewhere.',
   outsideMaster:
-    'kubectl outside the cluster no longer works with the address of {entrance}. The nodes do not need it. Until it is back, use the address of another master.',
+    'kubectl outside the cluster no longer works with the address of {endpointTarget}. The nodes do not need it. Until it is back, use the address of another master.',
   outsideEndpoint:
-    'kubectl outside the cluster no longer works with {entrance}. The nodes do not need it, because each has its own proxy.',
+    'kubectl outside the cluster no longer works with {endpointTarget}. The nodes do not need it, because each has its own proxy.',
   wait: 'New connections from a node to {masters} wait up to {connect} s. Then the proxy on the node uses another master',
 });
 
@@ -34,7 +34,9 @@ function cutWorkers(now: Situation, side: SideState): string[] {
 /** Names the nodes that cannot reach the API, although others can. */
 export function nodesWithoutApi(now: Situation, side: SideState): Message[] {
   const ids = cutWorkers(now, side);
-  return ids.length === 0 ? [] : [message(texts.withoutApi, { workers: namesOf(now.index, ids) })];
+  return ids.length === 0
+    ? []
+    : [message(texts.withoutApi, { workers: spokenNames(now.index, ids) })];
 }
 
 /** Says what happens on nodes whose proxy failed. */
@@ -42,7 +44,7 @@ export function withoutProxy(now: Situation, side: SideState): Message[] {
   const ids = cutWorkers(now, side);
   if (ids.length === 0) return [];
   const timers = nodeLossTimers(now.index.topology.cluster);
-  const workers = namesOf(now.index, ids);
+  const workers = spokenNames(now.index, ids);
   return [message(texts.withoutProxy, { workers, count: ids.length, ...timers })];
 }
 
@@ -51,14 +53,14 @@ export function clientsOutside(now: Situation, side: SideState): Message[] {
   const { index } = now;
   const hasProxies = nodeProxyOf(index.topology.endpoints) !== undefined;
   if (!hasProxies || side.api === 'unavailable') return [];
-  const entrances = outsideEntrances(index);
+  const endpointTargets = outsideEndpointTargets(index);
   const works = ({ id }: { readonly id: string }): boolean =>
     index.endpoints.has(id) ? side.servingEndpoints.includes(id) : now.isUsable(id);
-  if (entrances.length === 0 || entrances.some(works)) return [];
-  const ids = entrances.map(({ id }) => id);
+  if (endpointTargets.length === 0 || endpointTargets.some(works)) return [];
+  const ids = endpointTargets.map(({ id }) => id);
   const isMaster = ids.every((id) => index.components.has(id));
   const text = isMaster ? texts.outsideMaster : texts.outsideEndpoint;
-  return [message(text, { entrance: namesOf(index, ids) })];
+  return [message(text, { endpointTarget: spokenNames(index, ids) })];
 }
 
 /** A master whose host is silent delays each new connection until the proxy tries the next. */
@@ -78,7 +80,7 @@ export function proxyWaits(
   const { connectTimeout: connect } = nodeProxySettings(proxy);
   return [
     {
-      what: message(texts.wait, { masters: namesOf(index, masters), connect }),
+      what: message(texts.wait, { masters: spokenNames(index, masters), connect }),
       takes: { min: 0, max: connect },
     },
   ];

@@ -4,7 +4,7 @@ import { haproxyPace, type HaproxyPace } from '../../../../design/model/load-bal
 import { etcdTimersOf } from '../../../../design/model/timers.ts';
 import type { SideState } from '../../verdict.ts';
 import type { Interruption } from '../scenario-report.ts';
-import { nameOf, namesOf } from './names.ts';
+import { spokenName, spokenNames } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
@@ -34,7 +34,7 @@ function elections(before: Situation, now: Situation, side: SideState): Interrup
     const { electionTimeout: timeout } = etcdTimersOf(cluster);
     return [
       {
-        what: message(texts.election, { cluster: nameOf(now.index, id), timeout }),
+        what: message(texts.election, { cluster: spokenName(now.index, id), timeout }),
         takes: { min: timeout / 1000, max: (2 * timeout) / 1000 },
         affects: 'writes',
       },
@@ -70,8 +70,8 @@ function returns(before: Situation, now: Situation, side: SideState): Interrupti
   return [...groups.values()].map(({ pace, balancers, masters }) => {
     const { rise, whileDown: down, fast } = pace;
     const names = {
-      balancers: namesOf(now.index, balancers),
-      masters: namesOf(now.index, [...masters]),
+      balancers: spokenNames(now.index, balancers),
+      masters: spokenNames(now.index, [...masters]),
     };
     const atLeast = (rise - 1) * fast;
     return {

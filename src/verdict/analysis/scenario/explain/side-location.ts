@@ -1,7 +1,7 @@
 import { hostsBelow } from '../../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import type { SideState } from '../../verdict.ts';
-import { namesOf } from './names.ts';
+import { spokenNames } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
@@ -25,12 +25,13 @@ export function sideLocation(now: Situation, side: SideState): Message | null {
   });
   const whole = places.filter((place) => !places.some((other) => liesIn(now, place, other)));
   const told = new Set(whole.flatMap((place) => hostsAt(now, place)));
-  if (told.size === hosts.size) return message(texts.places, { places: namesOf(now.index, whole) });
+  if (told.size === hosts.size)
+    return message(texts.places, { places: spokenNames(now.index, whole) });
   // No cut names the remaining hosts. Only one side can consist of them.
   const isRest = now.sides.at(-1) === side && whole.length === 0;
   return isRest
     ? message(texts.elsewhere)
-    : message(texts.places, { places: namesOf(now.index, side.hosts) });
+    : message(texts.places, { places: spokenNames(now.index, side.hosts) });
 }
 
 function hostsAt({ index }: Situation, place: string): string[] {

@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import type { ScenarioStep } from '../../../../design/model/topology.ts';
-import { nameOf, namesOf } from './names.ts';
+import { spokenName, spokenNames } from './names.ts';
 
 const texts = localizedTexts({
   fail: '{names} fails',
@@ -25,10 +25,10 @@ export function stepClause(
   if (a === undefined) return message(texts.nothing);
   if (action === 'fail' || action === 'restore') {
     const many = action === 'fail' ? texts.failMany : texts.restoreMany;
-    return message(ids.length === 1 ? texts[action] : many, { names: namesOf(index, ids) });
+    return message(ids.length === 1 ? texts[action] : many, { names: spokenNames(index, ids) });
   }
   const alone = action === 'cut' ? texts.isolate : texts.rejoin;
   return b === undefined
-    ? message(alone, { a: nameOf(index, a) })
-    : message(texts[action], { a: nameOf(index, a), b: nameOf(index, b) });
+    ? message(alone, { a: spokenName(index, a) })
+    : message(texts[action], { a: spokenName(index, a), b: spokenName(index, b) });
 }

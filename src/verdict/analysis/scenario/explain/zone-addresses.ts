@@ -5,7 +5,7 @@ import type { CloudLoadBalancer } from '../../../../design/model/topology.ts';
 import { homeDomain } from '../../structure/units.ts';
 import type { SideState } from '../../verdict.ts';
 import type { SideReport } from '../scenario-report.ts';
-import { nameOf, namesOf } from './names.ts';
+import { spokenName, spokenNames } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
@@ -34,7 +34,10 @@ export function zoneAddresses(
     const left = zonesInUse(now, endpoint);
     const zones = [...zonesInUse(before, endpoint)].filter((zone) => !left.has(zone));
     if (zones.length === 0) return [];
-    const names = { endpoint: nameOf(now.index, endpoint.id), zones: namesOf(now.index, zones) };
+    const names = {
+      endpoint: spokenName(now.index, endpoint.id),
+      zones: spokenNames(now.index, zones),
+    };
     return [
       {
         what: message(texts.address, { ...names, threshold, interval, life }),

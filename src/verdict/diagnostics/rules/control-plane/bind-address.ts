@@ -1,9 +1,9 @@
 import { bindAddress } from '../../../conditions/masters.ts';
-import { programOf, withoutOption, type OptionList } from '../../support/cluster-options.ts';
+import { programOfOptions, withoutOption, type OptionList } from '../../support/cluster-options.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 const OPTION = 'bind-address';
-const optionLists = Object.keys(programOf) as OptionList[];
+const optionLists = Object.keys(programOfOptions) as OptionList[];
 
 /** kubeadm gives these flags to all masters. */
 export const rule = ruleOnDesign({
@@ -43,7 +43,7 @@ export const rule = ruleOnDesign({
         cluster: withoutOption(index, 'apiServerOptions', OPTION),
       };
     }
-    const list = optionLists.find((each) => programOf[each] === data?.['program']);
+    const list = optionLists.find((each) => programOfOptions[each] === data?.['program']);
     return (
       list !== undefined && {
         suggestion: 'Remove the address from the shared flags',

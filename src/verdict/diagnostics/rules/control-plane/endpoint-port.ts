@@ -1,6 +1,6 @@
 import { loadBalancersOf, otherPort } from '../../../conditions/load-balancers.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { Draft } from '../../../../design/commands/draft.ts';
+import { DesignDraft } from '../../../../design/commands/draft.ts';
 import { listenerBeside } from '../../../../design/graph/listeners.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEndpoint } from '../../support/rule-on.ts';
@@ -23,7 +23,7 @@ export const rule = ruleOnEndpoint({
     const members = loadBalancersOf(index, endpoint);
     const before = mismatched(index).filter((id) => id !== endpoint.id);
     for (const port of new Set(members.map((member) => member.port))) {
-      const draft = new Draft(index);
+      const draft = new DesignDraft(index);
       for (const member of members) {
         if (member.port !== port) draft.patch('components', member.id, { port });
       }

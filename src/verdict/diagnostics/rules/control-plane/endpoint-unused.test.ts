@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { apiEntranceOf } from '../../../../design/graph/api-entrance.ts';
+import { endpointTargetOf } from '../../../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { rule } from './endpoint-unused.ts';
@@ -12,7 +12,7 @@ function direct(design: Topology): void {
   design.links.push({ kind: 'forwards', id: 'old-m1', from: 'old', to: 'm1', mode: 'active' });
 }
 
-const usedBy = (design: Topology) => apiEntranceOf(indexTopology(design))?.id;
+const usedBy = (design: Topology) => endpointTargetOf(indexTopology(design))?.id;
 const pair = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 ruleTester(rule, {

@@ -1,6 +1,6 @@
 import { optionValue } from '../../../../design/model/control-plane-timers.ts';
 import { flagValue } from '../../../../design/model/flag-value.ts';
-import { programOf, withoutOption } from '../../support/cluster-options.ts';
+import { programOfOptions, withoutOption } from '../../support/cluster-options.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
 
@@ -38,7 +38,7 @@ export const rule = ruleOnDesign({
     const list = messageId === 'manager' ? lists.manager : lists.scheduler;
     return {
       safe: 'Remove {option} from {program}',
-      data: { option: OPTION, program: programOf[list] },
+      data: { option: OPTION, program: programOfOptions[list] },
       cluster: withoutOption(index, list, OPTION),
     };
   },

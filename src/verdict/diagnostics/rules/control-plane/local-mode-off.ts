@@ -1,5 +1,5 @@
 import { localModeOffByDefault } from '../../../../design/model/releases/kubernetes.ts';
-import { kubernetesRelease } from '../../support/etcd-versions.ts';
+import { knownKubernetesVersion } from '../../support/etcd-versions.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
 
@@ -28,7 +28,7 @@ export const rule = ruleOnDesign({
   why: 'A kubelet must not be newer than its API server. With the gate on, the kubelet on a master uses the API server on the same host, which is always upgraded first.',
   remedy: 'Turn the gate on. It is on by default from 1.33.',
   references: ['Kubernetes issue 127316', 'kube-vip issue 949', 'Kubernetes pull request 129956'],
-  needs: { release: kubernetesRelease },
+  needs: { release: knownKubernetesVersion },
   wrong: ({ topology, controlPlanes }, { release: { minor } }) => {
     const { featureGates = {} } = topology.cluster;
     const needsIt = minor >= thresholds.first.value && minor <= thresholds.last.value;

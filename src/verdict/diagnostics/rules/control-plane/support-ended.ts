@@ -1,5 +1,5 @@
 import { firstMinorWithV1beta4, supportEnd } from '../../../../design/model/releases/kubernetes.ts';
-import { kubernetesRelease } from '../../support/etcd-versions.ts';
+import { knownKubernetesVersion } from '../../support/etcd-versions.ts';
 import { useNewKubernetes } from '../../support/newer-kubernetes.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -15,7 +15,7 @@ export const rule = ruleOnDesign({
   why: 'Bugs and security holes found in an end-of-life version are never fixed.',
   remedy: 'Upgrade to a supported version, one minor version at a time.',
   references: ['Kubernetes, Patch Releases: https://kubernetes.io/releases/patch-releases/'],
-  needs: { release: kubernetesRelease },
+  needs: { release: knownKubernetesVersion },
   wrong: ({ topology: { cluster, checks } }, { release, today }) => {
     const version = cluster.kubernetesVersion;
     const day = supportEnd(release);

@@ -2,7 +2,7 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import {
   externalEtcd,
   options,
-  stackedEtcd,
+  stackedEtcdDesign,
   withCluster,
 } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
@@ -48,7 +48,7 @@ ruleTester(rule, {
     },
     {
       name: 'all addresses in the peer URLs',
-      topology: stackedEtcd({
+      topology: stackedEtcdDesign({
         options: options({ 'initial-advertise-peer-urls': 'https://[::]:2380' }),
       }),
       findings: [{ messageId: 'own', data: { option: 'initial-advertise-peer-urls' } }],

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { externalEtcd, stackedEtcd } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './endpoints-via-lb.ts';
@@ -46,7 +46,7 @@ ruleTester(rule, {
     },
     {
       name: 'the name of a load balancer',
-      topology: servers('https://LB-1:2379', stackedEtcd()),
+      topology: servers('https://LB-1:2379', stackedEtcdDesign()),
       findings: [{ messageId: 'via', targets: ['cluster', 'lb1'] }],
       fix: 'suggestion',
     },

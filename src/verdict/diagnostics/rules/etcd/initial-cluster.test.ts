@@ -1,4 +1,4 @@
-import { externalEtcd, options, stackedEtcd } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './initial-cluster.ts';
 
@@ -31,7 +31,7 @@ ruleTester(rule, {
     },
     {
       name: 'node names, as kubeadm uses them',
-      topology: stackedEtcd(
+      topology: stackedEtcdDesign(
         list(
           'master-1=https://10.0.0.11:2380,master-2=https://10.0.0.12:2380,master-3=https://10.0.0.13:2380',
         ),

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { externalEtcd, options, stackedEtcd } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './no-client-auth.ts';
 
@@ -8,7 +8,7 @@ const given = (values: Record<string, string>) => externalEtcd({ options: option
 ruleTester(rule, {
   valid: [
     { name: 'the flags from the bundle', topology: externalEtcd() },
-    { name: 'the flags from kubeadm', topology: stackedEtcd() },
+    { name: 'the flags from kubeadm', topology: stackedEtcdDesign() },
     { name: 'the same flags, set manually', topology: given({ 'client-cert-auth': 'true' }) },
     {
       name: 'a flag set twice, on the second time',

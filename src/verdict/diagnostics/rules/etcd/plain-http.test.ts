@@ -1,6 +1,6 @@
 import { limits } from '../../../../design/model/schema/primitives.ts';
 import { expect } from 'vitest';
-import { externalEtcd, options, stackedEtcd } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './plain-http.ts';
 
@@ -45,7 +45,7 @@ ruleTester(rule, {
     },
     {
       name: 'peers, in every flag for their URLs',
-      topology: stackedEtcd({
+      topology: stackedEtcdDesign({
         options: options({
           'listen-peer-urls': 'HTTP://0.0.0.0:2380',
           'initial-cluster':

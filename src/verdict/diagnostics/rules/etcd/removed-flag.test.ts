@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
 import type { EtcdCluster } from '../../../../design/model/topology.ts';
-import { externalEtcd, options, stackedEtcd } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './removed-flag.ts';
 
 const external = (version: string, values: Record<string, string>) =>
   externalEtcd({ version, options: options(values) });
 const stacked = (kubernetesVersion: string, values: Record<string, string>) =>
-  stackedEtcd({ options: options(values) }).cluster({ kubernetesVersion });
+  stackedEtcdDesign({ options: options(values) }).cluster({ kubernetesVersion });
 const left =
   (values: Record<string, string>) =>
   ({ etcdClusters: [cluster] }: { etcdClusters: EtcdCluster[] }) =>

@@ -3,7 +3,7 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import {
   externalEtcd,
   options,
-  stackedEtcd,
+  stackedEtcdDesign,
   withCluster,
 } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
@@ -45,7 +45,7 @@ ruleTester(rule, {
     },
     {
       name: '“new” for masters that join',
-      topology: stackedEtcd(state('new')),
+      topology: stackedEtcdDesign(state('new')),
       findings: [{ messageId: 'joiner', targets: ['etcd', 'e2', 'e3'] }],
       fix: 'suggestion',
     },

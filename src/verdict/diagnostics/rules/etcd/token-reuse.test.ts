@@ -1,4 +1,4 @@
-import { externalEtcd, options, stackedEtcd } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './token-reuse.ts';
 
@@ -25,7 +25,7 @@ ruleTester(rule, {
     { name: 'two unique tokens', topology: two('paris-1', 'paris-2') },
     {
       name: 'the default token, as kubeadm leaves it',
-      topology: stackedEtcd(token('etcd-cluster')),
+      topology: stackedEtcdDesign(token('etcd-cluster')),
     },
   ],
   invalid: [

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { Topology } from '../../../../design/model/topology.ts';
-import { externalEtcd, stackedEtcd } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { newestEtcd } from '../../../../design/model/releases/etcd.ts';
 import { rule } from './upgrade-path.ts';
@@ -8,7 +8,7 @@ import { rule } from './upgrade-path.ts';
 const upgrade = (runningVersion: string, version: string) =>
   externalEtcd({ runningVersion, version });
 const stacked = (runningVersion: string, kubernetesVersion: string) =>
-  stackedEtcd({ runningVersion }).cluster({ kubernetesVersion });
+  stackedEtcdDesign({ runningVersion }).cluster({ kubernetesVersion });
 const goesTo =
   (minor: number) =>
   ({ etcdClusters: [cluster] }: Topology) =>

@@ -5,7 +5,7 @@ import {
 } from '../../../../design/graph/topology-index.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { fatalFailures, type Loss, type LossCause } from '../../support/survival.ts';
+import { fatalFailures, type ApiLoss, type LossCause } from '../../support/survival.ts';
 import type { Localized } from '../../../../design/model/message.ts';
 
 /**
@@ -30,7 +30,7 @@ export const rule = ruleOnDesign({
       en: 'Host “{host}” is a single point of failure. Without it, no usable master is left.',
     },
     partial: { en: 'If host “{host}” fails, some API requests keep failing.' },
-  } satisfies Record<Loss, Localized>,
+  } satisfies Record<ApiLoss, Localized>,
   why: 'A highly available control plane keeps running when any one host stops, whether by accident or for maintenance.',
   remedy:
     'Add redundancy on another host: a second load balancer, a third etcd member or another master.',

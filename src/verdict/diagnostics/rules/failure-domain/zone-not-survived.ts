@@ -1,7 +1,7 @@
 import { onlyZone } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { fatalFailures, type Loss } from '../../support/survival.ts';
+import { fatalFailures, type ApiLoss } from '../../support/survival.ts';
 import { surviveLoss } from '../../support/zone-fix.ts';
 import type { Localized } from '../../../../design/model/message.ts';
 
@@ -25,7 +25,7 @@ export const rule = ruleOnDesign({
       en: 'If “{zone}” is lost, the API stops, because no usable master is left behind the load balancers.',
     },
     partial: { en: 'If “{zone}” is lost, some API requests keep failing.' },
-  } satisfies Record<Loss, Localized>,
+  } satisfies Record<ApiLoss, Localized>,
   why: 'Redundancy within one site does not help when a whole zone fails. Workloads keep running, but nothing can be changed or rescheduled.',
   remedy:
     'Spread the layer that fails (load balancers, masters or etcd) so that the API survives the loss of any zone.',

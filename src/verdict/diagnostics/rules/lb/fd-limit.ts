@@ -1,15 +1,15 @@
-import { lacksFiles, openFiles } from '../../../conditions/load-balancers.ts';
+import { lacksFiles, neededOpenFiles } from '../../../conditions/load-balancers.ts';
 import { loadBalancerSettings } from '../../../../design/model/load-balancer-settings.ts';
 import { filesFor } from '../../support/connections.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 
 const thresholds = {
   perConnection: {
-    value: openFiles.perConnection,
+    value: neededOpenFiles.perConnection,
     about: { en: 'Open files per connection' },
   },
   others: {
-    value: openFiles.others,
+    value: neededOpenFiles.others,
     about: { en: 'Other open files: listeners, checks, logs' },
   },
 } as const;

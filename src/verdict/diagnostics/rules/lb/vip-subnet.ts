@@ -1,7 +1,7 @@
 import { outsideSubnet } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
-import { addressOf, freeAddressFix } from '../../support/virtual-ips.ts';
+import { vipAddressFact, freeAddressFix } from '../../support/virtual-ips.ts';
 
 /**
  * Uses the declared host subnets. If none contains a member's address, the VIP's prefix length
@@ -22,7 +22,7 @@ export const rule = ruleOnVirtualIp({
   remedy:
     'Choose an address in the subnet that all members share, or enter the correct subnet. Within one zone, the prefix length is enough.',
   references: [references.kubeadmConsiderations, references.vrrp],
-  needs: { address: addressOf },
+  needs: { address: vipAddressFact },
   wrong: outsideSubnet,
   fix: freeAddressFix,
 });

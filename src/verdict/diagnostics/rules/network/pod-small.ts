@@ -2,7 +2,7 @@ import { parseCidr } from '../../../../design/model/ip.ts';
 import { freeNetwork } from '../../../../design/commands/parts/proposed-addresses.ts';
 import { nodeCount } from '../../support/node-count.ts';
 import { replaceNetworkFix } from '../../support/overlaps.ts';
-import { partsOf, podNetworks } from '../../../../design/graph/pod-networks.ts';
+import { nodeCapacityOf, podNetworks } from '../../../../design/graph/pod-networks.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 export const rule = ruleOnDesign({
@@ -22,9 +22,9 @@ export const rule = ruleOnDesign({
   wrong: (index) => {
     const nodes = nodeCount(index);
     return podNetworks(index)
-      .filter((network) => partsOf(network) < nodes)
+      .filter((network) => nodeCapacityOf(network) < nodes)
       .map((network) => ({
-        data: { cidr: network.cidr, parts: partsOf(network), mask: network.nodeMask, nodes },
+        data: { cidr: network.cidr, parts: nodeCapacityOf(network), mask: network.nodeMask, nodes },
       }));
   },
   // The replacement must be large enough.

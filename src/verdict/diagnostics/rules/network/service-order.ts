@@ -1,5 +1,5 @@
 import {
-  familyOf,
+  nodeFamilyOf,
   firstServiceFamily,
   mastersOfOther,
   otherServiceFamily,
@@ -31,7 +31,7 @@ export const rule = ruleOnDesign({
     const { serviceSubnets } = index.topology.cluster;
     const masters = hostsOf(index, index.controlPlanes);
     const first = serviceSubnets.find((cidr) =>
-      masters.every((host) => familyOf(host) === parseCidr(cidr)?.family),
+      masters.every((host) => nodeFamilyOf(host) === parseCidr(cidr)?.family),
     );
     if (first !== undefined) {
       const others = serviceSubnets.filter((cidr) => cidr !== first);

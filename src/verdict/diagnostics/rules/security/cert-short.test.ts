@@ -1,5 +1,5 @@
 import type { EtcdCluster } from '../../../../design/model/topology.ts';
-import { externalEtcd, stackedEtcd } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './cert-short.ts';
 
@@ -13,7 +13,7 @@ ruleTester(rule, {
       name: 'certificates that a job renews',
       topology: certificates(90, { certificateRenewal: true }),
     },
-    { name: 'stacked etcd, whose certificates kubeadm renews', topology: stackedEtcd() },
+    { name: 'stacked etcd, whose certificates kubeadm renews', topology: stackedEtcdDesign() },
     { name: 'a learning design', topology: certificates(30).profile('learning') },
     { name: 'a cluster without members', topology: certificates(30, { members: [] }) },
   ],

@@ -3,7 +3,7 @@ import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import {
   findSecrets,
   type FoundSecret,
-  pathText,
+  quotedPathText,
   withoutSecrets,
 } from '../../../../design/model/secrets.ts';
 import { elementCollections, type Topology } from '../../../../design/model/topology.ts';
@@ -39,7 +39,7 @@ export const rule = ruleOnDesign({
   ],
   wrong: ({ topology }) =>
     Array.from(groupsOf(topology).values(), ([first, ...others]) => {
-      const places = [first, ...others].slice(0, NAMED).map(({ path }) => pathText(path));
+      const places = [first, ...others].slice(0, NAMED).map(({ path }) => quotedPathText(path));
       const place = others.length >= NAMED ? [...places, '…'] : places;
       return { says: first.kind, data: { place }, on: [holderOf(topology, first)] };
     }),

@@ -1,16 +1,16 @@
 import type { DrawnCluster } from './clusters.ts';
-import type { Drawing } from './drawing.ts';
+import type { ReadDiagram } from './drawing.ts';
 import type { PartNames } from './naming.ts';
-import type { Part } from './parts.ts';
+import type { DiagramPart } from './parts.ts';
 import type { DrawnDomain, DrawnHost } from './places.ts';
 import type { Relations } from './relations.ts';
 import type { DrawnVip } from './sharing.ts';
 
 /** Everything that was recognised in a diagram. */
-export interface Findings {
+export interface Recognised {
   readonly name: string;
-  readonly drawing: Drawing;
-  readonly parts: readonly Part[];
+  readonly drawing: ReadDiagram;
+  readonly parts: readonly DiagramPart[];
   readonly relations: Relations;
   readonly hosts: readonly DrawnHost[];
   readonly names: PartNames;

@@ -2,7 +2,7 @@ import { ownerOf, type PropertyOwner } from '../../../design/model/properties.ts
 import { elementCollections } from '../../../design/model/topology.ts';
 import { usePositionFreeIndex, useSession } from '../../platform/react/workspace.tsx';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
-import { shownRows, type Findings } from './subject.ts';
+import { shownRows, type ProblemsByProperty } from './subject.ts';
 
 /** The property that a rule checks, if the inspector has a field for it. */
 const fieldOfRule: Readonly<Record<string, string>> = {
@@ -103,19 +103,19 @@ const fieldOfRule: Readonly<Record<string, string>> = {
   'sizing/events-etcd': 'eventsEtcd',
 };
 
-export interface ElementFindings {
+export interface ElementProblems {
   /** Problems of a property that the form has. */
-  readonly byField: Findings;
+  readonly byField: ProblemsByProperty;
   /** All other problems, worst first. */
   readonly others: readonly ExplainedDiagnostic[];
 }
 
 /** Splits the problems of elements: those for one of the `fields`, and the rest. */
-export function elementFindings(
+export function elementProblems(
   diagnostics: readonly ExplainedDiagnostic[],
   ids: readonly string[],
   fields: readonly string[],
-): ElementFindings {
+): ElementProblems {
   const byField = new Map<string, ExplainedDiagnostic[]>();
   const others: ExplainedDiagnostic[] = [];
   for (const diagnostic of diagnostics) {
@@ -138,7 +138,7 @@ const forwarding: readonly PropertyOwner[] = [
 ];
 
 /** The problems of elements that one form shows. */
-export function useFindings(ids: readonly string[]): ElementFindings {
+export function useProblems(ids: readonly string[]): ElementProblems {
   const { topology } = usePositionFreeIndex();
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   const fields = elementCollections.flatMap((collection) =>
@@ -149,5 +149,5 @@ export function useFindings(ids: readonly string[]): ElementFindings {
       return forwarding.includes(owner) ? [...shown, 'backends'] : shown;
     }),
   );
-  return elementFindings(diagnostics ?? [], ids, fields);
+  return elementProblems(diagnostics ?? [], ids, fields);
 }

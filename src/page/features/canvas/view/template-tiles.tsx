@@ -14,7 +14,7 @@ import { useTexts } from '../../../platform/react/use-texts.ts';
 const starters = ['stacked-3-zones', 'external-5-5-3-zones', 'cloud-3-zones'] as const;
 
 /** Previews of a few templates. A click opens one. */
-export function StarterTiles(): ReactElement {
+export function TemplateTiles(): ReactElement {
   const t = useTexts(texts);
   const all = useAction('show-starters');
   return (

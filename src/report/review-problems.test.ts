@@ -4,7 +4,7 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import type { Language } from '../design/model/message.ts';
 import type { Waiver } from '../design/model/topology.ts';
 import { printMarkdown } from './blocks/print-markdown.ts';
-import { waiversSection } from './review-findings.ts';
+import { waiversSection } from './review-problems.ts';
 
 function section(language: Language, ...waivers: Waiver[]): string {
   const design = topology()

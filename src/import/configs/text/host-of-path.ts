@@ -14,7 +14,7 @@ const programs = 'haproxy|keepalived|nginx|etcd|kubeadm|kube-apiserver';
  * `etc` (`hosts/lb-1/etc/haproxy/haproxy.cfg`), the file's own folder (`lb-1/keepalived.conf`), or
  * a part of the file name (`keepalived.lb-1.conf`).
  */
-export function machineOfPath(file: string): HostReference | undefined {
+export function hostOfPath(file: string): HostReference | undefined {
   const parts = file.split(/[/\\]+/).filter(Boolean);
   const name = parts.at(-1) ?? '';
   const folders = parts.slice(0, -1);

@@ -16,7 +16,7 @@ const texts = localizedTexts({
 });
 
 /** Collects commands. Each is tried on the result of the previous ones. */
-export class Plan {
+export class TextEdits {
   readonly commands: Command[] = [];
   readonly #notes = new Map<string, Message>();
   readonly #idle: Message[] = [];

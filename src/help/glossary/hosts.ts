@@ -2,7 +2,7 @@ import { sources } from './sources.ts';
 import type { WrittenTerm } from './term.ts';
 
 /** Terms for components and hosts. */
-export const machineTerms: readonly WrittenTerm[] = [
+export const hostTerms: readonly WrittenTerm[] = [
   {
     id: 'load-balancer',
     name: 'Load balancer',

@@ -9,7 +9,7 @@ import type { Site, SiteHost } from './site.ts';
  * API server or proxy. Undefined if it goes on using the endpoint's address. install.sh switches to
  * it when it runs again after the join.
  */
-export function ownEntrance(
+export function ownEndpointAddress(
   { site, index }: { readonly site: Site; readonly index: TopologyIndex },
   at: SiteHost,
 ): string | undefined {

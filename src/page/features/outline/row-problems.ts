@@ -1,13 +1,13 @@
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
 import type { OutlineNode } from './outline-tree.ts';
 
-export interface RowFindings {
+export interface RowProblems {
   readonly count: number;
   readonly worst: ExplainedDiagnostic['severity'];
 }
 
 /** Problems by the row of their elements, worst first. */
-export function findingsByElement(
+export function problemsByElement(
   diagnostics: readonly ExplainedDiagnostic[],
   rowOf: (id: string) => string = (id) => id,
 ): ReadonlyMap<string, readonly ExplainedDiagnostic[]> {
@@ -23,11 +23,11 @@ export function findingsByElement(
 }
 
 /** Problems to show on a row. A closed row includes those of its hidden children. */
-export function rowFindings(
+export function rowProblems(
   found: ReadonlyMap<string, readonly ExplainedDiagnostic[]>,
   node: OutlineNode,
   open: boolean,
-): RowFindings | undefined {
+): RowProblems | undefined {
   const told = new Set<ExplainedDiagnostic>();
   const collect = (each: OutlineNode): void => {
     for (const diagnostic of found.get(each.id) ?? []) told.add(diagnostic);

@@ -1,6 +1,6 @@
 import { ipFamily } from '../../../design/model/ip.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
-import type { ConfigNote, HostReference, Place } from '../facts.ts';
+import type { ConfigNote, HostReference, FileLine } from '../facts.ts';
 
 const texts = localizedTexts({
   twoAddresses: '“{name}” is {address} here, but {known} in {place}.',
@@ -9,16 +9,16 @@ const texts = localizedTexts({
 });
 
 /** One host, combined from all files. */
-export interface Machine {
+export interface KnownHost {
   /** As written, the most specific first. */
   readonly names: string[];
   readonly addresses: string[];
   /** Locations that mention it, in file order. */
-  readonly places: Place[];
+  readonly places: FileLine[];
 }
 
 /** `haproxy.cfg:12` */
-export function placeText({ file, line }: Place): string {
+export function placeText({ file, line }: FileLine): string {
   return `${file}:${line}`;
 }
 
@@ -27,16 +27,16 @@ export function placeText({ file, line }: Place): string {
  * host. But a shared name does not merge two hosts with different addresses, because programs use
  * the address.
  */
-export class Machines {
+export class KnownHosts {
   readonly notes: ConfigNote[] = [];
   /** By `name` in lower case, and by address. */
-  readonly #known = new Map<string, Machine>();
+  readonly #known = new Map<string, KnownHost>();
   /** For clues without a name or address, which belong to one file. */
-  readonly #nameless = new Map<HostReference, Machine>();
-  readonly #joined = new Map<Machine, Machine>();
+  readonly #nameless = new Map<HostReference, KnownHost>();
+  readonly #joined = new Map<KnownHost, KnownHost>();
 
   /** Returns the host of a clue, and adds the clue's names and addresses to it. */
-  add(clue: HostReference, at: Place): Machine {
+  add(clue: HostReference, at: FileLine): KnownHost {
     const byAddress = this.#find(clue.addresses);
     const byName = this.#find(clue.names.map(nameKey));
     const machine = byAddress ?? this.#nameless.get(clue) ?? byName ?? newMachine();
@@ -61,17 +61,17 @@ export class Machines {
   }
 
   /** Returns the final host after all clues have been added, because hosts can be merged. */
-  now(machine: Machine): Machine {
+  now(machine: KnownHost): KnownHost {
     const into = this.#joined.get(machine);
     return into === undefined ? machine : this.now(into);
   }
 
   /** Returns the host with this address or name. */
-  find(text: string): Machine | undefined {
+  find(text: string): KnownHost | undefined {
     return this.#find([text, nameKey(text)]);
   }
 
-  #find(keys: readonly string[]): Machine | undefined {
+  #find(keys: readonly string[]): KnownHost | undefined {
     for (const key of keys) {
       const found = this.#known.get(key);
       if (found !== undefined) return this.now(found);
@@ -79,14 +79,14 @@ export class Machines {
     return undefined;
   }
 
-  #tell(machine: Machine, key: string, list: string[], text: string): void {
+  #tell(machine: KnownHost, key: string, list: string[], text: string): void {
     const before = this.#find([key]);
     if (before !== undefined && before !== machine) this.#join(before, machine);
     this.#known.set(key, machine);
     if (!list.some((each) => each.toLowerCase() === text.toLowerCase())) list.push(text);
   }
 
-  #join(from: Machine, into: Machine): void {
+  #join(from: KnownHost, into: KnownHost): void {
     this.#joined.set(from, into);
     for (const key of ['names', 'addresses'] as const) {
       into[key].push(...from[key].filter((each) => !into[key].includes(each)));
@@ -95,7 +95,7 @@ export class Machines {
   }
 
   /** Adds a note if one name has two addresses, because one of the files may be wrong. */
-  #compare(machine: Machine, clue: HostReference, at: Place, place: Place): void {
+  #compare(machine: KnownHost, clue: HostReference, at: FileLine, place: FileLine): void {
     for (const address of clue.addresses) {
       const alike = machine.addresses.filter((each) => ipFamily(each) === ipFamily(address));
       const [known] = alike;
@@ -107,12 +107,12 @@ export class Machines {
     }
   }
 
-  #note(at: Place, said: Message): void {
+  #note(at: FileLine, said: Message): void {
     this.notes.push({ at, message: said });
   }
 }
 
-function newMachine(): Machine {
+function newMachine(): KnownHost {
   return { names: [], addresses: [], places: [] };
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { machineOfPath } from './machine-of-path.ts';
+import { hostOfPath } from './host-of-path.ts';
 
 it.each([
   ['hosts/lb-1/etc/haproxy/haproxy.cfg', 'lb-1'],
@@ -11,5 +11,5 @@ it.each([
   ['files/etc/haproxy/haproxy.cfg', undefined],
   ['haproxy.cfg', undefined],
 ])('finds the host name in %s', (file, name) => {
-  expect(machineOfPath(file)?.names[0]).toBe(name);
+  expect(hostOfPath(file)?.names[0]).toBe(name);
 });

@@ -5,9 +5,9 @@ import {
   type TopologyIndex,
 } from '../../../design/graph/topology-index.ts';
 import { clientsOf } from '../../conditions/api-endpoint.ts';
-import { apiEntranceOf } from '../../../design/graph/api-entrance.ts';
+import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
 import { partId } from '../../../design/model/ids.ts';
-import { deviceZones, masterZones, zonesOf } from '../../conditions/external-balancers.ts';
+import { deviceZones, masterZones, deviceZonesOf } from '../../conditions/external-balancers.ts';
 import { nodeProxyOf } from '../../../design/model/node-proxy.ts';
 import { isStopped } from '../../conditions/stops.ts';
 import type {
@@ -41,7 +41,7 @@ export interface Positions {
   readonly kubeVip: ReadonlyMap<string, number>;
 }
 
-export interface Entrances {
+export interface EndpointTargets {
   readonly plans: readonly EndpointPlan[];
   /** Id of each endpoint, then of the component that clients connect to instead. */
   readonly ids: readonly string[];
@@ -52,11 +52,11 @@ export interface Entrances {
  * lb/vip-missing reports it), because the structure is evaluated before addresses are assigned.
  * Clients may also use the address of a load balancer or master.
  */
-export function planEntrances(
+export function planEndpointTargets(
   index: TopologyIndex,
   units: UnitTable,
   positions: Positions,
-): Entrances {
+): EndpointTargets {
   const { endpoints } = index.topology;
   const plans = endpoints.map((endpoint) => planEndpoint(index, units, positions, endpoint));
   const ids = endpoints.map(({ id }) => id);
@@ -73,15 +73,20 @@ const none: Numbers = new Int32Array(0);
 /** The load balancer or master that clients connect to instead of an endpoint. */
 function componentForClients(index: TopologyIndex): Component | undefined {
   const { endpoints } = index.topology;
-  const entrance = apiEntranceOf(index);
-  const component = entrance === undefined ? undefined : index.components.get(entrance.id);
+  const endpointTarget = endpointTargetOf(index);
+  const component =
+    endpointTarget === undefined ? undefined : index.components.get(endpointTarget.id);
   if (endpoints.length === 0) return component ?? index.loadBalancers[0] ?? index.controlPlanes[0];
   // Whoever waives the problem knows that clients use an endpoint.
   return endpoints.every((each) => isStopped(index, clientsOf(each))) ? component : undefined;
 }
 
-function clientsUnit(index: TopologyIndex, units: UnitTable, entrance: { id: string }): number {
-  const id = clientsOf(entrance);
+function clientsUnit(
+  index: TopologyIndex,
+  units: UnitTable,
+  endpointTarget: { id: string },
+): number {
+  const id = clientsOf(endpointTarget);
   return isStopped(index, id) ? units.named(id) : neverFails;
 }
 
@@ -181,7 +186,7 @@ function planEndpoint(
 
 /** The zones that may each contain all devices of the company’s own load balancer. */
 function fatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[] {
-  if (endpoint.kind !== 'external-lb' || !isStopped(index, zonesOf(endpoint))) return [];
+  if (endpoint.kind !== 'external-lb' || !isStopped(index, deviceZonesOf(endpoint))) return [];
   const known = deviceZones(index, endpoint);
   return masterZones(index).flatMap((zone) =>
     known.every((each) => each === zone) ? [zone.id] : [],

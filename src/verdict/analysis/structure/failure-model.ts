@@ -19,35 +19,35 @@ import type {
   LoadBalancer,
   NodeProxy,
 } from '../../../design/model/topology.ts';
-import { planEntrances, staysWithFailedHolder } from './entrances.ts';
+import { planEndpointTargets, staysWithFailedHolder } from './endpoint-targets.ts';
 import {
   neverFails,
   type BalancerPlan,
   type ClusterPlan,
   type MasterPlan,
   type Numbers,
-  type Route,
+  type EtcdRoute,
   type Structure,
 } from './structure.ts';
 import { kubeVipMembers, spaceId, UnitTable } from './units.ts';
 
 /** A topology prepared for evaluation. The lists map indices back to ids. */
-export interface Plan {
+export interface FailureModel {
   readonly index: TopologyIndex;
   readonly structure: Structure;
   readonly units: UnitTable;
   readonly clusterIds: readonly string[];
   readonly masterIds: readonly string[];
   readonly balancerIds: readonly string[];
-  readonly entranceIds: readonly string[];
+  readonly endpointTargetIds: readonly string[];
   /** What never works, with its units. */
   readonly stops: readonly { readonly stop: Stop; readonly units: Numbers }[];
 }
 
 /** Returns the plan of a topology. It is built only once. */
-export const planOf = oncePerPart(buildPlan);
+export const failureModelOf = oncePerPart(buildPlan);
 
-function buildPlan(index: TopologyIndex): Plan {
+function buildPlan(index: TopologyIndex): FailureModel {
   const units = new UnitTable(index);
   const clusterList = [...index.clusters.values()];
   const masterList = index.controlPlanes;
@@ -109,7 +109,7 @@ function buildPlan(index: TopologyIndex): Plan {
     ...proxies.map((proxy) => planNodeProxy(index, proxy, master, linkUnit)),
   ];
   const balancer = new Map([...balancerList, ...proxies].map(({ id }, at) => [id, at]));
-  const entrances = planEntrances(index, units, {
+  const endpointTargets = planEndpointTargets(index, units, {
     master,
     balancer,
     link: linkUnit,
@@ -138,13 +138,13 @@ function buildPlan(index: TopologyIndex): Plan {
       clusters,
       masters,
       balancers,
-      entrances: entrances.plans,
+      endpointTargets: endpointTargets.plans,
     },
     units,
     clusterIds: clusterList.map(({ id }) => id),
     masterIds: masterList.map(({ id }) => id),
     balancerIds: balancerList.map(({ id }) => id),
-    entranceIds: entrances.ids,
+    endpointTargetIds: endpointTargets.ids,
   };
 }
 
@@ -161,23 +161,23 @@ function planRoutes(
   voters: Numbers,
   voterUnits: ReadonlyMap<string, number>,
   linkUnit: (link: Link) => number,
-): Route[] {
+): EtcdRoute[] {
   const isVoter = new Set(voters);
-  const toMember = (id: string, link: number): Route[] => {
+  const toMember = (id: string, link: number): EtcdRoute[] => {
     const unit = voterUnits.get(id);
     return unit !== undefined && isVoter.has(unit) ? [{ link, voters: Int32Array.of(unit) }] : [];
   };
   if (access.placement === 'stacked') {
     return access.members.flatMap(({ id }) => toMember(id, neverFails));
   }
-  return storesInLinks(index, component.id).flatMap((link): Route[] => {
+  return storesInLinks(index, component.id).flatMap((link): EtcdRoute[] => {
     const target = index.clusters.get(link.to) ?? index.clusterOfMember.get(link.to);
     if (target !== access.cluster) return [];
     const blocked = (member: string): string | undefined => {
       const connection = partId(component.id, member);
       return isStopped(index, connection) ? connection : undefined;
     };
-    const routeTo = (member: string): Route[] => {
+    const routeTo = (member: string): EtcdRoute[] => {
       const connection = blocked(member);
       return toMember(member, connection ? units.named(link.id, connection) : linkUnit(link));
     };

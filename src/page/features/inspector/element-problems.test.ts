@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
-import { elementFindings } from './element-findings.ts';
+import { elementProblems } from './element-problems.ts';
 import { verbatim } from '../../../design/model/message.ts';
 
 const none = verbatim('');
@@ -28,14 +28,14 @@ describe('elementFindings', () => {
   ];
 
   it('assigns a problem to its field, for every element that it names', () => {
-    const { byField, others } = elementFindings(diagnostics, ['a'], ['name', 'addresses']);
+    const { byField, others } = elementProblems(diagnostics, ['a'], ['name', 'addresses']);
     expect(byField.get('addresses')?.map(({ rule }) => rule)).toEqual(['network/ip-duplicate']);
     expect(others.map(({ rule }) => rule)).toEqual(['failure-domain/host-not-survived']);
-    expect(elementFindings(diagnostics, ['b'], ['addresses']).byField.size).toBe(1);
+    expect(elementProblems(diagnostics, ['b'], ['addresses']).byField.size).toBe(1);
   });
 
   it('lists problems without a field', () => {
-    expect(elementFindings(diagnostics, ['a'], ['name']).others).toHaveLength(2);
-    expect(elementFindings(diagnostics, ['z'], []).others).toEqual([]);
+    expect(elementProblems(diagnostics, ['a'], ['name']).others).toHaveLength(2);
+    expect(elementProblems(diagnostics, ['z'], []).others).toEqual([]);
   });
 });

@@ -12,7 +12,7 @@ interface PrintedFindingsProps {
 }
 
 /** Problems grouped by rule, each with its reason and remedy, and the waived problems. */
-export function PrintedFindings({ findings, waived }: PrintedFindingsProps): ReactElement {
+export function PrintedProblems({ findings, waived }: PrintedFindingsProps): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   return (

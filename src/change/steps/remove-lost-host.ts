@@ -1,10 +1,10 @@
+import { commands, say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { kubectl, onHost } from '../../bundle/shell/remote.ts';
-import { commands, say } from '../change-plan.ts';
-import type { Draft } from '../draft.ts';
+import type { PlanDraft } from '../draft.ts';
 import { etcdTalk, healthOf, peerOf } from '../etcd-session.ts';
-import { without } from '../evolve.ts';
+import { withoutElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
 import { removeTarget } from './outside-targets.ts';
 
@@ -13,10 +13,10 @@ import { removeTarget } from './outside-targets.ts';
  * first, the quorum would grow while one member is missing, and a second failure could not be
  * repaired.
  */
-export function removeDeadHost(draft: Draft, host: Host): void {
+export function removeLostHost(draft: PlanDraft, host: Host): void {
   const components = draft.index.componentsOnHost.get(host.id) ?? [];
   const ids = components.map(({ id }) => id);
-  const after = without(draft.now, draft.goal, [...ids, host.id]);
+  const after = withoutElements(draft.now, draft.goal, [...ids, host.id]);
   const at = draft.at(host.id);
   const through = livingMaster(draft, ids);
   const talk = etcdTalk(draft, ids);
