@@ -23,8 +23,8 @@ const theirs = runCommands(
 );
 const colleague = { name: 'colleague.json', content: writeDocument(theirs) };
 
-async function openMine(designer: DesignerPage): Promise<void> {
-  await designer.dropFiles({ name: 'mine.json', content: writeDocument(mine) });
+async function openMine(designer: DesignerPage, design = mine): Promise<void> {
+  await designer.dropFiles({ name: 'mine.json', content: writeDocument(design) });
   await expect(designer.designName).toHaveValue('payments');
   await designer.saved();
 }
@@ -72,8 +72,7 @@ test('no link can be drawn while changes are shown', async ({ designer }) => {
     ids: [mine.links[0]?.id ?? ''],
     contents: true,
   });
-  await designer.dropFiles({ name: 'mine.json', content: writeDocument(unlinked) });
-  await designer.saved();
+  await openMine(designer, unlinked);
   await designer.dropFiles(colleague);
   await expect(changes.rows).toHaveCount(3);
   await canvas.drawLink(canvas.shape('host', 'lb-1'), canvas.shape('control-plane', 'master-1'));

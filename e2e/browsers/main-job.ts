@@ -38,6 +38,8 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
   await page.see(byId(testIds.verdictSentence), /^Survives .*zone/);
   await page.click(byId(testIds.paletteItem('control-plane')));
   await page.see(canvas, /^master-4$/);
+  // Until the check has ended, the list has the fixes of the design before.
+  await page.see(byId(testIds.verdictSentence), /^Fails if zone-a/);
 
   await page.press('1');
   await page.click('[data-apply]');
