@@ -7,12 +7,14 @@ import { useMedia } from './media.ts';
  */
 export const narrowQuery = '(width < 900px), (height < 500px) and (pointer: coarse)';
 
-let narrow: MediaQueryList | undefined;
+// A list is slow to create, so it is kept. It belongs to one window, and each test has its own.
+const narrowLists = new WeakMap<typeof matchMedia, MediaQueryList>();
 
 /** Whether the page is too small for columns. Not updated. */
 export function isNarrow(): boolean {
-  narrow ??= matchMedia(narrowQuery);
-  return narrow.matches;
+  const list = narrowLists.get(matchMedia) ?? matchMedia(narrowQuery);
+  narrowLists.set(matchMedia, list);
+  return list.matches;
 }
 
 /** Whether the page is as small as a phone, upright or on its side. Not updated. */
