@@ -144,6 +144,13 @@ describe('runbook for a running cluster', () => {
     expect(step.indexOf('member remove')).toBeLessThan(step.indexOf('join.sh'));
   });
 
+  it('lets the new member of an external etcd join the cluster that exists', () => {
+    const design = topology().controlPlanes(3).externalEtcd(3).build();
+    expect(later(design).get('Replace an etcd member')).toMatch(
+      /member remove[^]*--learner[^]*CLUSTER_STATE=existing\/[^]*install\.sh[^]*member promote/,
+    );
+  });
+
   it('restores the quorum first if the lost master was one of two', () => {
     const step = later(topology().stacked(2).build()).get('Replace a master') ?? '';
     expect(step).toContain('First follow [etcd has lost its quorum](#etcd-has-lost-its-quorum)');
