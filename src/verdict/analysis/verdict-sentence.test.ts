@@ -190,3 +190,9 @@ it('gives no reason that holds only for some of the fatal hosts', () => {
   const design = topology().controlPlanes(2).externalEtcd(1).loadBalancers(1).vip('10.0.0.100');
   expect(sentenceOf(design.build())).toMatch(/^Fails if \S+ or \S+ is lost\.$/);
 });
+
+it('does not say that no load balancer is left if clients only do not use the other one', () => {
+  expect(sentenceOf(topology().stacked(3).loadBalancers(2).build())).toBe(
+    'Fails if lb-1 is lost: clients use no other load balancer.',
+  );
+});

@@ -42,7 +42,7 @@ const reasons = localizedTexts({
   quorum: 'only {up} of {voters} etcd {voters|member|members} {up|is|are} left',
   etcd: 'no etcd member is left',
   vip: 'no other host can hold {vip}',
-  balancer: 'no load balancer is left',
+  balancer: 'clients use no other load balancer',
   master: 'no master is left',
   unreached: 'the API endpoint leads to no other master',
 });
