@@ -39,7 +39,7 @@ export function joinNode({
   return {
     run: [
       ...(etcd === 'pod' ? [{ text: learnerWarnings }] : []),
-      // install.sh knows by itself whether anything changes after the join.
+      // install.sh detects whether anything changes after the join.
       commands(
         ...installOn(at, folder),
         joinThrough(through, at, role),

@@ -16,7 +16,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const at = (name: string): string => path.join(folder, name);
 const does = (word: string) => commands(`echo ${word} >>did`);
 
-/** Writes the script of some steps. Returns a function that runs it and tells what it did. */
+/** Writes the script of some steps. Returns a function that runs it and reports its calls. */
 function scriptOf(...parts: readonly Partial<Step>[]) {
   const steps = parts.map((part, number) => ({
     number,

@@ -15,7 +15,7 @@ export interface Numbered {
 }
 
 /**
- * A script that runs the very commands of the page, block by block. It knows nothing of Kubernetes.
+ * A script that runs the commands of the page, block by block. It has no logic for Kubernetes.
  * @param page with the same steps for people, such as `RUNBOOK.md`
  */
 export function stepScript(
@@ -65,7 +65,7 @@ logs=logs/$(cksum <"$self" | cut -d' ' -f1)
 if [ "$dry_run" = no ]; then
     # The logs can show details of the hosts.
     (umask 077; mkdir -p "$logs")
-    [ -z "$from" ] || rm -f "$logs"/*.done "$logs"/*.told
+    [ -z "$from" ] || rm -f "$logs"/*.done "$logs"/*.shown
 fi
 exec 3<&0
 step() { number=$1 part=0; echo "Step $1: $2"; }
@@ -78,10 +78,10 @@ is_due() {
 }
 by_hand() {
     is_due || return 0
-    if [ "$dry_run" = no ] && [ -e "$log.told" ]; then mv "$log.told" "$log.done"; return; fi
+    if [ "$dry_run" = no ] && [ -e "$log.shown" ]; then mv "$log.shown" "$log.done"; return; fi
     printf '  Your turn: '; cat
     [ "$dry_run" = no ] || return 0
-    : >"$log.told"
+    : >"$log.shown"
     echo "  See step $number in $page. Then go on with: sh $self"
     exit 3
 }

@@ -19,7 +19,7 @@ export function isSameName(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();
 }
 
-/** All names. Of many the first and the last if they count up without a gap, else the first two. */
+/** All names. A long list shows its first and last name if it is a range, otherwise the first two. */
 export function spanOf(names: readonly string[], separator: string): string {
   if (names.length < 4) return names.join(separator);
   const isRange = names.every((name, at) => at === 0 || follows(name, names[at - 1] ?? ''));

@@ -1,7 +1,7 @@
 /**
  * What every report consists of: reviews, runbooks, plans, READMEs and answers in the terminal. A
- * report is a list of blocks with messages, and knows neither its language nor its format. The
- * printers beside this file quote all data, so a report never does.
+ * report is a list of blocks with messages, independent of language and format. The
+ * printers in this folder quote all data, so a report never does.
  */
 import type { Localized, Message } from '../../design/model/message.ts';
 import type { Inline } from './inline.ts';
@@ -40,7 +40,7 @@ export type Block =
       readonly blocks: readonly Block[];
     };
 
-/** A message stands for its paragraph. */
+/** A message is short for a paragraph with that message. */
 export type BlockPart = Block | Message | Localized | false | undefined | readonly BlockPart[];
 
 /** Makes one list of parts, without those that are absent or empty. */

@@ -183,7 +183,7 @@ function fatalLoss(index: TopologyIndex, { single, tolerates }: Verdict): Fatal 
     const [cause] = first.state.stoppedBy ?? [];
     if (down.length === 0) return { sentence: message(texts.losesRequests, { who }), ids, cause };
     const reason = cause === undefined ? reasonOf(index, first.state) : describeStop(index, cause);
-    // The reason of the first loss must not stand for losses that have another.
+    // Give a reason only if all losses have the same one.
     const why = fatal.every(({ state }) => state.cause === first.state.cause) ? reason : undefined;
     const because = cause?.assumes === undefined ? texts.failsBecause : texts.failsAssuming;
     const sentence =
