@@ -92,7 +92,7 @@ describe('describeVerdict', () => {
       'master-1, master-2, master-3, master-4, and 1 more (5 of 9 etcd voters)',
     );
     expect(weakest(topology().stacked(1).vip(''))['host 0/1']).toBe(
-      'with no failure (no load balancer or endpoint left)',
+      'with no failure (clients reach no load balancer or endpoint)',
     );
   });
 

@@ -21,7 +21,7 @@ export const rule = ruleOnDesign({
   title: 'A host is a single point of failure',
   says: {
     'no-endpoint': {
-      en: 'Host “{host}” is a single point of failure. Without it, no load balancer or VIP is left.',
+      en: 'Host “{host}” is a single point of failure. Without it, clients reach no load balancer or VIP.',
     },
     'no-quorum': {
       en: 'Host “{host}” is a single point of failure. Without it, etcd has no quorum.',

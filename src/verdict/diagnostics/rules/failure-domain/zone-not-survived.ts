@@ -18,7 +18,7 @@ export const rule = ruleOnDesign({
   title: 'Losing one zone takes the API down',
   says: {
     'no-endpoint': {
-      en: 'If “{zone}” is lost, the API is unreachable, because no load balancer or VIP is left.',
+      en: 'If “{zone}” is lost, the API is unreachable, because clients reach no load balancer or VIP.',
     },
     'no-quorum': { en: 'If “{zone}” is lost, the API stops, because etcd loses its quorum.' },
     'no-control-plane': {
