@@ -112,7 +112,7 @@ test('explains the purpose of a file, its lines, its limits, and why it is missi
   await test.step('a file that cannot be written, with the reason', async () => {
     await canvas.select(canvas.shape('host', 'master-2'));
     await inspector.text('host.addresses').press('Backspace');
-    await inspector.enter(inspector.text('host.addresses'), '');
+    await inspector.enter(inspector.text('host.addresses'), '10.0.0.999');
     const path = 'hosts/master-2/etc/kubernetes/kubeadm/join.yaml';
     await designer.openPanel('configs');
     await configs.open(path);

@@ -83,16 +83,16 @@ test('the text for a page shows the picture, and has no link to this computer', 
   await expect(text).toHaveValue(/^```mermaid\nflowchart /);
 });
 
-test('configs say whether they are ready, and are downloaded or looked at', async ({
-  designer,
-}) => {
+test('configs with examples are a draft, and are downloaded or looked at', async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
   const dialog = new ExportDriver(designer.page);
   await designer.press('export');
   await dialog.show('configs');
-  await expect(dialog.root).toContainText(label('export:configs.ready'));
+  await expect(dialog.root).toContainText(label('export:configs.draft'));
+  await expect(dialog.root).not.toContainText(label('export:configs.ready'));
+  await expect(dialog.root).toContainText('Address of api-vip: 10.0.0.10');
   await expect(dialog.root).toContainText('RUNBOOK.md');
-  const zip = await dialog.download('configs.download');
+  const zip = await dialog.download('configs.downloadDraft');
   expect(zip.suggestedFilename()).toMatch(/\.zip$/);
   await expectAccessible(designer, 'export', '[role=dialog]');
   await dialog.root.getByRole('button', named('export:configs.look')).click();

@@ -24,7 +24,7 @@ test('a demand gives designs at once, and one click opens the recommended one', 
   await dialog.getByRole('textbox', { name: 'Name of zone 1' }).fill('FRA-1');
   await expect(dialog).toContainText('Hosts: 2 in FRA-1');
   await dialog
-    .getByRole('button', { name: /^Use this design: Five hosts, Five masters. kube-vip/ })
+    .getByRole('button', { name: /^Use this design: Five hosts, kube-vip, Five masters/ })
     .click();
   await expect(dialog).toBeHidden();
   await expect(designer.verdict.root).toContainText('any two hosts or one zone');

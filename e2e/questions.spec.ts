@@ -1,4 +1,4 @@
-import { questionOf } from '../src/verdict/diagnostics/unknown/questions.ts';
+import { questionOf } from '../src/verdict/unknown/questions.ts';
 import { indexTopology } from '../src/design/graph/topology-index.ts';
 import { renderMessage, type Message } from '../src/design/model/message.ts';
 import { topology } from '../src/testing/topology-builder.ts';

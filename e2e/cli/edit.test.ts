@@ -30,12 +30,12 @@ describe('hosts', () => {
       ['b.json', hosts.toReversed()],
     ] as const) {
       await quorate(['edit', file, ...put(...list), '--vip', '10.0.0.10']);
-      const { etcdClusters, components, cluster } = design(file);
+      const { etcdClusters, components, endpoints } = design(file);
       expect(etcdClusters.map(({ placement }) => placement)).toEqual(['stacked']);
       expect(
         components.flatMap((each) => (each.kind === 'load-balancer' ? each.port : [])),
       ).toEqual([8443, 8443]);
-      expect(cluster.endpoint).toBe('10.0.0.10');
+      expect(endpoints).toMatchObject([{ address: '10.0.0.10' }]);
     }
   });
 
@@ -135,7 +135,12 @@ it.each(['\n', '\r\n'])('keeps comments and the line end %j of a YAML file', asy
   );
   writeFileSync(path.join(folder, file), text);
   await quorate(['edit', file, '--vip', '10.0.0.9']);
-  expect(read(file)).toBe(text.replace('address: 10.0.0.10', 'address: 10.0.0.9'));
+  // The old address and its subnet were examples.
+  expect(read(file)).toBe(
+    text
+      .replace('address: 10.0.0.10', 'address: 10.0.0.9')
+      .replace(/ +- 10\.0\.0\.10\s+- 10\.0\.0\.0\/24\r?\n/, ''),
+  );
   await quorate(['edit', file, ...put('w1 worker 10.0.0.41')]);
   expect(read(file).split(end)).toEqual(
     expect.arrayContaining(['# Ours.', '# Rack 7.', '    name: w1']),
@@ -163,8 +168,8 @@ describe('--apply', () => {
 
   it('reaches a goal, and names the hosts that it added', async () => {
     const file = await fresh('stacked-3-zones');
-    expect((await quorate(['edit', file, '--survive', '2hosts'])).out).toContain(
-      'The goal is not reached',
+    expect((await quorate(['edit', file, '--survive', '2hosts'])).out).toMatch(
+      /^Error: The design misses its goal “Survives any two hosts”.*\n {2}apply “goal”/m,
     );
     const { out } = await quorate(['edit', file, '--apply', 'goal']);
     expect(out).toMatch(/^Now: Survives any two hosts/m);

@@ -93,7 +93,7 @@ it('does eight everyday tasks in ten calls, with at most 8,000 characters of ans
   const one = 'one.topology.json';
   const more = ['master-2', 'master-3'];
   const hosts = more.map((name) => ({ name, roles: master }));
-  expect(await call('design', { file: one, hosts })).toContain('“master-2” has no address');
+  expect(await call('design', { file: one, hosts })).toMatch(/^To fill in: .*Address of master-2/m);
   const addresses = more.map((name, at) => ({ name, address: `10.0.0.2${at + 2}` }));
   expect(await call('design', { file: one, hosts: addresses, vip: '10.0.0.10' })).toMatch(
     /Before: Fails if master-1 is lost.*\nNow: Survives any one host\./,

@@ -34,7 +34,9 @@ describe('buildDesignBundle', () => {
     });
     const said = (design: Topology): string[] =>
       buildDesignBundle(design, 'en').files.flatMap(({ path, content }) =>
-        /^README|^docs\//.test(path) ? [content.replaceAll(/topology \w+/g, '')] : [],
+        /^README|^docs\//.test(path)
+          ? [content.replaceAll(/topology \w+|^This is the verdict of these files.*\n\n/gm, '')]
+          : [],
       );
     expect(said(imported.build())).toEqual(said(drawn().build()));
   });

@@ -3,6 +3,7 @@ import { inlineCode, type Inline } from '../report/blocks/inline.ts';
 import { printMarkdown } from '../report/blocks/print-markdown.ts';
 import { durationText } from '../verdict/analysis/duration-text.ts';
 import { explainScenario } from '../verdict/analysis/scenario/explain-scenario.ts';
+import { describeOpenRecovery, recoveryOf } from '../verdict/analysis/scenario/tell-failure.ts';
 import type { Scenario } from '../verdict/analysis/verdict.ts';
 import { nodeOfStoppedMaster } from './runbook/operation-steps.ts';
 import { buildSite, type SiteHost } from '../design/site/site.ts';
@@ -134,7 +135,9 @@ function resultOf(index: TopologyIndex, scenario: Scenario, language: Language):
     [...moves, ...interruptions].flatMap(({ takes }) => (takes === null ? [] : [takes.max])),
   );
   const longest = Math.max(0, ...times);
-  const time = longest === 0 ? message(texts.atOnce) : durationText({ min: longest, max: longest });
+  const known =
+    longest === 0 ? message(texts.atOnce) : durationText({ min: longest, max: longest });
+  const time = describeOpenRecovery(recoveryOf(sides)) ?? known;
   return [renderMessage(sentence, language), renderMessage(time, language)];
 }
 

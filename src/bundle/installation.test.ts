@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { problemTexts } from '../testing/problem-texts.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { parseTopology } from '../design/model/parse-topology.ts';
 import { renderMessage } from '../design/model/message.ts';
@@ -13,7 +14,7 @@ const design = (cluster: Partial<Cluster>): Topology =>
 function bundle(document: Topology) {
   const { files, notes } = buildBundle(document, { language: 'en' });
   return {
-    notes: notes.map((note) => renderMessage(note.message, 'en')),
+    notes: [...notes.map((note) => renderMessage(note.message, 'en')), ...problemTexts(document)],
     file: (path: string): string => files.find((file) => file.path.endsWith(path))?.content ?? '',
   };
 }
@@ -81,7 +82,7 @@ no_proxy=${exceptions}
   expect(file('RUNBOOK.md')).toContain('. /etc/http-proxy.env && set +a && if [ -e');
   expect(file('RUNBOOK.md')).toMatch(/kube-flannel.yml \| ssh root@10\.0\.0\.11/);
   expect(file('all/all.yml')).toContain('additional_no_proxy: .example.com,192.168.0.0/16\n');
-  expect(notes).toContainEqual(expect.stringContaining('“a"; reboot #” was skipped'));
+  expect(notes).toContainEqual(expect.stringContaining('skipped: a"; reboot #'));
 });
 
 it.each([
@@ -163,8 +164,8 @@ it.each([
 it('never writes the password of a proxy', () => {
   const { file, notes } = bundle(design({ httpProxy: 'http://me:geheim@proxy.example.com' }));
   expect(file('etc/http-proxy.env')).toBe('');
-  expect(notes).toContainEqual(expect.stringContaining('Enter it without a password'));
-  expect(notes.join()).not.toContain('geheim');
+  expect(notes).toContainEqual(expect.stringContaining('or it has a password'));
+  expect(notes.join() + file('topology.json')).not.toContain('geheim');
 });
 
 it('lists the settings that an installer does not get', () => {
@@ -181,7 +182,9 @@ it('lists the settings that an installer does not get', () => {
 it('says that a registry is not valid', () => {
   const { file, notes } = bundle(design({ imageRegistry: 'harbor"; reboot #' }));
   expect(file('kubeadm/init.yaml')).not.toContain('reboot');
-  expect(notes).toContainEqual(expect.stringContaining('“harbor"; reboot #” is not valid'));
+  expect(notes).toContainEqual(
+    expect.stringContaining('The image registry does not have the form'),
+  );
 });
 
 it('reads a folder of Docker Hub in an older design as kubeadm does', () => {

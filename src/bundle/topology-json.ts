@@ -1,3 +1,5 @@
+import { findSecrets, withoutSecrets } from '../design/model/secrets.ts';
+import type { Topology } from '../design/model/topology.ts';
 import { writeDocument } from '../design/persistence/write-document.ts';
 import type { Exporter } from './exporter.ts';
 
@@ -7,11 +9,11 @@ import type { Exporter } from './exporter.ts';
 export const topologyJsonExporter: Exporter = {
   id: 'topology',
   title: { en: 'Topology' },
-  export: ({ index }) => ({
+  export: ({ source }) => ({
     files: [
       {
         path: 'topology.json',
-        content: writeDocument(index.topology),
+        content: writeDocument(withoutPasswords(source)),
         mode: 0o644,
         syntax: 'json',
       },
@@ -19,3 +21,14 @@ export const topologyJsonExporter: Exporter = {
     notes: [],
   }),
 };
+
+/** No config file has a URL with a password, so this file must not have one either. */
+function withoutPasswords(topology: Topology): Topology {
+  const cleaned = (['httpProxy', 'packageSource', 'registryMirrors'] as const).flatMap((key) => {
+    const value = topology.cluster[key];
+    return findSecrets(value).length === 0
+      ? []
+      : [[key, withoutSecrets(value, ['cluster', key])] as const];
+  });
+  return { ...topology, cluster: { ...topology.cluster, ...Object.fromEntries(cleaned) } };
+}

@@ -8,6 +8,7 @@ function bundle(hash: string, files: Readonly<Record<string, string>>, mode = 0o
     notes: [],
     absent: [],
     limits: [],
+    chosen: [],
     files: Object.entries(files).map(([path, content]) => ({
       path,
       content: `# quorate ${hash}\n${content}`,

@@ -47,7 +47,8 @@ it('stops a plan whose steps would write an assumed value', () => {
     return design;
   };
   expect(planned(assumed(3), assumed(5)).obstacles).toEqual([
-    expect.stringMatching(/^Do not run the steps yet.*service network/),
+    expect.stringMatching(/^There are no steps yet.*Service network/),
   ]);
+  expect(planned(assumed(3), assumed(5)).plan.steps).toEqual([]);
   expect(planned(assumed(3), assumed(3)).obstacles).toEqual([]);
 });

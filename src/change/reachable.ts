@@ -6,7 +6,7 @@ import {
 } from '../design/graph/topology-index.ts';
 import { message, type Localized } from '../design/model/message.ts';
 import type { Cluster, Topology } from '../design/model/topology.ts';
-import { factNames, isUnknown } from '../design/model/unknown.ts';
+import { isUnknown } from '../design/model/unknown.ts';
 import type { Obstacle } from './change-plan.ts';
 import { isOlder } from '../design/model/releases/release.ts';
 import { refusedUpgrade } from './refused-upgrade.ts';
@@ -34,9 +34,6 @@ const texts = {
   },
   unknownVersion: {
     en: 'Kubernetes is not upgraded to {to}, because the version that runs now is unknown. Enter it in the running design.',
-  },
-  assumed: {
-    en: 'Do not run the steps yet. They write values that nobody has confirmed: {facts}. Enter them in the target design, and plan again.',
   },
   etcd: {
     en: 'etcd stays at {from}, because {to} may not be able to read its data. Only an earlier snapshot brings an older version back.',
@@ -130,13 +127,6 @@ export function withLikelyNetworks(from: Topology, to: Topology): Topology {
     ...(isUnknown(from, 'service-network') && { serviceSubnets: to.cluster.serviceSubnets }),
   };
   return { ...from, cluster };
-}
-
-/** Steps put these into certificates and into kubeadm's configuration, so a guess is not enough. */
-export function assumedValues(to: Topology): readonly Obstacle[] {
-  const written = ['kubernetes-version', 'pod-network', 'service-network', 'endpoint'] as const;
-  const facts = written.flatMap((fact) => (isUnknown(to, fact) ? [message(factNames[fact])] : []));
-  return facts.length === 0 ? [] : [{ message: message(texts.assumed, { facts }) }];
 }
 
 /** Returns the target design with the present external etcd instead of members on masters. */

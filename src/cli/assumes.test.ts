@@ -80,5 +80,10 @@ it('assumes nothing for a design without open questions', async () => {
 it('fails on unknown facts only if asked to', async () => {
   expect((await quorate(unsure, 'check')).status).toBe(0);
   expect((await quorate(unsure, 'check', '--fail-on', 'unknown')).status).toBe(1);
-  expect((await quorate(known, 'check', '--fail-on', 'unknown')).status).toBe(0);
+  // Its API's name and its backup target are examples.
+  expect((await quorate(known, 'check', '--fail-on', 'unknown')).status).toBe(1);
+  const real = JSON.parse(
+    JSON.stringify(known).replaceAll('example.internal', 'bank.example'),
+  ) as Topology;
+  expect((await quorate(real, 'check', '--fail-on', 'unknown')).status).toBe(0);
 });

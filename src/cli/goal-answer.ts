@@ -1,4 +1,5 @@
 import { groupBlock, paragraph, closeTogether } from '../report/blocks/block.ts';
+import { spaced } from '../report/blocks/inline.ts';
 import { printTerminal } from '../report/blocks/print-terminal.ts';
 import type { GoalAnswer } from '../verdict/goal/answer.ts';
 import type { GoalChoice } from '../verdict/goal/choose.ts';
@@ -7,11 +8,11 @@ import {
   describeDowntime,
   describeHostToo,
   describeParts,
-  describeSurvival,
   notesOn,
   reasonFor,
   choiceTitle,
   warningOn,
+  describeAssumption,
 } from '../verdict/goal/describe.ts';
 import { sizeOf } from '../verdict/goal/layout.ts';
 import {
@@ -34,12 +35,16 @@ export function goalText(
 ): string {
   const designs = choices.map((choice, at) =>
     groupBlock(
-      at === 0 ? message(texts.recommended, { title: choiceTitle(choice) }) : choiceTitle(choice),
-      describeSurvival(choice.survives, goal.kind),
+      at === 0
+        ? message(texts.recommended, { title: choiceTitle(choice, choices) })
+        : choiceTitle(choice, choices),
+      choice.verdict.sentence,
       describeHostToo(choice, goal.kind, choices),
       describeDowntime(choice),
       describeParts(choice.layout, goal),
       reasonFor(choice, goal, choices),
+      describeAssumption(choice, goal),
+      choice.problems.map(({ rule, text }) => spaced(text, `[${rule}]`)),
       describeHosts(choice, goal),
       hostsByZone(choice).map(({ zone, hosts }) =>
         paragraph(zone === null ? hosts.join(', ') : message(texts.zone, { zone, hosts })),
@@ -87,6 +92,12 @@ export function goalJson({ goal, heading, choices, impossible }: GoalAnswer, lan
         downtimeMinutesPerYear: downtime?.isMeasured === true ? downtime.minutesPerYear : null,
         parts: say(describeParts(layout, goal)),
         reason: say(reasonFor(choice, goal, choices)),
+        verdict: say(choice.verdict.sentence),
+        problems: choice.problems.map(({ rule, severity, text }) => ({
+          rule,
+          severity,
+          message: say(text),
+        })),
         zones: hostsByZone(choice),
       };
     }),

@@ -25,6 +25,7 @@ export const goalOptions = {
   nodes: { type: 'string' },
   'round-trip': { type: 'string' },
   'separate-networks': { type: 'boolean' },
+  'own-load-balancer': { type: 'boolean' },
 } as const;
 
 /**
@@ -52,6 +53,7 @@ function optionsOf(options: OptionValues, kind: ZoneKind): Goal {
     nodes: whole(options, 'nodes', 1, 1e6) ?? usualGoal.nodes,
     roundTrip: number(options, 'round-trip', 0, 60_000),
     sharedNetwork: options['separate-networks'] !== true,
+    ownBalancer: options['own-load-balancer'] === true,
   };
 }
 

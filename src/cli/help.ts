@@ -49,6 +49,7 @@ const options: Readonly<Record<string, readonly [value: string, meaning: string]
   'round-trip': ['MS', 'milliseconds between two zones and back'],
   scale: ['1..4', 'size of a PNG'],
   scenario: ['NAME', 'a scenario that is saved in the design'],
+  'own-load-balancer': ['', 'your company runs a load balancer for the API, such as an F5'],
   'separate-networks': ['', 'no address can move from one zone to another'],
   service: ['NAME', 'the availability to show'],
   set: ['KEY=VALUE', 'change a setting, such as cluster.clusterName=prod'],

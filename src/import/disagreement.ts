@@ -1,6 +1,6 @@
 import type { Command } from '../design/commands/command.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
-import type { Cluster, Topology } from '../design/model/topology.ts';
+import type { Cluster, Topology, Endpoint } from '../design/model/topology.ts';
 
 const texts = localizedTexts({ step: 'Use {value} from {place}' });
 
@@ -26,7 +26,7 @@ export interface Disagreement {
 
 /** Whether the design still has the value that the import chose. */
 export function isUndecided({ about, claims }: Disagreement, topology: Topology): boolean {
-  if (about === 'port') return onOtherPort(topology).length > 0;
+  if (about === 'port') return withClientPort(topology).length > 0;
   return JSON.stringify(topology.cluster[about]) === JSON.stringify(claims[0]?.value);
 }
 
@@ -35,17 +35,26 @@ export function followFile({ about }: Disagreement, claim: Claim, topology: Topo
   const { value, text, place } = claim;
   const commands: Command[] =
     about === 'port'
-      ? onOtherPort(topology).map(({ id, faults = [] }) => {
-          const others = faults.filter(({ kind }) => kind !== 'other-port');
-          const patch = { port: value, faults: others.length > 0 ? others : undefined };
-          return { type: 'update-element', collection: 'components', id, patch };
-        })
+      ? [
+          ...topology.components.flatMap(({ id, kind }): Command[] =>
+            kind === 'load-balancer'
+              ? [{ type: 'update-element', collection: 'components', id, patch: { port: value } }]
+              : [],
+          ),
+          ...withClientPort(topology).map(({ id }): Command => ({
+            type: 'update-element',
+            collection: 'endpoints',
+            id,
+            patch: { port: undefined },
+          })),
+        ]
       : [{ type: 'update-settings', part: 'cluster', patch: { [about]: value } }];
   return { type: 'batch', label: message(texts.step, { value: text, place }), commands };
 }
 
-function onOtherPort({ components }: Topology) {
-  return components
-    .filter((each) => each.kind === 'load-balancer')
-    .filter(({ faults = [] }) => faults.some(({ kind }) => kind === 'other-port'));
+/** An import stores the port of a VIP or name only if the load balancers have another. */
+function withClientPort({ endpoints }: Topology): readonly Endpoint[] {
+  return endpoints.filter(
+    ({ kind, port }) => (kind === 'vip' || kind === 'dns') && port !== undefined,
+  );
 }

@@ -1,5 +1,13 @@
+import { withExamples, exampleInterface } from '../design/model/examples.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { placeOfFact, type FactId, type UnknownFact } from '../design/model/unknown.ts';
+
+interface Origins {
+  /** Ids of the elements that no file shows. */
+  readonly invented?: readonly string[];
+  /** Whether a file says that a host has the usual interface. */
+  readonly hasInterfaces?: boolean;
+}
 
 /**
  * Lists in an imported design what its files do not say: the given facts, about each element that
@@ -8,7 +16,7 @@ import { placeOfFact, type FactId, type UnknownFact } from '../design/model/unkn
 export function withUnknown(
   topology: Topology,
   facts: readonly FactId[],
-  addresses: readonly string[] = [],
+  { invented = [], hasInterfaces = false }: Origins = {},
 ): Topology {
   const unknown: UnknownFact[] = [
     ...[...new Set(facts)].flatMap((fact): UnknownFact[] => {
@@ -17,7 +25,10 @@ export function withUnknown(
         ? [{ fact }]
         : topology[list].map(({ id: element }) => ({ fact, element }));
     }),
-    ...addresses.map((element) => ({ fact: 'address' as const, element })),
+    ...invented.map((element) => ({ fact: 'invented' as const, element })),
+    ...topology.hosts.flatMap(({ id: element, addresses }): UnknownFact[] =>
+      addresses.length === 0 ? [{ fact: 'address', element }] : [],
+    ),
     ...topology.endpoints.flatMap(({ id: element, ...endpoint }): UnknownFact[] =>
       // A provider chooses the address when it creates the load balancer.
       endpoint.kind === 'cloud-lb' && endpoint.address === ''
@@ -34,12 +45,9 @@ export function withUnknown(
         : []),
     ]),
   ];
-  return unknown.length === 0
-    ? topology
-    : {
-        ...topology,
-        checks: { ...topology.checks, unknown: unknown.map((each) => ({ ...each })) },
-      };
+  const marked = withExamples(topology, hasInterfaces ? [] : [exampleInterface]);
+  if (unknown.length === 0) return marked;
+  return { ...marked, checks: { ...marked.checks, unknown: unknown.map((each) => ({ ...each })) } };
 }
 
 /** What some settings need on the hosts, outside the files that an import reads. */

@@ -1,4 +1,4 @@
-import { endpointTargetOf } from '../design/graph/endpoint-target.ts';
+import { endpointTargetOf, endpointPort, apiNameOf } from '../design/graph/endpoint-target.ts';
 import { portOf } from '../design/graph/flows.ts';
 import { domainChain, type TopologyIndex } from '../design/graph/topology-index.ts';
 import { holdersOf } from '../design/graph/virtual-ips.ts';
@@ -14,7 +14,7 @@ import {
   type Localized,
 } from '../design/model/message.ts';
 import { componentKinds, type Endpoint, type Host } from '../design/model/topology.ts';
-import { addressWithPort, endpointPort } from '../picture/drawn/endpoints.ts';
+import { addressWithPort } from '../picture/drawn/endpoints.ts';
 import { pictureName } from '../picture/drawn/names.ts';
 import { pictureTexts } from '../picture/drawn/words.ts';
 import type { TableBlock } from './blocks/block.ts';
@@ -120,7 +120,7 @@ function frontRows(index: TopologyIndex, language: Language): string[][] {
     .toSorted((a, b) => Number(b === endpointTarget) - Number(a === endpointTarget))
     .map(rowOf);
   // Clients may know a DNS name, or the address of a host, that no endpoint has.
-  const known = cluster.endpoint.trim();
+  const known = apiNameOf(index);
   if (
     known === '' ||
     rows.some(

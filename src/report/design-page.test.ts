@@ -41,12 +41,13 @@ describe('the page', () => {
   it('says what an open question changes', () => {
     const design = template('stacked-3-zones');
     design.network.hostSubnets = [];
+    delete design.checks.examples;
     design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
     const { textContent } = pasted(design);
     expect(textContent).toMatch(
       /if zone-a and zone-b share a subnet\. Otherwise: Fails if lb-1 is lost/,
     );
-    expect(textContent).toContain('This table assumes that zone-a and zone-b share a subnet.');
+    expect(textContent).toContain('This table assumes the likely answer');
   });
 
   it('has no failures to tell of if the API never works', () => {

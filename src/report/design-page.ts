@@ -1,12 +1,7 @@
-import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
-import { roughDowntime } from '../verdict/analysis/exact/availability-text.ts';
-import { availabilityOf } from '../verdict/analysis/exact/availability.ts';
-import { verdictSentence } from '../verdict/analysis/verdict-sentence.ts';
-import type { Verdict } from '../verdict/analysis/verdict.ts';
-import { textsOf } from '../verdict/diagnostics/render.ts';
+import { describeToFill } from '../design/site/open-values.ts';
+import { textsOf, describeConditional } from '../verdict/diagnostics/render.ts';
 import { checkDesign } from '../verdict/diagnostics/run.ts';
-import { assumptionOf } from '../verdict/diagnostics/unknown/assumption.ts';
-import { describeUnknown } from '../verdict/diagnostics/unknown/unknown-facts.ts';
+import { describeUnknown } from '../verdict/diagnostics/unknown-facts.ts';
 import { svgMarkup } from '../format/svg-element.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import {
@@ -15,10 +10,12 @@ import {
   message,
   type Language,
   type Localized,
-  type Message,
 } from '../design/model/message.ts';
 import { captionOf, type Caption } from '../picture/files/drawn/caption.ts';
 import { descriptionOf, drawPicture } from '../picture/drawn/draw-picture.ts';
+import { sayVerdict, likelyCase } from '../verdict/statement/say-verdict.ts';
+import { apiLikelyWorks, asSentences } from '../verdict/statement/statement.ts';
+import { sayDowntime } from '../verdict/statement/verdict-text.ts';
 import { addressTable } from './addresses.ts';
 import { assumedSubnets } from './assumed-subnets.ts';
 import {
@@ -35,14 +32,13 @@ import { connectionLimits, connectionTable } from './connection-table.ts';
 import { whatIfTable } from './what-if-table.ts';
 
 const texts = localizedTexts({
-  sentence: '{one}.',
   sentences: '{one} {next}',
-  otherwise: 'Otherwise: {verdict}',
   whatIf: { en: 'What if', as: 'heading' },
-  tableAssumes: 'This table assumes that {condition}.',
+  tableAssumes: 'This table assumes the likely answer to each open question.',
   addresses: 'Addresses',
   connections: 'Connections',
   problems: 'Open problems',
+  toFill: 'Values for the installation: {toFill}.',
   none: 'No problems found.',
   error: 'Error: {text}',
   warning: 'Warning: {text}',
@@ -70,27 +66,17 @@ export interface DesignPage {
   readonly problems: readonly Block[];
 }
 
-export function designPage(
-  index: TopologyIndex,
-  language: Language,
-  verdict: Verdict = computeVerdict(index),
-): DesignPage {
-  const caption = captionOf(index, { language }, verdict);
-  const assumption = assumptionOf(index);
+export function designPage(index: TopologyIndex, language: Language): DesignPage {
+  const caption = captionOf(index, { language });
+  const statement = sayVerdict(index);
   const section = (title: Localized, table: TableBlock, note?: BlockPart): BlockPart =>
     table.rows.length > 0 && [heading(2, title), table, note];
-  const { intact, refusal } = assumption?.verdict ?? verdict;
-  const works = refusal === undefined && intact.api !== 'unavailable';
-  const assumed = assumption && message(texts.tableAssumes, { condition: assumption.condition });
-  const otherwise = verdictSentence(index, verdict);
-  const more =
-    assumption === undefined
-      ? works
-        ? factsOf(index)
-        : []
-      : otherwise === undefined
-        ? []
-        : [message(texts.otherwise, { verdict: otherwise })];
+  const works = apiLikelyWorks(statement);
+  const downtime = sayDowntime(index);
+  const more = [
+    ...(downtime === undefined ? [] : [asSentences([downtime])]),
+    ...(works ? assumedSubnets(index) : []),
+  ];
   const { description = '' } = caption;
   return {
     language,
@@ -101,7 +87,12 @@ export function designPage(
     ),
     picture: pictureOf(index, caption, language),
     tables: blocksOf(
-      works && section(texts.whatIf, whatIfTable(assumption?.index ?? index), assumed),
+      works &&
+        section(
+          texts.whatIf,
+          whatIfTable(likelyCase(index)),
+          statement.facts.length > 0 && texts.tableAssumes,
+        ),
       section(texts.addresses, addressTable(index, { language, mostOthers: mostWorkers })),
       section(
         texts.connections,
@@ -109,17 +100,8 @@ export function designPage(
         connectionLimits,
       ),
     ),
-    problems: blocksOf(heading(2, texts.problems), problemsOf(index, verdict)),
+    problems: blocksOf(heading(2, texts.problems), problemsOf(index)),
   };
-}
-
-/** The downtime, and what the reader must know to believe the verdict. */
-function factsOf(index: TopologyIndex): readonly Message[] {
-  const own = availabilityOf(index)?.own;
-  return [
-    ...(own === undefined ? [] : [message(texts.sentence, { one: roughDowntime(own) })]),
-    ...assumedSubnets(index),
-  ];
 }
 
 function pictureOf(
@@ -137,12 +119,16 @@ function pictureOf(
   };
 }
 
-function problemsOf(index: TopologyIndex, verdict: Verdict): BlockPart {
-  const { findings, waived, unknown } = checkDesign(index, { verdict });
+function problemsOf(index: TopologyIndex): BlockPart {
+  const { findings: all, waived, conditional, unknown } = checkDesign(index);
+  const findings = all.filter(({ isGap }) => !isGap);
+  const toFill = describeToFill(index);
   return [
-    listBlock(
-      findings.map((each) => message(texts[each.severity], { text: textsOf(each).message })),
-    ),
+    listBlock([
+      ...findings.map((each) => message(texts[each.severity], { text: textsOf(each).message })),
+      ...conditional.map(describeConditional),
+    ]),
+    toFill && message(texts.toFill, { toFill }),
     describeUnknown(unknown, findings) ?? (findings.length === 0 && texts.none),
     waived.length > 0 && message(texts.waived, { count: waived.length }),
   ];

@@ -1,6 +1,5 @@
 import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
 import type { Verdict } from '../verdict/analysis/verdict.ts';
-import { missingIn } from '../verdict/conditions/missing.ts';
 import { refusalsOf } from '../verdict/conditions/refusals.ts';
 import { stopsOf } from '../verdict/conditions/stops.ts';
 import type { Diagnostic } from '../verdict/diagnostics/diagnostic.ts';
@@ -11,14 +10,19 @@ import type { Topology } from '../design/model/topology.ts';
 
 /**
  * Whether the verdict agrees with an error: it counts what the error stops, the cluster cannot be
- * installed, the verdict names it as missing, or the rule says why the API works.
+ * installed, it is about a missing value, or the rule says why the API works.
  */
-export function isCounted({ id, apiWorks }: Rule, design: Topology, found: Diagnostic): boolean {
+export function isCounted(
+  { id, apiWorks, lastResort }: Rule,
+  design: Topology,
+  found: Diagnostic,
+): boolean {
   const reason = typeof apiWorks === 'object' ? apiWorks[found.messageId] : apiWorks;
-  if (found.severity !== 'error' || reason !== undefined) return true;
+  if (found.severity !== 'error' || reason !== undefined || found.isGap) return true;
+  // These repeat the verdict.
+  if (lastResort !== undefined) return true;
   const index = indexTopology(design);
   if (stopsOf(index).some(({ rule }) => rule === id)) return true;
-  if (missingIn(index).some(({ rule }) => rule === id)) return true;
   if (refusalsOf(index).some(({ rule }) => rule === id)) return true;
   const verdict = computeVerdict(index);
   if (verdict.intact.api === 'unavailable') return true;

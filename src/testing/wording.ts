@@ -28,7 +28,7 @@ export const wordings: Readonly<Record<Language, readonly Wording[]>> = {
       not: ['control plane node', 'control plane nodes'],
       except: ['A control plane node.'],
     },
-    { say: 'API endpoint', not: ['way in', 'name of the API'] },
+    { say: 'API endpoint', not: ['way in', 'name of the API'], except: ['DNS name of the API'] },
     { say: 'minor version', not: ['minor release', 'minor releases'] },
     { say: 'failed', not: ['dead', 'dies', 'died'], except: ['dead peers'] },
     { say: 'isolate or disconnect', not: ['cut off', 'cut from', 'cuts off'] },

@@ -36,8 +36,8 @@ function measured(document: Topology) {
       ms: median(
         () => {
           const index = fresh();
-          const verdict = computeVerdict(index);
-          return ruleContext(index, { verdict });
+          computeVerdict(index);
+          return ruleContext(index);
         },
         (context) => runRule(rule, context),
       ),

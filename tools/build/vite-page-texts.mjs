@@ -6,13 +6,17 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 const SOURCES = path.resolve(import.meta.dirname, '../../src/page');
+/** A worker makes the verdict, but the page translates it. */
+const VERDICT = path.resolve(SOURCES, '../verdict/statement/say-verdict.ts');
+const WORDS_OF_VERDICT = /verdict.(?:statement|unknown|analysis.(?:counted|describe-))/;
 
 /**
  * The code of a module and of all that it imports.
  *
  * @param {string} entry
+ * @param {RegExp} [only] the files to follow
  */
-function codeFrom(entry) {
+function codeFrom(entry, only = /./) {
   const files = new Set([entry]);
   const code = [];
   // The loop also visits files that are added while it runs.
@@ -21,7 +25,7 @@ function codeFrom(entry) {
     code.push(text);
     for (const [, source = ''] of text.matchAll(/^(?!import type).*? from '(\.[^']+\.tsx?)';$/gm)) {
       const imported = path.resolve(path.dirname(file), source);
-      if (existsSync(imported)) files.add(imported);
+      if (only.test(imported) && existsSync(imported)) files.add(imported);
     }
   }
   return code.join('\n');
@@ -48,7 +52,8 @@ export function pageTexts() {
       const [file = '', entry] = id.split('?for=');
       if (entry === undefined) return null;
       const texts = JSON.parse(readFileSync(file, 'utf8'));
-      const own = JSON.stringify(textsIn(texts, codeFrom(path.join(SOURCES, entry))));
+      const code = codeFrom(path.join(SOURCES, entry)) + codeFrom(VERDICT, WORDS_OF_VERDICT);
+      const own = JSON.stringify(textsIn(texts, code));
       // A string is faster to read than an object literal.
       return { code: `export default JSON.parse(${JSON.stringify(own)})`, moduleType: 'js' };
     },

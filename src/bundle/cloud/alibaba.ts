@@ -1,3 +1,4 @@
+import { cloudCheckTimers } from '../../design/model/timers.ts';
 import type { HclBlock } from '../../format/hcl.ts';
 import {
   code,
@@ -74,9 +75,9 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
         body: [
           { name: 'health_check_enabled', value: true },
           { name: 'health_check_type', value: 'TCP' },
-          { name: 'health_check_interval', value: 5 },
+          { name: 'health_check_interval', value: cloudCheckTimers.checkInterval },
           { name: 'healthy_threshold', value: 2 },
-          { name: 'unhealthy_threshold', value: 2 },
+          { name: 'unhealthy_threshold', value: cloudCheckTimers.unhealthyThreshold },
         ],
       },
     ]),

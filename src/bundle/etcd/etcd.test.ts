@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { problemTexts } from '../../testing/problem-texts.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { EtcdCluster, Topology } from '../../design/model/topology.ts';
 import { buildBundle } from '../bundle.ts';
@@ -109,11 +110,9 @@ describe('etcd.env', () => {
   ])('skips the flag %s and says why', (name, value) => {
     const document = external({ options: [{ name, value }] }).build();
     expect(Object.values(environment(document, 'etcd-1'))).not.toContain('7');
-    const { notes } = buildBundle(document, { language: 'en' });
-    expect(notes.map(({ message }) => message.data)).toContainEqual({
-      cluster: 'etcd',
-      option: name,
-    });
+    expect(problemTexts(document)).toContainEqual(
+      expect.stringMatching(new RegExp(`skipped: ${name}|flag ${name} is skipped`)),
+    );
   });
 
   it('sets no quota if the design has none', () => {

@@ -2,6 +2,7 @@ import { message, type Message } from '../../design/model/message.ts';
 import { etcdDialect } from '../../design/model/releases/etcd-flags.ts';
 import { etcdTimersAreUsable, etcdTimersOf, type EtcdTimers } from '../../design/model/timers.ts';
 import type { EtcdCluster } from '../../design/model/topology.ts';
+import { hasUsableQuota } from '../../design/site/usable.ts';
 
 export interface EtcdSettings extends EtcdTimers {
   /** 0: not set, so that etcd has its own. */
@@ -10,15 +11,11 @@ export interface EtcdSettings extends EtcdTimers {
 
 const usualQuota = 8_589_934_592;
 
-function quotaIsUsable({ quotaBackendBytes }: EtcdCluster): boolean {
-  return quotaBackendBytes >= 0 && Number.isSafeInteger(quotaBackendBytes);
-}
-
 /** The settings of a cluster, with defaults for values that etcd rejects. */
 export function etcdSettings(cluster: EtcdCluster): EtcdSettings {
   return {
     ...etcdTimersOf(cluster),
-    quotaBackendBytes: quotaIsUsable(cluster) ? cluster.quotaBackendBytes : usualQuota,
+    quotaBackendBytes: hasUsableQuota(cluster) ? cluster.quotaBackendBytes : usualQuota,
   };
 }
 
@@ -35,14 +32,6 @@ export function etcdSettingNotes(cluster: EtcdCluster): Message[] {
           heartbeat: cluster.heartbeatInterval,
           election: cluster.electionTimeout,
         },
-      ),
-    );
-  }
-  if (!quotaIsUsable(cluster)) {
-    notes.push(
-      message(
-        { en: 'etcd cluster “{cluster}”: {quota} is not a valid database size. 8 GiB is used.' },
-        { cluster: cluster.name, quota: cluster.quotaBackendBytes },
       ),
     );
   }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { problemTexts } from '../../testing/problem-texts.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -105,11 +106,9 @@ describe('init.yaml', () => {
         },
       },
     });
-    const { notes } = buildBundle(document, { language: 'en' });
-    expect(notes.map(({ message }) => message.data)).toContainEqual({
-      cluster: 'etcd',
-      option: 'election-timeout',
-    });
+    expect(problemTexts(document)).toContainEqual(
+      expect.stringContaining('skipped: election-timeout'),
+    );
   });
 
   it('contains no token and no key, because kubeadm creates them', () => {
@@ -145,7 +144,7 @@ describe('init.yaml', () => {
       .stacked(1)
       .build();
     expect(yamlOf(document, init)[1]).not.toHaveProperty('featureGates');
-    expect(notesOf(document)).toContainEqual(expect.stringContaining('EtcdLearnerMode'));
+    expect(problemTexts(document)).toContainEqual(expect.stringContaining('EtcdLearnerMode'));
   });
 
   it.each([
@@ -177,7 +176,7 @@ describe('init.yaml', () => {
       ControlPlaneKubeletLocalMode: false,
       Ours: true,
     });
-    expect(notesOf(document)).toContainEqual(expect.stringContaining('“no: gate”'));
+    expect(problemTexts(document)).toContainEqual(expect.stringContaining('no: gate'));
   });
 
   it('delays the shutdown only if something checks /readyz', () => {
@@ -323,7 +322,9 @@ describe('control plane flags', () => {
   ])('mount nothing for the path %j', (value) => {
     const document = optioned({ apiServerOptions: [{ name: 'audit-policy-file', value }] });
     expect(yamlOf(document, init)[1]?.['apiServer']).not.toHaveProperty('extraVolumes');
-    expect(notesOf(document)).toContainEqual(expect.stringContaining('audit-policy-file'));
+    expect([...notesOf(document), ...problemTexts(document)]).toContainEqual(
+      expect.stringContaining('audit-policy-file'),
+    );
   });
 
   it('must name an etcd for events if the design mentions one', () => {

@@ -54,7 +54,7 @@ export function optionNotes(cluster: Cluster): Message[] {
   const events = cluster.eventsEtcd === true && !overrides ? [message(texts.events)] : [];
   const ofOptions = Object.entries(controlPlanePrograms).flatMap(([program, { options }]) =>
     cluster[options].flatMap(({ name: option, value }): Message[] => {
-      if (!isPrintable(value)) return [message(texts.unprintable, { program, option })];
+      if (!isPrintable(value)) return [];
       if (option === logOption) {
         return value === '-' || plainPath.test(folderOf(value))
           ? []
@@ -71,9 +71,6 @@ export function optionNotes(cluster: Cluster): Message[] {
 const texts = {
   events: {
     en: 'The etcd for events is not part of the design. Set its addresses in the kube-apiserver flag etcd-servers-overrides.',
-  },
-  unprintable: {
-    en: 'The flag {option} of {program} was skipped, because its value contains a character that config files cannot hold.',
   },
   fileNeeded: {
     en: 'The flag {option} of {program} needs {path}, which the bundle does not create. Put that file on every master before you run kubeadm.',

@@ -1,15 +1,7 @@
+import { isGateName } from '../../design/site/usable.ts';
 import { YamlMapping } from '../../format/yaml.ts';
-import {
-  localizedTexts,
-  message,
-  type Localized,
-  type Message,
-} from '../../design/model/message.ts';
-import {
-  firstMinorWithV1beta4,
-  localModeOffByDefault,
-  refusedGate,
-} from '../../design/model/releases/kubernetes.ts';
+import { message, type Message } from '../../design/model/message.ts';
+import { localModeOffByDefault, refusedGate } from '../../design/model/releases/kubernetes.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 
 export interface KubernetesRelease {
@@ -36,16 +28,6 @@ export function kubernetesRelease({
       ),
     );
   }
-  if (minor < firstMinorWithV1beta4) {
-    notes.push(
-      message(
-        {
-          en: 'The kubeadm files use v1beta4, which needs kubeadm 1.31 or later. The design has {version}.',
-        },
-        { version: kubernetesVersion },
-      ),
-    );
-  }
   return { minor, tag, notes };
 }
 
@@ -68,31 +50,9 @@ export function featureGates(cluster: Cluster): YamlMapping | undefined {
   const { first, last } = localModeOffByDefault;
   if (minor >= first && minor <= last) gates.set('ControlPlaneKubeletLocalMode', true);
   for (const [gate, value] of Object.entries(cluster.featureGates ?? {})) {
-    if (leftOut(gate, minor) === undefined) gates.set(gate, value);
+    if (isGateName(gate) && refusedGate(gate, { major: 1, minor, patch: undefined }) === undefined)
+      gates.set(gate, value);
   }
   if (gates.size === 0) return undefined;
   return new YamlMapping(Array.from(gates, ([key, value]) => ({ key, value })));
-}
-
-const texts = localizedTexts({
-  name: 'The feature gate “{gate}” was skipped, because its name is not valid.',
-  refused: 'The feature gate {gate} was skipped, because kubeadm {tag} does not have it.',
-});
-
-/** Valid names of Kubernetes feature gates. */
-const gateName = /^[A-Za-z][A-Za-z0-9]{0,127}$/;
-
-/** Returns why a gate of the user is omitted, or undefined if it is written. */
-function leftOut(gate: string, minor: number): Localized | undefined {
-  if (!gateName.test(gate)) return texts.name;
-  const refused = refusedGate(gate, { major: 1, minor, patch: undefined });
-  return refused === undefined ? undefined : texts.refused;
-}
-
-export function featureGateNotes(cluster: Cluster): Message[] {
-  const { minor, tag } = kubernetesRelease(cluster);
-  return Object.keys(cluster.featureGates ?? {}).flatMap((gate) => {
-    const text = leftOut(gate, minor);
-    return text === undefined ? [] : [message(text, { gate, tag })];
-  });
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { problemTexts } from '../../testing/problem-texts.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { LoadBalancer, Topology, VipEndpoint } from '../../design/model/topology.ts';
 import { buildBundle } from '../bundle.ts';
@@ -72,12 +73,8 @@ describe('keepalived with settings', () => {
       expect.arrayContaining(['vrrp_version 2', 'strict_mode on', 'advert_int 1']),
     );
     expect(lines.some((line) => /auth|preempt_delay|accept/.test(line))).toBe(false);
-    const notes = notesOf(document).join(' ');
-    for (const part of [
-      'contains no password',
-      'does not support an advert_int',
-      'preempt_delay was skipped',
-    ]) {
+    const notes = [...notesOf(document), ...problemTexts(document)].join(' ');
+    for (const part of ['contains no password', 'does not support an interval', 'preempt delay']) {
       expect(notes).toContain(part);
     }
   });
@@ -145,8 +142,8 @@ describe('keepalived with settings', () => {
     expect(install).toContain(
       'if [ -x /etc/keepalived/chk_lb.sh ] && [ -x /etc/keepalived/chk_lb-2.sh ]; then',
     );
-    expect(notesOf(document).filter((note) => note.includes('not a valid user name'))).toHaveLength(
-      1,
-    );
+    expect(
+      problemTexts(document).filter((note) => note.includes('not a valid user name')),
+    ).toHaveLength(1);
   });
 });

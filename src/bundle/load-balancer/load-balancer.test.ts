@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { problemTexts } from '../../testing/problem-texts.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { LoadBalancer, Topology } from '../../design/model/topology.ts';
 import { buildBundle } from '../bundle.ts';
@@ -155,9 +156,7 @@ describe('load balancer settings', () => {
       expect.arrayContaining(['worker_rlimit_nofile 4096;', 'proxy_timeout 90500ms;']),
     );
     expect(lines.join(' ')).toContain('worker_connections 2384;');
-    const notes = notesOf(document).join(' ');
-    expect(notes).toContain('open-source NGINX has no Prometheus metrics');
-    expect(notes).toContain('NGINX has no active checks');
+    expect(problemTexts(document).join()).toContain('has no active checks and no metrics');
   });
 
   it('can bind only the VIP, and allow metrics for any address', () => {
@@ -185,14 +184,14 @@ describe('load balancer settings', () => {
     );
     const none = topology().stacked(3).loadBalancers(2, { bindTo: 'vip' }).build();
     expect(linesOf(none, haproxy('lb-1'))).toContain('bind *:6443');
-    expect(notesOf(none).join(' ')).toContain('has no VIP with an address');
+    expect(problemTexts(none).join()).toContain('but has no VIP');
   });
 
   it('stay TCP if the design says HTTP, with a note', () => {
     const document = withSettings({ mode: 'http', idleTimeout: 0 });
     expect(linesOf(document, haproxy('lb-1'))).toContain('mode tcp');
     expect(notesOf(document).join(' ')).toContain('uses TCP mode');
-    expect(notesOf(document).join(' ')).toContain('an idle timeout of {asked} s');
+    expect(problemTexts(document).join()).toContain('An idle timeout of 0 s');
   });
 });
 

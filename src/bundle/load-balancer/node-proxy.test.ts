@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { problemTexts } from '../../testing/problem-texts.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -73,11 +74,12 @@ describe('the proxy on each node', () => {
   });
 
   it('needs a name, also if the design has an address', () => {
-    const { read, notes } = exported(cluster().cluster({ endpoint: '10.0.0.11' }).build());
+    const design = cluster().cluster({ endpoint: '10.0.0.11' }).build();
+    const { read } = exported(design);
     expect(read('hosts/master-1/etc/kubernetes/kubeadm/init.yaml')).toContain(
       'controlPlaneEndpoint: api.kubernetes.internal:6443',
     );
-    expect(notes).toContainEqual(expect.stringContaining('“10.0.0.11” is an address'));
+    expect(problemTexts(design)).toContainEqual(expect.stringContaining('10.0.0.11 is an address'));
   });
 
   it('leaves another endpoint to machines outside the cluster', () => {

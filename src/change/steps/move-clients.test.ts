@@ -66,16 +66,18 @@ it('warns that two ports of one address cannot work at the same time', () => {
 it('lets masters join through the only one until clients move, and keeps its own API server', () => {
   const from = addressed(topology().stacked(1).build());
   from.cluster.endpoint = '';
-  const { titles, steps, plan } = planned(from, stackedDesign(3));
+  const to = stackedDesign(3);
+  to.cluster.endpoint = 'api.bank.example';
+  const { titles, steps, plan } = planned(from, to);
   expect(titles.slice(1)).toEqual([
     'Prepare the existing hosts for the new ones',
     'Add load balancer lb-1',
     'Add load balancer lb-2',
     'Add master master-2',
     'Add master master-3',
-    'Add api.example.internal to the API server certificates',
+    'Add api.bank.example to the API server certificates',
     'Point the cluster’s hosts to the new endpoint',
-    'Move clients from 10.0.0.21:6443 to api.example.internal:6443',
+    'Move clients from 10.0.0.21:6443 to api.bank.example:6443',
   ]);
   const [files] = plan.files;
   expect(buildSite(indexTopology(files!.topology)).endpoint).toMatchObject({

@@ -3,9 +3,9 @@ import { heading, tableBlock, type Block } from '../../report/blocks/block.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { reviewBlocks } from '../../report/review-report.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
-import { verdictSentence } from '../../verdict/analysis/verdict-sentence.ts';
 import { localizedTexts, type Language } from '../../design/model/message.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { wholeStatement } from '../../verdict/statement/statement.ts';
 import { checkData } from './check-json.ts';
 import { checkText } from './check-text.ts';
 import { countBySeverity, type CheckedDesign, type UnreadDesign } from './checked.ts';
@@ -15,7 +15,6 @@ const texts = localizedTexts({
   design: 'Design',
   survives: 'What it survives',
   errors: 'Errors',
-  empty: 'The design has no hosts.',
   unread: 'Not checked',
 });
 
@@ -51,7 +50,7 @@ export function checkSeveral(
 function overview(designs: readonly CheckedDesign[], unread: readonly UnreadDesign[]): Block {
   const checked = designs.map(({ file, checked: { index, findings } }) => [
     file,
-    verdictSentence(index, computeVerdict(index)) ?? texts.empty,
+    wholeStatement(sayVerdict(index)),
     countBySeverity(findings).error,
   ]);
   const others = unread.map(({ file }) => [file, texts.unread, '']);

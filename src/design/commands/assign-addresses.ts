@@ -1,4 +1,5 @@
 import { domainChain, indexTopology } from '../graph/topology-index.ts';
+import { isExample } from '../model/examples.ts';
 import {
   canonicalIp,
   cidrContains,
@@ -48,7 +49,7 @@ export type AddressPlan =
 /**
  * Assigns free addresses of a network to hosts, in document order. `10.0.1.11/24` starts at
  * 10.0.1.11, `10.0.1.0/24` after the addresses that are usually left to routers. A host that
- * already has an address of this family keeps it, or gets a new one with `replace`. A host with
+ * already has an address of this family keeps it, unless it is an example or `replace` is set. A host with
  * only the other family gets the address as its second one. Addresses that the design uses
  * elsewhere, and DHCP ranges, are skipped. A VIP cannot stay in another network than its hosts, so
  * it gets an address after theirs.
@@ -64,7 +65,10 @@ export function planAddresses(
   const chosen = topology.hosts.filter(({ id }) => hostIds.has(id));
   const own = (host: Host): string | undefined =>
     host.addresses.find((address) => ipFamily(address) === network.family);
-  const needs = (host: Host): boolean => replace || own(host) === undefined;
+  const needs = (host: Host): boolean => {
+    const address = own(host);
+    return replace || address === undefined || isExample(topology, address);
+  };
   const taken = takenAddresses(topology);
   for (const host of chosen.filter(needs)) taken.delete(canonicalIp(own(host) ?? '') ?? '');
 
@@ -162,18 +166,19 @@ export function planLocalAddresses(
   };
 }
 
-/** VIPs without an address, or with one from another network, if all their hosts get new ones. */
+/** VIPs without a real address, or with one from another network, if all their hosts get new ones. */
 function leftBehind(
-  { endpoints, components }: Topology,
+  topology: Topology,
   given: ReadonlySet<string>,
   { text, family }: Cidr,
 ): (VipEndpoint | KubeVipEndpoint)[] {
+  const { endpoints, components } = topology;
   const hostOf = new Map(components.map(({ id, host }) => [id, host]));
   return endpoints.filter((endpoint): endpoint is VipEndpoint | KubeVipEndpoint => {
     if (endpoint.kind !== 'vip' && endpoint.kind !== 'kube-vip') return false;
     const { address, members } = endpoint;
     const moves = members.length > 0 && members.every((id) => given.has(hostOf.get(id) ?? ''));
     const stays = ipFamily(address) !== family || cidrContains(text, address);
-    return moves && (address === '' || !stays);
+    return moves && (address === '' || isExample(topology, address) || !stays);
   });
 }

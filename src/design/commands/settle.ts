@@ -43,6 +43,8 @@ function confirms(command: Command, topology: Topology, fact: UnknownFact): bool
   const isThere =
     (command.type === 'update-settings' && command.part === place?.list) ||
     (command.type === 'update-element' && command.id === fact.element);
-  if (!isThere || valueOfFact(topology, fact) === undefined) return false;
+  // An empty API endpoint says that clients use the address in the drawing.
+  if (!isThere || (fact.fact !== 'endpoint' && valueOfFact(topology, fact) === undefined))
+    return false;
   return (place?.properties ?? []).some((name) => Object.hasOwn(command.patch, name));
 }

@@ -1,3 +1,4 @@
+import { addressIn } from '../graph/endpoint-target.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { ownerOf, propertyLabels } from '../model/properties.ts';
@@ -54,7 +55,7 @@ export const updateElement: CommandDefinition<'update-element'> = {
     if (Object.hasOwn(patch, 'failureDomain') || Object.hasOwn(patch, 'parent')) {
       refuseBrokenReferences(edited);
     }
-    if (collection === 'endpoints') return followAddress(topology, edited, at);
+    if (collection === 'endpoints') return withAddressOnce(topology, edited, at);
     return settle(topology, edited, collection, id);
   },
   label(before, { collection, id, patch }) {
@@ -70,17 +71,17 @@ export const updateElement: CommandDefinition<'update-element'> = {
   },
 };
 
-/** Clients that knew no endpoint, or the old address of this one, use its new address. */
-function followAddress(before: Topology, after: Topology, at: number): Topology {
-  const [old, now] = [before, after].map(({ endpoints }) => {
-    const each = endpoints[at];
-    return each && 'address' in each && typeof each.address === 'string' ? each.address : '';
-  });
-  const { endpoint } = before.cluster;
-  const follows = endpoint === '' ? before.endpoints.length === 1 : endpoint === old;
-  return follows && now !== undefined && now !== old
-    ? { ...after, cluster: { ...after.cluster, endpoint: now } }
-    : after;
+/**
+ * A file can repeat the address of an endpoint in the settings. When the address changes, clients
+ * follow it: the first endpoint needs no setting, and any other is selected by its new address.
+ */
+function withAddressOnce(before: Topology, after: Topology, at: number): Topology {
+  const [old, now] = [before, after].map(
+    ({ endpoints }) => endpoints[at] && addressIn(endpoints[at]),
+  );
+  if (now === undefined || now === old || old === '' || before.cluster.endpoint !== old)
+    return after;
+  return { ...after, cluster: { ...after.cluster, endpoint: at === 0 ? '' : now } };
 }
 
 function settle(

@@ -122,6 +122,8 @@ function withoutMembers(change: FieldChange, swapped: ReadonlySet<string>): Fiel
 }
 
 function withoutFacts(change: FieldChange, swapped: ReadonlySet<string>): FieldChange[] {
+  // An example that is replaced is a change of its element, and one that is kept changes nothing.
+  if (change.field === 'examples') return [];
   if (change.field !== 'unknown') return [change];
   return withoutEntries(change, (fact) => swapped.has((fact as UnknownFact).element ?? ''));
 }

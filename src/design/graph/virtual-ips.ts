@@ -1,6 +1,13 @@
 import { canonicalIp, cidrContains, ipFamily, parseCidr } from '../model/ip.ts';
 import type { Host, KubeVipEndpoint, VipEndpoint } from '../model/topology.ts';
-import { domainOfKind, hostOf, nodeAddress, type TopologyIndex } from './topology-index.ts';
+import {
+  domainOfKind,
+  hostOf,
+  nodeAddress,
+  domainChain,
+  hostsBelow,
+  type TopologyIndex,
+} from './topology-index.ts';
 
 /** Prefix lengths to use if the document contains no subnet, as the model does for a VIP. */
 export const ASSUMED_PREFIX = { IPv4: 24, IPv6: 64 } as const;
@@ -56,19 +63,77 @@ export function virtualAddress(endpoint: VirtualIp): string | undefined {
   return canonicalIp(endpoint.address);
 }
 
+/** The address of a VIP, or without one that of its first holder, whose subnet it will be in. */
+export function addressOrPeerOf(index: TopologyIndex, endpoint: VirtualIp): string | undefined {
+  const peers = holdersOf(index, endpoint).flatMap(
+    (host) => canonicalIp(holderAddress(index, endpoint, host) ?? '') ?? [],
+  );
+  return virtualAddress(endpoint) ?? peers[0];
+}
+
 /**
- * Returns hosts that may hold the VIP but are in another subnet of the same family. This is the
- * declared subnet, otherwise the one that follows from the VIP's prefix length.
+ * The address of a holder. While neither it nor its VIP has one, that of another host in its zone
+ * shows its subnet, unless the design has a subnet across zones.
  */
-export function holdersOutsideSubnet(
+export function holderAddress(
   index: TopologyIndex,
   endpoint: VirtualIp,
-): { readonly host: Host; readonly subnet: Subnet }[] {
-  const vip = virtualAddress(endpoint);
-  if (vip === undefined) return [];
+  host: Host,
+): string | undefined {
+  const own = nodeAddress(host);
+  if (own !== undefined || virtualAddress(endpoint) !== undefined) return own;
+  const zone = domainOfKind(index, host, 'zone');
+  if (zone === undefined || index.topology.network.hostSubnets.some(({ stretched }) => stretched))
+    return undefined;
+  return nodeAddress(hostsBelow(index, zone.id).find((each) => nodeAddress(each) !== undefined));
+}
+
+type Strays = { readonly host: Host; readonly subnet: Subnet }[];
+
+/**
+ * Returns hosts that may hold the VIP but are in another subnet. This needs no address: if the
+ * holders are in different subnets, no address is in all of them.
+ */
+export function holdersOutsideSubnet(index: TopologyIndex, endpoint: VirtualIp): Strays {
+  const vip = addressOrPeerOf(index, endpoint);
+  return [
+    ...(vip === undefined ? [] : apartByAddress(index, endpoint, vip)),
+    ...apartByLocation(index, endpoint, vip),
+  ];
+}
+
+/** Holders without an address whose location has its own subnet, and not that of the VIP. */
+function apartByLocation(
+  index: TopologyIndex,
+  endpoint: VirtualIp,
+  vip: string | undefined,
+): Strays {
+  const { hostSubnets } = index.topology.network;
+  if (hostSubnets.some((each) => each.stretched || each.failureDomain === undefined)) return [];
+  const placed = holdersOf(index, endpoint).flatMap((host) => {
+    const [own] = domainChain(index, host.failureDomain).flatMap(({ id }) =>
+      hostSubnets.filter(({ failureDomain }) => failureDomain === id),
+    );
+    return own === undefined ? [] : [{ host, own }];
+  });
+  const home = hostSubnets.find(({ cidr }) => cidrContains(cidr, vip ?? '')) ?? placed[0]?.own;
+  return placed
+    .filter(
+      ({ host, own }) =>
+        holderAddress(index, endpoint, host) === undefined &&
+        own.failureDomain !== home?.failureDomain,
+    )
+    .map(({ host, own }) => ({ host, subnet: { cidr: own.cidr, declared: true } }));
+}
+
+/**
+ * Holders with an address in another subnet of the same family. This is the declared subnet,
+ * otherwise the one that follows from the VIP's prefix length.
+ */
+function apartByAddress(index: TopologyIndex, endpoint: VirtualIp, vip: string): Strays {
   const prefix = endpoint.kind === 'vip' ? endpoint.prefixLength : undefined;
   const holders = holdersOf(index, endpoint).flatMap((host): Holder[] => {
-    const address = nodeAddress(host) ?? '';
+    const address = holderAddress(index, endpoint, host) ?? '';
     const [subnet, usual] = [subnetOf(index, address, prefix), subnetOf(index, address)];
     if (subnet === undefined || usual === undefined || ipFamily(address) !== ipFamily(vip))
       return [];

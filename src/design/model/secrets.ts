@@ -99,6 +99,7 @@ const nameKeys = new Set([
   'dnsServers',
   'element',
   'endpoint',
+  'examples',
   'failureDomain',
   'from',
   'host',

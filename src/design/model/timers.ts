@@ -81,6 +81,9 @@ export const awsBalancerTimers = {
   recordLife: 60,
 } as const;
 
+/** The health checks in the exported Terraform files of the other providers. */
+export const cloudCheckTimers = { checkInterval: 5, unhealthyThreshold: 2 } as const;
+
 export interface EtcdTimers {
   /** Milliseconds. */
   readonly heartbeatInterval: number;

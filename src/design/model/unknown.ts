@@ -1,3 +1,4 @@
+import { withoutExampleAddresses } from './examples.ts';
 import { localizedTexts } from './message.ts';
 import { oncePerPart } from './once-per-part.ts';
 import type { ElementCollection, Topology } from './topology.ts';
@@ -31,6 +32,8 @@ export const factNames = localizedTexts({
   'master-access': 'how masters reach “{name}”',
   'device-zones': 'zones of the devices of “{name}”',
   'host-state': 'state of “{name}”',
+  invented: 'program of “{name}”',
+  'other-files': 'config files that were not imported',
   'kubernetes-release': 'Kubernetes {version} (Quorate knows Kubernetes up to {newest})',
   'etcd-release': 'etcd {version} of “{name}” (Quorate knows etcd up to {newest})',
 });
@@ -160,11 +163,11 @@ export function saidProperties(
 }
 
 /**
- * The design with only what somebody has said: without the values that stand in for unknown ones.
+ * The design with only what somebody has said: without examples and assumed values.
  * Whoever reads it cannot take an assumed value for a fact.
  */
 export function withoutAssumedValues(topology: Topology): Topology {
-  let stated = topology;
+  let stated = withoutExampleAddresses(topology);
   for (const { fact, element } of listedUnknown(topology)) {
     const { list, properties = [], absent } = places[fact] ?? {};
     if (list === undefined || absent === undefined) continue;
@@ -180,4 +183,9 @@ export function withoutAssumedValues(topology: Topology): Topology {
           };
   }
   return stated;
+}
+
+/** Equal for the same fact about the same element. */
+export function factKey({ fact, element = '' }: UnknownFact): string {
+  return `${fact} ${element}`;
 }

@@ -1,10 +1,5 @@
-import { apiEndpointOf } from '../graph/endpoint-target.ts';
-import {
-  backendsOf,
-  controlPlaneBackendsOf,
-  vipMembers,
-  type TopologyIndex,
-} from '../graph/topology-index.ts';
+import { apiEndpointOf, apiNameOf, endpointPort } from '../graph/endpoint-target.ts';
+import { backendsOf, controlPlaneBackendsOf, type TopologyIndex } from '../graph/topology-index.ts';
 import { canonicalIp } from '../model/ip.ts';
 import type { Endpoint } from '../model/topology.ts';
 import type { SiteHost } from './site-host.ts';
@@ -50,22 +45,27 @@ export function resolveApiEndpoint(
   index: TopologyIndex,
   hostById: ReadonlyMap<string, SiteHost>,
 ): ApiEndpoint {
-  const { cluster } = index.topology;
   const endpoint = apiEndpointOf(index);
   const front = frontOf(index, endpoint, hostById);
   const drawn = front.name ?? front.addresses[0];
   const read = endpoint?.kind === 'node-proxy' ? dnsName : dnsNameOrIp;
   return {
-    host: read(cluster.endpoint) ?? drawn,
+    host: read(apiNameOf(index)) ?? drawn,
     drawn,
-    port: front.port,
+    port: portOf(index, endpoint),
     addresses: front.addresses,
     endpoint,
   };
 }
 
+function portOf(index: TopologyIndex, endpoint: Endpoint | undefined): number {
+  const { apiServerPort } = index.topology.cluster;
+  if (endpoint === undefined) return index.loadBalancers[0]?.port ?? apiServerPort;
+  // The name leads each master to its own API server.
+  return endpoint.kind === 'node-proxy' ? apiServerPort : endpointPort(index, endpoint);
+}
+
 interface Front {
-  readonly port: number;
   readonly addresses: readonly string[];
   readonly name?: string | undefined;
 }
@@ -76,46 +76,40 @@ function frontOf(
   hostById: ReadonlyMap<string, SiteHost>,
 ): Front {
   const { cluster } = index.topology;
-  const { apiServerPort } = cluster;
   const addressOf = (hostId: string): readonly string[] => asList(hostById.get(hostId)?.address);
   const masters = (id: string): readonly string[] =>
     controlPlaneBackendsOf(index, id).flatMap(({ component }) => addressOf(component.host));
   const firstMasters = index.controlPlanes.slice(0, 1).flatMap(({ host }) => addressOf(host));
   switch (endpoint?.kind) {
-    case 'vip': {
-      const port = vipMembers(index, endpoint)[0]?.port ?? apiServerPort;
-      return { port, addresses: asList(canonicalIp(endpoint.address)) };
-    }
+    case 'vip':
     case 'kube-vip':
-      return { port: apiServerPort, addresses: asList(canonicalIp(endpoint.address)) };
+      return { addresses: asList(canonicalIp(endpoint.address)) };
     case 'cloud-lb':
     case 'external-lb': {
       const address = canonicalIp(endpoint.address);
-      return { port: endpoint.port, addresses: asList(address), name: dnsName(endpoint.address) };
+      return { addresses: asList(address), name: dnsName(endpoint.address) };
     }
     case 'node-proxy': {
       const name = dnsName(`api.${cluster.clusterName}.internal`) ?? 'api.kubernetes.internal';
-      return { port: apiServerPort, addresses: [...new Set(masters(endpoint.id))], name };
+      return { addresses: [...new Set(masters(endpoint.id))], name };
     }
     case 'dns': {
       const targets = backendsOf(index, endpoint.id).map(({ component }) => component);
-      const port = targets.find((target) => target.kind === 'load-balancer')?.port;
       const addresses = targets.flatMap((target) => addressOf(target.host));
       // Without a dot, the name only describes the shape.
       const name = endpoint.name.includes('.') ? dnsName(endpoint.name) : undefined;
-      return { port: port ?? apiServerPort, addresses: [...new Set(addresses)], name };
+      return { addresses: [...new Set(addresses)], name };
     }
     case 'direct': {
       const named = masters(endpoint.id);
       return {
-        port: apiServerPort,
         addresses: named.length > 0 ? [...new Set(named)] : firstMasters,
       };
     }
     default: {
       const loadBalancer = index.loadBalancers[0];
-      if (loadBalancer === undefined) return { port: apiServerPort, addresses: firstMasters };
-      return { port: loadBalancer.port, addresses: [...new Set(addressOf(loadBalancer.host))] };
+      if (loadBalancer === undefined) return { addresses: firstMasters };
+      return { addresses: [...new Set(addressOf(loadBalancer.host))] };
     }
   }
 }

@@ -20,14 +20,14 @@ etcd: { local: { dataDir: /var/lib/etcd } }
 }
 
 it('finds no fault if the endpoint names the port of the load balancers', async () => {
-  expect((await onMasters('10.0.0.100:8443')).alarms).not.toContain('other-port');
+  expect((await onMasters('10.0.0.100:8443')).alarms).not.toContain('control-plane/endpoint-port');
 });
 
 it.each(['10.0.0.100', '10.0.0.100:6443'])(
   'sees that clients of %s pass the load balancers by, and still reach one master',
   async (endpoint) => {
     const { alarms, topology } = await onMasters(endpoint);
-    expect(alarms).toContain('other-port');
+    expect(alarms).toContain('control-plane/endpoint-port');
     const { intact, single } = computeVerdict(indexTopology(topology));
     expect(intact.api).toBe('available');
     const masters = topology.components.filter(({ kind }) => kind === 'control-plane');

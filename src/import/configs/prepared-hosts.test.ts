@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { haproxyFile, imported, keepalivedFile } from '../../testing/imported.ts';
 import { applyFix } from '../../verdict/diagnostics/fix.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
-import { questionOf } from '../../verdict/diagnostics/unknown/questions.ts';
+import { questionOf } from '../../verdict/unknown/questions.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 

@@ -104,12 +104,7 @@ class Builder {
       metadata: { name: this.#findings.name },
       ...this.#rows,
     });
-    const nameless = topology.hosts.filter(({ addresses }) => addresses.length === 0);
-    return withUnknown(
-      topology,
-      [...neverDrawn, ...notDrawn(topology, this.#findings.parts)],
-      nameless.map(({ id }) => id),
-    );
+    return withUnknown(topology, [...neverDrawn, ...notDrawn(topology, this.#findings.parts)]);
   }
 
   #newId(prefix: string): string {

@@ -1,10 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
-import { english } from '../../testing/tell-scenario.ts';
+import { said } from '../../testing/said.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
-import { verdictSentence } from '../../verdict/analysis/verdict-sentence.ts';
-import { assumptionOf } from '../../verdict/diagnostics/unknown/assumption.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { readFlowchart } from './read-flowchart.ts';
 
@@ -19,50 +16,39 @@ async function checked(text: string) {
   if (!reading || !reading.ok) throw new Error('not read');
   const index = indexTopology(reading.design.topology);
   const { findings, unknown } = checkDesign(index);
-  const assumption = assumptionOf(index);
   return {
     rules: findings.map(({ rule }) => rule),
     unknown: unknown.map(({ fact }) => fact),
-    told: english(verdictSentence(index, computeVerdict(index)) ?? { text: { en: '' } }),
-    verdict: assumption && english(assumption.sentence),
+    verdict: said(index),
   };
 }
 
 const masters = 'm1[master 1] & m2[master 2] & m3[master 3]';
 
+const noEtcd = /^No verdict yet: the design has no etcd\.$/;
+
 describe('what a diagram does not show is unknown', () => {
   it.each([
-    [
-      'no etcd and no VIP',
-      `flowchart LR\n lb1[HAProxy 1] & lb2[HAProxy 2] --> ${masters}`,
-      'etcd runs on the masters and the load balancers share a VIP',
-    ],
+    ['no etcd and no VIP', `flowchart LR\n lb1[HAProxy 1] & lb2[HAProxy 2] --> ${masters}`, noEtcd],
     [
       'the same with NGINX, from top to bottom',
       `graph TD\n a[nginx A] & b[nginx B] --> x[kube-apiserver a] & y[kube-apiserver b] & z[kube-apiserver c]`,
-      'etcd runs on the masters and the load balancers share a VIP',
+      noEtcd,
     ],
     [
       'no etcd behind two masters',
       `flowchart LR\n vip[VIP 2001:db8::9] --> lb1[HAProxy 1] & lb2[HAProxy 2] --> m1[控制平面 1] & m2[控制平面 2]`,
-      'etcd runs on other hosts',
+      noEtcd,
     ],
     [
       'no load balancer',
       `flowchart TD\n subgraph h1\n m1[master] --- e1[(etcd)]\n end\n subgraph h2\n m2[master] --- e2[(etcd)]\n end\n subgraph h3\n m3[master] --- e3[(etcd)]\n end`,
-      'there is a load balancer in front of the masters',
+      /^Fails if \S+ is lost, unless there is a load balancer in front of the masters\./,
     ],
-  ])('%s', async (_, text, condition) => {
+  ])('%s', async (_, text, expected) => {
     const { rules, verdict } = await checked(text);
     expect(rules).toEqual([]);
-    expect(verdict).toBe(`Survives any one host, if ${condition}.`);
-  });
-
-  it('and no picture says that the API fails', async () => {
-    const { told } = await checked(`flowchart LR\n lb1[HAProxy 1] & lb2[HAProxy 2] --> ${masters}`);
-    expect(told).toBe(
-      'What the API survives depends on unknown facts: where etcd runs, further load balancers.',
-    );
+    expect(verdict).toMatch(expected);
   });
 
   it('but what it shows can be wrong', async () => {

@@ -32,6 +32,7 @@ export const testIds = {
   failures: 'failures',
   verdict: 'verdict',
   /** An item of the verdict bar, by the kind that fails. */
+  toFill: 'to-fill',
   verdictSentence: 'verdict-sentence',
   /** The part of the verdict bar that shows the availability of the API. */
   availabilityChip: 'verdict-availability',

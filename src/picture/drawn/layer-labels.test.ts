@@ -24,6 +24,17 @@ describe('the margin of the canvas', () => {
     ]);
   });
 
+  it('does not say that any one of a layer is enough if clients know only one', () => {
+    const needs = (design: Topology) => labelsOf(design).labels.map((each) => each.needs);
+    const masters = () => topology().stacked(3);
+    expect(needs(masters().build())).toEqual(['uses 1 of 3', 'needs 2 of 3']);
+    expect(needs(masters().loadBalancers(2).build())).toEqual([
+      'uses 1 of 2',
+      'needs 1 of 3',
+      'needs 2 of 3',
+    ]);
+  });
+
   it('says that each worker has its own proxy', () => {
     const design = topology().stacked(3).workers(2).nodeProxy();
     const [first] = labelsOf(design.build()).labels;

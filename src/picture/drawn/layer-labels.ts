@@ -18,6 +18,7 @@ export interface LayerLabel {
   /** The two numbers in `needs`, for a layer. */
   readonly needed?: number;
   readonly count?: number;
+  readonly usesOne?: boolean;
   /** The cluster or region that the label stands for. */
   readonly element: string | undefined;
   /** The elements of the layer. */

@@ -1,6 +1,14 @@
-import { quorumSize, votersOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
+import { isSketch } from '../../design/graph/sketch.ts';
+import {
+  quorumSize,
+  votersOf,
+  backendsOf,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
 import type { Component } from '../../design/model/topology.ts';
+import { isUnknown } from '../../design/model/unknown.ts';
 import { pictureName } from './names.ts';
 import type { PictureScope } from './scope.ts';
 import type { LayerKey } from './table.ts';
@@ -32,6 +40,8 @@ export interface LayerWords {
   /** The two numbers in `needs`. */
   readonly needed?: number;
   readonly count?: number;
+  /** Whether clients know only one of several components, so that the others do not help. */
+  readonly usesOne?: boolean;
   /** Whether fewer are up. */
   readonly lacks: boolean;
 }
@@ -58,15 +68,27 @@ export function layerWords(
   // In a partition, only members that reach each other count.
   const up = (cluster && scope.scene?.shapes.get(cluster.id)?.up) ?? running;
   const needed = cluster === undefined ? 1 : quorumSize(count);
-  const text = up < count ? pictureTexts.needsNow : pictureTexts.needs;
+  const usesOne = count > 1 && onlyKnown(index)?.kind === key;
+  const usual = up < count ? pictureTexts.needsNow : pictureTexts.needs;
+  const text = usesOne ? pictureTexts.usesOne : usual;
   const several = index.clusters.size > 1 && cluster !== undefined;
   return {
     name: several ? pictureName(cluster) : inLanguage(layerNames[plainKey(key)], language),
     needs: count === 0 ? '' : renderMessage(message(text, { needed, count, up }), language),
     needed,
     count,
+    usesOne,
     lacks: up < Math.min(needed, count),
   };
+}
+
+/** The component that clients connect to, if no endpoint gives them a choice. */
+function onlyKnown(index: TopologyIndex): Component | undefined {
+  const target = endpointTargetOf(index);
+  const isOpen = isSketch(index) || isUnknown(index.topology, 'load-balancers');
+  if (target === undefined || isOpen) return undefined;
+  const [first] = target.kind === 'direct' ? backendsOf(index, target.id) : [];
+  return first?.component ?? index.components.get(target.id);
 }
 
 function plainKey(key: LayerKey): keyof typeof layerNames {

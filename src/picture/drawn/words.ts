@@ -55,6 +55,7 @@ export const pictureTexts = localizedTexts({
   missing: '{name}{address}.',
   untitled: 'Control plane',
   needs: 'needs {needed} of {count}',
+  usesOne: 'uses 1 of {count}',
   needsNow: 'needs {needed} of {count} · {up} up',
   clients: 'Clients',
   andWorkers: 'and workers',

@@ -1,8 +1,6 @@
 import { durationText } from '../../verdict/analysis/duration-text.ts';
 import { explainScenario, explainSteps } from '../../verdict/analysis/scenario/explain-scenario.ts';
 import { tellFailure, type FailureHeadline } from '../../verdict/analysis/scenario/tell-failure.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
-import { verdictHeadline } from '../../verdict/analysis/verdict-sentence.ts';
 import { spokenName } from '../../verdict/analysis/scenario/explain/names.ts';
 import { stepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
 import type { ScenarioReport } from '../../verdict/analysis/scenario/scenario-report.ts';
@@ -10,6 +8,8 @@ import { scenarioAfter } from '../../verdict/analysis/scenario/scenario-steps.ts
 import type { Scenario } from '../../verdict/analysis/verdict.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { asSentences } from '../../verdict/statement/statement.ts';
 import type { Slide } from './slides.ts';
 
 /** A slide with its simulation results and texts. */
@@ -41,7 +41,7 @@ export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
   const report = reports.at(-1) ?? explainScenario(index, { failed: [] });
   const scenario = scenarioAfter(slide.steps);
   const { name, steps, example } = slide;
-  const told = tellFailure(index, { scenario, report, example }) ?? intactHeadline(index, report);
+  const told = tellFailure(index, { scenario, report, example }) ?? intactHeadline(index);
   const note = told.note ?? verbatim('');
   return {
     slide,
@@ -54,9 +54,10 @@ export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
   };
 }
 
-function intactHeadline(index: TopologyIndex, { sentence }: ScenarioReport): FailureHeadline {
-  const verdict = verdictHeadline(index, computeVerdict(index));
-  return { sentence: verdict?.sentence ?? sentence, note: verdict?.also };
+function intactHeadline(index: TopologyIndex): FailureHeadline {
+  const { sentence, otherwise, notes } = sayVerdict(index);
+  const more = otherwise === undefined ? notes : [otherwise, ...notes];
+  return { sentence, note: more.length === 0 ? undefined : asSentences(more) };
 }
 
 function timesOf(index: TopologyIndex, { sides }: ScenarioReport): Message[] {

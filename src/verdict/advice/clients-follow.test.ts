@@ -2,13 +2,12 @@ import { expect, it } from 'vitest';
 import { frontWithMasters } from '../../design/commands/offers/families/front.ts';
 import { offersOf } from '../../testing/offered.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
+import { said } from '../../testing/said.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
-import { verdictSentence } from '../analysis/verdict-sentence.ts';
 import { applyFix } from '../diagnostics/fix.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { renderMessage } from '../../design/model/message.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { layerChanges } from '../../design/commands/offers/layer-changes.ts';
@@ -84,7 +83,5 @@ it('names an API endpoint that still points to the first master', () => {
   grown.endpoints.unshift({ kind: 'direct', id: 'old', name: 'k8s-api' });
   grown.links.push({ kind: 'forwards', id: 'old-1', from: 'old', to: 'master-1', mode: 'active' });
   const index = indexTopology(grown);
-  expect(renderMessage(verdictSentence(index, computeVerdict(index))!, 'en')).toBe(
-    'Fails if master-1 is lost: k8s-api.example.internal does not point to vip-1.',
-  );
+  expect(said(index)).toBe('Fails if master-1 is lost: clients know only k8s-api.');
 });

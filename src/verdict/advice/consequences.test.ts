@@ -36,8 +36,8 @@ it('names the change that is fatal, and calls the others harmless', () => {
     'It survives the same.',
   ]);
   expect(compareVerdicts(mine, theirs)).toMatchObject({
-    before: { tone: 'holds' },
-    after: { tone: 'fails' },
+    before: { state: 'survives' },
+    after: { state: 'fails' },
     isWorse: true,
   });
   expect(compareVerdicts(theirs, mine).isWorse).toBe(false);
@@ -58,7 +58,7 @@ it('finds changes that are fatal only together', () => {
 it('promises nothing that depends on an unknown fact', () => {
   const theirs = runCommands(mine, address('host-lb2', '10.0.7.5'));
   const { after, isWorse } = compareVerdicts(mine, theirs);
-  expect([after.tone, isWorse]).toEqual(['open', true]);
+  expect([after.state, isWorse]).toEqual(['depends', true]);
   expect(renderMessage(after.sentence, 'en')).toMatch(/, if .* share a subnet$/);
   expect(losses(theirs)).toContain('zone-a works open');
 });

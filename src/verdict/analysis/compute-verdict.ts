@@ -1,4 +1,4 @@
-import { missingIn } from '../conditions/missing.ts';
+import { oncePerPart } from '../../design/model/once-per-part.ts';
 import { refusalsOf } from '../conditions/refusals.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { smallestFailure } from './exact/smallest-failure.ts';
@@ -18,22 +18,20 @@ const singleWork = 4_000_000;
  * because its size grows with their square. The `up` lists of a verdict omit elements that do not
  * affect the API: workers, and hosts with nothing else on them.
  */
-export function computeVerdict(index: TopologyIndex): Verdict {
+export const computeVerdict = oncePerPart((index: TopologyIndex): Verdict => {
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, relevantElements(plan));
   const [refusal] = refusalsOf(index);
-  const [missing] = missingIn(index);
   const tolerates = tolerancesOf(judge);
   const withoutZone = tolerates.zone?.tolerated === 1 ? neededWithoutZone(judge) : undefined;
   return {
     ...(refusal && { refusal }),
-    ...(missing && { missing }),
     ...(withoutZone && { withoutZone }),
     intact: judge.state([]),
     tolerates,
     single: singleStates(plan, judge),
   };
-}
+});
 
 /** Computes only the tolerances of {@link computeVerdict}. */
 export function computeTolerances(index: TopologyIndex): Verdict['tolerates'] {

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { said } from '../../testing/said.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { computeVerdict } from './compute-verdict.ts';
 import { explainScenario } from './scenario/explain-scenario.ts';
-import { verdictSentence } from './verdict-sentence.ts';
 
 type Change = (design: Topology) => void;
 type Case = readonly [what: string, design: TopologyBuilder, verdict: RegExp];
@@ -193,23 +192,27 @@ const stuck: readonly Case[] = [
   [
     'the standby',
     pair().with(toOtherSubnet('10.0.7.1', 'host-lb2')),
-    /if lb-1 is lost, assuming that lb-2 cannot take over vip\.$/,
+    /share a subnet\. Otherwise: Fails if lb-1 is lost\./,
   ],
-  ['the first', pair().with(toOtherSubnet('10.0.7.1', 'host-lb1')), /lb-1 cannot take over vip\.$/],
+  [
+    'the first',
+    pair().with(toOtherSubnet('10.0.7.1', 'host-lb1')),
+    /share a subnet\. Otherwise: No request reaches/,
+  ],
   [
     'IPv6',
     pair().with(moveToIpv6).with(toOtherSubnet('fd00:7::1', 'host-lb2')),
-    /if lb-1 is lost, assuming that lb-2 cannot take over vip\.$/,
+    /share a subnet\. Otherwise: Fails if lb-1 is lost\./,
   ],
   [
     'a master with kube-vip',
     topology().stacked(3).kubeVip('10.0.0.100').with(toOtherSubnet('10.0.7.1', 'host-m3')),
-    /^Fails if master-1 is lost, assuming that kube-vip can move to master-3, where no client reaches it\./,
+    /share a subnet\. Otherwise: Fails if master-1 is lost/,
   ],
   [
     'the first master with kube-vip',
     topology().stacked(3).kubeVip('10.0.0.100').with(toOtherSubnet('10.0.7.1', 'host-m1')),
-    /^Fails if master-2 is lost, assuming that kube-vip can move to master-1, where/,
+    /share a subnet\. Otherwise: Fails if master-2 is lost/,
   ],
   ['a public cloud', pair().cluster({ environment: 'aws' }), /vip does not work\.$/],
 ];
@@ -224,7 +227,7 @@ describe.each([
   it.each(cases)('%s', (_name, builder, expected) => {
     const index = indexTopology(builder.build());
     const verdict = computeVerdict(index);
-    expect(renderMessage(verdictSentence(index, verdict)!, 'en')).toMatch(expected);
+    expect(said(index)).toMatch(expected);
     expect(explainScenario(index, { failed: [] }).api).toBe(verdict.intact.api);
   });
 });

@@ -1,11 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { said } from '../../testing/said.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { renderMessage } from '../../design/model/message.ts';
 import type { Topology, VipEndpoint } from '../../design/model/topology.ts';
-import { computeVerdict } from './compute-verdict.ts';
 import { evaluateScenario } from './evaluate.ts';
-import { verdictSentence } from './verdict-sentence.ts';
 
 /** Two load balancers and three masters, each in its own zone, in one subnet. */
 function sound(): Topology {
@@ -14,7 +12,7 @@ function sound(): Topology {
 
 function sentenceOf(design: Topology): string {
   const index = indexTopology(design);
-  return renderMessage(verdictSentence(index, computeVerdict(index))!, 'en');
+  return said(index);
 }
 
 const vipOf = ({ endpoints }: Topology): VipEndpoint => endpoints[0] as VipEndpoint;
@@ -28,7 +26,7 @@ const cases: readonly (readonly [string, (design: Topology) => void, RegExp])[] 
       const second = components.findLast(({ kind }) => kind === 'load-balancer');
       hosts.find(({ id }) => id === second?.host)!.addresses = ['10.0.7.1'];
     },
-    /^Fails if \S+ is lost, assuming that lb-?2 cannot take over vip\./,
+    /share a subnet\. Otherwise: Fails if \S+ is lost\./,
   ],
   [
     'a service network in the other family',

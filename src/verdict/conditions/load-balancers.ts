@@ -1,17 +1,15 @@
 import { identifierSlug } from '../../format/slug.ts';
 import {
-  backendsOf,
   controlPlaneBackendsOf,
   hostOf,
-  vipMembers,
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import { loadBalancerSettings } from '../../design/model/load-balancer-settings.ts';
 import { groupBy } from '../../design/model/group-by.ts';
-import type { Component, Endpoint, LoadBalancer } from '../../design/model/topology.ts';
+import type { Component, LoadBalancer } from '../../design/model/topology.ts';
 import { ifUnknown } from '../../design/model/unknown.ts';
-import { nameList, type Condition } from './condition.ts';
+import type { Condition } from './condition.ts';
 import { partId } from '../../design/model/ids.ts';
 import { listenerBeside } from '../../design/graph/listeners.ts';
 
@@ -39,6 +37,8 @@ export const portTaken: Condition<LoadBalancer> = (balancer, { index }) => {
   const host = hostOf(index, balancer);
   const listener = listenerBeside(index, balancer, port);
   if (host === undefined || listener === undefined) return false;
+  // The real program may bind no port, as LVS does.
+  if (ifUnknown(index.topology, 'invented', balancer.id) !== undefined) return false;
   const data = { port, host: host.name, listener };
   return { data, on: [balancer, host], stops: [proxyOf(balancer)] };
 };
@@ -58,31 +58,6 @@ export const bindsToForeignAddress: Condition<LoadBalancer> = (balancer, { index
   );
   const assumes = ifUnknown(index.topology, 'nonlocal-bind', balancer.id);
   return { stops: isStandby ? [proxyOf(balancer)] : [], assumes };
-};
-
-/** Returns the load balancers that clients connect to. The port of the first one counts. */
-export function loadBalancersOf(index: TopologyIndex, endpoint: Endpoint): readonly LoadBalancer[] {
-  if (endpoint.kind === 'vip') return vipMembers(index, endpoint);
-  if (endpoint.kind !== 'dns') return [];
-  return backendsOf(index, endpoint.id).flatMap(({ component }) =>
-    component.kind === 'load-balancer' ? [component] : [],
-  );
-}
-
-/** Clients use only one port: that of the first load balancer behind the endpoint. */
-export const otherPort: Condition<Endpoint> = (endpoint, { index }) => {
-  const [first, ...others] = loadBalancersOf(index, endpoint);
-  const wrong = others.filter(({ port }) => port !== first?.port);
-  if (first === undefined || wrong.length === 0) return false;
-  const links = index.linksFrom.get(endpoint.id) ?? [];
-  return {
-    data: { port: first.port, members: nameList(wrong) },
-    on: [endpoint, ...wrong],
-    stops:
-      endpoint.kind === 'vip'
-        ? wrong.map(({ id }) => partId(endpoint.id, id))
-        : links.filter(({ to }) => wrong.some(({ id }) => id === to)).map(({ id }) => id),
-  };
 };
 
 /** The name of a server whose master has no usable one. */

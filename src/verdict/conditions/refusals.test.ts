@@ -1,15 +1,13 @@
 import { expect, it } from 'vitest';
+import { said } from '../../testing/said.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { evaluateScenario } from '../analysis/evaluate.ts';
-import { verdictSentence } from '../analysis/verdict-sentence.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
 const sentenceOf = (design: Topology) => {
   const index = indexTopology(design);
-  return renderMessage(verdictSentence(index, computeVerdict(index))!, 'en');
+  return said(index);
 };
 
 const sound = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');

@@ -11,7 +11,7 @@ import type {
 } from '../../design/model/topology.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import { isWaived } from '../../design/model/waivers.ts';
-import { pointsNowhere, pointsToMaster, unusedEndpoint } from './api-endpoint.ts';
+import { pointsNowhere, pointsToMaster, unusedEndpoint, otherPort } from './api-endpoint.ts';
 import type { Condition } from './condition.ts';
 import * as etcd from './etcd.ts';
 import { devicesTogether, externalBalancers } from './external-balancers.ts';
@@ -64,8 +64,9 @@ export const conditions = {
   'control-plane/colocated': on(hosts, masters.sharesHost),
   'control-plane/endpoint-mismatch': on(design, pointsNowhere),
   'control-plane/endpoint-node-ip': on(design, pointsToMaster),
-  'control-plane/endpoint-port': on(endpoints, balancers.otherPort),
+  'control-plane/endpoint-port': on(endpoints, otherPort),
   'control-plane/endpoint-unused': on(endpoints, unusedEndpoint),
+  'control-plane/unusable-setting': on(design, vips.invalidInterfaces),
   'etcd/advertise-loopback': on(clusters, etcd.advertisesLoopback),
   'etcd/election-max': on(clusters, etcd.electionTooLong),
   'etcd/election-ratio': on(clusters, etcd.electionTooShort),

@@ -1,5 +1,4 @@
 import { computeVerdict } from '../analysis/compute-verdict.ts';
-import type { Verdict } from '../analysis/verdict.ts';
 import { withoutStops } from '../conditions/stops.ts';
 import { statedIndex } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -7,24 +6,21 @@ import { demandOf } from '../../design/model/demand.ts';
 import type { Facts, Rule, RuleContext } from './rule.ts';
 
 export interface DiagnosticOptions {
-  /** The verdict of the same topology, if the caller already has it. */
-  readonly verdict?: Verdict;
   /** Today’s date, `YYYY-MM-DD`, for rules about the end of support. */
   readonly today?: string | undefined;
 }
 
 /**
- * Returns the input of the rules. The verdict is computed only once, when a rule first needs it.
+ * Returns the input of the rules. The verdict is computed when a rule first needs it.
  */
 export function ruleContext(index: TopologyIndex, options: DiagnosticOptions = {}): RuleContext {
   // What a rule reports itself must not cause problems of other rules as well.
   const whole = withoutStops(index);
-  let verdict = whole === index ? options.verdict : undefined;
   const { survive, kind } = demandOf(index.topology.checks);
   return {
     index: statedIndex(index),
     design: index,
-    verdict: () => (verdict ??= computeVerdict(whole)),
+    verdict: () => computeVerdict(whole),
     today: options.today,
     mustSurvive: {
       host: survive.hosts > 0 || survive.zones > 0,

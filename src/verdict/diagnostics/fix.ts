@@ -83,7 +83,7 @@ interface Checked {
 function checked(topology: Topology): Checked {
   const index = indexTopology(topology);
   const context = ruleContext(index);
-  const diagnostics = runDiagnostics(index, { verdict: context.verdict() });
+  const diagnostics = runDiagnostics(index);
   return { topology, diagnostics, isUp: isAvailableWithoutFailures(context) };
 }
 

@@ -24,11 +24,11 @@ const order: Readonly<Record<RuleGroup, string>> = {
     readyz-anonymous tcp-check timeout-short maxconn fd-limit vrrp-public-cloud cloud-single-zone
     node-proxy-port node-proxy-unchecked node-proxy-slow outside-clients external-devices cross-zone hairpin dns-only kube-vip-quorum`,
   'control-plane': `
-    no-endpoint endpoint-node-ip endpoint-port endpoint-mismatch endpoint-unused single-master two-masters-stacked
+    api-down no-endpoint endpoint-node-ip endpoint-port endpoint-mismatch endpoint-unused single-master two-masters-stacked
     two-masters stacked-partial colocated critical-domain api-version support-ended version-skew
     feature-gate local-mode-off leader-elect-off bind-address goaway-single shutdown-delay`,
   'failure-domain': `
-    undefined one-zone zone-not-survived host-not-survived isolation hypervisor shared-storage
+    goal-missed undefined one-zone zone-not-survived host-not-survived isolation hypervisor shared-storage
     witness region-spread workers-one-zone`,
   network: `
     pod-service-overlap pod-node-overlap service-node-overlap service-small service-large

@@ -4,8 +4,9 @@ import {
   verbatim,
   type Language,
   type Message,
+  type Localized,
 } from '../../design/model/message.ts';
-import type { Diagnostic } from './diagnostic.ts';
+import type { Diagnostic, ConditionalProblem } from './diagnostic.ts';
 import { ruleById } from './registry.ts';
 
 interface Texts<Text> {
@@ -52,4 +53,11 @@ export function renderDiagnostic(diagnostic: Diagnostic, language: Language): Re
     remediation: renderMessage(texts.remediation, language),
     references: texts.references,
   };
+}
+
+const uncertain: Localized = { en: '{problem} This does not apply if {condition}.' };
+
+/** A problem that depends on an unknown fact, with the answer that removes it. */
+export function describeConditional(problem: ConditionalProblem): Message {
+  return message(uncertain, { problem: textsOf(problem).message, condition: problem.unless });
 }

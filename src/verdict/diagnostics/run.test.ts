@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
-import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { languages } from '../../design/model/message.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
@@ -44,12 +43,6 @@ describe('runDiagnostics', () => {
     const design = topology().cluster({ kubernetesVersion: '1.34.9' }).stacked(1).build();
     const found = runDiagnostics(indexTopology(design), { today });
     expect(found.some(({ rule }) => rule === 'control-plane/support-ended')).toBe(reported);
-  });
-
-  it('gives the same list with a given and with a computed verdict', () => {
-    const index = indexTopology(topology().zones(2).stacked(3).loadBalancers(1).vip('x').build());
-    const verdict = computeVerdict(index);
-    expect(runDiagnostics(index, { verdict })).toEqual(runDiagnostics(index));
   });
 
   it.each(everyTemplate.filter(([, { good }]) => good))(

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { describeSurvival } from '../analysis/describe-demand.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage, type Message } from '../../design/model/message.ts';
 import { choose } from './choose.ts';
 import {
   describeDowntime,
-  describeSurvival,
   headingOf,
   notesOn,
   reasonFor,
@@ -57,8 +57,8 @@ const cases: readonly Case[] = [
     asks: 'a small company with three servers in one room, any one may fail',
     goal: { zones: zones('room', 3), survive: hosts(1), mostHosts: 3, nodes: 10 },
     designs: [
-      '3 kube-vip: Survives any one host, Almost never down',
-      '3 on-masters: Survives any one host, Almost never down',
+      '3 kube-vip: Survives any one host, Almost never down, without zone failures',
+      '3 on-masters: Survives any one host, Almost never down, without zone failures',
     ],
   },
   {
@@ -80,7 +80,7 @@ const cases: readonly Case[] = [
   {
     asks: 'an edge site with one server',
     goal: { zones: zones('site', 1), survive: hosts(0), mostHosts: 1, nodes: 1 },
-    designs: ['1 direct: Survives no failure, About 7 hours down a year'],
+    designs: ['1 direct: Survives no failure, About 7 hours down a year, without zone failures'],
   },
   {
     asks: 'a bank with three regions 20 ms apart, any one region and any two hosts may fail',
@@ -104,9 +104,9 @@ const cases: readonly Case[] = [
     asks: 'five racks, any one may fail, and a host more during an upgrade',
     goal: { kind: 'rack', zones: zones('rack', 4, 4, 4, 4, 4), survive: upgrade, roundTrip: 0.2 },
     designs: [
-      '1+1+1+1+1 kube-vip: Survives any two hosts or racks, Almost never down',
-      '1+1+1+1+1 on-masters: Survives any two hosts or racks, Almost never down',
-      '1+1+1+1+1 own-hosts 1+1+1+0+0: Survives any two hosts or racks, Almost never down',
+      '1+1+1+1+1 kube-vip: Survives any two hosts or racks, Almost never down, without zone failures',
+      '1+1+1+1+1 on-masters: Survives any two hosts or racks, Almost never down, without zone failures',
+      '1+1+1+1+1 own-hosts 1+1+1+0+0: Survives any two hosts or racks, Almost never down, without zone failures',
     ],
   },
   {
@@ -137,10 +137,10 @@ const cases: readonly Case[] = [
     asks: '2,000 nodes in three zones',
     goal: { nodes: 2000, mostHosts: 15 },
     designs: [
+      '1+1+1 on-masters, etcd 1+1+1: Survives any one host or zone, About 2 minutes down a year',
       '1+1+1 on-masters: Survives any one host or zone, About 2 minutes down a year',
       '1+1+1 own-hosts 1+1+0: Survives any one host or zone, About 3 minutes down a year',
       '2+2+1 on-masters: Survives any two hosts or one zone, About 1 minute down a year',
-      '1+1+1 on-masters, etcd 1+1+1: Survives any one host or zone, About 2 minutes down a year',
     ],
   },
   {
@@ -247,11 +247,11 @@ it('keeps addresses, and invents none', () => {
 it('says what is equal in all designs once, and why to choose each', () => {
   const choices = choose(usualGoal);
   expect(say(headingOf(choices[0]!))).toBe('Three hosts are enough');
-  expect(choices.map((choice) => say(choiceTitle(choice)))).toEqual([
-    'Three hosts',
-    'Three hosts',
-    'Five hosts',
-    'Five hosts',
+  expect(choices.map((choice) => say(choiceTitle(choice, choices)))).toEqual([
+    'Three hosts, kube-vip',
+    'Three hosts, HAProxy on the masters',
+    'Five hosts, separate load balancers',
+    'Five hosts, kube-vip',
   ]);
   expect(new Set(choices.map((choice) => say(reasonFor(choice, usualGoal, choices)))).size).toBe(4);
   expect(notesOn(usualGoal, choices).map(say)[0]).toBe('While a zone is down, no host may fail.');
@@ -262,4 +262,31 @@ it('says first what a write costs across regions', () => {
   expect(say(warningOn({ ...usualGoal, kind: 'region', roundTrip: 20 })!)).toBe(
     'A write to etcd waits 20 ms for another region. Most people run one cluster in each region.',
   );
+});
+
+it('recommends no design with a warning or a note on size if another has none', () => {
+  const [best, ...others] = choose({ ...usualGoal, nodes: 2000 });
+  expect(best?.problems).toEqual([]);
+  expect(others[0]).toMatchObject({
+    offers: ['fewer'],
+    problems: [{ rule: 'sizing/stacked-large' }],
+  });
+});
+
+it('recommends one host if nothing must be survived', () => {
+  expect(choose({ ...usualGoal, survive: hosts(0) })[0]?.hosts).toBe(1);
+});
+
+it.each([
+  ['zones that are far apart', { roundTrip: 150 }, 'etcd/rtt-too-high'],
+  ['a proxy on each node', { sharedNetwork: false }, 'lb/outside-clients'],
+])('shows what remains with %s', (_, special, rule) => {
+  expect(choose({ ...usualGoal, ...special })[0]?.problems).toContainEqual(
+    expect.objectContaining({ rule }),
+  );
+});
+
+it('uses the load balancer of the company, and says what it does not know of it', () => {
+  const [best] = choose({ ...usualGoal, ownBalancer: true });
+  expect(say(best!.verdict.sentence)).toMatch(/, if the devices of “api” are in different zones$/);
 });

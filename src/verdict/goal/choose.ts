@@ -1,14 +1,22 @@
+import { groupBy } from '../../design/model/group-by.ts';
+import type { Message } from '../../design/model/message.ts';
+import { oncePerPart } from '../../design/model/once-per-part.ts';
 import type { OwnDowntime } from '../analysis/exact/analysis.ts';
 import { availabilityOf } from '../analysis/exact/availability.ts';
+import type { Severity } from '../diagnostics/diagnostic.ts';
 import { fixAllSafe } from '../diagnostics/fix.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { textsOf } from '../diagnostics/render.ts';
+import { runDiagnostics } from '../diagnostics/run.ts';
+import { sayVerdict } from '../statement/say-verdict.ts';
+import type { SaidVerdict } from '../statement/statement.ts';
 import { buildGoalDesign } from './build.ts';
 import type { Survival } from '../../design/model/demand.ts';
 import { hasRealHosts, type Goal } from './goal.ts';
 import { hostTotal, sum, type GoalLayout } from './layout.ts';
 import { survivalOf } from './survival.ts';
-import { survivors } from './survivors.ts';
+import { survivors, type Survivor } from './survivors.ts';
 
 /** A design that reaches the goal. */
 export interface GoalChoice {
@@ -18,36 +26,100 @@ export interface GoalChoice {
   readonly survives: Survival;
   /** Null if the analysis exceeded its budget. */
   readonly downtime: OwnDowntime | null;
-  /** What it offers that no smaller choice does. Empty for the recommended one. */
+  /** Its verdict. */
+  readonly verdict: SaidVerdict;
+  /** What the rules still report: errors, warnings, and the notes that bear on the choice. */
+  readonly problems: readonly RemainingProblem[];
+  /** What it offers that no earlier choice does. Empty for the recommended one. */
   readonly offers: readonly GoalOffer[];
 }
 
-export const offers = ['hosts', 'zones', 'hostToo', 'shared', 'separate', 'etcd'] as const;
+export interface RemainingProblem {
+  readonly rule: string;
+  readonly severity: Severity;
+  readonly text: Message;
+}
+
+export const offers = ['fewer', 'hosts', 'zones', 'hostToo', 'shared', 'separate', 'etcd'] as const;
 export type GoalOffer = (typeof offers)[number];
 
 const mostChoices = 5;
 
 /**
- * The designs worth choosing between. The first one is recommended: the fewest hosts, and of those
- * the fewest parts. Another design is a choice only if it offers something that no smaller one does.
- * Less downtime alone is no reason: its figures are assumptions, and a design that halves it always
- * survives more, too.
+ * The designs worth choosing between. The first one is recommended: the fewest problems, of those the
+ * fewest hosts, and of those the fewest parts. Another design is a choice only if it offers something
+ * that no earlier one does. Less downtime alone is no reason: its figures are assumptions, and a
+ * design that halves it always survives more, too.
  */
 export function choose(goal: Goal): readonly GoalChoice[] {
-  const chosen: GoalChoice[] = [];
-  for (const { size, layout } of survivors(goal)) {
-    const survives = survivalOf(layout);
-    const found = newOffers(chosen, layout, survives);
-    if (chosen.length > 0 && found.length === 0) continue;
-    const drawn = buildGoalDesign(goal, layout);
-    // A fix could rename hosts, which is wrong for those that exist.
-    const design = hasRealHosts(goal) ? drawn : fixAllSafe(drawn).topology;
-    const downtime = ownDowntimeOf(design);
-    if (isTooLong(goal, downtime)) continue;
-    chosen.push({ layout, design, hosts: hostTotal(size), survives, downtime, offers: found });
-    if (chosen.length === mostChoices) break;
+  const candidates = [...survivors(goal)];
+  const judged = oncePerPart((candidate: Survivor) => judge(goal, candidate));
+  const weight = (choice: GoalChoice): number => weightOf(goal, choice);
+  let best: GoalChoice | undefined;
+  for (const candidate of candidates) {
+    const choice = judged(candidate);
+    if (choice !== undefined && (best === undefined || weight(choice) < weight(best)))
+      best = choice;
+    if (best !== undefined && weight(best) === 0) break;
+  }
+  const chosen = best === undefined ? [] : [best];
+  for (const candidate of candidates) {
+    if (best === undefined || chosen.length === mostChoices) break;
+    const found = newOffers(chosen, candidate);
+    const choice = found.length === 0 ? undefined : judged(candidate);
+    if (choice !== undefined) chosen.push({ ...choice, offers: found });
   }
   return chosen;
+}
+
+/** Undefined if the design is down for too long. */
+function judge(goal: Goal, { size, layout }: Survivor): GoalChoice | undefined {
+  const drawn = buildGoalDesign(goal, layout);
+  // A fix could rename hosts, which is wrong for those that exist.
+  const design = hasRealHosts(goal) ? drawn : fixAllSafe(drawn).topology;
+  const downtime = ownDowntimeOf(design);
+  if (isTooLong(goal, downtime)) return undefined;
+  const index = indexTopology(design);
+  const found = runDiagnostics(index).filter(
+    ({ rule, severity, isGap }) =>
+      !isGap && (severity !== 'info' || isAboutSize(rule) || rule === 'lb/outside-clients'),
+  );
+  const problems = [...groupBy(found, ({ rule }) => rule).values()].map(([first]) => ({
+    rule: first.rule,
+    severity: first.severity,
+    text: textsOf(first).message,
+  }));
+  const verdict = sayVerdict(index);
+  return {
+    layout,
+    design,
+    hosts: hostTotal(size),
+    survives: survivalOf(layout),
+    downtime,
+    verdict,
+    problems,
+    offers: [],
+  };
+}
+
+const isAboutSize = (rule: string): boolean => rule === 'sizing/stacked-large';
+
+/** Warnings that only repeat the goal of a design that need not survive anything. */
+const noRedundancy: ReadonlySet<string> = new Set([
+  'etcd/single-member',
+  'control-plane/single-master',
+]);
+
+/** A warning outweighs any number of notes on size, and an error any number of warnings. */
+function weightOf({ survive }: Goal, { problems }: GoalChoice): number {
+  const weights = { error: 10_000, warning: 100, info: 1 };
+  const isWanted = (rule: string): boolean =>
+    survive.hosts + survive.zones === 0 && noRedundancy.has(rule);
+  return sum(
+    problems.map(({ rule, severity }) =>
+      isWanted(rule) || (severity === 'info' && !isAboutSize(rule)) ? 0 : weights[severity],
+    ),
+  );
 }
 
 export function ownDowntimeOf(design: Topology): OwnDowntime | null {
@@ -61,15 +133,15 @@ export function isTooLong({ mostMinutes }: Goal, downtime: OwnDowntime | null): 
 
 function newOffers(
   chosen: readonly GoalChoice[],
-  layout: GoalLayout,
-  survives: Survival,
+  { size, layout }: Survivor,
 ): readonly GoalOffer[] {
-  if (chosen.length === 0) return [];
+  const survives = survivalOf(layout);
   const isMore = (of: 'hosts' | 'zones'): boolean =>
     chosen.every((choice) => survives[of] > choice.survives[of]);
   const isFirst = (test: (layout: GoalLayout) => boolean): boolean =>
     test(layout) && !chosen.some((choice) => test(choice.layout));
   const isNew: Readonly<Record<GoalOffer, boolean>> = {
+    fewer: chosen.every(({ hosts }) => hostTotal(size) < hosts),
     hosts: isMore('hosts'),
     zones: isMore('zones'),
     hostToo: survives.hostToo && !chosen.some((choice) => choice.survives.hostToo),

@@ -10,6 +10,8 @@ export interface Goal extends Demand {
   readonly roundTrip: number | undefined;
   /** Whether all zones share a network, so that an address can move between them. */
   readonly sharedNetwork: boolean;
+  /** Whether the company has a load balancer for the API, such as an F5. */
+  readonly ownBalancer: boolean;
   readonly environment: Cluster['environment'];
   /** Number of nodes of the cluster. */
   readonly nodes: number;
@@ -46,6 +48,7 @@ export const usualGoal: Goal = {
   zones: zonesNamed(['zone-a', 'zone-b', 'zone-c']),
   roundTrip: undefined,
   sharedNetwork: true,
+  ownBalancer: false,
   environment: 'on-premises',
   nodes: 100,
   mostHosts: 9,

@@ -3,7 +3,7 @@ import { mostGoalZones, zoneName, type Goal } from './goal.ts';
 import { hostTotal } from './layout.ts';
 import { downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
 import { survivors } from './survivors.ts';
-import { smallNumberWord, zoneNoun } from './words.ts';
+import { smallNumberWord, zoneNoun } from '../analysis/words.ts';
 
 /** A change of the goal with which there is a design. */
 export interface Remedy {

@@ -8,7 +8,7 @@ import { templateById, templates } from '../../design/model/templates/registry.t
 import type { Topology } from '../../design/model/topology.ts';
 import { choose } from './choose.ts';
 import { usualGoal, zonesNamed } from './goal.ts';
-import { missingSurvival } from './missing.ts';
+import { missingSurvival } from '../analysis/missing-survival.ts';
 import { recommendedChanges } from './recommended-changes.ts';
 import { stepsToGoal } from './steps.ts';
 

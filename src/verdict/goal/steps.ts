@@ -10,7 +10,7 @@ import { isCloud } from '../../design/model/environment.ts';
 import type { Message } from '../../design/model/message.ts';
 import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { Demand, Survival } from '../../design/model/demand.ts';
-import { missingSurvival } from './missing.ts';
+import { missingSurvival } from '../analysis/missing-survival.ts';
 import { needAddress } from './needs-address.ts';
 
 /** A change on the way to the goal. */

@@ -11,7 +11,7 @@ import { sum } from './layout.ts';
 import { goalParts, downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
 import { remediesFor, type Remedy } from './remedies.ts';
 import { survivors } from './survivors.ts';
-import { firstWord, smallNumberWord, zoneNoun } from './words.ts';
+import { firstWord, smallNumberWord, zoneNoun } from '../analysis/words.ts';
 
 /** Why no design reaches a goal, and the smallest changes of the goal that help. */
 export interface Impossible {
@@ -24,6 +24,7 @@ export interface Impossible {
 
 const texts = localizedTexts({
   none: 'No design can do this',
+  upToSeven: 'No design with up to seven etcd members can do this',
   fewZones: '{Number} {zones} {count|is|are} not enough',
   fewHosts: '{Number} {count|host is|hosts are} not enough',
   minutes: 'Even the best design is down {minutes} {count|minute|minutes} a year.',
@@ -67,6 +68,7 @@ export function whyImpossible(goal: Goal): Impossible | undefined {
 }
 
 function headingFor({ zones, kind, mostHosts }: Goal, core: readonly GoalPart[]): Message {
+  const isLimited = core.includes('minutes') || core.includes('room');
   const data = (count: number): MessageData => ({
     Number: firstWord(count),
     count,
@@ -75,7 +77,7 @@ function headingFor({ zones, kind, mostHosts }: Goal, core: readonly GoalPart[])
   if (core.join() === 'zones') return message(texts.fewZones, data(zones.length));
   return core.includes('mostHosts')
     ? message(texts.fewHosts, data(mostHosts))
-    : message(texts.none);
+    : message(isLimited ? texts.none : texts.upToSeven);
 }
 
 function reasonFor(goal: Goal, core: readonly GoalPart[]): Message {
@@ -146,7 +148,8 @@ function minutesReason(goal: Goal, core: readonly GoalPart[]): Message {
       ({ layout }) => downtimeOfLayout(goal, layout)?.minutesPerYear ?? Infinity,
     ),
   );
-  const count = Math.ceil(least);
+  // 1.3 minutes are “about 1 minute” elsewhere, so they must not become two here.
+  const count = least < 10 ? Math.ceil(least * 10) / 10 : Math.ceil(least);
   const minutes: MessageValue = smallNumberWord(count);
   if (!core.includes('mostHosts')) return message(texts.minutes, { minutes, count });
   const { mostHosts: most } = goal;

@@ -1,7 +1,7 @@
 import { endpointTargetOf } from '../../graph/endpoint-target.ts';
 import { isOutsideBalancer } from '../../model/outside-balancer.ts';
 import type { Component, Endpoint } from '../../model/topology.ts';
-import { sharedEndpoint } from '../../site/shared-endpoint.ts';
+import { isUnknown } from '../../model/unknown.ts';
 import type { DesignDraft } from '../draft.ts';
 
 /** Makes an endpoint the one that clients use. Removes those that are only a name or an address. */
@@ -14,10 +14,10 @@ export function pointClientsTo(draft: DesignDraft, id: string): void {
   if (first !== undefined && first.id !== id) {
     draft.run({ type: 'reorder', id, next: first.id, side: 'before' });
   }
-  if (endpointTargetOf(draft.index)?.id === id) return;
-  // If the endpoint has neither a name nor an address yet, the user must enter one.
-  const patch = { endpoint: sharedEndpoint(draft.index) ?? '' };
-  draft.run({ type: 'update-settings', part: 'cluster', patch });
+  if (endpointTargetOf(draft.index)?.id === id && !isUnknown(draft.index.topology, 'endpoint'))
+    return;
+  // Without a name in the settings, clients use the address of the first endpoint.
+  draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
 }
 
 /** The same for a new endpoint, unless clients already use one that can fail over. */

@@ -11,6 +11,7 @@ export const loadBalancerFaults = [
   'check-without-host',
   'tls-twice',
   'masters-unchecked',
+  // Only in stored designs. An import now stores the port on the endpoint.
   'other-port',
   'open-statistics',
 ] as const;

@@ -28,6 +28,8 @@ export interface FoundBalancer {
   readonly backends: ReadonlyMap<KnownHost, boolean>;
   /** Empty if no file describes the load balancer itself. */
   readonly places: readonly FileLine[];
+  /** Whether no file says that this program runs on the host. */
+  readonly isInvented: boolean;
 }
 
 /** Returns the load balancers from all files, one per host. */
@@ -139,7 +141,7 @@ function onMachine(evidence: Evidence, machine: KnownHost, proxy: ProxyFact): Fo
   }
   const isBound = proxy.boundTo.some((each) => evidence.virtual.has(canonicalIp(each) ?? ''));
   const settings = isBound ? { ...proxy.settings, bindTo: 'vip' as const } : proxy.settings;
-  return { machine, settings, backends, places: [proxy.at] };
+  return { machine, settings, backends, places: [proxy.at], isInvented: proxy.isStandIn === true };
 }
 
 function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
@@ -153,7 +155,11 @@ function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
     port: port?.endpointPort ?? (evidence.masters.has(machine) ? 8443 : 6443),
   };
   const backends = new Map([...evidence.masters].map((master) => [master, false]));
-  return { machine, settings, backends, places: [] };
+  const isListed = evidence.machines.some(
+    (fact) => fact.roles.includes('load-balancer') && evidence.machineOf(fact.machine) === machine,
+  );
+  const isChecked = evidence.virtualAddresses.some(({ software }) => software !== undefined);
+  return { machine, settings, backends, places: [], isInvented: !isListed && !isChecked };
 }
 
 /** Adds notes on masters that a proxy does not know, and on servers that are the same host. */

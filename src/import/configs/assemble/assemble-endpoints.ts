@@ -10,7 +10,9 @@ import type { KnownHost } from './known-hosts.ts';
 const texts = localizedTexts({
   endpoint: 'No file contains the API endpoint (controlPlaneEndpoint). {address} is assumed.',
   noEndpoint:
-    'No file contains the API endpoint (controlPlaneEndpoint). Enter it in the cluster settings.',
+    'No file contains the API endpoint (controlPlaneEndpoint). Add the VIP, or enter the DNS name of the API in the cluster settings.',
+  noName:
+    'No file contains the name under which nodes reach their proxy. Enter it in the cluster settings.',
   certified:
     'the API certificate also includes {names}, but no file gives their addresses. If they are masters, also import an inventory or the load balancer’s config.',
   usual:
@@ -28,6 +30,8 @@ export interface FoundEndpointTarget {
   readonly masters: readonly KnownHost[];
   readonly at: FileLine;
   readonly settings?: CloudBalancerFact['settings'];
+  /** Whether no file shows what answers at the address. */
+  readonly isInvented?: true;
 }
 
 /**
@@ -53,20 +57,18 @@ export function clusterOf(
     const names = certified.filter((name) => evidence.find(name) === undefined);
     if (names.length > 0) evidence.note(at, texts.certified, { names });
   }
-  const [balancer] = balancers;
+  const [balancer] = balancers.length === 1 ? balancers : [];
   const address =
     vips[0]?.settings.address ??
     evidence.cloudBalancers[0]?.settings.address ??
     balancer?.machine.addresses[0] ??
     (balancer === undefined ? undefined : evidence.nameOf(balancer.machine, 'lb'));
   const isUnset = evidence.clusters.some(({ settings: { endpoint } }) => endpoint === '');
-  const isOpen = !told.has('endpoint') && !isUnset && !(hasNodeProxy && address === undefined);
-  if (isOpen && evidence.masters.size > 0) {
-    if (address === undefined) evidence.assume(['endpoint'], texts.noEndpoint);
-    else {
-      settings['endpoint'] = address;
-      evidence.assume(['endpoint'], texts.endpoint, { address });
-    }
+  if (!told.has('endpoint') && !isUnset && evidence.masters.size > 0) {
+    // Clients then use the drawn endpoint, so the design stores no guess.
+    const text =
+      address !== undefined ? texts.endpoint : hasNodeProxy ? texts.noName : texts.noEndpoint;
+    evidence.assume(['endpoint'], text, { address: address ?? '' });
   }
   const untold = usualWhereUntold.filter(({ key }) => !told.has(key));
   if (untold.length > 0) {
@@ -116,7 +118,15 @@ export function impliedEndpointTarget(
     const isCloud = evidence.clusters.some(({ settings: { environment = 'other' } }) =>
       cloudProviders.some((provider) => provider !== 'other' && provider === environment),
     );
-    return { kind: isCloud ? 'cloud-lb' : 'external-lb', name, address, port, masters, at };
+    return {
+      kind: isCloud ? 'cloud-lb' : 'external-lb',
+      name,
+      address,
+      port,
+      masters,
+      at,
+      isInvented: true,
+    };
   }
   // Each node resolves the name to itself.
   if (hasNodeProxy) return undefined;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { buildSite } from '../../../design/site/site.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
@@ -120,7 +121,7 @@ describe('combining several files into one design', () => {
       'haproxy.cfg': haproxy(three, '10.0.0.5:6443'),
     });
     expect(machines[0]).toBe('lb-1 10.0.0.5: load-balancer');
-    expect(topology.cluster.endpoint).toBe('10.0.0.5');
+    expect(buildSite(indexTopology(topology)).endpoint.host).toBe('10.0.0.5');
   });
 
   it('distinguishes a proxy that listens on the VIP from one on all addresses', async () => {

@@ -4,6 +4,7 @@ import { applyCommand } from '../../../design/commands/apply.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
+import { checkDesign } from '../../../verdict/diagnostics/run.ts';
 import { followFile, isUndecided, type Disagreement } from '../../disagreement.ts';
 import { importConfigs } from '../read-configs.ts';
 
@@ -90,10 +91,12 @@ it.each([
   ['a name', 'api.example', true],
   ['a load balancer of others', '10.0.0.10', false],
 ])('says if nothing is known to listen on the port of %s', async (_, endpoint, isSaid) => {
-  const { notes } = await read({
+  const { topology } = await read({
     'kubeadm.yaml': kubeadm('', 8443).replace('10.0.0.10', endpoint),
     'hosts.ini': '[kube_control_plane]\nm1 ansible_host=10.0.0.21\nm2 ansible_host=10.0.0.22\n',
   });
-  const said = notes.map((note) => renderMessage(note, 'en')).join('\n');
-  expect(said.includes('no file shows what listens on 8443')).toBe(isSaid);
+  // A load balancer that no file shows may listen there, so it is no error.
+  const { findings, conditional } = checkDesign(indexTopology(topology));
+  const isPort = ({ rule }: { rule: string }): boolean => rule === 'control-plane/endpoint-port';
+  expect([findings.some(isPort), conditional.some(isPort)]).toEqual([false, isSaid]);
 });

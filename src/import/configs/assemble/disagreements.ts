@@ -1,4 +1,4 @@
-import { faultTexts, type Fault } from '../../../design/model/faults.ts';
+import { faultTexts } from '../../../design/model/faults.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message, type Localized } from '../../../design/model/message.ts';
 import type { Claim, Disagreement } from '../../disagreement.ts';
@@ -14,8 +14,6 @@ export const differs: Localized = {
 const texts = localizedTexts({
   setting: 'Which {setting} does the cluster have?',
   port: 'On which port does the load balancer listen?',
-  unanswered:
-    'clients use port {port}, but the API servers listen on {other}, and no file shows what listens on {port}. The design uses {other}. If a load balancer listens there, add its config. Otherwise clients cannot reach the API.',
 });
 
 /** Settings that must be equal in all files, with their names in config files. */
@@ -51,16 +49,23 @@ export function differingSettings({ clusters }: Evidence): Disagreement[] {
 }
 
 /**
- * Finds load balancers that all listen on other ports than clients use. If both files are right,
- * that is a fault of the cluster.
+ * Returns the port that clients use if nothing listens on it. If both files are right, that is a
+ * fault of the cluster, which a rule reports.
+ * @param hasOwnPort whether the endpoint is a program that listens on this port
  */
 export function unusedPort(
   evidence: Evidence,
   balancers: readonly FoundBalancer[],
-): { readonly fault: Fault<'other-port'>; readonly disagreement: Disagreement } | undefined {
+  hasOwnPort: boolean,
+): { readonly used: number; readonly disagreement?: Disagreement } | undefined {
   const fact = evidence.clusters.find(({ settings }) => (settings.endpoint ?? '') !== '');
   if (fact?.endpointPort === undefined) return undefined;
   const { at, endpointPort, endpointAddress, settings } = fact;
+  if (balancers.length === 0) {
+    return hasOwnPort || endpointPort === evidence.apiServerPort
+      ? undefined
+      : { used: endpointPort };
+  }
   const address = canonicalIp(endpointAddress ?? settings.endpoint ?? '');
   const master = address === undefined ? undefined : evidence.find(address);
   // An endpoint that is a master's address bypasses the load balancer.
@@ -76,7 +81,7 @@ export function unusedPort(
   const used = claimOf(endpointPort, at);
   const said = { place: `${used.place}, ${stated.place}`, about: used.text };
   return {
-    fault: { kind: 'other-port', ...said },
+    used: endpointPort,
     disagreement: {
       about: 'port',
       question: message(texts.port),
@@ -84,12 +89,4 @@ export function unusedPort(
       notes: [message(faultTexts['other-port'], said)],
     },
   };
-}
-
-/** Adds a note if clients use another port than the API servers, with nothing in between. */
-export function noteUnansweredPort(evidence: Evidence): void {
-  const fact = evidence.clusters.find(({ endpointPort }) => endpointPort !== undefined);
-  if (fact === undefined || fact.endpointPort === evidence.apiServerPort) return;
-  const [port, other] = [String(fact.endpointPort), String(evidence.apiServerPort)];
-  evidence.note(fact.at, texts.unanswered, { port, other });
 }

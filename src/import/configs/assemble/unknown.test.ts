@@ -5,8 +5,8 @@ import { explainScenario } from '../../../verdict/analysis/scenario/explain-scen
 import { applyFix } from '../../../verdict/diagnostics/fix.ts';
 import { renderDiagnostic } from '../../../verdict/diagnostics/render.ts';
 import { checkDesign } from '../../../verdict/diagnostics/run.ts';
-import { assumptionOf } from '../../../verdict/diagnostics/unknown/assumption.ts';
-import { questionOf } from '../../../verdict/diagnostics/unknown/questions.ts';
+import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
+import { questionOf } from '../../../verdict/unknown/questions.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { importConfigs } from '../read-configs.ts';
 
@@ -185,16 +185,16 @@ it.each<[string, Files, string]>([
   ],
 ])('names what the verdict of %s rests on', async (_, files, condition) => {
   const { index } = await checked(files);
-  const assumption = assumptionOf(index);
-  expect(assumption && english(assumption.sentence)).toBe(
-    `Survives any one host, if ${condition}.`,
-  );
-  const [fact] = assumption?.facts ?? [];
+  const {
+    sentence,
+    facts: [fact],
+  } = sayVerdict(index);
+  expect(english(sentence)).toMatch(new RegExp(`^Fails if \\S+ is lost, unless ${condition}$`));
   const [yes] = (fact && questionOf(index, fact)?.answers) ?? [];
   const after = yes && applyFix(index.topology, yes);
   const answered = indexTopology(after ?? index.topology);
   expect(computeVerdict(answered).tolerates.host?.tolerated).toBe(1);
-  expect(assumptionOf(answered)).toBeUndefined();
+  expect(sayVerdict(answered).likely).toBe('survives');
 });
 
 describe('a host that is not a node any longer counts as failed', () => {

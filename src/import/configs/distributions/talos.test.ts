@@ -91,6 +91,6 @@ it('takes an endpoint without a port as 443, where a load balancer on 6443 does 
       })
     ).alarms;
   };
-  expect(await alarms(':6443')).not.toContain('other-port');
-  expect(await alarms('')).toContain('other-port');
+  expect(await alarms(':6443')).not.toContain('control-plane/endpoint-port');
+  expect(await alarms('')).toContain('control-plane/endpoint-port');
 });

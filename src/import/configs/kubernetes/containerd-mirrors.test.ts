@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { problemTexts } from '../../../testing/problem-texts.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { buildBundle } from '../../../bundle/bundle.ts';
 import { renderMessage } from '../../../design/model/message.ts';
@@ -60,12 +61,11 @@ it('reads what the bundle has, which leaves out what is no mirror', () => {
     (url) => `harbor.example.com:5000=${url}`,
   );
   const registryMirrors = [...valid, '../x=https://a.example.com', 'a.io=https://me:geheim@b.io'];
-  const { files, notes } = buildBundle(topology().cluster({ registryMirrors }).stacked(1).build(), {
-    language: 'en',
-  });
+  const design = topology().cluster({ registryMirrors }).stacked(1).build();
+  const { files } = buildBundle(design, { language: 'en' });
   const written = files.filter(({ path }) => path.endsWith('hosts.toml'));
   expect(written.map(({ path, content }) => read(path, content).mirrors)).toEqual([valid]);
-  const said = notes.map(({ message }) => renderMessage(message, 'en')).join('\n');
-  expect(said.match(/registry mirror/g)).toHaveLength(2);
-  expect(said).not.toContain('geheim');
+  const said = problemTexts(design).join();
+  expect(said).toContain(`Registry mirrors ${valid.length + 1}, ${valid.length + 2} must`);
+  expect(said + files.map(({ content }) => content).join()).not.toContain('geheim');
 });

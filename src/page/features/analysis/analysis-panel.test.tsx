@@ -10,6 +10,7 @@ import { availabilityOf } from '../../../verdict/analysis/exact/availability.ts'
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import { emptyTopology, type Topology } from '../../../design/model/topology.ts';
+import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 import { WorkspaceProvider, type Workspace } from '../../platform/react/workspace.tsx';
 import { createDocumentStore } from '../../store/document-store.ts';
 import { createPreferencesStore } from '../../store/preferences-store.ts';
@@ -96,8 +97,9 @@ function show(topology: Topology, section: AnalysisSection) {
           diagnostics: [],
           waived: [],
           unknown: [],
-          assumption: null,
-          question: null,
+          statement: sayVerdict(index),
+          answers: [],
+          toFill: [],
           remedy: null,
           unusedWaivers: [],
         },

@@ -12,6 +12,7 @@ export const texts = {
   changeLayer: 'Select and change this layer',
   count: {
     needs: 'needs {needed} of {counter}',
+    usesOne: 'uses 1 of {counter}',
     oneMore: 'More: {name}',
     oneLess: 'Fewer: {name}',
   },

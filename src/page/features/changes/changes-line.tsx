@@ -58,9 +58,17 @@ export function ChangesLine({ versions }: { readonly versions: VersionStorage })
   );
 }
 
+const tones = {
+  sketch: 'open',
+  depends: 'open',
+  survives: 'holds',
+  fails: 'fails',
+  down: 'fails',
+} as const;
+
 function Verdict({ stance, side }: { stance: Stance; side: 'before' | 'after' }): ReactNode {
   const { say } = useText();
-  const { tone } = stance;
+  const tone = tones[stance.state];
   const sentence = say(stance.sentence);
   return (
     <span className={styles[side]} data-tone={tone} title={sentence}>

@@ -1,6 +1,6 @@
 import { CircleHelp, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { assumptionSentences, compareReport } from '../../../report/compare-report.ts';
+import { verdictSentences, compareReport } from '../../../report/compare-report.ts';
 import {
   serviceDowntime,
   type DesignComparison,
@@ -58,7 +58,7 @@ export function Meaning({ compared }: { readonly compared: ComparedStates }): Re
       <Problems comparison={comparison} />
       <div className={styles['section']}>
         {[
-          ...assumptionSentences(comparison, names).map((each) => renderMessage(each, language)),
+          ...verdictSentences(comparison, names).map((each) => renderMessage(each, language)),
           t('model'),
         ].map((sentence) => (
           <p key={sentence} className={styles['note']}>

@@ -11,7 +11,7 @@ it('finds settings by name, the best match first, with their values', () => {
     setting: { part: 'cluster', name: 'kubernetesVersion' },
     value: '1.35.1',
   });
-  expect(names('endpoint')[0]).toBe('API endpoint');
+  expect(names('dns name')[0]).toBe('DNS name of the API');
   expect(names('firewall')).toEqual(
     expect.arrayContaining(['Firewalls', 'Firewall rules on hosts']),
   );

@@ -10,6 +10,8 @@ const synonyms: readonly (readonly [word: string, ...others: readonly string[]])
   ['master', 'control plane node', '主节点'],
   ['load balancer', 'proxy'],
   ['failure domain', 'place'],
+  ['DNS name of the API', 'API endpoint', 'controlPlaneEndpoint'],
+  ['API 的域名', 'API 入口'],
   ['模板', '起始模板'],
   ['架构图', '图表'],
   ['宿主机', '虚拟化宿主机'],

@@ -1,6 +1,7 @@
 import { Download, FolderOpen } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import type { Bundle } from '../../../bundle/bundle.ts';
+import type { DesignBundle } from '../../../bundle/design-bundle.ts';
 import { bundleContents } from '../../../bundle/runbook/contents.ts';
 import { hostFiles } from '../../../bundle/installers/host-files.ts';
 import { useAction } from '../../platform/react/actions.tsx';
@@ -36,7 +37,7 @@ export function ConfigsTab(): ReactNode {
   const narrow = useNarrow();
   const readiness = (
     <div className={styles['readiness']}>
-      {result !== null && <Readiness missing={result.absent.length} />}
+      {result !== null && <Readiness bundle={result} installer={installer} />}
       {result === null && error === null && <Spinner label={t('configs.writing')} showLabel />}
     </div>
   );
@@ -75,12 +76,17 @@ export function ConfigsTab(): ReactNode {
             {t('configs.look')}
           </Button>
           <Button variant="primary" icon={Download} disabled={!zip.enabled} onClick={zip.run}>
-            {t('configs.download')}
+            {t(
+              result !== null && result.chosen.length > 0
+                ? 'configs.downloadDraft'
+                : 'configs.download',
+            )}
           </Button>
         </>
       }
     >
       {narrow && readiness}
+      {result !== null && <Chosen bundle={result} />}
       <section className={styles['part']}>
         <h3 className={styles['heading']}>{t('configs.steps')}</h3>
         <ol className={styles['steps']}>
@@ -101,35 +107,71 @@ export function ConfigsTab(): ReactNode {
 }
 
 /** Whether the files can be installed as they are. */
-function Readiness({ missing }: { readonly missing: number }): ReactNode {
+function Readiness({
+  bundle,
+  installer,
+}: {
+  readonly bundle: DesignBundle;
+  readonly installer: Installer;
+}): ReactNode {
   const t = useTexts(texts);
   const set = useSession((state) => state.set);
-  const errors = useSession(
-    ({ assessment }) =>
-      assessment?.diagnostics.filter(({ severity }) => severity === 'error').length ?? 0,
+  const isSketch = useSession(({ assessment }) => assessment?.statement.state === 'sketch');
+  // kubeasz has no files for IPv6, for example, which does not matter to kubeadm.
+  const absent = bundle.absent.filter(({ path }) =>
+    installers.every((each) => each === installer || !path.startsWith(`tools/${each}/`)),
   );
-  const ready = errors === 0 && missing === 0;
+  const [errors, missing, chosen] = [bundle.errors.length, absent.length, bundle.chosen.length];
+  const isBroken = isSketch || errors + missing > 0;
+  const ready = !isBroken && chosen === 0;
   return (
     <div className={styles['refusal']}>
-      <SeverityIcon severity={ready ? 'ok' : 'warning'} size={18} />
+      <SeverityIcon severity={isBroken ? 'warning' : ready ? 'ok' : 'info'} size={18} />
       <span>
-        <strong>{t(ready ? 'configs.ready' : 'configs.notReady')}</strong>
+        <strong>
+          {t(isBroken ? 'configs.notReady' : ready ? 'configs.ready' : 'configs.draft')}
+        </strong>
         <span className={styles['about']}>
           {ready && t('configs.readyText')}
           {errors > 0 && t('configs.errors', { count: errors })}{' '}
-          {missing > 0 && t('configs.missing', { count: missing })}
+          {missing > 0 && t('configs.missing', { count: missing })}{' '}
+          {chosen > 0 && t('configs.chosen')}
         </span>
-        {errors > 0 && (
+        {errors + chosen > 0 && (
           <Button
             size="s"
             className={styles['below']}
             onClick={() => set({ dialog: null, bottomPanel: 'problems', inspecting: false })}
           >
-            {t('configs.problems')}
+            {t(errors > 0 ? 'configs.problems' : 'configs.fillIn')}
           </Button>
         )}
       </span>
     </div>
+  );
+}
+
+/** A longer list would bury the rest of the tab. The README has all. */
+const mostChosen = 40;
+
+/** Each value in the files that nobody has stated. */
+function Chosen({ bundle: { chosen } }: { readonly bundle: Bundle }): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  return (
+    chosen.length > 0 && (
+      <section className={styles['part']}>
+        <h3 className={styles['heading']}>{t('configs.chosenTitle')}</h3>
+        <ul className={styles['chosen']}>
+          {[...new Set(chosen.slice(0, mostChosen).map(say))].map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+          {chosen.length > mostChosen && (
+            <li>{t('configs.moreChosen', { count: chosen.length - mostChosen })}</li>
+          )}
+        </ul>
+      </section>
+    )
   );
 }
 

@@ -113,7 +113,7 @@ function usePageText(
   options: PictureChoices,
 ): string | null {
   const index = useTopologyIndex();
-  const verdict = useSession((state) => state.assessment?.verdict);
+  const verdict = useSession((state) => state.assessment?.statement);
   return useMemo(() => {
     if (format === undefined) return null;
     const { topology } = index;

@@ -27,7 +27,7 @@ export function PublishedPreview({ options, width }: PublishedPreviewProps): Rea
 
 function useDrawing(options: PictureChoices): string {
   const index = useTopologyIndex();
-  const known = useSession((state) => state.assessment?.verdict);
+  const known = useSession((state) => state.assessment?.statement);
   return useMemo(() => {
     // The page computes the verdict in a worker, and draws the picture again when it is there.
     const job = drawnJob(index, { ...options, carry: false }, browserPainter, known ?? null);

@@ -82,6 +82,12 @@ export const texts = {
     notReady: 'Not ready to install',
     errors: '{count} {count|error|errors} in the design.',
     missing: '{count} {count|file is|files are} missing. The README says why.',
+    draft: 'A draft',
+    chosen: 'Quorate chose the values that nobody has stated.',
+    chosenTitle: 'Chosen by Quorate',
+    moreChosen: 'And {count} more, which the README lists.',
+    fillIn: 'Fill in the examples',
+    downloadDraft: 'Download as a draft',
     problems: 'Show problems',
     installer: 'Install with',
     installers: {

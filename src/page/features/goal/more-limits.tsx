@@ -1,11 +1,10 @@
 import type { ReactElement } from 'react';
-import { canShareNetwork, mostGoalHosts } from '../../../verdict/goal/goal.ts';
+import { mostGoalHosts } from '../../../verdict/goal/goal.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { Checkbox } from '../../ui/checkbox.tsx';
 import { ChoiceChips } from '../../ui/chips.tsx';
 import { NumberField } from '../../ui/number-field.tsx';
 import styles from './goal.module.css';
-import { GoalQuestion, useZoneWords, type QuestionProps } from './question.tsx';
+import { GoalQuestion, type QuestionProps } from './question.tsx';
 import { RoundTrip } from './round-trip.tsx';
 import { texts } from './texts.ts';
 
@@ -15,8 +14,7 @@ const durations = Object.keys(minutes) as readonly (keyof typeof minutes)[];
 /** Questions that most people need not answer. */
 export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
-  const { mostMinutes, nodes, zones, sharedNetwork } = goal;
-  const words = useZoneWords(goal.kind);
+  const { mostMinutes, nodes, zones } = goal;
   return (
     <details className={styles['limits']}>
       <summary>{t('limits.title')}</summary>
@@ -41,14 +39,6 @@ export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
       {zones.length > 1 && (
         <>
           {goal.kind !== 'region' && <RoundTrip goal={goal} onChange={onChange} />}
-          {canShareNetwork(goal) && (
-            <Checkbox
-              label={t('limits.network', words)}
-              hint={t('limits.networkHelp')}
-              checked={sharedNetwork}
-              onChange={(next) => onChange({ ...goal, sharedNetwork: next })}
-            />
-          )}
           {zones.map((zone, at) => (
             <NumberField
               // oxlint-disable-next-line react/no-array-index-key -- a name changes while it is typed

@@ -1,7 +1,7 @@
 import { useMemo, type ReactElement } from 'react';
-import { describeSurvival } from '../../../verdict/goal/describe.ts';
+import { describeSurvival } from '../../../verdict/analysis/describe-demand.ts';
 import type { Goal } from '../../../verdict/goal/goal.ts';
-import { firstWord } from '../../../verdict/goal/words.ts';
+import { firstWord } from '../../../verdict/analysis/words.ts';
 import { storedDemand } from '../../../design/model/demand.ts';
 import { verbatim } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';

@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
 import type { Goal } from '../../../verdict/goal/goal.ts';
-import { zoneNoun } from '../../../verdict/goal/words.ts';
+import { zoneNoun } from '../../../verdict/analysis/words.ts';
 import type { ZoneKind } from '../../../design/model/demand.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import styles from './goal.module.css';

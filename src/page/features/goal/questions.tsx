@@ -11,6 +11,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { NumberField } from '../../ui/number-field.tsx';
 import styles from './goal.module.css';
 import { MoreLimits } from './more-limits.tsx';
+import { NetworkQuestions } from './network-questions.tsx';
 import { OwnHosts } from './own-hosts.tsx';
 import { GoalQuestion, useZoneWords, type QuestionProps } from './question.tsx';
 import { Regions } from './round-trip.tsx';
@@ -57,6 +58,7 @@ export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
           onChange={(environment) => set({ environment })}
         />
       </GoalQuestion>
+      <NetworkQuestions goal={goal} onChange={onChange} />
       <MoreLimits goal={goal} onChange={onChange} />
     </form>
   );

@@ -33,6 +33,14 @@ export const texts = {
   },
   notANumber: 'Enter a number.',
   environment: 'Where does it run?',
+  network: {
+    shared: 'Do the {zones} share a subnet?',
+    sharedHelp: 'Only then can a VIP move between them.',
+    balancer: 'Do you have a load balancer?',
+    balancerHelp: 'One that your company runs, such as an F5.',
+    yes: 'Yes',
+    no: 'No',
+  },
   limits: {
     title: 'More limits',
     minutes: 'How long may the API be down in a year?',
@@ -40,8 +48,6 @@ export const texts = {
     oneHour: '1 hour',
     anyTime: 'Does not matter',
     nodes: 'Nodes of the cluster',
-    network: 'All {zones} share one network',
-    networkHelp: 'A VIP can then move between them.',
     roundTrip: 'Round trip between {zones}',
     unknown: 'unknown',
     room: 'Hosts in {zone}, at most',

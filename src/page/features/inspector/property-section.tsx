@@ -20,7 +20,7 @@ import { commonValue, shownRows, type FormSubject } from './subject.ts';
 import { texts } from './texts.ts';
 
 /** The field of a property. Its type and limits come from the schema, its words from the table. */
-function PropertyField({
+export function PropertyField({
   subject,
   name,
 }: {

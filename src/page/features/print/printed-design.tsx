@@ -1,20 +1,20 @@
 import { useLayoutEffect, useMemo, useState, type ReactElement } from 'react';
 import { createPortal } from 'react-dom';
-import { describeState, describeVerdict } from '../../../verdict/analysis/describe.ts';
+import { describeVerdict } from '../../../verdict/analysis/describe.ts';
 import {
   availabilityText,
   downtimeText,
 } from '../../../verdict/analysis/exact/availability-text.ts';
 import { availabilityFigure } from '../../../verdict/analysis/exact/figures.ts';
 import { usedFigures } from '../../../verdict/analysis/exact/used-figures.ts';
-import { describeObstacle } from '../../../verdict/analysis/describe-missing.ts';
-import type { Verdict } from '../../../verdict/analysis/verdict.ts';
 import { shortTopologyHash } from '../../../design/persistence/topology-hash.ts';
 import { drawPicture } from '../../../picture/drawn/draw-picture.ts';
+import { wholeStatement } from '../../../verdict/statement/statement.ts';
 import { PictureImage } from '../../platform/react/picture-image.tsx';
 import { useSession, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useTime } from '../../platform/react/use-time.ts';
+import type { Assessment } from '../../store/assessment.ts';
 import { PrintedProblems } from './printed-problems.tsx';
 import styles from './print.module.css';
 import { texts } from './texts.ts';
@@ -48,7 +48,7 @@ export function PrintedDesign(): ReactElement {
       <Picture />
       {assessment !== null && topology.components.length > 0 && (
         <>
-          <Survival verdict={assessment.verdict} />
+          {assessment.statement.state !== 'sketch' && <Survival {...assessment} />}
           <PrintedProblems findings={assessment.diagnostics} waived={assessment.waived} />
           <Assumptions />
         </>
@@ -71,17 +71,15 @@ function Picture(): ReactElement | null {
   return <PictureImage className={styles['picture']} picture={picture} alt={t('picture')} />;
 }
 
-function Survival({ verdict }: { verdict: Verdict }): ReactElement {
+function Survival({ statement, verdict }: Pick<Assessment, 'statement' | 'verdict'>): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const index = useTopologyIndex();
   const availability = useSession((state) => state.assessment?.availability ?? null);
-  const obstacle = describeObstacle(index, verdict);
   return (
     <section className={styles['together']}>
       <h2>{t('survives')}</h2>
-      <p>{say(describeState(index, verdict.intact))}</p>
-      {obstacle !== undefined && <p>{say(obstacle)}</p>}
+      <p>{say(wholeStatement(statement))}</p>
       {availability !== null && (
         <p>
           {t('available', {

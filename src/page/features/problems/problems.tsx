@@ -1,5 +1,6 @@
 import { CircleCheck, CircleHelp, CircleX, ListChecks, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
+import { wholeStatement } from '../../../verdict/statement/statement.ts';
 import {
   useDocument,
   useSession,
@@ -16,6 +17,7 @@ import { ProblemList } from './problem-list.tsx';
 import styles from './problems.module.css';
 import { OpenQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
+import { ToFill } from './to-fill.tsx';
 import { useAskedProblem } from './use-asked-problem.ts';
 
 /** Up to this number, a list needs no headings. */
@@ -68,8 +70,14 @@ export function Problems(): ReactNode {
       </div>
     );
   }
-  const { unknown, assumption } = assessment;
-  const questions = unknown.length > 0 && <OpenQuestions facts={unknown} assumption={assumption} />;
+  const { unknown, statement, toFill } = assessment;
+  const depends = statement.facts.length > 0 ? wholeStatement(statement) : null;
+  const questions = unknown.length + toFill.length > 0 && (
+    <div className={styles['asked']} data-scrolls>
+      {unknown.length > 0 && <OpenQuestions facts={unknown} assumption={depends} />}
+      {toFill.length > 0 && <ToFill rows={toFill} />}
+    </div>
+  );
   if (all.length + waived.length + unused.length === 0) {
     if (nothingDrawn) {
       return <EmptyState icon={ListChecks} title={t('empty')} text={t('emptyText')} />;
@@ -79,7 +87,11 @@ export function Problems(): ReactNode {
     ) : (
       <div className={styles['problems']}>
         {questions}
-        <EmptyState icon={CircleHelp} title={t('noneKnown')} text={t('noneKnownText')} />
+        {unknown.length === 0 ? (
+          <EmptyState icon={CircleCheck} title={t('none')} text={t('noneText')} />
+        ) : (
+          <EmptyState icon={CircleHelp} title={t('noneKnown')} text={t('noneKnownText')} />
+        )}
       </div>
     );
   }

@@ -28,7 +28,7 @@ export function OpenQuestions({ facts, assumption }: QuestionsProps): ReactNode 
   const others = facts.filter(({ question }) => question === null);
   const shown = others.slice(0, most);
   return (
-    <section className={styles['questions']} aria-label={t('questions')} data-scrolls>
+    <section className={styles['questions']} aria-label={t('questions')}>
       {assumption !== null && (
         <p className={styles['assumption']}>
           <CircleHelp size={16} aria-hidden />
@@ -82,6 +82,11 @@ function Question({ fact }: { fact: OpenFact }): ReactNode {
           </Button>
         )}
       </span>
+      {fact.problems.map((problem) => (
+        <span key={say(problem)} className={styles['problem']}>
+          {say(problem)}
+        </span>
+      ))}
     </li>
   );
 }

@@ -2,11 +2,10 @@ import type { ReactNode } from 'react';
 import type { ServiceAvailability } from '../../../verdict/analysis/exact/analysis.ts';
 import {
   availabilityAndDowntime,
-  roughDowntime,
   toPercent,
 } from '../../../verdict/analysis/exact/availability-text.ts';
+import { describeOwnDowntime } from '../../../verdict/analysis/exact/downtime-notes.ts';
 import { availabilityFigure } from '../../../verdict/analysis/exact/figures.ts';
-import { lacksZones } from '../../../verdict/analysis/exact/downtime-notes.ts';
 import type { FigureKey, Topology } from '../../../design/model/topology.ts';
 import { useDocument, useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -19,10 +18,9 @@ import { texts } from './texts.ts';
 /** Availability of API writes. A click opens the details. */
 export function AvailabilityChip(props: { availability: ServiceAvailability }): ReactNode {
   const { say } = useText();
-  const t = useTexts(texts);
   const set = useSession((state) => state.set);
-  const isWithoutZones = useDocument((state) => lacksZones(state.topology));
   const { own } = props.availability;
+  const downtime = useDocument(({ topology }) => say(describeOwnDowntime(topology, own)));
   return (
     <Tooltip content={<Explanation exact={say(availabilityAndDowntime(own.unavailability))} />}>
       <button
@@ -31,8 +29,7 @@ export function AvailabilityChip(props: { availability: ServiceAvailability }): 
         data-testid={testIds.availabilityChip}
         onClick={() => set({ bottomPanel: 'analysis', analysisSection: 'downtime' })}
       >
-        {say(roughDowntime(own))}
-        {isWithoutZones && own.isMeasured && t('availability.withoutZones')}
+        {downtime}
         <VisuallyHidden>{` (${say(availabilityAndDowntime(own.unavailability))})`}</VisuallyHidden>
       </button>
     </Tooltip>

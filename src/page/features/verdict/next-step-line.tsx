@@ -15,25 +15,33 @@ export function NextStepLine({ step }: { step: NextStep }): ReactNode {
   const t = useTexts(texts);
   const { part } = step;
   const count = step.command === undefined ? 1 : step.count;
-  const add = useAction(part === 'links' ? 'add-load-balancer' : `add-${part}`);
-  const edit = useEdit();
   return (
     <>
       <ArrowRight size={16} className={styles['next'] ?? ''} aria-hidden />
       <b>{t(`next.${part}.say`, { count })}</b>
-      <Button
-        size="s"
-        variant="primary"
-        className={styles['step'] ?? ''}
-        disabled={!add.enabled}
-        onClick={() => (step.command === undefined ? add.run() : edit(step.command))}
-      >
-        {t(`next.${part}.add`, { count })}
-      </Button>
+      <NextStepButton step={step} />
       <span className={styles['why']}>{t(`next.${part}.why`)}</span>
       <span className={styles['grow']} />
       {!useNarrow() && <Parts />}
     </>
+  );
+}
+
+export function NextStepButton({ step }: { step: NextStep }): ReactNode {
+  const t = useTexts(texts);
+  const { part } = step;
+  const add = useAction(part === 'links' ? 'add-load-balancer' : `add-${part}`);
+  const edit = useEdit();
+  return (
+    <Button
+      size="s"
+      variant="primary"
+      className={styles['step'] ?? ''}
+      disabled={!add.enabled}
+      onClick={() => (step.command === undefined ? add.run() : edit(step.command))}
+    >
+      {t(`next.${part}.add`, { count: step.command === undefined ? 1 : step.count })}
+    </Button>
   );
 }
 

@@ -4,12 +4,9 @@ export const texts = {
   label: 'Verdict',
   checking: 'Checking…',
   failed: 'The design could not be checked. {error}',
-  survivesIf: 'Survives {what}, {condition}',
-  anyway: '{one}. {next}',
-  worksIf: 'The API works, {condition}',
-  if: 'if {condition}',
+  toFill: '{count} to fill in',
   open: 'Open question:',
-  severity: { ok: 'Good:', info: 'Not complete:', error: 'Error:' },
+  severity: { ok: 'Good:', error: 'Error:' },
   comma: ', ',
   counts: {
     error: '{count} {count|error|errors}',
@@ -19,7 +16,6 @@ export const texts = {
   },
   openProblems: '{counts}: show problems',
   availability: {
-    withoutZones: ', without zone failures',
     text: 'Share of time the API serves reads and writes, computed from how often each element fails and what it takes down.',
     figures: 'Assumed availability: {figures}.',
     figure: '{what} {percent}%',
@@ -36,7 +32,6 @@ export const texts = {
   },
   whatIf: 'What if…',
   goal: { missed: 'Goal missed: show the way', is: 'The goal: {goal}' },
-  enterAddress: 'Enter the address',
   showProblems: 'Show the problems',
   views: {
     label: 'Views',

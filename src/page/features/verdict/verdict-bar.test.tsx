@@ -1,12 +1,16 @@
 // @vitest-environment jsdom
 import { act } from 'react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { runToEnd } from '../../../design/model/run-to-end.ts';
 import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 import { message } from '../../../design/model/message.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import { emptyTopology, type Topology } from '../../../design/model/topology.ts';
+import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
+import type { SaidVerdict } from '../../../verdict/statement/statement.ts';
+import { assess } from '../../platform/jobs/assess.ts';
 import { ActionsProvider, type Actions } from '../../platform/react/actions.tsx';
 import { WorkspaceProvider, type Workspace } from '../../platform/react/workspace.tsx';
 import { createDocumentStore } from '../../store/document-store.ts';
@@ -77,8 +81,9 @@ function show(design: Topology) {
           diagnostics: [],
           waived: [],
           unknown: [],
-          assumption: null,
-          question: null,
+          statement: sayVerdict(indexTopology(judged)),
+          answers: [],
+          toFill: [],
           remedy: null,
           unusedWaivers: [],
         },
@@ -112,14 +117,18 @@ describe('VerdictBar', () => {
     expect(document.getState().topology.components).toHaveLength(design.components.length + 3);
   });
 
-  it('is not green before the API has an address, and leads to the problem', () => {
+  it('is green before the API has an address, and counts what is left to fill in', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('').build();
-    const { page: bar, judge, session } = show(design);
-    judge(design);
-    expect(bar.get('svg').getAttribute('aria-label')).toBe('Not complete:');
-    expect(bar.container.textContent).toMatch(/^Survives any one host, once vip has an address/);
-    click(bar.get(`[data-testid="${testIds.verdictSentence}"]`));
-    expect(session.getState().askedProblem).toEqual({ rule: 'lb/vip-missing', about: 'vip' });
+    const { page: bar, session } = show(design);
+    act(() =>
+      session.getState().set({ assessment: runToEnd(assess({ revision: 0, topology: design })) }),
+    );
+    expect(bar.get('svg').getAttribute('aria-label')).toBe('Good:');
+    const count = bar.get(`[data-testid="${testIds.toFill}"]`);
+    // The address, the API's name and the backup target.
+    expect(count.textContent).toBe('3 to fill in');
+    click(count);
+    expect(session.getState().bottomPanel).toBe('problems');
   });
 
   it('names the zone that must not fail first, and selects and highlights it', () => {
@@ -191,13 +200,16 @@ describe('VerdictBar', () => {
     });
     act(() => {
       const { assessment, set } = session.getState();
-      const question = {
-        condition: message({ en: 'both share a subnet' }),
-        survives: message({ en: 'any one zone' }),
-        fails: null,
-        answers: [answer('They do', 'yes'), answer('They don’t', 'no')],
+      const condition = message({ en: 'if both share a subnet' });
+      const statement: SaidVerdict = {
+        ...assessment!.statement,
+        state: 'depends',
+        sentence: message({ en: 'Survives any one zone, {condition}' }, { condition }),
+        condition,
+        facts: [{ fact: 'subnet' }],
       };
-      set({ assessment: assessment && { ...assessment, question } });
+      const answers = [answer('They do', 'yes'), answer('They don’t', 'no')];
+      set({ assessment: { ...assessment!, statement, answers } });
     });
     expect(bar.get(sentence).textContent).toBe('Survives any one zone, if both share a subnet');
     const no = bar.all('button').find(({ textContent }) => textContent === 'They don’t');

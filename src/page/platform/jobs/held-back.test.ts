@@ -15,14 +15,14 @@ function rulesOf(design: Topology): { all: Set<string>; shown: Set<string> } {
   };
 }
 
-it('holds back what follows from missing masters, etcd members or endpoints', () => {
+it('holds back what follows from missing masters or etcd members', () => {
   const masters = rulesOf(topology().controlPlanes(3).build());
   expect(masters.all).toContain('lb/none');
   expect(masters.shown).not.toContain('lb/none');
 
+  // This one has a verdict, which names the same lack.
   const stacked = rulesOf(topology().stacked(3).build());
-  expect(stacked.all).toContain('lb/none');
-  expect(stacked.shown).not.toContain('lb/none');
+  expect(stacked.shown).toContain('lb/none');
 });
 
 it('does not complain about the first master', () => {

@@ -1,16 +1,14 @@
 import { expect, it } from 'vitest';
-import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
-import { verdictHeadline } from '../../../verdict/analysis/verdict-sentence.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import { checkDesign } from '../../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
+import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 import { remedyOf } from './remedy.ts';
 
 const judged = (id: string) => {
   const index = indexTopology(templateById(id)!.build());
-  const verdict = computeVerdict(index);
-  return { index, remedy: remedyOf(index, verdict, checkDesign(index, { verdict }).findings) };
+  return { index, remedy: remedyOf(index, checkDesign(index).findings) };
 };
 
 it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id) => {
@@ -19,7 +17,7 @@ it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id)
   const result = applyCommand(index.topology, { type: 'batch', label, commands });
   if (!result.ok) throw new Error('refused');
   const repaired = indexTopology(result.topology);
-  expect(verdictHeadline(repaired, computeVerdict(repaired))?.holds).toBe(true);
+  expect(sayVerdict(repaired).state).toBe('survives');
 });
 
 it('offers nothing for a design that holds', () => {

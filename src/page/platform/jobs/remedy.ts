@@ -1,27 +1,19 @@
-import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
-import { verdictHeadline } from '../../../verdict/analysis/verdict-sentence.ts';
-import type { Verdict } from '../../../verdict/analysis/verdict.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import type { Diagnostic, Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 
 /** Each attempt takes as long as a verdict. */
 const mostTries = 6;
 const mostElements = 500;
 
 /**
- * The first fix after which the verdict no longer names the same loss or missing value. If there is
+ * The first fix after which the verdict no longer names the same loss. If there is
  * none, the first after which fewer losses are fatal.
  */
-export function remedyOf(
-  index: TopologyIndex,
-  verdict: Verdict,
-  findings: readonly Diagnostic[],
-): Fix | null {
-  const headline = verdictHeadline(index, verdict);
-  if (headline === undefined || index.elements.size > mostElements) return null;
-  const { cause, ids, holds } = headline;
-  if (holds) return findings.find(({ rule, fix }) => rule === cause?.rule && fix)?.fix ?? null;
+export function remedyOf(index: TopologyIndex, findings: readonly Diagnostic[]): Fix | null {
+  const { state, cause, ids } = sayVerdict(index);
+  if ((state !== 'fails' && state !== 'down') || index.elements.size > mostElements) return null;
   const isAbout = ({ rule, targets }: Diagnostic): boolean =>
     rule === cause?.rule || targets.some(({ id }) => ids.includes(id));
   const fixes = findings
@@ -44,12 +36,9 @@ function helpOf(
 ): 'all' | 'some' | 'none' {
   const result = applyCommand(index.topology, { type: 'batch', label, commands });
   if (!result.ok) return 'none';
-  const changed = indexTopology(result.topology);
-  const headline = verdictHeadline(changed, computeVerdict(changed));
-  if (headline === undefined) return 'none';
-  if (headline.holds) return 'all';
-  // Without any, the API does not work at all.
-  if (headline.ids.length === 0) return 'none';
-  if (ids.length > 0 && !headline.ids.some((id) => ids.includes(id))) return 'all';
-  return headline.ids.length < ids.length ? 'some' : 'none';
+  const after = sayVerdict(indexTopology(result.topology));
+  if (after.likely === 'survives') return 'all';
+  if (after.likely !== 'fails') return 'none';
+  if (!after.fatal.some((id) => ids.includes(id))) return 'all';
+  return ids.some((id) => !after.fatal.includes(id)) ? 'some' : 'none';
 }

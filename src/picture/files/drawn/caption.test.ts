@@ -32,8 +32,11 @@ it('has a sign for hosts and for each kind of location', () => {
 it('promises nothing that depends on an open question', () => {
   const design = template('stacked-3-zones');
   design.network.hostSubnets = [];
+  delete design.checks.examples;
   design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
-  expect(caption(design).verdict).toMatch(/, if zone-a and zone-b share a subnet\.$/);
+  expect(caption(design).verdict).toMatch(
+    /, if zone-a and zone-b share a subnet\. Otherwise: Fails/,
+  );
   expect(signs(design)).toEqual(['1 host open', '1 zone open']);
 });
 

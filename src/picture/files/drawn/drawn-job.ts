@@ -1,8 +1,8 @@
 import type { PlayedScenario } from '../../../verdict/analysis/scenario/scenario-report.ts';
-import type { Verdict } from '../../../verdict/analysis/verdict.ts';
 import type { SvgElement } from '../../../format/svg-element.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { Language, Message } from '../../../design/model/message.ts';
+import type { SaidVerdict } from '../../../verdict/statement/statement.ts';
 import { drawPicture } from '../../drawn/draw-picture.ts';
 import type { PictureOptions } from '../../drawn/options.ts';
 import type { CarriedDesign, PictureTheme } from '../doc-format.ts';
@@ -42,7 +42,7 @@ export function drawnJob(
   index: TopologyIndex,
   { theme, scale, carry, played, ...options }: DrawnOptions,
   painter: DrawnJob['painter'],
-  known?: Verdict | null,
+  known?: SaidVerdict | null,
 ): DrawnJob {
   const caption = captionOf(index, { ...options, played }, known);
   const { title, heading, verdict } = caption;

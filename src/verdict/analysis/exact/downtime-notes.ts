@@ -1,7 +1,12 @@
-import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import {
+  localizedTexts,
+  message,
+  type Message,
+  type Localized,
+} from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { OwnDowntime } from './analysis.ts';
-import { downtimeText } from './availability-text.ts';
+import { downtimeText, roughDowntime } from './availability-text.ts';
 
 const texts = localizedTexts({
   zone: 'Failures of a whole zone are not counted, because the design has no zones.',
@@ -32,4 +37,12 @@ export function downtimeNotes(
     ...(adds === 0 && isRegional && !lacksZones(topology) ? [message(texts.region)] : []),
     ...(own?.isMeasured === false ? [message(texts.unmeasured)] : []),
   ];
+}
+
+const withoutZones: Localized = { en: '{downtime}, without zone failures' };
+
+/** “About 1 minute down a year, without zone failures” */
+export function describeOwnDowntime(topology: Topology, own: OwnDowntime): Message {
+  const downtime = roughDowntime(own);
+  return own.isMeasured && lacksZones(topology) ? message(withoutZones, { downtime }) : downtime;
 }

@@ -21,7 +21,10 @@ export interface AddressMove {
 /** Something that does not work for a while. */
 export interface Interruption {
   readonly what: Message;
-  readonly takes: Duration;
+  /** Null if nobody has stated the time. */
+  readonly takes: Duration | null;
+  /** Then the name of that time: “the takeover of f5”. */
+  readonly unknown?: Message;
   /** `writes`: etcd elects a leader. Without it, some requests hang. */
   readonly affects?: 'writes' | 'controllers';
 }

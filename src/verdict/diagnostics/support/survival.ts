@@ -1,3 +1,4 @@
+import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
 import type { ClusterState, UnavailabilityCause } from '../../analysis/verdict.ts';
 import type { RuleContext } from '../rule.ts';
 
@@ -30,8 +31,14 @@ export interface FatalFailure {
 /** Returns the single failures that the API does not survive, with the first cause. */
 export function fatalFailures(context: RuleContext): FatalFailure[] {
   if (!isAvailableWithoutFailures(context)) return [];
-  return context.verdict().single.flatMap(({ id, state }) => {
+  const isKubeVip = endpointTargetOf(context.index)?.kind === 'kube-vip';
+  return context.verdict().single.flatMap(({ id, state }): FatalFailure[] => {
     const loss = lossIn(state);
-    return loss === undefined ? [] : [{ id, loss, causes: legsIn(state) }];
+    if (loss === undefined) return [];
+    const legs = legsIn(state);
+    // kube-vip gives up its address because it cannot write to etcd. The verdict says the same.
+    const causes =
+      isKubeVip && legs.includes('no-quorum') ? legs.filter((leg) => leg !== 'no-endpoint') : legs;
+    return [{ id, loss: loss === 'partial' ? loss : (causes[0] ?? loss), causes }];
   });
 }

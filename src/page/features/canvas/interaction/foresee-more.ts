@@ -1,11 +1,9 @@
 import { oneMore } from '../../../../design/commands/layers/count-layer.ts';
-import { computeVerdict } from '../../../../verdict/analysis/compute-verdict.ts';
-import { verdictHeadline } from '../../../../verdict/analysis/verdict-sentence.ts';
 import { applyCommand } from '../../../../design/commands/apply.ts';
 import type { Command } from '../../../../design/commands/command.ts';
-import { assumptionOf } from '../../../../verdict/diagnostics/unknown/assumption.ts';
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
+import { sayVerdict } from '../../../../verdict/statement/say-verdict.ts';
 
 const texts = localizedTexts({
   'load-balancer': 'With {count|one more load balancer|{count} more load balancers}: {verdict}',
@@ -28,8 +26,10 @@ export function foreseeMore(
   const result = command && applyCommand(index.topology, command);
   if (command === undefined || result?.ok !== true) return undefined;
   const after = indexTopology(result.topology);
-  const verdict =
-    assumptionOf(after)?.sentence ?? verdictHeadline(after, computeVerdict(after))?.sentence;
+  const { state, sentence: verdict } = sayVerdict(after);
   const count = after.hosts.size - index.hosts.size;
-  return { commands: [command], verdict: verdict && message(texts[kind], { count, verdict }) };
+  return {
+    commands: [command],
+    verdict: state === 'sketch' ? undefined : message(texts[kind], { count, verdict }),
+  };
 }

@@ -18,6 +18,7 @@ import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import type { Interruption } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
 import { checkConnect, timeToNotice, type FailureDetection } from './backend-notice.ts';
+import { endpointDelays } from './endpoint-times.ts';
 import { leaseTakeover } from './lease.ts';
 import { spokenNames } from './names.ts';
 import { proxyWaits } from './node-proxies.ts';
@@ -55,6 +56,7 @@ export function interruptions(
     ...silentMembers(before, now),
     ...backendLosses(before, now, side),
     ...proxyWaits(before, now, side),
+    ...endpointDelays(before, now, side),
     ...zoneAddresses(before, now, side),
     ...found,
   ];

@@ -39,7 +39,7 @@ ruleTester(rule, {
         },
       ],
       fix: 'suggestion',
-      fixed: ({ cluster }) => expect(cluster.endpoint).toBe('10.0.0.100'),
+      fixed: ({ cluster }) => expect(cluster.endpoint).toBe(''),
     },
     {
       name: 'an address that differs from the kube-vip address',

@@ -55,6 +55,22 @@ ruleTester(rule, {
         expect(design.components.find(({ id }) => id === 'lb2')).toMatchObject({ port: 6443 }),
     },
     {
+      name: 'clients that pass the load balancers on the masters by',
+      topology: topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100', { port: 6443 }),
+      findings: [{ messageId: 'bypass', targets: ['vip', 'lb1', 'lb2', 'lb3'] }],
+      fix: 'suggestion',
+      fixed: (design) => expect(design.endpoints[0]).not.toHaveProperty('port'),
+    },
+    {
+      name: 'kube-vip on another port than the API servers',
+      topology: topology()
+        .stacked(3)
+        .kubeVip('10.0.0.100')
+        .with(({ endpoints }) => Object.assign(endpoints[0]!, { port: 8443 })),
+      findings: [{ messageId: 'masters', data: { port: 8443, other: 6443 } }],
+      fix: 'suggestion',
+    },
+    {
       name: 'two ports behind one DNS name',
       topology: topology()
         .stacked(3)
@@ -83,7 +99,7 @@ ruleTester(rule, {
           const other = design.components.find(({ id }) => id === 'lb2');
           if (other) other.host = 'host-m1';
         }),
-      findings: [{ messageId: 'differ', targets: ['vip', 'lb2'] }],
+      findings: [{ messageId: 'bypass', targets: ['vip', 'lb2'] }],
       fix: 'suggestion',
       fixed: (design) =>
         expect(design.components.find(({ id }) => id === 'lb1')).toMatchObject({ port: 8443 }),

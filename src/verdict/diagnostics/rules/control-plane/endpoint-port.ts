@@ -1,29 +1,43 @@
-import { loadBalancersOf, otherPort } from '../../../conditions/load-balancers.ts';
+import { loadBalancersOf } from '../../../../design/graph/endpoint-target.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { DesignDraft } from '../../../../design/commands/draft.ts';
 import { listenerBeside } from '../../../../design/graph/listeners.ts';
+import { otherPort } from '../../../conditions/api-endpoint.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEndpoint } from '../../support/rule-on.ts';
 
-/** Clients use only one port: that of the first load balancer behind the endpoint. */
 export const rule = ruleOnEndpoint({
   id: 'control-plane/endpoint-port',
   severity: 'error',
-  title: 'Load balancers use different ports',
+  title: 'Clients use another port',
   says: {
     differ:
       'Clients reach “{endpoint}” on port {port}, but these load balancers listen on another port: {members}.',
+    bypass:
+      'Clients reach “{endpoint}” on the API server’s port {port}. They bypass the load balancers {members}, and reach only the master that holds the VIP.',
+    masters: 'Clients reach “{endpoint}” on port {port}, but the API servers listen on {other}.',
   },
-  why: 'controlPlaneEndpoint has only one port. Through a load balancer on another port, nodes cannot join and clients cannot reach the API.',
-  remedy: 'Use the same port on all load balancers of the endpoint.',
+  why: 'controlPlaneEndpoint has only one port. Through a program on another port, nodes cannot join and clients cannot reach the API.',
+  remedy: 'Use the same port for the endpoint and for all programs behind it.',
   references: [references.kubeadmHa, references.kubeadmConsiderations],
   wrong: otherPort,
   // Skips ports that another program uses, or that would break another endpoint.
   fix: (endpoint, { index }) => {
     const members = loadBalancersOf(index, endpoint);
+    const [only = index.topology.cluster.apiServerPort, other] = new Set(
+      members.map(({ port }) => port),
+    );
+    if (other === undefined) {
+      return {
+        suggestion: 'Point clients to port {port}',
+        data: { port: only },
+        patch: { port: undefined },
+      };
+    }
     const before = mismatched(index).filter((id) => id !== endpoint.id);
     for (const port of new Set(members.map((member) => member.port))) {
       const draft = new DesignDraft(index);
+      if (endpoint.port !== undefined) draft.patch('endpoints', endpoint.id, { port: undefined });
       for (const member of members) {
         if (member.port !== port) draft.patch('components', member.id, { port });
       }

@@ -1,4 +1,3 @@
-import { expect } from 'vitest';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './no-endpoint.ts';
@@ -7,14 +6,9 @@ ruleTester(rule, {
   valid: [
     { name: 'a DNS name', topology: topology().stacked(3) },
     { name: 'no master', topology: topology().cluster({ endpoint: '' }).loadBalancers(2) },
-  ],
-  invalid: [
     {
-      name: 'three masters',
+      name: 'the address of a VIP',
       topology: topology().cluster({ endpoint: ' ' }).stacked(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'several', severity: 'error', targets: ['cluster'] }],
-      fix: 'suggestion',
-      fixed: (design) => expect(design.cluster.endpoint).toBe('10.0.0.100'),
     },
     {
       name: 'a load balancer whose name is known',
@@ -23,9 +17,6 @@ ruleTester(rule, {
         .stacked(3)
         .cloudLoadBalancer('other')
         .with(({ endpoints }) => Object.assign(endpoints[0]!, { address: 'API.prd.bank.example' })),
-      findings: [{ messageId: 'several' }],
-      fix: 'suggestion',
-      fixed: (design) => expect(design.cluster.endpoint).toBe('api.prd.bank.example'),
     },
     {
       name: 'a DNS name on the canvas',
@@ -36,10 +27,9 @@ ruleTester(rule, {
         .with(({ endpoints }) => {
           endpoints.push({ kind: 'dns', id: 'dns', name: 'api.prd.bank.example' });
         }),
-      findings: [{ messageId: 'several' }],
-      fix: 'suggestion',
-      fixed: (design) => expect(design.cluster.endpoint).toBe('api.prd.bank.example'),
     },
+  ],
+  invalid: [
     {
       name: 'a load balancer whose name only the provider knows',
       topology: topology()

@@ -6,6 +6,7 @@ export const rule = ruleOnEtcd({
   id: 'etcd/no-backup',
   severity: 'warning',
   since: 'production',
+  unlessUnknown: 'backup',
   title: 'No etcd backup',
   says: {
     none: '“{cluster}” has no backup target. After a permanent loss of quorum, only a snapshot can restore it.',

@@ -27,7 +27,7 @@ export const rule = ruleOnDesign({
       en: 'Host “{host}” is a single point of failure. Without it, etcd has no quorum.',
     },
     'no-control-plane': {
-      en: 'Host “{host}” is a single point of failure. Without it, no usable master is left.',
+      en: 'Host “{host}” is a single point of failure. Without it, clients reach no working master.',
     },
     partial: { en: 'If host “{host}” fails, some API requests keep failing.' },
   } satisfies Record<ApiLoss, Localized>,

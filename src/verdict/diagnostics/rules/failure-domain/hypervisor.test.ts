@@ -15,12 +15,18 @@ ruleTester(rule, {
       name: 'one hypervisor per host',
       topology: machines().stacked(3, each).loadBalancers(2, each).vip('10.0.0.100'),
     },
+    {
+      name: 'five voters on three, the best possible',
+      topology: machines().stacked(5, each).kubeVip('10.0.0.100'),
+    },
     { name: 'bare metal', topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100') },
   ],
   invalid: [
     {
       name: 'two of five voters on one hypervisor',
       topology: machines()
+        .domain('hypervisor', 'vmhost-4')
+        .domain('hypervisor', 'vmhost-5')
         .stacked(5, { in: ['vmhost-1', 'vmhost-1'] })
         .with((design) => {
           for (const host of design.hosts.slice(2)) delete host.failureDomain;
@@ -30,7 +36,7 @@ ruleTester(rule, {
       findings: [
         {
           messageId: 'etcd',
-          severity: 'error',
+          severity: 'warning',
           targets: ['vmhost-1', 'e1', 'e2'],
           data: { count: 2 },
         },

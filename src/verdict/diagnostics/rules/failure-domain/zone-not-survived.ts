@@ -22,7 +22,7 @@ export const rule = ruleOnDesign({
     },
     'no-quorum': { en: 'If “{zone}” is lost, the API stops, because etcd loses its quorum.' },
     'no-control-plane': {
-      en: 'If “{zone}” is lost, the API stops, because no usable master is left behind the load balancers.',
+      en: 'If “{zone}” is lost, the API stops, because clients reach no working master.',
     },
     partial: { en: 'If “{zone}” is lost, some API requests keep failing.' },
   } satisfies Record<ApiLoss, Localized>,

@@ -1,4 +1,5 @@
-import { vipWithoutAddress } from '../../../conditions/missing.ts';
+import { virtualIps } from '../../../../design/graph/virtual-ips.ts';
+import { lacksVipAddress } from '../../../conditions/missing.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
 import { freeAddressFix } from '../../support/virtual-ips.ts';
@@ -6,6 +7,8 @@ import { freeAddressFix } from '../../support/virtual-ips.ts';
 export const rule = ruleOnVirtualIp({
   id: 'lb/vip-missing',
   severity: 'error',
+  gap: ['missing'],
+  unlessUnknown: 'vip-address',
   title: 'VIP without an address',
   says: {
     missing: '“{endpoint}” has no address for clients to use.',
@@ -13,6 +16,7 @@ export const rule = ruleOnVirtualIp({
   why: 'Without an address, keepalived and kube-vip have nothing to announce, and clients cannot be configured.',
   remedy: 'Reserve an address in the members’ subnet and enter it.',
   references: [references.kubeadmConsiderations],
-  wrong: vipWithoutAddress,
+  wrong: ({ id }, { design }) =>
+    virtualIps(design).some((each) => each.id === id && lacksVipAddress(each)),
   fix: freeAddressFix,
 });

@@ -70,5 +70,31 @@ ruleTester(rule, {
       findings: [{ messageId: 'assumed', targets: ['vip', 'host-lb2'] }],
       fix: 'none',
     },
+    {
+      name: 'members in two subnets, before the VIP has an address',
+      topology: pair()
+        .vip('')
+        .with(({ hosts }) => Object.assign(hosts.at(-1)!, { addresses: ['10.0.2.12'] })),
+      findings: [{ messageId: 'apart', targets: ['vip', 'host-lb2'] }],
+      fix: 'none',
+    },
+    {
+      name: 'zones with their own subnets, before any host has an address',
+      topology: topology()
+        .zones(2)
+        .stacked(3)
+        .loadBalancers(2)
+        .vip('')
+        .with(({ hosts, network }) => {
+          for (const host of hosts) host.addresses = [];
+          network.hostSubnets = ['a', 'b'].map((zone, at) => ({
+            cidr: `10.0.${at}.0/24`,
+            failureDomain: `zone-${zone}`,
+            stretched: false,
+          }));
+        }),
+      findings: [{ messageId: 'apart', severity: 'error', targets: ['vip', 'host-lb2'] }],
+      fix: 'none',
+    },
   ],
 });

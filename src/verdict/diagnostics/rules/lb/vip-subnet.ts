@@ -1,7 +1,7 @@
 import { outsideSubnet } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
-import { vipAddressFact, freeAddressFix } from '../../support/virtual-ips.ts';
+import { freeAddressFix } from '../../support/virtual-ips.ts';
 
 /**
  * Uses the declared host subnets. If none contains a member's address, the VIP's prefix length
@@ -17,12 +17,13 @@ export const rule = ruleOnVirtualIp({
       '{address} of “{endpoint}” is not in the subnet of {hosts} ({subnet}), so it cannot move there.',
     assumed:
       '{address} of “{endpoint}” is not in the subnet of {hosts}. No subnet is set, so {subnet} is assumed.',
+    apart:
+      'The members of “{endpoint}” are in different subnets. Whatever its address is, it cannot move to {hosts}.',
   },
   why: 'VRRP and gratuitous ARP work only within one layer-2 segment. In another subnet, a host can hold the VIP, but no router sends packets to it.',
   remedy:
     'Choose an address in the subnet that all members share, or enter the correct subnet. Within one zone, the prefix length is enough.',
   references: [references.kubeadmConsiderations, references.vrrp],
-  needs: { address: vipAddressFact },
   wrong: outsideSubnet,
   fix: freeAddressFix,
 });

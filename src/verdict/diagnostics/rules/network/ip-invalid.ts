@@ -6,6 +6,8 @@ import { hostsWithoutAddress, invalidAddresses } from '../../../conditions/missi
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
+const addressOnly = 'The verdict is about the topology, which stays when the address is corrected.';
+
 /**
  * Reports every invalid address and network, and hosts that need an address for their config files.
  * A user who only sketches is not asked for single addresses: as long as no host and no VIP has
@@ -15,6 +17,7 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 export const rule = ruleOnDesign({
   id: 'network/ip-invalid',
   severity: 'error',
+  gap: ['missing', 'missingAll'],
   title: 'Missing or invalid address',
   says: {
     notAnAddress: '“{address}” of “{owner}” is not an IP address.',
@@ -22,24 +25,29 @@ export const rule = ruleOnDesign({
       '{address} of “{owner}” cannot belong to a host, because it is a loopback, link-local, multicast, broadcast or reserved address.',
     networkAddress: '{address} of “{owner}” is the network or broadcast address of {subnet}.',
     notANetwork: '“{cidr}” is not a network. Write it as 10.244.0.0/16.',
-    missing: 'Host “{host}” has no address, so its config files cannot be created.',
+    missing: 'Host “{host}” has no address, so its config files contain an example.',
     missingAll:
-      'No host has an address yet ({count} {count|needs|need} one), so no config files can be created.',
+      'No host has an address yet ({count} {count|needs|need} one), so the config files contain examples.',
   },
   why: 'Load balancers, etcd and kubeadm find their peers by address. A wrong one stops them at startup or sends traffic nowhere.',
   remedy:
     'Enter plain unicast IPv4 or IPv6 addresses without a prefix length, and networks with one.',
-  apiWorks: { notANetwork: 'Only checks use the subnets of hosts.' },
+  apiWorks: {
+    notAnAddress: addressOnly,
+    notUnicast: addressOnly,
+    networkAddress: addressOnly,
+    notANetwork: 'Only checks use the subnets of hosts.',
+  },
   references: [
     'RFC 6890, Special-Purpose IP Address Registries',
     references.etcdClustering,
     'Measured: etcd refuses a name in listen URLs, HAProxy an unresolvable server',
   ],
-  wrong: (index) => [
+  wrong: (index, { design }) => [
     ...invalidAddresses(index),
     ...invalidNetworks(index),
-    ...invalidSubnets(index),
-    ...hostsWithoutAddress(index),
+    ...invalidSubnets(design),
+    ...hostsWithoutAddress(design),
   ],
   // A missing address is not made up, because the machine may exist and have one.
   fix: (index, _, { messageId, data, targets: [target] }) => {

@@ -1,0 +1,123 @@
+import { expect, it } from 'vitest';
+import { changeDesign } from '../cli/edit/change-design.ts';
+import { voiceIn } from '../cli/edit/voice.ts';
+import { renderMessage } from '../design/model/message.ts';
+import { newKubernetesVersion } from '../design/model/releases/newest.ts';
+import { templateById } from '../design/model/templates/registry.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { writeDocument } from '../design/persistence/write-document.ts';
+import { imported } from '../testing/imported.ts';
+import { said } from '../testing/said.ts';
+import { topology } from '../testing/topology-builder.ts';
+import { buildDesignBundle } from './design-bundle.ts';
+
+function exported(design: Topology) {
+  const bundle = buildDesignBundle(design, 'en');
+  return {
+    ...bundle,
+    chosen: bundle.chosen.map((each) => renderMessage(each, 'en')),
+    file: (name: string): string =>
+      bundle.files.find(({ path }) => path.endsWith(name))?.content ?? '',
+  };
+}
+
+const hosts = `name,role,address
+fra-lb-01,lb,10.20.0.11
+muc-lb-01,lb,10.20.0.12
+cp1,master,10.20.0.21
+cp2,master,10.20.0.22
+cp3,master,10.20.0.23
+`;
+
+it('points the nodes of a list of hosts to its VIP, and installs the newest version', async () => {
+  const { topology: listed } = await imported({ 'hosts.csv': hosts });
+  const { file, chosen } = exported(changeDesign(listed, { vip: '10.20.0.10' }, voiceIn('en')));
+  expect(file('init.yaml')).toContain('controlPlaneEndpoint: 10.20.0.10:6443');
+  expect(file('init.yaml')).toContain(`kubernetesVersion: v${newKubernetesVersion}`);
+  expect(chosen).toEqual(
+    expect.arrayContaining([
+      'etcd runs on the masters.',
+      `Kubernetes version: ${newKubernetesVersion}`,
+      'Interface of fra-lb-01: eth0',
+    ]),
+  );
+  for (const line of chosen) expect(file('README.md')).toContain(line);
+});
+
+it('does not write the endpoint that an earlier import assumed', () => {
+  const stored = topology()
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .cluster({ endpoint: '10.0.0.14' })
+    .with(({ checks }) => void (checks.unknown = [{ fact: 'endpoint' }]));
+  const { file, chosen } = exported(stored.build());
+  expect(file('init.yaml')).toContain('controlPlaneEndpoint: 10.0.0.100:6443');
+  expect(chosen).toContain('API endpoint: 10.0.0.100');
+});
+
+it('gives load balancers the VIP that the verdict takes as likely, and says both verdicts', async () => {
+  const { topology: listed } = await imported({ 'hosts.csv': hosts });
+  const { file, chosen } = exported(listed);
+  expect(file('keepalived.conf')).toContain('192.0.2.10');
+  expect(chosen).toContain('The load balancers share a VIP.');
+  expect(file('README.md')).toMatch(/^Survives any one host\.$/m);
+  expect(file('README.md')).toContain(said(listed));
+});
+
+it.each([
+  ['IPv4', {}, '192.0.2.'],
+  [
+    'IPv6',
+    { podSubnets: ['fd00:10:244::/56'], serviceSubnets: ['fd00:10:96::/112'] },
+    '2001:db8::',
+  ],
+])(
+  'exports all files of a sketch with %s, and keeps the examples out of its design',
+  (_, networks, prefix) => {
+    const sketch = topology()
+      .stacked(3)
+      .loadBalancers(2)
+      .workers(1)
+      .vip('')
+      .cluster({ endpoint: '', ...networks })
+      .with((design) => design.hosts.forEach((host) => void (host.addresses = [])))
+      .build();
+    const { absent, chosen, errors, file } = exported(sketch);
+    expect([absent.filter(({ path }) => !path.includes('kubeasz')), errors]).toEqual([[], []]);
+    expect(chosen.filter((each) => each.includes(prefix))).toHaveLength(7);
+    expect(file('README.md')).toContain('## This bundle is a draft');
+    expect(JSON.parse(file('topology.json'))).toEqual(JSON.parse(writeDocument(sketch)));
+  },
+);
+
+it('is no draft once everything is stated', () => {
+  const design = topology()
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .cluster({ endpoint: '' })
+    .with(({ etcdClusters }) => Object.assign(etcdClusters[0]!, { backupTarget: 's3://backup' }))
+    .build();
+  const { chosen, file } = exported(design);
+  expect(chosen).toEqual([]);
+  expect(file('README.md')).not.toContain('draft');
+});
+
+it('uses the real name of the company’s load balancer instead of an example', () => {
+  const design = topology()
+    .stacked(3)
+    .externalLoadBalancer([], { address: 'k8s-api.bank.example' })
+    .build();
+  const { files } = exported(design);
+  const withExample = files.filter(
+    ({ path, content }) => path !== 'topology.json' && content.includes('api.example.internal'),
+  );
+  expect(withExample.map(({ path }) => path)).toEqual([]);
+});
+
+it('does not let a firewall allow the subnet of a template whose hosts have real addresses', () => {
+  const design = templateById('stacked-3-zones')!.build();
+  design.hosts.forEach((host, at) => void (host.addresses = [`172.16.0.${at + 11}`]));
+  expect(exported(design).file('k8s-ha-master.nft')).not.toContain('10.0.0.0/24');
+});

@@ -1,0 +1,159 @@
+import { DesignDraft } from '../design/commands/draft.ts';
+import { acceptValue, usualValue } from '../design/commands/state-value.ts';
+import { takenAddresses } from '../design/commands/parts/free-addresses.ts';
+import { addressIn } from '../design/graph/endpoint-target.ts';
+import { nameOf } from '../design/graph/name-of.ts';
+import { isSketch } from '../design/graph/sketch.ts';
+import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
+import { exampleDomain, isExample, withExamples } from '../design/model/examples.ts';
+import { cidrContains, ipFamily, nthAddress, parseCidr } from '../design/model/ip.ts';
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { isUnknown, listedUnknown, type FactId } from '../design/model/unknown.ts';
+import { openValueName, openValues, type OpenValue } from '../design/site/open-values.ts';
+import { buildSite } from '../design/site/site.ts';
+import { asFound } from '../verdict/unknown/as-found.ts';
+import { addPartner } from '../verdict/unknown/best-case.ts';
+
+const texts = localizedTexts({
+  value: { en: '{name}: {value}', as: 'chosen' },
+  vip: 'The load balancers share a VIP.',
+  'load-balancers': 'There are no further load balancers.',
+  masters: 'There are no further masters.',
+  'etcd-placement': 'etcd runs on the masters.',
+  'other-files': 'Settings that no imported file shows have Quorate’s defaults.',
+  invented: 'No file shows “{name}”. It is set up as the design has it.',
+});
+
+/** A design in which nothing is open that the config files need. */
+export interface CompleteDesign {
+  readonly index: TopologyIndex;
+  /** Each example, and each value and answer that Quorate chose. With any, the bundle is a draft. */
+  readonly chosen: readonly Message[];
+}
+
+/** Questions that the files answer by having only what the design shows. */
+const asDrawn = [
+  'load-balancers',
+  'masters',
+  'etcd-placement',
+  'other-files',
+  'invented',
+] as const satisfies FactId[];
+
+/**
+ * Settles what is open before an export. Exporters, rules and verdict all get the result, so the
+ * bundle contains nothing that they have not seen. It adds no host.
+ */
+export function completeDesign(topology: Topology): CompleteDesign {
+  const start = indexTopology(topology);
+  const draft = new DesignDraft(start);
+  const sharesVip = isUnknown(topology, 'load-balancers') && start.loadBalancers.length > 1;
+  const isEndpointOpen = isUnknown(topology, 'endpoint');
+  if (sharesVip) asFound(start, addPartner)(draft);
+  const drawn = draft.index;
+  const open = openValues(drawn);
+  for (const value of open) {
+    const command = value.example === undefined ? acceptValue(drawn.topology, value) : undefined;
+    if (command !== undefined) draft.run(command);
+  }
+  const filled = withoutEmptyExampleSubnets(withGapsFilled(draft.index, open));
+  const unknown = filled.checks.unknown?.filter(
+    ({ fact }) => ![...asDrawn, 'address', 'endpoint'].includes(fact),
+  );
+  const index =
+    open.length === 0 && unknown?.length === topology.checks.unknown?.length && filled === topology
+      ? start
+      : indexTopology({ ...filled, checks: { ...filled.checks, unknown } });
+  const valueOf = (value: OpenValue): string =>
+    value.example ?? usualValue(filled, value) ?? chosenFor(index, value);
+  const isListed = open.some(({ what }) => what === 'endpoint' || what === 'api-name');
+  const endpoint: OpenValue[] =
+    isEndpointOpen && !isListed ? [{ what: 'endpoint', example: undefined }] : [];
+  return {
+    index,
+    chosen: [
+      ...(sharesVip ? [message(texts.vip)] : []),
+      ...answersIn(drawn),
+      ...[...open, ...endpoint].map((value) =>
+        message(texts.value, { name: openValueName(index, value), value: valueOf(value) }),
+      ),
+    ],
+  };
+}
+
+function answersIn(index: TopologyIndex): Message[] {
+  // Without masters or etcd, the files have no answer to give.
+  if (isSketch(index)) return [];
+  return listedUnknown(index.topology).flatMap(({ fact, element = '' }) => {
+    const answer = asDrawn.find((each) => each === fact);
+    return answer === undefined ? [] : [message(texts[answer], { name: nameOf(index, element) })];
+  });
+}
+
+function chosenFor(index: TopologyIndex, { what, element = '' }: OpenValue): string {
+  if (what !== 'address') return buildSite(index).endpoint.host ?? '';
+  const endpoint = index.endpoints.get(element);
+  return (endpoint && addressIn(endpoint)) ?? index.hosts.get(element)?.addresses[0] ?? '';
+}
+
+/** Networks for examples and for tests (RFC 5737, 2544, 3849), so no real host has such an address. */
+const exampleNetworks = {
+  small: '192.0.2.0/24',
+  large: '198.18.0.0/15',
+  IPv6: '2001:db8::/64',
+} as const;
+const firstExample = 10;
+const mostInSmall = 200;
+
+/** Gives examples to the elements without an address, and to the API if it needs a name. */
+function withGapsFilled(index: TopologyIndex, open: readonly OpenValue[]): Topology {
+  const { topology } = index;
+  const gaps = open.filter(({ what, example }) => what === 'address' && example === undefined);
+  const needsName = open.some(({ what, example }) => what === 'api-name' && example === undefined);
+  if (gaps.length === 0 && !needsName) return topology;
+  const [real] = topology.hosts.flatMap(({ addresses }) =>
+    addresses.slice(0, 1).flatMap((each) => ipFamily(each) ?? []),
+  );
+  const family = real ?? parseCidr(topology.cluster.serviceSubnets[0] ?? '')?.family;
+  const taken = takenAddresses(topology);
+  const network =
+    family === 'IPv6'
+      ? exampleNetworks.IPv6
+      : exampleNetworks[gaps.length + taken.size > mostInSmall ? 'large' : 'small'];
+  let n = firstExample;
+  const next = (): string => {
+    let address;
+    do address = nthAddress(network, n++) ?? '';
+    while (taken.has(address));
+    return address;
+  };
+  const given = new Map(gaps.map(({ element }) => [element, next()]));
+  const filled: Topology = {
+    ...topology,
+    cluster: needsName
+      ? { ...topology.cluster, endpoint: `k8s-api.${exampleDomain}` }
+      : topology.cluster,
+    hosts: topology.hosts.map((host) => {
+      const address = given.get(host.id);
+      return address === undefined ? host : { ...host, addresses: [address] };
+    }),
+    endpoints: topology.endpoints.map((each) =>
+      given.has(each.id) ? { ...each, address: given.get(each.id) ?? '' } : each,
+    ),
+  };
+  return withExamples(filled, [...(topology.checks.examples ?? []), ...given.values()]);
+}
+
+/** The subnet of a template remains when its hosts get real addresses. No firewall must allow it. */
+function withoutEmptyExampleSubnets(topology: Topology): Topology {
+  const { network, hosts } = topology;
+  const hostSubnets = network.hostSubnets.filter(
+    ({ cidr }) =>
+      !isExample(topology, cidr) ||
+      hosts.some(({ addresses }) => addresses.some((each) => cidrContains(cidr, each))),
+  );
+  return hostSubnets.length === network.hostSubnets.length
+    ? topology
+    : { ...topology, network: { ...network, hostSubnets } };
+}

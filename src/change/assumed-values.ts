@@ -1,0 +1,97 @@
+import { nameOf } from '../design/graph/name-of.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import { virtualIps, holdersOf } from '../design/graph/virtual-ips.ts';
+import { isExample } from '../design/model/examples.ts';
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import type { Topology, Host } from '../design/model/topology.ts';
+import { factNames, isUnknown, listedUnknown } from '../design/model/unknown.ts';
+import { openValueName, openValues, type OpenValue } from '../design/site/open-values.ts';
+import { buildSite } from '../design/site/site.ts';
+
+const texts = localizedTexts({
+  target:
+    'There are no steps yet, because they would write values that nobody has stated: {names}. Enter them in the target design, and plan again.',
+  running:
+    'There are no steps yet, because nobody has stated by which name or address the nodes reach the API now. Enter it as the DNS name of the API in the running design, and plan again.',
+});
+
+/**
+ * Says which values a plan would write although they are only examples or guesses. Empty if there
+ * are none.
+ * @param steps of the plan
+ */
+export function assumedValues(
+  from: Topology,
+  to: Topology,
+  steps: readonly unknown[],
+): readonly Message[] {
+  const names = neededOf(from, to);
+  const old = isUnknown(from, 'endpoint')
+    ? buildSite(indexTopology(from)).endpoint.host
+    : undefined;
+  // A guessed name that is replaced matches no kubeconfig, so no client would move.
+  const replacesGuess =
+    old !== undefined &&
+    old !== buildSite(indexTopology(to)).endpoint.host &&
+    JSON.stringify(steps).includes(old);
+  return [
+    ...(names.length > 0 ? [message(texts.target, { names })] : []),
+    ...(replacesGuess ? [message(texts.running)] : []),
+  ];
+}
+
+/** Replaces the example interfaces of a target design with those that the cluster uses. */
+export function withRunningInterfaces(from: Topology, to: Topology): Topology {
+  const running = runningInterfaces(from);
+  const hosts = to.hosts.map((host) => {
+    const real = isExample(to, host.interface) ? running(host) : undefined;
+    return real === undefined || real === host.interface ? host : { ...host, interface: real };
+  });
+  return hosts.every((host, at) => host === to.hosts[at]) ? to : { ...to, hosts };
+}
+
+/** Finds the stated interface on which a host holds a VIP today. */
+function runningInterfaces(from: Topology): (host: Host | undefined) => string | undefined {
+  const index = indexTopology(from);
+  const byAddress = new Map(
+    virtualIps(index)
+      .flatMap((vip) => holdersOf(index, vip))
+      .filter((host) => !isExample(from, host.interface))
+      .map((host) => [host.addresses[0], host.interface]),
+  );
+  return (host) =>
+    host?.addresses[0] === undefined ? undefined : byAddress.get(host.addresses[0]);
+}
+
+function neededOf(from: Topology, to: Topology): readonly Message[] {
+  const index = indexTopology(to);
+  // No cluster runs at the addresses of a template, so a plan for it only shows the steps.
+  const isRehearsal = from.hosts.every(({ addresses }) =>
+    addresses.some((each) => isExample(from, each)),
+  );
+  // A cluster that was installed from a draft really has its example names and addresses.
+  const running = new Set(
+    openValues(indexTopology(from)).flatMap(({ what, example }) =>
+      what === 'interface' ? [] : (example ?? []),
+    ),
+  );
+  const interfaceOf = runningInterfaces(from);
+  const isAssumed = ({ example, what, element = '' }: OpenValue): boolean =>
+    // Rules report a missing address or name.
+    example === undefined
+      ? what !== 'address' && what !== 'api-name'
+      : !isRehearsal &&
+        !running.has(example) &&
+        (what !== 'interface' || interfaceOf(index.hosts.get(element)) !== example);
+  const invented = listedUnknown(to).filter(
+    ({ fact, element = '' }) => fact === 'invented' && index.components.has(element),
+  );
+  return [
+    ...openValues(index)
+      .filter(isAssumed)
+      .map((value) => openValueName(index, value)),
+    ...invented.map(({ element = '' }) =>
+      message(factNames.invented, { name: nameOf(index, element) }),
+    ),
+  ];
+}

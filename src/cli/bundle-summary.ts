@@ -1,0 +1,29 @@
+import type { DesignBundle } from '../bundle/design-bundle.ts';
+import {
+  localizedTexts,
+  message,
+  renderMessage,
+  type Language,
+  type Message,
+} from '../design/model/message.ts';
+import { plainText } from '../format/text.ts';
+
+const texts = localizedTexts({
+  draft: 'This bundle is a draft. Nobody has stated the following, so Quorate chose it:',
+  errors: 'Do not install these files. The design has {count} {count|error|errors}:',
+});
+
+/** What a user must know about exported files: their verdict, what was chosen, and the errors. */
+export function bundleSummary(
+  { verdict, chosen, errors }: DesignBundle,
+  language: Language,
+): string[] {
+  const say = (text: Message): string => plainText(renderMessage(text, language));
+  const list = (title: Message, items: readonly Message[]): string[] =>
+    items.length === 0 ? [] : [say(title), ...items.map((item) => `  ${say(item)}`)];
+  return [
+    ...list(message(texts.draft), chosen),
+    ...list(message(texts.errors, { count: errors.length }), errors),
+    say(verdict),
+  ];
+}

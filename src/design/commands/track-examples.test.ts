@@ -1,0 +1,138 @@
+import { expect, it } from 'vitest';
+import { runCommands } from '../../testing/run-commands.ts';
+import { said } from '../../testing/said.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
+import { buildGoalDesign } from '../../verdict/goal/build.ts';
+import { usualGoal } from '../../verdict/goal/goal.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { indexTopology } from '../graph/topology-index.ts';
+import { blankTopology } from '../model/blank-topology.ts';
+import { templateById } from '../model/templates/registry.ts';
+import type { Topology, ComponentKind } from '../model/topology.ts';
+import { openValues, openRows } from '../site/open-values.ts';
+import type { Command } from './command.ts';
+import { DesignDraft } from './draft.ts';
+import { pairLoadBalancers, switchFront } from './layers/front.ts';
+import { growLayer } from './layers/grow.ts';
+import { acceptValue } from './state-value.ts';
+
+const template = (): Topology => templateById('stacked-3-zones')!.build();
+const open = (design: Topology): string[] =>
+  openValues(indexTopology(design)).map(
+    ({ what, element = '', example = '?' }) => `${what} ${element} ${example}`,
+  );
+const set = (
+  collection: 'hosts' | 'endpoints',
+  id: string,
+  patch: Record<string, unknown>,
+): Command => ({ type: 'update-element', collection, id, patch });
+const real = (): Topology =>
+  topology()
+    .stacked(3)
+    .loadBalancers(2)
+    .oneSegment()
+    .cluster({ endpoint: '' })
+    .with(({ etcdClusters }) => Object.assign(etcdClusters[0]!, { backupTarget: 's3://backup' }))
+    .build();
+
+it('counts a row for each host and endpoint of a template, its name and its backup target', () => {
+  expect(openRows(openValues(indexTopology(template())))).toHaveLength(8 + 1 + 2);
+  expect(open(template())).toContain('interface host-lb-1 eth0');
+  expect(open(template()).filter((each) => each.startsWith('interface'))).toHaveLength(2);
+});
+
+it('counts six rows for a sketch of five hosts with a VIP', () => {
+  const add = (kind: ComponentKind): Command => ({ type: 'add-component', kind, target: {} });
+  const hosts = runCommands(
+    blankTopology(),
+    ...(
+      ['load-balancer', 'load-balancer', 'control-plane', 'control-plane', 'control-plane'] as const
+    ).map(add),
+  );
+  const values = openValues(
+    indexTopology(runCommands(hosts, { type: 'add-endpoint', kind: 'vip' })),
+  );
+  expect([openRows(values).length, values.length]).toEqual([6, 8]);
+});
+
+it('takes a value as stated when somebody enters it, even the same one', () => {
+  const edited = runCommands(
+    template(),
+    set('hosts', 'host-lb-1', { addresses: ['10.0.0.11'] }),
+    set('endpoints', 'vip-1', { address: '172.16.0.10' }),
+  );
+  expect(open(edited).filter((each) => /^address (?:host-lb-1|vip-1)/.test(each))).toEqual([]);
+  expect(edited.checks.examples).not.toContain('10.0.0.10');
+  expect(edited.checks.examples).not.toContain('10.0.0.0/24');
+});
+
+it('takes a value that a text editor replaced as stated', () => {
+  const design = template();
+  design.hosts[0]!.addresses = ['172.16.0.11'];
+  expect(open(design)).not.toContainEqual(expect.stringContaining('address host-lb-1'));
+});
+
+it('marks each address that it takes from a real network', () => {
+  const draft = new DesignDraft(indexTopology(real()));
+  growLayer(draft, 'control-plane');
+  pairLoadBalancers(draft);
+  const dropped = runCommands(draft.index.topology, {
+    type: 'add-component',
+    kind: 'worker',
+    target: {},
+  });
+  expect(open(dropped).map((each) => each.split(' ')[2])).toEqual([
+    '10.0.0.10',
+    '10.0.0.16',
+    '10.0.0.17',
+  ]);
+});
+
+it('keeps an example an example when the VIP becomes kube-vip', () => {
+  const draft = new DesignDraft(
+    indexTopology(
+      runCommands(template(), {
+        type: 'update-settings',
+        part: 'cluster',
+        patch: { endpoint: '' },
+      }),
+    ),
+  );
+  switchFront(draft, 'kubeVip');
+  expect(open(draft.index.topology)[0]).toMatch(/^address kube-vip\S* 10\.0\.0\.10$/);
+});
+
+it('calls no example wrong', () => {
+  const moved = runCommands(template(), set('hosts', 'host-lb-1', { addresses: ['172.16.0.11'] }), {
+    type: 'update-settings',
+    part: 'cluster',
+    patch: { podSubnets: ['10.0.0.0/16'] },
+  });
+  expect(
+    runDiagnostics(indexTopology(moved)).filter(({ severity }) => severity !== 'info'),
+  ).toEqual([]);
+  expect(said(moved)).toBe(said(template()));
+});
+
+it('still sees that a VIP cannot move between the example subnets of two zones', () => {
+  const draft = new DesignDraft(
+    indexTopology(
+      buildGoalDesign(
+        { ...usualGoal, sharedNetwork: false },
+        { front: 'node-proxy', masters: [1, 1, 1], etcd: [0, 0, 0], balancers: [0, 0, 0] },
+      ),
+    ),
+  );
+  switchFront(draft, 'kubeVip');
+  expect(sayVerdict(draft.index).state).toBe('fails');
+});
+
+it('can accept every value that has one to offer', () => {
+  let design = template();
+  for (const value of openValues(indexTopology(design))) {
+    const command = acceptValue(design, value);
+    if (command !== undefined) design = runCommands(design, command);
+  }
+  expect(open(design).map((each) => each.split(' ')[0])).toEqual(['api-name', 'backup']);
+});

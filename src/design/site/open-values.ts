@@ -1,0 +1,125 @@
+import { apiEndpointOf, apiNameOf } from '../graph/endpoint-target.ts';
+import { nameOf } from '../graph/name-of.ts';
+import type { TopologyIndex } from '../graph/topology-index.ts';
+import { holdersOf, virtualIps } from '../graph/virtual-ips.ts';
+import { isExample, isExampleName } from '../model/examples.ts';
+import { groupBy } from '../model/group-by.ts';
+import { localizedTexts, message, type Message } from '../model/message.ts';
+import { oncePerPart } from '../model/once-per-part.ts';
+import { listedUnknown } from '../model/unknown.ts';
+import { sharedEndpoint } from './shared-endpoint.ts';
+
+/** A value that the config files need, and that nobody has stated. */
+export interface OpenValue {
+  readonly what: keyof typeof names;
+  /** Absent for a setting of the cluster. */
+  readonly element?: string | undefined;
+  /** What the design has instead. Undefined for a gap. */
+  readonly example: string | undefined;
+}
+
+const names = localizedTexts({
+  address: 'Address of {name}',
+  interface: 'Interface of {name}',
+  'api-name': 'DNS name of the API',
+  endpoint: 'API endpoint',
+  backup: 'Backup target of {name}',
+  'kubernetes-version': 'Kubernetes version',
+  'etcd-version': 'Version of {name}',
+  'pod-network': 'Pod network',
+  'service-network': 'Service network',
+});
+
+const texts = localizedTexts({ count: '{count} to fill in' });
+
+/** What an installation still needs: the endpoints, then the hosts, then the cluster. */
+export const openValues = oncePerPart((index: TopologyIndex): readonly OpenValue[] =>
+  index.hosts.size === 0 ? [] : [...ofEndpoints(index), ...ofHosts(index), ...ofCluster(index)],
+);
+
+/** The open values by row: the address and the interface of a host are one row. */
+export function openRows(
+  values: readonly OpenValue[],
+): readonly (readonly [OpenValue, ...OpenValue[]])[] {
+  return [
+    ...groupBy(
+      values,
+      ({ what, element = '' }) => `${what === 'interface' ? 'address' : what} ${element}`,
+    ).values(),
+  ];
+}
+
+/** “6 to fill in”. Undefined if nothing is open. */
+export function describeToFill(index: TopologyIndex): Message | undefined {
+  const count = openRows(openValues(index)).length;
+  return count === 0 ? undefined : message(texts.count, { count });
+}
+
+/** “Address of lb-1” */
+export function openValueName(index: TopologyIndex, { what, element = '' }: OpenValue): Message {
+  return message(names[what], { name: nameOf(index, element) });
+}
+
+function ofEndpoints({ topology }: TopologyIndex): OpenValue[] {
+  return topology.endpoints.flatMap((endpoint): OpenValue[] => {
+    if (endpoint.kind === 'dns' || endpoint.kind === 'direct' || endpoint.kind === 'node-proxy')
+      return [];
+    const { id: element, address } = endpoint;
+    if (isExample(topology, address)) return [{ what: 'address', element, example: address }];
+    // A provider chooses the address when it creates the load balancer.
+    const isGap = address.trim() === '' && endpoint.kind !== 'cloud-lb';
+    return isGap ? [{ what: 'address', element, example: undefined }] : [];
+  });
+}
+
+function ofHosts(index: TopologyIndex): OpenValue[] {
+  const { topology, componentsOnHost } = index;
+  const holders = new Set(virtualIps(index).flatMap((vip) => holdersOf(index, vip)));
+  return topology.hosts.flatMap((host): OpenValue[] => {
+    const { id: element, addresses, interface: device } = host;
+    if (!componentsOnHost.has(element)) return [];
+    const example = addresses.find((each) => isExample(topology, each));
+    const isOpen = example !== undefined || addresses.every((each) => each.trim() === '');
+    return [
+      ...(isOpen ? [{ what: 'address', element, example } as const] : []),
+      ...(holders.has(host) && isExample(topology, device)
+        ? [{ what: 'interface', element, example: device } as const]
+        : []),
+    ];
+  });
+}
+
+function ofCluster(index: TopologyIndex): OpenValue[] {
+  const { topology, controlPlanes } = index;
+  const backups = topology.etcdClusters.flatMap(
+    ({ id: element, backupTarget: example = '' }): OpenValue[] =>
+      isExampleName(example) ? [{ what: 'backup', element, example }] : [],
+  );
+  if (controlPlanes.length === 0) return backups;
+  const api = ofApi(index);
+  const unknown = listedUnknown(topology).flatMap(({ fact: what, element }): OpenValue[] => {
+    const isNeeded =
+      what === 'kubernetes-version' ||
+      what === 'etcd-version' ||
+      what === 'pod-network' ||
+      what === 'service-network' ||
+      (what === 'endpoint' && api.length === 0);
+    return isNeeded ? [{ what, element, example: undefined }] : [];
+  });
+  return [...api, ...backups, ...unknown];
+}
+
+/** A name is optional, unless no endpoint has one address for all masters. */
+function ofApi(index: TopologyIndex): OpenValue[] {
+  const name = apiNameOf(index);
+  if (name !== '') return isExampleName(name) ? [{ what: 'api-name', example: name }] : [];
+  const { kind } = apiEndpointOf(index) ?? {};
+  const needsNone =
+    kind === 'vip' ||
+    kind === 'kube-vip' ||
+    kind === 'external-lb' ||
+    (kind === undefined && index.loadBalancers.length === 1) ||
+    ((kind === undefined || kind === 'direct') && index.controlPlanes.length === 1) ||
+    sharedEndpoint(index) !== undefined;
+  return needsNone ? [] : [{ what: 'api-name', example: undefined }];
+}

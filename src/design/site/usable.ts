@@ -1,0 +1,34 @@
+import { isPrintable } from '../../format/text.ts';
+import { etcdOptionsWithProperty } from '../model/etcd-settings.ts';
+import type { EtcdCluster, ProgramOption } from '../model/topology.ts';
+
+// Which values a config file can hold. Exporters skip the others, and one rule reports them.
+
+/** Linux allows up to 15 characters. None of these needs quoting. */
+export function isInterfaceName(name: string): boolean {
+  return /^[A-Za-z0-9][A-Za-z0-9_.-]{0,14}$/.test(name.trim());
+}
+
+/** Whether useradd accepts the name on every system. */
+export function isUserName(text: string): boolean {
+  return /^[a-z_][a-z0-9_-]{0,30}$/.test(text);
+}
+
+export function isGateName(name: string): boolean {
+  return /^[A-Za-z][A-Za-z0-9]{0,127}$/.test(name);
+}
+
+export function hasUsableQuota({ quotaBackendBytes }: EtcdCluster): boolean {
+  return quotaBackendBytes >= 0 && Number.isSafeInteger(quotaBackendBytes);
+}
+
+/** Why a flag of etcd is not written. Undefined if it is. */
+export function whyEtcdFlagIsSkipped({
+  name,
+  value,
+}: ProgramOption): 'setting' | 'member' | 'character' | undefined {
+  if (Object.hasOwn(etcdOptionsWithProperty, name)) return 'setting';
+  // Every member needs a different name, so one value for all members is useless.
+  if (name === 'name') return 'member';
+  return isPrintable(value) ? undefined : 'character';
+}

@@ -1,0 +1,14 @@
+import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
+import { renderMessage, type Language } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+import { wholeStatement } from '../verdict/statement/statement.ts';
+
+/** The whole verdict of a design, as every output prints it. */
+export function said(design: Topology | TopologyIndex, language: Language = 'en'): string {
+  const index =
+    'topology' in design && 'controlPlanes' in design
+      ? (design as TopologyIndex)
+      : indexTopology(design as Topology);
+  return renderMessage(wholeStatement(sayVerdict(index)), language);
+}

@@ -1,0 +1,48 @@
+import type { ToleranceKind } from '../analysis/verdict.ts';
+import { applyCommand } from '../../design/commands/apply.ts';
+import {
+  domainOfKind,
+  indexTopology,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
+import { failureDomainKinds } from '../../design/model/schema/places.ts';
+
+// A host without a zone never fails with one. So a design looks better the less it says, unless both
+// designs are compared without the locations that only one of them has.
+
+/**
+ * The kinds of locations that the second design states for fewer or for more of its control plane
+ * than the first one.
+ */
+export function unevenLocations(
+  a: TopologyIndex,
+  b: TopologyIndex,
+): ReadonlyMap<ToleranceKind, 'fewer' | 'more'> {
+  return new Map(
+    failureDomainKinds.flatMap((kind) => {
+      const [before, after] = [a, b].map((index) => {
+        const hosts = index.topology.hosts.filter(({ id }) =>
+          index.componentsOnHost.get(id)?.some((each) => each.kind !== 'worker'),
+        );
+        const unplaced = hosts.filter(
+          (host) => domainOfKind(index, host, kind) === undefined,
+        ).length;
+        return unplaced === hosts.length ? Infinity : unplaced;
+      });
+      return before === after
+        ? []
+        : [[kind, (after ?? 0) > (before ?? 0) ? 'fewer' : 'more'] as const];
+    }),
+  );
+}
+
+/** The same design without locations of some kinds. Their hosts stay. */
+export function withoutLocations(
+  index: TopologyIndex,
+  kinds: readonly ToleranceKind[],
+): TopologyIndex {
+  const { topology } = index;
+  const ids = topology.failureDomains.flatMap(({ id, kind }) => (kinds.includes(kind) ? [id] : []));
+  const result = applyCommand({ ...topology, layout: {} }, { type: 'remove', ids });
+  return ids.length > 0 && result.ok ? indexTopology(result.topology) : index;
+}

@@ -1,0 +1,33 @@
+import type { Survival, ZoneKind, Demand } from '../../design/model/demand.ts';
+import { inTurn, localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { smallNumberWord, zoneNoun } from './words.ts';
+
+const texts = localizedTexts({
+  survivesNothing: 'Survives no failure',
+  survivesHosts: 'Survives any {number} {count|host|hosts}',
+  survivesEither: 'Survives any {number} {count|host|hosts} or {zones}',
+  survivesBoth: 'Survives any {number} {count|host|hosts} or {other} {zones}',
+  both: '{one}. {next}',
+  hostToo: 'Also survives a host while a {zone} is down',
+});
+
+export function describeSurvival(survival: Survival, kind: ZoneKind): Message {
+  const { zones } = survival;
+  // Who survives a zone survives any of its hosts.
+  const hosts = Math.max(survival.hosts, zones);
+  if (hosts === 0) return message(texts.survivesNothing);
+  const data = { number: smallNumberWord(hosts), count: hosts, zones: zoneNoun(kind, zones) };
+  if (zones === 0) return message(texts.survivesHosts, data);
+  if (zones === hosts) return message(texts.survivesEither, data);
+  return message(texts.survivesBoth, { ...data, other: smallNumberWord(zones) });
+}
+
+/** The whole demand: “Survives any two hosts or one zone. Also survives a host while a zone is down” */
+export function describeDemand({ survive, kind }: Demand): Message {
+  const what = describeSurvival(survive, kind);
+  return survive.hostToo ? inTurn(texts.both, [what, describeHostMore(kind)]) : what;
+}
+
+export function describeHostMore(kind: ZoneKind): Message {
+  return message(texts.hostToo, { zone: zoneNoun(kind) });
+}

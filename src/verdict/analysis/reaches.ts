@@ -1,0 +1,19 @@
+import type { Verdict } from './verdict.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { Demand } from '../../design/model/demand.ts';
+import { missingSurvival } from './missing-survival.ts';
+
+/** Whether a design survives what it must. */
+export function isReached(
+  { survive, kind }: Demand,
+  index: TopologyIndex,
+  { tolerates }: Pick<Verdict, 'tolerates'>,
+): boolean {
+  const { hosts, zones, hostToo } = survive;
+  const both = { survive: { hosts: 0, zones: 0, hostToo }, kind };
+  return (
+    (tolerates.host?.tolerated ?? 0) >= hosts &&
+    (tolerates[kind]?.tolerated ?? 0) >= zones &&
+    (!hostToo || missingSurvival(both, index) === 0)
+  );
+}

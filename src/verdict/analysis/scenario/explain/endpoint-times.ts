@@ -1,0 +1,114 @@
+import { backendsOf, domainChain } from '../../../../design/graph/topology-index.ts';
+import { localizedTexts, message } from '../../../../design/model/message.ts';
+import { locationsOf } from '../../../../design/model/outside-balancer.ts';
+import {
+  awsBalancerTimers,
+  cloudCheckTimers,
+  haproxyTimers,
+} from '../../../../design/model/timers.ts';
+import type { Endpoint } from '../../../../design/model/topology.ts';
+import type { SideState } from '../../verdict.ts';
+import type { Interruption } from '../scenario-report.ts';
+import { spokenName, spokenNames } from './names.ts';
+import type { Situation } from './situation.ts';
+
+/**
+ * `configured`: the time follows from settings in the design, and `address-moves.ts`,
+ * `interruptions.ts` or `node-proxies.ts` explain it with its formula.
+ */
+type Seconds = number | 'unknown' | 'configured';
+
+interface EndpointTimes {
+  /** Until the endpoint sends no more requests to a host that has failed. */
+  readonly notice: Seconds;
+  /** Until another of its parts does the work of one that has failed. */
+  readonly takeover: Seconds;
+}
+
+type TimesByKind = {
+  readonly [Kind in Endpoint['kind']]: (
+    endpoint: Extract<Endpoint, { kind: Kind }>,
+  ) => EndpointTimes;
+};
+
+const times: TimesByKind = {
+  vip: () => ({ notice: 'configured', takeover: 'configured' }),
+  'kube-vip': () => ({ notice: 'configured', takeover: 'configured' }),
+  // Each node has its own proxy, so none takes over from another.
+  'node-proxy': () => ({ notice: 'configured', takeover: 0 }),
+  'cloud-lb': ({ provider }) => {
+    const { checkInterval, unhealthyThreshold } =
+      provider === 'aws' ? awsBalancerTimers : cloudCheckTimers;
+    return {
+      notice: provider === 'other' ? 'unknown' : checkInterval * unhealthyThreshold,
+      takeover: 'unknown',
+    };
+  },
+  // The page for the network team orders this health check.
+  'external-lb': () => ({
+    notice: haproxyTimers.interval * haproxyTimers.fall,
+    takeover: 'unknown',
+  }),
+  // Only the clients can try another address.
+  dns: () => ({ notice: 'unknown', takeover: 0 }),
+  direct: () => ({ notice: 'unknown', takeover: 0 }),
+};
+
+const texts = localizedTexts({
+  notices: '{endpoint} sends requests to {names} until its health check has failed often enough',
+  unnoticed: 'It is not known how long requests through {endpoint} still go to {names}',
+  takes: 'Another part of {endpoint} takes over. It is not known how long that takes',
+  notice: 'the time until {endpoint} notices it',
+  takeover: 'the takeover of {endpoint}',
+});
+
+/** The interruptions that an endpoint causes, unless its settings explain them. */
+export function endpointDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
+  const { index } = now;
+  return side.servingEndpoints.flatMap((id): Interruption[] => {
+    const served = index.endpoints.get(id);
+    if (served === undefined) return [];
+    const { notice, takeover } = (times[served.kind] as (endpoint: Endpoint) => EndpointTimes)(
+      served,
+    );
+    const lost = backendsOf(index, id).flatMap(({ component, link }) => {
+      const works = (each: Situation): boolean =>
+        each.linkUp(link.id) &&
+        (component.kind === 'control-plane'
+          ? each.isUsable(component.id)
+          : each.runs(component.id, 'proxy'));
+      return works(before) && !(works(now) && now.reaches(side, component.id))
+        ? [component.id]
+        : [];
+    });
+    const data = { endpoint: spokenName(index, id), names: spokenNames(index, lost) };
+    const found: Interruption[] = [];
+    if (lost.length > 0 && notice === 'unknown') {
+      found.push({
+        what: message(texts.unnoticed, data),
+        takes: null,
+        unknown: message(texts.notice, data),
+      });
+    } else if (lost.length > 0 && typeof notice === 'number') {
+      found.push({ what: message(texts.notices, data), takes: { min: 0, max: notice } });
+    }
+    if (takeover === 'unknown' && lostParts(now, served) > lostParts(before, served)) {
+      found.push({
+        what: message(texts.takes, data),
+        takes: null,
+        unknown: message(texts.takeover, data),
+      });
+    }
+    return found;
+  });
+}
+
+/** The number of devices or zones of a load balancer that have failed, or may have. */
+function lostParts({ index, scenario: { failed } }: Situation, endpoint: Endpoint): number {
+  const zones = failed.filter((id) => index.domains.get(id)?.kind === 'zone').length;
+  const isDown = (place: string): boolean =>
+    domainChain(index, place).some(({ id }) => failed.includes(id));
+  const places = locationsOf(endpoint);
+  const parts = failed.filter((id) => id.startsWith(`${endpoint.id}:`)).length;
+  return parts + (places.length === 0 ? zones : places.filter(isDown).length);
+}

@@ -1,0 +1,170 @@
+import { apiEndpointOf } from '../../design/graph/endpoint-target.ts';
+import { etcdAccessOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { virtualIps } from '../../design/graph/virtual-ips.ts';
+import { etcdOptions } from '../../design/model/etcd-settings.ts';
+import { groupBy } from '../../design/model/group-by.ts';
+import { ipFamily } from '../../design/model/ip.ts';
+import { loadBalancerSettings } from '../../design/model/load-balancer-settings.ts';
+import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
+import { dnsNameOrIp } from '../../design/site/api-endpoint.ts';
+import { controlPlanePrograms } from '../../design/site/extra-volumes.ts';
+import { mirrorUrl } from '../../design/site/package-source.ts';
+import { proxyUrl, proxyException } from '../../design/site/proxy.ts';
+import { registryMirror } from '../../design/site/registry-mirrors.ts';
+import {
+  isGateName,
+  isUserName,
+  whyEtcdFlagIsSkipped,
+  hasUsableQuota,
+} from '../../design/site/usable.ts';
+import { imagePrefix } from '../../format/image-name.ts';
+import { isPrintable } from '../../format/text.ts';
+import { clusterSettings, nameList, type Problem } from './condition.ts';
+import { invalidInterfaces } from './vips.ts';
+
+// Settings that the exported files cannot have. The exporters skip them without a word of their own.
+
+type ClusterText =
+  | 'packageSource'
+  | 'proxy'
+  | 'exception'
+  | 'mirror'
+  | 'registry'
+  | 'name'
+  | 'address'
+  | 'gate'
+  | 'character';
+type HostText = 'interface' | 'prefix' | 'advert' | 'user' | 'noVip' | 'idle' | 'nginx';
+type EtcdText = 'quota' | 'setting' | 'member' | 'character' | 'otherEtcd';
+
+export function unusableSettings(
+  index: TopologyIndex,
+): Problem<ClusterText | HostText | EtcdText>[] {
+  return [
+    ...ofDownloads(index),
+    ...ofApi(index),
+    ...ofVips(index),
+    ...ofLoadBalancers(index),
+    ...ofEtcd(index),
+  ];
+}
+
+const isSet = (text: string): boolean => text.trim() !== '';
+
+/** No text has the value of a URL, because a URL can contain a password. */
+function ofDownloads({ topology: { cluster } }: TopologyIndex): Problem<ClusterText>[] {
+  const {
+    packageSource = '',
+    httpProxy = '',
+    noProxy = [],
+    registryMirrors = [],
+    imageRegistry = '',
+  } = cluster;
+  const problems: Problem<ClusterText>[] = [];
+  if (isSet(packageSource) && mirrorUrl(packageSource) === undefined)
+    problems.push({ says: 'packageSource' });
+  if (isSet(httpProxy) && proxyUrl(httpProxy) === undefined) problems.push({ says: 'proxy' });
+  const exceptions = isSet(httpProxy)
+    ? noProxy.filter((each) => proxyException(each) === undefined)
+    : [];
+  if (exceptions.length > 0)
+    problems.push({ says: 'exception', data: { exceptions }, severity: 'warning' });
+  const places = registryMirrors.flatMap((each, at) =>
+    registryMirror(each) === undefined ? [at + 1] : [],
+  );
+  if (places.length > 0) problems.push({ says: 'mirror', data: { places, count: places.length } });
+  if (isSet(imageRegistry) && imagePrefix(imageRegistry) === undefined)
+    problems.push({ says: 'registry' });
+  return problems;
+}
+
+function ofApi(index: TopologyIndex): Problem<ClusterText>[] {
+  const { cluster } = index.topology;
+  const name = cluster.endpoint.trim();
+  const problems: Problem<ClusterText>[] = [];
+  if (name !== '' && dnsNameOrIp(name) === undefined)
+    problems.push({ says: 'name', data: { name } });
+  if (apiEndpointOf(index)?.kind === 'node-proxy' && ipFamily(name) !== undefined) {
+    problems.push({ says: 'address', data: { name }, severity: 'info' });
+  }
+  const gates = Object.keys(cluster.featureGates ?? {}).filter((gate) => !isGateName(gate));
+  if (gates.length > 0) problems.push({ says: 'gate', data: { gates } });
+  const flags = Object.values(controlPlanePrograms)
+    .flatMap(({ options }) => cluster[options])
+    .flatMap((flag) => (isPrintable(flag.value) ? [] : [flag.name]));
+  if (flags.length > 0)
+    problems.push({ says: 'character', data: { flags }, on: [clusterSettings] });
+  return problems;
+}
+
+function ofVips(index: TopologyIndex): Problem<HostText>[] {
+  const problems: Problem<HostText>[] = invalidInterfaces(index);
+  for (const vip of virtualIps(index)) {
+    if (vip.kind !== 'vip') continue;
+    const { name, prefixLength: value = 0, advertInterval: asked } = vip;
+    const { advertInterval: used, vrrpVersion: version, checkUser: user } = vrrpSettings(vip);
+    if (ipFamily(vip.address) === 'IPv4' && value > 32)
+      problems.push({ says: 'prefix', data: { name, value }, on: [vip] });
+    if (asked !== undefined && asked !== used) {
+      problems.push({
+        says: 'advert',
+        data: { name, version, asked, used },
+        on: [vip],
+        severity: 'warning',
+      });
+    }
+    if (!isUserName(user))
+      problems.push({ says: 'user', data: { name, user }, on: [vip], severity: 'warning' });
+  }
+  return problems;
+}
+
+function ofLoadBalancers({ loadBalancers, vipsOf }: TopologyIndex): Problem<HostText>[] {
+  return loadBalancers.flatMap((balancer) => {
+    const { id, name, software, idleTimeout: asked, checkInterval, checkFall } = balancer;
+    const { bindTo, metrics, idleTimeout: used } = loadBalancerSettings(balancer);
+    const says: HostText[] = [];
+    if (bindTo === 'vip' && !vipsOf.has(id)) says.push('noVip');
+    if (asked !== undefined && asked !== used) says.push('idle');
+    if (software === 'nginx' && (metrics !== 'off' || (checkInterval ?? checkFall) !== undefined))
+      says.push('nginx');
+    return says.map((each) => ({
+      says: each,
+      data: { name, asked: asked ?? used, used },
+      on: [balancer] as const,
+      severity: 'info' as const,
+    }));
+  });
+}
+
+function ofEtcd(index: TopologyIndex): Problem<EtcdText>[] {
+  const problems = index.topology.etcdClusters.flatMap((cluster): Problem<EtcdText>[] => {
+    const { name, quotaBackendBytes: quota } = cluster;
+    const skipped = groupBy(etcdOptions(cluster), whyEtcdFlagIsSkipped);
+    return [
+      ...(hasUsableQuota(cluster)
+        ? []
+        : [{ says: 'quota', data: { name, quota }, on: [cluster] } as const]),
+      ...[...skipped].flatMap(([says, flags]): Problem<EtcdText>[] =>
+        says === undefined
+          ? []
+          : [
+              {
+                says,
+                data: { name, flags: nameList(flags) },
+                on: [cluster],
+                severity: says === 'character' ? 'error' : 'warning',
+              },
+            ],
+      ),
+    ];
+  });
+  const [first, ...others] = index.controlPlanes.flatMap((master) => {
+    const cluster = etcdAccessOf(index, master)?.cluster;
+    return cluster === undefined ? [] : [{ master, cluster }];
+  });
+  const other = others.find(({ cluster }) => cluster !== first?.cluster)?.master;
+  return other === undefined
+    ? problems
+    : [...problems, { says: 'otherEtcd', data: { name: other.name }, on: [other] }];
+}

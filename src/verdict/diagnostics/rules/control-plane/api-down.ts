@@ -1,0 +1,20 @@
+import { sayVerdict } from '../../../statement/say-verdict.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+/** No design whose verdict says that the API never works passes a check. */
+export const rule = ruleOnDesign({
+  id: 'control-plane/api-down',
+  severity: 'error',
+  lastResort: ['down'],
+  title: 'The API does not work without a failure',
+  says: { down: '{verdict}.' },
+  why: 'Every request needs a way from the API endpoint to a master that reaches etcd. Redundancy does not help if there is none.',
+  remedy: 'Connect the API endpoint to the masters, and put both where they can reach each other.',
+  references: [references.kubeadmHa, references.model],
+  wrong: (_, { design }) => {
+    const { likely, sentence } = sayVerdict(design);
+    return likely === 'down' && { data: { verdict: sentence } };
+  },
+  fix: null,
+});

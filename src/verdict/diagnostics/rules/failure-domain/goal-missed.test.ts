@@ -1,0 +1,54 @@
+import type { Topology } from '../../../../design/model/topology.ts';
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { rule } from './goal-missed.ts';
+
+const sound = (masters = 3) => topology().stacked(masters).kubeVip('10.0.0.100');
+const wanting = (goal: NonNullable<Topology['checks']['goal']>) => (design: Topology) => {
+  design.checks.goal = goal;
+};
+
+ruleTester(rule, {
+  valid: [
+    { name: 'the goal of the profile', topology: sound() },
+    { name: 'two hosts of five', topology: sound(5).with(wanting({ hosts: 2, zones: 0 })) },
+    { name: 'a sketch', topology: topology().controlPlanes(1) },
+  ],
+  invalid: [
+    {
+      name: 'two hosts of three',
+      topology: sound().with(wanting({ hosts: 2, zones: 0 })),
+      findings: [
+        { messageId: 'several', severity: 'error', data: { goal: 'Survives any two hosts' } },
+      ],
+      fix: 'none',
+    },
+    {
+      name: 'a host while a zone is down',
+      topology: topology()
+        .zones(3)
+        .stacked(3)
+        .kubeVip('10.0.0.100')
+        .with(wanting({ hosts: 1, zones: 1, hostToo: true })),
+      findings: [{ messageId: 'several' }],
+      fix: 'none',
+    },
+    {
+      name: 'one of two racks',
+      topology: topology()
+        .domain('rack', 'r1')
+        .domain('rack', 'r2')
+        .stacked(3, { in: ['r1', 'r2'] })
+        .kubeVip('10.0.0.100')
+        .with(wanting({ hosts: 1, zones: 1, kind: 'rack' })),
+      findings: [{ messageId: 'single' }],
+      fix: 'none',
+    },
+    {
+      name: 'a zone, although the design has none',
+      topology: sound().profile('multi-zone'),
+      findings: [{ messageId: 'unplaced' }],
+      fix: 'none',
+    },
+  ],
+});

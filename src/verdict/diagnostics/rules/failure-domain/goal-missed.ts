@@ -1,0 +1,57 @@
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { isUnknown } from '../../../../design/model/unknown.ts';
+import { computeVerdict } from '../../../analysis/compute-verdict.ts';
+import { describeDemand } from '../../../analysis/describe-demand.ts';
+import { isReached } from '../../../analysis/reaches.ts';
+import { zoneNoun } from '../../../analysis/words.ts';
+import { dependenceOf } from '../../../statement/dependence.ts';
+import { likelyCase, sayVerdict } from '../../../statement/say-verdict.ts';
+import { apiLikelyWorks } from '../../../statement/statement.ts';
+import { demandOf } from '../../../../design/model/demand.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+/**
+ * Compares the verdict with the goal, whatever the goal is. If one host or zone is fatal, other rules
+ * name it, such as failure-domain/host-not-survived, and this one is silent.
+ */
+export const rule = ruleOnDesign({
+  id: 'failure-domain/goal-missed',
+  severity: 'error',
+  lastResort: ['single'],
+  title: 'The design misses its goal',
+  says: {
+    several: 'The design misses its goal “{goal}”. Its verdict: {verdict}.',
+    single: 'The design misses its goal “{goal}”, because one loss is fatal. {verdict}.',
+    unplaced: 'The design misses its goal “{goal}”, because it has no {zones}.',
+  },
+  why: 'The goal says which failures the cluster must survive. A design that survives less breaks that promise.',
+  remedy: 'Add or move hosts as “Find a design” suggests, or choose a smaller goal.',
+  references: [references.etcdFaqTolerance, references.model],
+  wrong: (_, { design }) => {
+    const statement = sayVerdict(design);
+    const demand = demandOf(design.topology.checks);
+    const reaches = (index: TopologyIndex): boolean =>
+      isReached(demand, index, computeVerdict(index));
+    if (!apiLikelyWorks(statement) || reaches(likelyCase(design))) return false;
+    const { survive, kind } = demand;
+    const { tolerates } = computeVerdict(likelyCase(design));
+    const data = {
+      goal: describeDemand(demand),
+      verdict: statement.sentence,
+      zones: zoneNoun(kind, 2),
+    };
+    if (survive.zones > 0 && tolerates[kind] === null) {
+      return {
+        says: 'unplaced',
+        data,
+        assumes: isUnknown(design.topology, 'zones') ? { fact: 'zones' } : undefined,
+      };
+    }
+    const isSingle =
+      tolerates.host?.tolerated === 0 || (survive.zones > 0 && tolerates[kind]?.tolerated === 0);
+    const [assumes] = dependenceOf(design, (index) => String(reaches(index)))?.facts ?? [];
+    return { says: isSingle ? 'single' : 'several', data, assumes };
+  },
+  fix: null,
+});

@@ -1,0 +1,97 @@
+import { nameOf } from '../../design/graph/name-of.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { newestEtcdBefore } from '../../design/model/releases/etcd.ts';
+import { newestKnownBefore } from '../../design/model/releases/newest.ts';
+import {
+  factNames,
+  listedUnknown,
+  preparations,
+  factKey,
+  type UnknownFact,
+} from '../../design/model/unknown.ts';
+import type { Diagnostic } from './diagnostic.ts';
+
+/** A fact that nobody knows, so what follows from it was not checked. */
+export interface Unknown extends UnknownFact {
+  /** As part of a list: “address of “lb-1””. */
+  readonly name: Message;
+  /** The problem that exists only with one answer. */
+  readonly problem?: Diagnostic;
+}
+
+/** @param assumed problems that depend on a fact that nobody knows */
+export function unknownFacts(
+  index: TopologyIndex,
+  assumed: readonly Diagnostic[],
+): readonly Unknown[] {
+  const name = ({ fact, element = '' }: UnknownFact): Message =>
+    message(factNames[fact], { name: nameOf(index, element) });
+  const listed = listedUnknown(index.topology).filter(({ fact }) => !preparations.has(fact));
+  const keys = new Set(listed.map(factKey));
+  return [
+    ...listed.map((each) => ({
+      fact: each.fact,
+      ...(each.element !== undefined && { element: each.element }),
+      name: name(each),
+    })),
+    ...assumed.flatMap((problem) =>
+      problem.assumes === undefined || keys.has(factKey(problem.assumes))
+        ? []
+        : [{ ...problem.assumes, name: name(problem.assumes), problem }],
+    ),
+    ...newReleases(index),
+  ];
+}
+
+/** Versions that are newer than the tables of releases, or that nobody has ever released. */
+function newReleases({ topology }: TopologyIndex): Unknown[] {
+  const { kubernetesVersion: version } = topology.cluster;
+  const newest = newestKnownBefore(version);
+  return [
+    ...(newest === undefined
+      ? []
+      : [
+          {
+            fact: 'kubernetes-release' as const,
+            name: message(factNames['kubernetes-release'], { version, newest }),
+          },
+        ]),
+    ...topology.etcdClusters.flatMap((cluster): Unknown[] => {
+      const known = newestEtcdBefore(cluster.version);
+      if (cluster.placement === 'stacked' || known === undefined) return [];
+      const data = { version: cluster.version, newest: known, name: cluster.name };
+      return [
+        {
+          fact: 'etcd-release',
+          element: cluster.id,
+          name: message(factNames['etcd-release'], data),
+        },
+      ];
+    }),
+  ];
+}
+
+const texts = localizedTexts({
+  some: '{count} {count|fact is|facts are} unknown, so not checked: {facts}.',
+  only: 'No problems found in what the files say. {count} {count|fact is|facts are} unknown: {facts}.',
+  more: '{count} more',
+});
+
+/** Facts that a sentence names. Large inventories lack hundreds of addresses. */
+const mostNamed = 12;
+
+/** Ends a list of problems, because silence would read as “fine”. Undefined if all is known. */
+export function describeUnknown(
+  unknown: readonly Unknown[],
+  findings: readonly Diagnostic[],
+): Message | undefined {
+  const count = unknown.length;
+  if (count === 0) return undefined;
+  const named = unknown.slice(0, count > mostNamed + 1 ? mostNamed : count);
+  const facts = [
+    ...named.map(({ name }) => name),
+    ...(named.length < count ? [message(texts.more, { count: count - named.length })] : []),
+  ];
+  return message(findings.length === 0 ? texts.only : texts.some, { count, facts });
+}

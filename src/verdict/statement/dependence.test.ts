@@ -1,0 +1,376 @@
+import { describe, expect, it } from 'vitest';
+import { imported } from '../../testing/imported.ts';
+import { said } from '../../testing/said.ts';
+import { english } from '../../testing/tell-scenario.ts';
+import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
+import { computeVerdict } from '../analysis/compute-verdict.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { applyFix } from '../diagnostics/fix.ts';
+import { checkDesign } from '../diagnostics/run.ts';
+import { questionOf } from '../unknown/questions.ts';
+import { sayVerdict } from './say-verdict.ts';
+
+/** Three zones, with one load balancer in each of the first two. */
+const spread = (addresses: readonly [string, string], vip: string, names = ['FRA-1', 'MUC-2']) =>
+  topology()
+    .zones(3)
+    .stacked(3)
+    .loadBalancers(2)
+    .vip(vip)
+    .with(({ hosts, failureDomains }) => {
+      for (const [at, name] of names.entries()) {
+        Object.assign(failureDomains[at] ?? {}, { name });
+        const host = hosts.find(({ id }) => id === `host-lb${at + 1}`);
+        Object.assign(host ?? {}, { addresses: [addresses[at]] });
+      }
+    });
+
+const sentence = (design: Topology): string | undefined => {
+  const { state, sentence: text } = sayVerdict(indexTopology(design));
+  return state === 'depends' ? `${english(text)}.` : undefined;
+};
+
+/** The problems and the remaining assumption after an answer, by its label. */
+function answered(design: Topology, label: string) {
+  const index = indexTopology(design);
+  const [fact] = sayVerdict(index).facts;
+  const answers = fact === undefined ? [] : (questionOf(index, fact)?.answers ?? []);
+  const answer = answers.find((each) => english(each.label) === label);
+  const after = answer && applyFix(design, answer);
+  if (after === undefined) throw new Error(`no answer ${label}`);
+  const { findings, unknown } = checkDesign(indexTopology(after));
+  return {
+    after,
+    rules: findings.map(({ rule }) => rule),
+    unknown: unknown.map((each) => each.fact),
+    sentence: sentence(after),
+  };
+}
+
+describe('devices of an external load balancer at unknown locations', () => {
+  const design = (...devices: { name: string; failureDomain?: string }[]): Topology =>
+    topology().zones(3).stacked(3).externalLoadBalancer([], { name: 'F5', devices }).build();
+  const expected = 'Survives any one host or zone, if the devices of “F5” are in different zones.';
+  const devicesOf = ({ endpoints: [first] }: Topology) =>
+    first?.kind === 'external-lb' && first.devices.map(({ failureDomain }) => failureDomain);
+
+  it.each([
+    ['nobody has listed', [], ['zone-a', 'zone-b'], ['zone-a', 'zone-a']],
+    [
+      'nobody has placed',
+      [{ name: 'a' }, { name: 'b' }],
+      ['zone-a', 'zone-b'],
+      ['zone-a', 'zone-a'],
+    ],
+    [
+      'of which one is placed',
+      [{ name: 'a', failureDomain: 'zone-b' }, { name: 'b' }],
+      ['zone-b', 'zone-c'],
+      ['zone-b', 'zone-b'],
+    ],
+  ])('%s', (_, devices, apart, together) => {
+    const before = design(...devices);
+    expect(sentence(before)).toBe(expected);
+    const yes = answered(before, 'They are');
+    expect([devicesOf(yes.after), yes.unknown, yes.sentence]).toEqual([apart, [], undefined]);
+    expect(yes.rules).not.toContain('lb/external-devices');
+    const no = answered(before, 'They aren’t');
+    expect([devicesOf(no.after), no.unknown, no.sentence]).toEqual([together, [], undefined]);
+    expect(no.rules).toContain('lb/external-devices');
+  });
+
+  it('do not matter if two others are in different zones', () => {
+    const [a, b] = ['zone-a', 'zone-b'];
+    const placed = design({ name: 'a', failureDomain: a }, { name: 'b', failureDomain: b });
+    expect(sentence(placed)).toBeUndefined();
+  });
+});
+
+describe('a VIP whose hosts may be in two subnets', () => {
+  const both = 'Survives any one host or zone, if FRA-1 and MUC-2 share a subnet.';
+
+  it.each<[string, TopologyBuilder, string]>([
+    ['in two zones', spread(['10.20.1.5', '10.20.2.5'], '10.20.1.100'), both],
+    [
+      'in the other order',
+      spread(['10.20.2.5', '10.20.1.5'], '10.20.1.100'),
+      'Survives any one host or zone, if MUC-2 and FRA-1 share a subnet.',
+    ],
+    ['with IPv6', spread(['2001:db8:1::5', '2001:db8:2::5'], '2001:db8:1::100'), both],
+    [
+      'with other names',
+      spread(['192.0.2.5', '198.51.100.5'], '192.0.2.100', ['North', '机房二']),
+      'Survives any one host or zone, if North and 机房二 share a subnet.',
+    ],
+    [
+      'without zones',
+      topology()
+        .stacked(3)
+        .loadBalancers(2)
+        .vip('10.0.1.9')
+        .with(({ hosts }) => {
+          Object.assign(hosts.at(-1) ?? {}, { addresses: ['10.0.1.8'] });
+        }),
+      'Survives any one host, if lb-2 and lb-1 share a subnet.',
+    ],
+    [
+      'of masters with kube-vip',
+      topology()
+        .zones(3)
+        .stacked(3)
+        .kubeVip('10.0.0.100')
+        .with(({ hosts }) => {
+          Object.assign(hosts[2] ?? {}, { addresses: ['10.0.3.13'] });
+          Object.assign(hosts[1] ?? {}, { addresses: ['10.0.2.12'] });
+        }),
+      'Survives any one host or zone, if zone-a, zone-b and zone-c share a subnet.',
+    ],
+    [
+      'and a VIP outside both',
+      topology().stacked(3).loadBalancers(2).vip('10.9.9.9'),
+      'No request reaches a working API, unless 10.9.9.9 is in the subnet of lb-1 and lb-2.',
+    ],
+  ])('%s', (_, builder, expected) => {
+    const design = builder.build();
+    expect(sentence(design)).toBe(expected);
+    const { findings, unknown } = checkDesign(indexTopology(design));
+    expect(findings.map(({ rule }) => rule)).not.toContain('lb/vip-subnet');
+    expect(unknown.map(({ fact }) => fact)).toEqual(['subnet']);
+  });
+
+  it('takes an answer', () => {
+    const design = spread(['10.20.1.5', '10.20.2.5'], '10.20.1.100').build();
+    const yes = answered(design, 'They do');
+    expect(yes.after.network.hostSubnets).toEqual([{ cidr: '10.20.0.0/22', stretched: true }]);
+    expect([yes.rules.includes('lb/vip-subnet'), yes.unknown, yes.sentence]).toEqual([
+      false,
+      [],
+      undefined,
+    ]);
+    const no = answered(design, 'They don’t');
+    expect([no.rules.includes('lb/vip-subnet'), no.unknown, no.sentence]).toEqual([
+      true,
+      [],
+      undefined,
+    ]);
+  });
+});
+
+describe('parts that no file names', () => {
+  const listing = (builder: TopologyBuilder, ...facts: readonly string[]): Topology =>
+    builder
+      .with(({ checks }) => {
+        checks.unknown = facts.map((fact) => ({ fact }));
+      })
+      .build();
+
+  it.each<[string, Topology, string, string, string]>([
+    [
+      'a second load balancer',
+      listing(topology().stacked(3).loadBalancers(1), 'load-balancers'),
+      'Fails if lb-1 is lost, unless there is a second load balancer.',
+      'There is',
+      'There isn’t',
+    ],
+    [
+      'any load balancer',
+      listing(topology().stacked(3), 'load-balancers'),
+      'Fails if master-1 is lost, unless there is a load balancer in front of the masters.',
+      'There is',
+      'There isn’t',
+    ],
+    [
+      'their VIP',
+      listing(topology().stacked(3).loadBalancers(2), 'load-balancers'),
+      'Survives any one host, if the load balancers share a VIP.',
+      'They do',
+      'They don’t',
+    ],
+    [
+      'more masters',
+      listing(topology().stacked(1).loadBalancers(2).vip('10.0.0.100'), 'masters'),
+      'Survives any one host, if there are more masters.',
+      'There are',
+      'There aren’t',
+    ],
+    [
+      'where etcd runs, with too few masters for it',
+      listing(topology().stacked(2).loadBalancers(2).vip('10.0.0.100'), 'etcd-placement'),
+      'Fails if master-1 or master-2 is lost, unless etcd runs on other hosts.',
+      'On other hosts',
+      'On the masters',
+    ],
+  ])('%s', (_, design, expected, yes, no) => {
+    expect(sentence(design)).toBe(expected);
+    const before = checkDesign(indexTopology(design)).findings.map(({ rule }) => rule);
+    expect(before).not.toContain('failure-domain/host-not-survived');
+    const good = answered(design, yes);
+    // Nobody knows the addresses of the new parts.
+    const ofNewParts = /address$|^etcd-|^certificate/;
+    expect(good.unknown.filter((fact) => !ofNewParts.test(fact))).toEqual([]);
+    expect(good.unknown).not.toEqual([]);
+    expect(good.sentence).toBeUndefined();
+    expect(good.rules).not.toContain('failure-domain/host-not-survived');
+    expect(good.rules).not.toContain('network/ip-invalid');
+    expect(good.rules).not.toContain('lb/vip-missing');
+    const bad = answered(design, no);
+    expect([bad.unknown, bad.sentence]).toEqual([[], undefined]);
+    expect(bad.rules).toContain('failure-domain/host-not-survived');
+  });
+
+  it('names all that are needed together', () => {
+    const design = listing(
+      topology().stacked(1).loadBalancers(1).vip('10.0.0.100'),
+      'load-balancers',
+      'masters',
+    );
+    expect(sentence(design)).toBe(
+      'Survives any one host, if there are more masters and there is a second load balancer.',
+    );
+  });
+
+  it('takes etcd to be on the masters, and says so', () => {
+    const design = topology().stacked(1).loadBalancers(2).vip('10.0.0.100');
+    expect(sentence(listing(design, 'masters', 'etcd-placement'))).toBe(
+      'Survives any one host, if there are more masters and etcd runs on the masters.',
+    );
+  });
+
+  it('says nothing if the answer changes nothing', () => {
+    const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
+    expect(sentence(listing(design, 'load-balancers', 'masters'))).toBeUndefined();
+  });
+});
+
+it('asks whether an assumed value is right', () => {
+  const design = topology()
+    .stacked(3)
+    .with(({ checks }) => {
+      checks.unknown = [{ fact: 'kubernetes-version' }, { fact: 'backup', element: 'etcd' }];
+    })
+    .build();
+  const index = indexTopology(design);
+  const question = questionOf(index, { fact: 'kubernetes-version' });
+  expect(question && english(question.text)).toBe('Is 1.34.9 the right Kubernetes version?');
+  const [answer] = question?.answers ?? [];
+  const after = answer && applyFix(design, answer);
+  expect(after?.cluster).toEqual(design.cluster);
+  expect(after?.checks.unknown).toEqual([{ fact: 'backup', element: 'etcd' }]);
+  expect(questionOf(index, { fact: 'address', element: 'nowhere' })).toBeUndefined();
+});
+
+it.each([
+  ['backup', 'Nowhere', 'etcd/no-backup'],
+  ['certificate-lifetime', 'They aren’t', 'security/cert-short'],
+  ['zones', 'One zone for all', 'failure-domain/undefined'],
+])('takes “no” for an answer about %s', (fact, label, rule) => {
+  const element = fact === 'zones' ? undefined : 'etcd';
+  const design = topology()
+    .controlPlanes(3)
+    .externalEtcd(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .with(({ checks, etcdClusters }) => {
+      Object.assign(etcdClusters[0] ?? {}, { backupTarget: undefined, certificateDays: undefined });
+      checks.unknown = [{ fact, ...(element !== undefined && { element }) }];
+    })
+    .build();
+  const rulesOf = (each: Topology): string[] =>
+    checkDesign(indexTopology(each)).findings.map((found) => found.rule);
+  expect(rulesOf(design)).not.toContain(rule);
+  const question = questionOf(indexTopology(design), { fact: fact as 'backup', element });
+  const answer = question?.answers.find((each) => english(each.label) === label);
+  const after = answer && applyFix(design, answer);
+  expect(after && rulesOf(after)).toContain(rule);
+});
+
+it.each([
+  ['kubernetes-release', '1.38.0', '3.6.14'],
+  ['kubernetes-release', '1.73.4', '3.6.14'],
+  ['etcd-release', '1.37.4', '3.9.1'],
+])('knows nothing about a newer version: %s %s %s', (fact, kubernetesVersion, version) => {
+  const design = topology()
+    .cluster({ kubernetesVersion })
+    .controlPlanes(3)
+    .externalEtcd(3)
+    .with(({ etcdClusters }) => Object.assign(etcdClusters[0] ?? {}, { version }))
+    .build();
+  const { unknown } = checkDesign(indexTopology(design));
+  expect(unknown.map((each) => each.fact)).toEqual([fact]);
+});
+
+describe('a wide prefix length of a VIP', () => {
+  const wide = (addresses: readonly [string, string], vip: string, prefixLength: number) =>
+    spread(addresses, vip).with(({ endpoints }) => {
+      Object.assign(endpoints[0] ?? {}, { prefixLength });
+    });
+  const subnets = ({ network }: Topology) => network.hostSubnets.map(({ cidr }) => cidr);
+
+  it.each([
+    ['in the first zone', ['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16, '10.20.0.0/16'],
+    ['in the second zone', ['10.20.1.5', '10.20.2.5'], '10.20.2.100', 16, '10.20.0.0/16'],
+    ['beside both', ['10.20.1.5', '10.20.2.5'], '10.20.0.100', 22, '10.20.0.0/22'],
+    ['of one bit less', ['172.16.0.5', '172.16.1.5'], '172.16.0.9', 23, '172.16.0.0/23'],
+    ['with IPv6', ['fd00:0:0:1::5', 'fd00:0:0:2::5'], 'fd00:0:0:1::9', 48, 'fd00::/48'],
+  ] as const)('does not show that zones share a subnet: %s', (_, addresses, vip, prefix, cidr) => {
+    const design = wide(addresses, vip, prefix).build();
+    expect(sentence(design)).toMatch(
+      /zone, if (FRA-1 and MUC-2|MUC-2 and FRA-1) share a subnet\.$/,
+    );
+
+    const yes = answered(design, 'They do');
+    expect(subnets(yes.after)).toEqual([cidr]);
+    expect(yes.rules.filter((rule) => rule.startsWith('lb/vip'))).toEqual([]);
+    expect(yes.sentence).toBeUndefined();
+
+    const no = answered(design, 'They don’t');
+    expect(computeVerdict(indexTopology(no.after)).tolerates.zone?.tolerated).toBe(0);
+    expect(no.rules).toContain('lb/vip-subnet');
+    expect(no.sentence).toBeUndefined();
+  });
+
+  it('does not show that regions without zones share a subnet', () => {
+    const design = wide(['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16)
+      .with(({ failureDomains }) => {
+        for (const domain of failureDomains) domain.kind = 'region';
+      })
+      .build();
+    expect(sentence(design)).toMatch(/region, if .* share a subnet\.$/);
+  });
+
+  it('is enough inside one zone, and for neighbouring addresses', () => {
+    const together = wide(['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16).with(({ hosts }) => {
+      for (const host of hosts) if (host.id.startsWith('host-lb')) host.failureDomain = 'zone-a';
+    });
+    const neighbours = wide(['10.20.1.5', '10.20.1.6'], '10.20.0.100', 16);
+    for (const design of [together, neighbours]) {
+      expect(checkDesign(indexTopology(design.build())).unknown).toEqual([]);
+    }
+  });
+});
+
+it('begins with a loss that is fatal whatever the answer is', () => {
+  const design = topology()
+    .zones(2)
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .with(({ hosts }) => {
+      Object.assign(hosts.find(({ id }) => id === 'host-lb2') ?? {}, { addresses: ['10.0.1.12'] });
+    });
+  expect(said(design.build())).toMatch(/^Fails if zone-a is lost: .*\. Survives .*, if /);
+});
+
+it('offers no imagined partner as the answer to a load balancer that is certainly broken', async () => {
+  const { topology: design, alarms } = await imported({
+    'nginx.conf': `events {}
+http {
+  upstream api { server 10.0.0.11:6443; server 10.0.0.12:6443; server 10.0.0.13:6443; }
+  server { listen 6443 ssl; location / { proxy_pass https://api; } }
+}
+`,
+  });
+  expect(alarms).not.toEqual([]);
+  expect(sentence(design)).toBeUndefined();
+});

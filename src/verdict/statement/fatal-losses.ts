@@ -1,0 +1,106 @@
+import { describeHeldTwice, describeStop, knowsOnly } from '../analysis/describe-stop.ts';
+import type { ClusterState, ToleranceKind, Verdict } from '../analysis/verdict.ts';
+import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
+import { nameOf } from '../../design/graph/name-of.ts';
+import { hostsBelow, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
+
+/** Smallest first. Programs are last, because they usually fail with their hosts. */
+export const lossKinds = [
+  'host',
+  'hypervisor',
+  'rack',
+  'power',
+  'switch',
+  'zone',
+  'region',
+  'device',
+  'component',
+] as const;
+export type LossKind = (typeof lossKinds)[number];
+
+/** An element whose failure alone stops the API, or some of its requests. */
+export interface FatalLoss {
+  readonly id: string;
+  readonly kind: LossKind;
+  readonly state: ClusterState;
+}
+
+/** Every single failure that a working API does not survive, smallest kind first. */
+export function fatalLosses(
+  index: TopologyIndex,
+  { single, tolerates }: Verdict,
+): readonly FatalLoss[] {
+  // `single` omits elements of a very large design, but the tolerances find one of each kind.
+  const found = Object.values(tolerates).flatMap((each) => {
+    const [id, another] = each?.counterExample ?? [];
+    const isNew = id !== undefined && another === undefined && !single.some((row) => row.id === id);
+    return isNew && each?.consequence ? [{ id, state: each.consequence }] : [];
+  });
+  return [...single, ...found]
+    .flatMap(({ id, state }): FatalLoss[] => {
+      const kind =
+        state.api === 'unavailable' || state.api === 'partial' ? kindOf(index, id) : undefined;
+      return kind === undefined ? [] : [{ id, kind, state }];
+    })
+    .toSorted((a, b) => lossKinds.indexOf(a.kind) - lossKinds.indexOf(b.kind));
+}
+
+/** Undefined if the failure is not a single loss that another design could survive. */
+function kindOf(
+  index: TopologyIndex,
+  id: string,
+): (LossKind & ToleranceKind) | 'device' | undefined {
+  if (index.hosts.has(id)) return 'host';
+  if (index.components.has(id)) return 'component';
+  const domain = index.domains.get(id);
+  if (domain === undefined) {
+    // The load balancer of a provider, or a pair of devices, fails only if several parts do.
+    const endpoint = index.endpoints.get(id);
+    return endpoint?.kind === 'external-lb' && endpoint.devices.length === 1 ? 'device' : undefined;
+  }
+  const isSite = domain.kind === 'zone' || domain.kind === 'region';
+  return isSite && hostsBelow(index, id).length === index.hosts.size ? undefined : domain.kind;
+}
+
+const reasons = localizedTexts({
+  quorum: 'only {up} of {voters} etcd {voters|member|members} {up|is|are} left',
+  etcd: 'no etcd member is left',
+  vip: 'no other host can hold {vip}',
+  devices: 'no device of {name} is left',
+  outside: '{name} fails with it',
+  balancer: 'clients use no other load balancer',
+  master: 'no master is left',
+  unreached: 'the API endpoint leads to no other master',
+});
+
+/** What is missing after a loss. Undefined if the sentence is clear without it. */
+export function reasonOfLoss(index: TopologyIndex, { state }: FatalLoss): Message | undefined {
+  const [stop] = state.stoppedBy ?? [];
+  const target = endpointTargetOf(index);
+  if (stop !== undefined) return describeStop(index, stop);
+  const twice = describeHeldTwice(index, state);
+  if (twice !== undefined) return twice;
+  const cluster = state.etcd.find(({ quorum, voters }) => !quorum && voters > 1);
+  // kube-vip gives up its address because it cannot write to etcd.
+  if (cluster !== undefined && (state.cause === 'no-quorum' || target?.kind === 'kube-vip')) {
+    const { up, voters } = cluster;
+    return up === 0 ? message(reasons.etcd) : message(reasons.quorum, { up, voters });
+  }
+  if (target === undefined) return undefined;
+  const name = nameOf(index, target.id);
+  if (state.cause === 'no-control-plane') {
+    if (state.usableControlPlanes.length === 0) return message(reasons.master);
+    return target.kind === 'control-plane'
+      ? message(knowsOnly, { name })
+      : message(reasons.unreached);
+  }
+  if (state.cause !== 'no-endpoint') return undefined;
+  if (index.components.has(target.id)) return message(knowsOnly, { name });
+  if (target.kind === 'vip' || target.kind === 'kube-vip')
+    return message(reasons.vip, { vip: name });
+  if (target.kind === 'external-lb' && target.devices.length > 0)
+    return message(reasons.devices, { name });
+  return isOutsideBalancer(target) ? message(reasons.outside, { name }) : message(reasons.balancer);
+}

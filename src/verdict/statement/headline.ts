@@ -1,0 +1,194 @@
+import { computeVerdict } from '../analysis/compute-verdict.ts';
+import { countedKind, numberWord, sameCount } from '../analysis/counted.ts';
+import { describeCause } from '../analysis/describe-cause.ts';
+import { describeSplit, describeStop } from '../analysis/describe-stop.ts';
+import { percentOf } from '../analysis/scenario/outcome-texts.ts';
+import type { ClusterState, Verdict } from '../analysis/verdict.ts';
+import type { Stop } from '../conditions/stops.ts';
+import { nameOf } from '../../design/graph/name-of.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { groupBy } from '../../design/model/group-by.ts';
+import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
+import { describeRefusal } from './describe-refusal.ts';
+import { fatalLosses, lossKinds, reasonOfLoss, type FatalLoss } from './fatal-losses.ts';
+
+const texts = localizedTexts({
+  survives: 'Survives {what}',
+  works: 'The API works',
+  any: 'any {what}',
+  fails: 'Fails if {who} is lost',
+  failsIfStops: 'Fails if {program} on {who} stops',
+  losesRequests: 'Loses requests if {who} is lost',
+  losesIfStops: 'Loses requests if {program} on {who} stops',
+  fatalToo: 'The loss of {who} is fatal, too',
+  down: 'No request reaches a working API',
+  because: { en: '{what}: {why}', as: 'verdict' },
+  partly: '{percent}% of API requests fail',
+  or: '{others} or {last}',
+  oneOf: 'one of {what}',
+});
+
+const neededTexts = localizedTexts({
+  every: 'While a zone is down, every other host is needed',
+  some: 'While a zone is down, the next failure can stop the API',
+  none: 'While a zone is down, one more host may fail',
+});
+
+const programs = {
+  haproxy: 'HAProxy',
+  nginx: 'NGINX',
+  'control-plane': 'kube-apiserver',
+  etcd: 'etcd',
+  worker: 'kubelet',
+} as const;
+
+const mostNames = 3;
+
+/** The verdict of a design in which every fact is taken as known. */
+export interface Headline {
+  readonly state: 'survives' | 'fails' | 'down';
+  /** Without the reason. Undefined if only guessed elements are fatal, which no text may name. */
+  readonly short: Message | undefined;
+  readonly why?: Message | undefined;
+  /** What a design that fails survives nevertheless. */
+  readonly survives?: Message | undefined;
+  /** Further sentences. */
+  readonly notes: readonly Message[];
+  /** The elements that the sentence names. */
+  readonly ids: readonly string[];
+  /** All elements whose loss is fatal. */
+  readonly fatal: readonly string[];
+  readonly cause?: Pick<Stop, 'rule' | 'about'> | undefined;
+}
+
+/**
+ * Starts from the fatal losses, so a design survives only if there is none.
+ * @param isReal whether a file or a person has named an element
+ */
+export function headlineOf(index: TopologyIndex, isReal: (id: string) => boolean): Headline {
+  const verdict = computeVerdict(index);
+  const { refusal, intact, withoutZone } = verdict;
+  const none = { notes: [], ids: [], fatal: [] };
+  if (refusal !== undefined) {
+    return { ...none, state: 'down', short: describeRefusal(refusal), cause: refusal };
+  }
+  if (intact.api === 'unavailable')
+    return { ...none, state: 'down', ...describeDown(index, intact) };
+  if (intact.api === 'partial') {
+    const short = message(texts.partly, { percent: percentOf(intact.failingShare) });
+    return { ...none, state: 'down', short, cause: intact.stoppedBy?.[0] };
+  }
+  const survives = survivedLosses(verdict);
+  const losses = fatalLosses(index, verdict);
+  // The API still answers most requests without such a program, and a rule warns of it.
+  const isMinor = ({ kind, state }: FatalLoss): boolean =>
+    kind === 'component' && state.api === 'partial';
+  const fatal = losses.filter((each) => !isMinor(each));
+  if (fatal.length > 0) {
+    const named = describeFatal(
+      index,
+      fatal.filter(({ id }) => isReal(id)),
+    );
+    return { ...none, ...named, state: 'fails', survives, fatal: fatal.map(({ id }) => id) };
+  }
+  const minor = describeFatal(
+    index,
+    losses.filter(({ id }) => isReal(id)),
+  ).short;
+  const notes = [minor, withoutZone && message(neededTexts[withoutZone])].flatMap(
+    (each) => each ?? [],
+  );
+  return { ...none, state: 'survives', short: survives ?? message(texts.works), notes };
+}
+
+/** The sentence of a headline with its reason. */
+export function withReason(what: Message, why: Message | undefined): Message {
+  return why === undefined ? what : message(texts.because, { what, why });
+}
+
+function describeDown(
+  index: TopologyIndex,
+  state: ClusterState,
+): Pick<Headline, 'short' | 'why' | 'cause'> {
+  const [cause] = state.stoppedBy ?? [];
+  const short = message(texts.down);
+  if (cause === undefined) {
+    const why = state.causes.map((each) => describeCause(index, state, each));
+    return { short, why: why.length === 0 ? undefined : verbatim(why) };
+  }
+  const split = describeSplit(index, state);
+  return split === undefined
+    ? { short, why: describeStop(index, cause), cause }
+    : { short: split, cause };
+}
+
+/** “Survives any one host or zone”. Undefined if the API survives no loss. */
+function survivedLosses({ tolerates }: Verdict): Message | undefined {
+  let last = 0;
+  const survived = lossKinds.flatMap((kind): Message[] => {
+    if (kind === 'component' || kind === 'device') return [];
+    const count = tolerates[kind]?.tolerated ?? 0;
+    if (count === 0) return [];
+    const text = count === last ? sameCount[kind] : countedKind[kind];
+    last = count;
+    return [message(text, { count, number: numberWord(count) })];
+  });
+  if (survived.length === 0) return undefined;
+  return message(texts.survives, { what: message(texts.any, { what: listed(survived) }) });
+}
+
+/** Names the losses of the smallest kind that have one cause. Others of that kind are a note. */
+function describeFatal(
+  index: TopologyIndex,
+  losses: readonly FatalLoss[],
+): Pick<Headline, 'short'> & Partial<Headline> {
+  const smallest = losses.filter(({ kind }) => kind === losses[0]?.kind);
+  const down = smallest.filter(({ state }) => state.api === 'unavailable');
+  const worst = down.length > 0 ? down : smallest;
+  const causeOf = (loss: FatalLoss): string =>
+    JSON.stringify([programOf(index, loss) ?? (down.length > 0 && reasonOfLoss(index, loss))]);
+  const [group, ...others] = groupBy(worst, causeOf).values();
+  if (group === undefined) return { short: undefined };
+  const [first] = group;
+  const named = { ids: group.map(({ id }) => id), cause: first.state.stoppedBy?.[0] };
+  const who = oneOf(index, group);
+  const program = programOf(index, first);
+  if (program !== undefined) {
+    const text = down.length > 0 ? texts.failsIfStops : texts.losesIfStops;
+    return { ...named, short: message(text, { program, who }) };
+  }
+  if (down.length === 0) return { ...named, short: message(texts.losesRequests, { who }) };
+  return {
+    ...named,
+    short: message(texts.fails, { who }),
+    why: reasonOfLoss(index, first),
+    notes:
+      others.length === 0 ? [] : [message(texts.fatalToo, { who: oneOf(index, others.flat()) })],
+  };
+}
+
+function programOf({ components }: TopologyIndex, { id }: FatalLoss): string | undefined {
+  const component = components.get(id);
+  return (
+    component && programs[component.kind === 'load-balancer' ? component.software : component.kind]
+  );
+}
+
+/** `a, b or c`, or `one of four hosts`. A program is named by its host. */
+function oneOf(index: TopologyIndex, losses: readonly FatalLoss[]): Message {
+  const ids = [...new Set(losses.map(({ id }) => index.components.get(id)?.host ?? id))];
+  const { kind = 'host' } = losses[0] ?? {};
+  const counted = countedKind[kind === 'component' || kind === 'device' ? 'host' : kind];
+  return ids.length > mostNames
+    ? message(texts.oneOf, {
+        what: message(counted, { count: ids.length, number: numberWord(ids.length) }),
+      })
+    : listed(ids.map((id) => verbatim(nameOf(index, id))));
+}
+
+/** `a, b or c` */
+function listed(parts: readonly Message[]): Message {
+  const last = parts.at(-1);
+  if (last === undefined || parts.length === 1) return last ?? verbatim('');
+  return message(texts.or, { others: parts.slice(0, -1), last });
+}

@@ -1,0 +1,143 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { runToEnd } from '../../design/model/run-to-end.ts';
+import { keepalivedFile, imported, haproxyFile } from '../../testing/imported.ts';
+import { runCommands } from '../../testing/run-commands.ts';
+import { said } from '../../testing/said.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { checkDesign } from '../diagnostics/run.ts';
+import { recommendedChanges } from '../goal/recommended-changes.ts';
+import { sayVerdict } from './say-verdict.ts';
+
+// Clusters from public reports, as their files show them.
+
+const kubeadm = (endpoint: string): string => `apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+kubernetesVersion: v1.36.1
+controlPlaneEndpoint: "${endpoint}"
+networking: { podSubnet: 10.244.0.0/16, serviceSubnet: 10.96.0.0/12 }
+etcd: { local: { dataDir: /var/lib/etcd } }
+`;
+const masters = (count: number): string =>
+  ['name,role,address', ...[1, 2, 3].slice(0, count).map((n) => `m${n},master,10.0.0.1${n}`)].join(
+    '\n',
+  );
+const kubeVip = `apiVersion: v1
+kind: Pod
+metadata: { name: kube-vip }
+spec:
+  containers:
+    - name: kube-vip
+      image: ghcr.io/kube-vip/kube-vip:v1.0.0
+      env:
+        - { name: address, value: 10.0.0.100 }
+        - { name: cp_enable, value: "true" }
+`;
+const withoutCheck = keepalivedFile().replace(/track_script \{[^}]*\}/, '');
+
+async function judged(files: Readonly<Record<string, string>>) {
+  const { topology: design, alarms } = await imported(files);
+  const index = indexTopology(design);
+  const { conditional } = checkDesign(index);
+  return {
+    text: said(index),
+    alarms,
+    conditional: conditional.map(({ rule }) => rule),
+    state: sayVerdict(index).state,
+  };
+}
+
+it('says first that two masters most likely survive nothing, and keeps their problem', async () => {
+  const { text, alarms, conditional } = await judged({
+    'hosts.csv': masters(2),
+    'kube-vip.yaml': kubeVip,
+  });
+  expect(text).toBe(
+    'Fails if m1 or m2 is lost, unless etcd runs on other hosts. If so: Survives any one host.',
+  );
+  expect(alarms).toEqual([]);
+  expect(conditional).toContain('control-plane/two-masters-stacked');
+});
+
+it('takes the unseen partner of a broken load balancer to be broken, too', async () => {
+  const { state } = await judged({
+    'haproxy.cfg': haproxyFile({ options: 'check' }),
+    'keepalived.conf': keepalivedFile(),
+  });
+  expect(state).toBe('down');
+});
+
+it('names the program whose end keepalived does not notice', async () => {
+  const files = Object.fromEntries(
+    ['lb1', 'lb2'].flatMap((host, at) => [
+      [`${host}/haproxy.cfg`, haproxyFile()],
+      [
+        `${host}/keepalived.conf`,
+        withoutCheck.replace('priority 100', `priority ${110 - 10 * at}`),
+      ],
+    ]),
+  );
+  expect((await judged(files)).text).toMatch(/^Fails if HAProxy on lb1 stops\./);
+});
+
+it('stores a port on which nothing listens', async () => {
+  const { text, alarms } = await judged({
+    'hosts.csv': masters(3),
+    'kube-vip.yaml': kubeVip,
+    'kubeadm.yaml': kubeadm('10.0.0.100:8443'),
+  });
+  expect(text).toBe('No request reaches a working API: nothing listens on port 8443 of api-vip.');
+  expect(alarms).toEqual(['control-plane/endpoint-port']);
+});
+
+it('does not take a load balancer that nobody has seen to be redundant', async () => {
+  const { text } = await judged({
+    'hosts.csv': masters(3),
+    'kubeadm.yaml': kubeadm('10.0.0.100:6443'),
+  });
+  expect(text).toBe('Survives any one host, if a redundant load balancer answers at 10.0.0.100.');
+});
+
+it('does not blame LVS for the port that HAProxy would take', async () => {
+  const lvs = `${withoutCheck}virtual_server 10.0.0.100 6443 {\n${[1, 2, 3].map((n) => `  real_server 10.0.0.1${n} 6443 {\n  }\n`).join('')}}\n`;
+  const own = [1, 2, 3].map((n) => [
+    `m${n}/keepalived.conf`,
+    lvs.replace('priority 100', `priority ${110 - n}`),
+  ]);
+  const { state, alarms } = await judged({ 'hosts.csv': masters(3), ...Object.fromEntries(own) });
+  expect(state).toBe('depends');
+  expect(alarms).not.toContain('lb/port-clash');
+});
+
+it('does not call a host fatal that it invented', async () => {
+  const { text } = await judged({
+    'hosts.csv': masters(3),
+    'keepalived.conf': withoutCheck,
+    'kubeadm.yaml': kubeadm('10.0.0.100:8443'),
+  });
+  expect(text).toBe('What the API survives depends on parts that no file shows.');
+});
+
+it('says the same of a design whose addresses are missing', () => {
+  const sound = () => topology().zones(3).stacked(3).loadBalancers(2);
+  const sketch = sound()
+    .vip('')
+    .with(({ hosts }) => hosts.forEach((host) => void (host.addresses = [])));
+  expect(said(sketch.build())).toBe(said(sound().vip('10.0.0.100').build()));
+});
+
+it('recommends no VIP for masters in three subnets, because no address could work', () => {
+  const recommended = (address: (n: number) => string): readonly string[] => {
+    const design = topology()
+      .zones(3)
+      .stacked(3)
+      .cluster({ endpoint: '' })
+      .with(({ hosts }) => hosts.forEach((host, at) => void (host.addresses = [address(at + 1)])))
+      .build();
+    return runToEnd(recommendedChanges(indexTopology(design))).flatMap(({ commands }) =>
+      runCommands(design, ...commands).endpoints.map(({ kind }) => kind),
+    );
+  };
+  expect(recommended((n) => `10.1.0.1${n}`)).toContain('vip');
+  expect(recommended((n) => `10.${n}.0.11`)).toEqual([]);
+});

@@ -1,0 +1,206 @@
+import { guessedFacts, isLikelyGood } from '../unknown/questions.ts';
+import { missingLayer } from '../../design/graph/sketch.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { oncePerPart } from '../../design/model/once-per-part.ts';
+import { ifUnknown, type UnknownFact } from '../../design/model/unknown.ts';
+import {
+  allConditions,
+  conditionsOf,
+  ifGood,
+  neededFacts,
+  openFacts,
+  survivalKey,
+} from './dependence.ts';
+import { headlineOf, withReason, type Headline } from './headline.ts';
+import { survivalSigns } from './signs.ts';
+import { apiLikelyWorks, type SaidVerdict } from './statement.ts';
+
+const texts = localizedTexts({
+  masters: 'No verdict yet: the design has no masters',
+  etcd: 'No verdict yet: the design has no etcd',
+  qualified: { en: '{what}, {condition}', as: 'verdict' },
+  if: 'if {condition}',
+  unless: 'unless {condition}',
+  more: '{one} and {count} more assumptions hold',
+  otherwise: 'Otherwise: {verdict}',
+  ifSo: 'If so: {verdict}',
+  ifAll: 'If {condition}: {verdict}',
+  unknown: 'What the API survives depends on parts that no file shows',
+});
+
+/**
+ * The verdict of a design. The page, pictures, documents, the bundle and every command print what
+ * this function returns. It is about the topology, so a missing address does not change it.
+ */
+export const sayVerdict = oncePerPart((index: TopologyIndex): SaidVerdict => {
+  const layer = missingLayer(index);
+  if (layer !== undefined)
+    return {
+      ...nothing,
+      state: 'sketch',
+      likely: 'sketch',
+      sentence: message(texts[layer]),
+      signs: [],
+    };
+  const cases = new Cases(index);
+  const likely = cases.headline(cases.hopes);
+  const said = likely.state === 'survives' ? saySurvival(cases, likely) : sayLoss(cases, likely);
+  return {
+    ...said,
+    signs: apiLikelyWorks(said) ? survivalSigns(index, ifGood(index, cases.hopes), said) : [],
+  };
+});
+
+/** The design with the likely answer to each unknown fact. It can have guessed hosts. */
+export function likelyCase(index: TopologyIndex): TopologyIndex {
+  return missingLayer(index) === undefined ? ifGood(index, new Cases(index).hopes) : index;
+}
+
+type Said = Omit<SaidVerdict, 'signs'>;
+
+const nothing = {
+  condition: undefined,
+  otherwise: undefined,
+  notes: [],
+  facts: [],
+  ids: [],
+  fatal: [],
+  cause: undefined,
+} as const;
+
+/** The answers that the unknown facts of a design can have. */
+class Cases {
+  readonly index: TopologyIndex;
+  /** Facts whose good answer is likely, such as the partner of a load balancer with a VIP. */
+  readonly hopes: readonly UnknownFact[];
+  /** Facts whose good answer is not, such as etcd on other hosts than two masters. */
+  readonly fears: readonly UnknownFact[];
+
+  constructor(index: TopologyIndex) {
+    const open = openFacts(index);
+    this.index = index;
+    this.hopes = open.filter((fact) => isLikelyGood(index, fact));
+    this.fears = open.filter((fact) => !this.hopes.includes(fact));
+  }
+
+  headline(good: readonly UnknownFact[]): Headline {
+    const { elements, topology } = this.index;
+    const isReal = (id: string): boolean =>
+      elements.has(id) && ifUnknown(topology, 'invented', id) === undefined;
+    return headlineOf(ifGood(this.index, good), isReal);
+  }
+
+  /** Those of some good facts without which the design would survive less. */
+  decisive(good: readonly UnknownFact[]): readonly UnknownFact[] {
+    const survival = (facts: readonly UnknownFact[]): string =>
+      survivalKey(ifGood(this.index, facts));
+    return neededFacts(good, (some) => survival(some) === survival(good));
+  }
+
+  /** The conditions as one clause. More than two would hide the verdict. */
+  clause(facts: readonly UnknownFact[], guesses: readonly UnknownFact[] = []): Message {
+    const conditions = conditionsOf(this.index, facts, guesses);
+    const [one] = conditions;
+    return one === undefined || conditions.length <= 2
+      ? allConditions(conditions)
+      : message(texts.more, { one, count: conditions.length - 1 });
+  }
+}
+
+const qualified = (what: Message, condition: Message): Message =>
+  message(texts.qualified, { what, condition });
+
+/** A design that most likely survives does so only if each guess is right. */
+function saySurvival(cases: Cases, { short = message(texts.unknown), notes }: Headline): Said {
+  const hopes = cases.decisive(cases.hopes);
+  const guesses = guessedFacts(cases.index);
+  const facts = [...hopes, ...guesses];
+  const sound = { ...nothing, likely: 'survives', notes } as const;
+  if (facts.length === 0) return { ...sound, state: 'survives', sentence: short };
+  const condition = message(texts.if, { condition: cases.clause(hopes, guesses) });
+  const verdict = hopes.length > 0 ? cases.headline([]).short : undefined;
+  const otherwise = verdict && message(texts.otherwise, { verdict });
+  return {
+    ...sound,
+    state: 'depends',
+    sentence: qualified(short, condition),
+    condition,
+    otherwise,
+    facts,
+  };
+}
+
+/** A loss that is fatal whatever the answers are comes before one that an answer can remove. */
+function sayLoss(cases: Cases, likely: Headline): Said {
+  const { hopes, fears } = cases;
+  const stays = ({ state, fatal }: Headline): boolean =>
+    state === 'down' || (likely.state === 'fails' && likely.ids.some((id) => fatal.includes(id)));
+  const best = cases.headline([...hopes, ...fears]);
+  if (likely.short === undefined) {
+    const facts = [...guessedFacts(cases.index), ...hopes, ...fears];
+    return {
+      ...nothing,
+      state: 'depends',
+      likely: 'fails',
+      sentence: message(texts.unknown),
+      facts,
+    };
+  }
+  if (stays(best)) return sayCertainLoss(cases, likely, likely.short, hopes);
+  if (likely.state === 'fails' && best.state === 'fails' && best.short !== undefined) {
+    return sayCertainLoss(cases, best, best.short, [...hopes, ...fears]);
+  }
+  const needed = neededFacts(fears, (some) => !stays(cases.headline([...hopes, ...some])));
+  const condition = message(texts.unless, { condition: cases.clause(needed) });
+  const facts = [...new Set([...needed, ...cases.decisive([...hopes, ...fears])])];
+  const { state, ids, fatal, cause } = likely;
+  return {
+    state: 'depends',
+    likely: state,
+    sentence: qualified(likely.short, condition),
+    condition,
+    otherwise:
+      best.short &&
+      message(facts.length > needed.length ? texts.ifAll : texts.ifSo, {
+        condition: cases.clause(facts),
+        verdict: best.short,
+      }),
+    notes: [],
+    facts,
+    ids,
+    fatal,
+    cause,
+  };
+}
+
+function sayCertainLoss(
+  cases: Cases,
+  headline: Headline,
+  short: Message,
+  good: readonly UnknownFact[],
+): Said {
+  const { state, why, survives, ids, fatal, cause } = headline;
+  const facts = state === 'down' ? [] : cases.decisive(good);
+  const guesses = guessedFacts(cases.index).filter((guess) =>
+    facts.every(({ fact }) => fact !== guess.fact),
+  );
+  const nevertheless =
+    survives === undefined || facts.length + guesses.length === 0
+      ? survives
+      : qualified(survives, message(texts.if, { condition: cases.clause(facts, guesses) }));
+  const notes = [...headline.notes, ...(nevertheless === undefined ? [] : [nevertheless])];
+  // A question is in the way of the remedy, unless the design survives more with its answer.
+  const asked = survives === undefined ? [] : facts;
+  return {
+    ...nothing,
+    state,
+    likely: state,
+    sentence: withReason(short, why),
+    notes,
+    facts: asked,
+    ids,
+    fatal,
+    cause,
+  };
+}

@@ -1,0 +1,62 @@
+import type { ToleranceKind } from '../analysis/verdict.ts';
+import type { Stop } from '../conditions/stops.ts';
+import { inTurn, localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { UnknownFact } from '../../design/model/unknown.ts';
+
+/**
+ * `sketch`: the design has no masters or no etcd. `survives`: no single loss is fatal. `depends`: the
+ * answer depends on an unknown fact. `fails`: a single loss is fatal. `down`: the API never works.
+ */
+export type VerdictState = 'sketch' | 'survives' | 'depends' | 'fails' | 'down';
+
+/** The verdict in words that anyone can repeat, as plain data for a worker. No text has a full stop. */
+export interface SaidVerdict {
+  readonly state: VerdictState;
+  /** The state if each unknown fact has its likely answer. */
+  readonly likely: Exclude<VerdictState, 'depends'>;
+  /** “Survives any one host or zone, if FRA-1 and MUC-2 share a subnet” */
+  readonly sentence: Message;
+  /** The part of the sentence that is not known: “if FRA-1 and MUC-2 share a subnet”. */
+  readonly condition: Message | undefined;
+  /** The other answer: “Otherwise: Fails if lb-1 is lost”. */
+  readonly otherwise: Message | undefined;
+  /** What else is worth knowing, such as what a design that fails survives nevertheless. */
+  readonly notes: readonly Message[];
+  /** The unknown facts that would change the verdict. Ask for the first one first. */
+  readonly facts: readonly UnknownFact[];
+  /** The elements whose loss the sentence calls fatal. */
+  readonly ids: readonly string[];
+  /** All elements whose loss is fatal. */
+  readonly fatal: readonly string[];
+  /** The problem that causes it. */
+  readonly cause: Pick<Stop, 'rule' | 'about'> | undefined;
+  /** The same in short, for pictures. Empty if the API does not work. */
+  readonly signs: readonly Sign[];
+}
+
+/** Whether the API survives the loss of so many elements of a kind. */
+export interface Sign {
+  readonly kind: Exclude<ToleranceKind, 'component'>;
+  readonly count: number;
+  readonly state: 'good' | 'bad' | 'open';
+}
+
+const texts = localizedTexts({ sentence: '{one}.', sentences: '{one} {next}' });
+
+/** Clauses as sentences, each with its full stop. */
+export function asSentences(parts: readonly (Message | undefined)[]): Message {
+  return inTurn(
+    texts.sentences,
+    parts.flatMap((one) => (one === undefined ? [] : [message(texts.sentence, { one })])),
+  );
+}
+
+/** All that a statement says. */
+export function wholeStatement({ sentence, otherwise, notes }: SaidVerdict): Message {
+  return asSentences([sentence, otherwise, ...notes]);
+}
+
+/** Whether the API most likely works without a failure, so that it has a downtime. */
+export function apiLikelyWorks({ likely }: Pick<SaidVerdict, 'likely'>): boolean {
+  return likely === 'survives' || likely === 'fails';
+}

@@ -1,0 +1,34 @@
+import { availabilityOf } from '../analysis/exact/availability.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { describeOwnDowntime } from '../analysis/exact/downtime-notes.ts';
+import { survivalKey } from './dependence.ts';
+import { likelyCase, sayVerdict } from './say-verdict.ts';
+import { apiLikelyWorks, asSentences, wholeStatement } from './statement.ts';
+
+const texts = localizedTexts({
+  sentences: '{one} {next}',
+  worse: 'The figures below are those of the worse answer.',
+});
+
+/** “About 1 minute down a year”, in the likely case. Undefined if the API does not work. */
+export function sayDowntime(index: TopologyIndex): Message | undefined {
+  const said = sayVerdict(index);
+  // If only guessed parts are fatal, the downtime would be theirs.
+  const isGuess = said.state === 'depends' && said.condition === undefined;
+  const own = apiLikelyWorks(said) && !isGuess ? availabilityOf(likelyCase(index))?.own : undefined;
+  return own && describeOwnDowntime(index.topology, own);
+}
+
+/** The whole verdict, and then the downtime. */
+export function verdictWithDowntime(index: TopologyIndex): Message {
+  const [one, downtime] = [wholeStatement(sayVerdict(index)), sayDowntime(index)];
+  return downtime === undefined
+    ? one
+    : message(texts.sentences, { one, next: asSentences([downtime]) });
+}
+
+/** Tables count a part that may not work as failed. Undefined if the verdict does so, too. */
+export function figuresCaveat(index: TopologyIndex): Message | undefined {
+  return survivalKey(index) === survivalKey(likelyCase(index)) ? undefined : message(texts.worse);
+}

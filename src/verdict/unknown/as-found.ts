@@ -1,0 +1,49 @@
+import type { Command } from '../../design/commands/command.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { UnknownFact } from '../../design/model/unknown.ts';
+import type { DesignDraft } from '../../design/commands/draft.ts';
+
+/** Adds parts that exist already, so the rest about them is not free to choose, but unknown. */
+export function asFound(
+  { elements, clusters }: TopologyIndex,
+  add: (draft: DesignDraft) => void,
+): (draft: DesignDraft) => void {
+  return (draft) => {
+    add(draft);
+    const { hosts, endpoints, etcdClusters } = draft.index.topology;
+    const unknown: UnknownFact[] = [];
+    for (const { id } of hosts) {
+      if (elements.has(id)) continue;
+      draft.patch('hosts', id, { addresses: [] });
+      unknown.push({ fact: 'address', element: id });
+    }
+    for (const { id, kind } of endpoints) {
+      if (elements.has(id) || kind !== 'vip') continue;
+      draft.patch('endpoints', id, { address: '' });
+      unknown.push({ fact: 'vip-address', element: id });
+    }
+    for (const { id, placement } of etcdClusters) {
+      const before = clusters.get(id);
+      if (before === undefined) unknown.push({ fact: 'backup', element: id });
+      if (placement === 'stacked' || before?.placement === 'external') continue;
+      draft.patch('etcdClusters', id, { certificateDays: undefined });
+      unknown.push({ fact: 'etcd-version', element: id });
+      unknown.push({ fact: 'certificate-lifetime', element: id });
+    }
+    const before = draft.index.topology.checks.unknown ?? [];
+    const patch = { unknown: [...before, ...unknown] };
+    draft.run({ type: 'update-settings', part: 'checks', patch });
+  };
+}
+
+/** The edit after which a fact is no longer open, because the design is complete as it is. */
+export function forget(
+  { topology: { checks } }: TopologyIndex,
+  { fact, element }: UnknownFact,
+): Command {
+  const left = (checks.unknown ?? []).filter(
+    (each) => each.fact !== fact || each.element !== element,
+  );
+  const unknown = left.length === 0 ? undefined : left;
+  return { type: 'update-settings', part: 'checks', patch: { unknown } };
+}

@@ -1,0 +1,33 @@
+import { nameOf } from '../../design/graph/name-of.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
+import { listedUnknown, type UnknownFact } from '../../design/model/unknown.ts';
+import { forget } from './as-found.ts';
+import { answers, type Definition } from './definition.ts';
+
+/** Whether a load balancer exists as an import drew it, although no file shows it. */
+export function inventedQuestion(index: TopologyIndex, unknown: UnknownFact): Definition {
+  const endpoint = index.endpoints.get(unknown.element ?? '');
+  if (endpoint !== undefined && isOutsideBalancer(endpoint)) {
+    return {
+      question: { en: 'Does a redundant load balancer answer at {address}?' },
+      condition: { en: 'a redundant load balancer answers at {address}' },
+      data: { address: endpoint.address || endpoint.name },
+      yes: [answers.itDoes, (draft) => draft.run(forget(index, unknown))],
+    };
+  }
+  const alike = listedUnknown(index.topology).filter(
+    ({ fact, element = '' }) => fact === 'invented' && index.components.has(element),
+  );
+  return {
+    question: { en: 'Does a load balancer on {names} forward to all masters?' },
+    condition: { en: 'a load balancer on {names} forwards to all masters' },
+    data: { names: alike.map(({ element = '' }) => nameOf(index, element)) },
+    yes: [
+      answers.itDoes,
+      (draft) => {
+        for (const fact of alike) draft.run(forget(draft.index, fact));
+      },
+    ],
+  };
+}

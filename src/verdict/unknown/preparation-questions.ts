@@ -1,0 +1,84 @@
+import { nameOf } from '../../design/graph/name-of.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { message, renderMessage } from '../../design/model/message.ts';
+import type { Waiver } from '../../design/model/topology.ts';
+import type { UnknownFact } from '../../design/model/unknown.ts';
+import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
+import { forget } from './as-found.ts';
+import { answers, type Definition } from './definition.ts';
+
+// Questions about how the hosts of an imported cluster were prepared.
+
+export function checkUserQuestion(
+  index: TopologyIndex,
+  unknown: UnknownFact,
+): Definition | undefined {
+  const vip = index.endpoints.get(unknown.element ?? '');
+  if (vip?.kind !== 'vip') return undefined;
+  return answeredByWaiver(
+    index,
+    unknown,
+    { rule: 'lb/script-user', severity: 'off' },
+    {
+      question: { en: 'Do the load balancers have the user “{user}”?' },
+      condition: { en: 'the load balancers have the user “{user}”' },
+      data: { user: vrrpSettings(vip).checkUser },
+    },
+  );
+}
+
+export function bindQuestion(index: TopologyIndex, unknown: UnknownFact): Definition {
+  const { element = '' } = unknown;
+  return {
+    question: { en: 'Is net.ipv4.ip_nonlocal_bind set on the host of “{name}”?' },
+    condition: { en: 'the host of “{name}” sets net.ipv4.ip_nonlocal_bind' },
+    data: { name: nameOf(index, element) },
+    yes: [
+      answers.isSet,
+      (draft) => {
+        draft.patch('components', element, { nonlocalBind: true });
+        draft.run(forget(index, unknown));
+      },
+    ],
+    no: [answers.isNotSet, (draft) => draft.run(forget(index, unknown))],
+  };
+}
+
+export function accessQuestion(index: TopologyIndex, unknown: UnknownFact): Definition {
+  const { element = '' } = unknown;
+  // The exported files still change the port of the proxy, so that stays as a note.
+  const waiver =
+    index.endpoints.get(element)?.kind === 'node-proxy'
+      ? ({ rule: 'lb/node-proxy-port', severity: 'info' } as const)
+      : ({ rule: 'lb/hairpin', severity: 'off' } as const);
+  return answeredByWaiver(index, unknown, waiver, {
+    question: { en: 'Do the masters have their own way to the API, besides “{name}”?' },
+    condition: { en: 'the masters have their own way to the API, besides “{name}”' },
+    data: { name: nameOf(index, element) },
+  });
+}
+
+/** The design has no property for what the hosts have, so a waiver records the answer. */
+function answeredByWaiver(
+  index: TopologyIndex,
+  unknown: UnknownFact,
+  waiver: Pick<Waiver, 'rule' | 'severity'>,
+  asked: Pick<Definition, 'question' | 'condition' | 'data'>,
+): Definition {
+  const reason = renderMessage(message(asked.condition, asked.data), 'en');
+  const waivers = [
+    ...index.topology.checks.waivers,
+    { ...waiver, element: unknown.element, reason },
+  ];
+  return {
+    ...asked,
+    yes: [
+      answers.theyDo,
+      (draft) => {
+        draft.run({ type: 'update-settings', part: 'checks', patch: { waivers } });
+        draft.run(forget(index, unknown));
+      },
+    ],
+    no: [answers.theyDoNot, (draft) => draft.run(forget(index, unknown))],
+  };
+}

@@ -1,0 +1,257 @@
+import type { Command } from '../../design/commands/command.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { nameOf } from '../../design/graph/name-of.ts';
+import { message, type Message } from '../../design/model/message.ts';
+import {
+  factNames,
+  placeOfFact,
+  saidProperties,
+  listedUnknown,
+  type FactId,
+  type UnknownFact,
+} from '../../design/model/unknown.ts';
+import { domainsOfKind } from '../../design/graph/domains.ts';
+import { DesignDraft } from '../../design/commands/draft.ts';
+import { ensureZones, moveHostOf } from '../../design/commands/layers/spread.ts';
+import { addUsualMasters, addPartner } from './best-case.ts';
+import { asFound, forget } from './as-found.ts';
+import { answers, type Definition } from './definition.ts';
+import { deviceQuestion } from './device-question.ts';
+import { etcdQuestion } from './etcd-question.ts';
+import { inventedQuestion } from './invented-question.ts';
+import { accessQuestion, bindQuestion, checkUserQuestion } from './preparation-questions.ts';
+import { subnetQuestion } from './subnet-question.ts';
+
+/** A question about an unknown fact on which the verdict can depend. */
+export interface Question {
+  readonly text: Message;
+  /** The better answer as a condition: “if {condition}”. */
+  readonly condition: Message;
+  /** The better answer first. Each writes the property that was missing. */
+  readonly answers: readonly FactAnswer[];
+}
+
+/** The edit that states a fact. */
+export interface FactAnswer {
+  readonly kind: 'suggestion';
+  readonly label: Message;
+  readonly commands: readonly Command[];
+}
+
+/** Undefined for a fact that only a new value can answer, such as the address of a host. */
+export function questionOf(index: TopologyIndex, unknown: UnknownFact): Question | undefined {
+  const definition = definitionOf(index, unknown);
+  if (definition === undefined) return undefined;
+  const { question, condition, data = {}, yes, no } = definition;
+  return {
+    text: message(question, data),
+    condition: message(condition, data),
+    answers: [yes, no].flatMap((answer): FactAnswer[] => {
+      if (answer === undefined) return [];
+      const [label, edit] = answer;
+      const draft = new DesignDraft(index);
+      edit(draft);
+      const { commands } = draft;
+      return commands === undefined
+        ? []
+        : [{ kind: 'suggestion', label: message(label), commands }];
+    }),
+  };
+}
+
+/** The better answer as a condition, without the work of preparing the answers. */
+export function conditionOf(index: TopologyIndex, unknown: UnknownFact): Message | undefined {
+  const definition = definitionOf(index, unknown);
+  return definition && message(definition.condition, definition.data ?? {});
+}
+
+export function isLikelyGood(index: TopologyIndex, unknown: UnknownFact): boolean {
+  return definitionOf(index, unknown)?.isLikely ?? true;
+}
+
+/**
+ * Facts for which an import has drawn the usual answer. Nobody can compute what else may be true, so
+ * a design survives only on their condition.
+ */
+export function guessedFacts(index: TopologyIndex): readonly UnknownFact[] {
+  const listed = listedUnknown(index.topology);
+  const guessed: readonly FactId[] = ['invented', 'etcd-placement', 'other-files'];
+  return guessed.flatMap((fact) => listed.filter((each) => each.fact === fact));
+}
+
+/** The drawn answer to one of the {@link guessedFacts}, as a condition. */
+export function guessOf(index: TopologyIndex, unknown: UnknownFact): Message | undefined {
+  const definition = definitionOf(index, unknown);
+  return definition && message(definition.guess ?? definition.condition, definition.data ?? {});
+}
+
+function definitionOf(index: TopologyIndex, unknown: UnknownFact): Definition | undefined {
+  return (definitions[unknown.fact] ?? valueQuestion)(index, unknown);
+}
+
+type Define = (index: TopologyIndex, unknown: UnknownFact) => Definition | undefined;
+
+const definitions: Readonly<Partial<Record<FactId, Define>>> = {
+  'load-balancers': (index, unknown) => ({
+    ...balancerTexts(index),
+    // Two load balancers, a VIP, or a name for several masters make sense only with the rest.
+    isLikely:
+      index.loadBalancers.length > 1 ||
+      index.topology.endpoints.some(({ kind }) => kind === 'vip' || kind === 'dns'),
+    yes: [
+      answers[index.loadBalancers.length > 1 ? 'theyDo' : 'thereIs'],
+      asFound(index, addPartner),
+    ],
+    no: [
+      answers[index.loadBalancers.length > 1 ? 'theyDoNot' : 'thereIsNot'],
+      (draft) => draft.run(forget(index, unknown)),
+    ],
+  }),
+  masters: (index, unknown) => ({
+    question: { en: 'Are there more masters?' },
+    condition: { en: 'there are more masters' },
+    isLikely:
+      index.loadBalancers.length > 0 ||
+      index.topology.endpoints.some(({ kind }) => kind !== 'direct'),
+    yes: [answers.thereAre, asFound(index, addUsualMasters)],
+    no: [answers.thereAreNot, (draft) => draft.run(forget(index, unknown))],
+  }),
+  'health-check': (index, { element = '' }) => {
+    const vip = index.endpoints.get(element);
+    if (vip?.kind !== 'vip') return undefined;
+    const faults = withoutFault(vip, 'check-unknown');
+    return {
+      question: { en: 'Does the health check of “{name}” notice a failed load balancer?' },
+      condition: { en: 'the health check of “{name}” notices a failed load balancer' },
+      data: { name: vip.name },
+      yes: [answers.itDoes, (draft) => draft.patch('endpoints', element, { faults })],
+      no: [
+        answers.itDoesNot,
+        (draft) => draft.patch('endpoints', element, { faults, check: 'none' }),
+      ],
+    };
+  },
+  'host-state': (index, { element = '' }) => {
+    const host = index.hosts.get(element);
+    if (host === undefined) return undefined;
+    const others = withoutFault(host, 'not-a-node') ?? [];
+    const deleted = (host.faults ?? [])
+      .filter(({ kind }) => kind === 'not-a-node')
+      .map((fault) => ({ ...fault, kind: 'deleted-node' as const }));
+    return {
+      question: { en: 'Is “{name}” still running?' },
+      condition: { en: '“{name}” is still running' },
+      data: { name: host.name },
+      isLikely: false,
+      yes: [
+        answers.itRuns,
+        (draft) =>
+          draft.patch('hosts', element, { faults: others.length === 0 ? undefined : others }),
+      ],
+      no: [
+        answers.itWasDeleted,
+        (draft) => draft.patch('hosts', element, { faults: [...others, ...deleted] }),
+      ],
+    };
+  },
+  backup: (index, unknown) => ({
+    question: { en: 'Where do the backups of “{name}” go?' },
+    condition: { en: 'there are backups of “{name}”' },
+    data: { name: nameOf(index, unknown.element ?? '') },
+    no: [answers.nowhere, (draft) => draft.run(forget(index, unknown))],
+  }),
+  'certificate-lifetime': (index, unknown) => {
+    const { element = '' } = unknown;
+    const patch = { certificateRenewal: true };
+    return {
+      question: { en: 'Are the certificates of “{name}” renewed automatically?' },
+      condition: { en: 'the certificates of “{name}” are renewed automatically' },
+      data: { name: nameOf(index, element) },
+      yes: [answers.theyAre, (draft) => draft.patch('etcdClusters', element, patch)],
+      no: [answers.theyAreNot, (draft) => draft.run(forget(index, unknown))],
+    };
+  },
+  zones: (index, unknown) => ({
+    question: { en: 'In which zone is each master?' },
+    condition: { en: 'each master has its own zone' },
+    yes: [
+      answers.oneForEach,
+      (draft) => {
+        const masters = index.controlPlanes;
+        ensureZones(draft, masters.length);
+        const zones = domainsOfKind(draft.index, 'zone');
+        for (const [at, master] of masters.entries()) {
+          moveHostOf(draft, master, zones[at]?.id ?? '');
+        }
+        draft.run(forget(index, unknown));
+      },
+    ],
+    no: [answers.oneForAll, (draft) => draft.run(forget(index, unknown))],
+  }),
+  invented: inventedQuestion,
+  'other-files': (index, unknown) => ({
+    question: { en: 'Are the config files that were not imported correct?' },
+    condition: { en: 'the config files that were not imported are correct' },
+    yes: [answers.theyAre, (draft) => draft.run(forget(index, unknown))],
+  }),
+  'check-user': checkUserQuestion,
+  'nonlocal-bind': bindQuestion,
+  'master-access': accessQuestion,
+  subnet: subnetQuestion,
+  'etcd-placement': etcdQuestion,
+  'device-zones': deviceQuestion,
+};
+
+/** Whether an assumed value is the right one. Entering it again counts as saying it. */
+function valueQuestion(index: TopologyIndex, unknown: UnknownFact): Definition | undefined {
+  const { topology } = index;
+  const [said] = saidProperties(topology, unknown);
+  const list = placeOfFact(unknown)?.list;
+  if (said === undefined || list === undefined) return undefined;
+  const [property, value] = said;
+  const patch = { [property]: value };
+  const { fact, element = '' } = unknown;
+  const name = message(factNames[fact], { name: nameOf(index, element) });
+  return {
+    question: { en: 'Is {value} the right {name}?' },
+    condition: { en: '{value} is the right {name}' },
+    data: { name, value: Array.isArray(value) ? value.map(String) : String(value) },
+    yes: [
+      answers.isRight,
+      (draft) =>
+        list === 'cluster'
+          ? draft.run({ type: 'update-settings', part: 'cluster', patch })
+          : draft.patch(list, element, patch),
+    ],
+  };
+}
+
+function balancerTexts({
+  loadBalancers,
+}: TopologyIndex): Pick<Definition, 'question' | 'condition'> {
+  switch (loadBalancers.length) {
+    case 0:
+      return {
+        question: { en: 'Is there a load balancer in front of the masters?' },
+        condition: { en: 'there is a load balancer in front of the masters' },
+      };
+    case 1:
+      return {
+        question: { en: 'Is there a second load balancer?' },
+        condition: { en: 'there is a second load balancer' },
+      };
+    default:
+      return {
+        question: { en: 'Do the load balancers share a VIP?' },
+        condition: { en: 'the load balancers share a VIP' },
+      };
+  }
+}
+
+function withoutFault<Kind extends string>(
+  { faults = [] }: { readonly faults?: readonly { readonly kind: Kind }[] | undefined },
+  kind: Kind,
+) {
+  const left = faults.filter((fault) => fault.kind !== kind);
+  return left.length === 0 ? undefined : left;
+}

@@ -1,0 +1,109 @@
+import { nameOf } from '../../design/graph/name-of.ts';
+import { domainOfKind, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import {
+  holdersOf,
+  holdersOutsideSubnet,
+  subnetOf,
+  virtualIps,
+  addressOrPeerOf,
+  holderAddress,
+} from '../../design/graph/virtual-ips.ts';
+import { cidrContains, cidrsOverlap, ipFamily, parseCidr } from '../../design/model/ip.ts';
+import { message, type Message } from '../../design/model/message.ts';
+import type { Host } from '../../design/model/topology.ts';
+import type { UnknownFact } from '../../design/model/unknown.ts';
+import type { DesignDraft } from '../../design/commands/draft.ts';
+import { answers, type Definition } from './definition.ts';
+
+/** Whether a VIP can move to hosts whose addresses look like another network. */
+export function subnetQuestion(
+  index: TopologyIndex,
+  { element }: UnknownFact,
+): Definition | undefined {
+  const vip = virtualIps(index).find(({ id }) => id === element);
+  if (vip === undefined) return undefined;
+  const holders = holdersOf(index, vip);
+  const strays = holdersOutsideSubnet(index, vip);
+  const outside = new Set(strays.map(({ host }) => host));
+  const inside = holders.filter((host) => !outside.has(host));
+  const anchor = addressOrPeerOf(index, vip) ?? '';
+  const addresses = [
+    anchor,
+    ...holders.flatMap((host) => holderAddress(index, vip, host) ?? []),
+  ].filter((address) => ipFamily(address) === ipFamily(anchor));
+  const { hostSubnets } = index.topology.network;
+  const set = (subnets: readonly object[]) => (draft: DesignDraft) =>
+    draft.run({
+      type: 'update-settings',
+      part: 'network',
+      patch: { hostSubnets: [...hostSubnets, ...subnets] },
+    });
+  const prefix = vip.kind === 'vip' ? vip.prefixLength : undefined;
+  const own = addresses.flatMap((address) => subnetOf(index, address, prefix)?.cidr ?? []);
+  const strayed = strays.map(({ subnet }) => subnet.cidr);
+  // A wide prefix length can enclose the subnets of other zones.
+  const isSeparate = (cidr: string): boolean =>
+    strayed.every((other) => other === cidr || !cidrsOverlap(cidr, other));
+  const separate = [...new Set([...own.filter(isSeparate), ...strayed])].filter(
+    (cidr) => !hostSubnets.some((each) => each.cidr === cidr),
+  );
+  const common = new Set(own).size === 1 ? own[0] : commonNetwork(addresses);
+  const isShared = inside.length > 0;
+  return {
+    // Zones can be joined, but an address that no holder is near is most likely a mistake.
+    isLikely: isShared,
+    ...(isShared
+      ? {
+          question: { en: 'Do {names} share a subnet?' },
+          condition: { en: '{names} share a subnet' },
+        }
+      : {
+          question: { en: 'Is {address} in the subnet of {names}?' },
+          condition: { en: '{address} is in the subnet of {names}' },
+        }),
+    data: {
+      address: vip.address,
+      names: isShared
+        ? together(placesOf(index, inside, [...outside]))
+        : together(holders.map(({ name }) => name)),
+    },
+    yes: [
+      isShared ? answers.theyDo : answers.itIs,
+      set(common === undefined ? [] : [{ cidr: common, stretched: true }]),
+    ],
+    no: [isShared ? answers.theyDoNot : answers.itIsNot, set(separate.map((cidr) => ({ cidr })))],
+  };
+}
+
+/** The zones of both groups if they differ, otherwise their hosts. */
+function placesOf(
+  index: TopologyIndex,
+  ...groups: readonly (readonly Host[])[]
+): readonly string[] {
+  const zones = groups.map((hosts) => [
+    ...new Set(hosts.map((host) => domainOfKind(index, host, 'zone')?.id ?? '')),
+  ]);
+  const all = zones.flat();
+  return all.includes('') || new Set(all).size < all.length
+    ? groups.flat().map(({ name }) => name)
+    : all.map((id) => nameOf(index, id));
+}
+
+/** `a, b and c` */
+function together(names: readonly string[]): Message {
+  const last = names.at(-1) ?? '';
+  return names.length < 2
+    ? message({ en: '{last}' }, { last })
+    : message({ en: '{others} and {last}' }, { others: names.slice(0, -1), last });
+}
+
+/** The smallest network with all addresses. Undefined for addresses of two families. */
+function commonNetwork([first = '', ...others]: readonly string[]): string | undefined {
+  const longest = ipFamily(first) === 'IPv6' ? 64 : 24;
+  for (let prefix = longest; prefix > 0; prefix -= 1) {
+    const cidr = parseCidr(`${first}/${prefix}`)?.text;
+    if (cidr === undefined) return undefined;
+    if (others.every((address) => cidrContains(cidr, address))) return cidr;
+  }
+  return undefined;
+}
