@@ -1,0 +1,160 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { buildBundle } from '../bundle/bundle.ts';
+import { completeDesign } from '../bundle/complete-design.ts';
+import { installedDesign } from '../bundle/installed-design.ts';
+import { apiAddressOf } from '../design/graph/endpoint-target.ts';
+import { isSketch } from '../design/graph/sketch.ts';
+import { indexTopology, hostsBelow, type TopologyIndex } from '../design/graph/topology-index.ts';
+import { virtualIps } from '../design/graph/virtual-ips.ts';
+import { demandOf } from '../design/model/demand.ts';
+import { isExample } from '../design/model/examples.ts';
+import { renderMessage, type Message } from '../design/model/message.ts';
+import { runToEnd } from '../design/model/run-to-end.ts';
+import { failureDomainKinds } from '../design/model/schema/places.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { assess } from '../page/platform/jobs/assess.ts';
+import { captionOf } from '../picture/files/drawn/caption.ts';
+import { tellSlide } from '../picture/slides/tell-slide.ts';
+import { reviewReport } from '../report/review-report.ts';
+import { made, making } from '../../tools/check/made-designs.ts';
+import { hostFilesOf, importedDesign } from '../testing/host-files.ts';
+import { said } from '../testing/said.ts';
+import { compareDesigns } from '../verdict/advice/compare.ts';
+import { compareVerdicts } from '../verdict/advice/consequences.ts';
+import { withoutLocations } from '../verdict/advice/shared-locations.ts';
+import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import { isReached } from '../verdict/analysis/reaches.ts';
+import { failureMatrix } from '../verdict/analysis/scenario/failure-matrix.ts';
+import { stopsOf } from '../verdict/conditions/stops.ts';
+import { checkDesign, runDiagnostics } from '../verdict/diagnostics/run.ts';
+import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+import { wholeStatement } from '../verdict/statement/statement.ts';
+import { briefVerdict } from './edit/brief.ts';
+import { runCommandLine } from './run.ts';
+
+const english = (text: Message): string => renderMessage(text, 'en');
+
+/** Runs a check on designs as people make them. */
+const forMade = (check: (index: TopologyIndex) => void | Promise<void>): Promise<void> =>
+  fc.assert(fc.asyncProperty(making, async (how) => check(indexTopology(await made(how)))));
+
+it('is green only if no single failure is fatal, but that of the one site of a design', () =>
+  forMade((index) => {
+    if (sayVerdict(index).state !== 'survives') return;
+    const isExempt = (id: string): boolean => {
+      const { kind } = index.domains.get(id) ?? index.endpoints.get(id) ?? {};
+      if (kind === 'zone' || kind === 'region')
+        return hostsBelow(index, id).length === index.hosts.size;
+      // Neither is one failure: a redundant service as a whole, and a full database on all members.
+      return kind === 'cloud-lb' || kind === 'external-lb' || id.endsWith(':space');
+    };
+    const fatal = runToEnd(failureMatrix(index)).rows.filter(
+      ({ id, how, outcome }) => how === 'failed' && outcome.api === 'unavailable' && !isExempt(id),
+    );
+    expect(fatal.map(({ id }) => id)).toEqual([]);
+  }));
+
+it('has an error if the API does not work or the goal is missed, unless a fact is unknown', () =>
+  forMade((index) => {
+    const { state } = sayVerdict(index);
+    const { findings, conditional } = checkDesign(index);
+    const isMissed = !isReached(demandOf(index.topology.checks), index, computeVerdict(index));
+    const errors = [...findings, ...(state === 'down' ? [] : conditional)].filter(
+      ({ severity, isGap }) => severity === 'error' && !isGap,
+    );
+    const isFine = state === 'sketch' || state === 'depends' || (state !== 'down' && !isMissed);
+    if (isFine) return;
+    expect(errors).not.toEqual([]);
+  }));
+
+it('gets no error and no other verdict from examples and missing addresses', () =>
+  forMade((index) => {
+    const { topology } = index;
+    const errors = (design: Topology): string[] =>
+      runDiagnostics(indexTopology(design)).flatMap(({ severity, isGap, rule }) =>
+        severity === 'error' && !isGap ? [rule] : [],
+      );
+    if (topology.checks.unknown !== undefined) return;
+    const filled = completeDesign(topology).index.topology;
+    expect([said(filled), errors(filled)]).toEqual([said(topology), errors(topology)]);
+  }));
+
+it('has the same sentence in all outputs', () =>
+  forMade(async (index) => {
+    const { topology } = index;
+    const { state, sentence } = sayVerdict(index);
+    const whole = said(index);
+    const run = async (...args: string[]): Promise<string> => {
+      let out = '';
+      const readStandardInput = async () => new TextEncoder().encode(JSON.stringify(topology));
+      await runCommandLine([...args, '-'], {
+        readStandardInput,
+        print: (text) => void (out += text),
+        log: () => undefined,
+      });
+      return out.replaceAll(/\s+/g, ' ');
+    };
+    const { files } = buildBundle(topology, { language: 'en', complete: completeDesign(topology) });
+    const outputs = {
+      page: english(wholeStatement(runToEnd(assess({ revision: 0, topology })).statement)),
+      check: await run('check'),
+      analyze: await run('analyze'),
+      agent: english(briefVerdict(index)),
+      compare: english(compareDesigns(index, index).a.verdict),
+      review: reviewReport(index, 'en'),
+      readme: files.find(({ path }) => path === 'README.md')?.content ?? whole,
+    };
+    const others = Object.entries(outputs).filter(
+      ([, text]) => !text.replaceAll('\\', '').includes(whole),
+    );
+    expect({ whole, others }).toEqual({ whole, others: [] });
+    expect(captionOf(index, { language: 'en' }).verdict).toBe(state === 'sketch' ? '' : whole);
+    const slide = tellSlide(index, { id: 'intact', steps: [] });
+    expect([slide.title, compareVerdicts(topology, topology).after.sentence]).toEqual([
+      sentence,
+      sentence,
+    ]);
+  }));
+
+it('exports files that have the verdict of their README when they are imported again', () =>
+  forMade(async ({ topology }) => {
+    const { index } = completeDesign(topology);
+    const { hosts, endpoints } = index.topology;
+    // Host files show neither a load balancer outside the hosts, nor that an address is an example.
+    const addresses = [
+      ...hosts.flatMap((host) => host.addresses),
+      ...virtualIps(index).map(({ address }) => address),
+      ...[apiAddressOf(index) ?? []].flat(),
+    ];
+    const origins = new Set(
+      addresses.map((each) =>
+        isExample(index.topology, each) ? each.split('.', 2).join() : 'stated',
+      ),
+    );
+    const isShown =
+      endpoints.every(({ kind }) => kind === 'vip' || kind === 'kube-vip') && endpoints.length <= 1;
+    if (isSketch(index) || !isShown || origins.size > 1) return;
+    const bundle = buildBundle(topology, { language: 'en', complete: completeDesign(topology) });
+    if (bundle.absent.length > 0) return;
+    // Nor do they show locations or subnets.
+    const bare = withoutLocations(installedDesign(index), failureDomainKinds);
+    if (stopsOf(bare).some(({ rule }) => rule === 'lb/vip-subnet')) return;
+    const again = await importedDesign(hostFilesOf(topology));
+    const outcome = (design: TopologyIndex) => {
+      const { likely, fatal } = sayVerdict(design);
+      const lost = fatal.flatMap((id) => design.hosts.get(id)?.addresses[0] ?? []);
+      return {
+        likely,
+        lost: lost.toSorted(),
+        hosts: likely === 'down' ? 0 : computeVerdict(design).tolerates.host?.tolerated,
+      };
+    };
+    expect(
+      bundle.files.find(({ path }) => path === 'README.md')?.content.replaceAll('\\', ''),
+    ).toContain(said(installedDesign(index)));
+    // The files are all that there is.
+    const unknown = again!.checks.unknown?.filter(({ fact }) => fact !== 'load-balancers');
+    const whole = { ...again!, checks: { ...again!.checks, unknown } };
+    expect(outcome(completeDesign(whole).index)).toEqual(outcome(bare));
+  }));

@@ -1,0 +1,46 @@
+import fc from 'fast-check';
+import { expect, it, vi } from 'vitest';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import { oncePerPart } from '../design/model/once-per-part.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { hostFilesOf, importedDesign } from '../testing/host-files.ts';
+import { collectedTables } from '../testing/rule-cases.ts';
+import { rules } from '../verdict/diagnostics/registry.ts';
+import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+
+// The tests of the rules then only hand over their designs.
+vi.mock('../testing/rule-tester.ts', () => import('../testing/rule-cases.ts'));
+
+import.meta.glob('../verdict/diagnostics/rules/*/*.test.ts', { eager: true });
+
+const isGreen = (design: Topology | undefined): boolean =>
+  design !== undefined && sayVerdict(indexTopology(design)).state === 'survives';
+
+const rejected = collectedTables(rules).flatMap(({ rule, invalid }) =>
+  invalid.flatMap(({ topology }) => {
+    const { state } = sayVerdict(indexTopology(topology));
+    return state === 'fails' || state === 'down' ? [{ rule: rule.id, topology }] : [];
+  }),
+);
+
+/** Undefined if all files together look sound: they show no zones, and exporters correct some faults. */
+const filesWithFault = oncePerPart(async (design: Topology) => {
+  const files = hostFilesOf(design);
+  return isGreen(await importedDesign(files)) ? undefined : files;
+});
+
+it('never calls a design that fails green, from whichever of its files it is imported', () =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.nat(rejected.length - 1),
+      fc.array(fc.boolean(), { minLength: 23, maxLength: 23 }),
+      async (which, keeps) => {
+        const { rule, topology } = rejected[which]!;
+        const files = await filesWithFault(topology);
+        if (files === undefined) return;
+        const some = files.filter((_, at) => keeps[at % keeps.length]);
+        const green = isGreen(await importedDesign(some)) ? some.map(({ file }) => file) : [];
+        expect({ rule, green }).toEqual({ rule, green: [] });
+      },
+    ),
+  ));
