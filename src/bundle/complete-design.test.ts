@@ -9,6 +9,7 @@ import { writeDocument } from '../design/persistence/write-document.ts';
 import { imported } from '../testing/imported.ts';
 import { said } from '../testing/said.ts';
 import { topology } from '../testing/topology-builder.ts';
+import { completeDesign } from './complete-design.ts';
 import { buildDesignBundle } from './design-bundle.ts';
 
 function exported(design: Topology) {
@@ -120,4 +121,16 @@ it('does not let a firewall allow the subnet of a template whose hosts have real
   const design = templateById('stacked-3-zones')!.build();
   design.hosts.forEach((host, at) => void (host.addresses = [`172.16.0.${at + 11}`]));
   expect(exported(design).file('k8s-ha-master.nft')).not.toContain('10.0.0.0/24');
+});
+
+it('gives the stated address of the API to the load balancer that clients use', () => {
+  const design = topology()
+    .stacked(3)
+    .loadBalancers(1)
+    .cluster({ endpoint: '10.20.0.21' })
+    .with(({ hosts }) => hosts.forEach((host) => void (host.addresses = [])))
+    .build();
+  const { index } = completeDesign(design);
+  expect(index.hosts.get('host-lb1')?.addresses).toEqual(['10.20.0.21']);
+  expect(said(index)).toBe(said(design));
 });

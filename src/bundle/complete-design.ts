@@ -1,9 +1,10 @@
 import { DesignDraft } from '../design/commands/draft.ts';
 import { acceptValue, usualValue } from '../design/commands/state-value.ts';
 import { takenAddresses } from '../design/commands/parts/free-addresses.ts';
-import { addressIn } from '../design/graph/endpoint-target.ts';
+import { addressIn, apiAddressOf, endpointTargetOf } from '../design/graph/endpoint-target.ts';
 import { nameOf } from '../design/graph/name-of.ts';
 import { isSketch } from '../design/graph/sketch.ts';
+import { statedIndex } from '../design/graph/stated.ts';
 import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
 import { exampleDomain, isExample, withExamples } from '../design/model/examples.ts';
 import { cidrContains, ipFamily, nthAddress, parseCidr } from '../design/model/ip.ts';
@@ -128,7 +129,11 @@ function withGapsFilled(index: TopologyIndex, open: readonly OpenValue[]): Topol
     while (taken.has(address));
     return address;
   };
-  const given = new Map(gaps.map(({ element }) => [element, next()]));
+  const [owner, api] = ownerOfApiAddress(index) ?? [];
+  const given = new Map(
+    gaps.map(({ element }) => [element, element === owner && api !== undefined ? api : next()]),
+  );
+  const examples = [...given.values()].filter((each) => each !== api);
   const filled: Topology = {
     ...topology,
     cluster: needsName
@@ -142,7 +147,16 @@ function withGapsFilled(index: TopologyIndex, open: readonly OpenValue[]): Topol
       given.has(each.id) ? { ...each, address: given.get(each.id) ?? '' } : each,
     ),
   };
-  return withExamples(filled, [...(topology.checks.examples ?? []), ...given.values()]);
+  return withExamples(filled, [...(topology.checks.examples ?? []), ...examples]);
+}
+
+/** If the settings have the address of the API, the verdict takes it to be that of this element. */
+function ownerOfApiAddress(
+  index: TopologyIndex,
+): readonly [id: string, address: string] | undefined {
+  const [address, target] = [apiAddressOf(statedIndex(index)), endpointTargetOf(index)];
+  if (address === undefined || target === undefined) return undefined;
+  return [index.components.get(target.id)?.host ?? target.id, address];
 }
 
 /** The subnet of a template remains when its hosts get real addresses. No firewall must allow it. */
