@@ -134,3 +134,22 @@ it('gives the stated address of the API to the load balancer that clients use', 
   expect(index.hosts.get('host-lb1')?.addresses).toEqual(['10.20.0.21']);
   expect(said(index)).toBe(said(design));
 });
+
+it('does not take an example for a sign that a VIP is in the wrong subnet', () => {
+  const design = topology()
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .with(({ hosts }) => {
+      Object.assign(
+        hosts.find(({ id }) => id === 'host-lb1')!,
+        { addresses: [] },
+      );
+      Object.assign(
+        hosts.find(({ id }) => id === 'host-lb2')!,
+        { addresses: ['10.0.1.5'] },
+      );
+    })
+    .build();
+  expect(said(completeDesign(design).index)).toBe(said(design));
+});

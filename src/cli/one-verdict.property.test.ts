@@ -77,7 +77,10 @@ it('gets no error and no other verdict from examples and missing addresses', () 
       );
     if (topology.checks.unknown !== undefined) return;
     const filled = completeDesign(topology).index.topology;
-    expect([said(filled), errors(filled)]).toEqual([said(topology), errors(topology)]);
+    expect(said(filled)).toBe(said(topology));
+    // A stated address of the API becomes that of a host, which can be an error.
+    if (apiAddressOf(index) !== undefined) return;
+    expect(errors(filled)).toEqual(errors(topology));
   }));
 
 it('has the same sentence in all outputs', () =>

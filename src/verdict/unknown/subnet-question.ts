@@ -1,4 +1,5 @@
 import { nameOf } from '../../design/graph/name-of.ts';
+import { statedIndex } from '../../design/graph/stated.ts';
 import { domainOfKind, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import {
   holdersOf,
@@ -17,9 +18,11 @@ import { answers, type Definition } from './definition.ts';
 
 /** Whether a VIP can move to hosts whose addresses look like another network. */
 export function subnetQuestion(
-  index: TopologyIndex,
+  design: TopologyIndex,
   { element }: UnknownFact,
 ): Definition | undefined {
+  // An example address says nothing about the subnet of its host.
+  const index = statedIndex(design);
   const vip = virtualIps(index).find(({ id }) => id === element);
   if (vip === undefined) return undefined;
   const holders = holdersOf(index, vip);
@@ -31,7 +34,7 @@ export function subnetQuestion(
     anchor,
     ...holders.flatMap((host) => holderAddress(index, vip, host) ?? []),
   ].filter((address) => ipFamily(address) === ipFamily(anchor));
-  const { hostSubnets } = index.topology.network;
+  const { hostSubnets } = design.topology.network;
   const set = (subnets: readonly object[]) => (draft: DesignDraft) =>
     draft.run({
       type: 'update-settings',
