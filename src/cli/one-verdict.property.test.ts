@@ -140,7 +140,13 @@ it('exports files that have the verdict of their README when they are imported a
     if (isSketch(index) || !isShown || origins.size > 1) return;
     const bundle = buildBundle(topology, { language: 'en', complete: completeDesign(topology) });
     if (bundle.absent.length > 0) return;
-    // Nor do they show locations or subnets.
+    // A host without a role, a VIP without a holder and a stacked member without a master have no file.
+    const hasNoFile =
+      hosts.some(({ id }) => !index.componentsOnHost.has(id)) ||
+      virtualIps(index).some(({ members }) => members.length === 0) ||
+      runDiagnostics(index).some(({ rule }) => rule === 'control-plane/stacked-partial');
+    if (hasNoFile) return;
+    // Host files show no locations or subnets.
     const bare = withoutLocations(installedDesign(index), failureDomainKinds);
     if (stopsOf(bare).some(({ rule }) => rule === 'lb/vip-subnet')) return;
     const again = await importedDesign(hostFilesOf(topology));

@@ -39,6 +39,9 @@ it('never calls a design that fails green, from whichever of its files it is imp
         const files = await filesWithFault(topology);
         if (files === undefined) return;
         const some = files.filter((_, at) => keeps[at % keeps.length]);
+        // No other file mentions kube-vip, so the rest can be a whole and sound cluster.
+        const hasKubeVip = (list: typeof files) => list.some(({ file }) => /kube-vip/.test(file));
+        if (rule === 'lb/vip-duplicate' && hasKubeVip(files) && !hasKubeVip(some)) return;
         const green = isGreen(await importedDesign(some)) ? some.map(({ file }) => file) : [];
         expect({ rule, green }).toEqual({ rule, green: [] });
       },

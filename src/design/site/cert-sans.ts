@@ -41,14 +41,17 @@ export function drawnSans({ index, site }: Indexed): string[] {
   const withoutVip = site.loadBalancers.filter(
     ({ loadBalancer }) => loadBalancer !== undefined && !index.vipsOf.has(loadBalancer.id),
   );
+  // Each address of a master follows its name, because an import pairs them in this order.
+  const ofMasters = new Set(
+    site.controlPlanes.flatMap(({ name, addresses }) => [name, ...addresses]),
+  );
+  const others = [
+    ...(site.endpoint.host === undefined ? [] : [site.endpoint.host]),
+    ...inFront,
+    ...site.endpoint.addresses,
+    ...withoutVip.flatMap(({ addresses }) => addresses),
+  ];
   return [
-    ...new Set([
-      ...(site.endpoint.host === undefined ? [] : [site.endpoint.host]),
-      ...inFront,
-      ...site.endpoint.addresses,
-      ...withoutVip.flatMap(({ addresses }) => addresses),
-      ...site.controlPlanes.flatMap(({ name, addresses }) => [name, ...addresses]),
-      '127.0.0.1',
-    ]),
+    ...new Set([...others.filter((each) => !ofMasters.has(each)), ...ofMasters, '127.0.0.1']),
   ];
 }
