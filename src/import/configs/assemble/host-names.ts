@@ -7,11 +7,14 @@ export class HostNames {
   readonly #names = new Map<KnownHost, string>();
   readonly #used = new Set<string>();
 
-  of(machine: KnownHost, role: string): string {
+  /** @param api names of the API endpoint, which may point to this host */
+  of(machine: KnownHost, role: string, api: readonly string[]): string {
     const known = this.#names.get(machine);
     if (known !== undefined) return known;
     // The name of an etcd member is not suitable for a host that also has other components.
-    const names = machine.names.filter((name) => role === 'etcd' || !/etcd/i.test(name));
+    const names = machine.names
+      .filter((name) => role === 'etcd' || !/etcd/i.test(name))
+      .filter((name) => machine.names.length === 1 || !isWhole(name) || !api.includes(name));
     // Without an address, only the fully qualified name leads to the host.
     const whole = machine.addresses.length === 0 ? names.find(isWhole) : undefined;
     const given = whole ?? names.find((name) => !isWhole(name)) ?? names[0];

@@ -48,7 +48,10 @@ export function mastersOfCertificate(
     addresses.length === names.length
       ? addresses
       : addresses.filter((address) => members.includes(address));
-  if (own.length !== names.length) {
+  // An endpoint between two of the names is the address of a master, so another address is not.
+  const place = all.indexOf(endpoint);
+  const isOfMaster = names.includes(all[place - 1] ?? '') && names.includes(all[place + 1] ?? '');
+  if (own.length !== names.length || isOfMaster) {
     return [{ kind: 'cluster', at: { file, line: list.line }, settings: {}, certified: names }];
   }
   notes.add(list.line, texts.masters, { names });
