@@ -153,3 +153,14 @@ it('does not take an example for a sign that a VIP is in the wrong subnet', () =
     .build();
   expect(said(completeDesign(design).index)).toBe(said(design));
 });
+
+it('gives examples of the family of the VIP, so that the draft has the files for it', () => {
+  const design = topology()
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('fd00::10')
+    .with(({ hosts }) => hosts.forEach((host) => void (host.addresses = [])))
+    .build();
+  const { absent } = buildDesignBundle(design, 'en');
+  expect(absent.filter(({ path }) => path.startsWith('hosts/'))).toEqual([]);
+});

@@ -6,6 +6,7 @@ import { nameOf } from '../design/graph/name-of.ts';
 import { isSketch } from '../design/graph/sketch.ts';
 import { statedIndex } from '../design/graph/stated.ts';
 import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
+import { virtualIps } from '../design/graph/virtual-ips.ts';
 import { exampleDomain, isExample, withExamples } from '../design/model/examples.ts';
 import { cidrContains, ipFamily, nthAddress, parseCidr } from '../design/model/ip.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
@@ -113,9 +114,12 @@ function withGapsFilled(index: TopologyIndex, open: readonly OpenValue[]): Topol
   const gaps = open.filter(({ what, example }) => what === 'address' && example === undefined);
   const needsName = open.some(({ what, example }) => what === 'api-name' && example === undefined);
   if (gaps.length === 0 && !needsName) return topology;
-  const [real] = topology.hosts.flatMap(({ addresses }) =>
-    addresses.slice(0, 1).flatMap((each) => ipFamily(each) ?? []),
-  );
+  // Hosts with an IPv4 example could not hold an IPv6 VIP.
+  const [real] = [
+    ...topology.hosts.map(({ addresses }) => addresses[0]),
+    ...virtualIps(index).map(({ address }) => address),
+    apiAddressOf(index),
+  ].flatMap((each) => ipFamily(each ?? '') ?? []);
   const family = real ?? parseCidr(topology.cluster.serviceSubnets[0] ?? '')?.family;
   const taken = takenAddresses(topology);
   const network =
