@@ -145,14 +145,7 @@ it('exports files that have the verdict of their README when they are imported a
       hosts.some(({ id }) => !index.componentsOnHost.has(id)) ||
       virtualIps(index).some(({ members }) => members.length === 0) ||
       runDiagnostics(index).some(({ rule }) => rule === 'control-plane/stacked-partial');
-    // An import takes a host with such a name in /etc/hosts for a master or a load balancer.
-    const isMisnamed = hosts.some(({ id, name }) => {
-      const kind = { master: 'control-plane', lb: 'load-balancer' }[name.split('-')[0] ?? ''];
-      return (
-        kind !== undefined && !index.componentsOnHost.get(id)?.some((each) => each.kind === kind)
-      );
-    });
-    if (hasNoFile || isMisnamed) return;
+    if (hasNoFile) return;
     // Host files show no locations or subnets.
     const bare = withoutLocations(installedDesign(index), failureDomainKinds);
     if (stopsOf(bare).some(({ rule }) => rule === 'lb/vip-subnet')) return;

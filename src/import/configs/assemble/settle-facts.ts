@@ -65,7 +65,11 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
     worker: !isListed('worker'),
   };
   const roles = new Map<Fact, ConfigRole>();
+  const stated = new Set(
+    machines.flatMap((fact) => (fact.roles.length === 0 ? [] : evidence.machineOf(fact.machine))),
+  );
   for (const fact of machines.filter(isBare)) {
+    if (stated.has(evidence.machineOf(fact.machine))) continue;
     const { names } = fact.machine;
     const role = names.map(roleOfName).find((each) => each !== undefined);
     if (role === undefined || role === 'vip' || role === 'other' || !isOpen[role]) continue;
