@@ -1,0 +1,21 @@
+import type { TopologyInput } from '../../../design/model/topology.ts';
+
+type Rows = {
+  readonly [List in 'endpoints' | 'components' | 'links']: NonNullable<TopologyInput[List]>;
+};
+
+/** Stores the port that clients use on their endpoint. A lone load balancer gets an endpoint for it. */
+export function setClientPort(
+  { endpoints, components, links }: Rows,
+  { name, port }: { readonly name: string; readonly port: number },
+  newId: (prefix: string) => string,
+): void {
+  const [first] = endpoints;
+  const to = components.find(({ kind }) => kind === 'load-balancer')?.id;
+  if (first !== undefined) endpoints[0] = { ...first, port };
+  else if (to !== undefined) {
+    const id = newId('dns');
+    endpoints.push({ kind: 'dns', id, name, port });
+    links.push({ kind: 'forwards', id: newId('link'), from: id, to });
+  }
+}
