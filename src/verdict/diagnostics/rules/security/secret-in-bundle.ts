@@ -27,7 +27,7 @@ export const rule = ruleOnDesign({
     certificateKey:
       'The design contains a kubeadm certificate key, at {place}. It decrypts the cluster’s private keys while they can be downloaded.',
     password:
-      'The design contains a password, at {place}. It is included in every file, link and bundle.',
+      'The design contains a password, at {place}. It is included in every saved file and link.',
   },
   why: 'Designs are meant to be shared, as files, links, diagrams or bundles in a repository. Everything in them is then public.',
   remedy:
