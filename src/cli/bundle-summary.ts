@@ -13,7 +13,7 @@ const texts = localizedTexts({
   errors: 'Do not install these files. The design has {count} {count|error|errors}:',
 });
 
-/** What a user must know about exported files: their verdict, what was chosen, and the errors. */
+/** Lists the values that Quorate chose, the errors and the verdict of a bundle. */
 export function bundleSummary(
   { verdict, chosen, errors }: DesignBundle,
   language: Language,

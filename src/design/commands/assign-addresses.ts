@@ -49,9 +49,9 @@ export type AddressPlan =
 /**
  * Assigns free addresses of a network to hosts, in document order. `10.0.1.11/24` starts at
  * 10.0.1.11, `10.0.1.0/24` after the addresses that are usually left to routers. A host that
- * already has an address of this family keeps it, unless it is an example or `replace` is set. A host with
- * only the other family gets the address as its second one. Addresses that the design uses
- * elsewhere, and DHCP ranges, are skipped. A VIP cannot stay in another network than its hosts, so
+ * already has an address of this family keeps it, unless it is an example or `replace` is set.
+ * A host with only the other family gets the address as its second one. Addresses that the design
+ * uses elsewhere, and DHCP ranges, are skipped. A VIP cannot stay in another network than its hosts, so
  * it gets an address after theirs.
  */
 export function planAddresses(

@@ -31,8 +31,8 @@ export const testIds = {
   answer: 'answer',
   failures: 'failures',
   verdict: 'verdict',
-  /** An item of the verdict bar, by the kind that fails. */
   toFill: 'to-fill',
+  /** An item of the verdict bar, by the kind that fails. */
   verdictSentence: 'verdict-sentence',
   /** The part of the verdict bar that shows the availability of the API. */
   availabilityChip: 'verdict-availability',

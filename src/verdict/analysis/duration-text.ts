@@ -3,7 +3,10 @@ import type { Duration } from './scenario/scenario-report.ts';
 
 const text: Localized = { en: '{range} s' };
 
-/** Seconds as text: `2.6–3.6 s`, `15 s`, or `? s` if unknown. Rounded to a tenth, and to whole seconds from ten on. */
+/**
+ * Seconds as text: `2.6–3.6 s`, `15 s`, or `? s` if unknown. Rounded to a tenth, and to whole seconds
+ * from ten on.
+ */
 export function durationText(duration: Duration | null): Message {
   if (duration === null) return message(text, { range: '?' });
   const { min, max } = duration;

@@ -22,7 +22,8 @@ import { isPrintable } from '../../format/text.ts';
 import { clusterSettings, nameList, type Problem } from './condition.ts';
 import { invalidInterfaces } from './vips.ts';
 
-// Settings that the exported files cannot have. The exporters skip them without a word of their own.
+// Settings that the exported files cannot have. The exporters skip them, and only this rule
+// reports them.
 
 type ClusterText =
   | 'packageSource'

@@ -1,5 +1,10 @@
 import { describeHeldTwice, describeStop, knowsOnly } from '../analysis/describe-stop.ts';
-import type { ClusterState, ToleranceKind, Verdict } from '../analysis/verdict.ts';
+import {
+  toleranceKinds,
+  type ClusterState,
+  type ToleranceKind,
+  type Verdict,
+} from '../analysis/verdict.ts';
 import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
 import { nameOf } from '../../design/graph/name-of.ts';
 import { hostsBelow, type TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -8,13 +13,7 @@ import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
 
 /** Smallest first. Programs are last, because they usually fail with their hosts. */
 export const lossKinds = [
-  'host',
-  'hypervisor',
-  'rack',
-  'power',
-  'switch',
-  'zone',
-  'region',
+  ...toleranceKinds.filter((kind) => kind !== 'component'),
   'device',
   'component',
 ] as const;
