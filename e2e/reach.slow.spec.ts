@@ -165,6 +165,8 @@ for (const { name, viewport, by } of sizes) {
       });
       await designer.imports.expectDesigns(3);
       await check('import');
+      await designer.openPanel('problems');
+      await check('questions and values to fill in');
       await designer.runCommand('compare-designs');
       await designer.changes.choose('before', /two-zones|two zones/i);
       for (const tab of ['changes', 'meaning', 'steps'] as const) {
