@@ -38,12 +38,12 @@ test('axe finds no violations in any state of the page', async ({ designer }) =>
     await expectAccessible(designer, `analysis: ${section}`, panel);
   }
 
-  await designer.openPanel('diagram');
+  await designer.openPanel('mermaid');
   await designer.diagram.show('cluster');
   await expect(designer.view.getByRole('textbox')).toBeVisible();
   await expectAccessible(designer, 'Mermaid diagram', panel);
 
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   await expect(designer.view.getByRole('treeitem').first()).toBeVisible();
   await expect(designer.view.getByRole('textbox')).toBeVisible();
   await expectAccessible(designer, 'configs', panel);

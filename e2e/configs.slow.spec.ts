@@ -9,7 +9,7 @@ import { readZip } from './zip.ts';
 
 test.beforeEach(async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
 });
 
 test('shows the file tree and the content of files, and remembers its grouping', async ({
@@ -36,7 +36,7 @@ test('shows the file tree and the content of files, and remembers its grouping',
   await configs.tree.getByRole('treeitem', { name: 'master-2 · join.yaml' }).click();
   await expect(configs.file('hosts/master-2/etc/kubernetes/kubeadm/join.yaml')).toBeVisible();
   await designer.reload();
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   await expect(configs.root.getByRole('radio', named('configs:byKind'))).toBeChecked();
 });
 
@@ -48,7 +48,7 @@ test('marks changes since the last export, also after a reload', async ({ design
   await canvas.select(canvas.shape('load-balancer', 'lb-2'));
   await inspector.open('vips');
   await inspector.enter(inspector.number('load-balancer.priority'), '88');
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   await configs.open(path);
   await expect(configs.content(path)).toContainText('priority 88');
   await expect(configs.changedLines(path)).toHaveCount(0);
@@ -60,7 +60,7 @@ test('marks changes since the last export, also after a reload', async ({ design
   await designer.inspect();
   await inspector.open('vips');
   await inspector.enter(inspector.number('load-balancer.priority'), '77');
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   await configs.open(path);
   await expect(configs.changedLines(path)).toContainText(['priority 77']);
   await expect(configs.root).toContainText(part('configs:since'));
@@ -70,13 +70,13 @@ test('marks changes since the last export, also after a reload', async ({ design
   await expect(configs.file(path).getByRole('deletion')).toContainText('priority 88');
 
   await designer.reload();
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   await configs.open(path);
   await expect(configs.changedLines(path)).toContainText(['priority 77']);
 
   await test.step('a renamed host: its files are new, the old ones are removed', async () => {
     await canvas.rename(canvas.shape('host', 'master-3'), 'cp-berlin');
-    await designer.openPanel('configs');
+    await designer.openPanel('files');
     await configs.open('hosts/cp-berlin/install.sh');
     await expect(configs.root).toContainText(part('configs:isNew'));
     await configs.open('hosts/master-3/install.sh');
@@ -114,7 +114,7 @@ test('explains the purpose of a file, its lines, its limits, and why it is missi
     await inspector.text('host.addresses').press('Backspace');
     await inspector.enter(inspector.text('host.addresses'), '10.0.0.999');
     const path = 'hosts/master-2/etc/kubernetes/kubeadm/join.yaml';
-    await designer.openPanel('configs');
+    await designer.openPanel('files');
     await configs.open(path);
     await expect(configs.file(path)).toContainText(part('configs:absentTitle'));
     await expect(configs.file(path)).toContainText(

@@ -8,7 +8,7 @@ test.beforeEach(async ({ designer }) => {
   const { canvas, diagram } = designer;
   await designer.startFrom('stacked-3-zones');
   await canvas.rename(canvas.shape('load-balancer', 'lb-1'), hostile);
-  await designer.openPanel('diagram');
+  await designer.openPanel('mermaid');
   await diagram.show('cluster');
 });
 
@@ -49,7 +49,7 @@ test('SVG and PNG have the chosen theme and size, and open as the same design', 
   expect(markup).toContain('@media (prefers-color-scheme: dark)');
   await opensAgain(designer, svg);
 
-  await designer.openPanel('diagram');
+  await designer.openPanel('mermaid');
   await designer.diagram.show('cluster');
   const { diagram, page } = designer;
   const button = diagram.root.getByRole('button', named('diagram:download'));

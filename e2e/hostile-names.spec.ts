@@ -74,7 +74,7 @@ test('a file full of hostile names is drawn, listed and exported as text', async
   await expect(designer.problems.list.getByRole('listitem').first()).toBeVisible();
   await expectHarmless(designer);
 
-  await designer.openPanel('diagram');
+  await designer.openPanel('mermaid');
   for (const view of ['cluster', 'failure-domains'] as const) {
     await diagram.show(view);
     const svg = await diagram.svg();
@@ -82,7 +82,7 @@ test('a file full of hostile names is drawn, listed and exported as text', async
   }
   await expectHarmless(designer);
 
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   await expect(configs.tree).toBeVisible();
   const zip = readZip(await bytesOf(await configs.downloadZip()));
   for (const path of zip.keys()) {

@@ -44,7 +44,7 @@ test('without storage, clipboard and file access the page says so once and works
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 
   await page.keyboard.press('Shift+C');
-  await expect(designer.toast(part('app:panels.diagram'))).toBeVisible();
+  await expect(designer.toast(part('app:panels.mermaid'))).toBeVisible();
 });
 
 test('the main job works without what the oldest supported browsers lack', async ({ page }) => {
@@ -64,7 +64,7 @@ test('the main job works without what the oldest supported browsers lack', async
   await designer.toolbar.getByRole('button').first().focus();
   await page.keyboard.press('ArrowRight');
   await expect(designer.toolbar.getByRole('button').nth(1)).toBeFocused();
-  await designer.openPanel('diagram');
+  await designer.openPanel('mermaid');
   await designer.diagram.choose('copy', 'copyPicture');
   await expect(designer.toast('PNG')).toBeVisible();
 });
@@ -133,7 +133,7 @@ test('copying works if only a click may write to the clipboard, as in Safari', a
   await expect(designer.toast('Mermaid')).toBeVisible();
   await page.keyboard.press('Shift+L');
   await expect.poll(clipboard).toContain('#quorate1:');
-  await designer.openPanel('diagram');
+  await designer.openPanel('mermaid');
   await designer.diagram.chooseView('cluster');
   await designer.diagram.choose('copy', 'formats.markdown');
   await expect.poll(clipboard).toMatch(/^```mermaid/);
@@ -181,7 +181,7 @@ test.describe('without a network for a while', () => {
     await heard();
     await page.keyboard.press('Shift+L');
     await heard();
-    await designer.openPanel('configs');
+    await designer.openPanel('files');
     const missing = page.getByRole('alert').filter({ hasText: part('app:crash.notLoaded') });
     await expect(missing).toContainText(part('app:crash.tryOrReload'));
     await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);

@@ -5,7 +5,7 @@ import type { DesignerPage } from './pages/designer-page.ts';
 
 test.beforeEach(async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
-  await designer.openPanel('diagram');
+  await designer.openPanel('mermaid');
   await designer.diagram.show('traffic');
 });
 
@@ -93,7 +93,7 @@ test('edits on the canvas and in the text both count', async ({ designer }) => {
   await page.keyboard.press('Escape');
   await designer.openPanel('problems');
   await canvas.rename(canvas.shape('load-balancer', 'lb-1'), 'edge-proxy');
-  await designer.openPanel('diagram');
+  await designer.openPanel('mermaid');
   await expect(diagram.text).toContainText('m9(master-9)');
   await review(designer);
   await changes.decideAll('acceptAll.one');

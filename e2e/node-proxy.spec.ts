@@ -20,12 +20,12 @@ test('a proxy on each node replaces the load balancers, and only its own node fa
 
   await canvas.select(proxy);
   await inspector.choose('node-proxy.software', { value: 'nginx' });
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   await configs.open('hosts/worker-1/etc/kubernetes/node-proxy/nginx.conf');
   await expect(
     configs.content('hosts/worker-1/etc/kubernetes/node-proxy/nginx.conf'),
   ).toContainText('listen 127.0.0.1:6443');
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
 
   await simulation.begin();
   await simulation.choose(canvas.shape('worker', 'worker-1'), failProxy);

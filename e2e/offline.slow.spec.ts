@@ -125,7 +125,7 @@ test.describe('below a path', () => {
 
     await designer.startFrom('stacked-3-zones');
     await expect(canvas.shapes('control-plane')).toHaveCount(3);
-    await designer.openPanel('diagram');
+    await designer.openPanel('mermaid');
     await diagram.show('cluster');
     expect(await diagram.svg()).toContain('<text');
     const download = page.waitForEvent('download');
@@ -181,7 +181,7 @@ test('a tab with the previous version still works, and offers the new one', asyn
 
   // Parts that this tab has not loaded before, and that no server has any more.
   await expect(other.page).toHaveTitle('Quorate');
-  await other.openPanel('diagram');
+  await other.openPanel('mermaid');
   await other.diagram.show('cluster');
   expect(await cacheNames(other.page)).toHaveLength(2);
 

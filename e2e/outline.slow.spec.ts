@@ -199,7 +199,7 @@ test('the outline follows the selection, and axe finds no violations', async ({ 
   await expect(grid.getByRole('row', { name: /^zone-b / })).toBeVisible();
   await expect(grid.getByRole('row', { name: /^master-3 / })).toHaveCount(0);
   await canvas.shape('control-plane', 'master-3').click();
-  await designer.openPanel('outline');
+  await designer.openPanel('hosts');
   const row = grid.getByRole('row', { selected: true });
   await expect(row).toHaveAccessibleName(/master-3/);
   await expect(row).toBeInViewport();

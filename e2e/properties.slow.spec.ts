@@ -111,7 +111,7 @@ test('keepalived and HAProxy settings reach their files, with problems at the fi
   await inspector.enter(idle, '35');
   await expect(idle).toHaveAccessibleDescription(/\b35\b/);
 
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   const keepalived = 'hosts/lb-1/etc/keepalived/keepalived.conf';
   await configs.open(keepalived);
   await expect(configs.content(keepalived)).toContainText('weight -30');
@@ -278,7 +278,7 @@ test('only operational settings of an etcd cluster are set, checked and exported
     certificateRenewal: true,
     options: [{ name: 'listen-client-urls', value: 'https://0.0.0.0:2379' }],
   });
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   const file = 'hosts/etcd-1/etc/etcd/etcd.env';
   await configs.open(file);
   await expect(configs.content(file)).toContainText('ETCD_LISTEN_CLIENT_URLS=https://0.0.0.0:2379');

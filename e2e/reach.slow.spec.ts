@@ -1,6 +1,6 @@
 import { writeDocument } from '../src/design/persistence/write-document.ts';
 import { dialogIds, type DialogId } from '../src/page/store/open-dialog.ts';
-import { analysisSections, bottomPanels } from '../src/page/store/session-store.ts';
+import { analysisSections, panelIds } from '../src/page/store/session-store.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, type KeyIn } from './labels.ts';
@@ -142,9 +142,9 @@ for (const { name, viewport, by } of sizes) {
         expect.soft(await unreachable(page, by), state).toEqual([]);
       };
       await check('canvas');
-      for (const panel of bottomPanels) {
+      for (const panel of panelIds) {
         await designer.openPanel(panel);
-        if (panel === 'diagram') await expect(designer.view.getByRole('textbox')).toBeVisible();
+        if (panel === 'mermaid') await expect(designer.view.getByRole('textbox')).toBeVisible();
         await check(panel);
       }
       await designer.openPanel('analysis');
@@ -183,5 +183,5 @@ test('a closed dialog leaves nothing over the page', async ({ designer }) => {
   await expect(designer.page.getByRole('dialog')).toBeVisible();
   await designer.page.keyboard.press('Escape');
   await designer.verdict.root.getByRole('button', named('verdict:views.configs')).click();
-  await expect(designer.panelTitle('configs')).toBeVisible();
+  await expect(designer.panelTitle('files')).toBeVisible();
 });

@@ -78,7 +78,7 @@ test('a problem is waived with a reason, no longer counts, and returns after und
 });
 
 async function readmeOf(designer: DesignerPage): Promise<string> {
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   const zip = readZip(await bytesOf(await designer.configs.downloadZip()));
   return zip.get('README.md')?.text ?? '';
 }
@@ -215,7 +215,7 @@ test('groups and filters stay while other panels are looked at', async ({ design
   await expect(problems.list.getByRole('heading', { name: /^vip/ })).toBeVisible();
   await page.getByRole('checkbox', named('problems:fixableOnly')).click();
   await expect(problems.of('etcd/rtt-missing')).toHaveCount(0);
-  await designer.openPanel('configs');
+  await designer.openPanel('files');
   await designer.openPanel('problems');
   await expect(problems.list.getByRole('heading', { name: /^vip/ })).toBeVisible();
   await expect(page.getByRole('checkbox', named('problems:fixableOnly'))).toBeChecked();

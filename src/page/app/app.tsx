@@ -48,7 +48,7 @@ import { isSimulating } from '../store/mode.ts';
 const VerdictBar = lazyFeature(
   async () => (await import('../features/verdict/verdict-bar.tsx')).VerdictBar,
 );
-const BottomPanels = lazyFeature(async () => (await import('./bottom-panels.tsx')).BottomPanels);
+const OpenPanel = lazyFeature(async () => (await import('./panels.tsx')).OpenPanel);
 const Inspector = lazyFeature(
   async () => (await import('../features/inspector/inspector.tsx')).Inspector,
 );
@@ -174,9 +174,9 @@ function Workbench({ services }: Pick<AppProps, 'services'>): ReactNode {
   const t = useTexts(texts);
   const preferences = usePreferences((state) => state);
   const { paletteOpen, set } = preferences;
-  const { bottomPanel, bottomMaximised, inspecting, sheet } = useSession(
-    ({ bottomPanel, bottomMaximised, inspecting, sheet }) => ({
-      bottomPanel,
+  const { panel, bottomMaximised, inspecting, sheet } = useSession(
+    ({ panel, bottomMaximised, inspecting, sheet }) => ({
+      panel,
       bottomMaximised,
       inspecting,
       sheet,
@@ -197,7 +197,7 @@ function Workbench({ services }: Pick<AppProps, 'services'>): ReactNode {
     <section className={styles['panels']} aria-label={t('regions.bottom')} data-region>
       <ErrorBoundary labels={boundary}>
         <Suspense fallback={<div className={styles['bottom']} />}>
-          <BottomPanels />
+          <OpenPanel />
         </Suspense>
       </ErrorBoundary>
     </section>
@@ -244,7 +244,7 @@ function Workbench({ services }: Pick<AppProps, 'services'>): ReactNode {
         cover={widened}
         sheet={asSheet.sheet}
         onSizeChange={(size) => set({ [width]: size })}
-        collapsed={narrow ? sheet === null && !comparing : !inspects && bottomPanel === null}
+        collapsed={narrow ? sheet === null && !comparing : !inspects && panel === null}
         first={
           <SplitPane
             label={t('regions.resizeSheet')}
@@ -256,8 +256,8 @@ function Workbench({ services }: Pick<AppProps, 'services'>): ReactNode {
             sheet={asSheet.sheet}
             onSizeChange={() => undefined}
             cover={!narrow}
-            collapsed={!narrow || comparing || bottomPanel === null}
-            onCollapsedChange={() => setSession({ bottomPanel: null })}
+            collapsed={!narrow || comparing || panel === null}
+            onCollapsedChange={() => setSession({ panel: null })}
             first={
               <section className={styles['stage']} aria-label={t('regions.canvas')} data-region>
                 <div className={styles['canvas']}>
@@ -298,7 +298,7 @@ function useSheet(): Pick<SplitPaneProps, 'sheet' | 'orientation'> {
   const onStopChange = (stop: SheetStop | null): void => {
     set({
       bottomMaximised: stop === 'full',
-      ...(stop === null && { bottomPanel: null, sheet: null }),
+      ...(stop === null && { panel: null, sheet: null }),
     });
     if (stop === null) leave('compare');
     if (stop !== 'full') setDrawn(stop ?? 'half');

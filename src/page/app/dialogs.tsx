@@ -35,7 +35,7 @@ export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<Dial
     (await import('../features/presentation/presentation.tsx')).Presentation,
   export: exports,
   share: exports,
-  'paste-rows': async () => (await import('../features/outline/paste-dialog.tsx')).PasteDialog,
+  'paste-rows': async () => (await import('../features/hosts/paste-dialog.tsx')).PasteDialog,
   addresses: async () =>
     (await import('../features/addresses/assign-addresses-dialog.tsx')).AssignAddressesDialog,
   'fix-all': async () => (await import('../features/problems/fix-all-dialog.tsx')).FixAllDialog,

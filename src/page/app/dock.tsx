@@ -19,7 +19,7 @@ export function Dock(): ReactNode {
   const selects = useSession((state) => state.selection.size > 0);
   const simulating = useSession(isSimulating);
   const reading = useDocument((state) => state.readOnly) || simulating;
-  const open = useSession(({ sheet, bottomPanel }) => sheet ?? bottomPanel);
+  const open = useSession(({ sheet, panel }) => sheet ?? panel);
   const isImported = useSession((state) => state.imported !== null);
   const set = useSession((state) => state.set);
   return (
@@ -30,7 +30,7 @@ export function Dock(): ReactNode {
             icon={Columns2}
             label={t('dock.design')}
             checked={open === null}
-            run={() => set({ sheet: null, bottomPanel: null, bottomMaximised: false })}
+            run={() => set({ sheet: null, panel: null, bottomMaximised: false })}
           />
           <DockButton
             icon={FlaskConical}
@@ -54,7 +54,7 @@ export function Dock(): ReactNode {
           icon={FileInput}
           label={t('panels.import')}
           checked={open === 'import'}
-          run={() => set({ bottomPanel: open === 'import' ? null : 'import' })}
+          run={() => set({ panel: open === 'import' ? null : 'import' })}
         />
       )}
       <DockAction id="show-problems" label={t('panels.problems')}>
@@ -63,7 +63,7 @@ export function Dock(): ReactNode {
         )}
       </DockAction>
       {!reading && <DockAction id="show-analysis" label={t('panels.analysis')} />}
-      {!reading && <DockAction id="show-configs" label={t('panels.configs')} />}
+      {!reading && <DockAction id="show-files" label={t('panels.files')} />}
     </nav>
   );
 }

@@ -22,7 +22,7 @@ export function ImportButton(): ReactNode {
   const isShown = useSession((state) => state.imported !== null && !isReadOnly(state));
   if (!isShown) return null;
   return (
-    <Button size="s" variant="ghost" onClick={() => set({ bottomPanel: 'import' })}>
+    <Button size="s" variant="ghost" onClick={() => set({ panel: 'import' })}>
       <span className={styles['saved']}>
         <ImportTitle />
       </span>

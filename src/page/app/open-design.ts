@@ -33,9 +33,9 @@ export function showDesign(
   topology: Topology,
 ): void {
   document.getState().open(designId, topology);
-  const { select, set, requestView, bottomPanel } = session.getState();
+  const { select, set, requestView, panel } = session.getState();
   select([]);
   set({ dialog: null, renaming: null, cut: null, imported: null });
-  if (bottomPanel === 'import') set({ bottomPanel: null });
+  if (panel === 'import') set({ panel: null });
   requestView('fit');
 }

@@ -15,7 +15,7 @@ export function openToRead(
   document.getState().open(newId(), topology, 'read-only');
   const { select, set, requestView } = session.getState();
   select([]);
-  set({ dialog: null, renaming: null, cut: null, sheet: null, bottomPanel: null });
+  set({ dialog: null, renaming: null, cut: null, sheet: null, panel: null });
   requestView('fit');
   history.replaceState(history.state, '', `${page}#${word}`);
   const stop = document.subscribe((state, previous) => {

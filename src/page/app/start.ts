@@ -60,7 +60,7 @@ export async function startWorkspace(
 ): Promise<Started> {
   const session = createSessionStore();
   // On a narrow page, the panel would cover half of the canvas.
-  if (isNarrow()) session.getState().set({ bottomPanel: null });
+  if (isNarrow()) session.getState().set({ panel: null });
   const storage = openDesignStorage(({ name }) =>
     session.getState().notify('warning', message(texts.parted, { name })),
   );

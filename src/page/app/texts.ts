@@ -86,10 +86,10 @@ export const texts = {
   panels: {
     import: 'Import',
     problems: 'Problems',
-    outline: 'Outline',
+    hosts: 'Hosts',
     analysis: 'Analysis',
-    diagram: 'Mermaid',
-    configs: 'Configs',
+    mermaid: 'Mermaid',
+    files: 'Files',
   },
   dock: {
     label: 'Panels',

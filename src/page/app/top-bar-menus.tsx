@@ -78,11 +78,11 @@ const editing = [
 const arranging = ['tidy-layout', 'spread-over-zones', 'place-freely'] as const;
 const viewing = [
   'show-problems',
-  'show-outline',
+  'show-hosts',
   'show-analysis',
   'show-failures',
-  'show-diagram',
-  'show-configs',
+  'show-mermaid',
+  'show-files',
   'show-settings',
   'toggle-simulation',
   'toggle-focus',

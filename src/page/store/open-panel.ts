@@ -5,11 +5,11 @@ import type { SessionState } from './session-store.ts';
 export function widthOfPanel({
   mode,
   inspecting,
-  bottomPanel,
-}: Pick<SessionState, 'mode' | 'inspecting' | 'bottomPanel'>):
+  panel,
+}: Pick<SessionState, 'mode' | 'inspecting' | 'panel'>):
   | keyof Pick<PreferencesState, 'inspectorWidth' | 'viewWidth'>
   | null {
-  const isList = bottomPanel === 'problems' || bottomPanel === 'import';
+  const isList = panel === 'problems' || panel === 'import';
   if (mode.kind === 'compare' || inspecting || isList) return 'inspectorWidth';
-  return bottomPanel === null ? null : 'viewWidth';
+  return panel === null ? null : 'viewWidth';
 }

@@ -26,11 +26,11 @@ describe('view request', () => {
 describe('on a narrow page', () => {
   it('show either palette or inspector, or a panel', () => {
     const { getState } = createSessionStore();
-    const shown = () => [getState().sheet, getState().bottomPanel];
+    const shown = () => [getState().sheet, getState().panel];
     getState().set({ sheet: 'palette' });
     expect(shown()).toEqual(['palette', null]);
-    getState().set({ bottomPanel: 'configs' });
-    expect(shown()).toEqual([null, 'configs']);
+    getState().set({ panel: 'files' });
+    expect(shown()).toEqual([null, 'files']);
   });
 });
 

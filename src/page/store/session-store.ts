@@ -23,9 +23,9 @@ export type PaletteItem =
   | { readonly make: 'component'; readonly kind: ComponentKind }
   | { readonly make: 'endpoint'; readonly kind: EndpointKind };
 
-export const bottomPanels = ['problems', 'outline', 'analysis', 'diagram', 'configs'] as const;
+export const panelIds = ['problems', 'hosts', 'analysis', 'mermaid', 'files'] as const;
 /** `import` says how files were read, and exists only after an import. */
-export type BottomPanel = (typeof bottomPanels)[number] | 'import';
+export type PanelId = (typeof panelIds)[number] | 'import';
 
 /** Sections of the analysis panel. */
 export const analysisSections = [
@@ -113,14 +113,14 @@ interface SessionData {
    * late to show where the entry will go.
    */
   readonly draggedItem: PaletteItem | null;
-  readonly bottomPanel: BottomPanel | null;
+  readonly panel: PanelId | null;
   /**
    * Whether the inspector is shown instead of the panel. On a wide page, it opens with a selection
    * on the canvas, and the panel returns after it.
    */
   readonly inspecting: boolean;
   /** The view that was open last. */
-  readonly lastPanel: BottomPanel;
+  readonly lastPanel: PanelId;
   readonly analysisSection: AnalysisSection;
   /** Whether the panel covers the canvas and hides palette and inspector. */
   readonly bottomMaximised: boolean;
@@ -197,10 +197,10 @@ export interface SessionCommands {
 
 /** What is open beside the canvas: the inspector, a view, or nothing. */
 export function shownPanel({
-  bottomPanel,
+  panel,
   inspecting,
-}: Pick<SessionState, 'bottomPanel' | 'inspecting'>): BottomPanel | 'inspector' | null {
-  return inspecting ? 'inspector' : bottomPanel;
+}: Pick<SessionState, 'panel' | 'inspecting'>): PanelId | 'inspector' | null {
+  return inspecting ? 'inspector' : panel;
 }
 
 /** Nothing selected. An inspector that showed the selection closes, and does not show the settings. */
@@ -221,7 +221,7 @@ export function createSessionStore(): SessionStore {
     highlighted: new Set(),
     renaming: null,
     draggedItem: null,
-    bottomPanel: null,
+    panel: null,
     inspecting: false,
     lastPanel: 'problems',
     analysisSection: 'failures',
@@ -256,10 +256,10 @@ export function createSessionStore(): SessionStore {
     dismissNotice: (id) =>
       set(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) })),
     select: (ids) =>
-      set(({ bottomPanel, inspecting }) => {
+      set(({ panel, inspecting }) => {
         const selection = new Set(ids);
         // A selection in a panel, such as that of a problem, does not hide the panel.
-        const opens = inspecting || bottomPanel === null;
+        const opens = inspecting || panel === null;
         return { selection, inspecting: selection.size > 0 && opens };
       }),
     requestView: (kind, ids = []) =>
@@ -295,11 +295,11 @@ export function createSessionStore(): SessionStore {
       set((state) => {
         const changes: Partial<SessionState> = {
           // On a narrow page, only the panel that was opened last is shown.
-          ...(typeof patch.sheet === 'string' && { bottomPanel: null }),
-          ...(typeof patch.bottomPanel === 'string' && {
+          ...(typeof patch.sheet === 'string' && { panel: null }),
+          ...(typeof patch.panel === 'string' && {
             sheet: null,
             inspecting: false,
-            lastPanel: patch.bottomPanel === 'import' ? state.lastPanel : patch.bottomPanel,
+            lastPanel: patch.panel === 'import' ? state.lastPanel : patch.panel,
           }),
           ...patch,
         };

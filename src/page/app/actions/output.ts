@@ -91,7 +91,7 @@ function downloadBundle({ document, session }: Workspace, language: Language): P
     } catch (error) {
       if (signal.aborted) return;
       session.getState().notify('error', message(texts.noBundle, { error: String(error) }));
-      session.getState().set({ bottomPanel: 'configs' });
+      session.getState().set({ panel: 'files' });
     }
   });
 }
@@ -122,7 +122,7 @@ async function copyMermaid(
   const { lacks } = await file;
   if (!copied) {
     notify('warning', message(texts.mermaidRefused));
-    set({ bottomPanel: 'diagram' });
+    set({ panel: 'mermaid' });
     return;
   }
   notify('ok', message(texts.mermaidCopied));

@@ -41,7 +41,7 @@ it.each([false, true])(
 
 it('returns from the settings to the panel that was open', () => {
   const page = workspace();
-  page.session.getState().set({ bottomPanel: 'analysis' });
+  page.session.getState().set({ panel: 'analysis' });
   const { isChecked, run } = panels['show-settings'];
   run(page);
   expect(panels['show-analysis'].isChecked?.(page)).toBe(false);

@@ -15,7 +15,7 @@ import {
 import type { ActionRow, ActionRows } from '../../platform/react/actions.tsx';
 import { isNarrow } from '../../platform/react/narrow.ts';
 import { showSettings } from '../../platform/react/show-settings.ts';
-import { shownPanel, type BottomPanel, type SessionState } from '../../store/session-store.ts';
+import { shownPanel, type PanelId, type SessionState } from '../../store/session-store.ts';
 import { goToRegion } from '../regions.ts';
 
 export const panels = {
@@ -67,7 +67,7 @@ export const panels = {
       const state = session.getState();
       const open = shownPanel(state) === null;
       state.set({
-        bottomPanel: open ? state.lastPanel : null,
+        panel: open ? state.lastPanel : null,
         inspecting: false,
         bottomMaximised: false,
       });
@@ -78,12 +78,12 @@ export const panels = {
     icon: Maximize2,
     isChecked: ({ session }) => session.getState().bottomMaximised,
     run: ({ session }) => {
-      const { bottomPanel, bottomMaximised, set } = session.getState();
-      set({ bottomPanel: bottomPanel ?? 'problems', bottomMaximised: !bottomMaximised });
+      const { panel, bottomMaximised, set } = session.getState();
+      set({ panel: panel ?? 'problems', bottomMaximised: !bottomMaximised });
     },
   },
   'show-problems': togglesPanel('problems', ListChecks, '1'),
-  'show-outline': togglesPanel('outline', ListTree, '2'),
+  'show-hosts': togglesPanel('hosts', ListTree, '2'),
   'show-analysis': togglesPanel('analysis', Activity, '3'),
   // Opens one section of the analysis.
   'show-failures': {
@@ -92,12 +92,12 @@ export const panels = {
     isChecked: ({ session }) => showsFailures(session.getState()),
     run: ({ session }) => {
       const state = session.getState();
-      if (showsFailures(state)) state.set({ bottomPanel: null, bottomMaximised: false });
-      else state.set({ bottomPanel: 'analysis', analysisSection: 'failures' });
+      if (showsFailures(state)) state.set({ panel: null, bottomMaximised: false });
+      else state.set({ panel: 'analysis', analysisSection: 'failures' });
     },
   },
-  'show-diagram': togglesPanel('diagram', Workflow, '5'),
-  'show-configs': togglesPanel('configs', FileCode2, '6'),
+  'show-mermaid': togglesPanel('mermaid', Workflow, '5'),
+  'show-files': togglesPanel('files', FileCode2, '6'),
   // These move the focus to another part of the page. F6 alone belongs to the browser.
   'next-region': { shortcuts: ['Mod+F6'], worksInText: true, run: () => goToRegion(1) },
   'previous-region': { shortcuts: ['Mod+Shift+F6'], worksInText: true, run: () => goToRegion(-1) },
@@ -112,7 +112,7 @@ function showsFailures(state: SessionState): boolean {
 }
 
 /** Opens a panel below the canvas, or closes it if it is already open. */
-function togglesPanel(panel: BottomPanel, icon: LucideIcon, shortcut: string): ActionRow {
+function togglesPanel(panel: PanelId, icon: LucideIcon, shortcut: string): ActionRow {
   return {
     icon,
     shortcuts: [shortcut],
@@ -120,12 +120,12 @@ function togglesPanel(panel: BottomPanel, icon: LucideIcon, shortcut: string): A
     run: ({ session }) => {
       const { set } = session.getState();
       if (shownPanel(session.getState()) === panel) {
-        set({ bottomPanel: null, bottomMaximised: false });
+        set({ panel: null, bottomMaximised: false });
       } else {
         // Half a phone has no room for a text above its picture.
         set({
-          bottomPanel: panel,
-          ...(panel === 'diagram' && isNarrow() && { bottomMaximised: true }),
+          panel: panel,
+          ...(panel === 'mermaid' && isNarrow() && { bottomMaximised: true }),
         });
       }
     },

@@ -36,15 +36,15 @@ export const select = {
  * 6. panel beside the canvas
  */
 function closeFirst({ session }: Workspace): void {
-  const { mode, bottomMaximised, bottomPanel, sheet, selection } = session.getState();
+  const { mode, bottomMaximised, panel, sheet, selection } = session.getState();
   const { select: choose, set, simulate, leave } = session.getState();
-  const inSheet = isNarrow() && (bottomPanel ?? sheet) !== null;
+  const inSheet = isNarrow() && (panel ?? sheet) !== null;
   if (mode.kind === 'preview') leave('preview');
-  else if (inSheet) set({ bottomMaximised: false, bottomPanel: null, sheet: null });
+  else if (inSheet) set({ bottomMaximised: false, panel: null, sheet: null });
   else if (bottomMaximised) set({ bottomMaximised: false });
   else if (mode.kind === 'simulate' && mode.simulation.firstCutLocation !== null)
     simulate((now) => chooseCutFrom(now, null));
   else if (selection.size > 0) choose([]);
   else if (isReadOnly({ mode })) leave(mode.kind);
-  else set({ bottomPanel: null, inspecting: false });
+  else set({ panel: null, inspecting: false });
 }

@@ -71,7 +71,7 @@ export function ConfigsTab(): ReactNode {
         <>
           <Button
             icon={FolderOpen}
-            onClick={() => set({ dialog: null, bottomPanel: 'configs', inspecting: false })}
+            onClick={() => set({ dialog: null, panel: 'files', inspecting: false })}
           >
             {t('configs.look')}
           </Button>
@@ -141,7 +141,7 @@ function Readiness({
           <Button
             size="s"
             className={styles['below']}
-            onClick={() => set({ dialog: null, bottomPanel: 'problems', inspecting: false })}
+            onClick={() => set({ dialog: null, panel: 'problems', inspecting: false })}
           >
             {t(errors > 0 ? 'configs.problems' : 'configs.fillIn')}
           </Button>

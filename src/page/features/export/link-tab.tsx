@@ -116,7 +116,7 @@ function Refusal({
           <Button
             ref={wayOut}
             variant="primary"
-            onClick={() => set({ dialog: null, bottomPanel: 'problems' })}
+            onClick={() => set({ dialog: null, panel: 'problems' })}
           >
             {t('link.problems')}
           </Button>

@@ -35,7 +35,7 @@ export function OwnDesign({ goal, topology }: { goal: Goal; topology: Topology }
   };
   const show = (): void => {
     keep();
-    set({ bottomPanel: 'analysis', analysisSection: 'next-changes' });
+    set({ panel: 'analysis', analysisSection: 'next-changes' });
   };
   const survivalAfter = (at: number): string => {
     const step = steps?.[at];

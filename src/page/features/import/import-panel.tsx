@@ -101,7 +101,7 @@ function useClosingAfterLastAnswer(isAnswered: boolean, disagreements: number): 
   const wasOpen = useRef(false);
   useEffect(() => {
     if (open === undefined) return;
-    if (open === 0 && wasOpen.current && isAnswered) set({ bottomPanel: null });
+    if (open === 0 && wasOpen.current && isAnswered) set({ panel: null });
     wasOpen.current = open > 0;
   }, [open, isAnswered, set]);
 }

@@ -51,5 +51,5 @@ export function showReading(
     ...earlier.filter((each) => each.topology !== opened),
     { chosen, corrections, candidate, topology: opened },
   ];
-  set({ imported: { designId, files, candidates, readings }, bottomPanel: 'import' });
+  set({ imported: { designId, files, candidates, readings }, panel: 'import' });
 }

@@ -21,7 +21,7 @@ export function ToFillCount(): ReactNode {
       data-testid={testIds.toFill}
       onClick={() =>
         set({
-          bottomPanel: 'problems',
+          panel: 'problems',
           inspecting: false,
           ...(narrow && { bottomMaximised: true }),
         })

@@ -4,5 +4,5 @@ import { useSession } from '../../platform/react/workspace.tsx';
 /** Returns a function that opens a problem in its panel. */
 export function useShowProblem(): (problem: Pick<Stop, 'rule' | 'about'>) => void {
   const set = useSession((state) => state.set);
-  return ({ rule, about }) => set({ bottomPanel: 'problems', askedProblem: { rule, about } });
+  return ({ rule, about }) => set({ panel: 'problems', askedProblem: { rule, about } });
 }

@@ -128,7 +128,7 @@ describe('VerdictBar', () => {
     // The address, the API's name and the backup target.
     expect(count.textContent).toBe('3 to fill in');
     click(count);
-    expect(session.getState().bottomPanel).toBe('problems');
+    expect(session.getState().panel).toBe('problems');
   });
 
   it('names the zone that must not fail first, and selects and highlights it', () => {
@@ -159,7 +159,7 @@ describe('VerdictBar', () => {
     expect(cause.textContent).toMatch(/^Cannot be installed: the service network .* is too small/);
     click(cause);
     expect(session.getState()).toMatchObject({
-      bottomPanel: 'problems',
+      panel: 'problems',
       askedProblem: { rule: 'network/service-small', about: 'cluster' },
     });
   });
@@ -226,9 +226,9 @@ describe('VerdictBar', () => {
     expect(ran).toEqual([
       'show-problems',
       'show-analysis',
-      'show-outline',
-      'show-configs',
-      'show-diagram',
+      'show-hosts',
+      'show-files',
+      'show-mermaid',
       'show-settings',
     ]);
   });
@@ -241,7 +241,7 @@ describe('VerdictBar', () => {
     expect(figure.textContent).toBe('About 2 hours down a year (99.982% ≈ 95 min/year)');
     click(figure);
     expect(session.getState()).toMatchObject({
-      bottomPanel: 'analysis',
+      panel: 'analysis',
       analysisSection: 'downtime',
     });
   });

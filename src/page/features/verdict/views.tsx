@@ -20,11 +20,11 @@ export const Views = memo(function Views({ isFinished }: { isFinished: boolean }
         <>
           <Problems />
           <View id="show-analysis" label={t('views.analysis')} />
-          <View id="show-outline" label={t('views.outline')} />
-          <View id="show-configs" label={t('views.configs')} />
+          <View id="show-hosts" label={t('views.outline')} />
+          <View id="show-files" label={t('views.configs')} />
         </>
       )}
-      <View id="show-diagram" label={t('views.diagram')} />
+      <View id="show-mermaid" label={t('views.diagram')} />
       <View id="show-settings" label={t('views.settings')} />
     </nav>
   );

@@ -13,7 +13,7 @@ export function QuestionPlaces({ unsure }: { unsure: readonly Unsure[] }): React
   const { session } = useWorkspace();
   const ask = (): void => {
     const { imported, set } = session.getState();
-    set({ bottomPanel: imported === null ? 'problems' : 'import' });
+    set({ panel: imported === null ? 'problems' : 'import' });
   };
   return (
     <ViewportPortal>

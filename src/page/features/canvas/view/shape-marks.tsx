@@ -80,7 +80,7 @@ function StateBadge({ severity, count }: { severity: Severity; count: number }):
         if (worst === undefined) return;
         event.stopPropagation();
         const askedProblem = { rule: worst.rule, about: worst.targets[0].id };
-        session.getState().set({ bottomPanel: 'problems', askedProblem });
+        session.getState().set({ panel: 'problems', askedProblem });
       }}
     >
       <SeverityIcon severity={severity} size={15} />

@@ -4,7 +4,7 @@ import { useAction } from '../platform/react/actions.tsx';
 import { PanelWidth, useNarrow } from '../platform/react/narrow.ts';
 import { useSession } from '../platform/react/workspace.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
-import type { BottomPanel } from '../store/session-store.ts';
+import type { PanelId } from '../store/session-store.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { IconButton } from '../ui/icon-button.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
@@ -14,30 +14,26 @@ import { useBoundaryLabels } from './boundary-labels.ts';
 import { ImportTitle } from './import-title.tsx';
 import { texts } from './texts.ts';
 
-const panels: Readonly<Record<BottomPanel, FunctionComponent>> = {
+const panels: Readonly<Record<PanelId, FunctionComponent>> = {
   problems: lazyPart(async () => (await import('../features/problems/problems.tsx')).Problems),
-  outline: lazyPart(
-    async () => (await import('../features/outline/outline-panel.tsx')).OutlinePanel,
-  ),
+  hosts: lazyPart(async () => (await import('../features/hosts/hosts-panel.tsx')).HostsPanel),
   analysis: lazyPart(
     async () => (await import('../features/analysis/analysis-panel.tsx')).AnalysisPanel,
   ),
-  diagram: lazyPart(
-    async () => (await import('../features/diagram/diagram-panel.tsx')).DiagramPanel,
+  mermaid: lazyPart(
+    async () => (await import('../features/mermaid/mermaid-panel.tsx')).MermaidPanel,
   ),
-  configs: lazyPart(
-    async () => (await import('../features/configs/configs-panel.tsx')).ConfigsPanel,
-  ),
+  files: lazyPart(async () => (await import('../features/files/files-panel.tsx')).FilesPanel),
   import: lazyPart(async () => (await import('./imported-panel.tsx')).ImportedPanel),
 };
 
 /** The open view of the design. Each loads when it is first shown. */
-export function BottomPanels(): ReactNode {
-  const panel = useSession((state) => state.bottomPanel) ?? 'problems';
+export function OpenPanel(): ReactNode {
+  const panel = useSession((state) => state.panel) ?? 'problems';
   return <View panel={panel} />;
 }
 
-function Content({ panel }: { panel: BottomPanel }): ReactNode {
+function Content({ panel }: { panel: PanelId }): ReactNode {
   const t = useTexts(texts);
   const Panel = panels[panel];
   return (
@@ -56,7 +52,7 @@ function Content({ panel }: { panel: BottomPanel }): ReactNode {
 }
 
 /** One view with its title. Unless it is a sheet, it can be widened to the whole canvas. */
-function View({ panel }: { panel: BottomPanel }): ReactNode {
+function View({ panel }: { panel: PanelId }): ReactNode {
   const t = useTexts(texts);
   const maximise = useAction('maximise-bottom');
   const close = useAction('toggle-bottom');

@@ -30,7 +30,7 @@ import { texts } from './texts.ts';
 import { isSimulating } from '../../store/mode.ts';
 
 /** Shows a view of the design as a picture and as Mermaid text. */
-export function DiagramPanel(): ReactNode {
+export function MermaidPanel(): ReactNode {
   const t = useTexts(texts);
   const empty = useDocument(
     ({ topology }) =>

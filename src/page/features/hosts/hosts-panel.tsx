@@ -17,7 +17,7 @@ import { texts } from './texts.ts';
 import { isReadOnly } from '../../store/mode.ts';
 
 /** The design as a table with nested rows. An alternative editor to the canvas. */
-export function OutlinePanel(): ReactElement {
+export function HostsPanel(): ReactElement {
   const t = useTexts(texts);
   const outline = useOutlineRows();
   const edits = useRowEdits();

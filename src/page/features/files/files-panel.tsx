@@ -31,7 +31,7 @@ import { useBundle } from './use-bundle.ts';
 import { texts } from './texts.ts';
 
 /** All files of the bundle, with the changes since the last export. */
-export function ConfigsPanel(): ReactNode {
+export function FilesPanel(): ReactNode {
   const t = useTexts(texts);
   const empty = useDocument((state) => state.topology.components.length === 0);
   if (empty) return <EmptyState icon={FileCode2} title={t('empty')} text={t('emptyText')} />;
