@@ -4,6 +4,7 @@ import { isOutsideBalancer, withLocations } from '../model/outside-balancer.ts';
 import type { Placement, Topology } from '../model/topology.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
 import { patched, storedPlacement } from './edit.ts';
+import { withoutNotesOn } from './notes.ts';
 import { nameInLabel } from './references.ts';
 import { withoutTargets } from './scenarios.ts';
 
@@ -15,8 +16,8 @@ const texts = localizedTexts({
  * Removes elements and everything that depends on them: the components of a host, the members of an
  * etcd cluster, a cluster that loses its last member, and all links and memberships. The contents
  * and subnets of a removed domain move up to the nearest remaining domain, unless `contents`
- * removes them too. Its round-trip times, firewalls and waivers are removed, and so are its entries
- * in saved scenarios.
+ * removes them too. Its round-trip times, firewalls, waivers and notes are removed, and so are its
+ * entries in saved scenarios.
  */
 export const remove: CommandDefinition<'remove'> = {
   apply(topology, { ids, contents }) {
@@ -85,7 +86,7 @@ function without(topology: Topology, index: TopologyIndex, removed: ReadonlySet<
       ? (patched(element, { failureDomain: up(element.failureDomain) }) as T)
       : element;
   return {
-    ...topology,
+    ...withoutNotesOn(topology, removed),
     failureDomains: topology.failureDomains
       .filter(stays)
       .map((domain) =>

@@ -24,7 +24,7 @@ type Kind = 'failure domain' | 'host' | 'load balancer' | 'control plane' | 'etc
 /**
  * Returns the errors that the schema cannot detect: duplicate ids, references to missing elements
  * or to the wrong kind, and cycles of failure domains. A document without issues is safe to
- * traverse. Steps of saved scenarios may name missing elements, because such targets have no
+ * traverse. Notes and the steps of saved scenarios may name missing elements, because that has no
  * effect.
  */
 export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
@@ -45,6 +45,13 @@ export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
       });
     }
   }
+
+  const notes = topology.notes ?? [];
+  notes.forEach(({ id }, at) => {
+    const first = notes.findIndex((note) => note.id === id);
+    if (first < at)
+      report(`notes[${at}].id`, texts.duplicateId, { id, first: `notes[${first}].id` });
+  });
 
   const ids = (elements: readonly { id: string }[]): Set<string> =>
     new Set(elements.map((element) => element.id));

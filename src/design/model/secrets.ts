@@ -108,6 +108,7 @@ const nameKeys = new Set([
   'kubernetesVersion',
   'members',
   'name',
+  'on',
   'parent',
   'podSubnets',
   'rule',

@@ -6,12 +6,14 @@ import { writeDocument } from './write-document.ts';
 /** Number of hex digits shown of the hash. Enough to distinguish designs, but not a signature. */
 export const shownHashLength = 12;
 
+const besideTheHash = { layout: {}, views: {}, notes: undefined };
+
 /**
- * SHA-256 of the canonical document in hex. It excludes layout and views, so it does not change
- * when shapes are moved.
+ * SHA-256 of the canonical document in hex. It excludes layout, views and notes, so it does not
+ * change when shapes are moved or explained.
  */
 export function topologyHash(topology: Topology): string {
-  return hashOfText(writeDocument({ ...topology, layout: {}, views: {} }));
+  return hashOfText(writeDocument({ ...topology, ...besideTheHash }));
 }
 
 function hashOfText(text: string): string {
@@ -36,6 +38,6 @@ export function shortHashOfWritten(text: string): string | undefined {
     return undefined;
   }
   if (typeof document !== 'object' || document === null) return undefined;
-  const written = JSON.stringify({ ...document, layout: {}, views: {} }, null, 2);
+  const written = JSON.stringify({ ...document, ...besideTheHash }, null, 2);
   return hashOfText(`${written}\n`).slice(0, shownHashLength);
 }

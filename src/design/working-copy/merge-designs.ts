@@ -1,4 +1,6 @@
 import { sameValue } from '../diff/same-value.ts';
+import { freeId, idsIn } from '../model/ids.ts';
+import { canHaveNote, withDesignNotes } from '../model/notes.ts';
 import { parseTopology } from '../model/parse-topology.ts';
 import type { Topology } from '../model/topology.ts';
 import { isFields, type Fields } from '../model/values.ts';
@@ -14,9 +16,31 @@ export function mergeDesigns(
   mine: Topology,
   theirs: Topology,
 ): Topology | undefined {
-  const value = merged(base, mine, theirs);
+  // A design without notes has no list, and both sides may have begun one.
+  const listed = (design: Topology): Topology => ({ ...design, notes: design.notes ?? [] });
+  const value = merged(listed(base), listed(withOwnNoteIds(base, mine, theirs)), listed(theirs));
   const result = value === conflict ? undefined : parseTopology(value);
-  return result?.ok === true ? result.topology : undefined;
+  if (result?.ok !== true) return undefined;
+  const { topology } = result;
+  const notes = topology.notes ?? [];
+  const hasLostOwner = notes.some(
+    ({ on }) => on !== undefined && canHaveNote(base, on) && !canHaveNote(topology, on),
+  );
+  return hasLostOwner ? undefined : withDesignNotes(topology, notes);
+}
+
+/** Each side gives a new note the first free id, so two different notes often have the same one. */
+function withOwnNoteIds(base: Topology, mine: Topology, theirs: Topology): Topology {
+  const known = idsIn(base.notes ?? []);
+  const used = new Set([base, mine, theirs].flatMap(({ notes = [] }) => notes.map(({ id }) => id)));
+  const notes = (mine.notes ?? []).map((note) => {
+    const other = theirs.notes?.find(({ id }) => id === note.id);
+    if (other === undefined || known.has(note.id) || sameValue(other, note)) return note;
+    const id = freeId('note', used);
+    used.add(id);
+    return { ...note, id };
+  });
+  return withDesignNotes(mine, notes);
 }
 
 /** Undefined stands for a property or element that is not there. */

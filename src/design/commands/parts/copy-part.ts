@@ -2,6 +2,7 @@ import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import type { Layout } from '../../layout/layout-topology.ts';
 import { boundsOf } from '../../layout/rect.ts';
 import { emptyPart, rootsOf, type CopiedPart } from '../../model/part.ts';
+import { notesInDesign, withDesignNotes } from '../../model/notes.ts';
 import { isOutsideBalancer, withLocations } from '../../model/outside-balancer.ts';
 import type { Placement, Topology } from '../../model/topology.ts';
 
@@ -50,11 +51,14 @@ export function copyPart(
     kept.add(cluster.id);
     return [{ ...cluster, members }];
   });
+  const notes = notesInDesign(topology).filter(
+    ({ on }) => on !== undefined && (domains.has(on) || wholeHosts.has(on)),
+  );
   const part: CopiedPart = {
     carriers: [...carriers],
     partial,
     topology: {
-      ...emptyPart(topology.metadata.name).topology,
+      ...withDesignNotes(emptyPart(topology.metadata.name).topology, notes),
       failureDomains: topology.failureDomains
         .filter(({ id }) => kept.has(id))
         .map((domain) => withoutOutside(domain, 'parent', kept)),

@@ -1,0 +1,100 @@
+import { freeId, idsIn } from '../model/ids.ts';
+import { localizedTexts, message } from '../model/message.ts';
+import { canHaveNote, descriptionNoteId, withDesignNotes } from '../model/notes.ts';
+import { noteLimits } from '../model/schema/notes.ts';
+import type { DesignNote, Topology } from '../model/topology.ts';
+import { refuse, type CommandDefinition, type Edit } from './definition.ts';
+import { patched } from './edit.ts';
+import { nameInLabel } from './references.ts';
+
+const texts = localizedTexts({
+  gone: 'This note no longer exists.',
+  empty: 'Enter a text for the note.',
+  tooLong: 'A note can have at most {limit} characters. Shorten it, or split it in two.',
+  tooMany: 'A design can have at most {limit} notes. Delete one first.',
+  noOwner: 'A note belongs to a host, a failure domain or the design. “{id}” is none of them.',
+});
+
+export const addNote: CommandDefinition<'add-note'> = {
+  apply: (topology, { text, on }) => withNewNotes(topology, [{ text, on }]),
+  label: (before, { on }) =>
+    on === undefined
+      ? message({ en: 'Add a note' })
+      : message({ en: 'Add a note to {name}' }, { name: nameInLabel(before, on) }),
+};
+
+export const updateNote: CommandDefinition<'update-note'> = {
+  apply(topology, { id, text, on }, edit) {
+    if (id === descriptionNoteId) {
+      const description = text?.trim() ?? topology.metadata.description;
+      // The description is about the whole design. On a host, it becomes a note like any other.
+      return typeof on === 'string'
+        ? withNewNotes(described(topology, '', edit), [{ text: description, on }])
+        : described(topology, description, edit);
+    }
+    const notes = topology.notes ?? [];
+    const note = notes.find((each) => each.id === id) ?? refuse(texts.gone);
+    const changed = patched(note, {
+      ...(text !== undefined && { text: checkedText(text) }),
+      ...(on !== undefined && { on: checkedOwner(topology, on ?? undefined) }),
+    }) as DesignNote;
+    if (changed.text === note.text && changed.on === note.on) return topology;
+    return withDesignNotes(topology, notes.with(notes.indexOf(note), changed));
+  },
+  label(before, { on }) {
+    if (on === undefined) return message({ en: 'Change a note' });
+    return on === null
+      ? message({ en: 'Move a note to the design' })
+      : message({ en: 'Move a note to {name}' }, { name: nameInLabel(before, on) });
+  },
+};
+
+export const removeNote: CommandDefinition<'remove-note'> = {
+  apply(topology, { id }, edit) {
+    if (id === descriptionNoteId) return described(topology, '', edit);
+    const notes = topology.notes ?? [];
+    const left = notes.filter((each) => each.id !== id);
+    return left.length === notes.length ? refuse(texts.gone) : withDesignNotes(topology, left);
+  },
+  label: () => message({ en: 'Delete a note' }),
+};
+
+/** Adds notes, each with a new id. */
+export function withNewNotes(
+  topology: Topology,
+  added: readonly Pick<DesignNote, 'text' | 'on'>[],
+): Topology {
+  if (added.length === 0) return topology;
+  const notes = topology.notes ?? [];
+  const { count: limit } = noteLimits;
+  if (notes.length + added.length > limit) refuse(texts.tooMany, { limit });
+  const used = new Set(idsIn(notes));
+  const made = added.map(({ text, on }) => {
+    const id = freeId('note', used);
+    used.add(id);
+    return patched({ id, text: checkedText(text) }, { on: checkedOwner(topology, on) });
+  });
+  return withDesignNotes(topology, [...notes, ...(made as DesignNote[])]);
+}
+
+/** Removes the notes of removed hosts and failure domains. */
+export function withoutNotesOn(topology: Topology, removed: ReadonlySet<string>): Topology {
+  const notes = topology.notes ?? [];
+  const left = notes.filter(({ on }) => on === undefined || !removed.has(on));
+  return left.length === notes.length ? topology : withDesignNotes(topology, left);
+}
+
+function described(topology: Topology, description: string, edit: Edit): Topology {
+  return edit(topology, { type: 'update-settings', part: 'metadata', patch: { description } });
+}
+
+function checkedText(text: string): string {
+  const trimmed = text.trim();
+  if (trimmed === '') refuse(texts.empty);
+  const { length: limit } = noteLimits;
+  return trimmed.length > limit ? refuse(texts.tooLong, { limit }) : trimmed;
+}
+
+function checkedOwner(topology: Topology, id: string | undefined): string | undefined {
+  return id === undefined || canHaveNote(topology, id) ? id : refuse(texts.noOwner, { id });
+}

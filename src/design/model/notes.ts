@@ -1,0 +1,30 @@
+import { idsIn } from './ids.ts';
+import type { DesignNote, Topology } from './topology.ts';
+
+/** The id under which `metadata.description` is a note. No stored note can have it. */
+export const descriptionNoteId = 'metadata:description';
+
+/**
+ * Returns the notes as readers see them: the description first, and no empty one. A note whose host
+ * or failure domain is not in the design is a note of the design.
+ */
+export function notesInDesign(topology: Topology): readonly DesignNote[] {
+  const description = { id: descriptionNoteId, text: topology.metadata.description };
+  return [description, ...(topology.notes ?? [])].flatMap(({ id, text, on }: DesignNote) => {
+    if (text.trim() === '') return [];
+    return [on !== undefined && canHaveNote(topology, on) ? { id, text, on } : { id, text }];
+  });
+}
+
+export function canHaveNote({ hosts, failureDomains }: Topology, id: string): boolean {
+  return idsIn(hosts).has(id) || idsIn(failureDomains).has(id);
+}
+
+/** Replaces the stored notes. A design without notes has no such key, as before there were any. */
+export function withDesignNotes(topology: Topology, notes: readonly DesignNote[]): Topology {
+  if (notes.length > 0) return { ...topology, notes: [...notes] };
+  if (topology.notes === undefined) return topology;
+  const rest = { ...topology };
+  delete rest.notes;
+  return rest;
+}
