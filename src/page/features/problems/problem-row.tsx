@@ -1,12 +1,10 @@
 import { ChevronRight } from 'lucide-react';
 import { memo, useId, type ReactElement } from 'react';
-import { useAction } from '../../platform/react/actions.tsx';
 import { useHighlight } from '../../platform/react/highlight.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
 import { Badge } from '../../ui/badge.tsx';
-import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { FixButton } from './fix-button.tsx';
@@ -90,9 +88,6 @@ export const ProblemRow = memo(function ProblemRow({
           )}
           <span className={styles['rule']}>{rule}</span>
         </button>
-        {rule === 'network/ip-invalid' && finding.messageId.startsWith('missing') && (
-          <AssignAddresses tabIndex={tabIndex} />
-        )}
         {fix !== undefined && (
           <FixButton fix={fix} shown={open} tabIndex={tabIndex} aria-describedby={messageId} />
         )}
@@ -101,21 +96,6 @@ export const ProblemRow = memo(function ProblemRow({
     </li>
   );
 }, isSame);
-
-function AssignAddresses({ tabIndex }: { tabIndex: number }): ReactElement {
-  const { label, enabled, run } = useAction('assign-addresses');
-  return (
-    <Button
-      size="s"
-      className={styles['apply'] ?? ''}
-      tabIndex={tabIndex}
-      disabled={!enabled}
-      onClick={run}
-    >
-      {label}
-    </Button>
-  );
-}
 
 /** Each edit creates new problem objects, most of them with the same content. */
 function isSame(before: ProblemRowProps, after: ProblemRowProps): boolean {

@@ -17,7 +17,6 @@ import { ProblemList } from './problem-list.tsx';
 import styles from './problems.module.css';
 import { OpenQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
-import { ToFill } from './to-fill.tsx';
 import { useAskedProblem } from './use-asked-problem.ts';
 
 /** Up to this number, a list needs no headings. */
@@ -70,12 +69,11 @@ export function Problems(): ReactNode {
       </div>
     );
   }
-  const { unknown, statement, toFill } = assessment;
+  const { unknown, statement } = assessment;
   const depends = statement.facts.length > 0 ? wholeStatement(statement) : null;
-  const questions = unknown.length + toFill.length > 0 && (
+  const questions = unknown.length > 0 && (
     <div className={styles['asked']} data-scrolls>
-      {unknown.length > 0 && <OpenQuestions facts={unknown} assumption={depends} />}
-      {toFill.length > 0 && <ToFill rows={toFill} />}
+      <OpenQuestions facts={unknown} assumption={depends} />
     </div>
   );
   if (all.length + waived.length + unused.length === 0) {
@@ -87,11 +85,7 @@ export function Problems(): ReactNode {
     ) : (
       <div className={styles['problems']}>
         {questions}
-        {unknown.length === 0 ? (
-          <EmptyState icon={CircleCheck} title={t('none')} text={t('noneText')} />
-        ) : (
-          <EmptyState icon={CircleHelp} title={t('noneKnown')} text={t('noneKnownText')} />
-        )}
+        <EmptyState icon={CircleHelp} title={t('noneKnown')} text={t('noneKnownText')} />
       </div>
     );
   }
