@@ -113,11 +113,11 @@ test('the focus moves on when a key removes the focused element', async ({ desig
   await expect(page.getByTestId(testIds.renameField)).toBeFocused();
   await keyboard.press('Escape');
 
-  await designer.inspect();
+  await designer.openPanel('settings');
   await inspector.root.getByRole('button', named('app:actions.delete-selection')).press('Enter');
   await expect(page.locator('body :focus')).toBeVisible();
   await designer.openPanel('problems');
-  await designer.view.getByRole('button', named('app:actions.toggle-bottom')).press('Enter');
+  await designer.view.getByRole('button', named('app:actions.close-panel')).press('Enter');
   await expect(canvas.root.locator('.react-flow__node:focus')).toBeVisible();
 });
 
@@ -171,8 +171,8 @@ test('axe finds no violations in dialogs and menus, nor on a narrow page', async
   for (const _step of [1, 2, 3, 4]) await designer.runCommand('zoom-out');
   await expectAccessible(designer, 'narrow');
   const dock = page.getByRole('navigation', named('app:dock.label'));
-  for (const sheet of ['dock.add', 'dock.properties', 'panels.problems'] as const) {
-    await dock.getByRole('button', { name: part(`app:${sheet}`) }).press('Enter');
+  for (const sheet of ['problems', 'hosts', 'mermaid', 'files'] as const) {
+    await dock.getByRole('button', { name: part(`app:actions.show-${sheet}`) }).press('Enter');
     await expectAccessible(designer, `narrow: ${sheet}`);
   }
 });

@@ -57,7 +57,7 @@ test('marks changes since the last export, also after a reload', async ({ design
   await expect(configs.root).toContainText(
     new RegExp(`${part('configs:sinceNothing').source}20\\d\\d`),
   );
-  await designer.inspect();
+  await designer.openPanel('settings');
   await inspector.open('vips');
   await inspector.enter(inspector.number('load-balancer.priority'), '77');
   await designer.openPanel('files');

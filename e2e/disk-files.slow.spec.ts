@@ -88,16 +88,6 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
   await changes.open();
   await expect(changes.state('before')).toHaveText(/prod\.topology\.yaml/);
   await changes.close();
-
-  // Another file from now on; the old one stays as it is.
-  await designer.chooseFromMenu('save-file-as');
-  await expect(designer.saveState).toHaveText(
-    label('app:disk.saved', { file: 'mine.topology.json' }),
-  );
-  expect(JSON.parse(await readOwnFile(page, 'mine.topology.json'))).toMatchObject({
-    metadata: { name: 'mine' },
-    hosts: [{ name: 'delta' }],
-  });
 });
 
 test('a file that is broken for a while is no conflict', async ({ page }) => {

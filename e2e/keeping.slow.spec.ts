@@ -90,10 +90,10 @@ test('the previous design is listed as recent', async ({ designer }) => {
   await expect(designer.toast('stacked-3-zones')).toBeVisible();
   await designer.saved();
 
-  await designer.openRecent('mine');
+  await designer.openStored('mine');
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
   expect(await designer.saveFile()).toEqual(before);
-  await designer.openRecent('stacked-3-zones');
+  await designer.openStored('stacked-3-zones');
   await expect(canvas.shapes('control-plane')).toHaveCount(3);
 });
 
@@ -104,7 +104,7 @@ test('an edit is saved even if another design is opened right after it', async (
   await designer.press('new-design');
   await expect(designer.designName).toHaveValue(blankTopology().metadata.name);
   await designer.saved();
-  await designer.openRecent('edited and left');
+  await designer.openStored('edited and left');
   await expect(designer.designName).toHaveValue('edited and left');
   // Nobody drew anything in the new one.
   const library = new LibraryDriver(designer.page);

@@ -44,7 +44,7 @@ test('without storage, clipboard and file access the page says so once and works
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 
   await page.keyboard.press('Shift+C');
-  await expect(designer.toast(part('app:panels.mermaid'))).toBeVisible();
+  await expect(designer.toast(part('app:actions.show-mermaid'))).toBeVisible();
 });
 
 test('the main job works without what the oldest supported browsers lack', async ({ page }) => {

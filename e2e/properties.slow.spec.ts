@@ -26,7 +26,7 @@ test('an invalid address is marked while typing, and reported by the rules', asy
   await designer.openPanel('problems');
   await expect(designer.problems.of('network/ip-invalid')).toHaveCount(1);
 
-  await designer.inspect();
+  await designer.openPanel('settings');
   await inspector.root
     .getByRole('button', named('inspector:removeValue', { value: '10.0.0.999' }))
     .click();
@@ -62,7 +62,7 @@ test('an invalid port is refused, equal priorities are reported, and a VIP has i
   await inspector.enter(inspector.number('load-balancer.priority'), '110');
   await designer.openPanel('problems');
   await expect(problems.of('lb/priority-equal')).toHaveCount(1);
-  await designer.inspect();
+  await designer.openPanel('settings');
   await inspector.choose('load-balancer.software', { name: 'NGINX' });
   await inspector.choose('load-balancer.healthCheck', { name: 'TCP' });
 
@@ -70,7 +70,7 @@ test('an invalid port is refused, equal priorities are reported, and a VIP has i
   await inspector.enter(inspector.number('vip.virtualRouterId'), '300');
   await designer.openPanel('problems');
   await expect(problems.of('lb/vrid-range')).toHaveCount(1);
-  await designer.inspect();
+  await designer.openPanel('settings');
   await inspector.enter(inspector.number('vip.virtualRouterId'), '52');
   const address = inspector.text('vip.address');
   await address.fill('10.0.0');
@@ -122,7 +122,7 @@ test('keepalived and HAProxy settings reach their files, with problems at the fi
 
 test('properties of the design: name, profile, networks', async ({ designer }) => {
   const { inspector, page, problems } = designer;
-  await designer.inspect();
+  await designer.openPanel('settings');
   await expect(inspector.title).toHaveText(whole('inspector:settings'));
   await inspector.enter(inspector.text('metadata.name'), 'Prod Berlin');
   await expect(designer.designName).toHaveValue('Prod Berlin');
@@ -208,7 +208,7 @@ test('flags, feature gates and versions of the control plane are set and checked
   designer,
 }) => {
   const { canvas, inspector, page, problems } = designer;
-  await designer.inspect();
+  await designer.openPanel('settings');
   await inspector.section('controlPlane').click();
   await inspector.text('cluster.featureGates').pressSequentially('Some=maybe ');
   await expect(inspector.text('cluster.featureGates')).toHaveAccessibleDescription(
@@ -266,7 +266,7 @@ test('only operational settings of an etcd cluster are set, checked and exported
   await designer.openPanel('problems');
   await expect(problems.of('etcd/listen-dns')).toHaveCount(1);
   await expect(problems.of('security/cert-short')).toHaveCount(0);
-  await designer.inspect();
+  await designer.openPanel('settings');
   await inspector.open('operations');
   await inspector.text('fields.optionValue').fill('https://0.0.0.0:2379');
   await designer.openPanel('problems');

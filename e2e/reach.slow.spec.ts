@@ -1,6 +1,5 @@
 import { writeDocument } from '../src/design/persistence/write-document.ts';
 import { dialogIds, type DialogId } from '../src/page/store/open-dialog.ts';
-import { analysisSections, panelIds } from '../src/page/store/session-store.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, type KeyIn } from './labels.ts';
@@ -142,18 +141,12 @@ for (const { name, viewport, by } of sizes) {
         expect.soft(await unreachable(page, by), state).toEqual([]);
       };
       await check('canvas');
-      for (const panel of panelIds) {
+      for (const panel of ['problems', 'hosts', 'mermaid', 'files', 'analysis'] as const) {
         await designer.openPanel(panel);
         if (panel === 'mermaid') await expect(designer.view.getByRole('textbox')).toBeVisible();
         await check(panel);
       }
-      await designer.openPanel('analysis');
-      for (const section of analysisSections) {
-        await designer.analysis.open(section);
-        if (section === 'failures') await expect(designer.simulation.matrix).toBeVisible();
-        await check(section);
-      }
-      await designer.inspect();
+      await designer.openPanel('settings');
       await check('properties of the design');
       await page.keyboard.press('Control+a');
       await check('properties of everything');
@@ -182,6 +175,6 @@ test('a closed dialog leaves nothing over the page', async ({ designer }) => {
   await designer.press('export');
   await expect(designer.page.getByRole('dialog')).toBeVisible();
   await designer.page.keyboard.press('Escape');
-  await designer.verdict.root.getByRole('button', named('verdict:views.configs')).click();
-  await expect(designer.panelTitle('files')).toBeVisible();
+  await designer.press('show-files');
+  await expect(designer.panel('files')).toBeVisible();
 });

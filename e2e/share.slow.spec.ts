@@ -74,7 +74,7 @@ test('a link does not change the previous design', async ({ designer }) => {
   await expect(canvas.shapes('control-plane')).toHaveCount(3);
   await expect(designer.toast(part(receivedTexts.here))).not.toBeAttached();
   expect(new URL(page.url()).hash).toBe('');
-  await designer.openRecent('my own work');
+  await designer.openStored('my own work');
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
 });
 
@@ -88,8 +88,6 @@ test('opening a link twice gives the same copy', async ({ designer }) => {
   await designer.press('new-design');
   await page.goto(link);
   await expect(designer.designName).toHaveValue('single-master');
-  await designer.openMenu();
-  await expect(page.getByRole('menuitem', named('app:recent'))).toBeVisible();
 });
 
 test('a link pasted on the canvas or imported as text opens its design', async ({ designer }) => {

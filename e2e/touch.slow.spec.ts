@@ -96,14 +96,12 @@ test('palette, inspector and panels are sheets that can be dragged and flicked',
 }) => {
   const { page, canvas, inspector } = designer;
   const fingers = new Fingers(page);
-  const dock = page.getByRole('navigation', named('app:dock.label'));
   const sheet = page.getByRole('separator', named('app:regions.resizeSheet'));
   await expect(canvas.root.getByText(label('canvas:empty.title'))).toBeVisible();
-  await dock.getByRole('button', named('app:dock.add')).tap();
   await canvas.paletteEntry('host').tap();
   await expect(canvas.shapes('host')).toHaveCount(1);
 
-  await dock.getByRole('button', named('app:dock.properties')).tap();
+  await canvas.shapes('host').tap();
   await inspector.enter(inspector.text('host.name'), 'edge-1');
   await expect(canvas.shape('host', 'edge-1')).toBeVisible();
   await expect(sheet).toHaveAttribute('aria-valuenow', '55');

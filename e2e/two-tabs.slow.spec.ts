@@ -109,7 +109,7 @@ test('a tab closed during an edit overwrites nothing of the other', async ({
 
   await expect(designer.toast(/of the (closed one|other)/)).toBeVisible();
   await expect(designer.designName).toHaveValue('of the other');
-  await designer.openRecent('of the closed one');
+  await designer.openStored('of the closed one');
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);
-  await designer.openRecent('of the other');
+  await designer.openStored('of the other');
 });

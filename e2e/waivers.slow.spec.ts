@@ -52,7 +52,6 @@ test('a problem is waived with a reason, no longer counts, and returns after und
 
   await expect(problems.of(rule)).toHaveCount(0);
   await expect(verdict.counts).not.toHaveText(errors ?? '');
-  await expect(verdict.counts).toHaveAccessibleName(part('verdict:counts.waived', { count: 1 }));
   const waived = page.getByRole('button', { name: startingWith('problems:waived', { count: 1 }) });
   await waived.click();
   const row = problems.of(rule);
@@ -117,7 +116,7 @@ test('the severity of a whole rule is changed, and an unused waiver is reported'
 });
 
 test('all safe fixes are previewed, applied and undone as one step', async ({ designer }) => {
-  const { page, problems, verdict } = designer;
+  const { page, problems } = designer;
   await open(designer, broken);
   const before = await designer.saveFile();
   await page.getByRole('button', named('problems:fixAll.button')).focus();
@@ -134,9 +133,6 @@ test('all safe fixes are previewed, applied and undone as one step', async ({ de
   await dialog.getByRole('button', named('problems:fixAll.apply', { count: 6 })).click();
   await expect(dialog).toHaveCount(0);
   await expect(problems.of('lb/vrid-range')).toHaveCount(0);
-  await expect(verdict.counts).toHaveAccessibleName(
-    startingWith('verdict:counts.error', { count: 0 }),
-  );
   const button = page.getByRole('button', {
     name: startingWith('problems:fixAll.button', { count: 0 }),
   });

@@ -1,69 +1,60 @@
-import { Columns2, FileInput, FlaskConical, Plus, SlidersHorizontal } from 'lucide-react';
+import { Columns2, FileInput, FlaskConical } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useAction, type ActionId } from '../platform/react/actions.tsx';
 import { useDocument, useSession } from '../platform/react/workspace.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
+import { countedProblems } from '../store/counted-problems.ts';
 import { isSimulating } from '../store/mode.ts';
+import { shownPanel } from '../store/open-panel.ts';
+import type { PanelId } from '../store/session-store.ts';
 import { Badge } from '../ui/badge.tsx';
 import type { IconComponent } from '../ui/icon.ts';
 import styles from './dock.module.css';
 import { texts } from './texts.ts';
 
 /**
- * Buttons near the thumb on a narrow page, which open palette, inspector and panels. While nothing
- * can be edited, they lead to what is worth reading.
+ * Buttons near the thumb on a narrow page, which open the panels. While nothing can be edited, they
+ * lead to what is worth reading.
  */
 export function Dock(): ReactNode {
   const t = useTexts(texts);
-  const diagnostics = useSession((state) => state.assessment?.diagnostics);
-  const selects = useSession((state) => state.selection.size > 0);
+  const problems = useSession(countedProblems);
+  const toFill = useSession(({ assessment }) => assessment?.toFill.length ?? 0);
   const simulating = useSession(isSimulating);
   const reading = useDocument((state) => state.readOnly) || simulating;
-  const open = useSession(({ sheet, panel }) => sheet ?? panel);
+  const open = useSession(shownPanel);
   const isImported = useSession((state) => state.imported !== null);
   const set = useSession((state) => state.set);
+  const toggling = (panel: PanelId) => ({
+    checked: open === panel,
+    run: () => set({ panel: open === panel ? null : panel }),
+  });
   return (
     <nav data-region className={styles['dock']} aria-label={t('dock.label')}>
-      {reading ? (
-        <>
-          <DockButton
-            icon={Columns2}
-            label={t('dock.design')}
-            checked={open === null}
-            run={() => set({ sheet: null, panel: null, bottomMaximised: false })}
-          />
-          <DockButton
-            icon={FlaskConical}
-            label={t('dock.whatIf')}
-            checked={open === 'what-if'}
-            run={() => set({ sheet: open === 'what-if' ? null : 'what-if' })}
-          />
-        </>
-      ) : (
-        <>
-          <DockAction id="toggle-palette" icon={Plus} label={t('dock.add')} />
-          <DockAction
-            id="toggle-inspector"
-            icon={SlidersHorizontal}
-            label={t(selects ? 'dock.properties' : 'dock.settings')}
-          />
-        </>
+      <DockButton
+        icon={Columns2}
+        label={t('dock.design')}
+        checked={open === null || open === 'inspector'}
+        run={() => set({ panel: null, inspecting: false })}
+      />
+      {reading && (
+        <DockButton icon={FlaskConical} label={t('dock.whatIf')} {...toggling('what-if')} />
       )}
       {isImported && !reading && (
-        <DockButton
-          icon={FileInput}
-          label={t('panels.import')}
-          checked={open === 'import'}
-          run={() => set({ panel: open === 'import' ? null : 'import' })}
-        />
+        <DockButton icon={FileInput} label={t('dock.import')} {...toggling('import')} />
       )}
-      <DockAction id="show-problems" label={t('panels.problems')}>
-        {diagnostics !== undefined && diagnostics.length > 0 && (
-          <Badge tone={diagnostics[0]?.severity}>{diagnostics.length}</Badge>
-        )}
+      <DockAction id="show-problems">
+        {problems.count > 0 && <Badge tone={problems.worst}>{problems.count}</Badge>}
       </DockAction>
-      {!reading && <DockAction id="show-analysis" label={t('panels.analysis')} />}
-      {!reading && <DockAction id="show-files" label={t('panels.files')} />}
+      {!reading && (
+        <>
+          <DockAction id="show-hosts">
+            {toFill > 0 && <Badge tone="accent">{toFill}</Badge>}
+          </DockAction>
+          <DockAction id="show-mermaid" />
+          <DockAction id="show-files" />
+        </>
+      )}
     </nav>
   );
 }
@@ -73,20 +64,35 @@ interface DockButtonProps {
   label: string;
   checked: boolean | undefined;
   run: () => void;
+  action?: ActionId;
   children?: ReactNode;
 }
 
-function DockAction({
-  id,
-  ...shown
-}: Omit<DockButtonProps, 'checked' | 'run'> & { id: ActionId }): ReactNode {
-  const { icon, checked, run } = useAction(id);
-  return <DockButton icon={icon} checked={checked} run={run} {...shown} />;
+function DockAction({ id, children }: { id: ActionId; children?: ReactNode }): ReactNode {
+  const { icon, label, checked, run } = useAction(id);
+  return (
+    <DockButton icon={icon} label={label} checked={checked} run={run} action={id}>
+      {children}
+    </DockButton>
+  );
 }
 
-function DockButton({ icon: Icon, label, checked, run, children }: DockButtonProps): ReactNode {
+function DockButton({
+  icon: Icon,
+  label,
+  checked,
+  run,
+  action,
+  children,
+}: DockButtonProps): ReactNode {
   return (
-    <button type="button" className={styles['button']} aria-pressed={checked} onClick={run}>
+    <button
+      type="button"
+      className={styles['button']}
+      aria-pressed={checked}
+      data-action={action}
+      onClick={run}
+    >
       <span className={styles['icon']}>
         {Icon && <Icon size={20} aria-hidden />}
         {children}

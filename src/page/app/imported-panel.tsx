@@ -2,7 +2,9 @@ import type { ReactNode } from 'react';
 import { ImportPanel } from '../features/import/import-panel.tsx';
 import { OpenQuestions } from '../features/problems/questions.tsx';
 import { chooseFiles } from '../platform/files.ts';
+import { PanelFrame } from '../platform/react/panel-frame.tsx';
 import { useSession, useWorkspace } from '../platform/react/workspace.tsx';
+import { ImportTitle } from './import-title.tsx';
 import { openFiles } from './open-files.ts';
 
 /** The panel after an import, with the same questions as above the problems. */
@@ -14,9 +16,13 @@ export function ImportedPanel(): ReactNode {
     if (more.length > 0) await openFiles(workspace, [...files, ...more], new Map(), true);
   };
   return (
-    <ImportPanel
-      questions={unknown.length === 0 ? null : <OpenQuestions facts={unknown} assumption={null} />}
-      onAdd={(files) => void add(files)}
-    />
+    <PanelFrame title={<ImportTitle />}>
+      <ImportPanel
+        questions={
+          unknown.length === 0 ? null : <OpenQuestions facts={unknown} assumption={null} />
+        }
+        onAdd={(files) => void add(files)}
+      />
+    </PanelFrame>
   );
 }

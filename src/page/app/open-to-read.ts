@@ -15,7 +15,7 @@ export function openToRead(
   document.getState().open(newId(), topology, 'read-only');
   const { select, set, requestView } = session.getState();
   select([]);
-  set({ dialog: null, renaming: null, cut: null, sheet: null, panel: null });
+  set({ dialog: null, renaming: null, cut: null, inspecting: false, panel: null });
   requestView('fit');
   history.replaceState(history.state, '', `${page}#${word}`);
   const stop = document.subscribe((state, previous) => {
@@ -30,6 +30,6 @@ export function editCopy({ document, session }: Workspace): void {
   const { topology, open } = document.getState();
   const { leave, set } = session.getState();
   leave('simulate');
-  set({ sheet: null });
+  set({ panel: null });
   open(newId(), topology);
 }

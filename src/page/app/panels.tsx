@@ -1,43 +1,47 @@
-import { Maximize2, Minimize2, X } from 'lucide-react';
 import { Suspense, type FunctionComponent, type ReactNode } from 'react';
-import { useAction } from '../platform/react/actions.tsx';
-import { PanelWidth, useNarrow } from '../platform/react/narrow.ts';
-import { useSession } from '../platform/react/workspace.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
-import type { PanelId } from '../store/session-store.ts';
+import { shownPanel } from '../store/open-panel.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
-import { IconButton } from '../ui/icon-button.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
 import { Spinner } from '../ui/spinner.tsx';
-import styles from './app.module.css';
 import { useBoundaryLabels } from './boundary-labels.ts';
-import { ImportTitle } from './import-title.tsx';
+import { chooseCompared } from './choose-compared.ts';
+import type { Services } from './services.ts';
 import { texts } from './texts.ts';
+import styles from './workbench.module.css';
 
-const panels: Readonly<Record<PanelId, FunctionComponent>> = {
+type Shown = NonNullable<ReturnType<typeof shownPanel>>;
+
+const ChangesPanel = lazyPart(
+  async () => (await import('../features/changes/changes-panel.tsx')).ChangesPanel,
+);
+
+const panels: Readonly<Record<Exclude<Shown, 'changes'>, FunctionComponent>> = {
+  inspector: lazyPart(async () => (await import('../features/inspector/inspector.tsx')).Inspector),
   problems: lazyPart(async () => (await import('../features/problems/problems.tsx')).Problems),
   hosts: lazyPart(async () => (await import('../features/hosts/hosts-panel.tsx')).HostsPanel),
-  analysis: lazyPart(
-    async () => (await import('../features/analysis/analysis-panel.tsx')).AnalysisPanel,
-  ),
   mermaid: lazyPart(
     async () => (await import('../features/mermaid/mermaid-panel.tsx')).MermaidPanel,
   ),
   files: lazyPart(async () => (await import('../features/files/files-panel.tsx')).FilesPanel),
+  analysis: lazyPart(
+    async () => (await import('../features/analysis/analysis-panel.tsx')).AnalysisPanel,
+  ),
+  settings: lazyPart(
+    async () => (await import('../features/inspector/settings-form.tsx')).SettingsForm,
+  ),
   import: lazyPart(async () => (await import('./imported-panel.tsx')).ImportedPanel),
+  'what-if': lazyPart(
+    async () => (await import('../features/simulation/what-if-sheet.tsx')).WhatIfSheet,
+  ),
 };
 
-/** The open view of the design. Each loads when it is first shown. */
-export function OpenPanel(): ReactNode {
-  const panel = useSession((state) => state.panel) ?? 'problems';
-  return <View panel={panel} />;
-}
-
-function Content({ panel }: { panel: PanelId }): ReactNode {
+/** The content of the open panel. Each loads when it is first shown. */
+export function OpenPanel({ shown, services }: { shown: Shown; services: Services }): ReactNode {
   const t = useTexts(texts);
-  const Panel = panels[panel];
+  const Panel = shown === 'changes' ? undefined : panels[shown];
   return (
-    <ErrorBoundary labels={useBoundaryLabels()}>
+    <ErrorBoundary key={shown} labels={useBoundaryLabels()}>
       <Suspense
         fallback={
           <div className={styles['loading']}>
@@ -45,45 +49,8 @@ function Content({ panel }: { panel: PanelId }): ReactNode {
           </div>
         }
       >
-        <Panel />
+        {Panel ? <Panel /> : <ChangesPanel {...services} chooseFiles={chooseCompared} />}
       </Suspense>
     </ErrorBoundary>
-  );
-}
-
-/** One view with its title. Unless it is a sheet, it can be widened to the whole canvas. */
-function View({ panel }: { panel: PanelId }): ReactNode {
-  const t = useTexts(texts);
-  const maximise = useAction('maximise-bottom');
-  const close = useAction('toggle-bottom');
-  const isSheet = useNarrow();
-  const wide = !isSheet && maximise.checked === true;
-  return (
-    <PanelWidth value={wide ? 'wide' : 'narrow'}>
-      <div className={styles['view']} data-view={panel} data-sheet={isSheet || undefined}>
-        <div className={styles['viewHead']}>
-          <h2>{panel === 'import' ? <ImportTitle /> : t(`panels.${panel}`)}</h2>
-          {!isSheet && (
-            <IconButton
-              icon={wide ? Minimize2 : Maximize2}
-              size="s"
-              label={maximise.label}
-              pressed={wide}
-              onClick={maximise.run}
-            />
-          )}
-          <IconButton
-            icon={X}
-            size="s"
-            label={close.label}
-            shortcut={close.shortcut}
-            onClick={close.run}
-          />
-        </div>
-        <div className={styles['viewBody']} data-region-start tabIndex={-1}>
-          <Content panel={panel} />
-        </div>
-      </div>
-    </PanelWidth>
   );
 }

@@ -1,6 +1,5 @@
-import { Menu as MenuIcon, Save, TriangleAlert } from 'lucide-react';
+import { Link, Menu as MenuIcon, Save, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { DesignStorage } from '../platform/design-storage.ts';
 import { useAction, type ActionId } from '../platform/react/actions.tsx';
 import { useNarrow } from '../platform/react/narrow.ts';
 import { useDocument, useSession, useWorkspace } from '../platform/react/workspace.tsx';
@@ -24,8 +23,8 @@ const ChangesNote = lazyFeature(
   async () => (await import('../features/changes/changes-line.tsx')).ChangesNote,
 );
 
-export function TopBar({ storage }: { storage: DesignStorage }): ReactNode {
-  return useDocument((state) => state.readOnly) ? <ReaderBar /> : <EditorBar storage={storage} />;
+export function TopBar(): ReactNode {
+  return useDocument((state) => state.readOnly) ? <ReaderBar /> : <EditorBar />;
 }
 
 function Brand(): ReactNode {
@@ -53,7 +52,7 @@ function ReaderBar(): ReactNode {
   );
 }
 
-function EditorBar({ storage }: { storage: DesignStorage }): ReactNode {
+function EditorBar(): ReactNode {
   const t = useTexts(texts);
   const narrow = useNarrow();
   const menu = (
@@ -67,7 +66,7 @@ function EditorBar({ storage }: { storage: DesignStorage }): ReactNode {
           </Button>
         )
       }
-      menu={<MainEntries storage={storage} />}
+      menu={<MainEntries />}
     />
   );
   return (
@@ -86,28 +85,30 @@ function EditorBar({ storage }: { storage: DesignStorage }): ReactNode {
       <Toolbar label={t('regions.toolbar')}>
         <ActionButton id="undo" />
         {!narrow && <ActionButton id="redo" />}
-        {narrow ? (
-          <ActionButton id="toggle-simulation" />
-        ) : (
-          <TextButton id="share" label={t('share')} variant="default" />
-        )}
-        <TextButton id="export" label={t('export')} variant="primary" />
+        {!narrow && <TextButton id="copy-share-link" icon={Link} variant="default" />}
+        <TextButton id="export" label={t('export')} variant="default" />
       </Toolbar>
     </header>
   );
 }
 
-interface TextButtonProps extends Pick<ButtonProps, 'variant'> {
+interface TextButtonProps extends Pick<ButtonProps, 'variant' | 'icon'> {
   readonly id: ActionId;
-  readonly label: string;
+  readonly label?: string;
 }
 
 /** A button with a short text. It has no tooltip, which would only repeat the text. */
-function TextButton({ id, label, variant = 'ghost' }: TextButtonProps): ReactNode {
+function TextButton({ id, label, icon, variant = 'ghost' }: TextButtonProps): ReactNode {
   const action = useAction(id);
   return (
-    <Button variant={variant} data-action={id} disabled={!action.enabled} onClick={action.run}>
-      {label}
+    <Button
+      variant={variant}
+      icon={icon}
+      data-action={id}
+      disabled={!action.enabled}
+      onClick={action.run}
+    >
+      {label ?? action.label}
     </Button>
   );
 }

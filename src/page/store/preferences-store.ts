@@ -1,5 +1,5 @@
-import { number, textUpTo, wholeBetween } from '../../design/model/schema/primitives.ts';
-import { pictureThemes } from '../../design/model/schema/views.ts';
+import { textUpTo, wholeBetween } from '../../design/model/schema/primitives.ts';
+import { pictureThemes, viewIds } from '../../design/model/schema/views.ts';
 import { z } from '../../design/model/schema/z.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { languages } from '../../design/model/message.ts';
@@ -16,11 +16,6 @@ const preferencesSchema = z.object({
   /** `null` until the user chooses. Then the browser's language applies. */
   language: z.catch(z.nullable(z.enum(languages)), null),
   theme: z.catch(z.enum(themes), 'system'),
-  paletteOpen: z.catch(z.boolean(), true),
-  /** CSS pixels. */
-  inspectorWidth: z.catch(number(240, 560), 320),
-  /** Width of a view with a table, picture or file, which users widen more often than a form. */
-  viewWidth: z.catch(number(320, 900), 320),
   /** Whether a single letter, digit or sign, without a modifier, is a shortcut. */
   singleKeys: z.catch(z.boolean(), true),
   minimap: z.catch(z.boolean(), true),
@@ -38,8 +33,17 @@ const preferencesSchema = z.object({
       addresses: z.catch(z.boolean(), true),
       workers: z.catch(z.boolean(), true),
       ports: z.catch(z.boolean(), false),
+      notes: z.catch(z.boolean(), true),
     }),
-    { theme: 'light', title: true, legend: true, addresses: true, workers: true, ports: false },
+    {
+      theme: 'light',
+      title: true,
+      legend: true,
+      addresses: true,
+      workers: true,
+      ports: false,
+      notes: true,
+    },
   ),
   /** Whether copied and downloaded diagrams contain the design, so that Quorate can open them. */
   carryDesign: z.catch(z.boolean(), true),
@@ -50,6 +54,10 @@ const preferencesSchema = z.object({
    * Null until something is drawn.
    */
   backupDue: z.catch(z.nullable(z.number()), null),
+  /** The options of the Mermaid panel. A view without a direction has its own default. */
+  mermaidComponents: z.catch(z.boolean(), false),
+  mermaidDirections: z.catch(z.partialRecord(z.enum(viewIds), z.enum(['LR', 'TD'])), {}),
+  mermaidAsMarkdown: z.catch(z.boolean(), false),
   /** How the files in the Configs panel are grouped. */
   filesBy: z.catch(z.enum(['host', 'kind']), 'host'),
   /** Whether the Configs panel explains the open file. */

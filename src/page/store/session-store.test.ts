@@ -5,15 +5,6 @@ import { createSessionStore } from './session-store.ts';
 import { beginSimulation, toggleFailed } from './simulation.ts';
 
 describe('view request', () => {
-  it('closes whatever covers the canvas', () => {
-    const session = createSessionStore();
-    session.getState().set({ bottomMaximised: true });
-    session.getState().requestView('frame', ['host-1']);
-    const { bottomMaximised, viewRequest } = session.getState();
-    expect(bottomMaximised).toBe(false);
-    expect(viewRequest).toMatchObject({ kind: 'frame', ids: ['host-1'] });
-  });
-
   it('can be repeated', () => {
     const session = createSessionStore();
     session.getState().requestView('fit');
@@ -23,14 +14,16 @@ describe('view request', () => {
   });
 });
 
-describe('on a narrow page', () => {
-  it('show either palette or inspector, or a panel', () => {
+describe('a selection', () => {
+  it('opens the inspector, but not after a drop and not over a panel', () => {
     const { getState } = createSessionStore();
-    const shown = () => [getState().sheet, getState().panel];
-    getState().set({ sheet: 'palette' });
-    expect(shown()).toEqual(['palette', null]);
-    getState().set({ panel: 'files' });
-    expect(shown()).toEqual([null, 'files']);
+    getState().select(['host-1'], { inspect: false });
+    expect(getState().inspecting).toBe(false);
+    getState().select(['host-1']);
+    expect(getState().inspecting).toBe(true);
+    getState().set({ panel: 'hosts' });
+    getState().select(['host-2']);
+    expect(getState().inspecting).toBe(false);
   });
 });
 
@@ -38,28 +31,16 @@ describe('a simulation', () => {
   it('replaces everything else on the canvas', () => {
     const session = createSessionStore();
     session.getState().select(['host-1']);
-    session.getState().set({ renaming: 'host-1', bottomMaximised: true });
+    session.getState().set({ renaming: 'host-1', panel: 'files' });
     session.getState().enter({ kind: 'preview', commands: [] });
     session.getState().enter({ kind: 'simulate', simulation: beginSimulation() });
-    const { selection, mode, renaming, bottomMaximised } = session.getState();
-    expect({ selected: selection.size, mode: mode.kind, renaming, bottomMaximised }).toEqual({
+    const { selection, mode, renaming, panel } = session.getState();
+    expect({ selected: selection.size, mode: mode.kind, renaming, panel }).toEqual({
       selected: 0,
       mode: 'simulate',
       renaming: null,
-      bottomMaximised: false,
+      panel: null,
     });
-  });
-
-  it('closes an inspector that showed the selection, but not the settings', () => {
-    const session = createSessionStore();
-    const shown = (): unknown[] => [session.getState().inspecting, session.getState().sheet];
-    session.getState().set({ inspecting: true, sheet: 'inspector' });
-    session.getState().enter({ kind: 'simulate', simulation: beginSimulation() });
-    expect(shown()).toEqual([true, 'inspector']);
-    session.getState().leave('simulate');
-    session.getState().select(['host-1']);
-    session.getState().enter({ kind: 'simulate', simulation: beginSimulation() });
-    expect(shown()).toEqual([false, null]);
   });
 
   it('changes only while it runs', () => {

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Command } from '../../design/commands/command.ts';
 import type { Position } from '../../design/layout/rect.ts';
 import type { ViewId } from '../../picture/mermaid/view.ts';
 import type { Language, Localized, Message } from '../../design/model/message.ts';
@@ -14,6 +15,7 @@ import type { ShownComparison } from './comparison.ts';
 import type { Imported } from './imported.ts';
 import { editing, isReadOnly, type Mode } from './mode.ts';
 import type { OpenDialog } from './open-dialog.ts';
+import { panelSizes } from './open-panel.ts';
 import type { Simulation } from './simulation.ts';
 
 /** What a palette entry adds to the design. */
@@ -23,9 +25,19 @@ export type PaletteItem =
   | { readonly make: 'component'; readonly kind: ComponentKind }
   | { readonly make: 'endpoint'; readonly kind: EndpointKind };
 
-export const panelIds = ['problems', 'hosts', 'analysis', 'mermaid', 'files'] as const;
-/** `import` says how files were read, and exists only after an import. */
-export type PanelId = (typeof panelIds)[number] | 'import';
+/**
+ * - `import` says how files were read, and exists only after an import.
+ * - `what-if` lists what can fail on a narrow page, whose line has no room for it.
+ */
+export type PanelId =
+  | 'problems'
+  | 'hosts'
+  | 'mermaid'
+  | 'files'
+  | 'analysis'
+  | 'settings'
+  | 'import'
+  | 'what-if';
 
 /** Sections of the analysis panel. */
 export const analysisSections = [
@@ -65,6 +77,13 @@ export interface Notice {
   readonly id: number;
   readonly tone: 'info' | 'ok' | 'warning' | 'error';
   readonly message: Message;
+  readonly action?: NoticeAction | undefined;
+}
+
+/** A button beside a notice. It makes an edit, and goes away with the next change of the design. */
+export interface NoticeAction {
+  readonly label: Message;
+  readonly command: Command;
 }
 
 /** A computation that can take long, shown over the canvas. */
@@ -108,24 +127,17 @@ interface SessionData {
   /** Elements to emphasise, for example while the pointer is over their problem. */
   readonly highlighted: ReadonlySet<string>;
   readonly renaming: string | null;
+  /** A note that is being written and is not yet in the design. */
+  readonly newNote: { readonly on?: string | undefined } | null;
   /**
    * The entry being dragged out of the palette. A drag event reveals its data only on drop, too
    * late to show where the entry will go.
    */
   readonly draggedItem: PaletteItem | null;
   readonly panel: PanelId | null;
-  /**
-   * Whether the inspector is shown instead of the panel. On a wide page, it opens with a selection
-   * on the canvas, and the panel returns after it.
-   */
+  /** Whether the inspector shows the selection instead of the panel, which returns after it. */
   readonly inspecting: boolean;
-  /** The view that was open last. */
-  readonly lastPanel: PanelId;
   readonly analysisSection: AnalysisSection;
-  /** Whether the panel covers the canvas and hides palette and inspector. */
-  readonly bottomMaximised: boolean;
-  /** The side panel that is open on a narrow page, which has room for only one. */
-  readonly sheet: 'palette' | 'inspector' | 'what-if' | null;
   /** The Mermaid view that is shown and copied. Its options are stored in the design. */
   readonly diagramView: ViewId;
   readonly dialog: OpenDialog | null;
@@ -136,6 +148,8 @@ interface SessionData {
   readonly askedProblem: { readonly rule: string; readonly about: string } | null;
   /** The property whose field in the inspector takes the focus. */
   readonly askedSetting: { readonly part: PropertyOwner; readonly name: string } | null;
+  /** The cell of Hosts that takes the caret, by its key. */
+  readonly askedCell: string | null;
   /** The latest complete assessment. It can be older than the design. */
   readonly assessment: Assessment | null;
   readonly assessing: boolean;
@@ -170,14 +184,15 @@ interface SessionData {
 }
 
 /** Data that only the functions of {@link SessionState} change. */
-type Guarded = 'selection' | 'viewRequest' | 'lastPanel' | 'analysis' | 'mode' | 'notices';
+type Guarded = 'selection' | 'viewRequest' | 'analysis' | 'mode' | 'notices';
 
 export interface SessionState extends SessionData, SessionCommands {}
 
 export interface SessionCommands {
-  notify(tone: Notice['tone'], message: Message): void;
+  notify(tone: Notice['tone'], message: Message, action?: NoticeAction): void;
   dismissNotice(id: number): void;
-  select(ids: Iterable<string>): void;
+  /** Opens the inspector if no panel is open, unless `inspect` is false, as after a drop. */
+  select(ids: Iterable<string>, options?: { readonly inspect: false }): void;
   requestView(kind: ViewRequest['kind'], ids?: readonly string[]): void;
   /** Updates some fields of the analysis state. */
   setAnalysis(patch: Partial<AnalysisState>): void;
@@ -195,22 +210,6 @@ export interface SessionCommands {
   set(patch: Partial<Omit<SessionData, Guarded>>): void;
 }
 
-/** What is open beside the canvas: the inspector, a view, or nothing. */
-export function shownPanel({
-  panel,
-  inspecting,
-}: Pick<SessionState, 'panel' | 'inspecting'>): PanelId | 'inspector' | null {
-  return inspecting ? 'inspector' : panel;
-}
-
-/** Nothing selected. An inspector that showed the selection closes, and does not show the settings. */
-function withoutSelection(state: SessionState): Partial<SessionState> {
-  const selection = new Set<string>();
-  if (state.selection.size === 0) return { selection };
-  const sheet = state.sheet === 'inspector' ? null : state.sheet;
-  return { selection, inspecting: false, sheet };
-}
-
 export type SessionStore = StoreApi<SessionState>;
 
 export function createSessionStore(): SessionStore {
@@ -220,19 +219,18 @@ export function createSessionStore(): SessionStore {
     viewRequest: { kind: 'fit', ids: [], request: 0 },
     highlighted: new Set(),
     renaming: null,
+    newNote: null,
     draggedItem: null,
     panel: null,
     inspecting: false,
-    lastPanel: 'problems',
     analysisSection: 'failures',
-    bottomMaximised: false,
-    sheet: null,
     diagramView: 'cluster',
     dialog: null,
     earlyKeys: [],
     imported: null,
     askedProblem: null,
     askedSetting: null,
+    askedCell: null,
     assessment: null,
     assessing: false,
     assessmentError: null,
@@ -249,31 +247,40 @@ export function createSessionStore(): SessionStore {
     conflictOriginal: null,
     cut: null,
     pointer: null,
-    notify: (tone, message) =>
+    notify: (tone, message, action) =>
       set(({ notices }) => ({
-        notices: [...notices, { id: (notices.at(-1)?.id ?? 0) + 1, tone, message }],
+        notices: [...notices, { id: (notices.at(-1)?.id ?? 0) + 1, tone, message, action }],
       })),
     dismissNotice: (id) =>
       set(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) })),
-    select: (ids) =>
+    select: (ids, options) =>
       set(({ panel, inspecting }) => {
         const selection = new Set(ids);
         // A selection in a panel, such as that of a problem, does not hide the panel.
-        const opens = inspecting || panel === null;
+        const opens = inspecting || (panel === null && options?.inspect !== false);
         return { selection, inspecting: selection.size > 0 && opens };
       }),
     requestView: (kind, ids = []) =>
       set(({ viewRequest }) => ({
         viewRequest: { kind, ids, request: viewRequest.request + 1 },
-        // A request to see something on the canvas needs the canvas to be visible.
-        bottomMaximised: false,
       })),
     setAnalysis: (patch) => set(({ analysis }) => ({ analysis: { ...analysis, ...patch } })),
     enter: (mode) =>
       set((state) => {
         if (!isReadOnly({ mode })) return isReadOnly(state) ? state : { mode };
         const dialog = mode.kind === 'compare' ? null : state.dialog;
-        return { ...withoutSelection(state), mode, dialog, renaming: null, bottomMaximised: false };
+        // The answer is on the canvas, and a wide panel would leave no room for it.
+        const panel =
+          state.panel !== null && panelSizes[state.panel] === 'slim' ? state.panel : null;
+        return {
+          mode,
+          dialog,
+          panel,
+          selection: new Set(),
+          inspecting: false,
+          renaming: null,
+          newNote: null,
+        };
       }),
     compare: (comparison) => {
       get().enter({ kind: 'compare', comparison });
@@ -282,7 +289,7 @@ export function createSessionStore(): SessionStore {
     leave: (kind) =>
       set((state) =>
         state.mode.kind === kind
-          ? { mode: editing, sheet: state.sheet === 'what-if' ? null : state.sheet }
+          ? { mode: editing, panel: state.panel === 'what-if' ? null : state.panel }
           : state,
       ),
     simulate: (change) =>
@@ -294,13 +301,7 @@ export function createSessionStore(): SessionStore {
     set: (patch) =>
       set((state) => {
         const changes: Partial<SessionState> = {
-          // On a narrow page, only the panel that was opened last is shown.
-          ...(typeof patch.sheet === 'string' && { panel: null }),
-          ...(typeof patch.panel === 'string' && {
-            sheet: null,
-            inspecting: false,
-            lastPanel: patch.panel === 'import' ? state.lastPanel : patch.panel,
-          }),
+          ...(typeof patch.panel === 'string' && { inspecting: false }),
           ...patch,
         };
         // Do not notify subscribers if nothing changed: every edit sets `saveState` again.

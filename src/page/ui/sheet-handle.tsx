@@ -1,6 +1,6 @@
 /* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/no-noninteractive-tabindex -- a separator that moves is a widget, `hr` is not */
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';
-import styles from './split-pane.module.css';
+import styles from './sheet.module.css';
 import { restOfSheet, sheetShares, type SheetStop } from './sheet-stops.ts';
 import { testIds } from './test-ids.ts';
 

@@ -1,21 +1,19 @@
 import { useLayoutEffect, useRef, type RefObject } from 'react';
 
-/** Moves the focus into a sheet when it opens, and back when it closes. */
+/** Moves the focus into a sheet or covering panel when it opens, and back when it closes. */
 export function useSheetFocus(open: boolean): RefObject<HTMLDivElement | null> {
   const sheet = useRef<HTMLDivElement>(null);
-  const opener = useRef<Element | null>(null);
   useLayoutEffect(() => {
-    const { activeElement } = document;
-    const inside = sheet.current?.contains(activeElement) === true;
-    if (open && !inside) {
-      opener.current = activeElement;
-      sheet.current?.focus({ preventScroll: true });
-    } else if (!open && opener.current !== null) {
+    const { activeElement: opener } = document;
+    const element = sheet.current;
+    if (!open || element === null || element.contains(opener)) return undefined;
+    element.focus({ preventScroll: true });
+    return () => {
       // The focused element may already be removed from the page.
-      const lost = inside || activeElement === document.body;
-      if (lost && opener.current instanceof HTMLElement) opener.current.focus();
-      opener.current = null;
-    }
+      const { activeElement, body } = document;
+      const isLost = element.contains(activeElement) || activeElement === body;
+      if (isLost && opener instanceof HTMLElement) opener.focus();
+    };
   }, [open]);
   return sheet;
 }

@@ -1,6 +1,5 @@
 import {
   BookmarkPlus,
-  CopyPlus,
   FileInput,
   FilePlus2,
   FolderOpen,
@@ -10,12 +9,10 @@ import {
   Library,
   ListOrdered,
   Save,
-  SaveAll,
 } from 'lucide-react';
 import { fileSlug } from '../../../format/slug.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
-import { message, renderMessage } from '../../../design/model/message.ts';
-import { namedAs } from '../../../design/model/named-as.ts';
+import { message } from '../../../design/model/message.ts';
 import { writeDocument } from '../../../design/persistence/write-document.ts';
 import { pickFiles } from '../../platform/disk/file-pickers.ts';
 import { chooseFiles, saveFile } from '../../platform/files.ts';
@@ -24,13 +21,11 @@ import type { Workspace } from '../../platform/react/workspace.tsx';
 import { now, type ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
 import type { Services } from '../services.ts';
-import { components, content, need, opens } from './action-helpers.ts';
+import { components, opens } from './action-helpers.ts';
 
 const noChooser = {
   en: 'The browser opens its file dialog only after a click or key press. Click anywhere and try again, or drop a file here.',
 };
-
-const copyOf = { en: '{name} (copy)' };
 
 export const designActions = ({ disk }: Services) =>
   ({
@@ -38,7 +33,16 @@ export const designActions = ({ disk }: Services) =>
     'open-file': { icon: FolderOpen, shortcuts: ['Mod+O'], run: openFile },
     'import-text': {
       icon: FileInput,
-      searchWords: ['existing cluster', 'haproxy', 'keepalived', 'nginx', 'kubeadm', '现有集群'],
+      searchWords: [
+        'existing cluster',
+        'mermaid',
+        'configs',
+        'haproxy',
+        'keepalived',
+        'nginx',
+        'kubeadm',
+        '现有集群',
+      ],
       run: opens('import'),
     },
     // Saves the design to its file. Downloads it if the browser cannot write to files.
@@ -54,38 +58,17 @@ export const designActions = ({ disk }: Services) =>
         session.getState().set({ inFile: topology });
       },
     },
-    // Saves the design to another file and uses that file from now on.
-    'save-file-as': {
-      icon: SaveAll,
-      needs: [
-        need(() => disk !== null, {
-          en: 'This browser does not let pages write to files. “Save to file” downloads a copy.',
-        }),
-      ],
-      run: async () => {
-        await disk?.saveAs();
-      },
-    },
-    'duplicate-design': {
-      icon: CopyPlus,
-      searchWords: ['variant', 'copy', '方案', '副本'],
-      needs: [content],
-      run: ({ document, session, openDesign }) => {
-        const { topology } = document.getState();
-        const name = renderMessage(
-          message(copyOf, { name: topology.metadata.name }),
-          session.getState().language,
-        );
-        openDesign(namedAs(topology, name));
-      },
-    },
     'show-starters': { icon: LayoutTemplate, run: opens('starters') },
     'find-design': {
       icon: Goal,
       searchWords: ['goal', 'survive', 'requirements', '目标', '需求'],
       run: opens('goal'),
     },
-    'show-library': { icon: Library, run: opens('library') },
+    'show-library': {
+      icon: Library,
+      searchWords: ['recent', 'duplicate', 'variant', '最近', '副本'],
+      run: opens('library'),
+    },
     'compare-designs': {
       icon: GitCompareArrows,
       shortcuts: ['Shift+D', 'Shift+H'],

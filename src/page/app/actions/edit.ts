@@ -139,7 +139,7 @@ export const edit = {
       const { mode, enter, leave, set } = session.getState();
       if (mode.kind === 'simulate') return leave('simulate');
       enter({ kind: 'simulate', simulation: beginSimulation() });
-      if (isNarrow()) set({ sheet: 'what-if' });
+      if (isNarrow()) set({ panel: 'what-if' });
     },
   },
 } satisfies ActionRows;

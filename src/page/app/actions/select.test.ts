@@ -23,6 +23,7 @@ function workspaceOf(design: Topology) {
 let narrow = false;
 beforeEach(() => {
   narrow = false;
+  vi.stubGlobal('innerWidth', 1440);
   vi.stubGlobal('matchMedia', () => ({
     get matches() {
       return narrow;
@@ -37,23 +38,23 @@ describe('Escape', () => {
     const workspace = workspaceOf(emptyTopology('one'));
     const { session } = workspace;
     session.getState().select(['host-1']);
-    session.getState().set({ sheet: 'inspector' });
+    session.getState().set({ inspecting: true });
     await select['clear-selection'].run(workspace);
-    expect(session.getState()).toMatchObject({ sheet: null, selection: new Set(['host-1']) });
+    expect(session.getState()).toMatchObject({ inspecting: false, selection: new Set(['host-1']) });
     await select['clear-selection'].run(workspace);
     expect(session.getState().selection.size).toBe(0);
   });
 
-  it('closes one thing at a time: preview, maximised panel, selection', async () => {
+  it('closes one thing at a time: preview, a panel over the canvas, selection', async () => {
     const workspace = workspaceOf(emptyTopology('one'));
     const { session } = workspace;
     session.getState().select(['host-1']);
-    session.getState().set({ bottomMaximised: true });
+    session.getState().set({ panel: 'files' });
     session.getState().enter({ kind: 'preview', commands: [] });
     const left = async (): Promise<unknown> => {
       await select['clear-selection'].run(workspace);
-      const { mode, bottomMaximised, selection } = session.getState();
-      return [mode.kind === 'edit', !bottomMaximised, selection.size === 0];
+      const { mode, panel, selection } = session.getState();
+      return [mode.kind === 'edit', panel === null, selection.size === 0];
     };
     expect(await left()).toEqual([true, false, false]);
     expect(await left()).toEqual([true, true, false]);

@@ -2,6 +2,7 @@ import { BoxSelect, Search } from 'lucide-react';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { isNarrow } from '../../platform/react/narrow.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
+import { shownSize, panelWidth } from '../../store/open-panel.ts';
 import { chooseCutFrom } from '../../store/simulation.ts';
 import { content, opens } from './action-helpers.ts';
 import { isReadOnly } from '../../store/mode.ts';
@@ -29,19 +30,19 @@ export const select = {
 /**
  * Closes the first of these that is open:
  * 1. preview
- * 2. sheet or maximised panel
+ * 2. sheet, or panel that covers the canvas
  * 3. choice of the second side of a partition
  * 4. selection
  * 5. simulation or comparison
  * 6. panel beside the canvas
  */
 function closeFirst({ session }: Workspace): void {
-  const { mode, bottomMaximised, panel, sheet, selection } = session.getState();
-  const { select: choose, set, simulate, leave } = session.getState();
-  const inSheet = isNarrow() && (panel ?? sheet) !== null;
+  const state = session.getState();
+  const { mode, selection, select: choose, set, simulate, leave } = state;
+  const size = shownSize(state);
+  const covers = size !== null && (isNarrow() || panelWidth(size, innerWidth) === null);
   if (mode.kind === 'preview') leave('preview');
-  else if (inSheet) set({ bottomMaximised: false, panel: null, sheet: null });
-  else if (bottomMaximised) set({ bottomMaximised: false });
+  else if (covers && mode.kind !== 'compare') set({ panel: null, inspecting: false });
   else if (mode.kind === 'simulate' && mode.simulation.firstCutLocation !== null)
     simulate((now) => chooseCutFrom(now, null));
   else if (selection.size > 0) choose([]);

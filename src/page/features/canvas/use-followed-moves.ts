@@ -13,8 +13,8 @@ export function useFollowedMoves({ index }: Scene): void {
   useEffect(() => {
     const was = before.current;
     before.current = index;
-    const { selection, bottomMaximised, requestView } = session.getState();
-    if (was === index || bottomMaximised) return;
+    const { selection, requestView } = session.getState();
+    if (was === index) return;
     const moved = [...selection].filter(
       (id) => was.elements.has(id) && placeOf(was, id) !== placeOf(index, id),
     );

@@ -24,7 +24,6 @@ const synonyms: readonly (readonly [word: string, ...others: readonly string[]])
 /** Further names of actions: labels that they had before, and important contents. */
 const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
   'save-file': ['Save topology to file', '将拓扑保存为文件'],
-  'save-file-as': ['Save topology as…'],
   'paste-rows': ['Paste rows of a spreadsheet…', '粘贴电子表格行…'],
   'quick-add': ['Add at the pointer…'],
   'duplicate-selection': ['Add another like this', '再添加一个相同的'],
@@ -37,11 +36,8 @@ const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
     '将全部主机分散到各可用区',
   ],
   'assign-addresses': ['Address', '地址', 'Assign addresses from a CIDR…', '从 CIDR 分配地址…'],
-  'toggle-bottom': ['Show or hide the panel below'],
-  'maximise-bottom': ['Maximise or restore the panel below'],
   'show-mermaid': ['Diagram', '架构图'],
   'show-files': ['Firewall rules', '防火墙规则'],
-  'show-failures': ['All single failures', '全部单一故障'],
   'next-region': ['Go to the next part of the page', '转到页面的下一部分'],
   'previous-region': ['Go to the previous part of the page', '转到页面的上一部分'],
   'switch-theme': ['Switch light and dark', '切换浅色与深色', 'Theme', '主题'],

@@ -41,7 +41,7 @@ export function FilesPanel(): ReactNode {
 function WrittenConfigs(): ReactNode {
   const t = useTexts(texts);
   const { bundle, writing, progress, error } = useBundle();
-  const close = useAction('toggle-bottom');
+  const close = useAction('close-panel');
   if (bundle === null) {
     return error === null ? (
       <div className={styles['waiting']}>

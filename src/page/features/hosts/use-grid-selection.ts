@@ -32,11 +32,11 @@ export function useGridSelection(
 
   const select = useCallback(
     (ids: readonly string[]): void => {
-      const { select: choose, requestView, bottomMaximised } = session.getState();
+      const { select: choose, requestView } = session.getState();
       choose(ids);
       ours.current = session.getState().selection;
       // If the panel is maximised, a view request would replace it with the canvas.
-      if (!bottomMaximised && ids.length > 0) requestView('reveal', ids);
+      if (ids.length > 0) requestView('reveal', ids);
     },
     [session],
   );

@@ -2,7 +2,6 @@ import { Wrench } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { severities } from '../../../verdict/diagnostics/diagnostic.ts';
 import { useAction } from '../../platform/react/actions.tsx';
-import { useNarrowPanel } from '../../platform/react/narrow.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -36,7 +35,6 @@ export function Filters({ all, plain }: FiltersProps): ReactNode {
   const { severity, category, fixableOnly, query, grouping, set } = useProblemsMemory();
   const count = (test: (finding: Listed['finding']) => boolean): number =>
     all.filter(({ finding }) => test(finding)).length;
-  const narrow = useNarrowPanel();
   const safe = count(hasSafeFix);
   // The button stays after its last use, so that the list below it does not jump.
   const [hadSafe, setHadSafe] = useState(false);
@@ -65,7 +63,8 @@ export function Filters({ all, plain }: FiltersProps): ReactNode {
             return {
               value: each,
               label: t(`severity.${each}`, { count: found }),
-              ...(narrow && { icon: severityIcons[each], short: String(found) }),
+              icon: severityIcons[each],
+              short: String(found),
             };
           }),
         ]}

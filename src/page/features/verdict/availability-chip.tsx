@@ -27,7 +27,7 @@ export function AvailabilityChip(props: { availability: ServiceAvailability }): 
         type="button"
         className={styles['availability']}
         data-testid={testIds.availabilityChip}
-        onClick={() => set({ panel: 'analysis', analysisSection: 'downtime' })}
+        onClick={() => set({ panel: 'analysis' })}
       >
         {downtime}
         <VisuallyHidden>{` (${say(availabilityAndDowntime(own.unavailability))})`}</VisuallyHidden>

@@ -8,13 +8,6 @@ export const texts = {
   open: 'Open question:',
   severity: { ok: 'Good:', error: 'Error:' },
   comma: ', ',
-  counts: {
-    error: '{count} {count|error|errors}',
-    warning: '{count} {count|warning|warnings}',
-    info: '{count} {count|note|notes}',
-    waived: '{count} waived',
-  },
-  openProblems: '{counts}: show problems',
   availability: {
     text: 'Share of time the API serves reads and writes, computed from how often each element fails and what it takes down.',
     figures: 'Assumed availability: {figures}.',
@@ -33,15 +26,7 @@ export const texts = {
   whatIf: 'What if…',
   goal: { missed: 'Goal missed: show the way', is: 'The goal: {goal}' },
   showProblems: 'Show the problems',
-  views: {
-    label: 'Views',
-    problems: 'Problems',
-    analysis: 'Analysis',
-    outline: 'Outline',
-    configs: 'Configs',
-    diagram: 'Mermaid',
-    settings: 'Settings',
-  },
+  views: 'Views',
   next: {
     endpoint: { name: 'Endpoint' },
     'load-balancer': {

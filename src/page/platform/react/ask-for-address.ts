@@ -1,7 +1,6 @@
 import type { Topology } from '../../../design/model/topology.ts';
 import type { OpenValue } from '../../../design/site/open-values.ts';
 import type { SessionStore } from '../../store/session-store.ts';
-import { isNarrow } from './narrow.ts';
 
 /** Opens the field for the address of a host or endpoint. Returns false if it has no such field. */
 export function askForAddress(session: SessionStore, topology: Topology, id: string): boolean {
@@ -46,7 +45,7 @@ function askFor(session: SessionStore, ids: readonly string[], askedSetting: Ask
   const { select, set } = session.getState();
   select(ids);
   set({
-    ...(isNarrow() ? { sheet: 'inspector' } : { inspecting: true, bottomMaximised: false }),
+    inspecting: true,
     askedSetting,
   });
 }

@@ -1,4 +1,3 @@
-import { createContext, useContext } from 'react';
 import { useMedia } from './media.ts';
 
 /**
@@ -42,10 +41,7 @@ export function useTouch(): boolean {
   return useMedia('(pointer: coarse)');
 }
 
-/** Whether a panel is beside the canvas, or covers it. */
-export const PanelWidth = createContext<'narrow' | 'wide'>('wide');
-
 /** Whether the panel around a component is too small for columns. */
 export function useNarrowPanel(): boolean {
-  return useContext(PanelWidth) === 'narrow';
+  return useMedia('(width < 600px)');
 }

@@ -1,0 +1,102 @@
+import { Suspense, type ReactNode } from 'react';
+import { Canvas } from '../features/canvas/canvas.tsx';
+import { Palette } from '../features/palette/palette.tsx';
+import { useNarrow, useLandscape } from '../platform/react/narrow.ts';
+import { usePanelWidth } from '../platform/react/panel-width.ts';
+import { useTexts } from '../platform/react/use-texts.ts';
+import { useSession, useDocument, useSessionCommands } from '../platform/react/workspace.tsx';
+import { isSimulating, isReadOnly } from '../store/mode.ts';
+import { shownPanel, shownSize } from '../store/open-panel.ts';
+import { ErrorBoundary } from '../ui/error-boundary.tsx';
+import { PartBoundary } from '../ui/lazy-part.tsx';
+import { Sheet } from '../ui/sheet.tsx';
+import { useSheetFocus } from '../ui/use-sheet-focus.ts';
+import { useBoundaryLabels } from './boundary-labels.ts';
+import { lazyFeature } from './lazy-feature.ts';
+import type { Services } from './services.ts';
+import styles from './workbench.module.css';
+import { texts } from './texts.ts';
+
+const OpenPanel = lazyFeature(async () => (await import('./panels.tsx')).OpenPanel);
+const Answer = lazyFeature(async () => (await import('../features/simulation/answer.tsx')).Answer);
+
+/** The canvas has the whole width. The palette and one panel lie over it. */
+export function Workbench({ services }: { services: Services }): ReactNode {
+  const t = useTexts(texts);
+  const boundary = useBoundaryLabels();
+  const narrow = useNarrow();
+  const flat = useLandscape();
+  const simulating = useSession(isSimulating);
+  const readOnly = useDocument((state) => state.readOnly);
+  const shown = useSession(shownPanel);
+  const size = useSession(shownSize);
+  const width = usePanelWidth();
+  const covers = width === null;
+  const panel = useSheetFocus(covers);
+  const { set, leave } = useSessionCommands();
+  // Nothing can be added then, or the sheet has its place.
+  const hidesPalette = useSession(isReadOnly) || readOnly || (narrow && shown !== null);
+  const content = shown !== null && (
+    <section
+      className={styles['content']}
+      aria-label={t(
+        shown === 'inspector' || shown === 'changes' ? `regions.${shown}` : 'regions.panel',
+      )}
+      data-panel={shown}
+      data-region
+    >
+      <ErrorBoundary labels={boundary}>
+        <Suspense>
+          <OpenPanel shown={shown} services={services} />
+        </Suspense>
+      </ErrorBoundary>
+    </section>
+  );
+  return (
+    <main className={styles['workbench']} data-flat={flat || undefined}>
+      <section
+        className={styles['stage']}
+        aria-label={t('regions.canvas')}
+        inert={covers}
+        data-region
+      >
+        {!hidesPalette && (
+          <aside className={styles['palette']} aria-label={t('regions.palette')} data-region>
+            <Palette />
+          </aside>
+        )}
+        <div className={styles['canvas']}>
+          <ErrorBoundary labels={boundary}>
+            <Canvas />
+          </ErrorBoundary>
+          <PartBoundary>{simulating && !narrow && <Answer />}</PartBoundary>
+        </div>
+      </section>
+      {narrow && size === 'slim' ? (
+        <Sheet
+          label={t('regions.resizeSheet')}
+          orientation={flat ? 'horizontal' : 'vertical'}
+          onClose={() => {
+            set({ panel: null, inspecting: false });
+            leave('compare');
+          }}
+        >
+          {content}
+        </Sheet>
+      ) : (
+        size !== null && (
+          <div
+            ref={panel}
+            tabIndex={-1}
+            className={styles['panel']}
+            style={covers ? undefined : { width }}
+            data-size={covers ? 'full' : size}
+            data-passing
+          >
+            {content}
+          </div>
+        )
+      )}
+    </main>
+  );
+}

@@ -1,0 +1,11 @@
+import type { Severity } from '../../verdict/diagnostics/diagnostic.ts';
+import type { SessionState } from './session-store.ts';
+
+/** The number beside “Problems”: errors and warnings. Notes ask for nothing. */
+export function countedProblems({ assessment }: Pick<SessionState, 'assessment'>): {
+  readonly count: number;
+  readonly worst: Severity | undefined;
+} {
+  const counted = assessment?.diagnostics.filter(({ severity }) => severity !== 'info') ?? [];
+  return { count: counted.length, worst: counted[0]?.severity };
+}
