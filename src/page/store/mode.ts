@@ -16,6 +16,8 @@ export type Mode =
       readonly commands: readonly Command[];
       readonly verdict?: Message | undefined;
     }
+  /** Failures that the canvas shows while the pointer is on them in the analysis. */
+  | { readonly kind: 'glance'; readonly simulation: Simulation }
   /** Each element's share of the downtime, from 0 to 1, shown as colours. */
   | { readonly kind: 'heat'; readonly shares: ReadonlyMap<string, number> };
 
@@ -38,6 +40,11 @@ export function isSimulating({ mode }: InMode): boolean {
 /** The running simulation, or null. */
 export function simulationIn({ mode }: InMode): Simulation | null {
   return mode.kind === 'simulate' ? mode.simulation : null;
+}
+
+/** The failures that the canvas shows, or null. */
+export function shownSimulationIn({ mode }: InMode): Simulation | null {
+  return mode.kind === 'simulate' || mode.kind === 'glance' ? mode.simulation : null;
 }
 
 /** The comparison on the canvas, or null. */

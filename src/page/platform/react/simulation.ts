@@ -1,7 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { SimulationResult } from './run-simulation.ts';
 import { topologyIndex, useCalmPositionFreeIndex, useDocument, useSession } from './workspace.tsx';
-import { simulationIn } from '../../store/mode.ts';
+import { shownSimulationIn } from '../../store/mode.ts';
 
 type Player = typeof import('./run-simulation.ts');
 
@@ -30,7 +30,7 @@ export function useSingleFailure(id: string): ReturnType<Player['failOnly']> | n
 
 /** Effects of the simulated failures. Null without a simulation or before the simulator loads. */
 export function useSimulationResult(): SimulationResult | null {
-  const simulation = useSession(simulationIn);
+  const simulation = useSession(shownSimulationIn);
   // Without a simulation, the canvas must not render for each letter that the user types.
   const design = useDocument((state) => simulation && state.topology);
   const loaded = useSyncExternalStore(onLoaded, loadedPlayer, loadedPlayer);
