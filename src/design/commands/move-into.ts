@@ -1,4 +1,6 @@
+import { withDeviceCards, withoutDeviceCards } from '../graph/device-cards.ts';
 import { domainChain, placeOf, type TopologyIndex } from '../graph/topology-index.ts';
+import { deviceIdOf, isDevice } from '../model/devices.ts';
 import { message, type Localized } from '../model/message.ts';
 import type { Command } from './command.ts';
 import { subtreeNestingProblem } from './nesting.ts';
@@ -8,15 +10,18 @@ const several: Localized = { en: 'Move {count} elements' };
 
 /** Returns the edit that moves an element to a location. `null` is the open canvas. */
 export function moveTo(
-  index: TopologyIndex,
-  id: string,
+  given: TopologyIndex,
+  drawnId: string,
   place: string | null,
 ): Command | undefined {
-  const component = index.components.get(id);
-  if (component !== undefined) {
-    if (place === null) return planComponentMove(index, id, {});
+  const index = withDeviceCards(given);
+  const id = deviceIdOf(drawnId) ?? drawnId;
+  if (index.components.has(id)) {
+    // Quorate installs nothing on a device.
+    if (place !== null && isDevice(place)) return undefined;
+    if (place === null) return planComponentMove(withoutDeviceCards(index), id, {});
     const target = index.hosts.has(place) ? { host: place } : { failureDomain: place };
-    return planComponentMove(index, id, target);
+    return planComponentMove(withoutDeviceCards(index), id, target);
   }
   // A host cannot contain hosts or domains, so the element goes to the domain of that host.
   const host = place === null ? undefined : index.hosts.get(place);
@@ -46,7 +51,9 @@ export function moveInto(
   ids: readonly string[],
   place: string | null,
 ): Command | undefined {
-  const commands = outermost(index, ids).flatMap((id) => moveTo(index, id, place) ?? []);
+  const commands = outermost(withDeviceCards(index), ids).flatMap(
+    (id) => moveTo(index, id, place) ?? [],
+  );
   return commands.length > 1
     ? { type: 'batch', label: message(several, { count: commands.length }), commands }
     : commands[0];
@@ -57,10 +64,11 @@ export function moveInto(
  * and for components also hosts. A location that already contains all of them is omitted.
  */
 export function moveTargets(
-  index: TopologyIndex,
+  given: TopologyIndex,
   ids: readonly string[],
 ): readonly (string | null)[] {
-  const { failureDomains, hosts } = index.topology;
+  const index = withDeviceCards(given);
+  const { failureDomains, hosts } = withoutDeviceCards(index).topology;
   const movable = ids.filter(
     (id) => index.components.has(id) || index.hosts.has(id) || index.domains.has(id),
   );

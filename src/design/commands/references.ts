@@ -1,4 +1,5 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
+import { devicesIn } from '../model/devices.ts';
 import { localizedTexts } from '../model/message.ts';
 import type { Component, FailureDomain, Host, Topology } from '../model/topology.ts';
 import { refuse } from './definition.ts';
@@ -43,5 +44,5 @@ export function nameInLabel(topology: Topology, id: string): string {
     const found = list.find((element) => element.id === id);
     if (found !== undefined) return found.name === '' ? id : found.name;
   }
-  return id;
+  return devicesIn(topology).get(id)?.name || id;
 }

@@ -1,8 +1,11 @@
+import { withDeviceCards } from '../graph/device-cards.ts';
 import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
+import { devicesIn, devicesOf } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
-import { isOutsideBalancer, withLocations } from '../model/outside-balancer.ts';
+import { withLocations } from '../model/outside-balancer.ts';
 import type { Placement, Topology } from '../model/topology.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
+import { withDevices } from './edit-devices.ts';
 import { patched, storedPlacement } from './edit.ts';
 import { withoutNotesOn } from './notes.ts';
 import { nameInLabel } from './references.ts';
@@ -23,9 +26,11 @@ export const remove: CommandDefinition<'remove'> = {
   apply(topology, { ids, contents }) {
     if (ids.length === 0) return topology;
     const index = indexTopology(topology);
-    for (const id of ids) if (!index.elements.has(id)) refuse(texts.gone, { id });
+    for (const id of ids) {
+      if (!index.elements.has(id) && !devicesIn(topology).has(id)) refuse(texts.gone, { id });
+    }
     if (contents !== true) return without(topology, index, withDependants(index, ids));
-    const all = withContents(index, ids);
+    const all = withContents(withDeviceCards(index), ids);
     const { network } = topology;
     const hostSubnets = network.hostSubnets.filter(
       ({ failureDomain }) => failureDomain === undefined || !all.has(failureDomain),
@@ -48,7 +53,7 @@ export const remove: CommandDefinition<'remove'> = {
   },
 };
 
-/** The elements and all domains and hosts inside them. */
+/** The elements and all domains, hosts and devices inside them. */
 function withContents(index: TopologyIndex, ids: readonly string[]): ReadonlySet<string> {
   const all = new Set(ids);
   // Iterating a set also visits ids added during the loop.
@@ -65,6 +70,9 @@ function withDependants(index: TopologyIndex, ids: Iterable<string>): ReadonlySe
   for (const id of removed) {
     for (const component of index.componentsOnHost.get(id) ?? []) removed.add(component.id);
     for (const member of index.clusters.get(id)?.members ?? []) removed.add(member.component);
+  }
+  for (const { id, endpoint } of devicesIn(index.topology).values()) {
+    if (removed.has(endpoint.id)) removed.add(id);
   }
   for (const { id, members } of index.topology.etcdClusters) {
     const emptied = members.length > 0 && members.every(({ component }) => removed.has(component));
@@ -101,7 +109,13 @@ function without(topology: Topology, index: TopologyIndex, removed: ReadonlySet<
       members: cluster.members.filter(({ component }) => !removed.has(component)),
     })),
     endpoints: topology.endpoints.filter(stays).map((endpoint) => {
-      if (isOutsideBalancer(endpoint)) {
+      if (endpoint.kind === 'external-lb') {
+        const all = devicesOf(endpoint);
+        return withDevices(endpoint, (devices) =>
+          devices.filter((_, at) => !removed.has(all[at]?.id ?? '')).map(lift),
+        );
+      }
+      if (endpoint.kind === 'cloud-lb') {
         return withLocations(endpoint, (id) => (removed.has(id) ? undefined : id));
       }
       return endpoint.kind === 'vip' || endpoint.kind === 'kube-vip'
@@ -126,7 +140,7 @@ function without(topology: Topology, index: TopologyIndex, removed: ReadonlySet<
       ),
     },
     scenarios: withoutTargets(topology.scenarios, removed),
-    layout: layoutWithout(topology, index, removed),
+    layout: layoutWithout(topology, withDeviceCards(index), removed),
   };
 }
 

@@ -1,7 +1,9 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
+import { devicesIn, deviceIdOf } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { elementCollections, type ElementCollection } from '../model/topology.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
+import { patchDevice } from './edit-devices.ts';
 import { nameInLabel } from './references.ts';
 
 const texts = localizedTexts({
@@ -19,6 +21,8 @@ export function namesakes(index: TopologyIndex, id: string): readonly string[] {
 export const rename: CommandDefinition<'rename'> = {
   apply(topology, { id, name, also = [] }, edit) {
     if (name.trim() === '') return refuse(texts.empty);
+    const device = devicesIn(topology).get(deviceIdOf(id) ?? '');
+    if (device !== undefined) return patchDevice(topology, device, { name });
     const [next, ...others] = also;
     if (next !== undefined) {
       const named = edit(topology, { type: 'rename', id, name });

@@ -58,7 +58,8 @@ export function withoutTargets(
   scenarios: SavedScenario[],
   removed: ReadonlySet<string>,
 ): SavedScenario[] {
-  const stays = (target: string): boolean => !removed.has(target.split(':', 1)[0] ?? target);
+  const stays = (target: string): boolean =>
+    !removed.has(target) && !removed.has(target.split(':', 1)[0] ?? target);
   const shorten = (step: ScenarioStep): ScenarioStep[] => {
     const targets = step.targets.filter(stays);
     if (targets.length === step.targets.length) return [step];

@@ -1,3 +1,4 @@
+import { devicesIn } from './devices.ts';
 import { oncePerPart } from './once-per-part.ts';
 import { elementCollections, type Topology } from './topology.ts';
 
@@ -9,14 +10,15 @@ export const idsIn: (list: readonly { readonly id: string }[]) => ReadonlySet<st
   (list) => new Set(list.map(({ id }) => id)),
 );
 
-/** Whether an element or a saved scenario has the id. */
+/** Whether an element, a device or a saved scenario has the id. */
 export function hasId(topology: Topology, id: string): boolean {
-  return identified.some((list) => idsIn(topology[list]).has(id));
+  return identified.some((list) => idsIn(topology[list]).has(id)) || devicesIn(topology).has(id);
 }
 
-/** Ids of all elements and saved scenarios. */
+/** Ids of all elements, devices and saved scenarios. */
 export function usedIds(topology: Topology): Set<string> {
-  return new Set(identified.flatMap((list) => topology[list].map(({ id }) => id)));
+  const ids = identified.flatMap((list) => topology[list].map(({ id }) => id));
+  return new Set([...ids, ...devicesIn(topology).keys()]);
 }
 
 /** `prefix-n` with the smallest free n from 1, so that the same edits give the same ids. */

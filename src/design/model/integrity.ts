@@ -1,3 +1,4 @@
+import { devicesOf } from './devices.ts';
 import { identified, idsIn } from './ids.ts';
 import { localizedTexts, message, type Localized, type Message } from './message.ts';
 import { oncePerPart } from './once-per-part.ts';
@@ -125,14 +126,14 @@ export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
         mustExist(() => `endpoints[${i}].zones[${j}]`, zone, domains, 'failure domain'),
       );
     } else if (endpoint.kind === 'external-lb') {
-      endpoint.devices.forEach(({ failureDomain }, j) =>
-        mustExist(
-          () => `endpoints[${i}].devices[${j}].failureDomain`,
-          failureDomain,
-          domains,
-          'failure domain',
-        ),
-      );
+      const seen = new Map<string, string>();
+      devicesOf(endpoint).forEach(({ id, failureDomain }, j) => {
+        const path = `endpoints[${i}].devices[${j}]`;
+        mustExist(() => `${path}.failureDomain`, failureDomain, domains, 'failure domain');
+        const first = seen.get(id);
+        if (first === undefined) seen.set(id, path);
+        else report(`${path}.number`, texts.duplicateId, { id, first });
+      });
     }
   });
 

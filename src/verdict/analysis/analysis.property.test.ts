@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { devicesOf } from '../../design/model/devices.ts';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
 import { naiveState, naiveStateAt } from '../../testing/naive/evaluator.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -7,7 +8,7 @@ import { findIntegrityIssues } from '../../design/model/integrity.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { computeVerdict } from './compute-verdict.ts';
 import { evaluateScenario } from './evaluate.ts';
-import { controlPlaneProcesses, deviceParts } from './structure/units.ts';
+import { controlPlaneProcesses } from './structure/units.ts';
 import type { ClusterState, Scenario } from './verdict.ts';
 
 /** Everything that can fail, in document order. */
@@ -25,7 +26,7 @@ function failable(topology: Topology): string[] {
     ...etcdClusters.map(({ id }) => `${id}:space`),
     ...endpoints.flatMap((endpoint) =>
       endpoint.kind === 'external-lb'
-        ? [endpoint.id, ...deviceParts(endpoint).map((device) => `${endpoint.id}:${device}`)]
+        ? [endpoint.id, ...devicesOf(endpoint).map((device) => device.id)]
         : [endpoint.id],
     ),
     ...links.map(({ id }) => id),

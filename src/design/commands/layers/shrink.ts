@@ -1,3 +1,4 @@
+import { withDeviceCards } from '../../graph/device-cards.ts';
 import { groupByDomain } from '../../graph/domains.ts';
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import type { Component } from '../../model/topology.ts';
@@ -13,7 +14,7 @@ export function shrinkLayer(
   layer: readonly Component[],
   count: number,
 ): readonly Component[] {
-  const { index } = draft;
+  const index = withDeviceCards(draft.index);
   const chosen = surplus(index, layer, count);
   removeWithHosts(
     draft,

@@ -4,6 +4,7 @@ import {
   vipMembers,
   type TopologyIndex,
 } from '../../../design/graph/topology-index.ts';
+import { devicesOf } from '../../../design/model/devices.ts';
 import { clientsOf } from '../../conditions/api-endpoint.ts';
 import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
 import { partId } from '../../../design/model/ids.ts';
@@ -196,14 +197,11 @@ function fatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[]
 function planDevices(
   index: TopologyIndex,
   units: UnitTable,
-  { id, devices }: ExternalLoadBalancer,
+  endpoint: ExternalLoadBalancer,
 ): Numbers {
-  return Int32Array.from(devices, ({ failureDomain: place }, at) => {
-    const name = partId(id, `device-${at + 1}`);
-    return place !== undefined && index.domains.has(place)
-      ? units.inDomain(place, name)
-      : units.named(name);
-  });
+  return Int32Array.from(devicesOf(endpoint), ({ id, failureDomain: place }) =>
+    place !== undefined && index.domains.has(place) ? units.inDomain(place, id) : units.named(id),
+  );
 }
 
 /** Without VRRP, the members on the two sides of a firewall do not hear each other. */

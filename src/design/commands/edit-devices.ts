@@ -1,0 +1,95 @@
+import { devicesIn, devicesOf, type BalancerDevice } from '../model/devices.ts';
+import { freeName } from '../model/ids.ts';
+import { localizedTexts, message } from '../model/message.ts';
+import { deviceSchema } from '../model/schema/endpoints.ts';
+import type { ExternalLoadBalancer, Topology } from '../model/topology.ts';
+import { refuse, type CommandDefinition } from './definition.ts';
+import { checked, patched, replace } from './edit.ts';
+import { createCopyNames } from './parts/copy-names.ts';
+import { nameInLabel, requireDomain } from './references.ts';
+
+const texts = localizedTexts({
+  add: 'Add device {name}',
+  noDevices: '{name} is not your own load balancer, so it has no devices.',
+  otherList: '{name} can only be moved next to another element of the same kind.',
+});
+
+type StoredDevice = ExternalLoadBalancer['devices'][number];
+
+/** Changes the list of devices. Each keeps its number, because scenarios and places refer to it. */
+export function withDevices(
+  endpoint: ExternalLoadBalancer,
+  change: (devices: readonly StoredDevice[]) => readonly StoredDevice[],
+): ExternalLoadBalancer {
+  const numbered = endpoint.devices.map((each, at) => ({ ...each, number: each.number ?? at + 1 }));
+  const devices = change(numbered).map(({ number, ...each }, at) =>
+    number === at + 1 ? each : { ...each, number },
+  );
+  return { ...endpoint, devices };
+}
+
+export const addDevice: CommandDefinition<'add-device'> = {
+  apply(topology, { endpoint: id, name, failureDomain }) {
+    const endpoint = topology.endpoints.find((each) => each.id === id);
+    if (endpoint?.kind !== 'external-lb') {
+      return refuse(texts.noDevices, { name: nameInLabel(topology, id) });
+    }
+    if (failureDomain !== undefined) requireDomain(topology, failureDomain);
+    const number = devicesOf(endpoint).reduce((most, each) => Math.max(most, each.number), 0) + 1;
+    const device = checked(
+      deviceSchema,
+      patched({}, { name: name ?? newDeviceName(topology, id), failureDomain, number }),
+    );
+    return replace(topology, 'endpoints', id, () =>
+      withDevices(endpoint, (devices) => [...devices, device]),
+    );
+  },
+  label: (before, { endpoint, name }) =>
+    message(texts.add, { name: name ?? newDeviceName(before, endpoint) }),
+};
+
+function newDeviceName(topology: Topology, endpoint: string): string {
+  const devices = [...devicesIn(topology).values()];
+  const taken = [...topology.hosts, ...topology.components, ...devices].map(({ name }) => name);
+  const last = devices.findLast((each) => each.endpoint.id === endpoint);
+  return last === undefined ? freeName('lb', taken) : createCopyNames(taken)(last.name);
+}
+
+/** Returns the same design if the patch changes nothing. */
+export function patchDevice(
+  topology: Topology,
+  { number, endpoint, ...now }: BalancerDevice,
+  patch: Partial<Pick<BalancerDevice, 'name' | 'failureDomain'>>,
+): Topology {
+  const next = { ...now, ...patch };
+  if (next.name === now.name && next.failureDomain === now.failureDomain) return topology;
+  return replace(topology, 'endpoints', endpoint.id, () =>
+    withDevices(endpoint, (devices) =>
+      devices.map((each) =>
+        each.number === number ? checked(deviceSchema, patched(each, patch)) : each,
+      ),
+    ),
+  );
+}
+
+/** Moves a device next to another one of its endpoint. The first device is the active one. */
+export function reorderDevice(
+  topology: Topology,
+  { id, number, endpoint }: BalancerDevice,
+  next: string,
+  side: 'before' | 'after',
+): Topology {
+  const ids = devicesOf(endpoint).map((each) => each.id);
+  if (id === next) return topology;
+  const at = ids.filter((each) => each !== id).indexOf(next);
+  if (at < 0) return refuse(texts.otherList, { name: nameInLabel(topology, id) });
+  const to = side === 'before' ? at : at + 1;
+  if (to === ids.indexOf(id)) return topology;
+  return replace(topology, 'endpoints', endpoint.id, () =>
+    withDevices(endpoint, (devices) =>
+      devices
+        .filter((each) => each.number !== number)
+        .toSpliced(to, 0, ...devices.filter((each) => each.number === number)),
+    ),
+  );
+}

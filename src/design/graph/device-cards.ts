@@ -1,0 +1,85 @@
+import { devicesIn, devicesOf, type BalancerDevice } from '../model/devices.ts';
+import { oncePerPart } from '../model/once-per-part.ts';
+import { hostSchema, loadBalancerSchema, type Link, type Topology } from '../model/topology.ts';
+import { indexTopology, type TopologyIndex } from './topology-index.ts';
+
+const storedOf = new WeakMap<TopologyIndex, TopologyIndex>();
+
+/**
+ * The design as it is drawn: each device is a host with a load balancer, between its endpoint and
+ * the targets of that endpoint. Returns the same index if there is no device to add.
+ *
+ * The result is for pictures only. Its ids are not valid in a document, so it cannot be stored.
+ */
+export const withDeviceCards = oncePerPart((index: TopologyIndex): TopologyIndex => {
+  const { topology } = index;
+  const devices = [...devicesIn(topology).values()].filter(({ id }) => !index.hosts.has(id));
+  if (devices.length === 0) return index;
+  const drawn = indexTopology(drawnTopology(topology, devices));
+  storedOf.set(drawn, index);
+  return drawn;
+});
+
+/** The design that {@link withDeviceCards} was given. Any other index is returned as it is. */
+export function withoutDeviceCards(index: TopologyIndex): TopologyIndex {
+  return storedOf.get(index) ?? index;
+}
+
+/** The id of the load balancer on the card of a device. */
+export function balancerOnDevice(device: string): string {
+  return `${device}:balancer`;
+}
+
+/** What a drawn link stands for: a link of the design, or the device that it leads to. */
+export function storedLinkId(drawnId: string): string {
+  return drawnId.split(' ', 1)[0] ?? drawnId;
+}
+
+function drawnTopology(topology: Topology, devices: readonly BalancerDevice[]): Topology {
+  const behind = new Map(devices.map(({ endpoint }) => [endpoint.id, devicesOf(endpoint)]));
+  const host = hostSchema.parse({ id: 'device', name: '', interface: '' });
+  const balancer = loadBalancerSchema.parse({
+    kind: 'load-balancer',
+    id: 'device',
+    host: 'device',
+    name: '',
+  });
+  return {
+    ...topology,
+    hosts: [
+      ...devices.map(({ id, name, failureDomain }) => ({
+        ...host,
+        id,
+        name,
+        ...(failureDomain !== undefined && { failureDomain }),
+      })),
+      ...topology.hosts,
+    ],
+    components: [
+      ...devices.map(({ id, name, endpoint: { port } }) => ({
+        ...balancer,
+        id: balancerOnDevice(id),
+        host: id,
+        name,
+        port,
+      })),
+      ...topology.components,
+    ],
+    links: [
+      ...devices.map(({ id, endpoint }): Link => ({
+        id: `${id} in`,
+        kind: 'forwards',
+        from: endpoint.id,
+        to: balancerOnDevice(id),
+        mode: behind.get(endpoint.id)?.[0]?.id === id ? 'active' : 'standby',
+      })),
+      ...topology.links.flatMap(
+        (link) =>
+          behind
+            .get(link.from)
+            ?.map(({ id }) => ({ ...link, id: `${link.id} ${id}`, from: balancerOnDevice(id) })) ??
+          link,
+      ),
+    ],
+  };
+}
