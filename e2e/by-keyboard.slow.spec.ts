@@ -115,7 +115,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
 
   await test.step('addresses for all', async () => {
     await press('Control+k');
-    await choose(label('app:actions.assign-addresses'));
+    await choose(label('app:actions.show-hosts'));
     await expect(page.getByRole('textbox', named('addresses:network'))).toBeFocused();
     await keyboard.type('10.0.0.0/24');
     await walkTo(page.getByRole('button', named('addresses:apply', { count: 6 })), 'Tab');

@@ -142,7 +142,7 @@ test('a secret is not shared, a large design is saved instead, and a link can be
   const share = new ExportDriver(page);
   await designer.startFrom('single-master');
   const topology = await designer.topology();
-  await designer.press('share');
+  await designer.press('export');
   await expect(share.copyLink).toBeFocused();
   await expect(share.code).toBeVisible();
   await expectAccessible(designer, 'share', '[role=dialog]');

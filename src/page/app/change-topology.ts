@@ -2,7 +2,6 @@ import type { LayerChangeId } from '../../design/commands/offers/layer-change-id
 import { layerChanges } from '../../design/commands/offers/layer-changes.ts';
 import { pastedRoots } from '../../design/commands/parts/plan-paste.ts';
 import { message } from '../../design/model/message.ts';
-import { askForNewAddress } from '../platform/react/ask-for-address.ts';
 import { topologyIndex, type Workspace } from '../platform/react/workspace.tsx';
 
 const unfit = { en: 'This change does not fit the design.' };
@@ -25,5 +24,4 @@ export function changeTopology({ document, session }: Workspace, id: LayerChange
   const made = pastedRoots(before, result.topology);
   select(made);
   requestView('reveal', made);
-  askForNewAddress(session, before, result.topology);
 }

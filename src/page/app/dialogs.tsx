@@ -36,8 +36,6 @@ export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<Dial
   export: exports,
   share: exports,
   'paste-rows': async () => (await import('../features/hosts/paste-dialog.tsx')).PasteDialog,
-  addresses: async () =>
-    (await import('../features/addresses/assign-addresses-dialog.tsx')).AssignAddressesDialog,
   'fix-all': async () => (await import('../features/problems/fix-all-dialog.tsx')).FixAllDialog,
   connect: async () => (await chooser()).ConnectTo,
   move: async () => (await chooser()).MoveTo,

@@ -25,13 +25,12 @@ export const shortcutTexts = {
       copy: 'Copy instead of move',
       stop: 'Cancel the drag',
     },
-    outline: {
-      title: 'In the outline',
-      walk: 'Move between rows and cells',
-      edit: 'Edit a cell, or type to replace it. Tab goes to the next cell',
-      add: 'Add an element here',
-      order: 'Move up, down, out of its parent or into the row above',
-      select: 'Add to or remove from the selection',
+    hosts: {
+      title: 'In Hosts',
+      next: 'Keep the value, and go to the next blue cell',
+      walk: 'Move between rows',
+      ends: 'Go to the first or last cell',
+      discard: 'Discard what was typed',
     },
     problems: {
       title: 'In the list of problems',

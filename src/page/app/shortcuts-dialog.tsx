@@ -52,19 +52,12 @@ const partKeys: readonly (readonly [
     ],
   ],
   [
-    'shortcuts.outline.title',
+    'shortcuts.hosts.title',
     [
-      [
-        'shortcuts.outline.walk',
-        ['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End'],
-      ],
-      ['shortcuts.outline.edit', ['Enter', 'F2']],
-      ['shortcuts.outline.add', ['Insert', '+']],
-      [
-        'shortcuts.outline.order',
-        ['Alt+Shift+ArrowUp', 'Alt+Shift+ArrowDown', 'Alt+Shift+ArrowLeft', 'Alt+Shift+ArrowRight'],
-      ],
-      ['shortcuts.outline.select', ['Space']],
+      ['shortcuts.hosts.next', ['Enter']],
+      ['shortcuts.hosts.walk', ['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown']],
+      ['shortcuts.hosts.ends', ['Mod+Home', 'Mod+End']],
+      ['shortcuts.hosts.discard', ['Escape']],
     ],
   ],
 ];

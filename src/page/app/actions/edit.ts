@@ -4,7 +4,6 @@ import {
   CopyPlus,
   FlaskConical,
   FolderInput,
-  Network,
   Redo2,
   Scissors,
   Spline,
@@ -113,16 +112,6 @@ export const edit = {
     shortcuts: ['M'],
     needs: [needsEditing, selection],
     run: opens('move'),
-  },
-  'assign-addresses': {
-    icon: Network,
-    needs: [
-      needsEditing,
-      need(({ document }) => document.getState().topology.hosts.length > 0, {
-        en: 'The design has no hosts yet. Add one from the palette.',
-      }),
-    ],
-    run: opens('addresses'),
   },
   'fix-all-safe': {
     icon: Wrench,

@@ -7,7 +7,6 @@ import {
   Link,
   Presentation,
   Printer,
-  Share2,
 } from 'lucide-react';
 import { fileSlug } from '../../../format/slug.ts';
 import { localizedTexts, message, type Language } from '../../../design/model/message.ts';
@@ -77,7 +76,6 @@ export const outputActions = ({ language }: Services) =>
       run: copyShareLink,
     },
     export: { icon: ImageDown, needs: [content], run: opens('export') },
-    share: { icon: Share2, needs: [content], run: opens('share') },
   }) satisfies ActionRows;
 
 function downloadBundle({ document, session }: Workspace, language: Language): Promise<void> {

@@ -42,7 +42,7 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
   const lock = useActionItem('toggle-lock');
   const ungroup = useActionItem('ungroup');
   const spread = useActionItem('spread-over-zones');
-  const addresses = useActionItem('assign-addresses');
+  const addresses = useActionItem('show-hosts');
   const arrange = [
     useActionItem('align-left'),
     useActionItem('align-centre'),

@@ -28,11 +28,11 @@ it.each([
   ['图表', 'show-mermaid'],
   ['packet filter', 'show-files'],
   ['virtual IP', 'add-vip'],
-  ['address', 'assign-addresses'],
-  ['地址', 'assign-addresses'],
+  ['address', 'show-hosts'],
+  ['地址', 'show-hosts'],
   ['虚拟化宿主机', 'add-hypervisor'],
   ['save topology', 'save-file-as'],
-  ['cidr', 'assign-addresses'],
+  ['cidr', 'show-hosts'],
   ['fix all', 'fix-all-safe'],
 ])('finds actions by words that their labels no longer have: %s', (query, id) => {
   expect(findActions(entries, query, []).flatMap((found) => found.entries)[0]?.entry.id).toBe(id);

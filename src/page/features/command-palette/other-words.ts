@@ -35,7 +35,7 @@ const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
     'Spread everything over zones',
     '将全部主机分散到各可用区',
   ],
-  'assign-addresses': ['Address', '地址', 'Assign addresses from a CIDR…', '从 CIDR 分配地址…'],
+  'show-hosts': ['Assign addresses from a CIDR', 'Outline', '从 CIDR 分配地址', '大纲'],
   'show-mermaid': ['Diagram', '架构图'],
   'show-files': ['Firewall rules', '防火墙规则'],
   'next-region': ['Go to the next part of the page', '转到页面的下一部分'],
