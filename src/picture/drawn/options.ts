@@ -9,6 +9,7 @@ export interface ContentOptions {
   /** Each one is shown unless it is false. */
   readonly addresses?: boolean;
   readonly workers?: boolean;
+  readonly notes?: boolean;
   /** Writes the port beside each arrow. */
   readonly ports?: boolean;
   /** Names the racks, hypervisors and the like inside the places. */

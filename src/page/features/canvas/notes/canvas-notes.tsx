@@ -1,0 +1,41 @@
+import { ViewportPortal } from '@xyflow/react';
+import type { ReactElement } from 'react';
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { PlacedNote } from '../../../../picture/drawn/note-places.ts';
+import { NoteCard } from './note-card.tsx';
+import styles from './notes.module.css';
+
+interface CanvasNotesProps {
+  readonly scene: {
+    readonly index: TopologyIndex;
+    readonly layout: Layout;
+    readonly notes: readonly PlacedNote[];
+  };
+  readonly readOnly: boolean;
+}
+
+/** The notes, and the dotted lines to their owners. */
+export function CanvasNotes({ scene, readOnly }: CanvasNotesProps): ReactElement {
+  const { index, layout, notes } = scene;
+  return (
+    <ViewportPortal>
+      {notes.length > 0 && (
+        <svg className={styles['leaders']} width={1} height={1} aria-hidden>
+          {notes.map(
+            ({ id, leader }) =>
+              leader[0] !== undefined && (
+                <g key={id}>
+                  <polyline points={leader.map(({ x, y }) => `${x},${y}`).join(' ')} />
+                  <circle cx={leader[0].x} cy={leader[0].y} r={2.5} />
+                </g>
+              ),
+          )}
+        </svg>
+      )}
+      {notes.map((note) => (
+        <NoteCard key={note.id} note={note} index={index} layout={layout} readOnly={readOnly} />
+      ))}
+    </ViewportPortal>
+  );
+}

@@ -1,0 +1,171 @@
+import { useStoreApi } from '@xyflow/react';
+import { X } from 'lucide-react';
+import { useId, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { flushSync } from 'react-dom';
+import { nameInLabel } from '../../../../design/commands/references.ts';
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import { descriptionNoteId } from '../../../../design/model/notes.ts';
+import { noteLimits } from '../../../../design/model/schema/notes.ts';
+import { limits } from '../../../../design/model/topology.ts';
+import type { PlacedNote } from '../../../../picture/drawn/note-places.ts';
+import { useEdit } from '../../../platform/react/edit.ts';
+import { useTexts } from '../../../platform/react/use-texts.ts';
+import { useWorkspace } from '../../../platform/react/workspace.tsx';
+import { announce } from '../../../ui/announce.ts';
+import { cx } from '../../../ui/cx.ts';
+import { treeIn } from '../use-shape-tree.ts';
+import { NoteField } from './note-field.tsx';
+import { nextNoteOwner } from './note-owner.ts';
+import styles from './notes.module.css';
+import { texts } from './texts.ts';
+import { useNoteDrag } from './use-note-drag.ts';
+import { newNoteId } from './use-placed-notes.ts';
+
+interface NoteCardProps {
+  readonly note: PlacedNote;
+  readonly index: TopologyIndex;
+  readonly layout: Layout;
+  readonly readOnly: boolean;
+}
+
+const steps: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowUp: -1,
+  ArrowRight: 1,
+  ArrowDown: 1,
+};
+
+/** One note. A click selects it, and a second click, a tap or Enter puts the caret into it. */
+export function NoteCard({ note, index, layout, readOnly }: NoteCardProps): ReactElement {
+  const { id, on, text, heading, lines, rect } = note;
+  const t = useTexts(texts);
+  const edit = useEdit();
+  const { document: design, session } = useWorkspace();
+  const flow = useStoreApi();
+  const [isOpen, setOpen] = useState(false);
+  const keys = useId();
+  const opensOnClick = useRef(true);
+  const isNew = id === newNoteId;
+  const isWriting = isNew || (isOpen && !readOnly);
+  const nameFor = (owner: string | undefined): string =>
+    owner === undefined
+      ? t('ofDesign')
+      : t('ofOwner', { name: nameInLabel(index.topology, owner) });
+
+  /** Without such a note, the canvas gets the focus. */
+  const focus = (wanted: string | undefined): void => {
+    const canvas = flow.getState().domNode;
+    const paper = canvas?.querySelector<HTMLElement>(`[data-note="${CSS.escape(wanted ?? '')}"]`);
+    (paper ?? treeIn(canvas))?.focus({ preventScroll: true });
+  };
+  const newest = (): string | undefined => design.getState().topology.notes?.at(-1)?.id;
+  const moveTo = (owner: string | undefined): void => {
+    if (owner === on) return;
+    if (!flushSync(() => edit({ type: 'update-note', id, on: owner ?? null })).ok) return;
+    focus(id === descriptionNoteId ? newest() : id);
+    announce(nameFor(owner));
+  };
+  const remove = (): void => {
+    focus(undefined);
+    if (edit({ type: 'remove-note', id }).ok) announce(t('removed'));
+  };
+  /** Returns false if the design refuses the text, which then stays in the field. */
+  const save = (written: string): boolean => {
+    if (written.trim() === '') return isNew || edit({ type: 'remove-note', id }).ok;
+    if (!isNew) return edit({ type: 'update-note', id, text: written }).ok;
+    return edit({ type: 'add-note', text: written, ...(on !== undefined && { on }) }).ok;
+  };
+  const finish = (written: string, keepsFocus: boolean): boolean => {
+    if (!save(written)) return false;
+    const close = (): void => (isNew ? session.getState().set({ newNote: null }) : setOpen(false));
+    if (!keepsFocus) close();
+    else {
+      flushSync(close);
+      focus(isNew && written.trim() !== '' ? newest() : id);
+    }
+    return true;
+  };
+  const press = (event: KeyboardEvent): void => {
+    const step = event.shiftKey ? steps[event.key] : undefined;
+    if (step !== undefined) moveTo(nextNoteOwner(layout, on, step));
+    else if (event.key === 'Delete' || event.key === 'Backspace') remove();
+    else if (['Enter', 'F2', ' '].includes(event.key)) setOpen(true);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const drag = useNoteDrag(layout, moveTo);
+
+  const label = t('named', { note: nameFor(on), text });
+  const words = (
+    <>
+      {heading.length > 0 && <b>{heading.join('\n')}</b>}
+      {lines.join('\n')}
+    </>
+  );
+  return (
+    <div
+      className={cx(styles['note'], !readOnly && 'nopan nodrag nokey')}
+      data-raised={isWriting || drag.isMoving || undefined}
+      style={{
+        transform: `translate(${rect.x + drag.offset.x}px, ${rect.y + drag.offset.y}px)`,
+        minWidth: rect.width,
+      }}
+    >
+      {isWriting ? (
+        <NoteField
+          label={nameFor(on)}
+          text={isNew ? '' : text}
+          width={on === undefined ? Math.max(320, rect.width) : Math.max(160, rect.width)}
+          longest={id === descriptionNoteId ? limits.text : noteLimits.length}
+          onEnd={finish}
+        />
+      ) : readOnly ? (
+        <div role="note" className={styles['paper']} aria-label={nameFor(on)}>
+          {words}
+        </div>
+      ) : (
+        <button
+          type="button"
+          className={styles['paper']}
+          data-note={id}
+          aria-label={label}
+          aria-describedby={keys}
+          {...drag.handlers}
+          onPointerDownCapture={({ pointerType, currentTarget }) => {
+            opensOnClick.current = pointerType === 'touch' || currentTarget.matches(':focus');
+          }}
+          onClick={(event) => {
+            event.stopPropagation();
+            if (opensOnClick.current && !drag.hasMoved()) setOpen(true);
+            else focus(id);
+            opensOnClick.current = true;
+          }}
+          onFocus={() => session.getState().select([])}
+          onKeyDown={press}
+        >
+          {words}
+        </button>
+      )}
+      <span id={keys} hidden>
+        {t('keys')}
+      </span>
+      {!readOnly && !isNew && (
+        <button
+          type="button"
+          className={styles['remove']}
+          // The note has the Delete key.
+          tabIndex={-1}
+          aria-label={t('remove')}
+          title={t('remove')}
+          // The note must keep the focus, because this button is there only so long.
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={remove}
+        >
+          <X size={12} aria-hidden />
+        </button>
+      )}
+    </div>
+  );
+}

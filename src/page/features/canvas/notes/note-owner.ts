@@ -1,0 +1,35 @@
+import { hitDomain, hitHost } from '../../../../design/layout/hit.ts';
+import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Position } from '../../../../design/layout/rect.ts';
+
+/** The host or failure domain that gets a note that is dropped there. Undefined is the design. */
+export function noteOwnerAt(layout: Layout, point: Position): string | undefined {
+  const host = hitHost(layout, point);
+  if (host !== undefined) return host;
+  const domain = hitDomain(layout, point);
+  return domain !== undefined && isAroundAll(layout, domain) ? undefined : domain;
+}
+
+/** The owner after or before one: the design, then each failure domain, then each host. */
+export function nextNoteOwner(
+  layout: Layout,
+  owner: string | undefined,
+  step: number,
+): string | undefined {
+  const shapes = [...layout.shapes.values()].filter(
+    ({ id, kind }) => kind === 'host' || (kind === 'failure-domain' && !isAroundAll(layout, id)),
+  );
+  const owners = [undefined, ...shapes.map(({ id }) => id)];
+  return owners.at((owners.indexOf(owner) + step) % owners.length);
+}
+
+/** Whether a domain has only other domains in it and nothing beside it, as the only region has. */
+export function isAroundAll({ shapes }: Layout, id: string): boolean {
+  const places = [...shapes.values()].filter(
+    ({ kind }) => kind === 'host' || kind === 'failure-domain',
+  );
+  return (
+    places.every((shape) => shape.id === id || shape.parent !== undefined) &&
+    places.some(({ kind, parent }) => parent === id && kind === 'failure-domain')
+  );
+}

@@ -1,0 +1,82 @@
+import { useMemo } from 'react';
+import { nameInLabel } from '../../../../design/commands/references.ts';
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import {
+  onlyRegion,
+  type Layout,
+  type ShapeKind,
+} from '../../../../design/layout/layout-topology.ts';
+import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
+import { canHaveNote, notesInDesign } from '../../../../design/model/notes.ts';
+import type { DesignNote } from '../../../../design/model/topology.ts';
+import {
+  notesAtOwners,
+  notesInRows,
+  type PlacedNote,
+} from '../../../../picture/drawn/note-places.ts';
+import { useTexts } from '../../../platform/react/use-texts.ts';
+import { useSession } from '../../../platform/react/workspace.tsx';
+import { texts } from './texts.ts';
+
+/** The id of the note that is being written. No stored note can have it. */
+export const newNoteId = ':new';
+
+const noNotes: readonly PlacedNote[] = [];
+/** Between the notes of the design and the drawing below them. */
+const above = 28;
+/** Notes have this much room also above and below a narrower drawing. */
+const leastWidth = 340;
+
+/** The notes of the drawn design with their places, and the one that is being written. */
+export function usePlacedNotes(index: TopologyIndex, layout: Layout): readonly PlacedNote[] {
+  const placeholder = useTexts(texts)('placeholder');
+  const begun = useSession((state) => state.newNote);
+  return useMemo(() => {
+    const notes = [...notesInDesign(index.topology)];
+    if (begun !== null) {
+      const hasOwner = begun.on !== undefined && canHaveNote(index.topology, begun.on);
+      notes.push({ id: newNoteId, text: placeholder, on: hasOwner ? begun.on : undefined });
+    }
+    return notes.length === 0 ? noNotes : placeOnCanvas(index, layout, notes);
+  }, [index, layout, begun, placeholder]);
+}
+
+/** Keeps the order of the notes, so that a note that moves keeps its element and the focus. */
+export function placeOnCanvas(
+  index: TopologyIndex,
+  { shapes, bounds }: Layout,
+  notes: readonly DesignNote[],
+): readonly PlacedNote[] {
+  const area = { ...bounds, width: Math.max(leastWidth, bounds.width) };
+  const frameless = onlyRegion(index)?.id;
+  const rectsOf = (wanted: ShapeKind): Rect[] =>
+    [...shapes.values()].flatMap(({ id, kind, rect }) =>
+      kind === wanted && id !== frameless ? [rect] : [],
+    );
+  const owned = notesAtOwners(
+    notes.filter(({ on }) => on !== undefined),
+    {
+      area,
+      cards: rectsOf('host'),
+      frames: rectsOf('failure-domain'),
+      others: rectsOf('endpoint'),
+      ownerOf: (id) => ({
+        name: nameInLabel(index.topology, id),
+        rect: id === frameless ? undefined : shapes.get(id)?.rect,
+        isFrame: index.domains.has(id),
+      }),
+    },
+  );
+  const general = notesInRows(
+    notes.filter(({ on }) => on === undefined),
+    area,
+    area.width,
+  );
+  const lift = boundsOf(general.map(({ rect }) => rect)).height + above;
+  const lifted = general.map((note) => ({
+    ...note,
+    rect: { ...note.rect, y: note.rect.y - lift },
+  }));
+  const byId = new Map([...lifted, ...owned].map((note) => [note.id, note]));
+  return notes.flatMap(({ id }) => byId.get(id) ?? []);
+}

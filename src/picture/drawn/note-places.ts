@@ -1,0 +1,207 @@
+import { overlaps, type Position, type Rect } from '../../design/layout/rect.ts';
+import type { DesignNote } from '../../design/model/topology.ts';
+import { noteMetrics, widthForNote, writeNote, type WrittenNote } from './note-text.ts';
+
+/** Where notes go, on the canvas and in the picture. No note covers a card or another note. */
+
+export interface PlacedNote extends Pick<WrittenNote, 'heading' | 'lines'> {
+  readonly id: string;
+  readonly text: string;
+  readonly on: string | undefined;
+  readonly rect: Rect;
+  /** The corners of the dotted line from its owner. Empty if there is none. */
+  readonly leader: readonly Position[];
+}
+
+export interface NoteOwner {
+  readonly name: string;
+  /** Undefined if the owner has no shape of its own. */
+  readonly rect: Rect | undefined;
+  readonly isFrame: boolean;
+}
+
+export interface NoteSurroundings {
+  /** The drawing. Notes hang below it, and stay within its width. */
+  readonly area: Rect;
+  readonly cards: readonly Rect[];
+  readonly frames: readonly Rect[];
+  /** What else no note may cover. */
+  readonly others: readonly Rect[];
+  readonly ownerOf: (id: string) => NoteOwner;
+}
+
+const gap = 8;
+/** Between the drawing and the notes below it. */
+const drop = 22;
+/** Height of the name of a frame. */
+const frameHead = 38;
+/** A narrower note would have a word on each line. */
+const narrowest = 96;
+
+const rightOf = ({ x, width }: Rect): number => x + width;
+const bottomOf = ({ y, height }: Rect): number => y + height;
+
+function placed(
+  { id, text, on }: DesignNote,
+  { heading, lines, width, height }: WrittenNote,
+  { x, y }: Position,
+  leader: readonly Position[] = [],
+): PlacedNote {
+  return { id, text, on, heading, lines, rect: { x, y, width, height }, leader };
+}
+
+/** Places the notes of the design side by side from a corner, in as many rows as they need. */
+export function notesInRows(
+  notes: readonly DesignNote[],
+  corner: Position,
+  width: number,
+): readonly PlacedNote[] {
+  let { x, y } = corner;
+  let bottom = y;
+  return notes.map((note) => {
+    const written = writeNote(note.text, Math.min(width, 1.4 * noteMetrics.widest));
+    if (x > corner.x && x + written.width > corner.x + width) [x, y] = [corner.x, bottom + gap];
+    const result = placed(note, written, { x, y });
+    x += written.width + gap;
+    bottom = Math.max(bottom, y + written.height);
+    return result;
+  });
+}
+
+/** Places the notes of hosts and failure domains: in a free cell, or else below the drawing. */
+export function notesAtOwners(
+  notes: readonly DesignNote[],
+  around: NoteSurroundings,
+): readonly PlacedNote[] {
+  const done: PlacedNote[] = [];
+  for (const note of notes) {
+    const owner = around.ownerOf(note.on ?? '');
+    const taken = [...around.cards, ...around.others, ...done.map(({ rect }) => rect)];
+    const near =
+      owner.rect && (owner.isFrame ? inFrame : besideCard)(note, owner.rect, around, taken);
+    done.push(near ?? hanging(note, owner, around, done));
+  }
+  return done;
+}
+
+/** Takes a row of cards in which the frame has none. */
+function inFrame(
+  note: DesignNote,
+  frame: Rect,
+  { cards, frames }: NoteSurroundings,
+  taken: readonly Rect[],
+): PlacedNote | undefined {
+  const room = frame.width - 2 * gap;
+  if (room < narrowest) return undefined;
+  const written = writeNote(note.text, room);
+  const inner = frames.filter((each) => each.y > frame.y && overlaps(each, frame));
+  const isEmpty = !cards.some((card) => overlaps(card, frame));
+  const inside = { ...frame, y: frame.y + frameHead, height: frame.height - frameHead - gap };
+  const rows = [
+    ...new Map(cards.map((card) => [card.y, card])).values(),
+    ...(isEmpty ? [inside] : []),
+  ].filter((row) => row.y > frame.y && bottomOf(row) < bottomOf(frame));
+  for (const row of rows.toSorted((a, b) => a.y - b.y)) {
+    const cell = { ...row, x: frame.x, width: frame.width };
+    if (written.height > cell.height + gap || isCrossed(cell, cards)) continue;
+    const y = cell.y + Math.max(-gap / 2, Math.min(13, (cell.height - written.height) / 2));
+    const result = placed(note, written, { x: frame.x + (frame.width - written.width) / 2, y });
+    const isFree = ![...taken, ...inner].some(
+      (each) => overlaps(each, cell) || overlaps(each, result.rect),
+    );
+    if (isFree) return result;
+  }
+  return undefined;
+}
+
+/** Whether the line between etcd members may pass: below the first row, from card to card. */
+function isCrossed(cell: Rect, cards: readonly Rect[]): boolean {
+  const level = cards.filter(({ y }) => y === cell.y);
+  return (
+    cards.some(({ y }) => y < cell.y) &&
+    level.some(({ x }) => x < cell.x) &&
+    level.some(({ x }) => x > cell.x)
+  );
+}
+
+/** Takes the room to the right of a card, if the way down is not free. */
+function besideCard(
+  note: DesignNote,
+  card: Rect,
+  { area, cards, frames }: NoteSurroundings,
+  taken: readonly Rect[],
+): PlacedNote | undefined {
+  if (isFreeBelow(card.x + card.width / 2, card, cards)) return undefined;
+  const x = rightOf(card) + 2 * gap;
+  const row = { ...card, x: rightOf(card), width: Infinity };
+  const end = Math.min(
+    rightOf(area),
+    ...frames.flatMap((frame) =>
+      overlaps(frame, row) ? [(frame.x > card.x ? frame.x : rightOf(frame)) - gap] : [],
+    ),
+    ...taken.flatMap((each) => (overlaps(each, row) ? [each.x - 2 * gap] : [])),
+  );
+  if (end - x < narrowest || isCrossed({ ...card, x }, cards)) return undefined;
+  const written = writeNote(note.text, Math.min(end - x, widthForNote(note.text)));
+  if (written.height > card.height) return undefined;
+  const y = card.y + Math.min(13, (card.height - written.height) / 2);
+  const middle = y + written.height / 2;
+  return placed(note, written, { x, y }, [
+    { x: rightOf(card), y: middle },
+    { x, y: middle },
+  ]);
+}
+
+function isFreeBelow(x: number, from: Rect, cards: readonly Rect[]): boolean {
+  return !cards.some((card) => card.y >= bottomOf(from) && x > card.x - 2 && x < rightOf(card) + 2);
+}
+
+/** The way down from a shape that passes between the cards. */
+function wayDown(from: Rect, isFrame: boolean, cards: readonly Rect[]): readonly Position[] {
+  const wanted = from.x + (isFrame ? Math.min(30, from.width / 4) : from.width / 2);
+  const y = bottomOf(from);
+  const lanes = [wanted, ...cards.flatMap((card) => [card.x - 3, rightOf(card) + 3])];
+  const x =
+    lanes
+      .toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))
+      .find((lane) => isFreeBelow(lane, from, cards)) ?? wanted;
+  const start = Math.max(from.x + gap, Math.min(rightOf(from) - gap, x));
+  if (start === x) return [{ x, y }];
+  return [
+    { x: start, y },
+    { x: start, y: y + 5 },
+    { x, y: y + 5 },
+  ];
+}
+
+function hanging(
+  note: DesignNote,
+  { name, rect: from, isFrame }: NoteOwner,
+  { area, cards }: NoteSurroundings,
+  done: readonly PlacedNote[],
+): PlacedNote {
+  const way = from === undefined ? [] : wayDown(from, isFrame, cards);
+  const lane = way.at(-1)?.x ?? area.x;
+  const widest = Math.min(area.width, Math.max(widthForNote(note.text), from?.width ?? 0));
+  const top = bottomOf(area) + drop;
+  const at = (heading: string): PlacedNote => {
+    const written = writeNote(note.text, widest, heading);
+    const wanted = lane - (isFrame ? Math.min(22, written.width / 2) : written.width / 2);
+    const x = Math.max(area.x, Math.min(rightOf(area) - written.width, wanted));
+    const y = Math.max(
+      top,
+      ...done.flatMap(({ rect }) =>
+        rect.x < x + written.width + gap / 2 && x < rightOf(rect) + gap / 2
+          ? [bottomOf(rect) + gap]
+          : [],
+      ),
+    );
+    const end = { x: Math.max(x, Math.min(x + written.width, lane)), y };
+    return placed(note, written, { x, y }, way.length === 0 ? [] : [...way, end]);
+  };
+  // A line that is long, or passes another note, does not say whose the note is.
+  const isPlain = from !== undefined && way.length === 1 && isFreeBelow(lane, from, cards);
+  const isLowest = isPlain && !cards.some(({ y }) => y >= bottomOf(from));
+  const plain = at('');
+  return isLowest && plain.rect.y === top ? plain : at(name);
+}
