@@ -31,6 +31,7 @@ export const canvasArguments = {
   'no-legend': { type: 'boolean' },
   'no-addresses': { type: 'boolean' },
   'no-workers': { type: 'boolean' },
+  'no-notes': { type: 'boolean' },
   ports: { type: 'boolean' },
 } satisfies CliCommand['options'];
 
@@ -97,6 +98,7 @@ export function canvasJob(
       legend: options['no-legend'] !== true,
       addresses: options['no-addresses'] !== true,
       workers: options['no-workers'] !== true,
+      notes: options['no-notes'] !== true,
       ports: options['ports'] === true,
       only: only.length === 0 ? undefined : only,
       played: playedScenario(index, options),

@@ -35,6 +35,7 @@ const options: Readonly<Record<string, readonly [value: string, meaning: string]
   'no-colours': ['', 'draw without colours'],
   'no-design': ['', 'do not include the design in the picture'],
   'no-legend': ['', 'leave out the legend'],
+  'no-notes': ['', 'leave out the notes'],
   'no-title': ['', 'leave out the title'],
   'no-workers': ['', 'leave out workers'],
   nodes: ['N', 'number of nodes of the cluster, workers included'],

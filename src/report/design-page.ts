@@ -21,7 +21,6 @@ import { assumedSubnets } from './assumed-subnets.ts';
 import {
   heading,
   blocksOf,
-  paragraph,
   listBlock,
   type Block,
   type TableBlock,
@@ -29,6 +28,7 @@ import {
 } from './blocks/block.ts';
 import { spaced, strongText } from './blocks/inline.ts';
 import { connectionLimits, connectionTable } from './connection-table.ts';
+import { generalNoteBlocks, ownedNoteBlocks } from './note-blocks.ts';
 import { whatIfTable } from './what-if-table.ts';
 
 const texts = localizedTexts({
@@ -53,7 +53,7 @@ const mostWorkers = 24;
 export interface DesignPage {
   readonly language: Language;
   readonly title: string;
-  /** Description and verdict. */
+  /** The notes of the design, and the verdict. */
   readonly lead: readonly Block[];
   readonly picture: {
     readonly svg: string;
@@ -61,7 +61,7 @@ export interface DesignPage {
     readonly height: number;
     readonly description: string;
   };
-  /** What if, addresses and connections. */
+  /** Other notes, what if, addresses and connections. */
   readonly tables: readonly Block[];
   readonly problems: readonly Block[];
 }
@@ -77,16 +77,16 @@ export function designPage(index: TopologyIndex, language: Language): DesignPage
     ...(downtime === undefined ? [] : [asSentences([downtime])]),
     ...(works ? assumedSubnets(index) : []),
   ];
-  const { description = '' } = caption;
   return {
     language,
     title: caption.heading,
     lead: blocksOf(
-      description.trim() !== '' && paragraph(description),
+      generalNoteBlocks(index.topology),
       caption.verdict !== '' && spaced(strongText(caption.verdict), inTurn(texts.sentences, more)),
     ),
     picture: pictureOf(index, caption, language),
     tables: blocksOf(
+      ownedNoteBlocks(index.topology),
       works &&
         section(
           texts.whatIf,
@@ -109,7 +109,13 @@ function pictureOf(
   { scene }: Caption,
   language: Language,
 ): DesignPage['picture'] {
-  const picture = drawPicture(index, { language, theme: 'light', title: false, scene });
+  const picture = drawPicture(index, {
+    language,
+    theme: 'light',
+    title: false,
+    notes: 'owned',
+    scene,
+  });
   const { width, height } = picture.attributes;
   return {
     svg: svgMarkup(picture),

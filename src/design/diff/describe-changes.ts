@@ -40,10 +40,13 @@ export function describeChanges(
       const values = fields.flatMap((field) => describer.fields(part, field));
       return { ...plain, name: describer.settings(change.setting).title, values };
     }
-    if (change.of === 'scenario') {
-      const { title, change: kind } = describer.scenario(change.scenario);
-      const event = { added: texts.isNew, removed: texts.isRemoved }[kind as string];
-      return { ...plain, name: title, event: message(event ?? texts.isChanged) };
+    if (change.of === 'scenario' || change.of === 'note') {
+      const isNote = change.of === 'note';
+      const told = isNote ? describer.note(change.note) : describer.scenario(change.scenario);
+      const values = isNote ? describer.noteValues(change.note) : [];
+      const event = { added: texts.isNew, removed: texts.isRemoved }[told.change as string];
+      if (values.length > 0) return { ...plain, name: told.title, values };
+      return { ...plain, name: told.title, event: message(event ?? texts.isChanged) };
     }
     const [first, ...others] = change.parts as [ElementChange, ...ElementChange[]];
     const name = (first.after ?? first.before)?.['name'];

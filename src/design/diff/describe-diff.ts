@@ -1,3 +1,4 @@
+import { plainText } from '../../format/text.ts';
 import {
   componentKindNames,
   endpointKindNames,
@@ -26,6 +27,7 @@ import type {
   ScenarioChange,
   SettingsChange,
   TopologyDiff,
+  NoteChange,
 } from './diff-topologies.ts';
 import { sameValue } from './same-value.ts';
 
@@ -36,6 +38,10 @@ const texts = localizedTexts({
   cluster: 'etcd cluster',
   host: 'host',
   scenario: 'scenario',
+  note: 'note “{text}”',
+  noteOn: 'note “{text}” on {name}',
+  text: { en: 'Text', as: 'note' },
+  design: 'the design',
   nowhere: 'no location',
   none: 'none',
   yes: 'yes',
@@ -53,7 +59,7 @@ export interface ValueChange {
 
 /** The description of one change. */
 export interface ChangeDescription {
-  /** The element, link or scenario. Null for settings. */
+  /** The element, link, scenario or note. Null for settings. */
   readonly id: string | null;
   readonly group: 'elements' | 'links' | 'settings';
   readonly change: DiffKind;
@@ -64,8 +70,8 @@ export interface ChangeDescription {
 }
 
 /**
- * Describes the differences in the order that readers expect: elements, links, settings and
- * scenarios.
+ * Describes the differences in the order that readers expect: elements, links, settings,
+ * scenarios and notes.
  */
 export function describeDiff(
   diff: TopologyDiff,
@@ -79,6 +85,7 @@ export function describeDiff(
     ...told.filter(({ group }) => group === 'links'),
     ...diff.settings.map((change) => teller.settings(change)),
     ...diff.scenarios.map((change) => teller.scenario(change)),
+    ...diff.notes.map((change) => teller.note(change)),
   ];
 }
 
@@ -134,6 +141,7 @@ const references: ReadonlySet<string> = new Set([
 
 /** Maximum number of characters shown of a value. */
 const longestValue = 80;
+const longestNote = 40;
 
 /** Puts the differences between two designs into words. */
 export class DiffDescriber {
@@ -216,6 +224,43 @@ export class DiffDescriber {
           ]
         : [],
     };
+  }
+
+  note(change: NoteChange): ChangeDescription {
+    const { id, before, after } = change;
+    const { text = '', on } = after ?? before ?? {};
+    const data = { text: clip(plainText(text), longestNote) };
+    const names = after === null ? this.#before : this.#after;
+    return {
+      id,
+      group: 'settings',
+      change: change.change,
+      title:
+        on === undefined || change.change === 'moved'
+          ? message(texts.note, data)
+          : message(texts.noteOn, { ...data, name: nameIn(names, on) }),
+      details: this.noteValues(change).map((value) =>
+        value.field === null
+          ? message(texts.place, { from: value.before, to: value.after })
+          : arrow(value),
+      ),
+    };
+  }
+
+  /** The changed owner and text of a note. */
+  noteValues({ before, after }: NoteChange): readonly ValueChange[] {
+    if (before === null || after === null) return [];
+    const [from, to] = [
+      before.on === undefined ? texts.design : nameIn(this.#before, before.on),
+      after.on === undefined ? texts.design : nameIn(this.#after, after.on),
+    ];
+    const [was, is] = [clip(plainText(before.text)), clip(plainText(after.text))];
+    return [
+      ...(before.on === after.on ? [] : [{ field: null, before: from, after: to }]),
+      ...(before.text === after.text
+        ? []
+        : [{ field: message(texts.text), before: was, after: is }]),
+    ];
   }
 
   /** A property can contain whole documents. Each setting in them is listed separately. */
@@ -357,11 +402,9 @@ function elementsOf(topology: Topology): ReadonlyMap<string, TopologyElement> {
   );
 }
 
-function clip(text: string): string {
+function clip(text: string, longest = longestValue): string {
   const characters = [...text];
-  return characters.length <= longestValue
-    ? text
-    : `${characters.slice(0, longestValue - 1).join('')}…`;
+  return characters.length <= longest ? text : `${characters.slice(0, longest - 1).join('')}…`;
 }
 
 export const changeNames: Readonly<Record<DiffKind, Localized>> = {

@@ -7,6 +7,7 @@ import {
   type ScenarioChange,
   type SettingsChange,
   type TopologyDiff,
+  type NoteChange,
 } from './diff-topologies.ts';
 import { linkKey, withLinkIdsOf } from './link-ids.ts';
 import { sameValue } from './same-value.ts';
@@ -30,6 +31,7 @@ export type Change = { readonly key: string } & (
     }
   | { readonly of: 'setting'; readonly setting: SettingsChange }
   | { readonly of: 'scenario'; readonly scenario: ScenarioChange }
+  | { readonly of: 'note'; readonly note: NoteChange }
   /** Places and order of shapes, which mean nothing to the cluster. */
   | { readonly of: 'layout' }
 );
@@ -45,7 +47,12 @@ export function listChanges(before: Topology, after: Topology): readonly Change[
 }
 
 /** Groups the differences between two designs, without those of the layout. */
-export function changesIn({ elements, settings, scenarios }: TopologyDiff): readonly Change[] {
+export function changesIn({
+  elements,
+  settings,
+  scenarios,
+  notes,
+}: TopologyDiff): readonly Change[] {
   const swapped = new Set(
     elements.flatMap((each) => (each.collection !== 'links' && isSwapped(each) ? [each.id] : [])),
   );
@@ -91,6 +98,7 @@ export function changesIn({ elements, settings, scenarios }: TopologyDiff): read
       of: 'scenario',
       scenario,
     })),
+    ...notes.map((note): Change => ({ key: `note ${note.id}`, of: 'note', note })),
   ];
 }
 

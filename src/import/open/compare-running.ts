@@ -74,6 +74,7 @@ export function onlyKnown(diff: TopologyDiff): TopologyDiff {
       return fields.length === 0 ? [] : [{ ...each, fields }];
     }),
     scenarios: [],
+    notes: [],
     drawnElsewhere: [],
   };
 }

@@ -12,6 +12,7 @@ export type CardKind =
   | 'etcd'
   | 'worker'
   | 'host'
+  | 'note'
   | 'down'
   | 'missing';
 
@@ -57,6 +58,7 @@ export const pictureColours: Readonly<Record<'light' | 'dark', PictureColours>> 
       etcd: card('#3a1600', '#ff9966', '#d9692e'),
       worker: card('#4c5666', '#ebeef2', '#b3bcc8'),
       host: card('#4c5667', '#fffffe', '#b0b9c5'),
+      note: card('#54440a', '#fff7d1', '#e2cd74'),
       down: card('#4e5664', '#e3e5e9', '#8f97a3'),
       missing: card('#4c5668', '#fffffd', '#7f8896'),
     },
@@ -80,6 +82,7 @@ export const pictureColours: Readonly<Record<'light' | 'dark', PictureColours>> 
       etcd: card('#3a1600', '#ff9966', '#ff9966'),
       worker: card('#aab4c2', '#262d37', '#4d5867'),
       host: card('#aab4c2', '#1e232b', '#4d596a'),
+      note: card('#f0e3a4', '#39330f', '#6e6224'),
       down: card('#aab3bf', '#2b3037', '#6b7480'),
       missing: card('#aab4c2', '#0f1216', '#7c8796'),
     },

@@ -1,6 +1,6 @@
 import { tenth } from '../../format/svg-element.ts';
 import { plainText } from '../../format/text.ts';
-import { widthOf, wrap, type TextStyle } from '../../design/layout/text-size.ts';
+import { widthOf, type TextStyle } from '../../design/layout/text-size.ts';
 import { evenLines } from './even-lines.ts';
 import type { PictureOptions, SurvivalSign } from './options.ts';
 import { edge } from './place-columns.ts';
@@ -10,7 +10,6 @@ const titleStyle = { size: 18, bold: true };
 const signStyle = { size: 14, bold: true };
 const signHeight = 24;
 const signGap = 6;
-const mostDescriptionLines = 3;
 
 /** Lines, because not every font has these signs. Each begins at the left middle of its square. */
 const marks: Readonly<Record<SurvivalSign['state'], string>> = {
@@ -19,15 +18,15 @@ const marks: Readonly<Record<SurvivalSign['state'], string>> = {
   open: 'm1.5 -3c0 -4.5 7 -4.5 7 -0.5c0 3 -3.5 2.5 -3.5 5.5m0 3v0.5',
 };
 
-/** Draws title, description and verdict, and beside the title what the design survives. */
+/** Draws title and verdict, and beside the title what the design survives. */
 export function drawHead(
   sheet: PictureSheet,
   title: string,
   options: PictureOptions,
   width: number,
 ): void {
-  const { heading = title, description = '', verdict = '', signs = [] } = options;
-  const { text, muted } = sheet.colours;
+  const { heading = title, verdict = '', signs = [] } = options;
+  const { text } = sheet.colours;
   const room = width - 2 * edge;
   const write = (lines: readonly string[], style: TextStyle, fill: string): void => {
     for (const line of lines) {
@@ -40,17 +39,9 @@ export function drawHead(
   if (beside) drawSigns(sheet, signs, width - edge - run, sheet.y - 3, width);
   write(evenLines(plainText(heading), room, titleStyle), titleStyle, text);
   if (beside && signs.length > 0) sheet.y += 4;
-  write(describedIn(plainText(description), room), { size: 12 }, muted);
   write(evenLines(plainText(verdict), room, { size: 14 }), { size: 14 }, text);
   if (!beside && signs.length > 0) sheet.y = drawSigns(sheet, signs, edge, sheet.y + 3, width);
   sheet.y += 14;
-}
-
-function describedIn(description: string, room: number): readonly string[] {
-  const lines = wrap(description, room - 14, { size: 12 });
-  if (lines.length <= mostDescriptionLines) return lines;
-  const last = mostDescriptionLines - 1;
-  return [...lines.slice(0, last), `${lines[last] ?? ''}…`];
 }
 
 function signWidth({ text }: SurvivalSign): number {

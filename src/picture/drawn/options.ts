@@ -9,7 +9,6 @@ export interface ContentOptions {
   /** Each one is shown unless it is false. */
   readonly addresses?: boolean;
   readonly workers?: boolean;
-  readonly notes?: boolean;
   /** Writes the port beside each arrow. */
   readonly ports?: boolean;
   /** Names the racks, hypervisors and the like inside the places. */
@@ -44,8 +43,8 @@ export interface PictureOptions extends Omit<ContentOptions, 'small' | 'regionFr
   readonly title?: string | false;
   /** Shown instead of the title, which then only names the file. */
   readonly heading?: string | undefined;
-  /** What the author says about the design. */
-  readonly description?: string | undefined;
+  /** Drawn unless it is false. `owned` leaves out those of the design, for a page that has them. */
+  readonly notes?: boolean | 'owned';
   readonly signs?: readonly SurvivalSign[] | undefined;
   /** What the analysis says about the design, below the title. The picture never works it out. */
   readonly verdict?: string;

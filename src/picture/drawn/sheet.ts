@@ -18,6 +18,7 @@ export const sheetLayers = [
   'cards',
   'icons',
   'joins',
+  'notes',
   'legend',
 ] as const;
 export type SheetLayer = (typeof sheetLayers)[number];
@@ -74,6 +75,7 @@ export class PictureSheet {
     cards: [],
     icons: [],
     joins: [],
+    notes: [],
     legend: [],
   };
   /** Where each element is drawn, by its id. */

@@ -54,11 +54,3 @@ it('says why no request works, and marks what is unusable', () => {
   const master = design.components.find(({ kind }) => kind === 'control-plane');
   expect(scene?.shapes.get(master?.id ?? '')?.fate).toBe('unusable');
 });
-
-it('shows the description, unless the design seems to contain a secret', () => {
-  const design = template('stacked-3-zones');
-  design.metadata.description = 'For payments';
-  expect(caption(design).description).toBe('For payments');
-  design.metadata.description = `join with --token ${'abc123'}.${'0123456789abcdef'.split('').toReversed().join('')}`;
-  expect(caption(design).description).toBe('');
-});

@@ -11,6 +11,7 @@ import { pictureColours, type CardColours, type PictureColours } from '../../dra
 import { drawWithAreas, type DrawnDesign } from '../../drawn/draw-picture.ts';
 import { groupLinks } from '../../drawn/link-groups.ts';
 import { pictureName } from '../../drawn/names.ts';
+import type { PlacedNote } from '../../drawn/note-places.ts';
 import { left } from '../../drawn/place-columns.ts';
 import {
   isInSlot,
@@ -62,6 +63,7 @@ class Converter {
     for (const card of rows.flatMap(({ cards }) => cards)) this.#card(card);
     this.#links();
     for (const row of rows) this.#joins(row);
+    for (const note of this.#drawn.notes) this.#note(note);
     this.#page.beginLayer(layer);
     this.#rest();
   }
@@ -165,6 +167,35 @@ class Converter {
       };
       this.#shapes.set(part, this.#page.shape(area, [{ text: part.text }], look, shape));
     }
+  }
+
+  /** A note in a zone moves with it. Others are tied to their owner with a line. */
+  #note({ on = '', rect, heading, lines, leader }: PlacedNote): void {
+    const { columns, regions, rows } = this.#drawn.table;
+    const drawn = [...columns, ...rows.flatMap(({ cards }) => cards)].find(({ elements }) =>
+      elements.includes(on),
+    );
+    const owner = this.#shapes.get(drawn ?? regions.find(({ id }) => id === on) ?? {});
+    const { cards, line } = this.#colours;
+    const style = {
+      ...rounded(3),
+      ...this.#look(cards.note, cards.note.ink, false),
+      align: 'left',
+      spacingLeft: 4,
+    };
+    const label = [
+      ...heading.map((text) => ({ text, bold: true })),
+      ...lines.map((text) => ({ text })),
+    ];
+    const isInside = leader.length === 0 && heading.length === 0;
+    const shape = this.#page.shape(rect, label, style, isInside ? owner : undefined);
+    if (owner === undefined || isInside) return;
+    this.#page.line(owner, shape, [], {
+      strokeColor: line,
+      dashed: 1,
+      dashPattern: '1 3',
+      endArrow: 'none',
+    });
   }
 
   /** Lines with equal targets may lie on each other as in the picture. Others stay straight. */

@@ -47,7 +47,8 @@ export const rule = ruleOnDesign({
     suggestion: 'Remove the secret from the design',
     edit: (draft) => {
       const key = `${messageId} ${target.id}`;
-      for (const { path } of groupsOf(index.topology).get(key) ?? []) {
+      // From the end, because a note that is removed changes the paths after it.
+      for (const { path } of groupsOf(index.topology).get(key)?.toReversed() ?? []) {
         const command = removal(draft.index, path);
         if (command === undefined) return draft.refuse();
         draft.run(command);
@@ -92,6 +93,13 @@ function removal({ topology }: TopologyIndex, path: FoundSecret['path']): Comman
       id: element.id,
       patch: { [third]: withoutSecrets(value, [third]) },
     };
+  }
+  const note = part === 'notes' && typeof second === 'number' && topology.notes?.[second];
+  if (note && third === 'text') {
+    const text = withoutSecrets(note.text, [third]);
+    return typeof text === 'string' && text.trim() !== ''
+      ? { type: 'update-note', id: note.id, text }
+      : { type: 'remove-note', id: note.id };
   }
   const settings = parts.find((each) => each === part);
   if (settings === undefined || typeof second !== 'string') return undefined;

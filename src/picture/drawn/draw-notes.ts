@@ -1,0 +1,82 @@
+import { nameInLabel } from '../../design/commands/references.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { DesignNote } from '../../design/model/topology.ts';
+import { tenth } from '../../format/svg-element.ts';
+import { notesAtOwners, notesInRows, type PlacedNote } from './note-places.ts';
+import { noteMetrics } from './note-text.ts';
+import { edge, left } from './place-columns.ts';
+import type { PictureSheet } from './sheet.ts';
+import type { DesignTable } from './table.ts';
+
+/** Draws the notes of the design at the height of the sheet, and moves it below them. */
+export function drawGeneralNotes(
+  sheet: PictureSheet,
+  notes: readonly DesignNote[],
+  width: number,
+): readonly PlacedNote[] {
+  const general = notes.filter(({ on }) => on === undefined);
+  const placed = notesInRows(general, { x: edge, y: sheet.y }, width - 2 * edge);
+  draw(sheet, placed);
+  if (placed.length > 0) sheet.y += 14;
+  return placed;
+}
+
+/** Draws the notes of what the table shows, and moves the sheet below them. */
+export function drawOwnedNotes(
+  sheet: PictureSheet,
+  notes: readonly DesignNote[],
+  { index, table, width, isWhole }: DrawnTable,
+): readonly PlacedNote[] {
+  const { areas } = sheet;
+  const cards = table.rows.flatMap((row) => row.cards);
+  const merged = new Set([
+    ...cards.flatMap(({ hosts }) => (hosts.length > 1 ? hosts.map(({ id }) => id) : [])),
+    ...table.columns.flatMap(({ elements }) => (elements.length > 1 ? elements : [])),
+  ]);
+  // A rack has no frame in the picture, but it is there.
+  const shown = notes.filter(
+    ({ on }) => on !== undefined && (areas.has(on) || (isWhole && index.domains.has(on))),
+  );
+  const placed = notesAtOwners(shown, {
+    area: { x: left, y: 0, width: width - edge - left, height: sheet.y },
+    cards: cards.map(({ box }) => box),
+    frames: [...index.domains.keys()].flatMap((id) => areas.get(id) ?? []),
+    others: table.endpoints.map(({ box }) => box),
+    ownerOf: (id) => ({
+      name: nameInLabel(index.topology, id),
+      rect: merged.has(id) ? undefined : areas.get(id),
+      isFrame: index.domains.has(id),
+    }),
+  });
+  draw(sheet, placed);
+  return placed;
+}
+
+interface DrawnTable {
+  readonly index: TopologyIndex;
+  readonly table: DesignTable;
+  readonly width: number;
+  /** Whether the picture shows the whole design. */
+  readonly isWhole: boolean;
+}
+
+function draw(sheet: PictureSheet, notes: readonly PlacedNote[]): void {
+  const { line, cards } = sheet.colours;
+  const { ink, fill, edge: rim } = cards.note;
+  for (const { leader } of notes) {
+    const [start] = leader.map(({ x, y }) => `M${tenth(x)} ${tenth(y)}`);
+    if (start === undefined) continue;
+    const way = leader.slice(1).map(({ x, y }) => `L${tenth(x)} ${tenth(y)}`);
+    const pen = { fill: 'none', 'stroke-linecap': 'round' };
+    sheet.path('notes', start + way.join(''), line, 1.2, { ...pen, 'stroke-dasharray': '1 3' });
+    sheet.path('notes', `${start}h0.1`, line, 5, pen);
+  }
+  for (const { rect, heading, lines } of notes) {
+    sheet.rect('notes', { ...rect }, 3, fill, rim);
+    [...heading, ...lines].forEach((words, at) => {
+      const y = rect.y + noteMetrics.top + noteMetrics.size + at * noteMetrics.line;
+      sheet.text('notes', words, rect.x + noteMetrics.side, y, ink, { bold: at < heading.length });
+    });
+    sheet.y = Math.max(sheet.y, rect.y + rect.height);
+  }
+}
