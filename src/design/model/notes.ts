@@ -1,3 +1,4 @@
+import { devicesIn } from './devices.ts';
 import { idsIn } from './ids.ts';
 import type { DesignNote, Topology } from './topology.ts';
 
@@ -16,8 +17,9 @@ export function notesInDesign(topology: Topology): readonly DesignNote[] {
   });
 }
 
-export function canHaveNote({ hosts, failureDomains }: Topology, id: string): boolean {
-  return idsIn(hosts).has(id) || idsIn(failureDomains).has(id);
+export function canHaveNote(topology: Topology, id: string): boolean {
+  const { hosts, failureDomains } = topology;
+  return idsIn(hosts).has(id) || idsIn(failureDomains).has(id) || devicesIn(topology).has(id);
 }
 
 /** Replaces the stored notes. A design without notes has no such key, as before there were any. */

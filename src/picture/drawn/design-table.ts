@@ -1,4 +1,5 @@
 import { portOf } from '../../design/graph/flows.ts';
+import { isSketch } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { canvasOrder } from './canvas-order.ts';
@@ -67,8 +68,11 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   });
 
   const bars = order(scope.endpoints).map((each) => barOf(index, scope, each, options));
+  // A sketch shows a part of a cluster, so nothing is missing from it.
   const missing =
-    scope.whole && index.topology.endpoints.length === 0 ? missingBar(index, language) : undefined;
+    scope.whole && index.topology.endpoints.length === 0 && !isSketch(index)
+      ? missingBar(index, language)
+      : undefined;
   const endpoints = (missing === undefined ? bars : [missing]).map((bar) =>
     small ? { ...bar, name: '', address: '', note: '' } : bar,
   );

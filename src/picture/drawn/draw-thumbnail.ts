@@ -1,3 +1,4 @@
+import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { svgElement, tenth, type SvgElement } from '../../format/svg-element.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { pictureColours } from './colours.ts';
@@ -26,7 +27,7 @@ export function drawThumbnail(
   const regionFrame = index.topology.failureDomains.some(
     ({ id, kind }) => kind === 'region' && marked?.has(id) === true,
   );
-  const table = designTable(index, { language: 'en', small: true, regionFrame });
+  const table = designTable(withDeviceCards(index), { language: 'en', small: true, regionFrame });
   const placed = placeColumns(table, left + usual.width - 2 * space + edge, smallSizes, 'en');
   const sheet = new PictureSheet(pictureColours[theme], 'en', {
     small: true,

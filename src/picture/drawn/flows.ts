@@ -1,3 +1,4 @@
+import { storedLinkId } from '../../design/graph/device-cards.ts';
 import type { PlayedLine } from '../../verdict/analysis/scenario/played-scene.ts';
 import {
   backendsOf,
@@ -65,13 +66,13 @@ function forwards(index: TopologyIndex, scope: PictureScope, from: string): Requ
       from,
       to: component.id,
       colour: 'line',
-      standby: link.mode === 'standby',
+      standby: link.mode === 'standby' && scope.scene?.link(link) !== 'carries',
     }));
 }
 
 /** Whether requests can pass a link: it has not failed, and its ends can reach each other. */
 function carries(scope: PictureScope, link: PlayedLine): boolean {
-  return !scope.isDown(link.id) && scope.scene?.link(link) !== 'cut';
+  return !scope.isDown(storedLinkId(link.id)) && scope.scene?.link(link) !== 'cut';
 }
 
 function fromComponent(

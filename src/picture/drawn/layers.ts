@@ -6,6 +6,7 @@ import {
   backendsOf,
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
+import { isDevice } from '../../design/model/devices.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
 import type { Component } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
@@ -58,7 +59,7 @@ export function layerWords(
     cluster !== undefined
       ? votersOf(index, cluster)
       : key === 'load-balancer'
-        ? index.loadBalancers
+        ? countedBalancers(index)
         : key === 'control-plane'
           ? index.controlPlanes
           : [];
@@ -80,6 +81,12 @@ export function layerWords(
     usesOne,
     lacks: up < Math.min(needed, count),
   };
+}
+
+/** Devices in front of other load balancers cannot take their place, so they do not count. */
+function countedBalancers({ loadBalancers }: TopologyIndex): readonly Component[] {
+  const behind = loadBalancers.filter(({ id }) => !isDevice(id));
+  return behind.length > 0 ? behind : loadBalancers;
 }
 
 /** The component that clients connect to, if no endpoint gives them a choice. */

@@ -45,6 +45,8 @@ export interface PictureOptions extends Omit<ContentOptions, 'small' | 'regionFr
   readonly heading?: string | undefined;
   /** Drawn unless it is false. `owned` leaves out those of the design, for a page that has them. */
   readonly notes?: boolean | 'owned';
+  /** The colour of a heading that is the result of a failure. */
+  readonly tone?: 'good' | 'bad' | undefined;
   readonly signs?: readonly SurvivalSign[] | undefined;
   /** What the analysis says about the design, below the title. The picture never works it out. */
   readonly verdict?: string;

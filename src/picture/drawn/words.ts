@@ -81,6 +81,8 @@ export const pictureTexts = localizedTexts({
   heldByMaster: 'held by one master',
   providerBalancer: '{provider} load balancer',
   cloudBalancer: 'cloud load balancer',
+  ownBalancer: 'your own load balancer',
+  device: 'your device',
   dnsName: 'DNS name',
   noEndpoint: 'No API endpoint',
   usesDirectly: 'clients use {name}',

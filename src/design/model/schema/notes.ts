@@ -1,4 +1,4 @@
-import { id, textUpTo } from './primitives.ts';
+import { id, textUpTo, shapeId } from './primitives.ts';
 import { z } from './z.ts';
 
 export const noteLimits = { length: 1_000, count: 200 } as const;
@@ -8,8 +8,8 @@ export const noteSchema = z.looseObject({
   /** Unique among the notes. */
   id,
   text: textUpTo(noteLimits.length),
-  /** The host or failure domain that the note is about. Absent if it is about the whole design. */
-  on: z.optional(id),
+  /** The host, device or failure domain that the note is about. Absent for the whole design. */
+  on: z.optional(shapeId),
 });
 
 export const notesSchema = z.array(noteSchema).check(z.maxLength(noteLimits.count));
