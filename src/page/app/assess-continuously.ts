@@ -38,10 +38,19 @@ export function assessContinuously({ document, session }: Workspace): () => void
     const { topology, revision } = document.getState();
     assessor.ask({ topology, revision, today: new Date().toISOString().slice(0, 10) });
   };
+  /** A note is a problem only if it contains a secret. The patterns are too large to load early. */
+  const assessIfSecret = async (notes: unknown): Promise<void> => {
+    const { findSecrets } = await import('../../design/model/secrets.ts');
+    if (findSecrets(notes).length > 0) assess();
+  };
   const unsubscribe = document.subscribe((state, previous) => {
     if (state.revision === previous.revision) return;
     // Moving shapes does not change the assessment.
-    if (hasSameAssessment(previous.topology, state.topology)) return;
+    if (hasSameAssessment(previous.topology, state.topology)) {
+      const notes = [previous.topology.notes, state.topology.notes];
+      if (notes[0] !== notes[1]) assessIfSecret(notes).catch(assess);
+      return;
+    }
     session.getState().set({ assessing: true });
     // Asked at once, the worker computes while the page draws the edit.
     if (goesOnTyping(state, previous)) asking ??= setTimeout(assess, typingPause);

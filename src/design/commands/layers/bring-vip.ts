@@ -1,0 +1,12 @@
+import { isCloud } from '../../model/environment.ts';
+import { DesignDraft } from '../draft.ts';
+
+/**
+ * Gives a second load balancer a VIP to share with the first, if clients have no other way in.
+ * Clouds do not pass VRRP, so their designs get none.
+ */
+export function bringVip(draft: DesignDraft): void {
+  const { loadBalancers, topology } = draft.index;
+  if (loadBalancers.length < 2 || topology.endpoints.length > 0) return;
+  if (!isCloud(topology.cluster.environment)) draft.run({ type: 'add-endpoint', kind: 'vip' });
+}

@@ -1,0 +1,98 @@
+import { withDeviceCards } from '../../../design/graph/device-cards.ts';
+import { kindTitle } from '../../../design/model/kind-names.ts';
+import { renderMessage, message } from '../../../design/model/message.ts';
+import type { Host, Topology } from '../../../design/model/topology.ts';
+import { addedElementId, type DropPlace } from '../../store/place-item.ts';
+import { additionTo, firstAccepted, type PlannedAddition } from '../../store/plan-addition.ts';
+import type { PaletteItem } from '../../store/session-store.ts';
+import { suggestLocations } from '../../store/suggest-locations.ts';
+import { announce } from '../../ui/announce.ts';
+import { topologyIndex, type Workspace } from './workspace.tsx';
+
+type Stores = Pick<Workspace, 'document' | 'session'>;
+
+const added = { en: '{name} added and selected.' };
+
+/** Ids repeat in other designs. A host that the user moves gets another key. */
+const placeKey = (design: string, { id, failureDomain = '' }: Host): string =>
+  `${design} ${id} ${failureDomain}`;
+
+/** What a palette entry would do. Without a place, it goes where a click on the entry puts it. */
+export function planAddition(
+  { document, session }: Stores,
+  item: PaletteItem | { readonly make: 'note' },
+  place?: DropPlace,
+): PlannedAddition {
+  const { topology, history, designId } = document.getState();
+  const { selection, chosenPlaces } = session.getState();
+  const index = topologyIndex(topology);
+  const plan = (at: DropPlace): PlannedAddition =>
+    additionTo(index, item, at, (host) => chosenPlaces.has(placeKey(designId, host)));
+  if (place !== undefined || item.make === 'note') return plan(place ?? {});
+  return firstAccepted(
+    index,
+    suggestLocations(index, item, selection, history.past.at(-1)?.topology),
+    plan,
+  );
+}
+
+/** Adds a palette entry and selects it. Opens nothing, so that the user can go on drawing. */
+export function addItem(
+  stores: Stores,
+  item: PaletteItem | { readonly make: 'note' },
+  place?: DropPlace,
+): void {
+  const { document, session } = stores;
+  const { topology: before, dispatch } = document.getState();
+  const { select, requestView, notify, set, language } = session.getState();
+  if (item.make === 'note') {
+    set({ newNote: { on: ownerOfNote(stores, place) } });
+    return;
+  }
+  const { command, notice, existing } = planAddition(stores, item, place);
+  const result = dispatch(command);
+  if (!result.ok) {
+    notify('warning', result.reason);
+    return;
+  }
+  const isAimed = place?.failureDomain !== undefined || place?.host !== undefined;
+  if (item.make === 'failure-domain' || !isAimed) markChosenPlaces(stores, before);
+  if (notice !== undefined) notify('info', notice.message, notice.action);
+  const made = existing ?? addedElementId(before, result.topology, item);
+  if (made === undefined) return;
+  select([made], { inspect: false });
+  if (existing !== undefined) set({ inspecting: true });
+  else
+    announce(
+      renderMessage(
+        message(added, { name: kindTitle(item.make === 'host' ? 'host' : item.kind, language) }),
+        language,
+      ),
+    );
+  if (place === undefined) requestView('reveal', [made]);
+}
+
+/** Remembers that Quorate chose the zones of the hosts that the last edit added or moved. */
+export function markChosenPlaces({ document, session }: Stores, before: Topology): void {
+  const { topology, designId } = document.getState();
+  const keys = (design: Topology): string[] =>
+    withDeviceCards(topologyIndex(design)).topology.hosts.map((host) => placeKey(designId, host));
+  const old = new Set(keys(before));
+  const { chosenPlaces, set } = session.getState();
+  set({
+    chosenPlaces: new Set([...chosenPlaces, ...keys(topology).filter((key) => !old.has(key))]),
+  });
+}
+
+/** What the note is dropped on, or else the one selected host or location. */
+function ownerOfNote(
+  { document, session }: Stores,
+  place: DropPlace | undefined,
+): string | undefined {
+  const index = topologyIndex(document.getState().topology);
+  const [first = '', second] = session.getState().selection;
+  const selected = second === undefined ? [index.components.get(first)?.host ?? first] : [];
+  return (place === undefined ? selected : [place.host ?? '', place.failureDomain ?? '']).find(
+    (id) => index.hosts.has(id) || index.domains.has(id),
+  );
+}

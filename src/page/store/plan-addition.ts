@@ -1,0 +1,164 @@
+import { applyCommand } from '../../design/commands/apply.ts';
+import type { Command } from '../../design/commands/command.ts';
+import { commandLabel } from '../../design/commands/describe-command.ts';
+import { DesignDraft } from '../../design/commands/draft.ts';
+import { bringVip } from '../../design/commands/layers/bring-vip.ts';
+import { shareOfZone } from '../../design/commands/layers/zone-share.ts';
+import { withDeviceCards } from '../../design/graph/device-cards.ts';
+import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { devicesIn } from '../../design/model/devices.ts';
+import { isCloud } from '../../design/model/environment.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { Host, ComponentKind } from '../../design/model/topology.ts';
+import { placeItem, type DropPlace } from './place-item.ts';
+import type { NoticeAction, PaletteItem } from './session-store.ts';
+import { zonesWithFewest } from './suggest-locations.ts';
+
+const texts = localizedTexts({
+  holdsAll: '{zone} holds all {count} hosts.',
+  moved: '{names} moved to {zone}.',
+  movedMany: '{count} hosts moved to {zone}.',
+  leave: 'Leave it empty',
+  left: 'Leave {zone} empty',
+  hasAddress: 'The design has an API address already: {name}.',
+});
+
+/** More names do not fit in a toast. */
+const mostNames = 4;
+
+/** What a palette entry does to a design. */
+export interface PlannedAddition {
+  readonly command: Command;
+  /** Says which hosts have moved, and offers to take that back. */
+  readonly notice?: { readonly message: Message; readonly action?: NoticeAction };
+  /** The element that is shown instead of a new one. */
+  readonly existing?: string;
+}
+
+/** No edit, for an entry that adds nothing to the design by itself. */
+const nothing: Command = { type: 'batch', label: message({ en: 'Nothing' }), commands: [] };
+
+/**
+ * Plans a drop, with all that belongs to it in one undo step: the second load balancer brings the
+ * VIP, and a zone takes hosts. The preview of a drag shows the result of the same command.
+ *
+ * @param isLoose whether a new zone may take a host from its zone
+ */
+export function additionTo(
+  index: TopologyIndex,
+  item: PaletteItem | { readonly make: 'note' },
+  place: DropPlace,
+  isLoose: (host: Host) => boolean,
+): PlannedAddition {
+  switch (item.make) {
+    case 'note':
+      return { command: nothing };
+    case 'endpoint':
+      return addAddress(index);
+    case 'failure-domain':
+      return item.kind === 'zone'
+        ? addZone(index, place, isLoose)
+        : { command: placeItem(item, place) };
+    case 'host':
+      return { command: placeItem(item, place) };
+    case 'component':
+      return { command: addCard(index, item, placeOfCard(index, item.kind, place)) };
+  }
+}
+
+/** Beside the zones, a card goes to the emptiest one, unless other hosts are outside too. */
+function placeOfCard(index: TopologyIndex, kind: ComponentKind, place: DropPlace): DropPlace {
+  // Quorate installs nothing on a device.
+  const device = devicesIn(index.topology).get(place.host ?? '');
+  if (device !== undefined) return { failureDomain: device.failureDomain };
+  const isBeside = place.host === undefined && place.failureDomain === undefined;
+  const allInside = index.topology.hosts.every(({ failureDomain }) => failureDomain !== undefined);
+  return isBeside && allInside
+    ? (zonesWithFewest(withDeviceCards(index), kind)[0] ?? place)
+    : place;
+}
+
+function addCard(
+  index: TopologyIndex,
+  item: PaletteItem & { make: 'component' },
+  place: DropPlace,
+): Command {
+  const command = placeItem(item, place);
+  if (item.kind !== 'load-balancer') return command;
+  const own = index.topology.endpoints.find(({ kind }) => kind === 'external-lb');
+  if (own !== undefined && index.loadBalancers.length === 0 && place.host === undefined) {
+    const { failureDomain } = place;
+    return {
+      type: 'add-device',
+      endpoint: own.id,
+      ...(failureDomain !== undefined && { failureDomain }),
+    };
+  }
+  const draft = new DesignDraft(index);
+  draft.run(command);
+  bringVip(draft);
+  return (
+    (draft.commands?.length === 2 && draft.batch(commandLabel(index.topology, command))) || command
+  );
+}
+
+/** A sketch has one API address. Its kind is a choice in the inspector. */
+function addAddress({ topology, loadBalancers, vipsOf }: TopologyIndex): PlannedAddition {
+  const [first] = topology.endpoints;
+  const isUsed = loadBalancers.every(({ id }) => vipsOf.has(id));
+  const isSketched = topology.hosts.every(({ addresses }) => addresses.length === 0);
+  if (first !== undefined && isUsed && isSketched) {
+    const notice = { message: message(texts.hasAddress, { name: first.name }) };
+    return { command: nothing, existing: first.id, notice };
+  }
+  const kind = isCloud(topology.cluster.environment) ? 'cloud-lb' : 'vip';
+  return { command: { type: 'add-endpoint', kind } };
+}
+
+function addZone(
+  index: TopologyIndex,
+  place: DropPlace,
+  isLoose: (host: Host) => boolean,
+): PlannedAddition {
+  // A zone that is dropped on another one becomes the next column.
+  const parent = domainChain(index, place.failureDomain).find(({ kind }) => kind === 'region');
+  const command = placeItem(
+    { make: 'failure-domain', kind: 'zone' },
+    { failureDomain: parent?.id },
+  );
+  const draft = new DesignDraft(index);
+  const id = draft.create(command);
+  const added = draft.index.domains.get(id);
+  const hosts = added === undefined ? [] : shareOfZone(draft.index, added, isLoose);
+  if (added === undefined || hosts.length === 0) return { command };
+  const moves = (to: (host: Host) => string | null): Command[] =>
+    hosts.map((host) => ({ type: 'move-host', host: host.id, failureDomain: to(host) }));
+  const data = { zone: added.name, count: hosts.length, names: hosts.map(({ name }) => name) };
+  const isAll = hosts.length > 1 && hosts.length === withDeviceCards(index).hosts.size;
+  const said = isAll ? texts.holdsAll : hosts.length > mostNames ? texts.movedMany : texts.moved;
+  const label = commandLabel(index.topology, command);
+  const back = moves(({ failureDomain }) => failureDomain ?? null);
+  return {
+    command: { type: 'batch', label, commands: [command, ...moves(() => id)] },
+    notice: {
+      message: message(said, data),
+      action: {
+        label: message(texts.leave),
+        command: { type: 'batch', label: message(texts.left, data), commands: back },
+      },
+    },
+  };
+}
+
+/** The first of these places that accepts a palette entry. Without one, the addition is refused. */
+export function firstAccepted(
+  index: TopologyIndex,
+  places: readonly DropPlace[],
+  plan: (place: DropPlace) => PlannedAddition,
+): PlannedAddition {
+  for (const place of places) {
+    const addition = plan(place);
+    if (applyCommand(index.topology, addition.command).ok) return addition;
+  }
+  return plan({});
+}
