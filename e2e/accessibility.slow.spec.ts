@@ -25,18 +25,8 @@ test('axe finds no violations in any state of the page', async ({ designer }) =>
   await expectAccessible(designer, 'problem with fix', panel);
 
   await designer.openPanel('analysis');
-  for (const section of [
-    'tolerances',
-    'failures',
-    'cut-sets',
-    'downtime',
-    'importance',
-    'next-changes',
-  ] as const) {
-    await analysis.open(section);
-    if (section === 'importance') await analysis.heatMap.click();
-    await expectAccessible(designer, `analysis: ${section}`, panel);
-  }
+  await analysis.unfold();
+  await expectAccessible(designer, 'analysis', panel);
 
   await designer.openPanel('mermaid');
   await designer.diagram.show('cluster');

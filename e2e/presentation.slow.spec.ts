@@ -21,6 +21,7 @@ function slideOf(id: string): Slide {
 const progress = (number: number, of: number): RegExp =>
   whole('presentation:progress', { number, of });
 
+const detailsOf = (id: string): string => label(tellSlide(index, slideOf(id)).outcome);
 const titleOf = (id: string): string => label(tellSlide(index, slideOf(id)).title);
 
 test('works by keyboard alone, from start to end', async ({ designer }) => {
@@ -44,17 +45,17 @@ test('works by keyboard alone, from start to end', async ({ designer }) => {
   expect(drawn).toBeGreaterThan(200);
 
   await page.keyboard.press('Space');
-  await expect(heading).toHaveText(titleOf('suggested:holder'));
+  await expect(show.locator('header')).toContainText(detailsOf('suggested:holder'));
   await show.getByRole('button', named('presentation:notes')).press('Enter');
   await expect(show.getByRole('list', named('presentation:times'))).toContainText(
     /[\d.–]+ s.*api-vip.*lb-1.*lb-2/,
   );
   await page.keyboard.press('ArrowRight');
-  await expect(heading).toHaveText(titleOf('suggested:master'));
+  await expect(show.locator('header')).toContainText(detailsOf('suggested:master'));
   await page.keyboard.press('PageDown');
-  await expect(heading).toHaveText(titleOf('suggested:place'));
+  await expect(show.locator('header')).toContainText(detailsOf('suggested:place'));
   await page.keyboard.press('End');
-  await expect(heading).toHaveText(titleOf('suggested:two'));
+  await expect(show.locator('header')).toContainText(detailsOf('suggested:two'));
   await expect(
     show.getByText(label(tellSlide(index, slideOf('suggested:two')).report.sentence)).last(),
   ).toBeVisible();
@@ -104,7 +105,7 @@ test('shows the chosen slides in order, stores them in the design, exports them'
     expect.stringMatching(/^04-.*zone-a.*zone-b.*\.svg$/),
   ]);
   const second = [...pictures.values()][1]?.text ?? '';
-  expect(second).toContain(`>${titleOf('suggested:place')}</text>`);
+  expect(second).toContain(`>The API keeps working</text>`);
   expect(second).toContain(`>${label('presentation:progress', { number: 2, of: 4 })}</text>`);
 
   const drawn = page.waitForEvent('download');

@@ -10,7 +10,7 @@ import type {
   FailureDomainKind,
   Topology,
 } from '../../design/model/topology.ts';
-import type { AnalysisState, Assessment } from './assessment.ts';
+import type { Assessment } from './assessment.ts';
 import type { ShownComparison } from './comparison.ts';
 import type { Imported } from './imported.ts';
 import { editing, isReadOnly, type Mode } from './mode.ts';
@@ -38,17 +38,6 @@ export type PanelId =
   | 'settings'
   | 'import'
   | 'what-if';
-
-/** Sections of the analysis panel. */
-export const analysisSections = [
-  'failures',
-  'downtime',
-  'next-changes',
-  'tolerances',
-  'cut-sets',
-  'importance',
-] as const;
-export type AnalysisSection = (typeof analysisSections)[number];
 
 /**
  * Asks the canvas to move its view. `request` increases, so that the same request can be repeated.
@@ -139,7 +128,6 @@ interface SessionData {
   readonly panel: PanelId | null;
   /** Whether the inspector shows the selection instead of the panel, which returns after it. */
   readonly inspecting: boolean;
-  readonly analysisSection: AnalysisSection;
   /** The Mermaid view that is shown and copied. Its options are stored in the design. */
   readonly diagramView: ViewId;
   readonly dialog: OpenDialog | null;
@@ -157,7 +145,6 @@ interface SessionData {
   readonly assessing: boolean;
   /** Why the last assessment failed, if it did. */
   readonly assessmentError: Message | null;
-  readonly analysis: AnalysisState;
   /** Whether shapes are moving to their new positions after “Arrange”. */
   readonly isLayoutAnimated: boolean;
   /** Whether the canvas dims everything unrelated to the selection. */
@@ -186,7 +173,7 @@ interface SessionData {
 }
 
 /** Data that only the functions of {@link SessionState} change. */
-type Guarded = 'selection' | 'viewRequest' | 'analysis' | 'mode' | 'notices';
+type Guarded = 'selection' | 'viewRequest' | 'mode' | 'notices';
 
 export interface SessionState extends SessionData, SessionCommands {}
 
@@ -196,11 +183,9 @@ export interface SessionCommands {
   /** Opens the inspector if no panel is open, unless `inspect` is false, as after a drop. */
   select(ids: Iterable<string>, options?: { readonly inspect: false }): void;
   requestView(kind: ViewRequest['kind'], ids?: readonly string[]): void;
-  /** Updates some fields of the analysis state. */
-  setAnalysis(patch: Partial<AnalysisState>): void;
   /**
    * Shows something else on the canvas. A simulation or comparison closes whatever belongs to
-   * editing. A preview or heat map does not replace these two.
+   * editing. A preview or glance does not replace these two.
    */
   enter(mode: Mode): void;
   /** Shows the changes between two states, and all of them on the canvas. */
@@ -226,7 +211,6 @@ export function createSessionStore(): SessionStore {
     draggedItem: null,
     panel: null,
     inspecting: false,
-    analysisSection: 'failures',
     diagramView: 'cluster',
     dialog: null,
     earlyKeys: [],
@@ -237,7 +221,6 @@ export function createSessionStore(): SessionStore {
     assessment: null,
     assessing: false,
     assessmentError: null,
-    analysis: { analysis: null, changes: null },
     isLayoutAnimated: false,
     mode: editing,
     dimsUnrelated: false,
@@ -267,7 +250,6 @@ export function createSessionStore(): SessionStore {
       set(({ viewRequest }) => ({
         viewRequest: { kind, ids, request: viewRequest.request + 1 },
       })),
-    setAnalysis: (patch) => set(({ analysis }) => ({ analysis: { ...analysis, ...patch } })),
     enter: (mode) =>
       set((state) => {
         if (!isReadOnly({ mode })) return isReadOnly(state) ? state : { mode };

@@ -25,7 +25,7 @@ export function drawHead(
   options: PictureOptions,
   width: number,
 ): void {
-  const { heading = title, verdict = '', signs = [] } = options;
+  const { heading = title, verdict = '', signs = [], tone } = options;
   const { text } = sheet.colours;
   const room = width - 2 * edge;
   const write = (lines: readonly string[], style: TextStyle, fill: string): void => {
@@ -37,7 +37,11 @@ export function drawHead(
   const run = signs.reduce((sum, sign) => sum + signWidth(sign) + signGap, -signGap);
   const beside = widthOf(heading, titleStyle) + 16 + run <= room;
   if (beside) drawSigns(sheet, signs, width - edge - run, sheet.y - 3, width);
-  write(evenLines(plainText(heading), room, titleStyle), titleStyle, text);
+  write(
+    evenLines(plainText(heading), room, titleStyle),
+    titleStyle,
+    tone ? sheet.colours[tone] : text,
+  );
   if (beside && signs.length > 0) sheet.y += 4;
   write(evenLines(plainText(verdict), room, { size: 14 }), { size: 14 }, text);
   if (!beside && signs.length > 0) sheet.y = drawSigns(sheet, signs, edge, sheet.y + 3, width);

@@ -29,10 +29,10 @@ it('contains title, effect and number as real text, and the details as a descrip
   const words = wordsOf(slide);
   expect(words).toEqual(
     expect.arrayContaining([
-      'One load balancer is lost: the API is back within 4 s',
+      'The API keeps working',
       'vip · moved to lb-2',
       'master-3',
-      'Until lb-1 returns, the next failure can stop the API.',
+      'One load balancer is lost. Requests hang for up to 4 s. Until lb-1 returns, the next failure can stop the API.',
       '2 / 7',
       'prod',
     ]),

@@ -37,11 +37,6 @@ const gap = 24;
 
 const placeText: Localized = { en: '{number} / {of}' };
 
-const stateColours = {
-  light: { ok: '#1a6f3e', warning: '#875100' },
-  dark: { ok: '#6ccb95', warning: '#f0bd66' },
-};
-
 /** Widths to choose from. Documents use 700. */
 const widths = [600, 800, 1000];
 
@@ -73,9 +68,8 @@ export function slidePicture(
   place: SlidePlace,
   { theme, language }: SlideOptions,
 ): SvgElement {
-  const { ground, text, muted, bad } = pictureColours[theme];
-  const { ok, warning } = stateColours[theme];
-  const accent = { available: ok, degraded: warning, partial: bad, unavailable: bad };
+  const colours = pictureColours[theme];
+  const { ground, text, muted } = colours;
   const say = (each: Parameters<typeof renderMessage>[0]): string => renderMessage(each, language);
   const title = plainText(say(told.title));
   const separator = inLanguage(semicolon, language);
@@ -83,9 +77,9 @@ export function slidePicture(
   const notes = `${say(told.report.sentence)} ${told.times.map(say).join(separator)}`;
 
   const head = [
-    ...linesOf(title, room, { size: 44, bold: true }, text),
+    ...linesOf(say(told.result), room, { size: 52, bold: true }, colours[told.tone]),
+    ...linesOf(say(told.outcome), room, { size: 28 }, text),
     ...linesOf(steps, room, { size: 24 }, muted),
-    ...linesOf(say(told.outcome), room, { size: 30 }, accent[told.report.api]),
   ];
   const number = message(placeText, { number: place.number, of: place.of });
   const numbers = linesOf(say(number), 200, { size: 18 }, muted);

@@ -18,9 +18,9 @@ describe('offeredSlides', () => {
     const slides = offeredSlides(indexTopology(design()));
     expect(titles(slides)).toEqual([
       'Survives any one host or zone',
-      'One load balancer is lost: the API is back within 4 s',
-      'One master is lost: some requests hang for up to 10 s',
-      'zone-a is lost: the API is back within 10 s',
+      'One load balancer is lost: the API keeps working',
+      'One master is lost: the API keeps working',
+      'zone-a is lost: the API keeps working',
       'zone-a is isolated',
       'zone-a and zone-b are lost: the API stops',
     ]);

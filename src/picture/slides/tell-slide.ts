@@ -1,6 +1,10 @@
 import { durationText } from '../../verdict/analysis/duration-text.ts';
 import { explainScenario, explainSteps } from '../../verdict/analysis/scenario/explain-scenario.ts';
-import { tellFailure, type FailureHeadline } from '../../verdict/analysis/scenario/tell-failure.ts';
+import {
+  tellFailure,
+  detailsOf,
+  type FailureHeadline,
+} from '../../verdict/analysis/scenario/tell-failure.ts';
 import { spokenName } from '../../verdict/analysis/scenario/explain/names.ts';
 import { stepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
 import type { ScenarioReport } from '../../verdict/analysis/scenario/scenario-report.ts';
@@ -17,9 +21,12 @@ export interface ToldSlide {
   readonly slide: Slide;
   readonly scenario: Scenario;
   readonly report: ScenarioReport;
-  /** What happens. The report and the times are for notes. */
+  /** Its name in lists and of files. */
   readonly title: Message;
-  /** Until when, and what may fail next. Can be empty. */
+  /** The first line: the result of the failure, or the verdict. */
+  readonly result: Message;
+  readonly tone: 'good' | 'bad' | 'open';
+  /** What is lost, for how long, and what may fail next. Can be empty. */
   readonly outcome: Message;
   /** One clause per step of a saved scenario. */
   readonly steps: readonly Message[];
@@ -28,7 +35,7 @@ export interface ToldSlide {
 }
 
 const texts = localizedTexts({
-  both: '{one}. {next}',
+  named: { en: '{name}: {details}', as: 'slide' },
   moves: '{time}: {endpoint} moves from {from} to {to}',
   taken: '{time}: {to} takes {endpoint}',
   lost: 'No host holds {endpoint}',
@@ -41,23 +48,39 @@ export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
   const report = reports.at(-1) ?? explainScenario(index, { failed: [] });
   const scenario = scenarioAfter(slide.steps);
   const { name, steps, example } = slide;
-  const told = tellFailure(index, { scenario, report, example }) ?? intactHeadline(index);
-  const note = told.note ?? verbatim('');
+  const told = tellFailure(index, { scenario, report, example });
+  const words = told === undefined ? intactWords(index) : failureWords(told);
   return {
     slide,
     scenario,
     report,
-    title: name ?? told.sentence,
-    outcome: name === undefined ? note : message(texts.both, { one: told.sentence, next: note }),
+    ...words,
+    ...(name && { title: name, outcome: message(texts.named, { name, details: words.outcome }) }),
     steps: name === undefined ? [] : steps.map((step) => stepClause(index, step)),
     times: distinct(reports.flatMap((each) => timesOf(index, each))),
   };
 }
 
-function intactHeadline(index: TopologyIndex): FailureHeadline {
-  const { sentence, otherwise, notes } = sayVerdict(index);
+type Words = Pick<ToldSlide, 'title' | 'result' | 'tone' | 'outcome'>;
+
+function failureWords(told: FailureHeadline): Words {
+  const { sentence, result, works } = told;
+  return { title: sentence, result, tone: works ? 'good' : 'bad', outcome: detailsOf(told) };
+}
+
+const tones = {
+  survives: 'good',
+  fails: 'bad',
+  down: 'bad',
+  depends: 'open',
+  sketch: 'open',
+} as const;
+
+function intactWords(index: TopologyIndex): Words {
+  const { sentence, otherwise, notes, state } = sayVerdict(index);
   const more = otherwise === undefined ? notes : [otherwise, ...notes];
-  return { sentence, note: more.length === 0 ? undefined : asSentences(more) };
+  const outcome = more.length === 0 ? verbatim('') : asSentences(more);
+  return { title: sentence, result: sentence, tone: tones[state], outcome };
 }
 
 function timesOf(index: TopologyIndex, { sides }: ScenarioReport): Message[] {

@@ -57,8 +57,8 @@ const cases: readonly Case[] = [
     asks: 'a small company with three servers in one room, any one may fail',
     goal: { zones: zones('room', 3), survive: hosts(1), mostHosts: 3, nodes: 10 },
     designs: [
-      '3 kube-vip: Survives any one host, Almost never down, without zone failures',
-      '3 on-masters: Survives any one host, Almost never down, without zone failures',
+      '3 kube-vip: Survives any one host, Under 1 minute down a year, without zone failures',
+      '3 on-masters: Survives any one host, Under 1 minute down a year, without zone failures',
     ],
   },
   {
@@ -104,9 +104,9 @@ const cases: readonly Case[] = [
     asks: 'five racks, any one may fail, and a host more during an upgrade',
     goal: { kind: 'rack', zones: zones('rack', 4, 4, 4, 4, 4), survive: upgrade, roundTrip: 0.2 },
     designs: [
-      '1+1+1+1+1 kube-vip: Survives any two hosts or racks, Almost never down, without zone failures',
-      '1+1+1+1+1 on-masters: Survives any two hosts or racks, Almost never down, without zone failures',
-      '1+1+1+1+1 own-hosts 1+1+1+0+0: Survives any two hosts or racks, Almost never down, without zone failures',
+      '1+1+1+1+1 kube-vip: Survives any two hosts or racks, Under 1 minute down a year, without zone failures',
+      '1+1+1+1+1 on-masters: Survives any two hosts or racks, Under 1 minute down a year, without zone failures',
+      '1+1+1+1+1 own-hosts 1+1+1+0+0: Survives any two hosts or racks, Under 1 minute down a year, without zone failures',
     ],
   },
   {

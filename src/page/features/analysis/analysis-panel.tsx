@@ -1,123 +1,100 @@
+import { Download } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import { verbatim } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { fileSlug } from '../../../format/slug.ts';
+import { matrixCsv } from '../../../report/failure-matrix-table.ts';
+import { availabilityText } from '../../../verdict/analysis/exact/availability-text.ts';
+import { describeOwnDowntime } from '../../../verdict/analysis/exact/downtime-notes.ts';
+import { saveFile } from '../../platform/files.ts';
+import { runJob } from '../../platform/jobs/client.ts';
+import { PanelFrame } from '../../platform/react/panel-frame.tsx';
+import { useJob } from '../../platform/react/use-job.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
 import {
-  Activity,
-  ChartBarDecreasing,
-  ChevronDown,
-  Clock4,
-  Grid3x3,
-  Lightbulb,
-  Scissors,
-  ShieldCheck,
-} from 'lucide-react';
-import { useEffect, useState, type ReactNode } from 'react';
-import { useNarrowPanel } from '../../platform/react/narrow.ts';
-import {
+  useText,
   useDocument,
   useSession,
-  useTopologyIndex,
-  useWorkspace,
+  topologyIndex,
 } from '../../platform/react/workspace.tsx';
-import { useTexts } from '../../platform/react/use-texts.ts';
-import { analysisSections, type AnalysisSection } from '../../store/session-store.ts';
 import { Button } from '../../ui/button.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import type { IconComponent } from '../../ui/icon.ts';
-import { SideTabs } from '../../ui/side-tabs.tsx';
+import { Spinner } from '../../ui/spinner.tsx';
 import { testIds } from '../../ui/test-ids.ts';
-import { AnalysisStatus } from './analysis-status.tsx';
 import styles from './analysis.module.css';
-import { heatOf } from './importance-rows.ts';
-import { SectionContent } from './section-content.tsx';
-import { useSectionNotes } from './section-notes.ts';
-import { useAnalysis } from './use-analysis.ts';
+import { Assumptions } from './assumptions.tsx';
+import { BestChange } from './best-change.tsx';
+import { Causes } from './causes.tsx';
 import { texts } from './texts.ts';
 
-const icons: Readonly<Record<AnalysisSection, IconComponent>> = {
-  tolerances: ShieldCheck,
-  failures: Grid3x3,
-  'cut-sets': Scissors,
-  downtime: Clock4,
-  importance: ChartBarDecreasing,
-  'next-changes': Lightbulb,
-};
-
-const forExperts: ReadonlySet<AnalysisSection> = new Set(['tolerances', 'cut-sets', 'importance']);
-
-/** Shows what takes the API down, how likely that is, and what to change first. */
-export function AnalysisPanel(): ReactNode {
+/** The downtime of the API by cause, and the assumptions behind it. */
+export function AnalysisPanel(): ReactElement {
   const t = useTexts(texts);
-  const nothingDrawn = useDocument(
-    ({ topology }) => topology.components.length + topology.endpoints.length === 0,
-  );
+  const { say } = useText();
+  const topology = useDocument((state) => state.topology);
+  const { latest, error } = useJob('causes', topology);
+  // The last answer stays until the next one is there, so that nothing jumps.
+  const { statement, explained } = latest?.result ?? {};
+  const downtime = explained?.downtime;
+  const lead = (): ReactElement => {
+    if (error !== null) return <p role="alert">{t('failed', { error })}</p>;
+    if (statement === undefined) return <Spinner label={t('computing')} showLabel />;
+    return explained === null ? <p>{t('tooLarge')}</p> : <b>{say(statement.sentence)}</b>;
+  };
   return (
-    <div className={styles['panel']} data-testid={testIds.analysis}>
-      {nothingDrawn ? (
-        <EmptyState icon={Activity} title={t('empty')} text={t('emptyText')} />
-      ) : (
-        <Sections />
-      )}
+    <PanelFrame
+      title={downtime === undefined ? t('title') : say(describeOwnDowntime(topology, downtime))}
+      head={
+        downtime?.isMeasured === true && (
+          <span className={styles['small']}>
+            {t('available', { percent: say(availabilityText(downtime.unavailability)) })}
+          </span>
+        )
+      }
+      footer={<Footer topology={topology} />}
+    >
+      <div
+        className={styles['page']}
+        aria-busy={latest?.input !== topology}
+        data-testid={testIds.analysis}
+      >
+        {explained && error === null ? (
+          <Causes explained={explained} condition={statement?.condition} />
+        ) : (
+          <div className={styles['lead']}>{lead()}</div>
+        )}
+        {explained !== undefined && (
+          <>
+            <BestChange topology={topology} />
+            <Assumptions downtime={downtime} />
+          </>
+        )}
+      </div>
+    </PanelFrame>
+  );
+}
+
+function Footer({ topology }: { topology: Topology }): ReactElement {
+  const t = useTexts(texts);
+  const { language } = useText();
+  const notify = useSession((state) => state.notify);
+  const [isBusy, setBusy] = useState(false);
+  const download = async (): Promise<void> => {
+    setBusy(true);
+    try {
+      const matrix = await runJob('failures', topology);
+      const csv = matrixCsv(topologyIndex(topology), matrix, language);
+      saveFile(`${fileSlug(topology.metadata.name, 'design')}-failures.csv`, csv, 'text/csv');
+    } catch (error) {
+      notify('error', verbatim(t('failed', { error: String(error) })));
+    }
+    setBusy(false);
+  };
+  return (
+    <div className={styles['footer']}>
+      <span className={styles['small']}>{t('model')}</span>
+      <Button size="s" icon={Download} disabled={isBusy} onClick={() => void download()}>
+        {t('csv')}
+      </Button>
     </div>
   );
-}
-
-function Sections(): ReactNode {
-  const t = useTexts(texts);
-  const control = useAnalysis();
-  useHeatMapUpkeep();
-  const narrow = useNarrowPanel();
-  const notes = useSectionNotes();
-  const revision = useDocument((state) => state.revision);
-  const section = useSession((state) => state.analysisSection);
-  const set = useSession((state) => state.set);
-  const { analysis, changes } = useSession((state) => state.analysis);
-  const waiting = analysis?.revision !== revision || changes?.revision !== revision;
-  // Once they were needed, these sections stay, so that no tab vanishes under the pointer.
-  const [isExpert, setExpert] = useState(false);
-  if (!isExpert && forExperts.has(section)) setExpert(true);
-  const shown = analysisSections.filter((id) => isExpert || !forExperts.has(id));
-  return (
-    <SideTabs
-      label={t('title')}
-      narrow={narrow}
-      value={section}
-      onValueChange={(value) =>
-        set({ analysisSection: analysisSections.find((id) => id === value) ?? 'failures' })
-      }
-      tabs={shown.map((id) => ({
-        value: id,
-        label: t(`sections.${id}`),
-        icon: icons[id],
-        note: notes[id],
-      }))}
-      foot={
-        <>
-          {!isExpert && (
-            <Button
-              size="s"
-              variant="ghost"
-              icon={ChevronDown}
-              onClick={() => set({ analysisSection: 'tolerances' })}
-            >
-              {t('forExperts')}
-            </Button>
-          )}
-          <AnalysisStatus waiting={waiting} {...control} />
-        </>
-      }
-    >
-      <SectionContent section={section} cancelled={control.cancelled} error={control.error} />
-    </SideTabs>
-  );
-}
-
-/** Updates the heat map after each analysis and removes it when the panel closes. */
-function useHeatMapUpkeep(): void {
-  const index = useTopologyIndex();
-  const importance = useSession((state) => state.analysis.analysis?.value.importance);
-  const painted = useSession((state) => state.mode.kind === 'heat');
-  const { enter, leave } = useWorkspace().session.getState();
-  useEffect(() => {
-    if (painted && importance !== undefined)
-      enter({ kind: 'heat', shares: heatOf(index, importance) });
-  }, [painted, importance, index, enter]);
-  useEffect(() => () => leave('heat'), [leave]);
 }

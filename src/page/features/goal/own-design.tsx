@@ -28,14 +28,14 @@ export function OwnDesign({ goal, topology }: { goal: Goal; topology: Topology }
   const { latest } = useJob('wayThere', asked);
   const steps = latest?.result;
   const last = steps?.at(-1);
-  /** Stores the goal with the design. The analysis then recommends the way there. */
-  const keep = (): void => {
-    edit({ type: 'update-settings', part: 'checks', patch: checks });
-    set({ dialog: null });
-  };
-  const show = (): void => {
-    keep();
-    set({ panel: 'analysis', analysisSection: 'next-changes' });
+  /** Stores the goal with the design and makes the changes, as one step of undo. */
+  const apply = (): void => {
+    const keep = { type: 'update-settings', part: 'checks', patch: checks } as const;
+    const changes = (steps ?? []).flatMap(({ command }) =>
+      command.type === 'batch' ? command.commands : [command],
+    );
+    const label = verbatim(t('own.undo'));
+    if (edit({ type: 'batch', label, commands: [keep, ...changes] }).ok) set({ dialog: null });
   };
   const survivalAfter = (at: number): string => {
     const step = steps?.[at];
@@ -80,8 +80,12 @@ export function OwnDesign({ goal, topology }: { goal: Goal; topology: Topology }
         )}
       </div>
       {steps && (
-        <Button variant={last === undefined ? 'default' : 'primary'} onClick={last ? show : keep}>
-          {last === undefined ? t('own.keep') : t('own.show', { count: steps.length })}
+        <Button
+          variant={last === undefined ? 'default' : 'primary'}
+          disabled={latest?.input !== asked}
+          onClick={apply}
+        >
+          {last === undefined ? t('own.keep') : t('own.apply', { count: steps.length })}
         </Button>
       )}
     </div>

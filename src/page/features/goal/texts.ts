@@ -62,7 +62,8 @@ export const texts = {
     noAddress:
       '{names} {count|has|have} no address for {count|its|their} new location. Add the subnet and enter the {count|address|addresses} before you export.',
     tooMany: 'The design then has {count} hosts, but you allow only {most}.',
-    show: 'Show the {count|change|changes}',
+    apply: 'Make the {count|change|changes}',
+    undo: 'Reach the goal',
     keep: 'Keep as its goal',
     again: 'Or start again:',
     hosts: 'Use your own hosts',

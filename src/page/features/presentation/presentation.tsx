@@ -17,10 +17,11 @@ import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import styles from './presentation.module.css';
-import { severityOfState } from '../../platform/react/severity-of-state.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useAskedSlide, useToldSlides } from './use-slides.ts';
 import { texts } from './texts.ts';
+
+const severities = { good: 'ok', bad: 'error', open: 'info' } as const;
 
 /** Shows the effects of one failure per slide, full screen. Turn slides by keyboard or pointer. */
 export function Presentation(): ReactElement {
@@ -60,14 +61,14 @@ export function Presentation(): ReactElement {
         style={{ background: pictureColours[theme].ground }}
       >
         <header className={styles['head']}>
-          <h2>{title}</h2>
+          <h2 data-tone={slide.tone}>
+            <SeverityIcon severity={severities[slide.tone]} />
+            {say(slide.result)}
+          </h2>
+          <p className={styles['outcome']}>{say(slide.outcome)}</p>
           {slide.steps.length > 0 && (
             <p className={styles['steps']}>{slide.steps.map(say).join(t('separator'))}</p>
           )}
-          <p className={styles['outcome']} data-api={slide.report.api}>
-            <SeverityIcon severity={severityOfState[slide.report.api]} size={28} />
-            {say(slide.outcome)}
-          </p>
         </header>
         <SlidePicture key={slide.slide.id} told={slide} title={title} />
         {notes && <Notes told={slide} />}
@@ -106,7 +107,7 @@ export function Presentation(): ReactElement {
           </nav>
         </footer>
         <VisuallyHidden>
-          <span aria-live="polite">{`${progress}. ${title}. ${say(slide.outcome)}`}</span>
+          <span aria-live="polite">{`${progress}. ${say(slide.result)}. ${say(slide.outcome)}`}</span>
         </VisuallyHidden>
       </div>
     </FullWindow>

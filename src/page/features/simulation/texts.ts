@@ -12,12 +12,12 @@ export const texts = {
   reset: 'Restore everything',
   save: 'Save as scenario',
   open: 'Saved scenarios',
-  failures: 'Single failures',
   answer: 'Answer',
   copyPicture: 'Copy picture',
   present: 'Present',
   times: 'What happens',
   latest: 'at the latest after',
+  enterTime: 'Enter the time',
   seconds: '{after} s',
   minutes: '{after} min',
   state: {

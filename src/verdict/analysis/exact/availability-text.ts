@@ -69,7 +69,7 @@ export function ownDowntimeText(own: OwnDowntime): Message {
 }
 
 const rough = localizedTexts({
-  none: 'Almost never down',
+  none: 'Under 1 minute down a year',
   minutes: 'About {count} {count|minute|minutes} down a year',
   hours: 'About {count} {count|hour|hours} down a year',
   days: 'About {count} {count|day|days} down a year',

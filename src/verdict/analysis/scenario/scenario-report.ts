@@ -25,6 +25,13 @@ export interface Interruption {
   readonly takes: Duration | null;
   /** Then the name of that time: “the takeover of f5”. */
   readonly unknown?: Message;
+  /** Another part of an endpoint takes over, after this many seconds if somebody has said so. */
+  readonly takeover?: {
+    readonly endpoint: string;
+    /** “f5-2 takes over” */
+    readonly what: Message;
+    readonly seconds: number | undefined;
+  };
   /** `writes`: etcd elects a leader. Without it, some requests hang. */
   readonly affects?: 'writes' | 'controllers';
 }
@@ -52,7 +59,7 @@ export interface SideReport {
 }
 
 /** What a failed host is an example of, for “One master is lost”. */
-export type ExampleOf = 'load-balancer' | 'control-plane' | 'etcd';
+export type ExampleOf = 'device' | 'load-balancer' | 'control-plane' | 'etcd';
 
 /** A scenario with its explanation. */
 export interface PlayedScenario {

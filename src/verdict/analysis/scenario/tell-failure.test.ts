@@ -4,7 +4,7 @@ import { renderMessage } from '../../../design/model/message.ts';
 import { stackedThreeZones } from '../../../design/model/templates/stacked-3-zones.ts';
 import { explainScenario } from './explain-scenario.ts';
 import type { ExampleOf } from './scenario-report.ts';
-import { tellFailure } from './tell-failure.ts';
+import { tellFailure, detailsOf } from './tell-failure.ts';
 
 const index = indexTopology(stackedThreeZones.build());
 
@@ -19,7 +19,7 @@ function told(names: readonly string[], example?: ExampleOf): readonly string[] 
     report: explainScenario(index, scenario),
     example,
   });
-  return [headline?.sentence, headline?.note].flatMap((each) =>
+  return [headline?.result, headline && detailsOf(headline)].flatMap((each) =>
     each === undefined ? [] : [renderMessage(each, 'en')],
   );
 }
@@ -27,26 +27,26 @@ function told(names: readonly string[], example?: ExampleOf): readonly string[] 
 describe('tellFailure', () => {
   it.each<[names: readonly string[], said: readonly string[]]>([
     [[], []],
-    [['worker-1'], ['worker-1 is lost: the API keeps working']],
+    [['worker-1'], ['The API keeps working', 'worker-1 is lost.']],
     [
       ['zone-a'],
       [
-        'zone-a is lost: the API is back within 10 s',
-        'Until zone-a returns, every other host is needed.',
+        'The API keeps working',
+        'zone-a is lost. Requests hang for up to 10 s. Until zone-a returns, every other host is needed.',
       ],
     ],
     [
       ['lb-1'],
       [
-        'lb-1 is lost: the API is back within 4 s',
-        'Until lb-1 returns, the next failure can stop the API.',
+        'The API keeps working',
+        'lb-1 is lost. Requests hang for up to 4 s. Until lb-1 returns, the next failure can stop the API.',
       ],
     ],
     [
       ['master-1', 'master-2'],
       [
-        'master-1 and master-2 are lost: the API stops',
-        'It is back when one of them returns. Until then, nothing new starts.',
+        'The API stops',
+        'master-1 and master-2 are lost. It is back when one of them returns. Until then, nothing new starts.',
       ],
     ],
   ])('says of %j: %j', (names, said) => {
@@ -54,12 +54,13 @@ describe('tellFailure', () => {
   });
 
   it('speaks of one of a layer, if the user asked for that', () => {
-    expect(told(['master-1'], 'control-plane')[0]).toMatch(/^One master is lost: some requests/);
+    expect(told(['master-1'], 'control-plane')[1]).toMatch(/^One master is lost\. Requests hang/);
   });
 
   it('tells what each side of a partition has', () => {
     const scenario = { failed: [], cuts: [['zone-a']] };
     const headline = tellFailure(index, { scenario, report: explainScenario(index, scenario) });
+    expect(renderMessage(headline!.result, 'en')).toBe('The API stops for some clients');
     expect(renderMessage(headline!.sentence, 'en')).toBe('zone-a is isolated');
     expect(renderMessage(headline!.note!, 'en')).toMatch(/^From zone-a: the API stops\. From /);
   });

@@ -1,38 +1,63 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../../design/model/message.ts';
-import { TopologyBuilder, topology } from '../../../../testing/topology-builder.ts';
+import type { Topology } from '../../../../design/model/topology.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
 import { explainScenario } from '../explain-scenario.ts';
 import { tellFailure } from '../tell-failure.ts';
+import { timelineOf } from '../timeline.ts';
 
-function told(design: TopologyBuilder, ...failed: string[]): string {
-  const index = indexTopology(design.build());
+function told(design: Topology, ...failed: string[]): string {
+  const index = indexTopology(design);
   const scenario = { failed };
-  return renderMessage(
-    tellFailure(index, { scenario, report: explainScenario(index, scenario) })!.sentence,
-    'en',
-  );
+  const { effect } = tellFailure(index, { scenario, report: explainScenario(index, scenario) })!;
+  return renderMessage(effect!, 'en');
 }
 
-const bank = () => topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']);
+function bank(takeover?: number): Topology {
+  const design = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
+  Object.assign(design.endpoints[0]!, { takeover });
+  return design;
+}
 
 it('does not count the takeover of the company’s load balancer as zero', () => {
-  expect(told(bank(), 'zone-a')).toBe(
-    'zone-a is lost: requests hang for at least 6 s, plus the takeover of f5',
+  expect(told(bank(), 'zone-a')).toBe('Requests hang for at least 6 s, plus the takeover of f5.');
+  expect(told(bank(), 'f5:device-1')).toBe(
+    'Requests hang for an unknown time (the takeover of f5).',
   );
-  expect(told(bank(), 'f5:device-1')).toMatch(
-    /requests hang for an unknown time \(the takeover of f5\)$/,
-  );
+});
+
+it('adds the takeover that the user has entered', () => {
+  expect(told(bank(5), 'zone-a')).toBe('Requests hang for up to 11 s.');
+  expect(told(bank(5), 'f5:device-1')).toBe('Requests hang for up to 5 s.');
+});
+
+it('asks for the takeover before the moment at which all requests work', () => {
+  const index = indexTopology(bank());
+  const scenario = { failed: ['zone-a'] };
+  const moments = timelineOf(index, scenario, explainScenario(index, scenario).sides[0]!);
+  expect(moments.slice(0, 4).map(({ what }) => renderMessage(what, 'en'))).toEqual([
+    'Requests hang',
+    'etcd has a new leader',
+    'f5-2 takes over',
+    'All requests work',
+  ]);
+  expect(moments.slice(2, 4)).toMatchObject([
+    { isOpen: true, asks: 'f5' },
+    { isOpen: true, after: 6 },
+  ]);
 });
 
 it('counts its health check if only a master is lost', () => {
-  expect(told(bank(), 'zone-c')).toBe('zone-c is lost: some requests hang for up to 6 s');
+  expect(told(bank(), 'zone-c')).toBe('Requests hang for up to 6 s.');
 });
 
 it.each([
-  ['aws', /up to 20 s$/],
-  ['gcp', /up to 10 s$/],
-  ['other', /plus the time until cloud notices it$/],
+  ['aws', /up to 20 s\.$/],
+  ['gcp', /up to 10 s\.$/],
+  ['other', /plus the time until cloud notices it\.$/],
 ] as const)('counts the health check of a load balancer of %s', (provider, expected) => {
-  expect(told(topology().stacked(3).cloudLoadBalancer(provider), 'host-m1')).toMatch(expected);
+  expect(told(topology().stacked(3).cloudLoadBalancer(provider).build(), 'host-m1')).toMatch(
+    expected,
+  );
 });

@@ -1,6 +1,7 @@
 import { backendsOf, domainChain } from '../../../../design/graph/topology-index.ts';
+import { devicesOf, type BalancerDevice } from '../../../../design/model/devices.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
-import { locationsOf } from '../../../../design/model/outside-balancer.ts';
+import { locationsOf, isOutsideBalancer } from '../../../../design/model/outside-balancer.ts';
 import {
   awsBalancerTimers,
   cloudCheckTimers,
@@ -45,9 +46,9 @@ const times: TimesByKind = {
     };
   },
   // The page for the network team orders this health check.
-  'external-lb': () => ({
+  'external-lb': ({ takeover }) => ({
     notice: haproxyTimers.interval * haproxyTimers.fall,
-    takeover: 'unknown',
+    takeover: takeover ?? 'unknown',
   }),
   // Only the clients can try another address.
   dns: () => ({ notice: 'unknown', takeover: 0 }),
@@ -57,7 +58,10 @@ const times: TimesByKind = {
 const texts = localizedTexts({
   notices: '{endpoint} sends requests to {names} until its health check has failed often enough',
   unnoticed: 'It is not known how long requests through {endpoint} still go to {names}',
-  takes: 'Another part of {endpoint} takes over. It is not known how long that takes',
+  takesUnknown: '{part} takes over. It is not known how long that takes',
+  takes: '{part} takes over after {takeover} s, and then checks the masters',
+  takesOver: '{part} takes over',
+  part: 'Another part of {endpoint}',
   notice: 'the time until {endpoint} notices it',
   takeover: 'the takeover of {endpoint}',
 });
@@ -92,23 +96,45 @@ export function endpointDelays(before: Situation, now: Situation, side: SideStat
     } else if (lost.length > 0 && typeof notice === 'number') {
       found.push({ what: message(texts.notices, data), takes: { min: 0, max: notice } });
     }
-    if (takeover === 'unknown' && lostParts(now, served) > lostParts(before, served)) {
-      found.push({
-        what: message(texts.takes, data),
-        takes: null,
-        unknown: message(texts.takeover, data),
-      });
+    if (takeover !== 'configured' && lostParts(now, served) > lostParts(before, served)) {
+      const [next] = devicesOf(served).filter((device) => isUp(now, device));
+      const part = next === undefined ? message(texts.part, data) : spokenName(index, next.id);
+      const step = { endpoint: id, what: message(texts.takesOver, { part }) };
+      // The part that takes over may learn of a failed master only afterwards.
+      const checks = lost.length > 0 && typeof notice === 'number' ? notice : 0;
+      found.push(
+        takeover === 'unknown'
+          ? {
+              what: message(texts.takesUnknown, { part }),
+              takes: null,
+              unknown: message(texts.takeover, data),
+              takeover: { ...step, seconds: undefined },
+            }
+          : {
+              what: message(checks > 0 ? texts.takes : texts.takesOver, { part, takeover }),
+              takes: { min: takeover, max: takeover + checks },
+              takeover: { ...step, seconds: takeover },
+            },
+      );
     }
     return found;
   });
 }
 
+function isDown({ index, scenario: { failed } }: Situation, place: string | undefined): boolean {
+  return domainChain(index, place).some(({ id }) => failed.includes(id));
+}
+
+function isUp(now: Situation, { id, failureDomain }: BalancerDevice): boolean {
+  return !now.scenario.failed.includes(id) && !isDown(now, failureDomain);
+}
+
 /** The number of devices or zones of a load balancer that have failed, or may have. */
-function lostParts({ index, scenario: { failed } }: Situation, endpoint: Endpoint): number {
-  const zones = failed.filter((id) => index.domains.get(id)?.kind === 'zone').length;
-  const isDown = (place: string): boolean =>
-    domainChain(index, place).some(({ id }) => failed.includes(id));
+function lostParts(now: Situation, endpoint: Endpoint): number {
+  if (!isOutsideBalancer(endpoint)) return 0;
+  const { index, scenario } = now;
+  const zones = scenario.failed.filter((id) => index.domains.get(id)?.kind === 'zone').length;
   const places = locationsOf(endpoint);
-  const parts = failed.filter((id) => id.startsWith(`${endpoint.id}:`)).length;
-  return parts + (places.length === 0 ? zones : places.filter(isDown).length);
+  const devices = devicesOf(endpoint).filter((device) => !isUp(now, device)).length;
+  return devices + (places.length === 0 ? zones : places.filter((id) => isDown(now, id)).length);
 }

@@ -1,0 +1,151 @@
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { failureModelOf, type FailureModel } from '../structure/failure-model.ts';
+import { StructureFunction } from '../structure/structure-function.ts';
+import { usualNodes } from './analyse.ts';
+import { minutesPerYear, type OwnDowntime } from './analysis.ts';
+import { mostDiagramEvents } from './availability.ts';
+import { BddManager, no, yes, type Bdd } from './bdd.ts';
+import { Compiler } from './compile.ts';
+import { fromFamily, type CutSet } from './cut-sets.ts';
+import { elementOfEvent } from './describe-event.ts';
+import { planEvents, type PlannedEvent } from './events.ts';
+import { MinimalSolutions } from './minimal-solutions.ts';
+import { withinBudget } from './node-store.ts';
+import { ownDowntime } from './own-downtime.ts';
+import { probabilities } from './probability.ts';
+
+/** Ids of elements whose loss together stops the API. A host stands for the programs on it. */
+export type Combination = readonly string[];
+
+export interface Cause<Kind> {
+  readonly kind: Kind;
+  readonly combinations: readonly Combination[];
+  /** Minutes per year. An outage with several causes counts for the one with the fewest failures. */
+  readonly minutes: number;
+}
+
+/** The minutes of the causes and `otherMinutes` add up to the downtime. */
+export interface DowntimeByCause<Kind> {
+  readonly downtime: OwnDowntime;
+  /** The largest first. Empty if the API is down without a failure. */
+  readonly causes: readonly Cause<Kind>[];
+  /** Minutes per year of larger combinations, which are not listed. */
+  readonly otherMinutes: number;
+}
+
+/** Larger combinations are listed until less than this share of the downtime is unexplained. */
+const negligible = 0.01;
+/** Sets of failures of one size that can be sorted into causes in a moment. */
+const mostSets = 30_000;
+
+/**
+ * Splits the downtime of the API by cause. Combinations of an equal kind are one cause. Null if the
+ * design is too large for that.
+ */
+export function downtimeByCause<Kind>(
+  index: TopologyIndex,
+  kindOf: (combination: Combination) => Kind,
+): DowntimeByCause<Kind> | null {
+  const plan = failureModelOf(index);
+  const events = planEvents(plan);
+  if (events.length > mostDiagramEvents) return null;
+  return withinBudget(() => split(plan, events, kindOf)) ?? null;
+}
+
+function split<Kind>(
+  plan: FailureModel,
+  all: readonly PlannedEvent[],
+  kindOf: (combination: Combination) => Kind,
+): DowntimeByCause<Kind> {
+  const bdds = new BddManager(usualNodes);
+  const whole = new Compiler(bdds, plan, all).failureOf('api-writable');
+  const downtime = ownDowntime(plan, all, probabilities(bdds, whole, all).holds[whole]!);
+  const events = all.filter(({ id }) => id !== downtime.region);
+  const minutesOf = (root: Bdd): number =>
+    probabilities(bdds, root, events).holds[root]! * minutesPerYear;
+  let unexplained = new Compiler(bdds, plan, events).failureOf('api-writable');
+  const solutions = new MinimalSolutions(bdds, usualNodes);
+  const sets = fromFamily(solutions, solutions.of(unexplained));
+  const losses = new Losses(plan, events, bdds);
+  const causes = new Map<string, Cause<Kind>>();
+  for (const [at, count] of sets.countByOrder.entries()) {
+    const isExplained =
+      causes.size > 0 && minutesOf(unexplained) < negligible * downtime.minutesPerYear;
+    if (isExplained || count > mostSets) break;
+    for (const combination of losses.newIn(sets.ofOrder(at + 1, 0, mostSets))) {
+      const kind = kindOf(combination);
+      const key = JSON.stringify(kind);
+      const { combinations = [], minutes = 0 } = causes.get(key) ?? {};
+      const happens = losses.allFail(combination);
+      causes.set(key, {
+        kind,
+        combinations: [...combinations, combination],
+        minutes: minutes + minutesOf(bdds.and(unexplained, happens)),
+      });
+      unexplained = bdds.ite(happens, no, unexplained);
+    }
+  }
+  return {
+    downtime,
+    causes: [...causes.values()].toSorted((a, b) => b.minutes - a.minutes),
+    otherMinutes: minutesOf(unexplained),
+  };
+}
+
+/** Turns sets of failed programs, hosts and locations into combinations that people can picture. */
+class Losses {
+  readonly #plan: FailureModel;
+  readonly #events: readonly PlannedEvent[];
+  readonly #bdds: BddManager;
+  readonly #fn: StructureFunction;
+  /** For each event, its host. A location or an endpoint is its own. */
+  readonly #owners: readonly string[];
+  readonly #found: Combination[] = [];
+
+  constructor(plan: FailureModel, events: readonly PlannedEvent[], bdds: BddManager) {
+    const { index } = plan;
+    this.#plan = plan;
+    this.#events = events;
+    this.#bdds = bdds;
+    this.#fn = new StructureFunction(plan.structure);
+    this.#owners = events.map(({ id }) => {
+      const host = index.components.get(elementOfEvent(index, id))?.host;
+      return host !== undefined && index.hosts.has(host) ? host : id;
+    });
+  }
+
+  /** The combinations of these sets that contain no earlier combination. */
+  newIn(sets: readonly CutSet[]): readonly Combination[] {
+    const known = this.#found.length;
+    const lifted = sets.map((set) => ({
+      ids: set.map((event) => this.#events[event]!.id),
+      owners: [...new Set(set.map((event) => this.#owners[event]!))],
+    }));
+    for (const { ids, owners } of lifted.toSorted((a, b) => a.owners.length - b.owners.length)) {
+      const isLost = (id: string): boolean => owners.includes(id) || ids.includes(id);
+      if (this.#found.some((earlier) => earlier.every(isLost))) continue;
+      // A broken program can do more harm than a lost host, if a health check does not notice it.
+      this.#found.push(this.#isFatal(owners) ? owners : ids);
+    }
+    return this.#found.slice(known);
+  }
+
+  /** The function “each of these has failed, or a program on it has”. */
+  allFail(combination: Combination): Bdd {
+    const bdds = this.#bdds;
+    const fails = (id: string): Bdd =>
+      this.#events.reduceRight(
+        (later, event, at) =>
+          event.id === id || this.#owners[at] === id ? bdds.node(at, later, yes) : later,
+        no,
+      );
+    return combination.reduce((others, id) => bdds.and(others, fails(id)), yes);
+  }
+
+  #isFatal(ids: Combination): boolean {
+    this.#fn.reset();
+    for (const id of ids) this.#fn.fail(this.#plan.units.unitsFailingWith(id));
+    this.#fn.run();
+    return !this.#fn.writable;
+  }
+}

@@ -1,0 +1,152 @@
+import { hostsBelow, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import { inTurn, localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { isOutsideBalancer } from '../../../design/model/outside-balancer.ts';
+import { relevantElements } from '../elements.ts';
+import { ScenarioEvaluator } from '../evaluate.ts';
+import { failureModelOf } from '../structure/failure-model.ts';
+import type { ClusterState } from '../verdict.ts';
+import { firstWord, smallNumberWord } from '../words.ts';
+import { downtimeByCause, type Combination, type DowntimeByCause } from './causes.ts';
+import { eventName, elementOfEvent } from './describe-event.ts';
+
+/** What the combinations of one cause have in common. */
+export interface CauseWords {
+  /** “a zone and a master elsewhere” */
+  readonly name: Message;
+  /** “etcd loses its quorum” */
+  readonly effect: Message;
+}
+
+export interface ExplainedDowntime extends DowntimeByCause<CauseWords> {
+  /** “No single failure stops the API. Two at the same time can.” */
+  readonly sentence: Message;
+}
+
+const nouns = localizedTexts({
+  region: '{count|region|regions}',
+  zone: '{count|zone|zones}',
+  rack: '{count|rack|racks}',
+  hypervisor: '{count|hypervisor|hypervisors}',
+  power: '{count|power domain|power domains}',
+  switch: '{count|switch|switches}',
+  'control-plane': '{count|master|masters}',
+  etcd: '{count|host|hosts} of etcd',
+  'load-balancer': '{count|load balancer|load balancers}',
+  program: '{count|program|programs}',
+});
+type Role = keyof typeof nouns;
+const roles = Object.keys(nouns) as readonly Role[];
+
+const texts = localizedTexts({
+  one: 'a {noun}',
+  several: { en: '{number} {noun}', as: 'failures' },
+  both: 'both {noun}',
+  all: 'all {number} {noun}',
+  only: 'the only {noun}',
+  other: 'the other {noun}',
+  elsewhere: '{what} elsewhere',
+  endpoint: '{name} as a whole',
+  space: 'a full etcd database',
+  and: { en: '{one} and {next}', as: 'failures' },
+  single: 'One failure can stop the API.',
+  together: 'No single failure stops the API. {Number} at the same time can.',
+  noSingle: 'No single failure stops the API.',
+});
+
+const effects = localizedTexts({
+  partial: 'Some requests keep failing',
+  quorum: 'etcd loses its quorum',
+  space: 'etcd accepts no writes',
+  master: 'No master is left',
+  balancer: 'No load balancer is left',
+  unreached: 'Clients reach no master',
+});
+
+/** The causes of the downtime in words. Null if the design is too large for that. */
+export function explainDowntime(index: TopologyIndex): ExplainedDowntime | null {
+  const plan = failureModelOf(index);
+  const judge = new ScenarioEvaluator(plan, relevantElements(plan));
+  const places = [...plan.units.matters].filter(
+    (id) => index.hosts.has(id) || index.domains.has(id),
+  );
+  const byRole = groupBy(places, (id) => roleOf(index, id));
+  const found = downtimeByCause(index, (combination) => ({
+    name: nameOfCombination(index, combination, byRole),
+    effect: effectOf(index, judge.state(combination)),
+  }));
+  if (found === null) return null;
+  // An element that is assumed never to fail causes no downtime, but its loss still stops the API.
+  const isFatal = (id: string): boolean => {
+    judge.fail([id]);
+    judge.fn.run();
+    return id !== found.downtime.region && !judge.fn.writable;
+  };
+  const sizes = found.causes.map(({ combinations }) => combinations[0]!.length);
+  const fewest = [...plan.units.matters].some(isFatal) ? 1 : Math.min(...sizes);
+  const sentence =
+    fewest === Infinity
+      ? message(texts.noSingle)
+      : message(fewest === 1 ? texts.single : texts.together, { Number: firstWord(fewest) });
+  return { ...found, sentence };
+}
+
+/** Undefined for what has a name of its own. */
+function roleOf(index: TopologyIndex, id: string): Role | undefined {
+  const domain = index.domains.get(id);
+  if (domain !== undefined) return domain.kind;
+  if (index.hosts.has(id)) {
+    const programs = index.componentsOnHost.get(id) ?? [];
+    return roles.find((role) => programs.some(({ kind }) => kind === role));
+  }
+  return index.components.has(elementOfEvent(index, id)) ? 'program' : undefined;
+}
+
+function nameOfCombination(
+  index: TopologyIndex,
+  combination: Combination,
+  byRole: ReadonlyMap<Role | undefined, readonly string[]>,
+): Message {
+  const inLocations = new Set(
+    combination.flatMap((id) =>
+      index.domains.has(id) ? hostsBelow(index, id).map((host) => host.id) : [],
+    ),
+  );
+  const counted = roles.flatMap((role): Message[] => {
+    const lost = combination.filter((id) => roleOf(index, id) === role);
+    const count = lost.length;
+    if (count === 0) return [];
+    const peers = byRole.get(role) ?? [];
+    const data = { noun: message(nouns[role], { count }), number: smallNumberWord(count) };
+    if (count === peers.length) {
+      return [message([texts.only, texts.both][count - 1] ?? texts.all, data)];
+    }
+    if (peers.length === 2 && peers.some((id) => inLocations.has(id))) {
+      return [message(texts.other, data)];
+    }
+    const what = message(count === 1 ? texts.one : texts.several, data);
+    const isElsewhere = inLocations.size > 0 && lost.every((id) => index.hosts.has(id));
+    return [isElsewhere ? message(texts.elsewhere, { what }) : what];
+  });
+  const named = combination
+    .filter((id) => roleOf(index, id) === undefined)
+    .map((id) =>
+      index.elements.has(id)
+        ? message(texts.endpoint, { name: eventName(index, id) })
+        : message(texts.space),
+    );
+  return inTurn(texts.and, [...counted, ...named]);
+}
+
+function effectOf(index: TopologyIndex, state: ClusterState): Message {
+  const { api, causes, usableControlPlanes, servingLoadBalancers } = state;
+  if (api === 'partial') return message(effects.partial);
+  if (causes.includes('no-quorum')) return message(effects.quorum);
+  if (causes.includes('no-space')) return message(effects.space);
+  if (usableControlPlanes.length === 0) return message(effects.master);
+  const hasNone =
+    index.loadBalancers.length > 0
+      ? servingLoadBalancers.length === 0
+      : index.topology.endpoints.some(isOutsideBalancer) && causes.includes('no-endpoint');
+  return message(hasNone ? effects.balancer : effects.unreached);
+}

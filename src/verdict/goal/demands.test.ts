@@ -1,0 +1,96 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { storedDemand } from '../../design/model/demand.ts';
+import { renderMessage, type Message } from '../../design/model/message.ts';
+import { runToEnd } from '../../design/model/run-to-end.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { answerTo } from './answer.ts';
+import { describeHosts } from './describe-hosts.ts';
+import {
+  choiceTitle,
+  describeAssumption,
+  describeDowntime,
+  warningOn,
+  describeParts,
+} from './describe.ts';
+import { usualGoal, zonesNamed, type Goal } from './goal.ts';
+import { wayToGoal } from './recommended-changes.ts';
+
+const say = (text: Message | undefined): string => (text ? renderMessage(text, 'en') : '');
+const anyHost = { hosts: 1, zones: 0, hostToo: false };
+const oneSite = { zones: zonesNamed(['room']), survive: anyHost };
+const withRoom = (...rooms: number[]) => rooms.map((room, at) => ({ name: `dc-${at}`, room }));
+
+/** What a reader sees of an answer: its heading, and its reason or its first card. */
+function read(special: Partial<Goal>): string {
+  const goal = { ...usualGoal, ...special };
+  const { heading, impossible, choices } = answerTo(goal);
+  const titles = choices.map((choice) => say(choiceTitle(choice, choices)));
+  expect(new Set(titles).size).toBe(choices.length);
+  const card = choices
+    .slice(0, 1)
+    .flatMap((best) => [
+      describeParts(best.layout, goal),
+      best.verdict.sentence,
+      describeDowntime(best),
+      describeAssumption(best, goal),
+      ...best.problems.map(({ text }) => text),
+      ...describeHosts(best, goal),
+    ]);
+  return [heading, warningOn(goal), impossible?.reason, ...card].map(say).join('\n');
+}
+
+it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
+  ['one site', oneSite, ['Three hosts are enough', 'kube-vip', 'without zone failures']],
+  ['two zones', { zones: withRoom(5, 5) }, ['Two zones are not enough', 'no majority']],
+  ['at most two hosts', { ...oneSite, mostHosts: 2 }, ['Two hosts are not enough']],
+  [
+    'a zone and a host of three zones',
+    { survive: { hosts: 1, zones: 1, hostToo: true }, mostHosts: 15 },
+    ['No design with up to seven etcd members'],
+  ],
+  ['AWS', { environment: 'aws' }, ['Three masters behind the load balancer of the cloud']],
+  [
+    'five hosts that exist',
+    {
+      survive: anyHost,
+      zones: [
+        { name: 'room', room: 5, hosts: [...'abcde'].map((name) => ({ name, addresses: [] })) },
+      ],
+    },
+    ['Masters: a, b, c', 'Not needed: d, e'],
+  ],
+  [
+    'three named data centres',
+    { zones: zonesNamed(['FRA-1', 'FRA-2', 'MUC']) },
+    ['Needs one subnet across the zones'],
+  ],
+  [
+    '400 nodes in zones with their own networks',
+    { zones: withRoom(4, 4, 1), sharedNetwork: false, nodes: 400 },
+    [/kubectl|outside the cluster/],
+  ],
+  ['2,000 nodes', { nodes: 2000 }, ['Six hosts are enough\n', 'etcd has three separate hosts']],
+  ['150 ms between zones', { roundTrip: 150 }, ['but a problem remains', 'one cluster in each']],
+  ['8 ms between zones', { roundTrip: 8 }, ['are enough\n', 'waits 8 ms for another zone.\n']],
+  [
+    'two hosts or a zone, and one minute a year',
+    { survive: { hosts: 2, zones: 1, hostToo: false }, mostMinutes: 1 },
+    [/Even the best design is down 1\.[0-5] minutes a year/],
+  ],
+  [
+    'a bank with its own load balancer',
+    { survive: { hosts: 2, zones: 1, hostToo: false }, sharedNetwork: false, ownBalancer: true },
+    ['Five masters behind a load balancer outside the cluster', 'if the devices of'],
+  ],
+])('answers the demand: %s', (_, goal, expected) => {
+  const answer = read(goal);
+  for (const part of expected) expect(answer).toMatch(part);
+});
+
+it('spreads an open design without zones', () => {
+  const design = topology().stacked(3).kubeVip('10.0.0.100').build();
+  Object.assign(design.checks, storedDemand(usualGoal));
+  const steps = runToEnd(wayToGoal(indexTopology(design)));
+  expect(steps?.map(({ label }) => say(label)).join()).toMatch(/3 zones/);
+});
