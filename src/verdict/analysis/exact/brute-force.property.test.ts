@@ -11,11 +11,8 @@ import { analyse, usualNodes } from './analyse.ts';
 import { runToEnd } from '../../../design/model/run-to-end.ts';
 import { services, type ClusterService } from './analysis.ts';
 import { unavailabilityByDiagram } from './availability.ts';
-import { BddManager } from './bdd.ts';
-import { Compiler } from './compile.ts';
-import { fromFamily } from './cut-sets.ts';
+import { listCutSets } from './cut-set-listing.ts';
 import { planEvents, type PlannedEvent } from './events.ts';
-import { MinimalSolutions } from './minimal-solutions.ts';
 
 /** Number of elements that can fail in a design for which every set of failures is tried. */
 const mostEvents = 12;
@@ -175,13 +172,14 @@ describe('the exact analysis against every set of failures', () => {
           .map((set) => events.filter((_, at) => (set >> at) % 2 === 1).map(({ id }) => id));
         const { cutSets, groups } = runToEnd(analyse(index));
         const orders = [...cutSets.countByOrder.keys()].map((at) => at + 1);
-        const bdds = new BddManager(usualNodes);
-        const solutions = new MinimalSolutions(bdds, usualNodes);
-        const root = new Compiler(bdds, failureModelOf(index), events).failureOf('api-writable');
-        const { ofOrder } = fromFamily(solutions, solutions.of(root));
-        const found = orders
-          .flatMap((order) => ofOrder(order, 0, Infinity))
-          .map((set) => set.map((event) => events[event]!.id));
+        const listing = listCutSets(index, usualNodes)!;
+        // Page by page, as users browse them.
+        const found = orders.flatMap((order) =>
+          Array.from(
+            { length: Math.ceil(Number(listing.countByOrder[order - 1]) / 7) },
+            (_, page) => listing.sets(order, 7 * page, 7),
+          ).flat(),
+        );
         const sorted = (sets: readonly (readonly string[])[]): string[] =>
           sets.map((set) => [...set].sort().join(' ')).sort();
         expect(sorted(found)).toEqual(sorted(expected));
