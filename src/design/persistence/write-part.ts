@@ -9,7 +9,7 @@ export const partMark = 'part';
  * elements, and the key `part` ({ carriers, partial }). Quorate can also open it as a file.
  */
 export function writePart({ topology, carriers, partial }: CopiedPart): string {
-  const { apiVersion, kind, metadata, layout } = topology;
+  const { apiVersion, kind, metadata, notes, layout } = topology;
   const lists = Object.fromEntries(
     elementCollections.flatMap((list) =>
       topology[list].length === 0 ? [] : [[list, topology[list]]],
@@ -21,6 +21,7 @@ export function writePart({ topology, carriers, partial }: CopiedPart): string {
     metadata: { name: metadata.name },
     [partMark]: { carriers, partial },
     ...lists,
+    notes,
     layout,
   };
   return `${JSON.stringify(document, null, 2)}\n`;

@@ -1,4 +1,5 @@
 import { overlaps, type Position, type Rect } from '../../design/layout/rect.ts';
+import { widestPiece } from '../../design/layout/text-size.ts';
 import type { DesignNote } from '../../design/model/topology.ts';
 import { noteMetrics, widthForNote, writeNote, type WrittenNote } from './note-text.ts';
 
@@ -35,8 +36,8 @@ const gap = 8;
 const drop = 22;
 /** Height of the name of a frame. */
 const frameHead = 38;
-/** A narrower note would have a word on each line. */
-const narrowest = 96;
+/** How far a note below the drawing may step aside from its line. */
+const aside = 48;
 
 const rightOf = ({ x, width }: Rect): number => x + width;
 const bottomOf = ({ y, height }: Rect): number => y + height;
@@ -92,7 +93,7 @@ function inFrame(
   taken: readonly Rect[],
 ): PlacedNote | undefined {
   const room = frame.width - 2 * gap;
-  if (room < narrowest) return undefined;
+  if (!breaksNoWord(note, room)) return undefined;
   const written = writeNote(note.text, room);
   const inner = frames.filter((each) => each.y > frame.y && overlaps(each, frame));
   const isEmpty = !cards.some((card) => overlaps(card, frame));
@@ -112,6 +113,10 @@ function inFrame(
     if (isFree) return result;
   }
   return undefined;
+}
+
+function breaksNoWord({ text }: DesignNote, width: number): boolean {
+  return widestPiece(text, noteMetrics) + 2 * noteMetrics.side <= width;
 }
 
 /** Whether the line between etcd members may pass: below the first row, from card to card. */
@@ -141,9 +146,9 @@ function besideCard(
     ),
     ...taken.flatMap((each) => (overlaps(each, row) ? [each.x - 2 * gap] : [])),
   );
-  if (end - x < narrowest || isCrossed({ ...card, x }, cards)) return undefined;
+  if (!breaksNoWord(note, end - x) || isCrossed({ ...card, x }, cards)) return undefined;
   const written = writeNote(note.text, Math.min(end - x, widthForNote(note.text)));
-  if (written.height > card.height) return undefined;
+  if (written.height > card.height + gap) return undefined;
   const y = card.y + Math.min(13, (card.height - written.height) / 2);
   const middle = y + written.height / 2;
   return placed(note, written, { x, y }, [
@@ -165,7 +170,12 @@ function wayDown(from: Rect, isFrame: boolean, cards: readonly Rect[]): readonly
     lanes
       .toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))
       .find((lane) => isFreeBelow(lane, from, cards)) ?? wanted;
-  const start = Math.max(from.x + gap, Math.min(rightOf(from) - gap, x));
+  // Requests leave a card in its middle.
+  const meetsLink =
+    !isFrame &&
+    Math.abs(x - wanted) < gap &&
+    cards.some((card) => card.y >= y && overlaps(card, { ...from, height: Infinity }));
+  const start = Math.max(from.x + gap, Math.min(rightOf(from) - gap, meetsLink ? x - 3 * gap : x));
   if (start === x) return [{ x, y }];
   return [
     { x: start, y },
@@ -187,17 +197,28 @@ function hanging(
   const at = (heading: string): PlacedNote => {
     const written = writeNote(note.text, widest, heading);
     const wanted = lane - (isFrame ? Math.min(22, written.width / 2) : written.width / 2);
-    const x = Math.max(area.x, Math.min(rightOf(area) - written.width, wanted));
-    const y = Math.max(
-      top,
-      ...done.flatMap(({ rect }) =>
-        rect.x < x + written.width + gap / 2 && x < rightOf(rect) + gap / 2
-          ? [bottomOf(rect) + gap]
-          : [],
-      ),
+    const others = done.flatMap(({ rect }) => (rect.y >= top ? [rect] : []));
+    const spots = [
+      wanted,
+      ...others.flatMap((rect) => [rightOf(rect) + gap, rect.x - gap - written.width]),
+    ].map((near) => {
+      const x = Math.max(area.x, Math.min(rightOf(area) - written.width, near));
+      const above = others.filter(
+        (rect) => rect.x < x + written.width + gap / 2 && x < rightOf(rect) + gap / 2,
+      );
+      const y = Math.max(top, ...above.map((rect) => bottomOf(rect) + gap));
+      return { x, y, end: Math.max(x + gap, Math.min(x + written.width - gap, lane)) };
+    });
+    const { x, y, end } = spots.reduce((best, spot) =>
+      spot.y < best.y && (way.length === 0 || Math.abs(spot.end - lane) <= aside) ? spot : best,
     );
-    const end = { x: Math.max(x, Math.min(x + written.width, lane)), y };
-    return placed(note, written, { x, y }, way.length === 0 ? [] : [...way, end]);
+    const bend = [lane, end].map((each) => ({ x: each, y: top - gap }));
+    return placed(
+      note,
+      written,
+      { x, y },
+      way.length === 0 ? [] : [...way, ...bend, { x: end, y }],
+    );
   };
   // A line that is long, or passes another note, does not say whose the note is.
   const isPlain = from !== undefined && way.length === 1 && isFreeBelow(lane, from, cards);

@@ -52,6 +52,18 @@ ruleTester(rule, {
       },
     },
     {
+      name: 'private keys in notes',
+      topology: holding((document) => {
+        document.notes = [
+          { id: 'a', text: pem },
+          { id: 'b', text: `Prod.\n${pem}` },
+        ];
+      }),
+      findings: [{ messageId: 'privateKey', targets: ['cluster'] }],
+      fix: 'suggestion',
+      fixed: (document) => expect(document.notes).toEqual([{ id: 'b', text: 'Prod.' }]),
+    },
+    {
       name: 'a bootstrap token in an unknown key',
       topology: holding(({ hosts: [host] }) => {
         if (host) host['join'] = { token: 'abcdef.0123456789abcdef', port: 6443 };

@@ -1,0 +1,92 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { contains, overlaps } from '../../design/layout/rect.ts';
+import { notesInDesign } from '../../design/model/notes.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { svgMarkup } from '../../format/svg-element.ts';
+import { arbitraryNotes } from '../../testing/arbitrary-notes.ts';
+import { awkwardText } from '../../testing/awkward-text.ts';
+import { pictureDesigns } from '../../testing/picture-designs.ts';
+import { shapesOf } from '../../testing/picture-shapes.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { descriptionOf, drawWithAreas } from './draw-picture.ts';
+import type { PictureOptions } from './options.ts';
+
+const draw = (design: Topology, options: Partial<PictureOptions> = {}) =>
+  drawWithAreas(indexTopology(design), { language: 'en', theme: 'light', ...options });
+const textsIn = (design: Topology, options?: Partial<PictureOptions>): string[] =>
+  shapesOf(draw(design, options).picture).texts.map(({ text }) => text);
+
+const noted = topology()
+  .zones(3)
+  .loadBalancers(2)
+  .stacked(3)
+  .vip('10.0.0.100')
+  .with((design) => {
+    design.metadata.description = 'For payments';
+    design.notes = [
+      { id: 'a', text: 'Dark fibre', on: 'zone-c' },
+      { id: 'b', text: 'On loan', on: 'host-m3' },
+      { id: 'c', text: 'Old', on: 'host-lb1' },
+    ];
+  })
+  .build();
+
+it('puts a note into a free cell or below, and names an owner that is far away', () => {
+  const { notes, areas, picture } = draw(noted);
+  const [general, zone, near, far] = notes;
+  const frame = areas.get('zone-c')!;
+  expect(general?.rect.y).toBeLessThan(areas.get('vip')!.y);
+  expect(contains(frame, zone!.rect)).toBe(true);
+  expect(near?.rect.y).toBeGreaterThan(frame.y + frame.height);
+  expect([near?.heading, far?.heading]).toEqual([[], ['lb-1']]);
+  expect(descriptionOf(picture)).toContain('Note on master-3: On loan');
+});
+
+it('leaves out notes that are not wanted, whose owner is not shown, or that have a secret', () => {
+  expect(draw(noted, { notes: false }).notes).toEqual([]);
+  expect(textsIn(noted, { notes: 'owned' })).not.toContain('For payments');
+  expect(draw(noted, { only: ['zone-a'] }).notes.map(({ text }) => text)).toEqual([
+    'For payments',
+    'Old',
+  ]);
+  const text = `join with --token ${'abc123'}.${'0123456789abcdef'.split('').toReversed().join('')}`;
+  const leaking = { ...noted, notes: [{ id: 'a', text }] };
+  expect(svgMarkup(draw(leaking).picture)).not.toContain('abc123');
+});
+
+it('draws every note inside the picture, over no card and no other note, and as text', () => {
+  const designs = Object.values(pictureDesigns).filter(({ design }) => design.hosts.length > 0);
+  const text = fc.oneof(awkwardText(), fc.lorem({ maxCount: 40 }));
+  fc.assert(
+    fc.property(fc.constantFrom(...designs), arbitraryNotes(text), ({ design }, withNotes) => {
+      const { notes, table, picture } = draw(withNotes(design));
+      const cards = [...table.endpoints, ...table.rows.flatMap((row) => row.cards)];
+      expect(notes).toHaveLength(notesInDesign(withNotes(design)).length);
+      notes.forEach(({ rect }, at) => {
+        const others = [...cards.map(({ box }) => box), ...notes.slice(0, at).map((n) => n.rect)];
+        expect(others.filter((other) => overlaps(other, rect))).toEqual([]);
+        expect(rect.x + rect.width).toBeLessThan(Number(picture.attributes['width']));
+        expect(rect.y + rect.height).toBeLessThan(Number(picture.attributes['height']));
+      });
+      expect(svgMarkup(picture)).not.toMatch(/<(?!\/?(?:svg|title|desc|rect|g|text|path)\b)/);
+    }),
+    { numRuns: 150 },
+  );
+});
+
+it('says nothing against a sketch', () => {
+  const pair = topology().loadBalancers(2).vip('').build();
+  expect(textsIn(pair)).toContain('keepalived + HAProxy');
+  const sketch = topology().loadBalancers(2).controlPlanes(3).build();
+  expect(textsIn(sketch).join(' ')).not.toMatch(/No API endpoint|unusable|no address/);
+});
+
+it('draws the devices of a load balancer in their zones', () => {
+  const design = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
+  const { areas } = draw(design);
+  expect(contains(areas.get('zone-b')!, areas.get('f5:device-2')!)).toBe(true);
+  expect(textsIn(design).filter((text) => text === 'your device')).toHaveLength(2);
+  expect(textsIn(design, { failed: ['f5:device-1'] })).toContain('needs 1 of 2 · 1 up');
+});
