@@ -5,7 +5,7 @@ import type { Topology } from '../design/model/topology.ts';
 import { arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
 import { arbitraryNotes } from '../testing/arbitrary-notes.ts';
 import { awkwardText } from '../testing/awkward-text.ts';
-import { planned, stackedDesign } from '../testing/planned.ts';
+import { stackedDesign } from '../testing/planned.ts';
 import { said } from '../testing/said.ts';
 import { planChange } from './make-plan.ts';
 
@@ -27,12 +27,15 @@ it('gives the same verdict and config files with notes', () => {
 
 it('gives the same plan with notes', () => {
   const [three, five] = [stackedDesign(3), stackedDesign(5)];
-  const [growing, shrinking] = [planned(three, five).steps, planned(five, three).steps];
+  // Each step also has the design after it.
+  const stepsOf = (from: Topology, to: Topology) =>
+    planChange(from, to).steps.map((step) => ({ ...step, topology: undefined }));
+  const [growing, shrinking] = [stepsOf(three, five), stepsOf(five, three)];
   fc.assert(
     fc.property(notes, notes, (before, after) => {
-      expect(planChange(before(three), after(three)).steps).toEqual([]);
-      expect(planned(before(three), after(five)).steps).toEqual(growing);
-      expect(planned(before(five), after(three)).steps).toEqual(shrinking);
+      expect(stepsOf(before(three), after(three))).toEqual([]);
+      expect(stepsOf(before(three), after(five))).toEqual(growing);
+      expect(stepsOf(before(five), after(three))).toEqual(shrinking);
     }),
     { numRuns: 3 },
   );

@@ -5,9 +5,9 @@ import type { Topology } from '../design/model/topology.ts';
 import { heading, paragraph, tableBlock, type BlockPart } from './blocks/block.ts';
 
 const texts = localizedTexts({
-  title: { en: 'Notes', as: 'of the author' },
+  title: { en: 'Notes', as: 'remark' },
   owner: 'Applies to',
-  note: { en: 'Note', as: 'of the author' },
+  note: { en: 'Note', as: 'remark' },
 });
 
 /** What the author says about the whole design, a paragraph for each note. */

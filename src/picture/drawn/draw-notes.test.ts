@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { contains, overlaps } from '../../design/layout/rect.ts';
-import { notesInDesign } from '../../design/model/notes.ts';
+import { publicNotes } from '../../design/model/public-notes.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { svgMarkup } from '../../format/svg-element.ts';
 import { arbitraryNotes } from '../../testing/arbitrary-notes.ts';
@@ -63,7 +63,7 @@ it('draws every note inside the picture, over no card and no other note, and as 
     fc.property(fc.constantFrom(...designs), arbitraryNotes(text), ({ design }, withNotes) => {
       const { notes, table, picture } = draw(withNotes(design));
       const cards = [...table.endpoints, ...table.rows.flatMap((row) => row.cards)];
-      expect(notes).toHaveLength(notesInDesign(withNotes(design)).length);
+      expect(notes).toHaveLength(publicNotes(withNotes(design)).length);
       notes.forEach(({ rect }, at) => {
         const others = [...cards.map(({ box }) => box), ...notes.slice(0, at).map((n) => n.rect)];
         expect(others.filter((other) => overlaps(other, rect))).toEqual([]);

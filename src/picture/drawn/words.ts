@@ -100,7 +100,7 @@ export const pictureTexts = localizedTexts({
   reach: 'Clients and workers reach {name}{address}.',
   reachOwn: 'Each worker reaches the masters through its own proxy, {name}{address}.',
   rowOfCards: '{row}{needs}: {cards}.',
-  note: 'Note: {text}',
+  note: { en: 'Note: {text}', as: 'remark' },
   noteOn: 'Note on {name}: {text}',
   inBrackets: ' ({text})',
   cardsIn: '{cards} in {place}',
