@@ -1,5 +1,5 @@
 import { oncePerPart } from './once-per-part.ts';
-import type { Topology } from './topology.ts';
+import type { Topology, Host } from './topology.ts';
 
 // A value is stated, an example or unknown. `unknown.ts` has the unknown ones.
 
@@ -79,4 +79,9 @@ export function withoutExampleAddresses(topology: Topology): Topology {
       ),
     },
   };
+}
+
+/** Whether a host is only sketched. A real address ties it to the subnet of its location. */
+export function hasNoRealAddress(topology: Topology, { addresses }: Host): boolean {
+  return addresses.every((address) => address.trim() === '' || isExample(topology, address));
 }

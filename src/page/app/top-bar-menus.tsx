@@ -5,7 +5,7 @@ import type { MenuItem } from '../ui/menu-items.tsx';
 import { MenuEntries } from '../ui/menu.tsx';
 
 const groups = [
-  ['new-design', 'open-file', 'show-settings', 'copy-share-link'],
+  ['new-design', 'open-file', 'show-settings', 'toggle-simulation'],
   ['show-starters', 'find-design', 'import-text', 'show-library'],
   ['save-file', 'save-version', 'compare-designs', 'plan-change'],
   ['tidy-layout', 'spread-over-zones', 'present'],

@@ -18,6 +18,10 @@ const texts = localizedTexts({
   holdsAll: '{zone} holds all {count} hosts.',
   moved: '{names} moved to {zone}.',
   movedMany: '{count} hosts moved to {zone}.',
+  willHoldAll: '{zone} takes all {count} hosts',
+  willMove: '{names} {count|moves|move} to {zone}',
+  willMoveMany: '{count} hosts move to {zone}',
+  shareVip: 'Two load balancers share a VIP',
   leave: 'Leave it empty',
   left: 'Leave {zone} empty',
   hasAddress: 'The design has an API address already: {name}.',
@@ -29,6 +33,8 @@ const mostNames = 4;
 /** What a palette entry does to a design. */
 export interface PlannedAddition {
   readonly command: Command;
+  /** What the line says during the drag, if the drop does more than add one card. */
+  readonly foretold?: Message;
   /** Says which hosts have moved, and offers to take that back. */
   readonly notice?: { readonly message: Message; readonly action?: NoticeAction };
   /** The element that is shown instead of a new one. */
@@ -54,7 +60,7 @@ export function additionTo(
     case 'note':
       return { command: nothing };
     case 'endpoint':
-      return addAddress(index);
+      return item.kind === 'vip' ? addAddress(index) : { command: placeItem(item, place) };
     case 'failure-domain':
       return item.kind === 'zone'
         ? addZone(index, place, isLoose)
@@ -62,7 +68,7 @@ export function additionTo(
     case 'host':
       return { command: placeItem(item, place) };
     case 'component':
-      return { command: addCard(index, item, placeOfCard(index, item.kind, place)) };
+      return addCard(index, item, placeOfCard(index, item.kind, place));
   }
 }
 
@@ -82,24 +88,25 @@ function addCard(
   index: TopologyIndex,
   item: PaletteItem & { make: 'component' },
   place: DropPlace,
-): Command {
+): PlannedAddition {
   const command = placeItem(item, place);
-  if (item.kind !== 'load-balancer') return command;
+  if (item.kind !== 'load-balancer') return { command };
   const own = index.topology.endpoints.find(({ kind }) => kind === 'external-lb');
   if (own !== undefined && index.loadBalancers.length === 0 && place.host === undefined) {
     const { failureDomain } = place;
     return {
-      type: 'add-device',
-      endpoint: own.id,
-      ...(failureDomain !== undefined && { failureDomain }),
+      command: {
+        type: 'add-device',
+        endpoint: own.id,
+        ...(failureDomain !== undefined && { failureDomain }),
+      },
     };
   }
   const draft = new DesignDraft(index);
   draft.run(command);
   bringVip(draft);
-  return (
-    (draft.commands?.length === 2 && draft.batch(commandLabel(index.topology, command))) || command
-  );
+  const both = draft.commands?.length === 2 && draft.batch(commandLabel(index.topology, command));
+  return both ? { command: both, foretold: message(texts.shareVip) } : { command };
 }
 
 /** A sketch has one API address. Its kind is a choice in the inspector. */
@@ -135,13 +142,18 @@ function addZone(
     hosts.map((host) => ({ type: 'move-host', host: host.id, failureDomain: to(host) }));
   const data = { zone: added.name, count: hosts.length, names: hosts.map(({ name }) => name) };
   const isAll = hosts.length > 1 && hosts.length === withDeviceCards(index).hosts.size;
-  const said = isAll ? texts.holdsAll : hosts.length > mostNames ? texts.movedMany : texts.moved;
+  const [will, did] = isAll
+    ? [texts.willHoldAll, texts.holdsAll]
+    : hosts.length > mostNames
+      ? [texts.willMoveMany, texts.movedMany]
+      : [texts.willMove, texts.moved];
   const label = commandLabel(index.topology, command);
   const back = moves(({ failureDomain }) => failureDomain ?? null);
   return {
     command: { type: 'batch', label, commands: [command, ...moves(() => id)] },
+    foretold: message(will, data),
     notice: {
-      message: message(said, data),
+      message: message(did, data),
       action: {
         label: message(texts.leave),
         command: { type: 'batch', label: message(texts.left, data), commands: back },

@@ -33,6 +33,8 @@ export const testIds = {
   verdict: 'verdict',
   toFill: 'to-fill',
   /** An item of the verdict bar, by the kind that fails. */
+  nextStep: 'next-step',
+  step: 'step',
   verdictSentence: 'verdict-sentence',
   /** The part of the verdict bar that shows the availability of the API. */
   availabilityChip: 'verdict-availability',

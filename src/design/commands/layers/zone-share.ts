@@ -1,6 +1,6 @@
 import { withDeviceCards } from '../../graph/device-cards.ts';
 import type { TopologyIndex } from '../../graph/topology-index.ts';
-import { isExample } from '../../model/examples.ts';
+import { hasNoRealAddress } from '../../model/examples.ts';
 import { groupBy } from '../../model/group-by.ts';
 import type { FailureDomain, Host } from '../../model/topology.ts';
 
@@ -18,8 +18,7 @@ export function shareOfZone(
 ): readonly Host[] {
   const index = withDeviceCards(stored);
   const { hosts, failureDomains } = index.topology;
-  const isSketched = ({ addresses }: Host): boolean =>
-    addresses.every((address) => address.trim() === '' || isExample(index.topology, address));
+  const isSketched = (host: Host): boolean => hasNoRealAddress(index.topology, host);
   const others = failureDomains.filter(({ id, kind }) => kind === 'zone' && id !== zone.id);
   if (others.length === 0) {
     return hosts.filter((host) => host.failureDomain === zone.parent && isSketched(host));

@@ -1,63 +1,63 @@
-import { ArrowRight, Check, CircleDashed } from 'lucide-react';
-import type { ReactNode } from 'react';
-import { useAction } from '../../platform/react/actions.tsx';
-import { useEdit } from '../../platform/react/edit.ts';
-import { useNarrow } from '../../platform/react/narrow.ts';
-import { useCalmPositionFreeIndex, useSession } from '../../platform/react/workspace.tsx';
-import { presentParts, type NextStep } from '../../store/next-step.ts';
-import { Button } from '../../ui/button.tsx';
-import styles from './verdict.module.css';
+import { Pencil } from 'lucide-react';
+import { useMemo, type ReactNode } from 'react';
+import { nextSketchStep } from '../../../design/commands/layers/sketch-steps.ts';
+import { planAddition } from '../../platform/react/addition.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
+import {
+  useText,
+  usePositionFreeIndex,
+  useWorkspace,
+  useSession,
+} from '../../platform/react/workspace.tsx';
+import { testIds } from '../../ui/test-ids.ts';
+import { StepButton } from './step-button.tsx';
 import { texts } from './texts.ts';
+import { useAnnouncement } from './use-announcement.ts';
+import styles from './verdict.module.css';
 
-/** What an unfinished design needs next, with a button that adds it. */
-export function NextStepLine({ step }: { step: NextStep }): ReactNode {
-  const t = useTexts(texts);
-  const { part } = step;
-  const count = step.command === undefined ? 1 : step.count;
+function Next({ sentence, children }: { sentence: string; children?: ReactNode }): ReactNode {
+  useAnnouncement(sentence);
   return (
     <>
-      <ArrowRight size={16} className={styles['next'] ?? ''} aria-hidden />
-      <b>{t(`next.${part}.say`, { count })}</b>
-      <NextStepButton step={step} />
-      <span className={styles['why']}>{t(`next.${part}.why`)}</span>
-      <span className={styles['grow']} />
-      {!useNarrow() && <Parts />}
+      <Pencil size={17} className={styles['next'] ?? ''} aria-hidden />
+      <b className={styles['sentence']} data-testid={testIds.nextStep}>
+        {sentence}
+      </b>
+      {children}
     </>
   );
 }
 
-export function NextStepButton({ step }: { step: NextStep }): ReactNode {
-  const t = useTexts(texts);
-  const { part } = step;
-  const add = useAction(part === 'links' ? 'add-load-balancer' : `add-${part}`);
-  const edit = useEdit();
+/** What a sketch needs next, with the buttons that add it. */
+export function NextStepLine(): ReactNode {
+  const { say } = useText();
+  const index = usePositionFreeIndex();
+  const step = useMemo(() => nextSketchStep(index), [index]);
   return (
-    <Button
-      size="s"
-      variant="primary"
-      className={styles['step'] ?? ''}
-      disabled={!add.enabled}
-      onClick={() => (step.command === undefined ? add.run() : edit(step.command))}
-    >
-      {t(`next.${part}.add`, { count: step.command === undefined ? 1 : step.count })}
-    </Button>
+    step && (
+      <Next sentence={say(step.sentence)}>
+        {step.choices.map(({ label, command }, at) => (
+          <StepButton key={say(label)} label={label} command={command} isMain={at === 0} />
+        ))}
+      </Next>
+    )
   );
 }
 
-/** Which of the parts that the design needs it already has. */
-function Parts(): ReactNode {
+/** The sentence that replaces the line while a palette entry is dragged, if there is one. */
+export function useDragLine(isEmpty: boolean): ReactNode {
   const t = useTexts(texts);
-  const intact = useSession((state) => state.assessment?.verdict.intact);
-  const parts = presentParts(useCalmPositionFreeIndex(), intact);
+  const { say } = useText();
+  const workspace = useWorkspace();
+  const item = useSession((state) => state.draggedItem);
+  const foretold = useMemo(
+    () => item && planAddition(workspace, item, {}).foretold,
+    [workspace, item],
+  );
+  if (item === null || !isEmpty) return foretold && <Next sentence={say(foretold)} />;
   return (
-    <ul className={styles['parts']}>
-      {Array.from(parts, ([part, isThere]) => (
-        <li key={part} data-missing={!isThere || undefined}>
-          {isThere ? <Check size={14} aria-hidden /> : <CircleDashed size={14} aria-hidden />}
-          {t(`next.${part}.name`)}
-        </li>
-      ))}
-    </ul>
+    <Next sentence={t('dropAnywhere')}>
+      <span className={styles['quiet']}>{t('escape')}</span>
+    </Next>
   );
 }

@@ -27,30 +27,6 @@ export const texts = {
   goal: { missed: 'Goal missed: show the way', is: 'The goal: {goal}' },
   showProblems: 'Show the problems',
   views: 'Views',
-  next: {
-    endpoint: { name: 'Endpoint' },
-    'load-balancer': {
-      name: 'Load balancers',
-      say: 'Next: add a load balancer',
-      add: 'Add a load balancer',
-      why: 'It sends requests to the masters that work.',
-    },
-    'control-plane': {
-      name: 'Masters',
-      say: 'Next: add a master',
-      add: 'Add a master',
-      why: 'Masters run the API server.',
-    },
-    etcd: {
-      name: 'etcd',
-      say: 'Next: give each master an etcd member',
-      add: '{count|Add an etcd member|Add {count} etcd members}',
-      why: 'etcd stores the state of the cluster.',
-    },
-    links: {
-      say: 'Next: add the missing {count|link|links}',
-      add: '{count|Add the link|Add {count} links}',
-      why: 'Requests go only where links lead.',
-    },
-  },
+  dropAnywhere: 'Drop it anywhere',
+  escape: 'Esc brings the start page back',
 } satisfies TextTable;

@@ -104,16 +104,16 @@ function show(design: Topology) {
 const sentence = `[data-testid="${testIds.verdictSentence}"]`;
 
 describe('VerdictBar', () => {
-  it('is absent while the canvas is empty', () => {
+  it('says nothing while the canvas is empty', () => {
     const { page: bar } = show(emptyTopology('new'));
-    expect(bar.container.textContent).toBe('');
+    expect(bar.all(`${sentence}, [data-testid="${testIds.nextStep}"]`)).toEqual([]);
   });
 
   it('says what an unfinished design needs next, and adds it', () => {
     const design = topology().controlPlanes(3).loadBalancers(1).build();
     const { page: bar, document } = show(design);
-    expect(bar.container.textContent).toContain('give each master an etcd member');
-    click(bar.get('button'));
+    expect(bar.container.textContent).toContain('Next: where does etcd run?');
+    click(bar.get(`[data-testid="${testIds.step}"]`));
     expect(document.getState().topology.components).toHaveLength(design.components.length + 3);
   });
 
@@ -128,7 +128,7 @@ describe('VerdictBar', () => {
     // The address, the API's name and the backup target.
     expect(count.textContent).toBe('3 to fill in');
     click(count);
-    expect(session.getState().panel).toBe('problems');
+    expect(ran.at(-1)).toBe('show-hosts');
   });
 
   it('names the zone that must not fail first, and selects and highlights it', () => {
@@ -222,13 +222,12 @@ describe('VerdictBar', () => {
     const { page: bar, judge } = show(design);
     judge(design);
     ran.length = 0;
-    for (const view of bar.all('nav button')) click(view);
+    for (const view of bar.all('fieldset button')) click(view);
     expect(ran).toEqual([
       'show-problems',
-      'show-analysis',
       'show-hosts',
-      'show-files',
       'show-mermaid',
+      'show-files',
       'show-settings',
     ]);
   });
@@ -242,7 +241,6 @@ describe('VerdictBar', () => {
     click(figure);
     expect(session.getState()).toMatchObject({
       panel: 'analysis',
-      analysisSection: 'downtime',
     });
   });
 

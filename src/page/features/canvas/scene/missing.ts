@@ -1,7 +1,7 @@
+import { hostsWithoutMember } from '../../../../design/commands/layers/missing-parts.ts';
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { Layout } from '../../../../design/layout/layout-topology.ts';
 import type { Component } from '../../../../design/model/topology.ts';
-import { hostsWithoutMember } from '../../../store/next-step.ts';
 
 /** With more hosts, a placeholder on each would say nothing that the next step does not. */
 const most = 9;

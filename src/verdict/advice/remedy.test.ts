@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { applyCommand } from '../../../design/commands/apply.ts';
-import { checkDesign } from '../../../verdict/diagnostics/run.ts';
-import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { templateById } from '../../../design/model/templates/registry.ts';
-import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
+import { applyCommand } from '../../design/commands/apply.ts';
+import { checkDesign } from '../../verdict/diagnostics/run.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { templateById } from '../../design/model/templates/registry.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { remedyOf } from './remedy.ts';
 
 const judged = (id: string) => {

@@ -1,0 +1,64 @@
+import { etcdAccessOf, backendsOf, type TopologyIndex } from '../../graph/topology-index.ts';
+import type { ControlPlane, LoadBalancer, Endpoint } from '../../model/topology.ts';
+import { DesignDraft } from '../draft.ts';
+import { addToHost } from './grow.ts';
+
+/** Adds the parts without which no request is answered. */
+
+/** Hosts whose masters need an etcd member there. */
+export function hostsWithoutMember(index: TopologyIndex): readonly string[] {
+  const isStacked = index.topology.etcdClusters.every(({ placement }) => placement === 'stacked');
+  return isStacked ? [...new Set(mastersWithoutEtcd(index).map(({ host }) => host))] : [];
+}
+
+function mastersWithoutEtcd(index: TopologyIndex): readonly ControlPlane[] {
+  return index.controlPlanes.filter((master) => etcdAccessOf(index, master) === undefined);
+}
+
+/** Gives each master that reaches no etcd a member on its host, or a link to the external cluster. */
+export function giveMastersEtcd(draft: DesignDraft): void {
+  for (const host of hostsWithoutMember(draft.index)) addToHost(draft, host, 'etcd');
+  const external = draft.index.topology.etcdClusters.find(
+    ({ placement, members }) => placement === 'external' && members.length > 0,
+  );
+  if (external === undefined) return;
+  for (const { id } of mastersWithoutEtcd(draft.index)) {
+    draft.run({ type: 'connect', from: id, to: external.id });
+  }
+}
+
+/** Links the load balancers and endpoints that forward nowhere. */
+export function addMissingLinks(draft: DesignDraft): void {
+  const { index } = draft;
+  for (const front of [...index.loadBalancers, ...index.topology.endpoints]) {
+    if (hasTargets(index, front)) continue;
+    for (const { id } of targetsFor(index, front))
+      draft.run({ type: 'connect', from: front.id, to: id });
+  }
+}
+
+function hasTargets(index: TopologyIndex, front: LoadBalancer | Endpoint): boolean {
+  return front.kind === 'vip' || front.kind === 'kube-vip'
+    ? front.members.length > 0
+    : backendsOf(index, front.id).length > 0;
+}
+
+function targetsFor(
+  { loadBalancers, controlPlanes }: TopologyIndex,
+  { kind }: LoadBalancer | Endpoint,
+): readonly { readonly id: string }[] {
+  switch (kind) {
+    case 'vip':
+      return loadBalancers;
+    case 'load-balancer':
+    case 'kube-vip':
+    case 'node-proxy':
+      return controlPlanes;
+    case 'direct':
+      return controlPlanes.slice(0, 1);
+    case 'cloud-lb':
+    case 'external-lb':
+    case 'dns':
+      return loadBalancers.length > 0 ? loadBalancers : controlPlanes;
+  }
+}

@@ -1,0 +1,120 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { applyCommand } from '../../design/commands/apply.ts';
+import type { Command } from '../../design/commands/command.ts';
+import { commandLabel } from '../../design/commands/describe-command.ts';
+import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
+import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { afterDrops } from '../../testing/drops.ts';
+import { remedyOf } from '../../verdict/advice/remedy.ts';
+import type { Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
+import { checkDesign } from '../../verdict/diagnostics/run.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { questionOf } from '../../verdict/unknown/questions.ts';
+import { paletteItems } from './place-item.ts';
+import type { PaletteItem } from './session-store.ts';
+
+const drop = fc.record({
+  item: fc.oneof(
+    {
+      weight: 3,
+      arbitrary: fc.constantFrom(...paletteItems.filter(({ make }) => make === 'component')),
+    },
+    { weight: 1, arbitrary: fc.constant<PaletteItem>({ make: 'failure-domain', kind: 'zone' }) },
+    { weight: 1, arbitrary: fc.constantFrom(...paletteItems) },
+  ),
+  on: fc.option(fc.nat(30), { nil: undefined, freq: 2 }),
+});
+
+/** More clicks than any drawing needs. */
+const mostClicks = 10;
+
+/** The first button in the line. */
+function mainButton(index: TopologyIndex, findings: readonly Diagnostic[]): Command | undefined {
+  const step = nextSketchStep(index);
+  if (step !== undefined) return step.choices[0]?.command;
+  const [fact] = sayVerdict(index).facts;
+  const fix = fact === undefined ? remedyOf(index, findings) : questionOf(index, fact)?.answers[0];
+  return fix ? { type: 'batch', label: fix.label, commands: fix.commands } : undefined;
+}
+
+function clickToGreen(start: Topology): void {
+  const story: string[] = [];
+  let [topology, errors] = [start, Infinity];
+  for (let clicks = 0; ; clicks += 1) {
+    const index = indexTopology(topology);
+    const { state, sentence } = sayVerdict(index);
+    const { findings } = checkDesign(index);
+    const now = findings.filter(({ severity, isGap }) => severity === 'error' && !isGap);
+    story.push(`${renderMessage(sentence, 'en')} (${now.map(({ rule }) => rule).join(' ')})`);
+    expect(now.length, story.join('\n')).toBeLessThanOrEqual(errors);
+    if (state === 'survives') return;
+    if (state !== 'sketch') errors = now.length;
+    const command = mainButton(index, findings);
+    const result = command && applyCommand(topology, command);
+    if (command === undefined || result?.ok !== true || clicks === mostClicks) {
+      throw new Error(`Dead end:\n${story.join('\n')}`);
+    }
+    story.push(`  click ${renderMessage(commandLabel(topology, command), 'en')}`);
+    ({ topology } = result);
+  }
+}
+
+it('the main button leads to green after any drops, and never raises the number of errors', () => {
+  fc.assert(
+    fc.property(fc.array(drop, { minLength: 1, maxLength: 12 }), (drops) =>
+      clickToGreen(afterDrops(drops)),
+    ),
+  );
+});
+
+it('the main button leads to green after any deletions too', () => {
+  fc.assert(
+    fc.property(
+      fc.array(drop, { minLength: 3, maxLength: 12, size: 'max' }),
+      fc.array(fc.nat(), { maxLength: 3 }),
+      (drops, deletions) => {
+        const left = deletions.reduce((topology, at) => {
+          const all = [...topology.links, ...topology.components, ...topology.endpoints];
+          const ids = all
+            .slice(at % all.length)
+            .slice(0, 1)
+            .map(({ id }) => id);
+          const result = applyCommand(topology, { type: 'remove', ids });
+          return result.ok ? result.topology : topology;
+        }, afterDrops(drops));
+        clickToGreen(left);
+      },
+    ),
+  );
+});
+
+it('two load balancers and three masters in any order are green after one click', () => {
+  const kinds = [
+    'load-balancer',
+    'load-balancer',
+    'control-plane',
+    'control-plane',
+    'control-plane',
+  ] as const;
+  fc.assert(
+    fc.property(fc.shuffledSubarray([...kinds], { minLength: 5 }), (order) => {
+      const drawn = afterDrops(order.map((kind) => ({ item: { make: 'component', kind } })));
+      const choices = nextSketchStep(indexTopology(drawn))?.choices ?? [];
+      expect(choices).toHaveLength(2);
+      for (const { command } of choices) {
+        const result = applyCommand(drawn, command);
+        if (!result.ok) throw new Error('refused');
+        const index = indexTopology(result.topology);
+        expect(renderMessage(sayVerdict(index).sentence, 'en')).toBe('Survives any one host');
+        const problems = checkDesign(index).findings.filter(
+          ({ isGap, severity }) => !isGap && severity === 'error',
+        );
+        expect(problems).toEqual([]);
+      }
+    }),
+    { numRuns: 20 },
+  );
+});

@@ -1,0 +1,28 @@
+import { applyCommand } from '../design/commands/apply.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import { blankTopology } from '../design/model/blank-topology.ts';
+import type { Topology } from '../design/model/topology.ts';
+import type { DropPlace } from '../page/store/place-item.ts';
+import { additionTo } from '../page/store/plan-addition.ts';
+import type { PaletteItem } from '../page/store/session-store.ts';
+
+/** A palette entry, and which of the design's hosts and locations it is dropped on. */
+export interface Drop {
+  readonly item: PaletteItem;
+  /** Undefined for the free canvas. */
+  readonly on?: number | undefined;
+}
+
+/** Drops palette entries on the canvas, one after another. A refused drop changes nothing. */
+export function afterDrops(drops: readonly Drop[], start: Topology = blankTopology()): Topology {
+  return drops.reduce((topology, { item, on }) => {
+    const places: DropPlace[] = [
+      ...topology.failureDomains.map(({ id }) => ({ failureDomain: id })),
+      ...topology.hosts.map(({ id, failureDomain }) => ({ host: id, failureDomain })),
+    ];
+    const place = (on === undefined ? undefined : places[on % places.length]) ?? {};
+    const { command } = additionTo(indexTopology(topology), item, place, () => true);
+    const result = applyCommand(topology, command);
+    return result.ok ? result.topology : topology;
+  }, start);
+}
