@@ -19,7 +19,7 @@ import { texts } from './texts.ts';
 export function Dock(): ReactNode {
   const t = useTexts(texts);
   const problems = useSession(countedProblems);
-  const toFill = useSession(({ assessment }) => assessment?.toFill.length ?? 0);
+  const toFill = useSession(({ assessment }) => assessment?.toFill ?? 0);
   const simulating = useSession(isSimulating);
   const reading = useDocument((state) => state.readOnly) || simulating;
   const open = useSession(shownPanel);

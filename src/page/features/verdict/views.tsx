@@ -12,7 +12,7 @@ import styles from './verdict.module.css';
 export const Views = memo(function Views({ disabled }: { disabled: boolean }): ReactNode {
   const t = useTexts(texts);
   const problems = useSession(countedProblems);
-  const toFill = useSession(({ assessment }) => assessment?.toFill.length ?? 0);
+  const toFill = useSession(({ assessment }) => assessment?.toFill ?? 0);
   return (
     <fieldset className={styles['views']} aria-label={t('views')} disabled={disabled}>
       <View id="show-problems">

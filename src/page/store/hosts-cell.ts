@@ -1,0 +1,52 @@
+import type { OpenValue } from '../../design/site/open-values.ts';
+import type { Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
+
+/** A cell of the panel Hosts. */
+export interface HostsCell {
+  readonly what:
+    | Exclude<OpenValue['what'], 'endpoint'>
+    | 'name'
+    | 'zone'
+    | 'ssh-user'
+    | 'package-source';
+  /** Absent for a setting of the cluster. */
+  readonly element?: string | undefined;
+}
+
+export function cellKey({ what, element = '' }: HostsCell): string {
+  return `${what} ${element}`;
+}
+
+/** By rule, or by rule and text. */
+const checkedBy: Readonly<Record<string, HostsCell['what']>> = {
+  'naming/hostname-duplicate': 'name',
+  'naming/hostname-invalid': 'name',
+  'naming/path-unsafe': 'name',
+  'naming/reserved': 'name',
+  'network/ip-invalid': 'address',
+  'network/ip-duplicate': 'address',
+  'network/other-subnet': 'address',
+  'network/vip-in-cluster-cidr': 'address',
+  'lb/vip-dhcp': 'address',
+  'lb/vip-duplicate': 'address',
+  'lb/vip-is-host-ip': 'address',
+  'lb/vip-subnet': 'address',
+  'etcd/no-backup': 'backup',
+  'control-plane/endpoint-mismatch': 'api-name',
+  'control-plane/endpoint-node-ip': 'api-name',
+  'control-plane/unusable-setting name': 'api-name',
+  'control-plane/unusable-setting address': 'api-name',
+  'control-plane/unusable-setting balancer': 'address',
+  'control-plane/unusable-setting interface': 'interface',
+  'control-plane/unusable-setting packageSource': 'package-source',
+};
+
+/** The cells whose values cause a problem. Nobody knows which of two equal values is the wrong one. */
+export function cellsOfProblem({ rule, messageId, targets }: Diagnostic): readonly HostsCell[] {
+  const what = checkedBy[`${rule} ${messageId}`] ?? checkedBy[rule];
+  if (what === undefined) return [];
+  if (what === 'api-name' || what === 'package-source') return [{ what }];
+  return (rule.endsWith('-duplicate') ? targets : [targets[0]])
+    .filter(({ kind }) => kind === 'host' || kind === 'endpoint' || what === 'backup')
+    .map(({ id }) => ({ what, element: id }));
+}
