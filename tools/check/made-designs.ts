@@ -8,8 +8,8 @@ import { componentKinds } from '../../src/design/model/schema/components.ts';
 import { endpointKinds } from '../../src/design/model/schema/endpoints.ts';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
+import { afterDrops } from '../../src/page/store/after-drops.ts';
 import type { PaletteItem } from '../../src/page/store/session-store.ts';
-import { afterDrops } from '../../src/testing/drops.ts';
 import { importedDesign, hostFilesOf } from '../../src/testing/host-files.ts';
 
 // Designs as people make them: from templates, drops in any order, lists of hosts, imports with

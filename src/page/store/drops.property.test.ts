@@ -7,12 +7,12 @@ import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { afterDrops } from '../../testing/drops.ts';
 import { remedyOf } from '../../verdict/advice/remedy.ts';
 import type { Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
+import { afterDrops } from './after-drops.ts';
 import { paletteItems } from './place-item.ts';
 import type { PaletteItem } from './session-store.ts';
 
@@ -40,7 +40,8 @@ function mainButton(index: TopologyIndex, findings: readonly Diagnostic[]): Comm
   return fix ? { type: 'batch', label: fix.label, commands: fix.commands } : undefined;
 }
 
-function clickToGreen(start: Topology): void {
+/** What the line said and what was clicked, if that went wrong. */
+function deadEnd(start: Topology): string | undefined {
   const story: string[] = [];
   let [topology, errors] = [start, Infinity];
   for (let clicks = 0; ; clicks += 1) {
@@ -49,13 +50,13 @@ function clickToGreen(start: Topology): void {
     const { findings } = checkDesign(index);
     const now = findings.filter(({ severity, isGap }) => severity === 'error' && !isGap);
     story.push(`${renderMessage(sentence, 'en')} (${now.map(({ rule }) => rule).join(' ')})`);
-    expect(now.length, story.join('\n')).toBeLessThanOrEqual(errors);
-    if (state === 'survives') return;
+    if (now.length > errors) return story.join('\n');
+    if (state === 'survives') return undefined;
     if (state !== 'sketch') errors = now.length;
     const command = mainButton(index, findings);
     const result = command && applyCommand(topology, command);
     if (command === undefined || result?.ok !== true || clicks === mostClicks) {
-      throw new Error(`Dead end:\n${story.join('\n')}`);
+      return story.join('\n');
     }
     story.push(`  click ${renderMessage(commandLabel(topology, command), 'en')}`);
     ({ topology } = result);
@@ -64,9 +65,9 @@ function clickToGreen(start: Topology): void {
 
 it('the main button leads to green after any drops, and never raises the number of errors', () => {
   fc.assert(
-    fc.property(fc.array(drop, { minLength: 1, maxLength: 12 }), (drops) =>
-      clickToGreen(afterDrops(drops)),
-    ),
+    fc.property(fc.array(drop, { minLength: 1, maxLength: 12 }), (drops) => {
+      expect(deadEnd(afterDrops(drops))).toBeUndefined();
+    }),
   );
 });
 
@@ -85,7 +86,7 @@ it('the main button leads to green after any deletions too', () => {
           const result = applyCommand(topology, { type: 'remove', ids });
           return result.ok ? result.topology : topology;
         }, afterDrops(drops));
-        clickToGreen(left);
+        expect(deadEnd(left)).toBeUndefined();
       },
     ),
   );

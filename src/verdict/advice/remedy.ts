@@ -31,7 +31,7 @@ const mostSteps = 6;
 const mostElements = 500;
 
 /** The button beside a red verdict. */
-export type Remedy = Pick<Fix, 'label' | 'commands'>;
+export type VerdictRemedy = Pick<Fix, 'label' | 'commands'>;
 
 /** A design with its problems. */
 interface Judged {
@@ -43,9 +43,12 @@ interface Judged {
  * The next edit on the way to a green verdict. It never raises the number of errors: a change that
  * would uncover some comes together with the changes that remove them.
  */
-export function remedyOf(index: TopologyIndex, findings: readonly Diagnostic[]): Remedy | null {
+export function remedyOf(
+  index: TopologyIndex,
+  findings: readonly Diagnostic[],
+): VerdictRemedy | null {
   if (index.elements.size > mostElements) return null;
-  const steps: Remedy[] = [];
+  const steps: VerdictRemedy[] = [];
   let now: Judged = { index, findings };
   while (steps.length < mostSteps) {
     const step = nextStep(now);
@@ -67,7 +70,7 @@ function errorsIn(findings: readonly Diagnostic[]): number {
 }
 
 /** The first change after which the verdict no longer names the same loss, or else names fewer. */
-function nextStep(judged: Judged): (Remedy & { readonly after: TopologyIndex }) | undefined {
+function nextStep(judged: Judged): (VerdictRemedy & { readonly after: TopologyIndex }) | undefined {
   const before = sayVerdict(judged.index);
   if (before.likely !== 'fails' && before.likely !== 'down') return undefined;
   let partial: ReturnType<typeof nextStep>;
@@ -91,7 +94,10 @@ function helpOf({ ids, fatal, likely }: SaidVerdict, after: SaidVerdict): 'all' 
 }
 
 /** The fixes of the problems come first in a real cluster, because they change the least. */
-function* candidates({ index, findings }: Judged, { cause, ids }: SaidVerdict): Iterable<Remedy> {
+function* candidates(
+  { index, findings }: Judged,
+  { cause, ids }: SaidVerdict,
+): Iterable<VerdictRemedy> {
   const isAbout = ({ rule, targets }: Diagnostic): boolean =>
     rule === cause?.rule || targets.some(({ id }) => ids.includes(id));
   const fixes = findings
@@ -105,10 +111,12 @@ function* candidates({ index, findings }: Judged, { cause, ids }: SaidVerdict): 
 }
 
 /** What a drawing usually lacks. Only sketched hosts are moved, because an address ties a host. */
-function* usualChanges(index: TopologyIndex, isSketched: boolean): Iterable<Remedy> {
+function* usualChanges(index: TopologyIndex, isSketched: boolean): Iterable<VerdictRemedy> {
   const zones = domainsOfKind(index, 'zone').length;
   const balancers = 2 - index.loadBalancers.length;
-  const hasOtherFront = index.topology.endpoints.some(({ kind }) => kind !== 'vip');
+  const hasOtherFront = index.topology.endpoints.some(
+    ({ kind }) => !['vip', 'dns', 'direct'].includes(kind),
+  );
   const { environment } = index.topology.cluster;
   const changes: [label: Localized, fits: boolean, build: (draft: DesignDraft) => void][] = [
     [texts.etcd, true, giveMastersEtcd],

@@ -83,7 +83,7 @@ function show(design: Topology) {
           unknown: [],
           statement: sayVerdict(indexTopology(judged)),
           answers: [],
-          toFill: [],
+          toFill: 0,
           remedy: null,
           unusedWaivers: [],
         },

@@ -1,10 +1,10 @@
-import { applyCommand } from '../design/commands/apply.ts';
-import { indexTopology } from '../design/graph/topology-index.ts';
-import { blankTopology } from '../design/model/blank-topology.ts';
-import type { Topology } from '../design/model/topology.ts';
-import type { DropPlace } from '../page/store/place-item.ts';
-import { additionTo } from '../page/store/plan-addition.ts';
-import type { PaletteItem } from '../page/store/session-store.ts';
+import { applyCommand } from '../../design/commands/apply.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { blankTopology } from '../../design/model/blank-topology.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import type { DropPlace } from './place-item.ts';
+import { additionTo } from './plan-addition.ts';
+import type { PaletteItem } from './session-store.ts';
 
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */
 export interface Drop {
