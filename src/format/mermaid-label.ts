@@ -20,8 +20,11 @@ export function bareLabel(label: string): string | undefined {
  * a space.
  */
 export function mermaidLabel(label: string): string {
-  const bare = bareLabel(label);
-  if (bare !== undefined) return bare;
+  return bareLabel(label) ?? quotedLabel(label);
+}
+
+/** Like {@link mermaidLabel}, but always in quotes. */
+export function quotedLabel(label: string): string {
   const lines = label.split(/\r\n|\n/).map((line) => escapeLine(plainText(line)));
   const text = guardColons(lines.join('<br/>'));
   // In a label of several lines, Mermaid reads its codes before it looks for icons and formulas.

@@ -1,5 +1,5 @@
 import { mermaidClassName, printedIds } from './mermaid-id.ts';
-import { bareLabel, mermaidComment, mermaidLabel } from './mermaid-label.ts';
+import { bareLabel, mermaidComment, mermaidLabel, quotedLabel } from './mermaid-label.ts';
 import { fileText, matching, UnprintableError } from './text.ts';
 
 /** Shapes by Mermaid's own names. `cylinder` is `[( )]`, `stadium` is `([ ])`. */
@@ -66,7 +66,18 @@ export interface MermaidRemark {
   readonly text: string;
 }
 
+/** A text in the shape of a flag. */
+export interface MermaidNote {
+  readonly kind: 'note';
+  readonly id: string;
+  readonly text: string;
+  readonly className: string;
+  /** Id of the vertex or subgraph that a dotted line joins it to. */
+  readonly on?: string;
+}
+
 export type MermaidStatement =
+  | MermaidNote
   | MermaidVertex
   | MermaidEdge
   | MermaidSubgraph
@@ -148,6 +159,8 @@ function collectIds(statements: readonly MermaidStatement[]): string[] {
         return [statement.id, ...collectIds(statement.children)];
       case 'sequence':
         return [...statement.ids];
+      case 'note':
+        return statement.on === undefined ? [statement.id] : [statement.on, statement.id];
       case 'remark':
         return [];
     }
@@ -170,6 +183,9 @@ function printStatements(
         break;
       case 'sequence':
         lines.push(`${indent}${statement.ids.map((id) => idOf(id, ids)).join(' ~~~ ')}`);
+        break;
+      case 'note':
+        lines.push(`${indent}${noteText(statement, ids)}`);
         break;
       case 'remark':
         lines.push(...mermaidComment(statement.text, indent));
@@ -207,6 +223,12 @@ function vertexText(vertex: MermaidVertex, ids: ReadonlyMap<string, string>): st
     shape === 'rect' && bareLabel(label) === id ? '' : `${open}${mermaidLabel(label)}${close}`;
   const style = vertex.className === undefined ? '' : `:::${mermaidClassName(vertex.className)}`;
   return `${id}${box}${style}`;
+}
+
+function noteText(note: MermaidNote, ids: ReadonlyMap<string, string>): string {
+  const line = note.on === undefined ? '' : `${idOf(note.on, ids)} -.- `;
+  const style = mermaidClassName(note.className);
+  return `${line}${idOf(note.id, ids)}>${quotedLabel(note.text)}]:::${style}`;
 }
 
 function edgeText(edge: MermaidEdge, ids: ReadonlyMap<string, string>): string {

@@ -1,4 +1,7 @@
+import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Message } from '../../design/model/message.ts';
+import { withDesignNotes } from '../../design/model/notes.ts';
+import { noteLimits } from '../../design/model/schema/notes.ts';
 import {
   topologySchema,
   type ComponentKind,
@@ -12,6 +15,7 @@ import { withUnknown } from '../unknown.ts';
 import type { DrawnCluster } from './clusters.ts';
 import { DesignNotes } from './design-notes.ts';
 import { originOf, readingOf } from './drawing.ts';
+import { ownerAmong } from './flowchart-notes.ts';
 import type { Recognised } from './recognised.ts';
 import { isLayerSymbol, type DiagramPart } from './parts.ts';
 import { prefixOf, type DrawnHost } from './places.ts';
@@ -85,6 +89,7 @@ class Builder {
     this.#addHosts(domainIds);
     const clusterIds = this.#addClusters();
     this.#addEndpoints();
+    this.#addDevices(domainIds);
     this.#addForwarding();
     this.#addStorage(clusterIds);
     return {
@@ -104,7 +109,17 @@ class Builder {
       metadata: { name: this.#findings.name },
       ...this.#rows,
     });
-    return withUnknown(topology, [...neverDrawn, ...notDrawn(topology, this.#findings.parts)]);
+    const index = indexTopology(topology);
+    const notes = this.#findings.notes
+      .filter(({ text }) => text !== '')
+      .slice(0, noteLimits.count)
+      .map(({ text, on: shape = '' }) => {
+        const on = ownerAmong(index, this.#elementsByShape.get(shape) ?? []);
+        const kept = text.slice(0, noteLimits.length);
+        return { id: this.#newId('note'), text: kept, ...(on !== undefined && { on }) };
+      });
+    const unknown = [...neverDrawn, ...notDrawn(topology, this.#findings.parts)];
+    return withUnknown(withDesignNotes(topology, notes), unknown);
   }
 
   #newId(prefix: string): string {
@@ -273,6 +288,24 @@ class Builder {
               },
       );
       this.#addPart(part, base.id, kind);
+    }
+  }
+
+  /** A diagram of zones shows devices without their endpoint, which is then added. */
+  #addDevices(domainIds: ReadonlyMap<string, string>): void {
+    const { endpoints } = this.#rows;
+    for (const { id: ownShape, name, endpoint: shape = '', box = '' } of this.#findings.devices) {
+      const [id] = this.#elementsByShape.get(shape) ?? [];
+      const own = endpoints.filter((each) => each.kind === 'external-lb');
+      let endpoint = own.find((each) => each.id === id) ?? own[0];
+      if (endpoint === undefined) {
+        endpoint = { kind: 'external-lb', id: this.#newId('external-lb'), name: 'api' };
+        endpoints.push(endpoint);
+      }
+      const failureDomain = domainIds.get(box);
+      const device = { name, ...(failureDomain !== undefined && { failureDomain }) };
+      endpoint.devices = [...(endpoint.devices ?? []), device];
+      this.#elementsByShape.set(ownShape, [`${endpoint.id}:device-${endpoint.devices.length}`]);
     }
   }
 

@@ -7,6 +7,7 @@ import {
   type ShapeRole,
   type RoleWord,
 } from './roles.ts';
+import { listsRoles } from './view-habits.ts';
 
 /** One of the roles that a label names. */
 export interface LabelRole {
@@ -121,7 +122,7 @@ function combined(
   >();
   for (const { text, word } of found) {
     const whole = wholeOf(word.role);
-    if (whole !== headIs && !belongsWith(headIs, word.role)) continue;
+    if (whole !== headIs && !belongsWith(headIs, word.role) && !listsRoles(label)) continue;
     const known = groups.get(whole);
     if (known === undefined) {
       groups.set(whole, {

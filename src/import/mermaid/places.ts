@@ -226,14 +226,17 @@ function hostName(drawn: string, part: DiagramPart | undefined, position: number
   return /^[\d.-]+$/.test(slug) ? hostnameSlug(`${prefix}-${slug}`, fallback) : slug;
 }
 
-/** The failure domains that contain a host, outer ones first. */
+/**
+ * The failure domains that contain something, outer ones first.
+ * @param occupied the boxes that hosts, devices and notes are in
+ */
 export function domainsOf(
   drawing: ReadDiagram,
-  hosts: readonly DrawnHost[],
+  occupied: readonly (string | undefined)[],
 ): readonly DrawnDomain[] {
   const { outline } = drawing;
   const used = new Set(
-    hosts.flatMap(({ domain }) =>
+    occupied.flatMap((domain) =>
       domain === undefined ? [] : [domain, ...boxesAround(outline, domain).map(({ id }) => id)],
     ),
   );

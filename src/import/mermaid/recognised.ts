@@ -1,5 +1,7 @@
 import type { DrawnCluster } from './clusters.ts';
 import type { ReadDiagram } from './drawing.ts';
+import type { DrawnDevice } from './flowchart-devices.ts';
+import type { DrawnNote } from './flowchart-notes.ts';
 import type { PartNames } from './naming.ts';
 import type { DiagramPart } from './parts.ts';
 import type { DrawnDomain, DrawnHost } from './places.ts';
@@ -9,6 +11,8 @@ import type { DrawnVip } from './sharing.ts';
 /** Everything that was recognised in a diagram. */
 export interface Recognised {
   readonly name: string;
+  readonly devices: readonly DrawnDevice[];
+  readonly notes: readonly DrawnNote[];
   readonly drawing: ReadDiagram;
   readonly parts: readonly DiagramPart[];
   readonly relations: Relations;

@@ -10,7 +10,7 @@ const mostAtOnce = 200;
 
 const texts = localizedTexts({
   fewer:
-    '“{label}”: the number does not say which of the {count} to delete. Delete them on the canvas or in the outline.',
+    '“{label}”: the number does not say which of the {count} to delete. Delete them on the canvas.',
   tooMany: '“{label}”: you can add at most {most} at once.',
 });
 

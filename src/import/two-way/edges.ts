@@ -5,7 +5,7 @@ import { localizedTexts } from '../../design/model/message.ts';
 import type { Link } from '../../design/model/topology.ts';
 import { oneLine } from '../mermaid/readings.ts';
 import type { Chart } from './comparison.ts';
-import type { TextEdits } from './text-edits.ts';
+import type { TextEdits, KnownShapes } from './text-edits.ts';
 
 const texts = localizedTexts({
   implied:
@@ -41,16 +41,9 @@ function isDotted({ stroke }: FlowchartEdge): boolean {
   return stroke === 'dotted';
 }
 
-export interface EdgeEdit {
-  readonly plan: TextEdits;
+export interface EdgeEdit extends KnownShapes {
   readonly old: Chart;
   readonly edited: Chart;
-  /** Maps ids in the edited text to ids in the previous text. */
-  readonly before: ReadonlyMap<string, string>;
-  /** The elements of each shape in the edited text, including new shapes. */
-  readonly shapes: ReadonlyMap<string, ShapeMeaning>;
-  /** The elements of each shape in the previous text. */
-  readonly oldShapes: ReadonlyMap<string, ShapeMeaning>;
   /** Elements that this edit creates. */
   readonly made: ReadonlySet<string>;
 }

@@ -73,11 +73,14 @@ it('opens a text of version 1, which named shapes differently, as the same desig
   for (const [at, host] of named.hosts.entries()) host.name = `主机${'一二三四五'[at] ?? ''}`;
   for (const [at, each] of named.components.entries()) each.name = `${long}${at}.example.org`;
   for (const view of viewIds) {
-    const own = viewOptions(indexTopology(named), viewOf(view), { former: true });
+    const own = viewOptions(indexTopology(named), viewOf(view), {
+      former: true,
+      beforeNotes: true,
+    });
     const former = drawView(indexTopology(named), view, own);
     const written = withDesign(former, encodeTopology(named), { view, options: own });
-    expect(written.text).toContain(',ids2\n');
-    const { designs, notes } = await open(written.text.replace(',ids2\n', '\n'));
+    expect(written.text).toContain(',ids2,notes\n');
+    const { designs, notes } = await open(written.text.replace(',ids2,notes\n', '\n'));
     expect({ designs, notes }).toEqual({ designs: [named], notes: [] });
   }
 });
@@ -122,4 +125,22 @@ it('reads the holder of the VIP from its solid line, whatever the order of the t
     each.kind === 'load-balancer' ? [[each.name, each.priority]] : [],
   );
   expect(Object.fromEntries(priorities ?? [])).toEqual({ 'lb-1': 110, 'lb-2': 100 });
+});
+
+it('finds no edit in a stored text that shows neither notes, devices nor the VIP of a pair', async () => {
+  const bank = topology().domain('zone', 'fra').stacked(3).externalLoadBalancer(['fra']).build();
+  const pair = topology().loadBalancers(2).vip('10.0.0.100').build();
+  bank.metadata.description = 'Phase 2';
+  bank.cluster.endpoint = 'k8s.bank.de';
+  for (const stored of [bank, pair]) {
+    for (const view of viewIds) {
+      const asked = { beforeNotes: true, detail: 'roles' } as const;
+      const own = viewOptions(indexTopology(stored), viewOf(view), asked);
+      const drawn = drawView(indexTopology(stored), view, own);
+      expect(drawn.text).not.toMatch(/Phase|your device|API server|bank\.de|zone1/);
+      const written = withDesign(drawn, encodeTopology(stored), { view, options: own });
+      const content = written.text.replace(',notes\n', '\n');
+      expect(await open(content)).toEqual({ designs: [stored], notes: [] });
+    }
+  }
 });

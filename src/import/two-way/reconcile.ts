@@ -3,11 +3,15 @@ import type { ShapeMeaning, ViewId, ViewOptions } from '../../picture/mermaid/vi
 import type { Flowchart } from '../flowchart.ts';
 import type { Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { splitDevices } from '../mermaid/flowchart-devices.ts';
+import { splitNotes } from '../mermaid/flowchart-notes.ts';
 import { chartOf, compareCharts } from './comparison.ts';
 import { planCount } from './counts.ts';
+import { planDevices } from './device-edits.ts';
 import { planEdges } from './edges.ts';
 import { planLabel } from './labels.ts';
 import { planNewShapes } from './new-shapes.ts';
+import { planNotes } from './note-edits.ts';
 import { planMoves, planRemovals } from './places.ts';
 import { TextEdits } from './text-edits.ts';
 
@@ -40,8 +44,9 @@ export function reconcile(
   text: Flowchart,
 ): Reconciled {
   const plan = new TextEdits(base);
-  const old = chartOf(known.flowchart);
-  const edited = chartOf(text);
+  const [oldParts, editedParts] = [takenApart(known.flowchart), takenApart(text)];
+  const old = chartOf(oldParts.rest);
+  const edited = chartOf(editedParts.rest);
   const comparison = compareCharts(old, edited);
   const shapes = new Map<string, ShapeMeaning>();
   for (const [id, before] of comparison.before) {
@@ -65,15 +70,10 @@ export function reconcile(
     if (!isCount) planLabel(plan, meaning, was, is, relabelled);
   }
   planRemovals(places);
-  planEdges({
-    plan,
-    old,
-    edited,
-    before: comparison.before,
-    shapes,
-    oldShapes: known.shapes,
-    made,
-  });
+  const meanings = { plan, before: comparison.before, shapes, oldShapes: known.shapes };
+  planEdges({ ...meanings, old, edited, made });
+  planDevices(meanings, oldParts.devices, editedParts.devices);
+  planNotes(meanings, oldParts.notes, editedParts.notes);
   const direction = directionOf(text.direction);
   if (direction !== directionOf(known.flowchart.direction)) {
     const patch = { [view]: { ...base.views[view], direction } };
@@ -82,6 +82,12 @@ export function reconcile(
   return { commands: plan.commands, notes: plan.notes, topology: plan.topology };
 }
 
-function directionOf(direction: string): NonNullable<ViewOptions['direction']> {
+/** Notes and devices are no elements of a design, so they are compared on their own. */
+function takenApart(flowchart: Flowchart) {
+  const { rest, notes } = splitNotes(flowchart);
+  return { ...splitDevices(rest), notes };
+}
+
+export function directionOf(direction: string): NonNullable<ViewOptions['direction']> {
   return direction === 'LR' || direction === 'RL' ? 'LR' : 'TD';
 }

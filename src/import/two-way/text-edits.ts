@@ -10,6 +10,7 @@ import {
 } from '../../design/model/message.ts';
 import { usedIds } from '../../design/model/ids.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 
 const texts = localizedTexts({
   refused: '“{what}” was not applied. {reason}',
@@ -71,4 +72,15 @@ export class TextEdits {
     this.#index = undefined;
     return [...usedIds(result.topology)].filter((id) => !before.has(id));
   }
+}
+
+/** What the shapes of a text stand for, before and after its edits. */
+export interface KnownShapes {
+  readonly plan: TextEdits;
+  /** Maps ids in the edited text to ids in the previous text. */
+  readonly before: ReadonlyMap<string, string>;
+  /** The elements of each shape in the edited text, including new shapes. */
+  readonly shapes: ReadonlyMap<string, ShapeMeaning>;
+  /** The elements of each shape in the previous text. */
+  readonly oldShapes: ReadonlyMap<string, ShapeMeaning>;
 }

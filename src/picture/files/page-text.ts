@@ -19,6 +19,7 @@ export function pageText({ diagram, summary }: DocJob): string {
 
 const ids = String.raw`[\w-]+(?: & [\w-]+)*`;
 const edge = new RegExp(String.raw`^\s*(${ids}) <?(?:-{2,}|-\.+-|={2,})>?(?:\|.*\|)? (${ids})$`);
+const joinedNote = /^\s*[\w-]+ -\.- [\w-]+>"/;
 const order = /^\s*[\w-]+(?: ~~~ [\w-]+)+$/;
 
 /**
@@ -34,6 +35,10 @@ export function widelyKnown(text: string): string {
       for (let n = 0; n < links; n += 1) unseen.push(edges + n);
       edges += links;
       return line.replaceAll(' ~~~ ', ' --- ');
+    }
+    if (joinedNote.test(line)) {
+      edges += 1;
+      return line;
     }
     const [, from = '', to = ''] = edge.exec(line) ?? [];
     if (from !== '') edges += from.split(' & ').length * to.split(' & ').length;

@@ -1,6 +1,6 @@
-import { addressIn } from '../../design/graph/endpoint-target.ts';
+import { addressIn, dnsNameOf } from '../../design/graph/endpoint-target.ts';
 import { backendsOf, vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import type { Localized, MessageData } from '../../design/model/message.ts';
+import type { Localized } from '../../design/model/message.ts';
 import type { Endpoint, ForwardsLink, VipEndpoint } from '../../design/model/topology.ts';
 import { meaningOfElements, vertex, type DiagramWriter, type Fan } from './drawing.ts';
 
@@ -74,7 +74,9 @@ function endpointLabel(drawing: DiagramWriter, index: TopologyIndex, endpoint: E
   const name = drawing.name(endpoint);
   const kind = drawing.say(kindLabels[endpoint.kind]);
   const first = name.toLowerCase().includes(kind.toLowerCase()) ? name : `${kind} ${name}`;
-  return address === '' ? first : `${first}\n${drawing.clip(address)}`;
+  const dnsName = drawing.options.beforeNotes === true ? '' : dnsNameOf(index, endpoint);
+  const below = [dnsName, address].filter((line) => line !== '');
+  return [first, ...below.map((line) => drawing.clip(line))].join('\n');
 }
 
 /**
@@ -91,18 +93,4 @@ export function standbyIsDrawn(index: TopologyIndex, vip: VipEndpoint): boolean 
     others.length > 0 &&
     others.every((list) => list.length > 0 && !list.includes('active'))
   );
-}
-
-export const vipNote: Localized = {
-  en: 'The VIP {name} ({address}) has no separate shape. The lines between {members} represent it.',
-};
-
-/** Data for {@link vipNote}. */
-export function vipNoteData(index: TopologyIndex, vip: VipEndpoint): MessageData {
-  const names = vipMembers(index, vip).map((member) => member.name);
-  return {
-    name: vip.name,
-    address: vip.address === '' ? '–' : vip.address,
-    members: names.length > 5 ? [...names.slice(0, 5), '…'] : names,
-  };
 }

@@ -18,10 +18,13 @@ function normalised(label: string): string {
 
 /**
  * Ours, without the text colour that the seed document leaves to the theme. Dark shapes get light
- * text.
+ * text. Its pair has no shape for the VIP.
  */
 function ourGraph(text: string): ReturnType<typeof mermaidGraph> {
-  return mermaidGraph(text.replace(',color:#333;', ';'), normalised);
+  return mermaidGraph(
+    text.replace(',color:#333;', ';').replaceAll(/^ {4}(?:api-vip|vip-1)\b.*\n/gm, ''),
+    normalised,
+  );
 }
 
 const drawings: readonly [template: string, view: ViewId][] = [
@@ -71,7 +74,7 @@ describe('reference diagrams', () => {
       [
         'flowchart LR',
         '    LB',
-        ...[1, 2, 3].flatMap((n) => [
+        ...[3, 2, 1].flatMap((n) => [
           `    subgraph node${n}`,
           `        subgraph master${n}`,
           `            a${n}([api server])`,

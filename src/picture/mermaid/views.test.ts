@@ -114,7 +114,7 @@ describe('cluster', () => {
 });
 
 describe('load-balancing', () => {
-  it('draws the VIP if its load balancers have back ends', () => {
+  it('draws the VIP of a pair, with or without masters', () => {
     const pair = topology().loadBalancers(2).vip('10.0.0.100');
     const bare = pair.build();
     expect(lines(bare, 'load-balancing')).toEqual([
@@ -129,10 +129,12 @@ describe('load-balancing', () => {
       'f2(haproxy)',
       'k2 --> f2',
       'end',
+      'vip("vip<br/>10.0.0.100")',
+      'vip --> lb-1',
+      'vip -.-> lb-2',
       'lb-1 <-->|vrrp| lb-2',
       '',
     ]);
-    expect(notes(bare, 'load-balancing')[0]).toMatch('10.0.0.100');
     const served = topology().loadBalancers(2).stacked(1).vip('10.0.0.100').build();
     expect(lines(served, 'load-balancing')).toEqual(
       expect.arrayContaining(['vip --> lb-1', 'vip -.-> lb-2', 'lb-1 <-->|vrrp| lb-2']),
@@ -182,7 +184,7 @@ describe('traffic', () => {
       'lb-1 --> m1 & m2',
       'lb-2 -.-> m1 & m2',
     ]);
-    expect(notes(standby, 'traffic')[0]).toMatch('10.0.0.100');
+    expect(notes(standby, 'traffic')[0]).toMatch('The VIP vip has no separate shape');
   });
 });
 
@@ -198,9 +200,9 @@ describe('failure-domains', () => {
       .build();
     expect(lines(design, 'failure-domains')).toEqual([
       'flowchart TD',
-      'subgraph eu',
+      'subgraph region1[eu]',
       'subgraph zone-a',
-      'subgraph r1',
+      'subgraph rack1[r1]',
       'subgraph master-1',
       'direction LR',
       'm1([master])',
@@ -209,8 +211,8 @@ describe('failure-domains', () => {
       'end',
       'end',
       'end',
-      'empty',
-      'eu ~~~ empty',
+      'zone2[empty]',
+      'region1 ~~~ zone2',
       'spare',
       'classDef dbclass fill:#f96,color:#333;',
       '',

@@ -1,0 +1,44 @@
+import { withoutVertices, type Flowchart } from '../flowchart.ts';
+
+/** A device of the company's own load balancer in a flowchart. */
+export interface DrawnDevice {
+  /** Id of its shape. */
+  readonly id: string;
+  readonly name: string;
+  /** Id of the shape with a line to it. */
+  readonly endpoint: string | undefined;
+  /** Id of the subgraph around it. */
+  readonly box: string | undefined;
+}
+
+/** The line that a view writes below the name of a device, whether its language is loaded or not. */
+const deviceLine = /\n(?:your device|你的设备)$/i;
+
+/**
+ * Takes the devices out of a flowchart. Their lines start at their endpoint instead, which has the
+ * links in a design. A shape that forwards beside a device is one too.
+ */
+export function splitDevices(flowchart: Flowchart): {
+  readonly rest: Flowchart;
+  readonly devices: readonly DrawnDevice[];
+} {
+  const { vertices, edges, subgraphs } = flowchart;
+  const sourceOf = new Map(edges.toReversed().map(({ from, to }) => [to, from]));
+  const named = new Set(vertices.filter(({ label }) => deviceLine.test(label)).map(({ id }) => id));
+  const endpoints = new Set([...named].flatMap((id) => sourceOf.get(id) ?? []));
+  const forwarding = new Set(edges.filter(({ arrows }) => arrows === 'to').map(({ from }) => from));
+  const devices = vertices
+    .filter(
+      ({ id }) => named.has(id) || (endpoints.has(sourceOf.get(id) ?? '') && forwarding.has(id)),
+    )
+    .map(({ id, label }) => ({
+      id,
+      name: (label.split('\n', 1)[0] ?? '').slice(0, 512),
+      endpoint: sourceOf.get(id),
+      box: subgraphs.find(({ members }) => members.includes(id))?.id,
+    }));
+  const endpointOf = new Map(devices.map(({ id, endpoint }) => [id, endpoint]));
+  const rerouted = edges.map((edge) => ({ ...edge, from: endpointOf.get(edge.from) ?? edge.from }));
+  const rest = withoutVertices({ ...flowchart, edges: rerouted }, new Set(endpointOf.keys()));
+  return { rest: devices.length === 0 ? flowchart : rest, devices };
+}

@@ -1,0 +1,47 @@
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { deviceIdOf } from '../../design/model/devices.ts';
+import { noteClass } from '../../picture/mermaid/notes.ts';
+import { withoutVertices, type Flowchart, type FlowchartVertex } from '../flowchart.ts';
+
+/** A note in a flowchart. */
+export interface DrawnNote {
+  /** Id of its shape. */
+  readonly id: string;
+  readonly text: string;
+  /** Id of the shape that a line joins it to, otherwise of the subgraph around it. */
+  readonly on: string | undefined;
+}
+
+/** Takes the notes out of a flowchart, so that words such as “etcd” in them mean nothing. */
+export function splitNotes(flowchart: Flowchart): {
+  readonly rest: Flowchart;
+  readonly notes: readonly DrawnNote[];
+} {
+  const { vertices, edges, subgraphs } = flowchart;
+  const shapes = vertices.filter(isNote);
+  const ids = new Set(shapes.map(({ id }) => id));
+  const owners = new Map<string, string>();
+  for (const { id, members } of subgraphs) for (const member of members) owners.set(member, id);
+  for (const { from, to } of edges.toReversed()) {
+    if (!ids.has(to)) owners.set(from, to);
+    if (!ids.has(from)) owners.set(to, from);
+  }
+  return {
+    rest: withoutVertices(flowchart, ids),
+    notes: shapes.map(({ id, label }) => ({ id, text: label, on: owners.get(id) })),
+  };
+}
+
+/** A flag such as `note2>text]` is a note even without the class. */
+function isNote({ id, shape, classes }: FlowchartVertex): boolean {
+  return classes.includes(noteClass.name) || (shape === 'other' && /^note\d*$/i.test(id));
+}
+
+/** The host, device or failure domain that a note on a shape with these elements belongs to. */
+export function ownerAmong(index: TopologyIndex, elements: readonly string[]): string | undefined {
+  return (
+    deviceIdOf(elements[0] ?? '') ??
+    elements.find((id) => index.hosts.has(id) || index.domains.has(id)) ??
+    elements.map((id) => index.components.get(id)?.host).find((id) => id !== undefined)
+  );
+}

@@ -1,0 +1,87 @@
+// @vitest-environment jsdom
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { viewIds } from '../../design/model/schema/views.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { drawShortView } from '../../picture/mermaid/short-view.ts';
+import type { ViewId } from '../../picture/mermaid/view.ts';
+import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { describeTextEdits } from './describe-edits.ts';
+import { reconcile } from './reconcile.ts';
+
+const design = topology()
+  .zones(3)
+  .loadBalancers(2)
+  .stacked(3)
+  .vip('10.0.0.100')
+  .with((each) => {
+    each.notes = [
+      { id: 'loan', text: 'On  loan', on: each.hosts.at(-1)?.id ?? '' },
+      { id: 'fibre', text: 'Dark fibre', on: 'zone-a' },
+    ];
+  })
+  .build();
+const bank = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
+
+async function edit(base: Topology, view: ViewId, from: string | RegExp, to: string) {
+  const drawn = drawShortView(indexTopology(base), view, { language: 'en', components: false });
+  const known = { flowchart: await flowchartOf(drawn.text), shapes: drawn.shapes };
+  const result = reconcile(base, view, known, await flowchartOf(drawn.text.replace(from, to)));
+  expect(result.notes).toEqual([]);
+  const says = renderMessage(describeTextEdits(base, result.topology), 'en');
+  return { ...result, says };
+}
+
+it.each(viewIds)('finds no edit in the unchanged short text of the view %s', async (view) => {
+  for (const each of [design, bank]) expect((await edit(each, view, '', '')).commands).toEqual([]);
+});
+
+it.each<[ViewId, string | RegExp, string, string]>([
+  ['traffic', /lb-2(?= --> |\n {4}lb-1 &)/g, 'lb-2 & lb-3', 'adds the load balancer lb-3'],
+  ['traffic', 'm1(master-1)', 'm1(alpha)', 'renames master-1 to alpha'],
+  ['traffic', /\n {4}m2\(.*| & m2/g, '', 'removes the master master-2'],
+  ['traffic', 'lb-1 & lb-2 --> m1', 'lb-1 --> m1\nlb-1 & lb-2 --> m2', 'removes a link'],
+  [
+    'traffic',
+    /$/,
+    'm7(master-7)\nm8(master-8)\nm9(master-9)',
+    'adds the master master-7 and makes 2 more changes',
+  ],
+  [
+    'cluster',
+    /$/,
+    'subgraph master-4\nm4([API server])\ne4[(etcd-4)]\nend',
+    'adds the master master-4 and adds the etcd member etcd-4',
+  ],
+  [
+    'cluster',
+    /$/,
+    'subgraph zone4[Berlin]\nlb-3\nend',
+    'adds the zone Berlin and adds the load balancer lb-3',
+  ],
+  ['traffic', /$/, 'lb-1 -.- note7>"a master"]', 'adds a note'],
+  ['traffic', 'On  loan', 'Ours', 'changes a note'],
+  ['traffic', /.*note1.*/, '', 'removes a note'],
+])('in the view %s, %s → %j %s', async (view, from, to, sentence) => {
+  expect((await edit(design, view, from, to)).says).toBe(`Your text ${sentence}.`);
+});
+
+it('moves a note with its line, and keeps its text and the notes that the view does not show', async () => {
+  const { topology: after } = await edit(design, 'traffic', 'm3 -.- ', 'lb-1 -.- ');
+  expect(after.notes).toEqual([
+    { ...design.notes?.[0], on: design.hosts[0]?.id },
+    design.notes?.[1],
+  ]);
+});
+
+it.each<[string | RegExp, string, string]>([
+  ['"f5-2<', '"edge<', 'renames f5-2 to edge'],
+  [/\n {4}f5-2\[.*|\n.*-\.-> f5-2| & f5-2/g, '', 'removes the load balancer f5-2'],
+  [/$/, 'f5 -.-> f5-3\nf5-3 --> m1 & m2 & m3', 'adds the load balancer f5-3'],
+])('edits devices: %s → %j %s', async (from, to, sentence) => {
+  const { says, topology: after } = await edit(bank, 'traffic', from, to);
+  expect(says).toBe(`Your text ${sentence}.`);
+  expect([after.hosts, after.links]).toEqual([bank.hosts, bank.links]);
+});

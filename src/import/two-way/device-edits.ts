@@ -1,0 +1,42 @@
+import { deviceIdOf } from '../../design/model/devices.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import type { DrawnDevice } from '../mermaid/flowchart-devices.ts';
+import type { KnownShapes } from './text-edits.ts';
+
+const texts = localizedTexts({
+  noEndpoint: '{name} was not added, because the design has no external load balancer.',
+});
+
+/** Adds, renames, moves and removes the devices of the company's own load balancer. */
+export function planDevices(
+  { plan, before, oldShapes, shapes }: KnownShapes,
+  old: readonly DrawnDevice[],
+  edited: readonly DrawnDevice[],
+): void {
+  const elementsOf = (shape = ''): readonly string[] => shapes.get(shape)?.elements ?? [];
+  const domainOf = ({ box }: DrawnDevice): string | undefined =>
+    elementsOf(box).find((id) => plan.index.domains.has(id));
+  for (const is of edited) {
+    if (old.some(({ id }) => id === is.id)) continue;
+    const own = plan.topology.endpoints.filter(({ kind }) => kind === 'external-lb');
+    const endpoint = (own.find(({ id }) => elementsOf(is.endpoint).includes(id)) ?? own[0])?.id;
+    const { name } = is;
+    const failureDomain = domainOf(is);
+    const place = failureDomain === undefined ? {} : { failureDomain };
+    if (endpoint === undefined) plan.note(texts.noEndpoint, { name });
+    else plan.run({ type: 'add-device', endpoint, name, ...place }, name);
+  }
+  for (const was of old) {
+    const id = deviceIdOf(oldShapes.get(was.id)?.elements[0] ?? '');
+    const is = edited.find((each) => each.id === was.id);
+    if (id === undefined) continue;
+    if (is === undefined) {
+      plan.run({ type: 'remove', ids: [id] }, was.name);
+      continue;
+    }
+    if (is.name !== was.name) plan.run({ type: 'rename', id, name: is.name }, is.name);
+    if ((is.box === undefined ? undefined : (before.get(is.box) ?? null)) !== was.box) {
+      plan.run({ type: 'move-host', host: id, failureDomain: domainOf(is) ?? null }, is.name);
+    }
+  }
+}

@@ -1,0 +1,45 @@
+import { localizedTexts } from '../../design/model/message.ts';
+import { notesInDesign } from '../../design/model/notes.ts';
+import { ownerAmong, type DrawnNote } from '../mermaid/flowchart-notes.ts';
+import { oneLine } from '../mermaid/readings.ts';
+import type { KnownShapes } from './text-edits.ts';
+
+const texts = localizedTexts({
+  shortened: 'The note “{start}…” is too long to edit here. Edit it on the canvas.',
+});
+
+/** Adds, changes, moves and removes notes. Notes that the view does not show stay as they are. */
+export function planNotes(
+  { plan, before, oldShapes, shapes }: KnownShapes,
+  old: readonly DrawnNote[],
+  edited: readonly DrawnNote[],
+): void {
+  const ownerOf = ({ on = '' }: DrawnNote): string | undefined =>
+    ownerAmong(plan.index, (shapes.get(on) ?? oldShapes.get(on))?.elements ?? []);
+  const startOf = ({ text }: DrawnNote): string => [...oneLine(text)].slice(0, 30).join('');
+  const left = new Map(edited.filter(({ text }) => text !== '').map((note) => [note.id, note]));
+  for (const was of old) {
+    const is = left.get(was.id);
+    left.delete(was.id);
+    const note = notesInDesign(plan.topology).find(({ id }) => id === oldShapes.get(was.id)?.note);
+    if (note === undefined) continue;
+    const { id } = note;
+    if (is === undefined) {
+      plan.run({ type: 'remove-note', id }, startOf(was));
+      continue;
+    }
+    if (is.text !== was.text) {
+      const isShortened = was.text.endsWith('…') && !note.text.trim().endsWith('…');
+      if (isShortened) plan.note(texts.shortened, { start: startOf(was) });
+      else plan.run({ type: 'update-note', id, text: is.text }, startOf(is));
+    }
+    const place = is.on === undefined ? undefined : (before.get(is.on) ?? null);
+    if (place !== was.on && ownerOf(is) !== note.on) {
+      plan.run({ type: 'update-note', id, on: ownerOf(is) ?? null }, startOf(is));
+    }
+  }
+  for (const is of left.values()) {
+    const on = ownerOf(is);
+    plan.run({ type: 'add-note', text: is.text, ...(on !== undefined && { on }) }, startOf(is));
+  }
+}

@@ -1,0 +1,78 @@
+import { publicNotes } from '../../design/model/public-notes.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { quotedLabel } from '../../format/mermaid-label.ts';
+import type { MermaidClass, MermaidNote, MermaidStatement } from '../../format/mermaid-text.ts';
+import type { ShapeMeaning } from './view.ts';
+
+/** The class that tells a note from other shapes. A dark website would make its text light. */
+export const noteClass: MermaidClass = {
+  name: 'note',
+  styles: [
+    ['fill', '#fff7d1'],
+    ['stroke', '#e2cd74'],
+    ['color', '#333'],
+  ],
+};
+
+/** With a longer label, the line would be too long to be read again. */
+const longestLabel = 3_500;
+
+/** The shapes of a diagram, by their ids. */
+interface Shapes {
+  readonly meanings: ReadonlyMap<string, ShapeMeaning>;
+  readonly id: (name: string, meaning: ShapeMeaning) => string;
+}
+
+/**
+ * Adds the notes of a design to a diagram. A line joins a note to its host. The note of a failure
+ * domain is in its box, and that of the design is outside all boxes. A note is left out if the
+ * diagram does not show what it belongs to.
+ */
+export function withNotes(
+  statements: readonly MermaidStatement[],
+  index: TopologyIndex,
+  shapes: Shapes,
+): MermaidStatement[] {
+  const byShape = new Map<string | undefined, { note: MermaidNote; ofDomain: boolean }[]>();
+  for (const [at, { id: element, text, on }] of publicNotes(index.topology).entries()) {
+    const shape = on === undefined ? undefined : shapeOfOwner(index, shapes, on);
+    if (on !== undefined && shape === undefined) continue;
+    const id = shapes.id(`note${at + 1}`, { elements: [], names: [], part: false, note: element });
+    const note = { kind: 'note', id, text: shortened(text), className: noteClass.name } as const;
+    const ofDomain = on !== undefined && index.domains.has(on);
+    byShape.set(shape, [...(byShape.get(shape) ?? []), { note, ofDomain }]);
+  }
+  const add = (statement: MermaidStatement): MermaidStatement[] => {
+    if (statement.kind !== 'vertex' && statement.kind !== 'subgraph') return [statement];
+    const own = byShape.get(statement.id) ?? [];
+    const joined = own.map(({ note }) => ({ ...note, on: statement.id }));
+    if (statement.kind === 'vertex') return [statement, ...joined];
+    const children = statement.children.flatMap(add);
+    return own.some(({ ofDomain }) => ofDomain)
+      ? [{ ...statement, children: [...children, ...own.map(({ note }) => note)] }]
+      : [{ ...statement, children }, ...joined];
+  };
+  return [...statements.flatMap(add), ...(byShape.get(undefined) ?? []).map(({ note }) => note)];
+}
+
+/** The shape of a host or failure domain. In a view without hosts, a component stands for its host. */
+function shapeOfOwner(
+  { componentsOnHost }: TopologyIndex,
+  { meanings }: Shapes,
+  owner: string,
+): string | undefined {
+  for (const element of [owner, ...(componentsOnHost.get(owner) ?? []).map(({ id }) => id)]) {
+    for (const [id, { elements, part }] of meanings) {
+      if (!part && elements.includes(element)) return id;
+    }
+  }
+  return undefined;
+}
+
+function shortened(text: string): string {
+  let characters = [...text.trim()];
+  while (quotedLabel(characters.join('')).length > longestLabel) {
+    characters = [...characters.slice(0, Math.floor(characters.length * 0.8)), '…'];
+  }
+  return characters.join('');
+}

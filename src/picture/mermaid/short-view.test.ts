@@ -1,0 +1,158 @@
+// @vitest-environment jsdom
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { withDeviceCards } from '../../design/graph/device-cards.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { notesInDesign } from '../../design/model/notes.ts';
+import { publicNotes } from '../../design/model/public-notes.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { splitNotes } from '../../import/mermaid/flowchart-notes.ts';
+import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
+import { awkwardText } from '../../testing/awkward-text.ts';
+import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { devicesIn } from '../../design/model/devices.ts';
+import { widelyKnown } from '../files/page-text.ts';
+import { drawShortView, firstViewOf } from './short-view.ts';
+import { viewIds, type ViewId } from './view.ts';
+
+function textOf(design: Topology, view: ViewId, components = false): string {
+  return drawShortView(indexTopology(design), view, { language: 'en', components }).text;
+}
+
+/** What a text says about a design, by names. */
+function outlineOfDesign(design: Topology): string[] {
+  const index = withDeviceCards(indexTopology(design));
+  const name = (id = ''): string => {
+    const element = index.hosts.get(id) ?? index.domains.get(id);
+    return element?.name ?? '';
+  };
+  return [
+    ...design.failureDomains.map(({ kind, name: own }) => `${kind} ${own}`),
+    ...design.components.map(({ kind, host }) => `${kind} on ${name(host)}`),
+    ...index.topology.hosts.map(({ id, failureDomain }) => `${name(id)} in ${name(failureDomain)}`),
+    ...design.etcdClusters.map(({ placement, members }) => `${placement} ${members.length}`),
+    ...notesInDesign(design).map(({ text, on }) => `“${text}” on ${name(on)}`),
+  ].toSorted();
+}
+
+async function imported(text: string): Promise<Topology> {
+  const read = readFlowchart(await flowchartOf(text), 'page');
+  expect(read.ok).toBe(true);
+  return read.design.topology;
+}
+
+const vip = { name: 'api-vip' };
+const pair = topology().loadBalancers(2).vip('', vip).build();
+const balanced = topology().loadBalancers(2).controlPlanes(3).vip('', vip).build();
+const stacked = topology().loadBalancers(2).stacked(3).vip('', vip).build();
+const external = topology().loadBalancers(2).controlPlanes(3).externalEtcd(3).vip('', vip).build();
+const shop = topology()
+  .zones(3)
+  .loadBalancers(2)
+  .stacked(3)
+  .vip('10.0.0.100', vip)
+  .cluster({ endpoint: 'k8s.shop.de' })
+  .with((design) => {
+    for (const [at, zone] of design.failureDomains.entries()) zone.name = `FRA-${at + 1}`;
+    design.notes = [
+      { id: 'loan', text: 'On loan until May', on: design.hosts.at(-1)?.id ?? '' },
+      { id: 'fibre', text: 'etcd over dark fibre', on: 'zone-a' },
+      { id: 'phase', text: 'Phase 2' },
+    ];
+  })
+  .build();
+const bank = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
+
+it('opens on the view that shows the design', () => {
+  const designs = [pair, stacked, topology().zones(2).build(), topology().externalEtcd(3).build()];
+  expect(designs.map((design) => firstViewOf(indexTopology(design)))).toEqual([
+    'load-balancing',
+    'cluster',
+    'failure-domains',
+    'cluster',
+  ]);
+});
+
+it('writes five hosts in 23 lines, so that Mermaid draws master-1 first', () => {
+  expect(textOf(stacked, 'cluster').split('\n')).toEqual([
+    'flowchart LR',
+    '    lb-1',
+    '    lb-2',
+    ...[3, 2, 1].flatMap((n) => [
+      `    subgraph master-${n}`,
+      `        master${n}([API server])`,
+      `        etcd-${n}[(etcd-${n})]:::dbclass`,
+      '    end',
+    ]),
+    '    api-vip(api-vip)',
+    '    api-vip ---> lb-1',
+    '    api-vip -..-> lb-2',
+    '    lb-1 & lb-2 ---> master1 & master2 & master3',
+    ...[1, 2, 3].map((n) => `    master${n} --- etcd-${n}`),
+    '    classDef dbclass fill:#f96,color:#333;',
+    '',
+  ]);
+});
+
+it('shows the DNS name of the API', () => {
+  expect(textOf(shop, 'traffic')).toContain('api-vip("api-vip<br/>k8s.shop.de<br/>10.0.0.100")');
+});
+
+describe.each([false, true])('without the encoded design (components: %s)', (components) => {
+  it.each(Object.entries({ pair, balanced, stacked, external, shop, bank }))(
+    'the first view of “%s” is imported as what it shows',
+    async (_, design) => {
+      const view = firstViewOf(indexTopology(design));
+      const text = textOf(design, view, components);
+      const back = await imported(text);
+      expect(outlineOfDesign(back)).toEqual(outlineOfDesign(design));
+      expect(back.links).toHaveLength(design.links.length);
+      const masters = indexTopology(back).controlPlanes.map(({ name }) => name);
+      expect(masters).toEqual(masters.toSorted());
+    },
+  );
+
+  it.each(Object.entries({ shop, bank }))('so are the zones of “%s”', async (_, design) => {
+    const back = await imported(textOf(design, 'failure-domains', components));
+    expect(outlineOfDesign(back)).toEqual(outlineOfDesign(design));
+  });
+});
+
+it('draws devices between their address and the masters, without programs', () => {
+  expect(devicesIn(bank).size).toBe(2);
+  expect(textOf(bank, 'traffic')).toContain('f5-1 & f5-2 --> m1 & m2 & m3');
+  const text = textOf(bank, 'load-balancing');
+  expect(text).toContain('f5-2["f5-2<br/>your device"]');
+  expect(text).not.toMatch(/haproxy|keepalived/);
+});
+
+describe('notes', () => {
+  it('are joined to their host, lie in their zone, or stand alone', () => {
+    const text = textOf(shop, 'failure-domains');
+    expect(text).toContain('\n        master-3 -.- note1>"On loan until May"]:::note\n');
+    expect(text).toMatch(/FRA-1\n(?: {8}.*\n)+ {8}note2>"etcd over dark fibre"\]:::note\n {4}end/);
+    expect(text).toContain('\n    note3>"Phase 2"]:::note\n');
+  });
+
+  it('keep their line in a text for an old Mermaid', async () => {
+    const text = textOf(shop, 'failure-domains');
+    expect((await flowchartOf(widelyKnown(text))).edges).toEqual((await flowchartOf(text)).edges);
+  });
+
+  it('add one shape and nothing else, whatever they say', async () => {
+    const on = stacked.hosts[0]?.id ?? '';
+    const texts = fc
+      .oneof(awkwardText(), fc.constant('$'.repeat(1_000)))
+      .map((text) => `a ${text}`);
+    await fc.assert(
+      fc.asyncProperty(texts, fc.constantFrom(...viewIds.slice(0, 4)), async (text, view) => {
+        const design = { ...stacked, notes: [{ id: 'note', text, on }] };
+        const { rest, notes } = splitNotes(await flowchartOf(textOf(design, view)));
+        expect(rest).toEqual(await flowchartOf(textOf(stacked, view)));
+        expect(notes).toHaveLength(publicNotes(design).length);
+      }),
+      { numRuns: 40 },
+    );
+  });
+});

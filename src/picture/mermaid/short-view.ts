@@ -1,0 +1,45 @@
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { Language } from '../../design/model/message.ts';
+import { drawView, viewOf } from './registry.ts';
+import type { Diagram, ViewId, ViewOptions } from './view.ts';
+
+/** What a person chooses for a text to paste into a page. */
+export interface ShortOptions {
+  readonly language: Language;
+  /** Whether hosts show their processes. */
+  readonly components: boolean;
+  /** That of the view, if absent. */
+  readonly direction?: ViewOptions['direction'] | undefined;
+}
+
+/** The views that are shorter without processes. The others show always or never any. */
+export function canShowComponents(view: ViewId): boolean {
+  return view === 'cluster' || view === 'failure-domains';
+}
+
+/** The view that shows the most of a design, even of an unfinished one. */
+export function firstViewOf(index: TopologyIndex): ViewId {
+  const { endpoints, components, hosts, failureDomains } = index.topology;
+  if (index.controlPlanes.length > 0) return 'cluster';
+  if (index.loadBalancers.length + endpoints.length > 0) return 'load-balancing';
+  const hasOnlyPlaces = components.length === 0 && hosts.length + failureDomains.length > 0;
+  return hasOnlyPlaces ? 'failure-domains' : 'cluster';
+}
+
+/**
+ * Draws a view as a person would write it. Of the options that a design stores for its files, only
+ * the direction applies, because the others could not be changed here.
+ */
+export function drawShortView(
+  index: TopologyIndex,
+  view: ViewId,
+  { language, components, direction }: ShortOptions,
+): Diagram {
+  return drawView(index, view, {
+    language,
+    detail: canShowComponents(view) && !components ? 'roles' : 'components',
+    grouping: viewOf(view).documentGrouping?.(index) ?? 'host',
+    colours: true,
+    ...(direction !== undefined && { direction }),
+  });
+}
