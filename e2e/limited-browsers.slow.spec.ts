@@ -64,9 +64,6 @@ test('the main job works without what the oldest supported browsers lack', async
   await designer.toolbar.getByRole('button').first().focus();
   await page.keyboard.press('ArrowRight');
   await expect(designer.toolbar.getByRole('button').nth(1)).toBeFocused();
-  await designer.openPanel('mermaid');
-  await designer.diagram.choose('copy', 'copyPicture');
-  await expect(designer.toast('PNG')).toBeVisible();
 });
 
 test.describe('in Firefox', () => {
@@ -135,8 +132,8 @@ test('copying works if only a click may write to the clipboard, as in Safari', a
   await expect.poll(clipboard).toContain('#quorate1:');
   await designer.openPanel('mermaid');
   await designer.diagram.chooseView('cluster');
-  await designer.diagram.choose('copy', 'formats.markdown');
-  await expect.poll(clipboard).toMatch(/^```mermaid/);
+  await designer.diagram.option('markdown').click();
+  expect(await designer.diagram.copy()).toMatch(/^```mermaid/);
 });
 
 test.describe('without fonts and workers', () => {

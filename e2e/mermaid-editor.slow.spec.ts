@@ -1,6 +1,11 @@
 import type { Page } from '@playwright/test';
+import { indexTopology } from '../src/design/graph/topology-index.ts';
+import { encodeTopology } from '../src/design/persistence/encoded-topology.ts';
+import { withDesign } from '../src/picture/mermaid/design-comment.ts';
+import { viewOf, drawView } from '../src/picture/mermaid/registry.ts';
+import { viewOptions } from '../src/picture/mermaid/view-options.ts';
 import { expect, test } from './fixtures.ts';
-import { named, whole } from './labels.ts';
+import { named } from './labels.ts';
 import type { DesignerPage } from './pages/designer-page.ts';
 
 test.beforeEach(async ({ designer }) => {
@@ -19,38 +24,32 @@ async function undo(page: Page): Promise<void> {
   await page.keyboard.press('ControlOrMeta+z');
 }
 
-async function review({ diagram }: DesignerPage): Promise<void> {
-  await diagram.root.getByRole('button', named('diagram:review')).click();
-}
-
-test('edits of the text are previewed, then accepted one by one', async ({ designer }) => {
-  const { diagram, canvas, changes, page } = designer;
+test('typed edits are drawn, previewed, and applied as one step', async ({ designer }) => {
+  const { diagram, canvas, page } = designer;
+  const before = await designer.topology();
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.type('-new');
   await page.keyboard.press('End');
   await page.keyboard.type('\nm9(master-9)');
-  await expect(diagram.state).toHaveText(whole('diagram:status.edited'));
+  await expect(diagram.state).toHaveText(
+    'Your text renames master-3 to master-3-new and adds the master master-9.',
+  );
   await expect(canvas.root).toContainText('master-9');
+  await expect.poll(() => diagram.svg()).toContain('master-9');
   await expect(designer.undoButton()).toBeDisabled();
+  expect(await diagram.copy()).toContain('m9(master-9)');
 
-  // Closing the changes loses nothing that was typed.
-  await review(designer);
-  await expect(changes.rows).toHaveCount(2);
-  await changes.close();
-  await expect(diagram.text).toContainText('m9(master-9)');
-
-  await review(designer);
-  await changes.decide('undo', 'master-3-new');
-  await changes.decide('accept', 'master-9');
+  await diagram.decide('apply');
   await expect(canvas.shape('control-plane', 'master-9')).toBeVisible();
-  await expect(diagram.state).toHaveText(whole('diagram:status.same'));
+  await expect(diagram.state).toHaveCount(0);
   await expect(diagram.text).toContainText('(master-9)');
-  await expect(diagram.text).not.toContainText('master-3-new');
 
-  await atEndOf(designer, 'm3(master-3)');
+  await atEndOf(designer, 'm3(master-3-new)');
   await undo(page);
   await expect(diagram.text).not.toContainText('master-9');
+  expect(await designer.topology()).toEqual(before);
+  await diagram.text.focus();
   await page.keyboard.press('Tab');
   await expect(diagram.text).not.toBeFocused();
   await diagram.text.focus();
@@ -65,15 +64,12 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   const shapes = await canvas.shapes('control-plane').count();
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.type('\nm1 --> [[[');
-  await expect(diagram.state).toHaveText(whole('diagram:status.broken'));
-  const place = diagram.root.getByRole('button', { name: /^\d+:\d+ / });
-  await expect(place).toBeVisible();
+  await expect(diagram.state).toHaveText(/^Line 7: /);
   await expect(diagram.text.locator('.cm-marker')).toBeVisible();
   expect(await canvas.shapes('control-plane').count()).toBe(shapes);
   await expect(diagram.picture).toBeVisible();
   await undo(page);
-  await expect(diagram.state).toHaveText(whole('diagram:status.same'));
-  await expect(place).toHaveCount(0);
+  await expect(diagram.state).toHaveCount(0);
 
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.insertText(
@@ -81,13 +77,13 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   );
   const told = diagram.root.getByRole('list', named('diagram:notTaken'));
   await expect(told).toContainText('thing');
-  await diagram.drawn('traffic');
+  await expect.poll(() => diagram.svg()).toContain('thing');
   expect(await diagram.svg()).not.toMatch(/javascript|onerror|<img/);
   expect(await page.title()).not.toBe('1');
 });
 
 test('edits on the canvas and in the text both count', async ({ designer }) => {
-  const { diagram, canvas, changes, page } = designer;
+  const { diagram, canvas, page } = designer;
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.type('\nm9(master-9)');
   await page.keyboard.press('Escape');
@@ -95,21 +91,24 @@ test('edits on the canvas and in the text both count', async ({ designer }) => {
   await canvas.rename(canvas.shape('load-balancer', 'lb-1'), 'edge-proxy');
   await designer.openPanel('mermaid');
   await expect(diagram.text).toContainText('m9(master-9)');
-  await review(designer);
-  await changes.decideAll('acceptAll.one');
+  await diagram.decide('apply');
   await expect(diagram.text).toContainText('edge-proxy');
   await expect(diagram.text).toContainText('(master-9)');
 
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.type('\nm8(master-8)');
-  await diagram.root.getByRole('button', named('diagram:discard')).click();
+  await diagram.decide('discard');
   await expect(diagram.text).not.toContainText('master-8');
   await expect(canvas.root).not.toContainText('master-8');
 });
 
 test('an exported text that was edited elsewhere shows its changes', async ({ designer }) => {
-  const { diagram, canvas, changes } = designer;
-  const text = await diagram.copy('mermaid');
+  const { canvas, changes } = designer;
+  const design = await designer.topology();
+  const index = indexTopology(design);
+  const options = viewOptions(index, viewOf('traffic'), {});
+  const drawn = { view: 'traffic', options } as const;
+  const { text } = withDesign(drawView(index, 'traffic', options), encodeTopology(design), drawn);
   const edited = text.replace('m3(master-3)', 'm3(elsewhere)');
   const open = (content: string) =>
     designer.openFiles({ name: 'page.md', content: `# A\n\n\`\`\`mermaid\n${content}\`\`\`\n` });

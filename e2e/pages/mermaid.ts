@@ -1,16 +1,22 @@
-import { expect, type Download, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
+import type { Localized } from '../../src/design/model/message.ts';
 import { viewOf } from '../../src/picture/mermaid/registry.ts';
 import type { ViewId } from '../../src/picture/mermaid/view.ts';
 import { testIds } from '../../src/page/ui/test-ids.ts';
-import { named, type KeyIn } from '../labels.ts';
+import { texts } from '../../src/page/features/mermaid/texts.ts';
+import { named, whole } from '../labels.ts';
 
-/** The diagrams of the design below the canvas. */
+function nameOf(view: ViewId): Localized {
+  return view === 'failure-domains' ? { en: texts.zones } : viewOf(view).title;
+}
+
+/** The Mermaid panel. */
 export class DiagramDriver {
   readonly root: Locator;
   /** The picture of a Mermaid view. */
   readonly picture: Locator;
   readonly text: Locator;
-  /** Whether the text agrees with the canvas. */
+  /** What a typed text would do. Absent without one. */
   readonly state: Locator;
   readonly #page: Page;
 
@@ -22,42 +28,32 @@ export class DiagramDriver {
     this.state = this.root.locator('output[data-status]');
   }
 
+  tab(view: ViewId): Locator {
+    return this.#page.getByRole('tab', named(nameOf(view)));
+  }
+
   async chooseView(view: ViewId): Promise<void> {
-    await this.root.getByRole('combobox', named('diagram:view')).click();
-    await this.#page.getByRole('option', named(viewOf(view).title)).click();
+    await this.tab(view).click();
   }
 
-  async chooseDirection(direction: 'LR' | 'TD'): Promise<void> {
-    await this.root.getByRole('radio', { name: direction, exact: true }).click();
+  option(option: 'components' | 'topDown' | 'markdown'): Locator {
+    return this.#page.getByRole('checkbox', named(`diagram:${option}`));
   }
 
-  async chooseTheme(theme: 'Light' | 'Dark' | 'Both'): Promise<void> {
-    await this.root.getByRole('radio', named(`diagram:theme${theme}`)).click();
+  /** Clicks “Copy” and returns the clipboard text. */
+  async copy(): Promise<string> {
+    await this.#page.getByRole('button', { name: whole('diagram:copy') }).click();
+    await expect(this.#page.getByRole('button', named('diagram:copied'))).toBeVisible();
+    return this.#page.evaluate(() => navigator.clipboard.readText());
   }
 
-  /** Chooses in one of the menus of the toolbar. */
-  async choose(
-    menu: 'options' | 'copy' | 'download',
-    item: KeyIn<'diagram:'>,
-    role: 'menuitem' | 'menuitemradio' | 'menuitemcheckbox' = 'menuitem',
-  ): Promise<void> {
-    await this.root.getByRole('button', named(`diagram:${menu}`)).click();
-    await this.#page.getByRole(role, named(`diagram:${item}`)).click();
+  /** The text as the editor shows it. */
+  async shownText(): Promise<string> {
+    return (await this.text.locator('.cm-line').allTextContents()).join('\n');
   }
 
-  /** Copies the diagram in a format and returns the clipboard text. */
-  async copy(format: KeyIn<'diagram:formats.'>): Promise<string> {
-    await this.#page.evaluate(() => navigator.clipboard.writeText(''));
-    await this.choose('copy', `formats.${format}`);
-    const read = (): Promise<string> => this.#page.evaluate(() => navigator.clipboard.readText());
-    await expect.poll(read).not.toBe('');
-    return read();
-  }
-
-  async download(format: KeyIn<'diagram:formats.'>): Promise<Download> {
-    const download = this.#page.waitForEvent('download');
-    await this.choose('download', `formats.${format}`);
-    return download;
+  async decide(decision: 'apply' | 'discard'): Promise<void> {
+    await this.root.getByRole('button', named(`diagram:${decision}`)).click();
   }
 
   /** Opens a Mermaid view and waits for its picture. */
@@ -68,7 +64,7 @@ export class DiagramDriver {
 
   /** Waits for the picture of a view. Mermaid is slow, especially the first time. */
   async drawn(view: ViewId): Promise<void> {
-    const { name } = named('diagram:pictureDescribed', { view: viewOf(view).title });
+    const { name } = named('diagram:pictureDescribed', { view: nameOf(view) });
     await expect(this.picture).toHaveAccessibleName(name);
   }
 

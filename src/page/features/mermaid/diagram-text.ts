@@ -1,3 +1,5 @@
+import type { Diagram, ViewOptions } from '../../../picture/mermaid/view.ts';
+
 /** Maximum number of boxes for automatic drawing. With more, Mermaid takes seconds. */
 export const maxAutoDrawnBoxes = 100;
 
@@ -6,4 +8,9 @@ export function countBoxes(text: string): number {
   return text
     .split('\n')
     .filter((line) => /^\s+(?:subgraph \S|(?!end$)[\w-]+(?:[[({]|:::|$))/.test(line)).length;
+}
+
+/** The direction in the first line of a view's text. */
+export function directionIn({ text }: Diagram): ViewOptions['direction'] {
+  return text.startsWith('flowchart LR') ? 'LR' : 'TD';
 }

@@ -1,90 +1,112 @@
-import { CircleDashed, PencilRuler } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
-import { grounds } from '../../../picture/files/mermaid-look.ts';
-import type { DiagramTheme } from '../../platform/mermaid-renderer.ts';
-import { useText } from '../../platform/react/workspace.tsx';
+/* oxlint-disable jsx-a11y/no-noninteractive-tabindex -- what scrolls has to be reachable by keyboard */
+import { CircleDashed, Maximize, PencilRuler } from 'lucide-react';
+import { useCallback, useState, type ReactNode } from 'react';
+import type { Size } from '../../../design/layout/rect.ts';
+import { useNarrow } from '../../platform/react/narrow.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
+import { useText } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { SeverityIcon } from '../../ui/severity-icon.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
-import styles from './diagram.module.css';
-import { countBoxes, maxAutoDrawnBoxes } from './diagram-text.ts';
-import { PictureView } from './picture-view.tsx';
-import { usePicture } from './use-picture.ts';
+import { maxAutoDrawnBoxes } from './diagram-text.ts';
+import { fitPicture } from './fit-picture.ts';
+import styles from './mermaid-panel.module.css';
 import { texts } from './texts.ts';
+import { usePicture, type PictureSource, type DecodedPicture } from './use-picture.ts';
 
-export interface LivePictureProps {
-  readonly text: string;
-  readonly theme: DiagramTheme;
-  /** The view's title. */
-  readonly title: string;
+/** The room of the options. On a phone, they are below the picture. */
+const optionsCorner: Size = { width: 136, height: 60 };
+const noCorner: Size = { width: 0, height: 0 };
+
+export interface LivePictureProps extends PictureSource {
+  /** The number of shapes and boxes in the text. */
+  readonly boxes: number;
 }
 
 /**
- * The picture of a Mermaid text. It keeps the last successful picture until the next one is ready.
- * A large diagram is drawn only on request.
+ * The picture of a Mermaid text. It keeps the last picture until the next one is ready. A large
+ * diagram is drawn only on request.
  */
-export function LivePicture({ text, theme, title }: LivePictureProps): ReactNode {
+export function LivePicture({ boxes, ...source }: LivePictureProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
-  const boxes = countBoxes(text);
   const [wanted, setWanted] = useState<string | null>(null);
-  const waits = boxes > maxAutoDrawnBoxes && wanted !== text;
-  const { picture, drawing, error } = usePicture(
-    boxes === 0 || waits ? null : { title, text, theme },
-  );
+  const waits = boxes > maxAutoDrawnBoxes && wanted !== source.text;
+  const { picture, error } = usePicture(boxes === 0 || waits ? null : source);
 
   if (boxes === 0) {
     return <EmptyState icon={CircleDashed} title={t('nothing')} text={t('nothingText')} />;
   }
-  const ask = (
-    <Button variant="primary" size="s" icon={PencilRuler} onClick={() => setWanted(text)}>
-      {t('draw')}
-    </Button>
-  );
-  if (picture === null && waits) {
+  if (waits) {
+    const ask = (
+      <Button size="s" icon={PencilRuler} onClick={() => setWanted(source.text)}>
+        {t('draw')}
+      </Button>
+    );
     return <EmptyState title={t('large', { count: boxes })} text={t('largeText')} actions={ask} />;
   }
+  if (error !== null) {
+    return (
+      <div role="alert">
+        <EmptyState title={t('failed')} text={say(error)} />
+      </div>
+    );
+  }
+  if (picture === null) return <Spinner label={t('drawing')} showLabel />;
+  const label = t('pictureDescribed', { view: picture.source.title, count: boxes });
+  return <FittedPicture picture={picture} label={label} />;
+}
+
+interface FittedPictureProps {
+  readonly picture: DecodedPicture;
+  readonly label: string;
+}
+
+/** Fits a picture into its room. If its text would get too small, it scrolls instead. */
+function FittedPicture({ picture: { url, size }, label }: FittedPictureProps): ReactNode {
+  const t = useTexts(texts);
+  const corner = useNarrow() ? noCorner : optionsCorner;
+  const [isWhole, setWhole] = useState(false);
+  const [room, setRoom] = useState<Size>();
+  const watch = useCallback((frame: HTMLElement) => {
+    const around = frame.parentElement ?? frame;
+    const measure = (): void => setRoom({ width: around.offsetWidth, height: around.offsetHeight });
+    const observer = new ResizeObserver(measure);
+    observer.observe(around);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  const { scale, whole, left, top } = fitPicture(size, room ?? size, corner);
+  const shown = isWhole ? whole : scale;
   return (
-    <div className={styles['live']}>
-      {picture === null ? (
-        error === null && (
-          <div className={styles['waiting']}>
-            <Spinner label={t('drawing')} showLabel />
-          </div>
-        )
-      ) : (
-        <PictureView
-          picture={picture}
-          label={t('pictureDescribed', {
-            view: picture.source.title,
-            count: countBoxes(picture.source.text),
-          })}
-          ground={grounds[picture.source.theme]}
+    <>
+      <section
+        ref={watch}
+        className={styles['frame']}
+        style={{ left, top }}
+        aria-label={t('pictureRegion')}
+        tabIndex={shown > whole ? 0 : -1}
+      >
+        <img
+          src={url}
+          alt={label}
+          draggable={false}
+          width={Math.floor(size.width * shown)}
+          height={Math.floor(size.height * shown)}
         />
-      )}
-      {error !== null && (
-        <div className={styles['banner']} role="alert">
-          <SeverityIcon severity="error" />
-          <p>
-            <strong>{t('failed')}</strong> {t(picture === null ? 'failedText' : 'failedOld')}
-            <span className={styles['cause']}>{say(error)}</span>
-          </p>
-        </div>
-      )}
-      {waits && picture !== null && (
-        <div className={styles['banner']}>
-          <SeverityIcon severity="info" />
-          <p>{t('outdated', { count: boxes })}</p>
-          {ask}
-        </div>
-      )}
-      {drawing && picture !== null && (
-        <span className={styles['busy']}>
-          <Spinner label={t('drawing')} size={14} />
+      </section>
+      {scale > whole && (
+        <span className={styles['whole']}>
+          <IconButton
+            icon={Maximize}
+            size="s"
+            label={t('whole')}
+            pressed={isWhole}
+            onClick={() => setWhole(!isWhole)}
+          />
         </span>
       )}
-    </div>
+    </>
   );
 }

@@ -1,141 +1,215 @@
-import { Workflow } from 'lucide-react';
-import { useMemo, useState, type ReactNode } from 'react';
-import { drawView, viewOf } from '../../../picture/mermaid/registry.ts';
-import type { Diagram } from '../../../picture/mermaid/view.ts';
-import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { useNarrowPanel } from '../../platform/react/narrow.ts';
-import { useTheme } from '../../platform/react/theme.ts';
-import { useCodeLabels } from '../../platform/react/code-labels.ts';
+import { useId, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Message } from '../../../design/model/message.ts';
+import { grounds } from '../../../picture/files/mermaid-look.ts';
 import {
-  useDocument,
-  useLanguage,
-  useSession,
-  useText,
-  useTopologyIndex,
-} from '../../platform/react/workspace.tsx';
-import { changedLines } from '../../../change/changed-lines.ts';
-import { CodeView } from '../../ui/code-view/code-view.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { SeverityIcon } from '../../ui/severity-icon.tsx';
-import { SplitPane } from '../../ui/split-pane.tsx';
-import { testIds } from '../../ui/test-ids.ts';
-import styles from './diagram.module.css';
-import type { DiagramTheme } from '../../platform/mermaid-renderer.ts';
+  firstViewOf,
+  drawShortView,
+  canShowComponents,
+} from '../../../picture/mermaid/short-view.ts';
+import type { ViewId, Diagram, ViewOptions } from '../../../picture/mermaid/view.ts';
+import { mermaidWork } from '../../platform/mermaid-text.ts';
+import { useNarrow } from '../../platform/react/narrow.ts';
+import { PanelFrame } from '../../platform/react/panel-frame.tsx';
+import { usePreview } from '../../platform/react/preview.ts';
+import { useTheme } from '../../platform/react/theme.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useTranslations } from '../../platform/react/use-translations.ts';
-import { DiagramToolbar } from './diagram-toolbar.tsx';
+import {
+  useTopologyIndex,
+  useDocument,
+  usePreferences,
+  useSession,
+  useLanguage,
+  useText,
+} from '../../platform/react/workspace.tsx';
+import { isReadOnly } from '../../store/mode.ts';
+import { Checkbox } from '../../ui/checkbox.tsx';
+import { SeverityIcon } from '../../ui/severity-icon.tsx';
+import { testIds } from '../../ui/test-ids.ts';
+import { ApplyStrip } from './apply-strip.tsx';
+import { CopyMermaidButton } from './copy-mermaid-button.tsx';
+import { countBoxes, directionIn } from './diagram-text.ts';
 import { LivePicture } from './live-picture.tsx';
-import { MermaidEditor } from './mermaid-editor.tsx';
+import styles from './mermaid-panel.module.css';
+import { MermaidSourceText } from './mermaid-source.tsx';
 import { texts } from './texts.ts';
-import { isSimulating } from '../../store/mode.ts';
+import { useMermaidDraft } from './use-draft.ts';
+import { ViewTabs, useViewName } from './view-tabs.tsx';
 
-/** Shows a view of the design as a picture and as Mermaid text. */
+/** Shows a view of the design as a diagram and as Mermaid text, which can be copied and edited. */
 export function MermaidPanel(): ReactNode {
   const t = useTexts(texts);
-  const empty = useDocument(
-    ({ topology }) =>
-      topology.components.length + topology.hosts.length + topology.endpoints.length === 0,
+  const panelId = useId();
+  const index = useTopologyIndex();
+  const designId = useDocument((state) => state.designId);
+  const work = useStore(mermaidWork, (all) => all[designId]);
+  const view = work?.view ?? firstViewOf(index);
+  const { mermaidAsMarkdown, set } = usePreferences(({ mermaidAsMarkdown, set }) => ({
+    mermaidAsMarkdown,
+    set,
+  }));
+  const narrow = useNarrow();
+  const copy = <CopyMermaidButton isNext={work?.drafts?.[view] === undefined} />;
+  const markdown = (
+    <Checkbox
+      label={t(narrow ? 'markdownShort' : 'markdown')}
+      checked={mermaidAsMarkdown}
+      onChange={(checked) => set({ mermaidAsMarkdown: checked })}
+    />
   );
-  const view = useSession((state) => state.diagramView);
-  const language = useLanguage();
-  const own = useDocument(({ topology }) => topology.views[view]?.language);
-  const ready = useTranslations(own ?? language);
-  const pageTheme = useTheme();
-  if (empty) return <EmptyState icon={Workflow} title={t('empty')} text={t('emptyText')} />;
+  const choose = (chosen: ViewId): void =>
+    mermaidWork.setState({ [designId]: { ...work, view: chosen } });
   return (
-    <div className={styles['panel']} data-testid={testIds.diagram}>
-      <DiagramToolbar pageTheme={pageTheme} />
-      {ready && <MermaidDiagram pageTheme={pageTheme} />}
+    <PanelFrame
+      title={t('title')}
+      headOnly
+      head={
+        <>
+          <ViewTabs view={view} onChoose={choose} panelId={panelId} />
+          {!narrow && copy}
+        </>
+      }
+      footer={
+        narrow ? (
+          <div className={styles['foot']}>
+            {markdown}
+            {copy}
+          </div>
+        ) : undefined
+      }
+    >
+      <ShownView id={panelId} view={view}>
+        {!narrow && markdown}
+      </ShownView>
+    </PanelFrame>
+  );
+}
+
+interface ShownViewProps {
+  readonly id: string;
+  readonly view: ViewId;
+  /** Controls next to the text. */
+  readonly children: ReactNode;
+}
+
+function ShownView({ id, view, children }: ShownViewProps): ReactNode {
+  const t = useTexts(texts);
+  const title = useViewName()(view);
+  const theme = useTheme();
+  const diagram = useShortView(view);
+  const edits = useMermaidDraft(view, diagram);
+  const { draft, proposal } = edits;
+  const isShared = useDocument((state) => state.readOnly);
+  const canEdit = !useSession(isReadOnly) && !isShared;
+  const frame = useRef<HTMLDivElement>(null);
+  const leave = (): void => frame.current?.focus();
+  // The canvas cannot be edited during a preview, so it ends when the user leaves the panel.
+  const [hasFocus, setFocus] = useState(false);
+  usePreview(hasFocus && proposal?.summary !== undefined ? proposal.commands : undefined);
+  const { text, boxes } = proposal ?? { text: diagram.text, boxes: countBoxes(diagram.text) };
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- it only watches the focus of its controls
+    <div
+      id={id}
+      ref={frame}
+      role="tabpanel"
+      aria-label={title}
+      tabIndex={-1}
+      className={styles['view']}
+      data-testid={testIds.diagram}
+      onFocus={() => setFocus(true)}
+      onBlur={({ currentTarget, relatedTarget }) => setFocus(currentTarget.contains(relatedTarget))}
+    >
+      <div className={styles['paper']} style={{ background: grounds[theme] }}>
+        <ViewChoices
+          view={view}
+          direction={proposal?.direction ?? directionIn(diagram)}
+          disabled={draft !== undefined}
+        />
+        <div className={styles['picture']}>
+          <LivePicture title={title} text={text} boxes={boxes} theme={theme} />
+        </div>
+      </div>
+      {proposal === undefined ? (
+        <Remarks label={t('notes')} severity="info" remarks={boxes === 0 ? [] : diagram.notes} />
+      ) : (
+        <Remarks label={t('notTaken')} severity="warning" remarks={proposal.notes} />
+      )}
+      {draft !== undefined && canEdit && <ApplyStrip edits={edits} onLeave={leave} />}
+      <MermaidSourceText
+        key={view}
+        diagram={diagram}
+        edits={edits}
+        label={t('text', { view: title })}
+        canEdit={canEdit}
+        onEscape={leave}
+      >
+        {children}
+      </MermaidSourceText>
     </div>
   );
 }
 
-/** Width of the text pane in CSS pixels, kept while the panel is closed. */
-let textWidth = 380;
-/** Its height, if it is below the picture. */
-let textHeight = 340;
-
-/** A Mermaid view as a picture and as text. */
-function MermaidDiagram({ pageTheme }: { readonly pageTheme: DiagramTheme }): ReactNode {
-  const t = useTexts(texts);
-  const { pick } = useText();
-  const chosen = useSession((state) => state.diagramView);
-  const saved = useDocument((state) => state.topology.views[chosen]?.theme);
-  const { diagram, changed } = useDiagram();
-  const labels = useCodeLabels();
-  const simulating = useSession(isSimulating);
-  const narrow = useNarrowPanel();
-  const [size, setSize] = useState({ width: textWidth, height: textHeight });
-  const title = pick(viewOf(chosen).title);
-  const label = t('text', { view: title });
-  const theme = saved === undefined || saved === 'both' ? pageTheme : saved;
-  return (
-    <>
-      <DiagramNotes diagram={diagram} />
-      <div className={styles['panes']}>
-        <SplitPane
-          label={t('resize')}
-          sized="second"
-          orientation={narrow ? 'vertical' : 'horizontal'}
-          size={narrow ? size.height : size.width}
-          min={narrow ? 60 : 200}
-          max={1200}
-          minRest={narrow ? 120 : 240}
-          onSizeChange={(next) => {
-            if (narrow) textHeight = next;
-            else textWidth = next;
-            setSize({ width: textWidth, height: textHeight });
-          }}
-          first={<LivePicture text={diagram.text} theme={theme} title={title} />}
-          second={
-            simulating ? (
-              <CodeView text={diagram.text} language="mermaid" ariaLabel={label} labels={labels} />
-            ) : (
-              <MermaidEditor view={chosen} diagram={diagram} changed={changed} label={label} />
-            )
-          }
-        />
-      </div>
-    </>
+function useShortView(view: ViewId): Diagram {
+  const index = useTopologyIndex();
+  const language = useLanguage();
+  const components = usePreferences((state) => state.mermaidComponents);
+  const direction = usePreferences((state) => state.mermaidDirections[view]);
+  return useMemo(
+    () => drawShortView(index, view, { language, components, direction }),
+    [index, view, language, components, direction],
   );
 }
 
-function DiagramNotes({ diagram }: { diagram: Diagram }): ReactNode {
+interface ViewChoicesProps {
+  readonly view: ViewId;
+  readonly direction: ViewOptions['direction'];
+  /** A typed text does not follow the options. */
+  readonly disabled: boolean;
+}
+
+function ViewChoices({ view, direction, disabled }: ViewChoicesProps): ReactNode {
   const t = useTexts(texts);
-  const { say } = useText();
-  if (diagram.notes.length === 0) return null;
+  const { mermaidComponents, mermaidDirections, set } = usePreferences((state) => state);
   return (
-    <ul className={styles['notes']} aria-label={t('notes')}>
-      {diagram.notes.map((note, at) => (
-        // oxlint-disable-next-line react/no-array-index-key -- notes have no identity but their place
-        <li key={at}>
-          <SeverityIcon severity="info" />
-          {say(note)}
+    <div className={styles['choices']}>
+      {canShowComponents(view) && (
+        <Checkbox
+          label={t('components')}
+          checked={mermaidComponents}
+          disabled={disabled}
+          onChange={(checked) => set({ mermaidComponents: checked })}
+        />
+      )}
+      <Checkbox
+        label={t('topDown')}
+        checked={direction === 'TD'}
+        disabled={disabled}
+        onChange={(down) =>
+          set({ mermaidDirections: { ...mermaidDirections, [view]: down ? 'TD' : 'LR' } })
+        }
+      />
+    </div>
+  );
+}
+
+interface RemarksProps {
+  readonly label: string;
+  readonly severity: 'info' | 'warning';
+  readonly remarks: readonly Message[];
+}
+
+function Remarks({ label, severity, remarks }: RemarksProps): ReactNode {
+  const { say } = useText();
+  if (remarks.length === 0) return null;
+  return (
+    <ul className={styles['remarks']} aria-label={label}>
+      {[...new Set(remarks.map((remark) => say(remark)))].map((remark) => (
+        <li key={remark}>
+          <SeverityIcon severity={severity} />
+          {remark}
         </li>
       ))}
     </ul>
   );
-}
-
-/** The selected view, and the numbers of the lines that the last edit changed. */
-function useDiagram(): { diagram: Diagram; changed: readonly number[] } {
-  const { language } = useText();
-  const index = useTopologyIndex();
-  const before = useDocument((state) => state.history.past.at(-1)?.topology);
-  const view = useSession((state) => state.diagramView);
-  const diagram = useMemo(
-    () => drawView(index, view, { reader: language }),
-    [index, view, language],
-  );
-  const changed = useMemo(
-    () =>
-      before === undefined
-        ? []
-        : changedLines(
-            drawView(indexTopology(before), view, { reader: language }).text,
-            diagram.text,
-          ).changed,
-    [before, view, language, diagram],
-  );
-  return { diagram, changed };
 }

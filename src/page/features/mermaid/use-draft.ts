@@ -1,58 +1,71 @@
 import { useEffect, useState } from 'react';
-import { createStore, useStore } from 'zustand';
+import { useStore } from 'zustand';
 import type { Command } from '../../../design/commands/command.ts';
-import type { Diagram, ViewId } from '../../../picture/mermaid/view.ts';
+import { bareMermaid } from '../../../import/mermaid/mermaid-source.ts';
+import { describeTextEdits } from '../../../import/two-way/describe-edits.ts';
+import type { Diagram, ViewId, ViewOptions } from '../../../picture/mermaid/view.ts';
 import type { ParsedFlowchart } from '../../../import/flowchart.ts';
-import type { Message } from '../../../design/model/message.ts';
+import { message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { reconcile } from '../../../import/two-way/reconcile.ts';
+import { directionOf, reconcile } from '../../../import/two-way/reconcile.ts';
 import { parseFlowchart } from '../../platform/mermaid-parser.ts';
-import { useDocument } from '../../platform/react/workspace.tsx';
+import { mermaidWork, shownText, type MermaidDraft } from '../../platform/mermaid-text.ts';
+import { useEdit } from '../../platform/react/edit.ts';
+import { useDocument, useWorkspace } from '../../platform/react/workspace.tsx';
+import { directionIn } from './diagram-text.ts';
 
 /** Milliseconds without a key press until the text is read. */
-const pause = 400;
+const pause = 300;
 
-/** An edited Mermaid text, and the drawing that it started from. */
-interface Draft {
+const editedText: Localized = { en: 'Apply the Mermaid text' };
+
+/** What the edits of a text would do to the design. */
+export interface TextProposal {
+  readonly ok: true;
+  /** The text without directives, which could change how Mermaid draws. */
   readonly text: string;
-  readonly drawn: Diagram;
+  readonly boxes: number;
+  readonly direction: ViewOptions['direction'];
+  readonly commands: readonly Command[];
+  /** Undefined if the design stays as it is. */
+  readonly summary: Message | undefined;
+  /** Edits that the design cannot express. */
+  readonly notes: readonly Message[];
 }
 
-/** By design and view. Drafts survive the closing of the panel and edits on the canvas. */
-const drafts = createStore<Readonly<Record<string, Draft | undefined>>>(() => ({}));
-
-/** What the edits of the text would do to the design as it is now. */
-export type Proposal =
-  | Extract<ParsedFlowchart, { ok: false }>
-  | {
-      readonly ok: true;
-      readonly commands: readonly Command[];
-      readonly topology: Topology;
-      /** Edits that the design cannot express. */
-      readonly notes: readonly Message[];
-    };
+export type TextMistake = Extract<ParsedFlowchart, { ok: false }>;
 
 export interface DraftState {
-  readonly text: string;
-  readonly isEdited: boolean;
-  /** Undefined without edits, and while they are read. */
-  readonly proposal: Proposal | undefined;
+  readonly draft: MermaidDraft | undefined;
+  /** Of the last text without a mistake. */
+  readonly proposal: TextProposal | undefined;
+  readonly mistake: TextMistake | undefined;
   readonly type: (text: string) => void;
   readonly discard: () => void;
+  /** Applies the text as one undo step. */
+  readonly apply: () => Promise<void>;
 }
 
-/** The Mermaid text of a view. It follows the canvas until the user edits it. */
+/** The last reading of a draft. It stays while the next one is made, so that nothing flickers. */
+interface DraftReading {
+  readonly drawn: Diagram;
+  readonly proposal: TextProposal | undefined;
+  readonly mistake?: TextMistake;
+}
+
+/** The edits of a view's text. Without any, the text follows the canvas. */
 export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
+  const { document, preferences } = useWorkspace();
+  const edit = useEdit();
   const { designId, topology } = useDocument(({ designId, topology }) => ({ designId, topology }));
-  const key = `${designId} ${view}`;
-  const draft = useStore(drafts, (all) => all[key]);
-  const [read, setRead] = useState<{ draft: Draft; base: Topology; proposal: Proposal }>();
+  const draft = useStore(mermaidWork, (all) => all[designId]?.drafts?.[view]);
+  const [read, setRead] = useState<DraftReading>();
   useEffect(() => {
     if (draft === undefined) return undefined;
     let isWanted = true;
     const timer = setTimeout(() => {
-      void propose(topology, view, draft).then((proposal) => {
-        if (isWanted) setRead({ draft, base: topology, proposal });
+      void propose(topology, view, draft).then((result) => {
+        if (isWanted) setRead((last) => nextReading(last, draft.drawn, result));
       });
     }, pause);
     return () => {
@@ -60,21 +73,67 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
       clearTimeout(timer);
     };
   }, [draft, topology, view]);
+
+  const keep = (next: MermaidDraft | undefined): void => {
+    if (next === undefined) setRead(undefined);
+    mermaidWork.setState((all) => ({
+      [designId]: { view, drafts: { ...all[designId]?.drafts, [view]: next } },
+    }));
+  };
   const drawn = draft?.drawn ?? diagram;
+  const current = draft !== undefined && read?.drawn === drawn ? read : undefined;
   return {
-    text: draft?.text ?? diagram.text,
-    isEdited: draft !== undefined,
-    proposal: read?.draft === draft && read?.base === topology ? read.proposal : undefined,
-    type: (text) => drafts.setState({ [key]: text === drawn.text ? undefined : { text, drawn } }),
-    discard: () => drafts.setState({ [key]: undefined }),
+    draft,
+    proposal: current?.proposal,
+    mistake: current?.mistake,
+    type: (text) => keep(text === shownText(drawn) ? undefined : { text, drawn }),
+    discard: () => keep(undefined),
+    async apply() {
+      if (draft === undefined) return;
+      // The last keys may not have been read yet.
+      const result = await propose(topology, view, draft);
+      if (!result.ok || document.getState().topology !== topology) return;
+      const { commands, direction } = result;
+      const label = message(editedText);
+      if (commands.length > 0 && !edit({ type: 'batch', label, commands }).ok) return;
+      const { mermaidDirections, set } = preferences.getState();
+      if (direction !== directionIn(diagram)) {
+        set({ mermaidDirections: { ...mermaidDirections, [view]: direction } });
+      }
+      keep(undefined);
+    },
   };
 }
 
-async function propose(base: Topology, view: ViewId, { text, drawn }: Draft): Promise<Proposal> {
+function nextReading(
+  last: DraftReading | undefined,
+  drawn: Diagram,
+  result: TextProposal | TextMistake,
+): DraftReading {
+  if (result.ok) return { drawn, proposal: result };
+  return { drawn, proposal: last?.drawn === drawn ? last.proposal : undefined, mistake: result };
+}
+
+async function propose(
+  base: Topology,
+  view: ViewId,
+  { text, drawn }: MermaidDraft,
+): Promise<TextProposal | TextMistake> {
   const edited = await parseFlowchart(text);
   if (!edited.ok) return edited;
   const known = await parseFlowchart(drawn.text);
   if (!known.ok) return known;
-  const before = { flowchart: known.flowchart, shapes: drawn.shapes };
-  return { ok: true, ...reconcile(base, view, before, edited.flowchart) };
+  const { direction, vertices, subgraphs } = edited.flowchart;
+  // The direction is an option of the panel, and no edit of the design.
+  const before = { flowchart: { ...known.flowchart, direction }, shapes: drawn.shapes };
+  const { commands, notes, topology } = reconcile(base, view, before, edited.flowchart);
+  return {
+    ok: true,
+    text: bareMermaid(text).text,
+    boxes: vertices.length + subgraphs.length,
+    direction: directionOf(direction),
+    commands,
+    summary: commands.length === 0 ? undefined : describeTextEdits(base, topology),
+    notes,
+  };
 }

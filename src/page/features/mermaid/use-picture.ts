@@ -23,13 +23,12 @@ export interface DecodedPicture {
 export interface PictureState {
   /** The latest successful picture. It can belong to an earlier text. */
   readonly picture: DecodedPicture | null;
-  readonly drawing: boolean;
   /** Why the current text could not be drawn. */
   readonly error: Message | null;
 }
 
 /** Shortest and longest pause after an edit before a picture is drawn, in milliseconds. */
-const pauses = { least: 200, most: 2500 } as const;
+const pauses = { least: 60, most: 2500 } as const;
 
 type Drawing =
   | { readonly ok: true; readonly picture: DecodedPicture }
@@ -82,15 +81,6 @@ export function usePicture(source: PictureSource | null): PictureState {
     return () => URL.revokeObjectURL(picture.url);
   }, [picture]);
 
-  const shows = (drawn: PictureSource | undefined): boolean =>
-    source !== null &&
-    drawn?.title === source.title &&
-    drawn.text === source.text &&
-    drawn.theme === source.theme;
-  const error = failure !== null && shows(failure.source) ? failure.error : null;
-  return {
-    picture,
-    drawing: source !== null && error === null && !shows(picture?.source),
-    error,
-  };
+  const isOfText = failure !== null && failure.source.text === text;
+  return { picture, error: isOfText ? failure.error : null };
 }

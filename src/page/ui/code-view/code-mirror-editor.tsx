@@ -68,27 +68,5 @@ export function CodeMirrorEditor({
     mounted.current?.view.dispatch({ annotations: isolateHistory.of('full') });
   }, [savepoint]);
 
-  const goTo = ({ line, column }: CodeMarker): void => {
-    mounted.current?.reveal(line, column);
-    mounted.current?.view.focus();
-  };
-  return (
-    <div className={styles['editor']} data-testid={testIds.codeEditor}>
-      <div ref={host} className={styles['host']} />
-      {markers.length > 0 && (
-        <ul className={styles['markers']}>
-          {markers.map((marker) => (
-            <li key={`${marker.line}:${marker.column} ${marker.message}`}>
-              <button type="button" className={styles['marker']} onClick={() => goTo(marker)}>
-                <span className={styles['place']}>
-                  {marker.line}:{marker.column}
-                </span>
-                <span>{marker.message}</span>
-              </button>
-            </li>
-          ))}
-        </ul>
-      )}
-    </div>
-  );
+  return <div ref={host} className={styles['host']} data-testid={testIds.codeEditor} />;
 }

@@ -72,7 +72,6 @@ it('reports only edits by the user', async () => {
   expect(lines(root)).toEqual(['ab']);
   expect(onChange).not.toHaveBeenCalled();
   expect(root.querySelector('.cm-marker')?.getAttribute('title')).toBe('Unknown section');
-  expect(page.get('li').textContent).toBe('1:1Unknown section');
 
   const { EditorView } = await import('@codemirror/view');
   const view = EditorView.findFromDOM(

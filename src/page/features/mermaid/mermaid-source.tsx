@@ -1,0 +1,81 @@
+import { Pencil } from 'lucide-react';
+import { useMemo, type ReactNode } from 'react';
+import { changedLines } from '../../../change/changed-lines.ts';
+import type { Diagram } from '../../../picture/mermaid/view.ts';
+import { shownText } from '../../platform/mermaid-text.ts';
+import { useCodeLabels } from '../../platform/react/code-labels.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import { CodeEditor, CodeView } from '../../ui/code-view/code-view.tsx';
+import type { CodeMarker } from '../../ui/code-view/types.ts';
+import styles from './mermaid-panel.module.css';
+import { texts } from './texts.ts';
+import type { DraftState } from './use-draft.ts';
+
+export interface MermaidTextProps {
+  readonly diagram: Diagram;
+  readonly edits: DraftState;
+  readonly label: string;
+  readonly canEdit: boolean;
+  readonly onEscape: () => void;
+  /** Controls in the upper corner. */
+  readonly children: ReactNode;
+}
+
+/** The Mermaid text of a view. The lines that the user has changed are marked. */
+export function MermaidSourceText(props: MermaidTextProps): ReactNode {
+  const { diagram, edits, label, canEdit, onEscape, children } = props;
+  const { draft, mistake } = edits;
+  const t = useTexts(texts);
+  const { say } = useText();
+  const { document } = useWorkspace();
+  const text = draft?.text ?? shownText(diagram);
+  const markers = useMemo((): readonly CodeMarker[] => {
+    if (mistake === undefined) return [];
+    const { line = 1, column = 1 } = mistake;
+    return [{ line, column, message: say(mistake.message) }];
+  }, [mistake, say]);
+  const changed = useMemo(
+    () => (draft === undefined ? [] : changedLines(draft.drawn.text, draft.text).changed),
+    [draft],
+  );
+  // Without edits of the text, the keys for undo and redo apply to the design.
+  const ofDesign = (travel: 'undo' | 'redo') => (): boolean => {
+    if (draft === undefined) document.getState()[travel]();
+    return draft === undefined;
+  };
+  const shared = {
+    language: 'mermaid',
+    ariaLabel: label,
+    labels: useCodeLabels(),
+    wrap: true,
+  } as const;
+  return (
+    <div className={styles['source']}>
+      <div className={styles['aside']}>
+        {children}
+        {canEdit && (
+          <span>
+            <Pencil size={12} aria-hidden />
+            {t('typeHere')}
+          </span>
+        )}
+      </div>
+      {canEdit ? (
+        <CodeEditor
+          {...shared}
+          value={text}
+          onChange={edits.type}
+          markers={markers}
+          changedLines={changed}
+          savepoint={diagram.text}
+          onUndo={ofDesign('undo')}
+          onRedo={ofDesign('redo')}
+          onEscape={onEscape}
+        />
+      ) : (
+        <CodeView {...shared} text={text} />
+      )}
+    </div>
+  );
+}
