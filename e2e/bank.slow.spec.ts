@@ -25,12 +25,9 @@ test('the cluster of a bank is drawn by hand, and its bundle follows the setting
   await canvas.paletteEntry('external-lb').click();
   await inspector.enter(inspector.text('external-lb.name'), 'F5');
   await inspector.enter(inspector.text('external-lb.address'), '10.40.0.10');
+  await inspector.root.getByRole('button', named('inspector:addDevices')).click();
+  await inspector.open('sources');
   await inspector.enter(inspector.text('external-lb.sourceAddresses'), '10.40.0.16/28');
-  for (const zone of ['zone-a', 'zone-c']) {
-    await inspector.root.getByRole('button', named('inspector:addDevice')).click();
-    await inspector.root.getByRole('combobox', { name: 'Location' }).last().click();
-    await page.getByRole('option', { name: zone }).click();
-  }
   const { hosts } = await designer.topology();
   for (const [at, { name, failureDomain }] of hosts.entries()) {
     await canvas.select(canvas.shape('host', name));

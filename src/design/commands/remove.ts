@@ -1,6 +1,6 @@
 import { withDeviceCards } from '../graph/device-cards.ts';
 import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
-import { devicesIn, devicesOf } from '../model/devices.ts';
+import { devicesIn, devicesOf, deviceIdOf } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { withLocations } from '../model/outside-balancer.ts';
 import type { Placement, Topology } from '../model/topology.ts';
@@ -23,7 +23,8 @@ const texts = localizedTexts({
  * entries in saved scenarios.
  */
 export const remove: CommandDefinition<'remove'> = {
-  apply(topology, { ids, contents }) {
+  apply(topology, { ids: drawn, contents }) {
+    const ids = drawn.map((id) => deviceIdOf(id) ?? id);
     if (ids.length === 0) return topology;
     const index = indexTopology(topology);
     for (const id of ids) {

@@ -1,4 +1,6 @@
 import { plainText } from '../../format/text.ts';
+import { withDeviceCards } from '../graph/device-cards.ts';
+import { indexTopology } from '../graph/topology-index.ts';
 import {
   componentKindNames,
   endpointKindNames,
@@ -20,6 +22,7 @@ import {
   type Topology,
   type TopologyElement,
 } from '../model/topology.ts';
+import { deviceChanges } from './describe-devices.ts';
 import type {
   DiffKind,
   ElementChange,
@@ -134,6 +137,7 @@ const references: ReadonlySet<string> = new Set([
   'to',
   'host',
   'members',
+  'zones',
   'failureDomain',
   'parent',
   'eventsEtcd',
@@ -265,6 +269,13 @@ export class DiffDescriber {
 
   /** A property can contain whole documents. Each setting in them is listed separately. */
   fields(owner: string, change: FieldChange): readonly ValueChange[] {
+    if (owner === 'external-lb' && change.field === 'devices') {
+      const told = deviceChanges(change, (side, id) => {
+        if (id === undefined) return texts.nowhere;
+        return nameIn(side === 'before' ? this.#before : this.#after, id);
+      });
+      if (told.length > 0) return told;
+    }
     if (propertyOf(owner, change.field)?.control !== 'kept-fields') {
       return [this.#field(owner, change)];
     }
@@ -330,6 +341,9 @@ export class DiffDescriber {
       const [one, other] = [from, to].map((id) => nameIn(names, String(id)));
       return `${one} – ${other} ${String(milliseconds)} ms`;
     }
+    if (typeof item === 'object' && item !== null && 'failureDomain' in item) {
+      return inOneLine({ ...item, failureDomain: nameIn(names, String(item.failureDomain)) });
+    }
     return inOneLine(item);
   }
 
@@ -394,7 +408,9 @@ function nameIn(names: ReadonlyMap<string, TopologyElement>, id: string): string
     : id;
 }
 
-function elementsOf(topology: Topology): ReadonlyMap<string, TopologyElement> {
+function elementsOf(stored: Topology): ReadonlyMap<string, TopologyElement> {
+  // Notes can be on devices.
+  const { topology } = withDeviceCards(indexTopology(stored));
   return new Map<string, TopologyElement>(
     elementCollections.flatMap((collection) =>
       topology[collection].map((element) => [element.id, element] as const),

@@ -1,4 +1,4 @@
-import { devicesIn } from './devices.ts';
+import { devicesIn, deviceIdOf } from './devices.ts';
 import { oncePerPart } from './once-per-part.ts';
 import { elementCollections, type Topology } from './topology.ts';
 
@@ -12,7 +12,10 @@ export const idsIn: (list: readonly { readonly id: string }[]) => ReadonlySet<st
 
 /** Whether an element, a device or a saved scenario has the id. */
 export function hasId(topology: Topology, id: string): boolean {
-  return identified.some((list) => idsIn(topology[list]).has(id)) || devicesIn(topology).has(id);
+  return (
+    identified.some((list) => idsIn(topology[list]).has(id)) ||
+    devicesIn(topology).has(deviceIdOf(id) ?? '')
+  );
 }
 
 /** Ids of all elements, devices and saved scenarios. */

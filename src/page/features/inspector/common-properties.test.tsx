@@ -65,7 +65,7 @@ it('sets common properties of several VIPs', () => {
   const two = topology().loadBalancers(2).vip('10.0.0.9').vip('fd00::9', { preempt: true }).build();
   const ids = two.endpoints.map(({ id }) => id);
   const page = showInWorkspace(two, () => <CommonProperties ids={ids} />);
-  enter(field(page, '2 VIPs', 'Prefix length'), '24');
+  enter(field(page, '2 VIPs: keepalived', 'Prefix length'), '24');
   const lengths = page.now().endpoints.map((each) => each.kind === 'vip' && each.prefixLength);
   expect(lengths).toEqual([24, 24]);
 });

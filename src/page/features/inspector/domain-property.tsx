@@ -57,3 +57,11 @@ export function DomainProperty({
     />
   );
 }
+
+/** “Zone”, unless the design also has racks or other locations to choose from. */
+export function usePlaceLabel(): string {
+  const t = useTexts(texts);
+  const { failureDomains } = usePositionFreeIndex().topology;
+  const hasOthers = failureDomains.some(({ kind }) => kind !== 'zone' && kind !== 'region');
+  return t(hasOthers ? 'sections.place' : 'fields.zone');
+}

@@ -104,13 +104,14 @@ it('edits a host and its only component as one card, with one name', () => {
     <ElementForm element={host!} component={components[0]} findings={new Map()} />
   ));
   expect(page.all('label').map(({ textContent }) => textContent)).toEqual([
-    'Host name',
-    'Location',
-    'IP addresses',
+    'Name',
+    'Address',
+    'Zone',
     'Software',
     'Health check',
+    'Note',
   ]);
-  enter(field('Host name'), 'edge');
+  enter(field('Name'), 'edge');
   const { hosts, components } = page.now();
   expect([hosts[0]?.name, components[0]?.name]).toEqual(['edge', 'edge']);
 });

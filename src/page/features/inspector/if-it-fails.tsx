@@ -1,4 +1,6 @@
 import { memo, type ReactElement } from 'react';
+import { withDeviceCards } from '../../../design/graph/device-cards.ts';
+import { nameOf } from '../../../design/graph/name-of.ts';
 import { severityOfState } from '../../platform/react/severity-of-state.ts';
 import { useSingleFailure } from '../../platform/react/simulation.ts';
 import { useCalmPositionFreeIndex, useSession, useText } from '../../platform/react/workspace.tsx';
@@ -13,17 +15,17 @@ const mostElements = 1000;
 
 /** What the failure of an element means for the API. Nothing if the API does not work anyway. */
 export const IfItFails = memo(function IfItFails({ id }: { id: string }): ReactElement | null {
-  const index = useCalmPositionFreeIndex();
+  const index = withDeviceCards(useCalmPositionFreeIndex());
   const works = useSession(({ assessment }) => {
     const api = assessment?.verdict.intact.api;
     return api === 'available' || api === 'degraded';
   });
   const canFail = index.hosts.has(id) || index.domains.has(id) || index.components.has(id);
   if (!works || !canFail || index.elements.size > mostElements) return null;
-  return <Outcome id={id} />;
+  return <Outcome id={id} name={nameOf(index, id)} />;
 });
 
-function Outcome({ id }: { id: string }): ReactElement | null {
+function Outcome({ id, name }: { id: string; name: string }): ReactElement | null {
   const t = useTexts(texts);
   const { say } = useText();
   const enter = useSession((state) => state.enter);
@@ -34,8 +36,8 @@ function Outcome({ id }: { id: string }): ReactElement | null {
     <div className={styles['outcome']} data-severity={severity}>
       <SeverityIcon severity={severity} />
       <p>
+        {t('ifLost', { name })}
         <strong>{t('sentence', { one: say(found.outcome) })}</strong>{' '}
-        {found.note && say(found.note)}{' '}
         <button
           type="button"
           onClick={() =>
@@ -45,7 +47,7 @@ function Outcome({ id }: { id: string }): ReactElement | null {
             })
           }
         >
-          {t('simulate')}
+          {t('showIt')}
         </button>
       </p>
     </div>

@@ -3,15 +3,9 @@ import type { LayerChangeId } from '../../../design/commands/offers/layer-change
 import { layerChanges, type LayerChange } from '../../../design/commands/offers/layer-changes.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
-import { askForNewAddress } from '../../platform/react/ask-for-address.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { usePreview } from '../../platform/react/preview.ts';
-import {
-  useCalmIndex,
-  useSessionCommands,
-  useText,
-  useWorkspace,
-} from '../../platform/react/workspace.tsx';
+import { useCalmIndex, useSessionCommands, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import styles from './inspector.module.css';
@@ -61,7 +55,6 @@ function Offers({
   const late = useChanges(ids, known === undefined);
   const changes = known ?? late;
   const { select, requestView, leave } = useSessionCommands();
-  const { session } = useWorkspace();
   const edit = useEdit();
   const [chosen, setChosen] = useState<LayerChangeId | null>(null);
   const shown = changes.find(({ id }) => id === chosen);
@@ -79,7 +72,6 @@ function Offers({
     const result = edit(change.command);
     if (!result.ok) return;
     select(selectionAfter(topology, result.topology, ids));
-    askForNewAddress(session, topology, result.topology);
   };
   if (changes.length === 0) return <p className={styles['empty']}>{t('empty.changes')}</p>;
   return (
@@ -95,7 +87,7 @@ function Offers({
           {change === shown && (
             <div className={styles['shown']}>
               <span className={styles['empty']}>{t('shownOnCanvas')}</span>
-              <Button variant="primary" size="s" onClick={() => apply(change)}>
+              <Button size="s" onClick={() => apply(change)}>
                 {t('apply')}
               </Button>
             </div>

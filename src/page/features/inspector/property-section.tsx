@@ -23,12 +23,16 @@ import { texts } from './texts.ts';
 export function PropertyField({
   subject,
   name,
+  label,
 }: {
   subject: FormSubject;
   name: string;
+  /** Replaces the label of the table. */
+  label?: string;
 }): ReactElement | null {
-  const property = propertyOf(subject.owner, name);
-  if (property === undefined) return null;
+  const row = propertyOf(subject.owner, name);
+  if (row === undefined) return null;
+  const property = label === undefined ? row : { ...row, short: label };
   const Control =
     property.control === undefined
       ? controls[valueType(subject.owner, name).type]

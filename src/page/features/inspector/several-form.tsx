@@ -1,6 +1,8 @@
 import { Spline, Trash2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { moveInto, outermost } from '../../../design/commands/move-into.ts';
+import { withDeviceCards } from '../../../design/graph/device-cards.ts';
+import { deviceIdOf, isDevice } from '../../../design/model/devices.ts';
 import { useAction } from '../../platform/react/actions.tsx';
 import {
   kindFamilyOf,
@@ -30,15 +32,17 @@ const mostListed = 60;
 /** Common properties of several selected elements. */
 export function SeveralForm(): ReactElement {
   const t = useTexts(texts);
-  const index = usePositionFreeIndex();
+  const index = withDeviceCards(usePositionFreeIndex());
   const selection = useSession((state) => state.selection);
   const { select } = useSessionCommands();
   const remove = useAction('delete-selection');
   const write = useWrite();
-  const ids = existingIds(index.topology, selection);
+  const ids = [
+    ...new Set(existingIds(index.topology, selection).map((id) => deviceIdOf(id) ?? id)),
+  ];
   const kinds = new Map<ElementKind | 'link', number>();
   for (const id of ids) {
-    const kind = kindOf(index, id) ?? 'link';
+    const kind = isDevice(id) ? 'load-balancer' : (kindOf(index, id) ?? 'link');
     kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
   }
   const domains = ids.filter((id) => index.domains.has(id));

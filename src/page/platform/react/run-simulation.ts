@@ -4,9 +4,9 @@ import {
   explainScenario,
   explainSteps,
 } from '../../../verdict/analysis/scenario/explain-scenario.ts';
-import { tellFailure } from '../../../verdict/analysis/scenario/tell-failure.ts';
 import { scenarioAfter } from '../../../verdict/analysis/scenario/scenario-steps.ts';
 import type { ScenarioReport } from '../../../verdict/analysis/scenario/scenario-report.ts';
+import { outcomeOf } from '../../../verdict/analysis/scenario/tell-failure.ts';
 import type { ApiState, Scenario } from '../../../verdict/analysis/verdict.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { Message } from '../../../design/model/message.ts';
@@ -25,11 +25,9 @@ export interface SimulationResult {
 export function failOnly(
   index: TopologyIndex,
   id: string,
-): { readonly api: ApiState; readonly outcome: Message; readonly note?: Message | undefined } {
-  const scenario = { failed: [id] };
-  const report = explainScenario(index, scenario);
-  const told = tellFailure(index, { scenario, report });
-  return { api: report.api, outcome: told?.sentence ?? report.sentence, note: told?.note };
+): { readonly api: ApiState; readonly outcome: Message } {
+  const { api, sides, sentence } = explainScenario(index, { failed: [id] });
+  return { api, outcome: sides[0] === undefined ? sentence : outcomeOf(sides[0]) };
 }
 
 interface Remembered {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { withDeviceCards } from '../../../design/graph/device-cards.ts';
 import { explainScenario } from './explain-scenario.ts';
 import type { Scenario } from '../verdict.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
@@ -153,4 +154,14 @@ describe('partition', () => {
     expect(shapes.get('zone-a')).toMatchObject({ cutFrom: 'zone-b' });
     expect(shapes.get('zone-b')).toMatchObject({ cutFrom: 'zone-a' });
   });
+});
+
+it('shows a lost device, and the next one at work', () => {
+  const design = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
+  const { links } = withDeviceCards(indexTopology(design)).topology;
+  const scene = play(design, { failed: ['zone-a'] });
+  expect(scene.shapes.get('f5:device-1')).toMatchObject({ fate: 'dead', about: 'zone-a' });
+  expect(scene.shapes.get('f5:device-2')).toBeUndefined();
+  expect(links.slice(0, 2).map(scene.link)).toEqual(['dead', 'carries']);
+  expect(shape(design, 'f5:device-2', 'f5:device-2')?.fate).toBe('failed');
 });

@@ -1,0 +1,34 @@
+import { expect, test } from './fixtures.ts';
+import { named, part } from './labels.ts';
+
+test('with your own load balancer, the load balancers become devices', async ({ designer }) => {
+  const { canvas, inspector, page, verdict } = designer;
+  await designer.startFrom('stacked-3-zones');
+  const before = await designer.topology();
+  await canvas.select(canvas.shape('vip', 'api-vip'));
+
+  // The arrow keys pass kube-vip, which has no load balancers.
+  await inspector.endpointKind('vip').focus();
+  await page.keyboard.press('ArrowDown');
+  await expect(inspector.endpointKind('kube-vip')).toBeChecked();
+  await page.keyboard.press('ArrowUp');
+  await expect(inspector.endpointKind('vip')).toBeChecked();
+  expect(await designer.topology()).toEqual(before);
+
+  await inspector.endpointKind('external-lb').check();
+  await expect(verdict.survives('zone')).toBeVisible();
+  const { hosts, endpoints } = await designer.topology();
+  expect(hosts).toHaveLength(before.hosts.length - 2);
+  expect(endpoints).toMatchObject([{ devices: [{ name: 'lb-1' }, { name: 'lb-2' }] }]);
+
+  const device = canvas.shape('host', 'lb-2');
+  await canvas.select(device);
+  await expect(inspector.root).toContainText('If lb-2 is lost, the API keeps working.');
+  await device.dragTo(canvas.shape('host', 'lb-1'), { steps: 8 });
+  await expect(verdict.sentence).toContainText('zone-a');
+  await designer.undoButton().click();
+
+  await canvas.select(device);
+  await inspector.root.getByRole('button', named('inspector:showIt')).click();
+  await expect(device).toHaveAccessibleName(part('canvas:simulation.why.failed'));
+});

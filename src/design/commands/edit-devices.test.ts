@@ -1,0 +1,133 @@
+import { describe, expect, it } from 'vitest';
+import { topology } from '../../testing/topology-builder.ts';
+import { describeDiff } from '../diff/describe-diff.ts';
+import { diffTopologies } from '../diff/diff-topologies.ts';
+import { withDeviceCards, balancerOnDevice } from '../graph/device-cards.ts';
+import { indexTopology, backendsOf } from '../graph/topology-index.ts';
+import { devicesIn } from '../model/devices.ts';
+import { renderMessage } from '../model/message.ts';
+import { parseTopology } from '../model/parse-topology.ts';
+import type { Topology, EndpointKind } from '../model/topology.ts';
+import type { Command } from './command.ts';
+import { applyCommand } from './apply.ts';
+import { oneMore, oneLess } from './layers/count-layer.ts';
+import { switchEndpoint } from './layers/switch-endpoint.ts';
+import { moveInto } from './move-into.ts';
+
+const bank = (): Topology =>
+  topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
+
+function after(design: Topology, ...commands: (Command | undefined)[]): Topology {
+  return commands.reduce((before, command) => {
+    const result = command && applyCommand(before, command);
+    if (result?.ok !== true) throw new Error(`refused: ${JSON.stringify(command)}`);
+    expect(parseTopology(result.topology)).toMatchObject({ ok: true });
+    return result.topology;
+  }, design);
+}
+
+const listed = (design: Topology): string[] =>
+  Array.from(devicesIn(design).values(), (each) => `${each.id} ${each.name} ${each.failureDomain}`);
+
+describe('a device', () => {
+  it('is drawn between its endpoint and the masters, but is no host of the design', () => {
+    const index = indexTopology(bank());
+    const drawn = withDeviceCards(index);
+    const targets = (id: string): string[] => backendsOf(drawn, id).map((e) => e.component.name);
+    expect(targets('f5')).toEqual(['f5-1', 'f5-2']);
+    expect(targets(balancerOnDevice('f5:device-2'))).toEqual(['master-1', 'master-2', 'master-3']);
+    expect(withDeviceCards(indexTopology(drawn.topology)).hosts.size).toBe(5);
+    expect(index.hosts.size).toBe(3);
+    expect(parseTopology(drawn.topology).ok).toBe(false);
+  });
+
+  it('is moved and renamed like a host', () => {
+    const design = bank();
+    const moved = after(design, moveInto(indexTopology(design), ['f5:device-2'], 'zone-a'), {
+      type: 'rename',
+      id: 'f5:device-1',
+      name: 'left',
+    });
+    expect(listed(moved)).toEqual(['f5:device-1 left zone-a', 'f5:device-2 f5-2 zone-a']);
+    const [told] = describeDiff(diffTopologies(design, moved), design, moved);
+    expect(told?.details.map((each) => renderMessage(each, 'en'))).toEqual([
+      'Device name: f5-1 → left',
+      'Device f5-2: zone-b → zone-a',
+    ]);
+  });
+
+  it('is counted up into the emptiest zone, and down again', () => {
+    const members = (design: Topology): string[] =>
+      [...devicesIn(design).keys()].map(balancerOnDevice);
+    const design = bank();
+    const three = after(design, oneMore(indexTopology(design), members(design)));
+    expect(listed(three).at(-1)).toBe('f5:device-3 f5-3 zone-c');
+    expect(after(three, oneLess(indexTopology(three), members(three)))).toEqual(design);
+  });
+
+  it('keeps its id when another is deleted, which leaves the scenarios', () => {
+    const steps = [{ action: 'fail' as const, targets: ['f5:device-1', 'f5:device-2'] }];
+    const design = after(
+      bank(),
+      { type: 'add-scenario', name: 'both', steps },
+      { type: 'remove', ids: ['f5:device-1'] },
+    );
+    expect(listed(design)).toEqual(['f5:device-2 f5-2 zone-b']);
+    expect(design.scenarios[0]?.steps[0]?.targets).toEqual(['f5:device-2']);
+  });
+
+  it('is deleted with the contents of its zone, and otherwise stays', () => {
+    const remove = { type: 'remove', ids: ['zone-b'] } as const;
+    expect(listed(after(bank(), { ...remove, contents: true }))).toHaveLength(1);
+    expect(listed(after(bank(), remove))).toHaveLength(2);
+  });
+
+  it('cannot have the number of another', () => {
+    const devices = [{ name: 'a' }, { name: 'b', number: 1 }];
+    const patch: Command = {
+      type: 'update-element',
+      collection: 'endpoints',
+      id: 'f5',
+      patch: { devices },
+    };
+    expect(applyCommand(bank(), patch).ok).toBe(false);
+  });
+});
+
+describe('the choice of the API address', () => {
+  const to = (design: Topology, kind: EndpointKind): Topology =>
+    after(design, switchEndpoint(indexTopology(design), design.endpoints[0]?.id ?? '', kind));
+
+  it('turns load balancers into devices and back, with names, zones, notes and the address', () => {
+    const pair = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+    const host = indexTopology(pair).loadBalancers[1]?.host ?? '';
+    const own = to(after(pair, { type: 'add-note', text: 'On loan', on: host }), 'external-lb');
+    expect(own.hosts).toHaveLength(3);
+    expect(own.endpoints).toMatchObject([
+      {
+        address: '10.0.0.100',
+        devices: [
+          { name: 'lb-1', failureDomain: 'zone-a' },
+          { name: 'lb-2', failureDomain: 'zone-b' },
+        ],
+      },
+    ]);
+    const back = to(own, 'vip');
+    expect(back.endpoints).toMatchObject([{ address: '10.0.0.100', members: { length: 2 } }]);
+    expect(back.hosts.slice(3)).toMatchObject([
+      { name: 'lb-1', failureDomain: 'zone-a' },
+      { name: 'lb-2', failureDomain: 'zone-b' },
+    ]);
+    expect(back.notes).toMatchObject([{ text: 'On loan', on: back.hosts[4]?.id }]);
+  });
+
+  it('keeps the DNS name of your own load balancer for the clients', () => {
+    const address = 'k8s.bank.example';
+    const design = after(
+      bank(),
+      { type: 'update-settings', part: 'cluster', patch: { endpoint: '' } },
+      { type: 'update-element', collection: 'endpoints', id: 'f5', patch: { address } },
+    );
+    expect(to(design, 'kube-vip').cluster.endpoint).toBe(address);
+  });
+});

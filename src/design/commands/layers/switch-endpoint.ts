@@ -1,0 +1,171 @@
+/** Changes how clients reach the API, together with the layer behind the endpoint. */
+import { withDeviceCards } from '../../graph/device-cards.ts';
+import { addressIn, endpointTargetOf } from '../../graph/endpoint-target.ts';
+import { backendsOf, loadBalancerGroups, type TopologyIndex } from '../../graph/topology-index.ts';
+import { devicesOf } from '../../model/devices.ts';
+import { isExample, isExampleName } from '../../model/examples.ts';
+import { ipFamily } from '../../model/ip.ts';
+import { endpointKindNames } from '../../model/kind-names.ts';
+import { message, type Message } from '../../model/message.ts';
+import { canHaveNote } from '../../model/notes.ts';
+import type { Endpoint, EndpointKind, LoadBalancer } from '../../model/topology.ts';
+import { dnsName } from '../../site/api-endpoint.ts';
+import type { Command } from '../command.ts';
+import { DesignDraft } from '../draft.ts';
+import { growDevices, growLayer } from './grow.ts';
+import { removeWithHosts } from './shrink.ts';
+
+/**
+ * Returns the edit that replaces an endpoint with one of another kind. Load balancers become
+ * devices, and devices load balancers, with their names, locations and notes. Kinds without such a
+ * layer remove it. Undefined if the endpoint has that kind already.
+ */
+export function switchEndpoint(
+  index: TopologyIndex,
+  id: string,
+  kind: EndpointKind,
+): Command | undefined {
+  const old = index.endpoints.get(id);
+  if (old === undefined || old.kind === kind) return undefined;
+  const draft = new DesignDraft(index);
+  const balancers = balancersOnlyOf(index, old);
+  const keepsBalancers = kind === 'vip' || kind === 'dns';
+  const cards = cardsOf(index, old, keepsBalancers ? [] : balancers);
+  draft.run({ type: 'remove', ids: [id] });
+  if (!keepsBalancers) removeWithHosts(draft, balancers);
+
+  const name = nameFor(draft.index, old, kind);
+  const made = draft.create({ type: 'add-endpoint', kind, ...(name !== undefined && { name }) });
+  if (kind === 'vip' && balancers.length === 0) addBalancers(draft, made, cards);
+  else if (kind === 'external-lb') addDevices(draft, made, cards);
+  else if (kind === 'direct') leadToFirstMaster(draft, made);
+
+  const next = index.topology.endpoints[index.topology.endpoints.indexOf(old) + 1];
+  if (next !== undefined) draft.run({ type: 'reorder', id: made, next: next.id, side: 'before' });
+  keepAddress(draft, index, old, made);
+  return draft.batch(switchLabel(old, kind));
+}
+
+export function switchLabel({ name }: Endpoint, kind: EndpointKind): Message {
+  return message({ en: 'Change {name}: {kind}' }, { name, kind: endpointKindNames[kind] });
+}
+
+/** The load balancers that no other endpoint uses. */
+function balancersOnlyOf(index: TopologyIndex, old: Endpoint): readonly LoadBalancer[] {
+  const used = new Set(
+    loadBalancerGroups(index).flatMap(({ endpoint = old, members }) =>
+      endpoint === old ? [] : members,
+    ),
+  );
+  return index.loadBalancers.filter((each) => !used.has(each));
+}
+
+/** What a load balancer with its own host and a device have in common. */
+interface BalancerCard {
+  readonly name: string;
+  readonly place: { readonly failureDomain: string } | Record<string, never>;
+  readonly notes: readonly string[];
+}
+
+function cardsOf(
+  index: TopologyIndex,
+  old: Endpoint,
+  balancers: readonly LoadBalancer[],
+): readonly BalancerCard[] {
+  const devices = devicesOf(old).map(({ id }) => id);
+  const alone = balancers.flatMap(({ host }) =>
+    index.componentsOnHost.get(host)?.length === 1 ? [host] : [],
+  );
+  return (devices.length > 0 ? devices : alone)
+    .flatMap((id) => withDeviceCards(index).hosts.get(id) ?? [])
+    .map(({ id, name, failureDomain }): BalancerCard => ({
+      name,
+      place: failureDomain === undefined ? {} : { failureDomain },
+      notes: (index.topology.notes ?? []).flatMap(({ on, text }) => (on === id ? [text] : [])),
+    }));
+}
+
+function addNotes(draft: DesignDraft, { notes }: BalancerCard, on = ''): void {
+  const owner = canHaveNote(draft.index.topology, on) && { on };
+  for (const text of notes.filter((each) => each.trim() !== '')) {
+    draft.run({ type: 'add-note', text, ...owner });
+  }
+}
+
+function addDevices(draft: DesignDraft, endpoint: string, cards: readonly BalancerCard[]): void {
+  for (const card of cards) {
+    draft.run({ type: 'add-device', endpoint, name: card.name, ...card.place });
+    const now = draft.index.endpoints.get(endpoint);
+    addNotes(draft, card, now && devicesOf(now).at(-1)?.id);
+  }
+  for (let left = cards.length === 0 ? 2 : 0; left > 0; left -= 1) growDevices(draft, endpoint);
+}
+
+function addBalancers(draft: DesignDraft, vip: string, cards: readonly BalancerCard[]): void {
+  const added = cards.map((card) => {
+    // A device can have a name that no host may have.
+    const name = dnsName(card.name);
+    const isFree = !draft.index.topology.hosts.some((host) => host.name === name);
+    const id = draft.create({
+      type: 'add-component',
+      kind: 'load-balancer',
+      target: card.place,
+      ...(name !== undefined && isFree && { name }),
+    });
+    addNotes(draft, card, draft.index.components.get(id)?.host);
+    return id;
+  });
+  while (added.length < 2 && !draft.refused) {
+    const peers = draft.index.loadBalancers.filter(({ id }) => added.includes(id));
+    added.push(growLayer(draft, 'load-balancer', { peers }));
+  }
+  for (const id of added) {
+    const isMember = draft.index.vipsOf.get(id)?.some((each) => each.id === vip) === true;
+    if (!isMember) draft.run({ type: 'connect', from: id, to: vip });
+  }
+}
+
+function leadToFirstMaster(draft: DesignDraft, endpoint: string): void {
+  const [first] = draft.index.controlPlanes;
+  if (first === undefined || backendsOf(draft.index, endpoint).length > 0) return;
+  draft.run({ type: 'connect', from: endpoint, to: first.id });
+}
+
+/** A name that the user gave stays. One that only says the old kind would be wrong. */
+function nameFor(
+  { topology }: TopologyIndex,
+  old: Endpoint,
+  kind: EndpointKind,
+): string | undefined {
+  const stem = old.name.replace(/-\d+$/, '');
+  if (!['', 'api', 'api-vip', 'external', old.kind].includes(stem)) return old.name;
+  const usual = kind === 'vip' || kind === 'kube-vip' ? 'api-vip' : 'api';
+  return topology.endpoints.some(({ name }) => name === usual) ? undefined : usual;
+}
+
+/** Clients keep the address or name that they know, wherever the new kind can have it. */
+function keepAddress(draft: DesignDraft, before: TopologyIndex, old: Endpoint, id: string): void {
+  const kind = draft.index.endpoints.get(id)?.kind;
+  const address = old.kind === 'node-proxy' ? '' : (addressIn(old) ?? '').trim();
+  const example = isExample(before.topology, address) && { example: true as const };
+  const isIp = ipFamily(address) !== undefined;
+  const fits =
+    kind === 'vip' || kind === 'kube-vip'
+      ? isIp
+      : kind === 'external-lb' || (kind === 'cloud-lb' && example === false);
+  if (address !== '' && fits) {
+    const patch = { address };
+    draft.run({ type: 'update-element', collection: 'endpoints', id, patch, ...example });
+  }
+  const target = endpointTargetOf(before);
+  if (target !== undefined && target !== old && before.endpoints.has(target.id)) return;
+  const named = before.topology.cluster.endpoint.trim();
+  const isOpen = named === '' || named === address || isExampleName(named);
+  const isName = dnsName(named) !== undefined && (target === old || named === address);
+  // The provider's name for its load balancer ends with that load balancer.
+  const ownName = old.kind === 'external-lb' && !fits ? dnsName(address) : undefined;
+  const endpoint = (isOpen ? ownName : undefined) ?? (isName ? named : '');
+  if (endpoint !== named) {
+    draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint } });
+  }
+}

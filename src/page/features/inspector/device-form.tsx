@@ -1,0 +1,62 @@
+import type { ReactElement } from 'react';
+import { Plus } from 'lucide-react';
+import { DesignDraft } from '../../../design/commands/draft.ts';
+import { growDevices } from '../../../design/commands/layers/grow.ts';
+import type { BalancerDevice } from '../../../design/model/devices.ts';
+import { message } from '../../../design/model/message.ts';
+import { useEdit } from '../../platform/react/edit.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { usePositionFreeIndex } from '../../platform/react/workspace.tsx';
+import { Button } from '../../ui/button.tsx';
+import { useLabel } from './controls.tsx';
+import { DomainProperty, usePlaceLabel } from './domain-property.tsx';
+import { TextProperty } from './fields.tsx';
+import styles from './inspector.module.css';
+import { NoteProperty } from './note-property.tsx';
+import { useWrite } from './subject.ts';
+import { texts } from './texts.ts';
+
+/** A device has no address and no settings, because Quorate installs nothing on it. */
+export function DeviceForm({ device }: { device: BalancerDevice }): ReactElement {
+  const { id, name, failureDomain } = device;
+  const write = useWrite();
+  const label = useLabel();
+  return (
+    <div className={styles['first']}>
+      <TextProperty
+        label={label('external-lb', 'name')}
+        layout="row"
+        value={name}
+        write={(next) => write({ type: 'rename', id, name: next }, `inspector:${id}:name`)}
+      />
+      <DomainProperty
+        label={usePlaceLabel()}
+        layout="row"
+        value={failureDomain}
+        write={(place) => write({ type: 'move-host', host: id, failureDomain: place })}
+      />
+      <NoteProperty on={id} />
+    </div>
+  );
+}
+
+/** The first devices of a load balancer. Further ones come from the counter or from their cards. */
+export function AddDevices({ endpoint }: { endpoint: string }): ReactElement {
+  const t = useTexts(texts);
+  const index = usePositionFreeIndex();
+  const edit = useEdit();
+  const add = (): void => {
+    const draft = new DesignDraft(index);
+    growDevices(draft, endpoint);
+    growDevices(draft, endpoint);
+    const command = draft.batch(message({ en: 'Add two devices' }));
+    if (command !== undefined) edit(command);
+  };
+  return (
+    <div>
+      <Button size="s" icon={Plus} onClick={add}>
+        {t('addDevices')}
+      </Button>
+    </div>
+  );
+}

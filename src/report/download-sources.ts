@@ -1,0 +1,78 @@
+import { cidrContains } from '../design/model/ip.ts';
+import { localizedTexts, inLanguage, type Language } from '../design/model/message.ts';
+import { properties, valueText, inWords } from '../design/model/properties.ts';
+import type { Property } from '../design/model/properties/property.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { mirrorUrl } from '../design/site/package-source.ts';
+import { proxyUrl, proxyException } from '../design/site/proxy.ts';
+import { mirrorsOf } from '../design/site/registry-mirrors.ts';
+import { imagePrefix } from '../format/image-name.ts';
+import type { TableBlock } from './blocks/block.ts';
+
+/** A server outside the design that the hosts connect to. */
+export interface DownloadServer {
+  readonly purpose: 'proxy' | 'images' | 'packages';
+  /** A DNS name or an address. */
+  readonly host: string;
+  readonly port: number;
+}
+
+/** The servers that the settings name. Those that the hosts reach through the proxy are left out. */
+export function downloadServers({ cluster, network }: Topology): readonly DownloadServer[] {
+  const proxy = serverAt('proxy', proxyUrl(cluster.httpProxy ?? ''));
+  const registry = imagePrefix(cluster.imageRegistry ?? '');
+  const exceptions = [
+    ...(cluster.noProxy ?? []),
+    ...network.hostSubnets.map(({ cidr }) => cidr),
+  ].flatMap((each) => proxyException(each) ?? []);
+  const isDirect = ({ host }: DownloadServer): boolean =>
+    proxy.length === 0 ||
+    exceptions.some(
+      (each) =>
+        host === each ||
+        host.endsWith(each.startsWith('.') ? each : `.${each}`) ||
+        cidrContains(each, host),
+    );
+  const sources = [
+    ...serverAt('images', registry && `https://${registry}`),
+    ...[...mirrorsOf(cluster).values()].flat().flatMap((url) => serverAt('images', url)),
+    ...serverAt('packages', mirrorUrl(cluster.packageSource ?? '')),
+  ];
+  return [...proxy, ...sources.filter(isDirect)];
+}
+
+function serverAt(purpose: DownloadServer['purpose'], url = ''): DownloadServer[] {
+  const [, scheme, bracketed, plain, port] =
+    /^(https?):\/\/(?:\[([^\]]*)\]|([^:/[]*))(?::(\d+))?/.exec(url) ?? [];
+  const host = bracketed ?? plain;
+  return host === undefined
+    ? []
+    : [{ purpose, host, port: Number(port ?? (scheme === 'http' ? 80 : 443)) }];
+}
+
+const texts = localizedTexts({ setting: 'Setting', value: 'Value' });
+
+const told = [
+  'imageRegistry',
+  'registryMirrors',
+  'packageSource',
+  'httpProxy',
+  'noProxy',
+  'companyCa',
+] as const;
+
+/** Where software and certificates come from, as far as the design says it. */
+export function sourcesTable({ cluster }: Topology, language: Language): TableBlock<string> {
+  return {
+    kind: 'table',
+    head: [texts.setting, texts.value].map((text) => inLanguage(text, language)),
+    rows: told.flatMap((name) => {
+      const property: Property = properties.cluster.rows[name];
+      const value = valueText(property, cluster[name] || undefined, language);
+      // The files ignore a URL with a password, and no reader may see it.
+      return value === undefined || value.includes('@')
+        ? []
+        : [[inWords(property.label, language), value]];
+    }),
+  };
+}
