@@ -26,13 +26,13 @@ ruleTester(rule, {
           data: { zone: 'zone-a', zones: 'zone-a, zone-b, zone-c' },
         },
       ],
-      fix: 'none',
+      fix: 'suggestion',
     },
     {
       name: 'a single device',
       topology: devicesIn('zone-a'),
       findings: [{ messageId: 'single', severity: 'warning', targets: ['f5'] }],
-      fix: 'none',
+      fix: 'suggestion',
     },
     {
       name: 'unknown locations',

@@ -1,4 +1,10 @@
-import { devicesTogether } from '../../../conditions/external-balancers.ts';
+import { growDevices } from '../../../../design/commands/layers/grow.ts';
+import { devicesOf } from '../../../../design/model/devices.ts';
+import {
+  devicesTogether,
+  masterZones,
+  deviceZones,
+} from '../../../conditions/external-balancers.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnExternalBalancer } from '../../support/rule-on.ts';
 
@@ -17,5 +23,21 @@ export const rule = ruleOnExternalBalancer({
   remedy: 'Ask the network team where the devices are. Enter at least two, in different zones.',
   references: [references.kubeadmHa],
   wrong: devicesTogether,
-  fix: null,
+  fix: (endpoint, { index }, { messageId }) => {
+    if (messageId === 'single') {
+      return {
+        suggestion: 'Add a second device',
+        edit: (draft) => growDevices(draft, endpoint.id),
+      };
+    }
+    const last = devicesOf(endpoint).at(-1);
+    const zone = masterZones(index).find((each) => !deviceZones(index, endpoint).includes(each));
+    // Only the user knows a location that the design does not have.
+    if (messageId === 'unknown' || last === undefined || zone === undefined) return false;
+    return {
+      suggestion: 'Move {name} to {zone}',
+      data: { name: last.name, zone: zone.name },
+      commands: [{ type: 'move-host', host: last.id, failureDomain: zone.id }],
+    };
+  },
 });
