@@ -116,19 +116,16 @@ test('a design is created, broken, fixed and exported without a pointer', async 
   await test.step('addresses for all', async () => {
     await press('Control+k');
     await choose(label('app:actions.show-hosts'));
-    await expect(page.getByRole('textbox', named('addresses:network'))).toBeFocused();
-    await keyboard.type('10.0.0.0/24');
-    await walkTo(page.getByRole('button', named('addresses:apply', { count: 6 })), 'Tab');
+    await walkTo(page.getByRole('button', named('outline:fill.open')), 'Tab');
     await press('Enter');
-    await expect(canvas.shape('load-balancer', 'lb-2')).toBeFocused();
-    // The VIP got one with its hosts; another is typed in the inspector.
-    await press('Home');
-    await expect(canvas.shape('vip', 'vip-1, 10.0.0.15')).toBeFocused();
-    await press('Enter');
-    await walkTo(page.getByRole('textbox', named(propertyLabels('vip', ['address']))), 'Tab');
-    await keyboard.type('10.0.0.100');
+    await keyboard.type('10.0.0.0/24
+');
+    await expect(page.getByRole('textbox', { name: 'Interface of lb-1' })).toBeFocused();
+    await keyboard.type('
+');
+    await expect(page.getByText(label('outline:footer.done'))).toBeVisible();
     await press('Control+Shift+F6');
-    await expect(canvas.shape('vip', 'vip-1, 10.0.0.100')).toBeFocused();
+    await expect(canvas.shape('load-balancer', 'lb-1')).toBeFocused();
   });
 
   await test.step("a master moves into another master's zone, and the fix moves it away", async () => {

@@ -15,7 +15,6 @@ import { textsByKey, type TextKey } from '../src/locales/text-table.ts';
 import { actionTexts } from '../src/page/platform/react/action-texts.ts';
 import { shortcutTexts } from '../src/page/app/shortcut-texts.ts';
 import { texts as app } from '../src/page/app/texts.ts';
-import { texts as addresses } from '../src/page/features/addresses/texts.ts';
 import { texts as analysis } from '../src/page/features/analysis/texts.ts';
 import { texts as canvas } from '../src/page/features/canvas/texts.ts';
 import { texts as changes } from '../src/page/features/changes/texts.ts';
@@ -46,7 +45,6 @@ addTranslations('zh', JSON.parse(readFileSync(chinese, 'utf8')) as Translations)
 /** The text tables by name: that of the feature, or `app`. */
 const tables = {
   app: { ...app, ...shortcutTexts, ...actionTexts },
-  addresses,
   analysis,
   canvas,
   changes,

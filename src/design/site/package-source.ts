@@ -1,7 +1,7 @@
 import { urlHost } from './site.ts';
 import { dnsNameOrIp } from './api-endpoint.ts';
 
-const publicSource = 'https://pkgs.k8s.io';
+export const publicSource = 'https://pkgs.k8s.io';
 
 /** A URL with an ordinary path, without a password or query. */
 const url = /^(https?):\/\/(?:\[([^\]]*)\]|([^:/@]*))(:\d{1,5})?((?:\/[\w.~:%+-]+)*)\/?$/i;

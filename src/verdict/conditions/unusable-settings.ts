@@ -5,6 +5,7 @@ import { etcdOptions } from '../../design/model/etcd-settings.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import { ipFamily } from '../../design/model/ip.ts';
 import { loadBalancerSettings } from '../../design/model/load-balancer-settings.ts';
+import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
 import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import { dnsNameOrIp } from '../../design/site/api-endpoint.ts';
 import { controlPlanePrograms } from '../../design/site/extra-volumes.ts';
@@ -33,6 +34,7 @@ type ClusterText =
   | 'registry'
   | 'name'
   | 'address'
+  | 'balancer'
   | 'gate'
   | 'character';
 type HostText = 'interface' | 'prefix' | 'advert' | 'user' | 'noVip' | 'idle' | 'nginx';
@@ -87,6 +89,14 @@ function ofApi(index: TopologyIndex): Problem<ClusterText>[] {
     problems.push({ says: 'name', data: { name } });
   if (apiEndpointOf(index)?.kind === 'node-proxy' && ipFamily(name) !== undefined) {
     problems.push({ says: 'address', data: { name }, severity: 'info' });
+  }
+  for (const each of index.topology.endpoints.filter(isOutsideBalancer)) {
+    if (isSet(each.address) && dnsNameOrIp(each.address) === undefined)
+      problems.push({
+        says: 'balancer',
+        data: { name: each.name, value: each.address },
+        on: [each],
+      });
   }
   const gates = Object.keys(cluster.featureGates ?? {}).filter((gate) => !isGateName(gate));
   if (gates.length > 0) problems.push({ says: 'gate', data: { gates } });

@@ -16,15 +16,18 @@ export const tableFields = [
   'role',
   'host',
   'address',
+  'interface',
   ...placeFields,
   'version',
   'port',
 ] as const;
 export type TableField = (typeof tableFields)[number];
 
-/** The columns of the tables that Quorate writes. */
-export function ownFields(hasHypervisors: boolean): readonly TableField[] {
-  return tableFields.filter((field) => hasHypervisors || field !== 'hypervisor');
+/** The columns of the tables that Quorate writes. Two are there only if the table has them. */
+export function ownFields(has: (field: TableField) => boolean): readonly TableField[] {
+  return tableFields.filter(
+    (field) => (field !== 'hypervisor' && field !== 'interface') || has(field),
+  );
 }
 
 /** Column headers for each field, in the form that {@link plainWord} returns. */
@@ -34,6 +37,7 @@ const headWords: Readonly<Record<TableField, string>> = {
   host: 'host runson onhost 主机 所在主机',
   address:
     'address addresses ip ips ipaddress ipaddresses iprange ipv4 ipv6 ip地址 地址 管理ip 内网ip 主机ip 节点ip',
+  interface: 'interface nic 网卡 网卡名 网卡名称 网口',
   region: 'region 地域 区域 大区',
   zone: 'zone az availabilityzone datacenter datacentre dc site 可用区 机房 数据中心',
   rack: 'rack cabinet 机架 机柜',

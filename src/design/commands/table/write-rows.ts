@@ -1,5 +1,8 @@
+import { virtualIps, holdersOf } from '../../graph/virtual-ips.ts';
+import { isExample } from '../../model/examples.ts';
 import { isOutsideBalancer } from '../../model/outside-balancer.ts';
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
+import type { Host, ComponentKind } from '../../model/topology.ts';
 import { ownFields, placeFields, type TableField } from './words.ts';
 
 /**
@@ -7,8 +10,9 @@ import { ownFields, placeFields, type TableField } from './words.ts';
  * domains, hosts, components and endpoints are included.
  */
 export function writeRows(index: TopologyIndex, ids: readonly string[]): string {
-  const rows = ids.flatMap((id) => rowOf(index, id) ?? []);
-  const fields = ownFields(rows.some(({ hypervisor }) => hypervisor !== undefined));
+  const holders = new Set(virtualIps(index).flatMap((vip) => holdersOf(index, vip)));
+  const rows = ids.flatMap((id) => rowOf(index, id, holders) ?? []);
+  const fields = ownFields((field) => rows.some((row) => row[field] !== undefined));
   return writeCells([fields, ...rows.map((row) => fields.map((field) => row[field] ?? ''))]);
 }
 
@@ -19,7 +23,10 @@ export function writeCells(rows: readonly (readonly string[])[]): string {
 
 type Row = Partial<Record<TableField, string>>;
 
-function rowOf(index: TopologyIndex, id: string): Row | undefined {
+function rowOf(index: TopologyIndex, id: string, holders: ReadonlySet<Host>): Row | undefined {
+  // In a spreadsheet, nothing would show that a value is an example.
+  const stated = (values: readonly string[]): string =>
+    values.filter((each) => !isExample(index.topology, each)).join(', ');
   const domain = index.domains.get(id);
   if (domain !== undefined) {
     return { name: domain.name, role: domain.kind, ...placeOf(index, domain.parent) };
@@ -29,7 +36,7 @@ function rowOf(index: TopologyIndex, id: string): Row | undefined {
     return {
       name: endpoint.name,
       role: endpoint.kind,
-      ...('address' in endpoint && { address: String(endpoint.address) }),
+      ...('address' in endpoint && { address: stated([String(endpoint.address)]) }),
       ...(isOutsideBalancer(endpoint) && { port: String(endpoint.port) }),
     };
   }
@@ -37,20 +44,26 @@ function rowOf(index: TopologyIndex, id: string): Row | undefined {
   const host = index.hosts.get(component?.host ?? id);
   if (host === undefined) return undefined;
   const at: Row = {
-    address: host.addresses.join(', '),
+    address: stated(host.addresses),
+    ...(holders.has(host) && { interface: stated([host.interface]) }),
     ...placeOf(index, host.failureDomain),
   };
-  if (component === undefined) return { name: host.name, role: 'host', ...at };
+  if (component === undefined) {
+    const roles = index.componentsOnHost.get(host.id)?.map(({ kind }) => roleOf(kind)) ?? ['host'];
+    return { name: host.name, role: roles.join(', '), ...at };
+  }
   const { kind } = component;
   return {
     name: component.name,
-    role: kind === 'control-plane' ? 'master' : kind,
+    role: roleOf(kind),
     host: host.name,
     ...at,
     ...('version' in component && { version: String(component.version ?? '') }),
     ...(kind === 'load-balancer' && { port: String(component.port) }),
   };
 }
+
+const roleOf = (kind: ComponentKind): string => (kind === 'control-plane' ? 'master' : kind);
 
 function placeOf(index: TopologyIndex, domain: string | undefined): Row {
   const row: Row = {};

@@ -1,90 +1,171 @@
-import { ClipboardPaste, FoldVertical, ListTree, Lock, Plus, UnfoldVertical } from 'lucide-react';
-import { useEffect, useRef, useState, type MouseEvent, type ReactElement } from 'react';
+import { ClipboardCopy, ClipboardPaste, Network } from 'lucide-react';
+import { useCallback, useMemo, useRef, useState, type ReactElement } from 'react';
+import { addressGroups, type AddressFill } from '../../../design/commands/fill-addresses.ts';
+import { openRows, openValues } from '../../../design/site/open-values.ts';
 import { useAction } from '../../platform/react/actions.tsx';
-import { useSession } from '../../platform/react/workspace.tsx';
+import { PanelFrame } from '../../platform/react/panel-frame.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { Button } from '../../ui/button.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { IconButton } from '../../ui/icon-button.tsx';
-import { Toolbar } from '../../ui/toolbar.tsx';
-import { OutlineGrid } from './outline-grid.tsx';
-import { outlineMemory } from './outline-memory.ts';
-import styles from './outline.module.css';
-import { useOutlineRows } from './use-outline-rows.ts';
-import { useRowEdits } from './use-row-edits.ts';
-import type { MenuPoint } from './use-row-menu.ts';
-import { texts } from './texts.ts';
+import {
+  topologyIndex,
+  useSession,
+  useTopologyIndex,
+  useWorkspace,
+} from '../../platform/react/workspace.tsx';
+import type { ExplainedDiagnostic } from '../../store/assessment.ts';
+import { cellKey, cellsOfProblem } from '../../store/hosts-cell.ts';
 import { isReadOnly } from '../../store/mode.ts';
+import { Button } from '../../ui/button.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { FillForm } from './fill-form.tsx';
+import { HostsFooter } from './hosts-footer.tsx';
+import { AddHost, ClusterTable, HostsTable } from './hosts-table.tsx';
+import styles from './hosts.module.css';
+import { assumedValues, cellsByRow, clusterRows, hostRows, nextOpenCell } from './rows.ts';
+import { TableContext, type Table } from './table-context.ts';
+import { texts } from './texts.ts';
+import { useCaret } from './use-caret.ts';
+import { useCopyTable } from './use-copy-table.ts';
 
-/** The design as a table with nested rows. An alternative editor to the canvas. */
+/** One table with every name, address and cluster value that the files need. */
 export function HostsPanel(): ReactElement {
   const t = useTexts(texts);
-  const outline = useOutlineRows();
-  const edits = useRowEdits();
+  const { document } = useWorkspace();
+  const index = useTopologyIndex();
+  const scroller = useRef<HTMLDivElement>(null);
+  const download = useRef<HTMLButtonElement>(null);
+  const caret = useCaret(scroller);
   const readOnly = useSession(isReadOnly);
-  const selected = useSession((state) => [...state.selection].at(0));
-  const [menu, setMenu] = useState<MenuPoint | null>(null);
-  const pasteRows = useAction('paste-rows');
-  const add = (event: MouseEvent): void => {
-    const box = event.currentTarget.getBoundingClientRect();
-    const id = selected !== undefined && outline.places.has(selected) ? selected : undefined;
-    setMenu({ id, short: true, x: box.left, y: box.bottom });
-  };
-  const panel = useRef<HTMLDivElement>(null);
-  // Focus the outline if it was opened by shortcut, but not if the user moves along the tabs.
-  useEffect(() => {
-    if (document.activeElement?.closest('[role="tab"]') != null) return;
-    const stop = panel.current?.querySelector<HTMLElement>('[data-row][tabindex="0"]');
-    (stop ?? panel.current?.querySelector('button'))?.focus({ preventScroll: true });
-  }, []);
-  const { set } = outlineMemory.getState();
-  return (
-    <div ref={panel} className={styles['panel']}>
-      <Toolbar label={t('toolbar')} className={styles['toolbar']}>
-        <Button
-          size="s"
-          icon={Plus}
-          opensMenu
-          aria-haspopup="menu"
-          disabled={readOnly}
-          onClick={add}
-        >
-          {t('add')}
-        </Button>
-        <Button size="s" icon={ClipboardPaste} disabled={readOnly} onClick={pasteRows.run}>
-          {t('paste.open')}
-        </Button>
-        <IconButton
-          size="s"
-          icon={UnfoldVertical}
-          label={t('openAll')}
-          onClick={() => set({ closed: new Set() })}
-        />
-        <IconButton
-          size="s"
-          icon={FoldVertical}
-          label={t('closeAll')}
-          onClick={() => set({ closed: outline.holders })}
-        />
-        {readOnly && (
-          <span className={styles['locked']}>
-            <Lock size={13} aria-hidden />
-            {t('locked')}
-          </span>
-        )}
-      </Toolbar>
-      <OutlineGrid
-        outline={outline}
-        edits={edits}
-        readOnly={readOnly}
-        menu={menu}
-        onMenu={setMenu}
-      />
-      {outline.rows.length === 0 && (
-        <div className={styles['empty']}>
-          <EmptyState icon={ListTree} title={t('empty')} text={t('emptyText')} />
-        </div>
-      )}
-    </div>
+  const errors = useCellErrors();
+  const [refusals, refuse] = useRefusals();
+  const [isFilling, setFilling] = useState(false);
+  const [coming, setComing] = useState<AddressFill['addresses']>();
+  // A row stays when its value is stated, so that it does not vanish under the caret.
+  const [assumed, setAssumed] = useState(() => assumedValues(index));
+  const further = assumedValues(index).filter(
+    (each) => !assumed.some(({ what, element }) => what === each.what && element === each.element),
   );
+  if (further.length > 0) setAssumed([...assumed, ...further]);
+
+  const table = useMemo(
+    (): Table => ({
+      caret,
+      readOnly,
+      errors,
+      refusals,
+      refuse,
+      coming,
+      rowsNow: () => cellsByRow(topologyIndex(document.getState().topology), assumed),
+      onComplete: () => download.current?.focus(),
+    }),
+    [caret, readOnly, errors, refusals, refuse, coming, document, assumed],
+  );
+  const rows = hostRows(index);
+  const open = openValues(index);
+  const count = openRows(open).length;
+  const canFill = useMemo(
+    () => !readOnly && addressGroups(index, false).length > 0,
+    [index, readOnly],
+  );
+  if (isFilling && !canFill) setFilling(false);
+  const endFill = (isFilled: boolean): void => {
+    setFilling(false);
+    const next = nextOpenCell(table.rowsNow(), '');
+    if (!isFilled) caret.goTo(fillKey);
+    else if (next === undefined) table.onComplete();
+    else caret.goTo(next.key);
+  };
+  const hasGaps = open.some(({ what, example }) => what === 'address' && example === undefined);
+  const hint = readOnly
+    ? 'locked'
+    : rows.length === 0
+      ? 'empty'
+      : count > 0
+        ? 'hint'
+        : errors.size > 0
+          ? 'hintWrong'
+          : 'hintDone';
+  return (
+    <PanelFrame
+      title={t('title')}
+      head={
+        <p className={styles['hint']}>
+          <span>{t(hint)}</span> {hint === 'hint' && <span>{t('hintHow')}</span>}
+        </p>
+      }
+      footer={
+        index.hosts.size === 0 ? undefined : <HostsFooter count={count} download={download} />
+      }
+    >
+      <TableContext value={table}>
+        <div ref={scroller} className={styles['scroller']}>
+          {isFilling ? (
+            <FillForm onPreview={setComing} onClose={endFill} />
+          ) : (
+            <div className={styles['tools']}>
+              <Button
+                icon={Network}
+                variant={hasGaps && canFill ? 'primary' : 'default'}
+                disabled={!canFill}
+                title={canFill || readOnly ? undefined : t('fill.nothing')}
+                data-cell={fillKey}
+                onClick={() => setFilling(true)}
+              >
+                {t('fill.open')}
+              </Button>
+              <Clipboard isEmpty={rows.length === 0} />
+            </div>
+          )}
+          {rows.length > 0 && <HostsTable rows={rows} scroller={scroller} />}
+          <AddHost />
+          <ClusterTable rows={clusterRows(index, assumed)} />
+        </div>
+      </TableContext>
+    </PanelFrame>
+  );
+}
+
+/** The caret finds the button like a cell. */
+const fillKey = 'fill';
+
+function Clipboard({ isEmpty }: { isEmpty: boolean }): ReactElement {
+  const t = useTexts(texts);
+  const copy = useCopyTable();
+  const paste = useAction('paste-rows');
+  return (
+    <span className={styles['clipboard']}>
+      <IconButton icon={ClipboardCopy} label={t('copy')} disabled={isEmpty} onClick={copy} />
+      <IconButton
+        icon={ClipboardPaste}
+        label={t('paste.open')}
+        disabled={!paste.enabled}
+        onClick={paste.run}
+      />
+    </span>
+  );
+}
+
+function useCellErrors(): Table['errors'] {
+  const diagnostics = useSession((state) => state.assessment?.diagnostics);
+  return useMemo(() => {
+    const errors = new Map<string, ExplainedDiagnostic>();
+    for (const each of (diagnostics ?? []).toReversed()) {
+      if (each.severity !== 'error') continue;
+      for (const cell of cellsOfProblem(each)) errors.set(cellKey(cell), each);
+    }
+    return errors;
+  }, [diagnostics]);
+}
+
+function useRefusals(): [Table['refusals'], Table['refuse']] {
+  const [refusals, setRefusals] = useState<Table['refusals']>(new Map());
+  const refuse = useCallback<Table['refuse']>((key, reason) => {
+    setRefusals((before) => {
+      if (before.get(key) === reason) return before;
+      const after = new Map(before);
+      if (reason === undefined) after.delete(key);
+      else after.set(key, reason);
+      return after;
+    });
+  }, []);
+  return [refusals, refuse];
 }

@@ -1,32 +1,86 @@
 import type { Command } from '../../../design/commands/command.ts';
-import { looksLikeTable } from '../../../design/commands/table/read-table.ts';
+import { mostFit, type ColumnFields } from '../../../design/commands/table/column-fields.ts';
+import { planTable } from '../../../design/commands/table/plan-table.ts';
+import { readTable } from '../../../design/commands/table/read-table.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { message } from '../../../design/model/message.ts';
-import { cellEditor, writeCell, type OutlineColumn } from './cells.ts';
+import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import type { HostsCell } from '../../store/hosts-cell.ts';
+import { writeCell } from './cells.ts';
+import { hostRows, type HostRow } from './rows.ts';
 
-const label = { en: 'Paste into {count} cells' };
+const texts = localizedTexts({
+  label: 'Paste {count} {count|row|rows}',
+  tooMany:
+    'Nothing was pasted. The clipboard has {count} rows, but the table has only {left} from this cell on.',
+});
 
-/**
- * Returns one command that writes the lines of a text into the cells of a column, starting at the
- * first row. Undefined if the text is something else, such as spreadsheet rows or part of a design.
- */
-export function pasteCells(
+export type PastedCells =
+  /** One value, which the field takes itself. */
+  | { readonly is: 'text' }
+  | { readonly is: 'edit'; readonly command: Command }
+  /** Rows that add hosts or have mistakes, and so need a preview. */
+  | { readonly is: 'list' }
+  | { readonly is: 'refused'; readonly reason: Message };
+
+/** What a text does that is pasted into a cell: it fills rows by their names, or from the cell on. */
+export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): PastedCells {
+  const rows = hostRows(index);
+  const first = rows.findIndex(({ id }) => id === at.element);
+  if (first < 0 || !/[\t\n]/.test(text.trim())) return { is: 'text' };
+  const reading = readTable(text);
+  if (!reading.ok) return { is: 'refused', reason: reading.message };
+  const { table } = reading;
+  const names = new Set(rows.map(({ cells }) => cells.name.value.toLowerCase()));
+  const named = table.rows.map((row) => row[table.fields.indexOf('name')]?.toLowerCase() ?? '');
+  if (table.fields.length > 1 && named.some((name) => names.has(name))) {
+    const plan = planTable(index.topology, table.rows, table.fields, false);
+    const isPlain = plan.rows.every(({ change }) => change === 'change' || change === 'same');
+    return isPlain && plan.command !== undefined
+      ? { is: 'edit', command: plan.command }
+      : { is: 'list' };
+  }
+  // An empty line keeps its row, so that the lines below it do not move up.
+  const lines = text
+    .trimEnd()
+    .split(/\r?\n/)
+    .map((line) => line.split('\t').map((each) => each.trim()));
+  const below = rows.slice(first);
+  if (table.heads !== undefined) return { is: 'list' };
+  if (at.what === 'name') {
+    const isPlain = table.fields.every((field) =>
+      ['name', 'address', 'interface'].includes(field ?? ''),
+    );
+    return isPlain && table.fields.includes('name') && table.rows.length <= below.length
+      ? fromCell(index, below, table.rows, table.fields)
+      : { is: 'list' };
+  }
+  if (table.fields.length > 1 && !mostFit(lines, 0, 'address')) return { is: 'list' };
+  if (lines.length > below.length) {
+    return {
+      is: 'refused',
+      reason: message(texts.tooMany, { count: lines.length, left: below.length }),
+    };
+  }
+  return fromCell(
+    index,
+    below,
+    lines,
+    at.what === 'address' ? ['address', 'interface'] : ['interface'],
+  );
+}
+
+function fromCell(
   index: TopologyIndex,
-  ids: readonly string[],
-  column: OutlineColumn,
-  text: string,
-): Command | undefined {
-  const lines = text.replace(/\r?\n$/, '').split(/\r?\n/);
-  // A list of names means new rows, not new names.
-  if (column === 'name' && (lines.length > 1 || looksLikeTable(text))) return undefined;
-  const cells = ids.filter((id) => cellEditor(index, id, column)?.type === 'text');
-  if (cells[0] !== ids[0]) return undefined;
-  const edits = lines.slice(0, cells.length).map((line, n) => {
-    return writeCell(index, cells[n] ?? '', column, line);
-  });
-  const commands = edits.flatMap((edit) => (edit?.ok === true ? [edit.command] : []));
-  if (commands.length < edits.length) return undefined;
-  return commands.length === 1
-    ? commands[0]
-    : { type: 'batch', label: message(label, { count: commands.length }), commands };
+  rows: readonly HostRow[],
+  lines: readonly (readonly string[])[],
+  fields: ColumnFields,
+): PastedCells {
+  const commands = lines.flatMap((line, row) =>
+    Object.values(rows[row]?.cells ?? {}).flatMap((cell) => {
+      const value = line[fields.findIndex((field) => field === cell.what)] ?? '';
+      return value === '' ? [] : [writeCell(index, cell, value)];
+    }),
+  );
+  const label = message(texts.label, { count: lines.length });
+  return { is: 'edit', command: { type: 'batch', label, commands } };
 }

@@ -122,7 +122,10 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
         if (letter === 'w') setWaiving(finding);
         else if (letter === 'f' && finding.fix !== undefined) {
           const row = document.activeElement?.closest('[data-row]');
-          row?.querySelector<HTMLElement>('[data-apply]')?.focus();
+          const button = (): HTMLElement | null | undefined => row?.querySelector('[data-apply]');
+          // A fix that the verdict line offers too is only in the open row.
+          if (button() === null) flushSync(() => setOpen(key, true));
+          button()?.focus();
         } else return false;
         return true;
       },

@@ -1,10 +1,13 @@
 import { ChevronRight } from 'lucide-react';
 import { memo, useId, type ReactElement } from 'react';
 import { useHighlight } from '../../platform/react/highlight.ts';
-import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import { showCell } from '../../platform/react/hosts-cell.ts';
+import { useText, useWorkspace, useSession } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
+import { cellsOfProblem } from '../../store/hosts-cell.ts';
 import { Badge } from '../../ui/badge.tsx';
+import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { FixButton } from './fix-button.tsx';
@@ -39,6 +42,11 @@ export const ProblemRow = memo(function ProblemRow({
   const ids = elementsOf(finding);
   const tabIndex = tabbable ? 0 : -1;
   const messageId = useId();
+  const [cell] = cellsOfProblem(finding);
+  const isInLine = useSession(({ assessment }) => {
+    const remedy = assessment?.remedy ?? undefined;
+    return fix !== undefined && remedy !== undefined && say(remedy.label) === say(fix.label);
+  });
 
   const show = (): void => {
     const { select, requestView } = session.getState();
@@ -88,7 +96,18 @@ export const ProblemRow = memo(function ProblemRow({
           )}
           <span className={styles['rule']}>{rule}</span>
         </button>
-        {fix !== undefined && (
+        {cell !== undefined && fix?.kind !== 'safe' && (
+          <Button
+            size="s"
+            className={styles['apply']}
+            tabIndex={tabIndex}
+            aria-describedby={messageId}
+            onClick={() => showCell(session, cell)}
+          >
+            {t('inHosts')}
+          </Button>
+        )}
+        {fix !== undefined && (open || !isInLine) && (
           <FixButton fix={fix} shown={open} tabIndex={tabIndex} aria-describedby={messageId} />
         )}
       </div>

@@ -1,6 +1,7 @@
 import { CircleCheck, CircleHelp, CircleX, ListChecks, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
 import { wholeStatement } from '../../../verdict/statement/statement.ts';
+import { PanelFrame } from '../../platform/react/panel-frame.tsx';
 import {
   useDocument,
   useSession,
@@ -26,6 +27,15 @@ const many = 20;
 
 /** The problems of the design, each with reason, elements, fix and waiver. */
 export function Problems(): ReactNode {
+  const t = useTexts(texts);
+  return (
+    <PanelFrame title={t('list')}>
+      <Content />
+    </PanelFrame>
+  );
+}
+
+function Content(): ReactNode {
   const t = useTexts(texts);
   const { language, say } = useText();
   const assessment = useSession((state) => state.assessment);
@@ -80,8 +90,15 @@ export function Problems(): ReactNode {
     if (nothingDrawn) {
       return <EmptyState icon={ListChecks} title={t('empty')} text={t('emptyText')} />;
     }
+    if (statement.state === 'sketch' && questions === false) {
+      return <EmptyState icon={ListChecks} title={t('empty')} text={t('sketchText')} />;
+    }
     return questions === false ? (
-      <EmptyState icon={CircleCheck} title={t('none')} text={t('noneText')} />
+      <EmptyState
+        icon={CircleCheck}
+        title={t('none')}
+        text={t(assessment.toFill > 0 ? 'noneYetText' : 'noneText')}
+      />
     ) : (
       <div className={styles['problems']}>
         {questions}

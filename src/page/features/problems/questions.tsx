@@ -1,6 +1,9 @@
 import { CircleHelp } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
 import type { Message } from '../../../design/model/message.ts';
+import { factKey } from '../../../design/model/unknown.ts';
+import { showCell } from '../../platform/react/hosts-cell.ts';
+import { showSettings } from '../../platform/react/show-settings.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { OpenFact } from '../../store/assessment.ts';
@@ -101,14 +104,18 @@ function Unstated({ fact }: { fact: OpenFact }): ReactNode {
   );
 }
 
-/** Selects the element whose property says a fact. */
-function useShow({ element }: OpenFact): () => void {
+/** Leads to the field that says a fact. */
+function useShow({ key, element }: OpenFact): () => void {
   const { session } = useWorkspace();
-  const ids = element === null ? [] : [element];
   return () => {
-    // Without a selection, the inspector has the settings of the cluster.
-    const { select, requestView } = session.getState();
-    select(ids);
-    if (ids.length > 0) requestView('reveal', ids);
+    const { select, requestView, set } = session.getState();
+    if (element === null) showSettings(session);
+    else if (key === factKey({ fact: 'backup', element }))
+      showCell(session, { what: 'backup', element });
+    else {
+      select([element]);
+      set({ inspecting: true });
+      requestView('reveal', [element]);
+    }
   };
 }

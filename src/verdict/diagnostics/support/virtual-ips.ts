@@ -15,6 +15,15 @@ export function freeAddressFix(endpoint: VirtualIp, { index }: RuleContext): Rul
   return {
     suggestion: 'Use {address}, which is unused in this design',
     data: { address },
-    patch: { address },
+    // Only the owner of the network knows whether another device has it.
+    commands: [
+      {
+        type: 'update-element',
+        collection: 'endpoints',
+        id: endpoint.id,
+        patch: { address },
+        example: true,
+      },
+    ],
   };
 }

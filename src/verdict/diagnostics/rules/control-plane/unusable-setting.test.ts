@@ -1,4 +1,10 @@
-import type { LoadBalancer, VipEndpoint, EtcdCluster } from '../../../../design/model/topology.ts';
+import { expect } from 'vitest';
+import type {
+  Topology,
+  LoadBalancer,
+  VipEndpoint,
+  EtcdCluster,
+} from '../../../../design/model/topology.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology, TopologyBuilder } from '../../../../testing/topology-builder.ts';
 import { rule } from './unusable-setting.ts';
@@ -16,6 +22,10 @@ const cases: Readonly<Record<string, TopologyBuilder>> = {
   registry: sound().cluster({ imageRegistry: 'registry.bank.example/k8s:1' }),
   name: sound().cluster({ endpoint: 'https://api.bank.example:6443' }),
   address: topology().stacked(3).nodeProxy().cluster({ endpoint: '10.0.0.11' }),
+  balancer: topology()
+    .stacked(3)
+    .externalLoadBalancer()
+    .with(({ endpoints }) => Object.assign(endpoints[0]!, { address: 'https://f5:6443' })),
   gate: sound().cluster({ featureGates: { 'a-b': true } }),
   character: sound().cluster({ schedulerOptions: [{ name: 'v', value: '\u0007' }] }),
   interface: sound().with(({ hosts }) => Object.assign(hosts[3]!, { interface: 'eth 0' })),
@@ -60,6 +70,12 @@ ruleTester(rule, {
     name: `a wrong value: ${messageId}`,
     topology: design,
     findings: [{ messageId }],
-    fix: 'none',
+    ...(messageId === 'packageSource'
+      ? {
+          fix: 'safe' as const,
+          fixed: ({ cluster }: Topology) =>
+            expect(cluster.packageSource).toBe('https://nexus.bank.example/repository/k8s'),
+        }
+      : { fix: 'none' as const }),
   })),
 });

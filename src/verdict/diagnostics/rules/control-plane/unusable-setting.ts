@@ -1,3 +1,4 @@
+import { mirrorUrl } from '../../../../design/site/package-source.ts';
 import { unusableSettings } from '../../../conditions/unusable-settings.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
@@ -20,6 +21,8 @@ export const rule = ruleOnDesign({
     name: '“{name}” is not a DNS name or an IP address, so the files cannot use it. Enter it without a scheme or port.',
     address:
       'The API’s name {name} is an address. Each node must reach its own proxy under one name, so the files use another.',
+    balancer:
+      '“{value}” of “{name}” is not a DNS name or an IP address, so the files cannot use it. Enter it without a scheme or port.',
     gate: 'These feature gates have no valid name, so they are skipped: {gates}.',
     character:
       'These flags contain a character that config files cannot hold, so they are skipped: {flags}.',
@@ -51,6 +54,7 @@ export const rule = ruleOnDesign({
       'mirror',
       'registry',
       'name',
+      'balancer',
       'gate',
       'character',
       'prefix',
@@ -63,5 +67,15 @@ export const rule = ruleOnDesign({
   ),
   references: [references.kubeadmHa, references.model],
   wrong: unusableSettings,
-  fix: null,
+  fix: ({ topology }, _, { messageId }) => {
+    const url =
+      messageId === 'packageSource' &&
+      mirrorUrl(`https://${topology.cluster.packageSource?.trim()}`);
+    return (
+      typeof url === 'string' && {
+        safe: 'Put https:// in front of it',
+        cluster: { packageSource: url },
+      }
+    );
+  },
 });

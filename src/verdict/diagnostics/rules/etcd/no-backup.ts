@@ -12,8 +12,7 @@ export const rule = ruleOnEtcd({
     none: '“{cluster}” has no backup target. After a permanent loss of quorum, only a snapshot can restore it.',
   },
   why: 'If a majority of members is lost permanently, the cluster cannot be repaired, only restored. Snapshots stored on the members are lost with them.',
-  remedy:
-    'Set a backup target in the cluster’s properties: a host, bucket or share outside the members. Test the restore.',
+  remedy: 'Set a backup target: a host, bucket or share outside the members. Test the restore.',
   references: [
     'etcd, Design of runtime reconfiguration, "Permanent loss of quorum requires new cluster": https://etcd.io/docs/v3.6/op-guide/runtime-reconf-design/',
     'etcd, Disaster recovery: https://etcd.io/docs/v3.6/op-guide/recovery/',

@@ -1,0 +1,21 @@
+import type { TopologyIndex } from '../../graph/topology-index.ts';
+import type { Host } from '../../model/topology.ts';
+import { tierOf } from '../../layout/layout-topology.ts';
+
+const layers: readonly ReturnType<typeof tierOf>[] = [
+  'load-balancer',
+  'control-plane',
+  'etcd',
+  'worker',
+  'empty',
+];
+
+/** The position of a host's layer on the way of a request. 0 for an endpoint. */
+export function layerRank({ hosts, componentsOnHost }: TopologyIndex, id: string): number {
+  return hosts.has(id) ? layers.indexOf(tierOf(componentsOnHost.get(id) ?? [])) : 0;
+}
+
+/** The hosts as the table lists them: layer by layer. */
+export function hostsByLayer(index: TopologyIndex): readonly Host[] {
+  return index.topology.hosts.toSorted((a, b) => layerRank(index, a.id) - layerRank(index, b.id));
+}

@@ -1,0 +1,103 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { applyCommand } from '../../../design/commands/apply.ts';
+import type { Command } from '../../../design/commands/command.ts';
+import { addAnother } from '../../../design/commands/layers/count-layer.ts';
+import { possibleOffers } from '../../../design/commands/offers/offer.ts';
+import { copyPart } from '../../../design/commands/parts/copy-part.ts';
+import { planDuplicate, planPaste } from '../../../design/commands/parts/plan-paste.ts';
+import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { layoutTopology } from '../../../design/layout/layout-topology.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { familiesWithFixes } from '../../../verdict/advice/problem-fixes.ts';
+import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
+import { paletteItems } from '../../store/place-item.ts';
+import { additionTo } from '../../store/plan-addition.ts';
+import { isExample } from '../../../design/model/examples.ts';
+
+/** Designs whose addresses are all real. One VIP has the address of a host, so that a fix moves it. */
+const designs = fc
+  .record({
+    zones: fc.constantFrom(0, 3),
+    balancers: fc.constantFrom(0, 1, 2),
+    vip: fc.constantFrom(undefined, '', '10.0.0.100', '10.0.0.11'),
+    hasSubnet: fc.boolean(),
+  })
+  .map(({ zones, balancers, vip, hasSubnet }) => {
+    const builder = topology()
+      .zones(zones)
+      .stacked(3)
+      .loadBalancers(balancers)
+      .cluster({ endpoint: '' });
+    if (vip !== undefined) builder.vip(vip);
+    return (hasSubnet ? builder.oneSegment() : builder).build();
+  });
+
+function addressesIn({ hosts, endpoints }: Topology): string[] {
+  const own = endpoints.map((each) => ('address' in each ? String(each.address) : ''));
+  return [...hosts.flatMap(({ addresses }) => addresses), ...own].filter((each) => each !== '');
+}
+
+type Edits = readonly (readonly Command[])[];
+const each = (commands: readonly (Command | undefined)[]): Edits =>
+  commands.flatMap((one) => (one ? [[one]] : []));
+
+const ways: Readonly<Record<string, (index: TopologyIndex) => Edits>> = {
+  drop: (index) =>
+    each(paletteItems.map((item) => additionTo(index, item, {}, () => true).command)),
+  duplicate: (index) =>
+    each([...index.elements.keys()].map((id) => planDuplicate(index, layoutTopology(index), [id]))),
+  paste: (index) => {
+    const layout = layoutTopology(index);
+    const parts = [[...index.hosts.keys()], [...index.elements.keys()]].map((ids) =>
+      copyPart(index, layout, ids),
+    );
+    return each(parts.map((part) => planPaste(index, layout, part, {})));
+  },
+  grow: (index) => each(index.topology.components.map((component) => addAnother(index, component))),
+  fix: (index) => runDiagnostics(index).flatMap(({ fix }) => (fix ? [fix.commands] : [])),
+  offer: (index) =>
+    familiesWithFixes
+      .flatMap((family) => [...possibleOffers(index, family(index))])
+      .map(({ commands }) => commands),
+};
+
+it('marks each address that an edit makes up', () => {
+  let madeUp = 0;
+  const steps = fc.array(fc.tuple(fc.constantFrom(...Object.keys(ways)), fc.nat()), {
+    minLength: 1,
+    maxLength: 4,
+  });
+  fc.assert(
+    fc.property(designs, steps, (start, chosen) => {
+      const real = new Set(addressesIn(start));
+      let design = start;
+      for (const [way, n] of chosen) {
+        const results = (ways[way]?.(indexTopology(design)) ?? []).flatMap((commands) => {
+          const result = applyCommand(design, {
+            type: 'batch',
+            label: { text: { en: way } },
+            commands,
+          });
+          return result.ok ? [result.topology] : [];
+        });
+        const before = design;
+        for (const after of results) {
+          const unmarked = addressesIn(after).filter((address) => !isExample(after, address));
+          const stated = addressesIn(before).filter(
+            (address) => real.has(address) && !isExample(before, address),
+          );
+          expect({
+            way,
+            unmarked: unmarked.filter((address) => !stated.includes(address)),
+          }).toEqual({ way, unmarked: [] });
+          madeUp += addressesIn(after).length - unmarked.length;
+        }
+        design = results[n % results.length] ?? design;
+      }
+    }),
+    { numRuns: 30 },
+  );
+  expect(madeUp).toBeGreaterThan(100);
+});

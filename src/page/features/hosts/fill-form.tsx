@@ -1,0 +1,205 @@
+import { useEffect, useId, useMemo, useState, type ReactElement } from 'react';
+import type { Command } from '../../../design/commands/command.ts';
+import {
+  addressGroups,
+  fillAddresses,
+  hasSeparateSubnets,
+  type AddressFill,
+  type FilledGroup,
+  type NetworkChoice,
+} from '../../../design/commands/fill-addresses.ts';
+import { nameOf } from '../../../design/graph/name-of.ts';
+import { useEdit } from '../../platform/react/edit.ts';
+import { usePreview } from '../../platform/react/preview.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useText, useTopologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';
+import { announce } from '../../ui/announce.ts';
+import { Button } from '../../ui/button.tsx';
+import { Checkbox } from '../../ui/checkbox.tsx';
+import { KEEPS_ESCAPE } from '../../ui/editing-target.ts';
+import styles from './hosts.module.css';
+import { texts } from './texts.ts';
+
+/** With more, the canvas would slow down typing, and its addresses are too small to read. */
+const mostOnCanvas = 60;
+
+type Typed = Pick<NetworkChoice, 'network' | 'from'>;
+
+export interface FillFormProps {
+  readonly onPreview: (addresses: AddressFill['addresses'] | undefined) => void;
+  readonly onClose: (isFilled: boolean) => void;
+}
+
+/** Asks for the networks. Table and canvas show the result while one types. */
+export function FillForm({ onPreview, onClose }: FillFormProps): ReactElement {
+  const t = useTexts(texts);
+  const edit = useEdit();
+  const { session } = useWorkspace();
+  const index = useTopologyIndex();
+  const [byLocation, setByLocation] = useState(() => hasSeparateSubnets(index));
+  const [typed, setTyped] = useState<ReadonlyMap<string | undefined, Typed>>(new Map());
+  const [wasSent, setSent] = useState(false);
+  const hasZones = useMemo(
+    () => addressGroups(index, true).filter(({ location }) => location !== undefined).length > 1,
+    [index],
+  );
+  const choices = useMemo(
+    () =>
+      addressGroups(index, byLocation).map((group): NetworkChoice => ({
+        group,
+        network: group.known,
+        from: '',
+        ...typed.get(group.location),
+      })),
+    [index, byLocation, typed],
+  );
+  const { groups, addresses, command } = useMemo(
+    () => fillAddresses(index, choices),
+    [index, choices],
+  );
+  useEffect(() => {
+    onPreview(addresses);
+    return () => onPreview(undefined);
+  }, [addresses, onPreview]);
+  usePreview(
+    useMemo(
+      () =>
+        addresses.size === 0 || addresses.size > mostOnCanvas ? undefined : [asExamples(command)],
+      [addresses, command],
+    ),
+  );
+
+  const count = addresses.size;
+  const fill = (): void => {
+    setSent(true);
+    if (count === 0 || groups.some(({ problem }) => problem !== undefined)) return;
+    session.getState().leave('preview');
+    if (!edit(command).ok) return;
+    announce(t('fill.done', { count }));
+    onClose(true);
+  };
+  return (
+    // Escape bubbles up from the fields.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <form
+      {...KEEPS_ESCAPE}
+      className={styles['filling']}
+      aria-label={t('fill.open')}
+      onSubmit={(event) => {
+        event.preventDefault();
+        fill();
+      }}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return;
+        event.stopPropagation();
+        onClose(false);
+      }}
+    >
+      <div className={styles['networks']}>
+        {choices.map((choice, at) => {
+          const { location } = choice.group;
+          const others = choices.length > 1 ? t('fill.others') : undefined;
+          return (
+            <NetworkFields
+              key={location ?? ''}
+              name={location === undefined ? others : nameOf(index, location)}
+              typed={choice}
+              result={groups[at] ?? { from: '' }}
+              isFirst={at === 0}
+              wasSent={wasSent}
+              onChange={(next) => {
+                setSent(false);
+                setTyped(new Map(typed).set(location, next));
+              }}
+            />
+          );
+        })}
+        {hasZones && (
+          <Checkbox label={t('fill.byZone')} checked={byLocation} onChange={setByLocation} />
+        )}
+      </div>
+      <div className={styles['buttons']}>
+        <Button onClick={() => onClose(false)}>{t('paste.cancel')}</Button>
+        <Button type="submit" variant="primary">
+          {count === 0 ? t('fill.applyNone') : t('fill.apply', { count })}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+/** Until they are filled in, the canvas shows the addresses as made up. */
+function asExamples(command: Command): Command {
+  if (command.type === 'batch') return { ...command, commands: command.commands.map(asExamples) };
+  return command.type === 'update-element' ? { ...command, example: true } : command;
+}
+
+interface NetworkFieldsProps {
+  /** Of the location. Undefined if there is only one network. */
+  readonly name: string | undefined;
+  readonly typed: Typed;
+  readonly result: FilledGroup;
+  readonly isFirst: boolean;
+  readonly wasSent: boolean;
+  readonly onChange: (typed: Typed) => void;
+}
+
+function NetworkFields({
+  name,
+  typed,
+  result,
+  isFirst,
+  wasSent,
+  onChange,
+}: NetworkFieldsProps): ReactElement {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const id = useId();
+  const { network, from } = typed;
+  // Half a network is no mistake while somebody types it.
+  const isWhole =
+    result.problem?.field === 'from' ? /(?:\.\d+){3}|:\w+$/.test(from) : /\/\d\d/.test(network);
+  const problem = wasSent || isWhole ? result.problem : undefined;
+  const isMissing = wasSent && isFirst && network.trim() === '';
+  const shared = (field: keyof Typed) => ({
+    type: 'text',
+    spellCheck: false,
+    autoComplete: 'off',
+    autoCapitalize: 'off',
+    'aria-invalid': problem?.field === field,
+    'aria-describedby': problem?.field === field ? id : undefined,
+  });
+  return (
+    <div className={styles['network']}>
+      <label>
+        <span>{name ?? t('fill.network')}</span>
+        <input
+          {...shared('network')}
+          // The form takes the place of the button that had the focus.
+          // oxlint-disable-next-line jsx-a11y/no-autofocus
+          autoFocus={isFirst}
+          aria-label={name === undefined ? undefined : t('fill.networkOf', { name })}
+          placeholder="10.0.1.0/24"
+          value={network}
+          onFocus={({ target }) => target.select()}
+          onChange={({ target }) => onChange({ network: target.value, from })}
+        />
+      </label>
+      <label>
+        <span>{t('fill.from')}</span>
+        <input
+          {...shared('from')}
+          className={styles['from']}
+          placeholder={result.from}
+          value={from}
+          onChange={({ target }) => onChange({ network, from: target.value })}
+        />
+      </label>
+      {(problem !== undefined || isMissing) && (
+        <p id={id} role="alert">
+          {problem === undefined ? t('fill.missing') : say(problem.reason)}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,185 @@
+import { Trash2 } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { DesignDraft } from '../../../design/commands/draft.ts';
+import { message } from '../../../design/model/message.ts';
+import { domainChain } from '../../../design/graph/topology-index.ts';
+import { deleteElements, useEdit } from '../../platform/react/edit.ts';
+import { kindFamilyOf, kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';
+import { useAction } from '../../platform/react/actions.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import {
+  useSession,
+  useText,
+  useTopologyIndex,
+  useWorkspace,
+} from '../../platform/react/workspace.tsx';
+import { Menu, MenuEntries } from '../../ui/menu.tsx';
+import { writeCell } from './cells.ts';
+import styles from './hosts.module.css';
+import { Reasons } from './reasons.tsx';
+import { cellBelow, type Cell, type HostRow } from './rows.ts';
+import { useTable } from './table-context.ts';
+import { TextCell } from './text-cell.tsx';
+import { texts } from './texts.ts';
+import { useCopyTable } from './use-copy-table.ts';
+
+/** An endpoint or a host. Its icon opens the menu of the row. */
+export function HostRowView({ row, position }: { row: HostRow; position: number }): ReactElement {
+  const t = useTexts(texts);
+  const { language } = useText();
+  const { id, kinds, cells } = row;
+  const { caret } = useTable();
+  const index = useTopologyIndex();
+  const isSelected = useSession(({ selection }) =>
+    [{ id }, ...(index.componentsOnHost.get(id) ?? [])].some((each) => selection.has(each.id)),
+  );
+  const [kind = 'host'] = kinds;
+  const Icon = kindIcons[kind];
+  const all = Object.values(cells);
+  const runs = kinds
+    .map((each) => (each === 'etcd' ? each : kindTitle(each, language)))
+    .join(t('listUse.comma'));
+  return (
+    <>
+      <tr
+        className={styles['row']}
+        aria-rowindex={position}
+        data-open={all.some(({ open }) => open !== undefined) || undefined}
+        data-selected={isSelected || undefined}
+      >
+        <th scope="row" className={styles['name']} aria-label={cells.name.value}>
+          <Menu
+            trigger={
+              <button
+                type="button"
+                className={styles['tile']}
+                data-family={kindFamilyOf(kind)}
+                aria-label={t('menu.label', { name: cells.name.value })}
+                title={t('menu.label', { name: cells.name.value })}
+                onPointerDown={() => caret.arrive(cells.name.key, id)}
+                onFocus={() => caret.arrive(cells.name.key, id)}
+              >
+                <Icon size={13} aria-hidden />
+              </button>
+            }
+            menu={<RowMenu row={row} />}
+          />
+          <TextCell cell={cells.name} card={id} />
+        </th>
+        <td className={styles['runs']}>{runs}</td>
+        <td className={styles['zone']}>{cells.zone && <ZoneCell cell={cells.zone} host={id} />}</td>
+        <td className={styles['address']}>
+          {cells.address && <TextCell cell={cells.address} card={id} />}
+        </td>
+        <td className={styles['interface']} data-title={t('columns.interface')}>
+          {cells.interface && <TextCell cell={cells.interface} card={id} />}
+        </td>
+      </tr>
+      <Reasons cells={all} span={5} />
+    </>
+  );
+}
+
+/** No id has a space. */
+const newZone = 'new zone';
+
+function ZoneCell({ cell, host }: { cell: Cell; host: string }): ReactElement {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const edit = useEdit();
+  const index = useTopologyIndex();
+  const { caret, readOnly } = useTable();
+  const { failureDomains } = index.topology;
+  // Each zone can have its own rack-1.
+  const pathOf = (id: string): string =>
+    domainChain(index, id)
+      .filter((each) => each.id === id || each.kind !== 'region')
+      .map(({ name }) => name)
+      .toReversed()
+      .join(' / ');
+  const move = (place: string): void => {
+    if (place !== newZone) return void edit(writeCell(index, cell, place));
+    const draft = new DesignDraft(index);
+    const parent = failureDomains.findLast(({ kind }) => kind === 'zone')?.parent;
+    const zone = draft.create({
+      type: 'add-failure-domain',
+      kind: 'zone',
+      ...(parent !== undefined && { parent }),
+    });
+    draft.run(writeCell(index, cell, zone));
+    const command = draft.batch(
+      message({ en: 'Move {name} to a new zone' }, { name: index.hosts.get(host)?.name ?? '' }),
+    );
+    if (command !== undefined) edit(command);
+  };
+  // A thousand hosts can have as many locations, which only the list with the caret needs.
+  const listed = failureDomains.filter(
+    ({ id }) => failureDomains.length < 50 || caret.at === cell.key || id === cell.value,
+  );
+  return (
+    <select
+      className={styles['field']}
+      data-cell={cell.key}
+      data-mark={cell.value === '' ? 'usual' : undefined}
+      aria-label={say(cell.label)}
+      value={cell.value}
+      disabled={readOnly}
+      onFocus={() => caret.arrive(cell.key, host)}
+      onChange={(event) => move(event.target.value)}
+    >
+      <option value="">{t('noZone')}</option>
+      {listed.map(({ id }) => (
+        <option key={id} value={id}>
+          {pathOf(id)}
+        </option>
+      ))}
+      <option value={newZone}>{t('newZone')}</option>
+    </select>
+  );
+}
+
+function RowMenu({ row: { id, cells } }: { row: HostRow }): ReactElement {
+  const t = useTexts(texts);
+  const workspace = useWorkspace();
+  const { caret, readOnly, rowsNow } = useTable();
+  const duplicate = useAction('duplicate-selection');
+  const pasteRows = useAction('paste-rows');
+  const copy = useCopyTable();
+  const remove = (): void => {
+    const next = [1, -1]
+      .map((by) => cellBelow(rowsNow(), cells.name.key, by))
+      .find((each) => each?.what === 'name' && each.element !== id);
+    // The menu would give the focus back to a row that is gone.
+    if (deleteElements(workspace, [id]).ok && next)
+      requestAnimationFrame(() => caret.goTo(next.key));
+  };
+  return (
+    <MenuEntries
+      items={[
+        {
+          id: 'duplicate',
+          label: duplicate.label,
+          icon: duplicate.icon,
+          disabled: !duplicate.enabled,
+          onSelect: duplicate.run,
+        },
+        {
+          id: 'remove',
+          label: t('menu.remove'),
+          icon: Trash2,
+          destructive: true,
+          disabled: readOnly,
+          onSelect: remove,
+        },
+        { kind: 'separator', id: 'table' },
+        { id: 'copy', label: t('copy'), onSelect: copy },
+        {
+          id: 'paste',
+          label: t('paste.open'),
+          disabled: !pasteRows.enabled,
+          onSelect: pasteRows.run,
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,178 @@
+import { Plus } from 'lucide-react';
+import {
+  useEffect,
+  useRef,
+  useState,
+  type ReactElement,
+  type ReactNode,
+  type RefObject,
+} from 'react';
+import { isExampleName } from '../../../design/model/examples.ts';
+import { useActions } from '../../platform/react/actions.tsx';
+import { cellKey } from '../../store/hosts-cell.ts';
+import { kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { topologyIndex, useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import { Menu, MenuEntries } from '../../ui/menu.tsx';
+import { HostRowView } from './host-row.tsx';
+import styles from './hosts.module.css';
+import { Reasons } from './reasons.tsx';
+import type { ClusterRow, HostRow } from './rows.ts';
+import { useTable } from './table-context.ts';
+import { TextCell } from './text-cell.tsx';
+import { texts } from './texts.ts';
+
+const columns = ['name', 'runs', 'zone', 'address', 'interface'] as const;
+/** Rows that are drawn or left out together. */
+const partSize = 20;
+/** An IPv4 address fits into the usual column. */
+const longestAddress = 18;
+
+export interface HostsTableProps {
+  readonly rows: readonly HostRow[];
+  readonly scroller: RefObject<HTMLElement | null>;
+}
+
+/** The endpoints and hosts. Only the rows near the view and near the caret are drawn. */
+export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
+  const t = useTexts(texts);
+  const { caret } = useTable();
+  const at = rows.findIndex(({ cells }) =>
+    Object.values(cells).some(({ key }) => key === caret.at),
+  );
+  const starts = Array.from({ length: Math.ceil(rows.length / partSize) }, (_, n) => n * partSize);
+  const isLong = rows.some(({ cells }) => (cells.address?.value.length ?? 0) > longestAddress);
+  return (
+    <table
+      className={styles['hosts']}
+      aria-label={t('label')}
+      aria-rowcount={rows.length + 1}
+      data-long={isLong || undefined}
+    >
+      <thead>
+        <tr aria-rowindex={1}>
+          {columns.map((column) => (
+            <th key={column} scope="col" className={styles[column]}>
+              {t(`columns.${column}`)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      {starts.map((start) => {
+        const part = rows.slice(start, start + partSize);
+        // Tab enters the table at either end, and leaves a row for its neighbours.
+        const isNeeded =
+          start === 0 || start === starts.at(-1) || (at >= start - 1 && at <= start + partSize);
+        return (
+          <Part key={start} scroller={scroller} isNeeded={isNeeded}>
+            {part.map((row, n) => (
+              <HostRowView key={row.id} row={row} position={start + n + 2} />
+            ))}
+          </Part>
+        );
+      })}
+    </table>
+  );
+}
+
+function Part(props: {
+  scroller: HostsTableProps['scroller'];
+  isNeeded: boolean;
+  children: ReactNode;
+}): ReactElement {
+  const { scroller, isNeeded, children } = props;
+  const body = useRef<HTMLTableSectionElement>(null);
+  const [isNear, setNear] = useState(false);
+  useEffect(() => {
+    if (body.current === null) return undefined;
+    const observer = new IntersectionObserver(
+      (entries) => setNear(entries.at(-1)?.isIntersecting === true),
+      { root: scroller.current, rootMargin: '400px 0px' },
+    );
+    observer.observe(body.current);
+    return () => observer.disconnect();
+  }, [scroller]);
+  return (
+    <tbody ref={body}>
+      {isNeeded || isNear ? (
+        children
+      ) : (
+        <tr aria-hidden style={{ height: `calc(${partSize} * var(--row))` }} />
+      )}
+    </tbody>
+  );
+}
+
+const addable = ['load-balancer', 'control-plane', 'etcd', 'worker', 'host'] as const;
+
+/** Adds a host as the palette does, and puts the caret into its name. */
+export function AddHost(): ReactElement {
+  const t = useTexts(texts);
+  const { language } = useText();
+  const workspace = useWorkspace();
+  const actions = useActions();
+  const { readOnly } = useTable();
+  const add = async (kind: (typeof addable)[number]): Promise<void> => {
+    const { document, session } = workspace;
+    const before = topologyIndex(document.getState().topology).hosts;
+    // Otherwise the component could go onto the host of the last caret.
+    session.getState().select([]);
+    await actions[`add-${kind}`].run(workspace);
+    const made = document.getState().topology.hosts.find(({ id }) => !before.has(id));
+    // The menu gives the focus back to its button first.
+    if (made !== undefined)
+      session.getState().set({ askedCell: cellKey({ what: 'name', element: made.id }) });
+  };
+  const items = addable.map((kind) => ({
+    id: kind,
+    label: kindTitle(kind, language),
+    icon: kindIcons[kind],
+    onSelect: () => void add(kind),
+  }));
+  return (
+    <Menu
+      trigger={
+        <button type="button" className={styles['add']} disabled={readOnly}>
+          <Plus size={14} aria-hidden />
+          {t('add')}
+        </button>
+      }
+      menu={<MenuEntries items={items} />}
+    />
+  );
+}
+
+export function ClusterTable({ rows }: { rows: readonly ClusterRow[] }): ReactNode {
+  const t = useTexts(texts);
+  if (rows.length === 0) return null;
+  return (
+    <table className={styles['cluster']}>
+      <caption>{t('cluster')}</caption>
+      <tbody>
+        {rows.map((row) => (
+          <ClusterRowView key={row.cell.key} {...row} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function ClusterRowView({ cell, why }: ClusterRow): ReactElement {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const { caret } = useTable();
+  // Enter cannot accept such a name, which needs a word.
+  const isStuck = caret.at === cell.key && cell.open !== undefined && isExampleName(cell.value);
+  return (
+    <>
+      <tr className={styles['row']} data-open={cell.open !== undefined || undefined}>
+        <th scope="row">{say(cell.label)}</th>
+        <td className={styles['value']}>
+          <TextCell cell={cell} />
+        </td>
+        <td className={styles['why']}>{isStuck ? t('exampleName') : say(why)}</td>
+      </tr>
+      <Reasons cells={[cell]} span={3} />
+    </>
+  );
+}

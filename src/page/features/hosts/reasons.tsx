@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react';
+import { useEdit } from '../../platform/react/edit.ts';
+import { useText } from '../../platform/react/workspace.tsx';
+import { Button } from '../../ui/button.tsx';
+import styles from './hosts.module.css';
+import type { Cell } from './rows.ts';
+import { useTable } from './table-context.ts';
+import { reasonId } from './text-cell.tsx';
+
+/** A line below a row for each of its wrong cells, with the fix if it keeps what was meant. */
+export function Reasons({ cells, span }: { cells: readonly Cell[]; span: number }): ReactNode {
+  const { say } = useText();
+  const edit = useEdit();
+  const { errors, refusals, readOnly, caret } = useTable();
+  return cells.map(({ key }) => {
+    const error = refusals.has(key) ? undefined : errors.get(key);
+    const reason = error === undefined ? refusals.get(key) : say(error.texts.message);
+    if (reason === undefined) return null;
+    const fix = error?.fix?.kind === 'safe' && !readOnly ? error.fix : undefined;
+    return (
+      <tr key={key} className={styles['reason']}>
+        <td colSpan={span}>
+          <span id={reasonId(key)} role={error === undefined ? 'alert' : undefined}>
+            {reason}
+          </span>
+          {fix !== undefined && (
+            <Button
+              size="s"
+              onClick={() => {
+                edit({ type: 'batch', label: fix.label, commands: fix.commands });
+                caret.goTo(key);
+              }}
+            >
+              {say(fix.label)}
+            </Button>
+          )}
+        </td>
+      </tr>
+    );
+  });
+}

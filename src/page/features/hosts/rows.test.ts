@@ -1,0 +1,142 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { acceptValue } from '../../../design/commands/state-value.ts';
+import { writeRows } from '../../../design/commands/table/write-rows.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { templateById, templates } from '../../../design/model/templates/registry.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { openRows, openValues } from '../../../design/site/open-values.ts';
+import { arbitraryDesign } from '../../../testing/arbitrary-design.ts';
+import { runCommands } from '../../../testing/run-commands.ts';
+import type { HostsCell } from '../../store/hosts-cell.ts';
+import { writeCell } from './cells.ts';
+import { pasteCells } from './paste-cells.ts';
+import { assumedValues, cellBelow, cellsByRow, hostRows, nextOpenCell, type Cell } from './rows.ts';
+
+const template = (): Topology => templateById('stacked-3-zones')!.build();
+
+function rowsOf(design: Topology): readonly (readonly Cell[])[] {
+  const index = indexTopology(design);
+  return cellsByRow(index, assumedValues(index));
+}
+
+/** As an import that found none of the values of the cluster. */
+function imported(design: Topology): Topology {
+  const unknown = [
+    ...['kubernetes-version', 'pod-network', 'service-network', 'endpoint'].map((fact) => ({
+      fact,
+    })),
+    ...design.etcdClusters.map(({ id }) => ({ fact: 'etcd-version', element: id })),
+  ];
+  return { ...design, checks: { ...design.checks, unknown } };
+}
+
+/** Presses Enter in each blue cell, and types a value where Enter accepts nothing. */
+function leftOpen(start: Topology): readonly unknown[] {
+  let design = start;
+  const most = openValues(indexTopology(start)).length + 1;
+  for (let n = 1; n <= most + 1; n += 1) {
+    const [index, rows] = [indexTopology(design), rowsOf(design)];
+    const blue = rows.filter((row) => row.some(({ open }) => open !== undefined));
+    expect(blue).toHaveLength(openRows(openValues(index)).length);
+    const cell = nextOpenCell(rows, '');
+    if (cell?.open === undefined) break;
+    const typed = cell.what === 'address' ? `172.31.0.${n}` : 'k8s.bank.example';
+    design = runCommands(design, acceptValue(design, cell.open) ?? writeCell(index, cell, typed));
+  }
+  return openValues(indexTopology(design));
+}
+
+it('has a blue row for all that is counted, in which it can be ended', () => {
+  for (const each of templates) {
+    expect(leftOpen(each.build())).toEqual([]);
+    expect(leftOpen(imported(each.build()))).toEqual([]);
+  }
+  fc.assert(
+    fc.property(arbitraryDesign, fc.boolean(), (design, isImported) => {
+      const hosts = design.hosts.map((host, at) =>
+        at % 2 === 0 ? { ...host, addresses: [] } : host,
+      );
+      const sketch = { ...design, hosts };
+      expect(leftOpen(isImported ? imported(sketch) : sketch)).toEqual([]);
+    }),
+    { numRuns: 40 },
+  );
+});
+
+it('moves along a column past the rows that lack it, and on into the cluster', () => {
+  const rows = rowsOf(template());
+  expect(cellBelow(rows, 'address vip-1', 1)?.key).toBe('address host-lb-1');
+  expect(cellBelow(rows, 'address vip-1', -1)?.key).toBe('address vip-1');
+  expect(cellBelow(rows, 'interface host-lb-2', 1)?.what).toBe('api-name');
+  expect(cellBelow(rows, 'api-name ', -1)?.what).toBe('address');
+});
+
+it('takes a package source without its scheme', () => {
+  const command = writeCell(
+    indexTopology(template()),
+    { what: 'package-source' },
+    'nexus.bank.example/k8s',
+  );
+  expect(runCommands(template(), command).cluster.packageSource).toBe(
+    'https://nexus.bank.example/k8s',
+  );
+});
+
+describe('pasting', () => {
+  const address = { what: 'address', element: 'vip-1' } as const;
+  const name = { what: 'name', element: 'host-lb-1' } as const;
+  /** The first three rows afterwards, with a star for what is blue. */
+  function pasted(at: HostsCell, text: string): string | string[] {
+    const result = pasteCells(indexTopology(template()), at, text);
+    if (result.is !== 'edit') return result.is;
+    return rowsOf(runCommands(template(), result.command))
+      .slice(0, 3)
+      .map((row) =>
+        row
+          .flatMap(({ what, value, open }) => (what === 'zone' ? [] : `${value}${open ? '*' : ''}`))
+          .join(' '),
+      );
+  }
+
+  it('fills from the cell on, and an empty line keeps its row', () => {
+    expect(pasted(address, '10.9.0.1\r\n\r\n10.9.0.3\tens3\r\n')).toEqual([
+      'api-vip 10.9.0.1',
+      'lb-1 10.0.0.11* eth0*',
+      'lb-2 10.9.0.3 ens3',
+    ]);
+    expect(pasted(name, 'fra-lb-a\t10.9.0.2\tens3\nfra-lb-b\t10.9.0.3\tens3')).toEqual([
+      'api-vip 10.0.0.10*',
+      'fra-lb-a 10.9.0.2 ens3',
+      'fra-lb-b 10.9.0.3 ens3',
+    ]);
+  });
+
+  it('fills by name wherever the caret is, which also accepts an example', () => {
+    expect(pasted(name, 'Host\tIP\tNIC\nLB-2\t10.0.0.12\tens3\napi-vip\t10.9.0.1\t')).toEqual([
+      'api-vip 10.9.0.1',
+      'lb-1 10.0.0.11* eth0*',
+      'lb-2 10.0.0.12 ens3',
+    ]);
+  });
+
+  it('leaves one value to the field, and new hosts to the preview', () => {
+    expect(pasted(address, '10.9.0.1\n')).toBe('text');
+    expect(pasted(address, 'lb-1\t10.9.0.2\nlb-9\t10.9.0.9')).toBe('list');
+    expect(pasted(address, 'one-1\t10.9.0.2\ntwo-2\t10.9.0.9')).toBe('list');
+    expect(pasted(address, '10.9.0.1\n'.repeat(20))).toBe('refused');
+  });
+
+  it('takes its own copy back without making an example real', () => {
+    const index = indexTopology(template());
+    const copy = writeRows(
+      index,
+      hostRows(index).map(({ id }) => id),
+    );
+    expect(pasted(address, copy.replace('lb-1\tload-balancer\t\t', '$&10.9.0.2'))).toEqual([
+      'api-vip 10.0.0.10*',
+      'lb-1 10.9.0.2 eth0*',
+      'lb-2 10.0.0.12* eth0*',
+    ]);
+  });
+});

@@ -1,0 +1,255 @@
+import { hostsByLayer } from '../../../design/commands/table/row-order.ts';
+import { usualValue } from '../../../design/commands/state-value.ts';
+import { apiEndpointOf, apiNameOf } from '../../../design/graph/endpoint-target.ts';
+import { nameOf } from '../../../design/graph/name-of.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { holdersOf, virtualIps } from '../../../design/graph/virtual-ips.ts';
+import type { ElementKind } from '../../../design/model/kind-names.ts';
+import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { oncePerPart } from '../../../design/model/once-per-part.ts';
+import { usualAccess } from '../../../design/site/access.ts';
+import { openValueName, openValues, type OpenValue } from '../../../design/site/open-values.ts';
+import { publicSource } from '../../../design/site/package-source.ts';
+import { cellKey, type HostsCell } from '../../store/hosts-cell.ts';
+
+const texts = localizedTexts({
+  name: 'Name of {name}',
+  zone: 'Zone of {name}',
+  none: 'None',
+  address: 'Address',
+  apiGap: 'Name',
+  provider: 'From the provider',
+  apiOptional: 'Optional. Clients use the address of {name}.',
+  apiUsed: 'It goes into every certificate.',
+  apiUnknown: 'No imported file has it. Press Enter if there is none.',
+  backup: 'Backups go to',
+  backupOf: 'Backups of {name} go to',
+  backupUsed: 'For the snapshots of etcd.',
+  onMasters: 'Snapshots of etcd stay on the masters.',
+  onMembers: 'Snapshots of etcd stay on its members.',
+  user: 'Log in over ssh as',
+  userWhy: 'Others than root need sudo.',
+  packages: 'Packages come from',
+  packagesWhy: 'Or your mirror of it.',
+  assumed: 'No imported file has it.',
+  plain: '{value}',
+});
+
+export interface Cell extends HostsCell {
+  readonly key: string;
+  readonly label: Message;
+  readonly value: string;
+  /** Present if the cell is blue. */
+  readonly open: OpenValue | undefined;
+  /** Shown while the cell is empty: what is missing, or the default. */
+  readonly empty?: Message | undefined;
+}
+
+/** An endpoint or a host. */
+export interface HostRow {
+  readonly id: string;
+  /** What it is or runs. The first one gives the icon. */
+  readonly kinds: readonly ElementKind[];
+  readonly cells: { readonly name: Cell } & Partial<Record<'zone' | 'address' | 'interface', Cell>>;
+}
+
+export interface ClusterRow {
+  readonly cell: Cell;
+  readonly why: Message;
+}
+
+/** The API endpoint that an import did not find has the same cell as the name. */
+const cellOf = ({ what, element }: OpenValue): HostsCell => ({
+  what: what === 'endpoint' ? 'api-name' : what,
+  element,
+});
+
+const openByKey = oncePerPart(
+  (index: TopologyIndex) => new Map(openValues(index).map((each) => [cellKey(cellOf(each)), each])),
+);
+
+function cell(
+  index: TopologyIndex,
+  place: HostsCell,
+  label: Message,
+  value: string,
+  empty?: Message,
+): Cell {
+  const key = cellKey(place);
+  return { ...place, key, label, value, empty, open: openByKey(index).get(key) };
+}
+
+const kindOrder: readonly ElementKind[] = ['control-plane', 'etcd', 'load-balancer', 'worker'];
+
+/** The endpoints, then the hosts in the order in which a request passes them. */
+export const hostRows = oncePerPart((index: TopologyIndex): readonly HostRow[] => {
+  const holders = new Set(virtualIps(index).flatMap((vip) => holdersOf(index, vip)));
+  const own = (
+    what: 'name' | 'zone',
+    { id, name }: { id: string; name: string },
+    value: string,
+  ): Cell => cell(index, { what, element: id }, message(texts[what], { name }), value);
+  const asked = (
+    what: 'address' | 'interface',
+    element: string,
+    value: string,
+    empty?: Message,
+  ): Cell => {
+    const made = cell(
+      index,
+      { what, element },
+      openValueName(index, { what, element, example: undefined }),
+      value,
+      empty,
+    );
+    return made.open === undefined ? made : { ...made, empty: message(texts.address) };
+  };
+  return [
+    ...index.topology.endpoints.map((endpoint): HostRow => {
+      const { id, kind, name } = endpoint;
+      const empty = kind === 'cloud-lb' ? message(texts.provider) : undefined;
+      const address = 'address' in endpoint && {
+        address: asked('address', id, String(endpoint.address), empty),
+      };
+      return { id, kinds: [kind], cells: { name: own('name', endpoint, name), ...address } };
+    }),
+    ...hostsByLayer(index).map((host): HostRow => {
+      const { id, name, failureDomain = '', addresses } = host;
+      const running = (index.componentsOnHost.get(id) ?? []).map(({ kind }) => kind);
+      const kinds = [...new Set(running)].toSorted(
+        (a, b) => kindOrder.indexOf(a) - kindOrder.indexOf(b),
+      );
+      const cells = {
+        name: own('name', host, name),
+        zone: own('zone', host, failureDomain),
+        address: asked(
+          'address',
+          id,
+          addresses.filter((each) => each.trim() !== '').join(', '),
+          message(texts.none),
+        ),
+        ...(holders.has(host) && { interface: asked('interface', id, host.interface) }),
+      };
+      return { id, kinds: kinds.length === 0 ? ['host'] : kinds, cells };
+    }),
+  ];
+});
+
+/** Values that have a row only because an import did not find them. Settings has them otherwise. */
+export function assumedValues(index: TopologyIndex): readonly OpenValue[] {
+  return openValues(index).filter((each) => usualValue(index.topology, each) !== undefined);
+}
+
+/** @param assumed those of {@link assumedValues} that have a row, even if they are stated by now */
+export function clusterRows(
+  index: TopologyIndex,
+  assumed: readonly OpenValue[],
+): readonly ClusterRow[] {
+  const { cluster, etcdClusters, hosts } = index.topology;
+  if (hosts.length === 0) return [];
+  const none = message(texts.none);
+  const plain = (value: string): Message => message(texts.plain, { value });
+  return [
+    apiRow(index),
+    ...etcdClusters.map(({ id, name, placement, backupTarget = '' }): ClusterRow => {
+      const label =
+        etcdClusters.length > 1 ? message(texts.backupOf, { name }) : message(texts.backup);
+      const stay = placement === 'stacked' ? texts.onMasters : texts.onMembers;
+      return {
+        cell: cell(index, { what: 'backup', element: id }, label, backupTarget, none),
+        why: message(backupTarget.trim() === '' ? stay : texts.backupUsed),
+      };
+    }),
+    {
+      cell: cell(
+        index,
+        { what: 'ssh-user' },
+        message(texts.user),
+        cluster.sshUser ?? '',
+        plain(usualAccess.sshUser),
+      ),
+      why: message(texts.userWhy),
+    },
+    {
+      cell: cell(
+        index,
+        { what: 'package-source' },
+        message(texts.packages),
+        cluster.packageSource ?? '',
+        plain(publicSource),
+      ),
+      why: message(texts.packagesWhy),
+    },
+    ...assumed.flatMap((each): ClusterRow[] => {
+      const open = openByKey(index).get(cellKey(cellOf(each)));
+      const value = (open && usualValue(index.topology, open)) ?? statedValue(index, each);
+      if (value === undefined) return [];
+      return [
+        {
+          cell: cell(index, cellOf(each), openValueName(index, each), value),
+          why: message(texts.assumed),
+        },
+      ];
+    }),
+  ];
+}
+
+function statedValue(
+  { topology: { cluster }, clusters }: TopologyIndex,
+  { what, element = '' }: OpenValue,
+): string | undefined {
+  if (what === 'kubernetes-version') return cluster.kubernetesVersion;
+  if (what === 'etcd-version') return clusters.get(element)?.version;
+  return (what === 'pod-network' ? cluster.podSubnets : cluster.serviceSubnets).join(', ');
+}
+
+function apiRow(index: TopologyIndex): ClusterRow {
+  const what = 'api-name';
+  const label = openValueName(index, { what, example: undefined });
+  const made = cell(index, { what }, label, apiNameOf(index), message(texts.none));
+  if (made.open?.what === 'endpoint') return { cell: made, why: message(texts.apiUnknown) };
+  const used = message(texts.apiUsed);
+  if (made.open !== undefined)
+    return { cell: { ...made, empty: message(texts.apiGap) }, why: used };
+  const front =
+    apiEndpointOf(index)?.id ?? (index.loadBalancers[0] ?? index.controlPlanes[0])?.host;
+  return made.value !== '' || front === undefined
+    ? { cell: made, why: used }
+    : { cell: made, why: message(texts.apiOptional, { name: nameOf(index, front) }) };
+}
+
+/** All cells of each row, from top to bottom. */
+export function cellsByRow(
+  index: TopologyIndex,
+  assumed: readonly OpenValue[],
+): readonly (readonly Cell[])[] {
+  return [
+    ...hostRows(index).map(({ cells }) => Object.values(cells)),
+    ...clusterRows(index, assumed).map((row) => [row.cell]),
+  ];
+}
+
+/** The next blue cell after this one. After the last one, the search begins at the top. */
+export function nextOpenCell(rows: readonly (readonly Cell[])[], key: string): Cell | undefined {
+  const cells = rows.flat();
+  const at = cells.findIndex((each) => each.key === key);
+  return [...cells.slice(at + 1), ...cells.slice(0, at + 1)].find(({ open }) => open !== undefined);
+}
+
+/** The cell some rows below, or above if `by` is negative. Rows without that column are passed. */
+export function cellBelow(
+  rows: readonly (readonly Cell[])[],
+  key: string,
+  by: number,
+): Cell | undefined {
+  const what = rows.flat().find((each) => each.key === key)?.what;
+  const isOfHost = (row: readonly Cell[]): boolean => row[0]?.what === 'name';
+  const from = rows.find((row) => row.some((each) => each.key === key)) ?? [];
+  const column = rows.flatMap((row) =>
+    isOfHost(row)
+      ? (row.find((each) => each.what === (isOfHost(from) ? what : 'address')) ?? [])
+      : row,
+  );
+  const at = column.findIndex((each) => each.key === key);
+  return column[Math.max(0, Math.min(column.length - 1, at + by))];
+}

@@ -1,0 +1,29 @@
+import { createContext, use } from 'react';
+import type { ExplainedDiagnostic } from '../../store/assessment.ts';
+import type { Cell } from './rows.ts';
+import type { Caret } from './use-caret.ts';
+
+/** What all cells share. */
+export interface Table {
+  readonly caret: Caret;
+  readonly readOnly: boolean;
+  /** The rows as they are now, after an edit that is not drawn yet. */
+  readonly rowsNow: () => readonly (readonly Cell[])[];
+  /** The first error of each cell, by its key. */
+  readonly errors: ReadonlyMap<string, ExplainedDiagnostic>;
+  /** Why the design did not take what is typed in a cell, by its key. */
+  readonly refusals: ReadonlyMap<string, string>;
+  readonly refuse: (key: string, reason: string | undefined) => void;
+  /** The addresses that “Fill addresses” would give, by element. */
+  readonly coming: ReadonlyMap<string, readonly string[]> | undefined;
+  /** Called when Enter has ended the last blue cell. */
+  readonly onComplete: () => void;
+}
+
+export const TableContext = createContext<Table | null>(null);
+
+export function useTable(): Table {
+  const table = use(TableContext);
+  if (table === null) throw new Error('TableContext is missing');
+  return table;
+}

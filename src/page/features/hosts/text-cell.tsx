@@ -1,0 +1,150 @@
+import {
+  useEffect,
+  useState,
+  type ClipboardEvent,
+  type KeyboardEvent,
+  type ReactElement,
+} from 'react';
+import { acceptValue } from '../../../design/commands/state-value.ts';
+import { isExampleName } from '../../../design/model/examples.ts';
+import { useActions, whyDisabled } from '../../platform/react/actions.tsx';
+import { useEdit } from '../../platform/react/edit.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { topologyIndex, useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import { announce } from '../../ui/announce.ts';
+import { KEEPS_ESCAPE } from '../../ui/editing-target.ts';
+import { writeCell } from './cells.ts';
+import styles from './hosts.module.css';
+import { pasteCells } from './paste-cells.ts';
+import { cellBelow, nextOpenCell, type Cell } from './rows.ts';
+import { useTable } from './table-context.ts';
+import { texts } from './texts.ts';
+
+/** Rows that a key moves the caret down. */
+const steps: Readonly<Record<string, number>> = {
+  ArrowUp: -1,
+  ArrowDown: 1,
+  PageUp: -10,
+  PageDown: 10,
+};
+
+/** The id of the text that says why a cell is wrong. */
+export const reasonId = (key: string): string => `hosts-reason-${key.replaceAll(' ', '-')}`;
+
+/** A cell that can be typed over. The design gets the text when the caret leaves. */
+export function TextCell({ cell, card }: { cell: Cell; card?: string }): ReactElement {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const workspace = useWorkspace();
+  const { document, session } = workspace;
+  const actions = useActions();
+  const edit = useEdit();
+  const { caret, readOnly, rowsNow, errors, refusals, refuse, coming, onComplete } = useTable();
+  const { key, value, open } = cell;
+  const [typed, setTyped] = useState<string>();
+  useEffect(() => () => refuse(key, undefined), [key, refuse]);
+  const index = () => topologyIndex(document.getState().topology);
+
+  const type = (text: string | undefined): void => {
+    setTyped(text);
+    refuse(key, undefined);
+  };
+  /** False if the design cannot hold the text, which then stays in the cell. */
+  const commit = (): boolean => {
+    if (typed === undefined) return true;
+    const result = document.getState().dispatch(writeCell(index(), cell, typed));
+    if (result.ok) type(undefined);
+    else refuse(key, say(result.reason));
+    return result.ok;
+  };
+  const enter = (): void => {
+    const accepted =
+      typed === undefined && open && !readOnly && acceptValue(index().topology, open);
+    if (accepted) edit(accepted);
+    else if (!commit()) return;
+    const rows = rowsNow();
+    const next = nextOpenCell(rows, key);
+    if (next === undefined && open !== undefined) onComplete();
+    else caret.goTo((next ?? cellBelow(rows, key, 1) ?? cell).key);
+  };
+  const press = (event: KeyboardEvent): void => {
+    // While a Chinese word is being composed, the keys belong to the input method.
+    if (event.nativeEvent.isComposing || event.altKey) return;
+    const control = event.ctrlKey || event.metaKey;
+    const letter = event.key.toLowerCase();
+    const step = steps[event.key];
+    if (event.key === 'Enter') enter();
+    else if (event.key === 'Escape' && typed !== undefined) {
+      event.stopPropagation();
+      type(undefined);
+    } else if (step !== undefined && !control) {
+      if (commit()) caret.goTo((cellBelow(rowsNow(), key, step) ?? cell).key);
+    } else if (control && (event.key === 'Home' || event.key === 'End')) {
+      if (commit())
+        caret.goTo(
+          (
+            rowsNow()
+              .flat()
+              .at(event.key === 'Home' ? 0 : -1) ?? cell
+          ).key,
+        );
+    } else if (control && typed === undefined && (letter === 'z' || letter === 'y')) {
+      // The caret is always in a field here, which would keep undo from the design.
+      const action = actions[letter === 'y' || event.shiftKey ? 'redo' : 'undo'];
+      if (whyDisabled(action, workspace) === undefined) void action.run(workspace);
+    } else return;
+    event.preventDefault();
+  };
+  const paste = (event: ClipboardEvent): void => {
+    const text = event.clipboardData.getData('text/plain');
+    const pasted = pasteCells(index(), cell, text);
+    if (pasted.is === 'text' || readOnly) return;
+    event.preventDefault();
+    type(undefined);
+    if (pasted.is === 'list') session.getState().set({ dialog: { id: 'paste-rows', text } });
+    else if (pasted.is === 'refused') session.getState().notify('warning', pasted.reason);
+    else if (edit(pasted.command).ok) announce(t('pasted'));
+  };
+
+  const soon = cell.what === 'address' ? coming?.get(cell.element ?? '')?.join(', ') : undefined;
+  const shown = typed ?? soon ?? value;
+  const isWrong = refusals.has(key) || (typed === undefined && errors.has(key));
+  const blue = open === undefined ? undefined : value === '' ? 'gap' : 'example';
+  const mark = typed !== undefined ? undefined : soon === undefined ? blue : 'soon';
+  return (
+    <input
+      {...(typed !== undefined && KEEPS_ESCAPE)}
+      type="text"
+      className={styles['field']}
+      data-cell={key}
+      data-mark={mark}
+      aria-label={say(cell.label)}
+      aria-invalid={isWrong}
+      aria-required={mark === 'gap'}
+      aria-describedby={isWrong ? reasonId(key) : undefined}
+      title={mark === 'example' ? t(isExampleName(value) ? 'exampleName' : 'example') : undefined}
+      placeholder={cell.empty && say(cell.empty)}
+      value={shown}
+      readOnly={readOnly}
+      spellCheck={false}
+      autoComplete="off"
+      autoCapitalize="off"
+      autoCorrect="off"
+      enterKeyHint="next"
+      onChange={(event) => type(event.target.value)}
+      onKeyDown={press}
+      onPaste={paste}
+      onFocus={({ target }) => {
+        target.select();
+        caret.arrive(key, card);
+      }}
+      onMouseDown={(event) => {
+        // The first click selects the whole text. The browser would put the caret into it.
+        if (event.button !== 0 || event.currentTarget.matches(':focus')) return;
+        event.preventDefault();
+        event.currentTarget.focus();
+      }}
+      onBlur={commit}
+    />
+  );
+}

@@ -1,0 +1,57 @@
+import { useCallback, useEffect, useLayoutEffect, useMemo, useState, type RefObject } from 'react';
+import { cellKey } from '../../store/hosts-cell.ts';
+import { topologyIndex, useSession, useWorkspace } from '../../platform/react/workspace.tsx';
+
+export interface Caret {
+  /** Key of the cell that has the caret, or had it last. Its row is always drawn. */
+  readonly at: string | undefined;
+  /** Moves the caret, also to a row that is not drawn yet. */
+  readonly goTo: (key: string) => void;
+  /** Notes that a cell has got the caret, and selects the card of its row. */
+  readonly arrive: (key: string, card: string | undefined) => void;
+}
+
+/** The caret of the table. It goes to a cell that a click outside the panel has asked for. */
+export function useCaret(root: RefObject<HTMLElement | null>): Caret {
+  const { document, session } = useWorkspace();
+  const [wish, setWish] = useState<{ key: string; does?: 'focus' | 'show' } | undefined>(() => {
+    const [id] = session.getState().selection;
+    const host = topologyIndex(document.getState().topology).components.get(id ?? '')?.host;
+    return id === undefined
+      ? undefined
+      : { key: cellKey({ what: 'name', element: host ?? id }), does: 'show' };
+  });
+  const goTo = useCallback((key: string) => setWish({ key, does: 'focus' }), []);
+  useLayoutEffect(() => {
+    if (wish?.does === undefined) return;
+    const cell = root.current?.querySelector<HTMLElement>(`[data-cell="${CSS.escape(wish.key)}"]`);
+    cell?.scrollIntoView({ block: 'nearest' });
+    if (wish.does === 'focus') cell?.focus({ preventScroll: true });
+  }, [wish, root]);
+
+  const asked = useSession((state) => state.askedCell);
+  useEffect(() => {
+    if (asked === null) return undefined;
+    // A panel that opens takes the focus first.
+    const frame = requestAnimationFrame(() => {
+      session.getState().set({ askedCell: null });
+      goTo(asked);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [asked, session, goTo]);
+
+  const arrive = useCallback(
+    (key: string, card: string | undefined) => {
+      setWish((before) => (before?.key === key ? before : { key }));
+      const { selection, select, requestView } = session.getState();
+      if (card === undefined) select([]);
+      else if (selection.size !== 1 || !selection.has(card)) {
+        select([card]);
+        requestView('reveal', [card]);
+      }
+    },
+    [session],
+  );
+  const at = wish?.key;
+  return useMemo(() => ({ at, goTo, arrive }), [at, goTo, arrive]);
+}

@@ -1,0 +1,18 @@
+import { writeRows } from '../../../design/commands/table/write-rows.ts';
+import { message } from '../../../design/model/message.ts';
+import { useCopyText } from '../../platform/react/copy-text.ts';
+import { topologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';
+import { hostRows } from './rows.ts';
+
+const copied = { en: 'Table copied. Paste it into a spreadsheet.' };
+
+/** Returns a function that copies all endpoints and hosts as rows of a spreadsheet. */
+export function useCopyTable(): () => void {
+  const { document } = useWorkspace();
+  const copy = useCopyText();
+  return () => {
+    const index = topologyIndex(document.getState().topology);
+    const ids = hostRows(index).map(({ id }) => id);
+    copy(writeRows(index, ids), message(copied));
+  };
+}
