@@ -91,14 +91,22 @@ test('touch pans, zooms, selects, moves and opens the menu', async ({ designer }
   await expect(canvas.root.getByTestId(testIds.renameField)).toBeFocused();
 });
 
-test('palette, inspector and panels are sheets that can be dragged and flicked', async ({
-  designer,
-}) => {
+test('a finger drags a card out of the palette, and each tap adds one', async ({ designer }) => {
+  const { page, canvas, inspector } = designer;
+  await new Fingers(page).move([await headOf(canvas.paletteEntry('load-balancer')), [150, 250]]);
+  await expect(canvas.shapes('load-balancer')).toHaveCount(1);
+  await canvas.paletteEntry('load-balancer').tap();
+  for (const _master of [1, 2, 3]) await canvas.paletteEntry('control-plane').tap();
+  await expect(canvas.shapes('host')).toHaveCount(5);
+  await expect(inspector.root).toBeHidden();
+});
+
+test('the inspector is a sheet that can be dragged and flicked', async ({ designer }) => {
   const { page, canvas, inspector } = designer;
   const fingers = new Fingers(page);
   const sheet = page.getByRole('separator', named('app:regions.resizeSheet'));
   await expect(canvas.root.getByText(label('canvas:empty.title'))).toBeVisible();
-  await canvas.paletteEntry('host').tap();
+  await canvas.paletteEntry('worker').tap();
   await expect(canvas.shapes('host')).toHaveCount(1);
 
   await canvas.shapes('host').tap();
@@ -136,7 +144,7 @@ test('a link opens read only, answers taps, and is saved only as a copy', async 
   const host = canvas.shape('host', 'lb-1');
   const place = await host.boundingBox();
   await canvas.root.getByTitle('What if zone-a fails?').tap();
-  await expect(simulation.sentence).toHaveText(/^zone-a is lost: the API is back within \d+ s$/);
+  await expect(simulation.sentence).toHaveText('zone-a is lost.');
   expect(await host.boundingBox(), 'the design stays in place').toEqual(place);
 
   await dock.getByRole('button', named('app:dock.whatIf')).tap();

@@ -4,7 +4,6 @@
  * - `analysis`: time and memory of the exact analysis, with each design in its own process, compared
  *   with SCRAM (Debian package `scram`) on the same fault trees, if it is installed
  * - `rules`: all rules on designs with 100 and 1,000 hosts
- * - `layouts`: our layout compared with ELK
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -145,28 +144,8 @@ function rules() {
   ]);
 }
 
-function layouts() {
-  /** @type {{ name: string, hosts: number, ours: number, elk: number, crossings: number, elkCrossings: number }[]} */
-  const found = JSON.parse(runBenchmark('layout.js', []));
-  console.log(
-    '\nLayouts: milliseconds to arrange a design anew, and links that cross, by ours and by ELK.\n',
-  );
-  printedTable([
-    ['design', 'hosts', 'ours', 'ELK', 'ELK/ours', 'crossings', 'with ELK'],
-    ...found.map((each) => [
-      each.name,
-      String(each.hosts),
-      ms(each.ours),
-      ms(each.elk),
-      `${(each.elk / each.ours).toFixed(0)}x`,
-      String(each.crossings),
-      String(each.elkCrossings),
-    ]),
-  ]);
-}
-
 const [part] = process.argv.slice(2);
-const details = { analysis, rules, layouts };
+const details = { analysis, rules };
 if (part !== undefined && part !== '--update' && !Object.hasOwn(details, part)) {
   console.error(`npm run bench -- [--update | ${Object.keys(details).join(' | ')}]`);
   process.exit(2);

@@ -27,11 +27,7 @@ export const copyHost: CommandDefinition<'copy-host'> = {
       topology: { ...empty.topology, hosts: [host], components, etcdClusters },
     };
     const containers = { [peer.id]: failureDomain ?? null };
-    return paste.apply(
-      topology,
-      { type: 'paste', verb: 'duplicate', part, containers, positions: {} },
-      edit,
-    );
+    return paste.apply(topology, { type: 'paste', verb: 'duplicate', part, containers }, edit);
   },
   label(before, { components, ...where }) {
     const id = hostIdOf(before, components);

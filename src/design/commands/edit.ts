@@ -1,5 +1,4 @@
 import type { z } from 'zod/mini';
-import { isPlacedFreely } from '../layout/card-width.ts';
 import type { Position } from '../layout/rect.ts';
 import { identified, idsIn } from '../model/ids.ts';
 import { localizedTexts, message } from '../model/message.ts';
@@ -13,7 +12,6 @@ import {
   type Placement,
   type Topology,
 } from '../model/topology.ts';
-import { currentPlaces } from './current-places.ts';
 import { EditRefusal, refuse } from './definition.ts';
 import { toJsonValue } from './json-value.ts';
 
@@ -125,20 +123,15 @@ export function storedPlacement(topology: Topology, id: string): Placement | und
   return Object.hasOwn(topology.layout, id) ? topology.layout[id] : undefined;
 }
 
-/**
- * Sets the placements of shapes. `undefined` removes a placement. After the first placement, the
- * design is no longer a table, so all other shapes keep their places too.
- */
+/** Sets the placements of shapes. `undefined` puts a shape back into its slot. */
 export function setPlacements(
   topology: Topology,
   placements: Iterable<readonly [id: string, placement: Placement | undefined]>,
 ): Topology {
-  const changes = [...placements];
-  const isFirst = !isPlacedFreely(topology) && changes.some(([, placement]) => placement);
-  const layout = new Map(Object.entries(isFirst ? currentPlaces(topology) : topology.layout));
-  for (const [id, placement] of changes) {
+  const layout = new Map(Object.entries(topology.layout));
+  for (const [id, placement] of placements) {
     if (placement === undefined) layout.delete(id);
-    else layout.set(id, checked(placementSchema, { ...(isFirst && layout.get(id)), ...placement }));
+    else layout.set(id, checked(placementSchema, placement));
   }
   return { ...topology, layout: Object.fromEntries(layout) };
 }

@@ -8,7 +8,6 @@ import { diffTopologies } from '../diff/diff-topologies.ts';
 import { listChanges } from '../diff/list-changes.ts';
 import { takeChange } from '../diff/take-changes.ts';
 import { indexTopology } from '../graph/topology-index.ts';
-import { layoutTopology } from '../layout/layout-topology.ts';
 import { renderMessage } from '../model/message.ts';
 import { descriptionNoteId, notesInDesign } from '../model/notes.ts';
 import { parseTopology } from '../model/parse-topology.ts';
@@ -80,7 +79,7 @@ describe('a note', () => {
 
   it('is copied with its owner, through the clipboard', () => {
     const index = indexTopology(noted);
-    const read = readPart(writePart(copyPart(index, layoutTopology(index), ['zone-a'])), 'text');
+    const read = readPart(writePart(copyPart(index, ['zone-a'])), 'text');
     if (!read.ok) throw new Error(read.message.text.en);
     const { part } = read;
     const pasted = runCommands(noted, {
@@ -88,7 +87,6 @@ describe('a note', () => {
       verb: 'paste',
       part,
       containers: {},
-      positions: {},
     });
     expect(shown(pasted).slice(3)).toEqual([
       `${pasted.failureDomains.at(-1)?.id}: Fibre`,

@@ -40,12 +40,4 @@ describe('a component that is moved', () => {
       expect(hostsAfter(known, { host: 'host-1' })).toHaveLength(2);
     },
   );
-
-  it('leaves a locked host', () => {
-    const locked = run(dropped, {
-      type: 'set-layout',
-      placements: { 'host-2': { x: 0, y: 0, locked: true } },
-    });
-    expect(hostsAfter(locked, { host: 'host-1' })).toHaveLength(2);
-  });
 });

@@ -2,7 +2,6 @@ import type { TopologyIndex } from '../graph/topology-index.ts';
 import { hostSchema, type Host } from '../model/topology.ts';
 import type { Command, DropTarget } from './command.ts';
 import { commandLabel } from './describe-command.ts';
-import { storedPlacement } from './edit.ts';
 
 /**
  * Returns the edit for a component that the user moves. If its host was made only for it, the host
@@ -45,7 +44,6 @@ function hostMadeFor({ topology, ...index }: TopologyIndex, id: string): Host | 
     ([key, value]) => JSON.stringify(value) === JSON.stringify(bare[key as keyof Host]),
   );
   const isAlone = index.componentsOnHost.get(host.id)?.length === 1;
-  const isLocked = storedPlacement(topology, host.id)?.locked === true;
   const isNamesake = name.toLowerCase() === component.name.toLowerCase();
-  return isBare && isAlone && isNamesake && !isLocked ? host : undefined;
+  return isBare && isAlone && isNamesake ? host : undefined;
 }

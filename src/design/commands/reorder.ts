@@ -1,6 +1,8 @@
+import { devicesIn } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { elementCollections, type Topology } from '../model/topology.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
+import { reorderDevice } from './edit-devices.ts';
 import { nameInLabel } from './references.ts';
 
 const texts = localizedTexts({
@@ -11,6 +13,8 @@ const texts = localizedTexts({
 /** Changes only the document order, which lists, files and the automatic layout follow. */
 export const reorder: CommandDefinition<'reorder'> = {
   apply(topology, { id, next, side }) {
+    const device = devicesIn(topology).get(id);
+    if (device !== undefined) return reorderDevice(topology, device, next, side);
     const collection = elementCollections.find((list) =>
       topology[list].some((element) => element.id === id),
     );

@@ -1,3 +1,4 @@
+import { devicesIn } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
 import { refuse, type CommandDefinition } from './definition.ts';
@@ -30,6 +31,8 @@ export const setLayout: CommandDefinition<'set-layout'> = {
   },
 };
 
-function placeableIds({ failureDomains, hosts, endpoints }: Topology): ReadonlySet<string> {
-  return new Set([...failureDomains, ...hosts, ...endpoints].map((element) => element.id));
+function placeableIds(topology: Topology): ReadonlySet<string> {
+  const { failureDomains, hosts, endpoints } = topology;
+  const shapes = [...failureDomains, ...hosts, ...endpoints, ...devicesIn(topology).values()];
+  return new Set(shapes.map(({ id }) => id));
 }

@@ -1,8 +1,8 @@
+import { withDeviceCards } from '../graph/device-cards.ts';
 import { domainOfKind, type TopologyIndex } from '../graph/topology-index.ts';
 import { message } from '../model/message.ts';
 import type { FailureDomain, Host } from '../model/topology.ts';
 import type { Command } from './command.ts';
-import { lockedIds } from './locks.ts';
 
 const label = { en: 'Spread {count} {count|host|hosts} evenly across {zones} zones' };
 
@@ -23,23 +23,22 @@ export function zonesOf({ topology }: TopologyIndex): readonly FailureDomain[] {
 /**
  * Returns the edit that spreads hosts evenly over the zones, separately for each set of component
  * kinds on a host. The numbers in two zones then differ by one at most. As many hosts as possible
- * stay where they are, and locked ones always do. If a number is not divisible, the zones with the
+ * stay where they are. If a number is not divisible, the zones with the
  * fewest hosts get the remainder. Undefined if no host needs to move.
  */
-export function planSpread(index: TopologyIndex, selection: Iterable<string>): Command | undefined {
+export function planSpread(
+  design: TopologyIndex,
+  selection: Iterable<string>,
+): Command | undefined {
+  const index = withDeviceCards(design);
   const hosts = selectedHosts(index, selection);
   const zones = zonesOf(index);
   if (zones.length < 2) return undefined;
   const load = new Map(zones.map(({ id }) => [id, 0]));
   const moves: Command[] = [];
-  const locked = new Set(lockedIds(index.topology));
-  const isLocked = ({ id }: Host): boolean => locked.has(id);
   for (const alike of groupByComponentKinds(index, hosts)) {
     const own = (host: Host): string | undefined => domainOfKind(index, host, 'zone')?.id;
-    const lockedFirst = alike.toSorted((a, b) => Number(isLocked(b)) - Number(isLocked(a)));
-    const there = new Map(
-      zones.map(({ id }) => [id, lockedFirst.filter((host) => own(host) === id)]),
-    );
+    const there = new Map(zones.map(({ id }) => [id, alike.filter((host) => own(host) === id)]));
     const share = Math.floor(alike.length / zones.length);
     const over = alike.length % zones.length;
     // The remainder stays in the zones that already have the most, then goes to those with the
@@ -52,9 +51,7 @@ export function planSpread(index: TopologyIndex, selection: Iterable<string>): C
     );
     const quota = new Map(order.map(({ id }, at) => [id, share + (at < over ? 1 : 0)]));
     const staying = new Set(
-      zones.flatMap(({ id }) =>
-        (there.get(id) ?? []).filter((host, at) => at < (quota.get(id) ?? 0) || isLocked(host)),
-      ),
+      zones.flatMap(({ id }) => (there.get(id) ?? []).slice(0, quota.get(id) ?? 0)),
     );
     const room = zones.flatMap(({ id }) => {
       const kept = (there.get(id) ?? []).filter((host) => staying.has(host)).length;

@@ -1,3 +1,4 @@
+import { withDeviceCards } from '../graph/device-cards.ts';
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import type { FailureDomain } from '../model/topology.ts';
 import { tiers } from './arrange.ts';
@@ -32,7 +33,8 @@ interface Row {
  * Places all shapes below each other, for screens that are narrower than a design: endpoints, hosts
  * outside all locations, then each location with its hosts. Stored placements do not count.
  */
-export function layoutInColumn(index: TopologyIndex): Layout {
+export function layoutInColumn(design: TopologyIndex): Layout {
+  const index = withDeviceCards(design);
   const domains = outermostFirst(index);
   const frameless = onlyRegion(index)?.id;
   const rows = new Map<string | undefined, readonly Row[]>();
@@ -83,7 +85,6 @@ export function layoutInColumn(index: TopologyIndex): Layout {
   return {
     shapes,
     bounds: boundsOf(Array.from(shapes.values(), ({ rect }) => rect)),
-    isTable: true,
     isColumn: true,
   };
 }

@@ -1,5 +1,4 @@
 import type { Layout, Shape, ShapeKind } from './layout-topology.ts';
-import { domainInset } from './metrics.ts';
 import { contains, type Position } from './rect.ts';
 
 /**
@@ -67,10 +66,4 @@ export function toRelative(
   return domain === undefined
     ? { x: point.x, y: point.y }
     : { x: point.x - domain.rect.x, y: point.y - domain.rect.y };
-}
-
-/** The minimum position of a shape in a domain, inside the border. Undefined on the open canvas. */
-export function innerCorner(layout: Layout, domainId: string | undefined): Position | undefined {
-  const domain = domainId === undefined ? undefined : layout.shapes.get(domainId);
-  return domain && { x: domain.rect.x + domainInset.x, y: domain.rect.y + domainInset.y };
 }

@@ -148,7 +148,7 @@ describe('layout', () => {
     expect(shapes.get('m1')?.rect).toMatchObject({ height: hostHeight(1) });
   });
 
-  it('makes all cards as wide as the longest name needs, until shapes are placed', () => {
+  it('makes all cards as wide as the longest name needs', () => {
     const design = topology().zones(2).controlPlanes(2).externalEtcd(3).build();
     const [first = '', ...others] = design.hosts.map(({ id }) => id);
     const named = (name: string) => ({
@@ -161,9 +161,6 @@ describe('layout', () => {
     };
     expect(widths(named('payments-etcd-01'))).toEqual(new Set([168]));
     expect(widths(named('a-name-that-is-much-longer-than-others-01'))).toEqual(
-      new Set([hostWidth]),
-    );
-    expect(widths({ ...design, layout: { 'zone-a': { x: 0, y: 0 } } })).toEqual(
       new Set([hostWidth]),
     );
   });
@@ -189,11 +186,10 @@ describe('layout', () => {
       x: 100 + domainPadding,
       y: -50 + domainInset.y,
     });
-    expect(shapes.get('new')!.rect.y).toBeGreaterThan(far.y + far.height);
     expect(shapes.get('z')?.rect).toMatchObject({
       x: 100,
       y: -50,
-      width: 500 + hostWidth + domainPadding,
+      width: 500 + far.width + domainPadding,
     });
   });
 
@@ -228,6 +224,35 @@ describe('layout', () => {
     });
     const placed = layoutOf({ ...design, layout: { vip: { x: 0, y: -200 } } });
     expect(placed.shapes.get('vip')?.rect.width).toBe(endpointWidth);
+  });
+
+  it('leaves all other cards in their slots when one is moved, and makes the moved one give way', () => {
+    const design = topology().stacked(3).loadBalancers(2).build();
+    const { shapes } = layoutOf(design);
+    const { x, y } = shapes.get('host-lb1')!.rect;
+    for (const place of [
+      { x: 900, y: 400 },
+      { x, y },
+    ]) {
+      const moved = layoutOf({ ...design, layout: { 'host-m2': place } }).shapes;
+      expect(moved.get('host-m2')?.slot).toEqual(shapes.get('host-m2')?.rect);
+      for (const id of ['host-m1', 'host-m3', 'host-lb1', 'host-lb2']) {
+        expect(moved.get(id)).toEqual(shapes.get(id));
+      }
+    }
+  });
+
+  it('keeps the places of a design that was drawn by hand, also when a card is added', () => {
+    const design = topology().controlPlanes(4).build();
+    const layout = {
+      'host-m1': { x: 470, y: 5, width: 212, locked: true },
+      'host-m2': { x: -300, y: 80 },
+      'host-m3': { x: 40, y: 300 },
+    };
+    const { shapes } = layoutOf({ ...design, layout });
+    for (const [id, { x, y }] of Object.entries(layout)) {
+      expect(shapes.get(id)?.rect).toMatchObject({ x, y });
+    }
   });
 
   it('gives a host and its only component one card', () => {

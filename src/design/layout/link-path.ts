@@ -75,12 +75,20 @@ function lanePath(
   ];
 }
 
-/** Returns a straight line between two shapes side by side, such as the members of a cluster. */
+/** Joins two shapes side by side, such as the members of a cluster, with a step if one is lower. */
 function peerPath({ shape: a }: RouteEnd, { shape: b }: RouteEnd): LinkPath {
   const [left, right] = a.x < b.x ? [a, b] : [b, a];
   const from = { x: left.x + left.width, y: left.y + left.height / 2 };
   const to = { x: right.x, y: right.y + right.height / 2 };
-  return [`M${at(from)} L${at(to)}`, (from.x + to.x) / 2, (from.y + to.y) / 2];
+  const x = (from.x + to.x) / 2;
+  const steps =
+    from.y === to.y
+      ? []
+      : [
+          { x, y: from.y },
+          { x, y: to.y },
+        ];
+  return [`M${[from, ...steps, to].map(at).join(' L')}`, x, (from.y + to.y) / 2];
 }
 
 /**

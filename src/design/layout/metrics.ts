@@ -56,6 +56,3 @@ export function hostHeight(components: number): number {
     hostPadding
   );
 }
-
-/** Shapes that are moved by hand snap to multiples of this. */
-export const gridStep = 8;

@@ -1,7 +1,6 @@
 import { pastedRoots, planPaste, type PastePlace } from '../../design/commands/parts/plan-paste.ts';
 import { looksLikeTable } from '../../design/commands/table/read-table.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { layoutTopology } from '../../design/layout/layout-topology.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import type { CopiedPart } from '../../design/model/part.ts';
 import { isKnownText } from '../../import/open/read-any-file.ts';
@@ -66,7 +65,7 @@ function pastePart({ document, session }: Workspace, text: string): void {
   const comesBack = cut?.text.trim() === text.trim() && isGone(index, reading.part);
   const from = comesBack ? cut?.from : undefined;
   const place = { ...at, host };
-  const result = dispatch(planPaste(index, layoutTopology(index), reading.part, place, from));
+  const result = dispatch(planPaste(index, reading.part, place, from));
   if (!result.ok) {
     notify('warning', result.reason);
     return;

@@ -20,7 +20,6 @@ export const shortcutTexts = {
     dragging: {
       title: 'While dragging on the canvas',
       area: 'Select everything in an area (start on empty canvas)',
-      free: 'Drag without snapping',
       pan: 'Move the view (hold, then drag anywhere)',
       copy: 'Copy instead of move',
       stop: 'Cancel the drag',

@@ -35,7 +35,6 @@ const partKeys: readonly (readonly [
     'shortcuts.dragging.title',
     [
       ['shortcuts.dragging.area', ['Shift']],
-      ['shortcuts.dragging.free', ['Mod']],
       ['shortcuts.dragging.pan', ['Space']],
       ['shortcuts.dragging.copy', ['Alt']],
       ['shortcuts.dragging.stop', ['Escape']],

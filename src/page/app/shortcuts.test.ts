@@ -87,7 +87,7 @@ describe('handleShortcut', () => {
   it('runs no action while a dialog is loading', () => {
     const workspace = emptyWorkspace();
     const run = vi.fn<Action['run']>();
-    const actions = [{ id: 'toggle-lock', group: 'arrange', shortcuts: ['L'], run }] as const;
+    const actions = [{ id: 'ungroup', group: 'arrange', shortcuts: ['L'], run }] as const;
     const hit = (): void =>
       handleShortcut(
         new KeyboardEvent('keydown', { key: 'l' }),

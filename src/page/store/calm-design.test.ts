@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
-import { calmDesign, nudgeKey, typingPause } from './calm-design.ts';
+import { calmDesign, typingPause } from './calm-design.ts';
 import { createDocumentStore, type DocumentStore } from './document-store.ts';
 
 let document: DocumentStore;
@@ -46,10 +46,4 @@ it('follows the first undo at once, and the next ones with pauses', () => {
   expect(shown()).toBe('b');
   vi.advanceTimersByTime(typingPause);
   expect(shown()).toBe('a');
-});
-
-it('follows each move with the arrow keys', () => {
-  rename('a', nudgeKey(['h1']));
-  rename('b', nudgeKey(['h1']));
-  expect(shown()).toBe('b');
 });

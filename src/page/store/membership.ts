@@ -1,5 +1,4 @@
 import type { Command } from '../../design/commands/command.ts';
-import { undeletableIds } from '../../design/commands/locks.ts';
 import { hasId } from '../../design/model/ids.ts';
 import { message, type Localized } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -43,14 +42,9 @@ export function existingIds(topology: Topology, ids: Iterable<string>): string[]
   });
 }
 
-/**
- * Returns the command that deletes the selection: elements with their contents, and memberships.
- * Locked elements are left out. If all are locked, the command is refused.
- */
+/** Returns the command that deletes the selection: elements with their contents, and memberships. */
 export function removeCommand(topology: Topology, selection: Iterable<string>): Command {
-  const all = existingIds(topology, selection);
-  const held = undeletableIds(topology, all);
-  const selected = held.size === all.length ? all : all.filter((id) => !held.has(id));
+  const selected = existingIds(topology, selection);
   const ids = selected.filter((id) => parseMembershipId(id) === undefined);
   const gone = new Set(ids);
   const leaving = selected.flatMap((id): Command[] => {

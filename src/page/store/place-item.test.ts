@@ -2,46 +2,43 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { addedElementId, placeItem } from './place-item.ts';
 
-const position = { x: 8, y: 16 };
-
 describe('placeItem', () => {
   it('puts a component on the host it is dropped on', () => {
     expect(
-      placeItem({ make: 'component', kind: 'etcd' }, { host: 'h', failureDomain: 'z', position }),
+      placeItem({ make: 'component', kind: 'etcd' }, { host: 'h', failureDomain: 'z' }),
     ).toEqual({ type: 'add-component', kind: 'etcd', target: { host: 'h' } });
   });
 
   it('creates a host for a component in a domain or on the empty canvas', () => {
     const item = { make: 'component', kind: 'worker' } as const;
-    expect(placeItem(item, { failureDomain: 'z', position })).toEqual({
+    expect(placeItem(item, { failureDomain: 'z' })).toEqual({
       type: 'add-component',
       kind: 'worker',
-      target: { failureDomain: 'z', position },
+      target: { failureDomain: 'z' },
     });
-    expect(placeItem(item, { position })).toEqual({
+    expect(placeItem(item, {})).toEqual({
       type: 'add-component',
       kind: 'worker',
-      target: { position },
+      target: {},
     });
   });
 
   it('never puts an endpoint into a domain', () => {
-    expect(
-      placeItem(
-        { make: 'endpoint', kind: 'vip' },
-        { failureDomain: 'z', position, absolute: { x: 1, y: 2 } },
-      ),
-    ).toEqual({ type: 'add-endpoint', kind: 'vip', position: { x: 1, y: 2 } });
+    expect(placeItem({ make: 'endpoint', kind: 'vip' }, { failureDomain: 'z' })).toEqual({
+      type: 'add-endpoint',
+      kind: 'vip',
+    });
   });
 
   it('nests a domain, and puts a host next to the target host', () => {
-    expect(
-      placeItem({ make: 'failure-domain', kind: 'rack' }, { failureDomain: 'z', position }),
-    ).toEqual({ type: 'add-failure-domain', kind: 'rack', parent: 'z', position });
-    expect(placeItem({ make: 'host' }, { host: 'h', failureDomain: 'z', position })).toEqual({
+    expect(placeItem({ make: 'failure-domain', kind: 'rack' }, { failureDomain: 'z' })).toEqual({
+      type: 'add-failure-domain',
+      kind: 'rack',
+      parent: 'z',
+    });
+    expect(placeItem({ make: 'host' }, { host: 'h', failureDomain: 'z' })).toEqual({
       type: 'add-host',
       failureDomain: 'z',
-      position,
     });
   });
 });

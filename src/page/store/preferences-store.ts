@@ -18,9 +18,6 @@ const preferencesSchema = z.object({
   theme: z.catch(z.enum(themes), 'system'),
   /** Whether a single letter, digit or sign, without a modifier, is a shortcut. */
   singleKeys: z.catch(z.boolean(), true),
-  minimap: z.catch(z.boolean(), true),
-  /** Whether dragged shapes snap to the grid and to other shapes. */
-  snapping: z.catch(z.boolean(), true),
   /** Pixels per unit of a downloaded picture. */
   pictureScale: z.catch(wholeBetween(1, 4), 2),
   /** What the drawn picture of a design shows. */

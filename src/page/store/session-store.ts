@@ -25,6 +25,9 @@ export type PaletteItem =
   | { readonly make: 'component'; readonly kind: ComponentKind }
   | { readonly make: 'endpoint'; readonly kind: EndpointKind };
 
+/** Anything in the palette. A note is no element, and gets its text first. */
+export type PaletteChoice = PaletteItem | { readonly make: 'note' };
+
 /**
  * - `import` says how files were read, and exists only after an import.
  * - `what-if` lists what can fail on a narrow page, whose line has no room for it.
@@ -120,11 +123,8 @@ interface SessionData {
   readonly renaming: string | null;
   /** A note that is being written and is not yet in the design. */
   readonly newNote: { readonly on?: string | undefined } | null;
-  /**
-   * The entry being dragged out of the palette. A drag event reveals its data only on drop, too
-   * late to show where the entry will go.
-   */
-  readonly draggedItem: PaletteItem | null;
+  /** The entry being dragged out of the palette. */
+  readonly draggedItem: PaletteChoice | null;
   readonly panel: PanelId | null;
   /** Whether the inspector shows the selection instead of the panel, which returns after it. */
   readonly inspecting: boolean;

@@ -3,8 +3,9 @@ import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { addedElementId } from './place-item.ts';
-import { addAtBestLocation, suggestLocations } from './suggest-locations.ts';
+import { addedElementId, placeItem } from './place-item.ts';
+import { firstAccepted } from './plan-addition.ts';
+import { suggestLocations } from './suggest-locations.ts';
 
 const index = indexTopology(
   topology()
@@ -75,7 +76,7 @@ describe('suggestLocations', () => {
   });
 });
 
-describe('addAtBestLocation', () => {
+describe('the best location', () => {
   it('creates a design that survives a zone with clicks alone', () => {
     const zone = { make: 'failure-domain', kind: 'zone' } as const;
     const balancer = { make: 'component', kind: 'load-balancer' } as const;
@@ -88,7 +89,12 @@ describe('addAtBestLocation', () => {
     const workers = Array.from({ length: 6 }, () => worker);
     for (const item of [...items, vip, ...workers]) {
       const selection = new Set(selected === undefined ? [] : [selected]);
-      const command = addAtBestLocation(indexTopology(design), item, selection, before);
+      const index = indexTopology(design);
+      const { command } = firstAccepted(
+        index,
+        suggestLocations(index, item, selection, before),
+        (place) => ({ command: placeItem(item, place) }),
+      );
       const result = applyCommand(design, command);
       if (!result.ok) throw new Error(result.reason.text.en);
       selected = addedElementId(design, result.topology, item);

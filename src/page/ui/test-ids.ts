@@ -22,8 +22,9 @@ export const testIds = {
   saveState: 'save-state',
   canvas: 'canvas',
   canvasHint: 'canvas-hint',
-  /** Lines that show the alignment of a dragged shape. */
-  snapGuides: 'snap-guides',
+  /** The card that is dragged out of the palette, and the rows that are still empty. */
+  cardInHand: 'card-in-hand',
+  emptyRow: 'empty-row',
   /** The name field of the shape being renamed on the canvas. */
   renameField: 'rename-field',
   inspector: 'inspector',
@@ -38,7 +39,6 @@ export const testIds = {
   verdictSentence: 'verdict-sentence',
   /** The part of the verdict bar that shows the availability of the API. */
   availabilityChip: 'verdict-availability',
-  heatLegend: 'heat-legend',
   analysis: 'analysis',
   versions: 'versions',
   library: 'library',

@@ -33,6 +33,11 @@ export const labelHeight = 34;
 /** Between the margin and the design. */
 const gap = 10;
 
+/** Where the margin of a drawing begins. */
+export function marginOf(bounds: Rect): number {
+  return bounds.x - labelWidth - gap;
+}
+
 /** Returns the labels left of the design, from the top. Labels of crowded rows move down. */
 export function layerLabels(
   index: TopologyIndex,
@@ -40,7 +45,7 @@ export function layerLabels(
   language: Language,
   failed: readonly string[],
 ): readonly LayerLabel[] {
-  const x = layout.bounds.x - labelWidth - gap;
+  const x = marginOf(layout.bounds);
   const labels = [
     ...layersOf(index, layout, language, failed),
     ...clientsOf(index, layout, language),
@@ -107,15 +112,22 @@ function regionOf(index: TopologyIndex, layout: Layout): Unplaced[] {
 interface Row {
   /** The middle of the uppermost card, or part of a card. */
   readonly middle: number;
+  /** Whether that card is in its slot. Moved cards count only if the row has no other. */
+  readonly isInSlot: boolean;
   readonly members: string[];
 }
 
 function rowsOf(index: TopologyIndex, { shapes }: Layout): ReadonlyMap<LayerKey, Row> {
   const rows = new Map<LayerKey, Row>();
   const add = (key: LayerKey, id: string, { y, height }: Rect): void => {
-    const { middle, members } = rows.get(key) ?? { middle: Infinity, members: [] };
+    const row = rows.get(key);
+    const members = row?.members ?? [];
     members.push(id);
-    rows.set(key, { middle: Math.min(middle, y + height / 2), members });
+    const middle = y + height / 2;
+    const isInSlot = !Object.hasOwn(index.topology.layout, index.components.get(id)?.host ?? id);
+    if (row === undefined || (isInSlot === row.isInSlot ? middle < row.middle : isInSlot)) {
+      rows.set(key, { middle, isInSlot, members });
+    }
   };
   for (const component of index.topology.components) {
     const card = shapes.get(component.host)?.rect;

@@ -1,11 +1,10 @@
 /**
  * Compares the designer's canvas with a bare React Flow page.
- * `node dist-bench/canvas.js CHROMIUM HOSTS RUNS EDITS few|many table|free` opens a design with this
+ * `node dist-bench/canvas.js CHROMIUM HOSTS RUNS EDITS few|many` opens a design with this
  * number of hosts and few or many links in both, performs the same gestures, and prints the load of
  * the main thread as JSON.
  */
 import { chromium } from '@playwright/test';
-import { currentPlaces } from '../../../src/design/commands/current-places.ts';
 import { manyHosts, manyLinks } from '../models.ts';
 import { serve } from '../serve.ts';
 import { openBare } from './bare.ts';
@@ -19,7 +18,6 @@ const [
   runs = '3',
   edits = '1000',
   links = 'few',
-  places = 'table',
 ] = process.argv.slice(2);
 const viewport = { width: 1440, height: 900 };
 
@@ -44,8 +42,7 @@ const browser = await chromium.launch({
   args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--no-first-run'],
 });
 
-const table = (links === 'many' ? manyLinks : manyHosts)(Number(hosts));
-const design = places === 'free' ? { ...table, layout: currentPlaces(table) } : table;
+const design = (links === 'many' ? manyLinks : manyHosts)(Number(hosts));
 /** An etcd member whose loss changes the verdict. */
 const member = design.components.find(({ kind }) => kind === 'etcd')?.name ?? '';
 const graph = plainGraph(design);

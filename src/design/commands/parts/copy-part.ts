@@ -1,20 +1,13 @@
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
-import type { Layout } from '../../layout/layout-topology.ts';
-import { boundsOf } from '../../layout/rect.ts';
-import { emptyPart, rootsOf, type CopiedPart } from '../../model/part.ts';
+import { emptyPart, type CopiedPart } from '../../model/part.ts';
 import { notesInDesign, withDesignNotes } from '../../model/notes.ts';
 import { isOutsideBalancer, withLocations } from '../../model/outside-balancer.ts';
-import type { Placement, Topology } from '../../model/topology.ts';
 
 /**
  * Copies the selection as a part: domains and hosts with their contents, components with their
  * host, etcd clusters with their members, and the links and memberships between all of these.
  */
-export function copyPart(
-  index: TopologyIndex,
-  layout: Layout,
-  selection: Iterable<string>,
-): CopiedPart {
+export function copyPart(index: TopologyIndex, selection: Iterable<string>): CopiedPart {
   const { topology } = index;
   const selected = new Set(selection);
   const domains = new Set(
@@ -54,7 +47,7 @@ export function copyPart(
   const notes = notesInDesign(topology).filter(
     ({ on }) => on !== undefined && (domains.has(on) || wholeHosts.has(on)),
   );
-  const part: CopiedPart = {
+  return {
     carriers: [...carriers],
     partial,
     topology: {
@@ -80,7 +73,6 @@ export function copyPart(
       links: topology.links.filter(({ from, to }) => kept.has(from) && kept.has(to)),
     },
   };
-  return { ...part, topology: { ...part.topology, layout: placementsOf(index, layout, part) } };
 }
 
 function withoutOutside<T extends object, K extends keyof T & string>(
@@ -93,36 +85,6 @@ function withoutOutside<T extends object, K extends keyof T & string>(
   const copy = { ...element };
   delete copy[key];
   return copy;
-}
-
-/**
- * Returns the placements of the part. Those of top-level elements are relative to the upper left
- * corner of all of them. The others are copied as stored.
- */
-function placementsOf(index: TopologyIndex, layout: Layout, part: CopiedPart): Topology['layout'] {
-  const roots = rootsOf(part);
-  const bounds = boundsOf(roots.flatMap((id) => layout.shapes.get(id)?.rect ?? []));
-  const { failureDomains, hosts, endpoints } = part.topology;
-  const placements: [string, Placement][] = [];
-  for (const { id } of [...failureDomains, ...hosts, ...endpoints]) {
-    const stored = unlocked(index.topology, id);
-    const rect = layout.shapes.get(id)?.rect;
-    if (roots.includes(id) && rect !== undefined) {
-      placements.push([id, { ...stored, x: rect.x - bounds.x, y: rect.y - bounds.y }]);
-    } else if (stored !== undefined) {
-      placements.push([id, stored]);
-    }
-  }
-  return Object.fromEntries(placements);
-}
-
-/** Removes the lock from a placement, so that the copy can be moved. */
-function unlocked({ layout }: Topology, id: string): Placement | undefined {
-  const stored = Object.hasOwn(layout, id) ? layout[id] : undefined;
-  if (stored?.locked === undefined) return stored;
-  const placement = { ...stored };
-  delete placement.locked;
-  return placement;
 }
 
 export function isEmptyPart({ topology }: CopiedPart): boolean {

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../graph/topology-index.ts';
-import { layoutTopology } from '../../layout/layout-topology.ts';
 import { parseTopology } from '../../model/parse-topology.ts';
 import { usedIds } from '../../model/ids.ts';
 import { rootsOf, type CopiedPart } from '../../model/part.ts';
@@ -12,14 +11,13 @@ import { writePart } from '../../persistence/write-part.ts';
 import { arbitraryTopology } from '../../../testing/arbitrary-topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { applyCommand } from '../apply.ts';
-import { currentPlaces } from '../current-places.ts';
 import type { Command } from '../command.ts';
 import { copyPart, isEmptyPart } from './copy-part.ts';
 import { pastedRoots, planDuplicate, planPaste, type PastePlace } from './plan-paste.ts';
 
 function copied(design: Topology, ids: Iterable<string>): CopiedPart {
   const index = indexTopology(design);
-  return copyPart(index, layoutTopology(index), ids);
+  return copyPart(index, ids);
 }
 
 function run(design: Topology, command: Command | undefined): Topology {
@@ -31,12 +29,12 @@ function run(design: Topology, command: Command | undefined): Topology {
 
 function pasted(design: Topology, part: CopiedPart, place: PastePlace = {}): Topology {
   const index = indexTopology(design);
-  return run(design, planPaste(index, layoutTopology(index), part, place));
+  return run(design, planPaste(index, part, place));
 }
 
 function duplicated(design: Topology, ids: Iterable<string>): Topology {
   const index = indexTopology(design);
-  return run(design, planDuplicate(index, layoutTopology(index), ids));
+  return run(design, planDuplicate(index, ids));
 }
 
 const stacked = (): Topology => {
@@ -125,19 +123,10 @@ describe('pasting', () => {
     expect(added(before, free, 'components')[0]).toMatchObject({ host: host?.id });
   });
 
-  it('keeps the arrangement at the pointer', () => {
-    const part = copied(stacked(), ['zone-a', 'zone-b']);
-    const before = { ...stacked(), layout: currentPlaces(stacked()) };
-    const after = pasted(before, part, { point: { x: 5000, y: 700 } });
-    const at = pastedRoots(before, after).map((id) => after.layout[id]);
-    expect(at[0]).toMatchObject({ x: 5000, y: 700 });
-    expect((at[1]?.x ?? 0) - 5000).toBe(part.topology.layout['zone-b']?.x);
-  });
-
-  it('leaves the places in a table to the layout', () => {
-    const before = stacked();
-    const after = pasted(before, copied(before, ['zone-a']), { point: { x: 5000, y: 700 } });
-    expect(after.layout).toEqual({});
+  it('puts copies into their slots, also those of moved cards', () => {
+    const before = { ...stacked(), layout: { 'zone-a': { x: 5000, y: 700 } } };
+    const after = pasted(before, copied(before, ['zone-a']), {});
+    expect(after.layout).toEqual(before.layout);
   });
 
   it('puts a zone next to the zone where it is pasted', () => {
@@ -218,7 +207,7 @@ describe('copies in the design of their originals', () => {
       const part = copied(design, cut);
       const left = run(design, { type: 'remove', ids: cut, contents: true });
       const index = indexTopology(left);
-      const back = run(left, planPaste(index, layoutTopology(index), part, {}, design));
+      const back = run(left, planPaste(index, part, {}, design));
       expect(ends(back)).toEqual(ends(design));
     }
   });
@@ -257,7 +246,7 @@ describe('any part of any design', () => {
         if (!reading.ok) throw new Error(reading.message.text.en);
         expect(rootsOf(reading.part)).toEqual(rootsOf(part));
         const target = same ? from : into;
-        const after = pasted(target, reading.part, { point: { x: 40, y: 40 } });
+        const after = pasted(target, reading.part, {});
         expect(parseTopology(JSON.parse(JSON.stringify(after))).ok).toBe(true);
         expect(after.hosts.slice(0, target.hosts.length)).toEqual(target.hosts);
         expect(after.components.length).toBe(
@@ -274,7 +263,7 @@ describe('any part of any design', () => {
         const all = [...usedIds(design)];
         const index = indexTopology(design);
         const id = all[n % Math.max(1, all.length)] ?? '';
-        const command = planDuplicate(index, layoutTopology(index), [id]);
+        const command = planDuplicate(index, [id]);
         fc.pre(command !== undefined);
         const after = run(design, command);
         expect(parseTopology(JSON.parse(JSON.stringify(after))).ok).toBe(true);

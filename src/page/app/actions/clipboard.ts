@@ -1,6 +1,5 @@
 import { copyPart, isEmptyPart } from '../../../design/commands/parts/copy-part.ts';
 import { pastedRoots, planDuplicate } from '../../../design/commands/parts/plan-paste.ts';
-import { layoutTopology } from '../../../design/layout/layout-topology.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { CopiedPart } from '../../../design/model/part.ts';
 import { writePart } from '../../../design/persistence/write-part.ts';
@@ -21,7 +20,7 @@ function selectedPart({ document, session }: Workspace): CopiedPart | undefined 
   const { topology } = document.getState();
   const index = topologyIndex(topology);
   const ids = existingIds(topology, session.getState().selection);
-  const part = copyPart(index, layoutTopology(index), ids);
+  const part = copyPart(index, ids);
   return isEmptyPart(part) ? undefined : part;
 }
 
@@ -76,7 +75,7 @@ export function duplicate({ document, session }: Workspace): void {
   const { topology: before, dispatch } = document.getState();
   const index = topologyIndex(before);
   const ids = existingIds(before, session.getState().selection);
-  const command = planDuplicate(index, layoutTopology(index), ids);
+  const command = planDuplicate(index, ids);
   if (command === undefined) return;
   const result = dispatch(command);
   const { notify, select, requestView } = session.getState();

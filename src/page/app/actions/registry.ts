@@ -23,7 +23,7 @@ import { view } from './view.ts';
 const tablesWith = (services: Services) =>
   ({
     edit,
-    add: add(services),
+    add,
     change: changeActions,
     arrange: arrangeActions,
     select,

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { copyPart } from '../../../design/commands/parts/copy-part.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { layoutTopology } from '../../../design/layout/layout-topology.ts';
 import { emptyTopology, type Topology } from '../../../design/model/topology.ts';
 import { createDocumentStore } from '../../store/document-store.ts';
 import { createPreferencesStore } from '../../store/preferences-store.ts';
@@ -85,9 +84,7 @@ it('selects everything that a copy of the design needs', async () => {
   const workspace = workspaceOf(design);
   await select['select-all'].run(workspace);
   const index = indexTopology(design);
-  const copied = copyPart(index, layoutTopology(index), [
-    ...workspace.session.getState().selection,
-  ]);
+  const copied = copyPart(index, [...workspace.session.getState().selection]);
   for (const part of ['failureDomains', 'hosts', 'components', 'endpoints', 'links'] as const) {
     expect(copied.topology[part]).toHaveLength(design[part].length);
   }

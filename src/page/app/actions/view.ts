@@ -1,14 +1,4 @@
-import {
-  Focus,
-  Languages,
-  Map as MapIcon,
-  Maximize,
-  Moon,
-  Spotlight,
-  Sun,
-  ZoomIn,
-  ZoomOut,
-} from 'lucide-react';
+import { Focus, Languages, Maximize, Moon, Spotlight, Sun, ZoomIn, ZoomOut } from 'lucide-react';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import type { Services } from '../services.ts';
 import { selection } from './action-helpers.ts';
@@ -45,14 +35,6 @@ export const view = ({ language, theme }: Services) =>
       run: ({ session }) => {
         const { dimsUnrelated, set } = session.getState();
         set({ dimsUnrelated: !dimsUnrelated });
-      },
-    },
-    'toggle-minimap': {
-      icon: MapIcon,
-      isChecked: ({ preferences }) => preferences.getState().minimap,
-      run: ({ preferences }) => {
-        const { minimap, set } = preferences.getState();
-        set({ minimap: !minimap });
       },
     },
     'switch-language': {

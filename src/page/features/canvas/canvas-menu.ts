@@ -1,15 +1,15 @@
-import { AlignStartVertical, FlaskConical, Plus, Spline } from 'lucide-react';
+import { FlaskConical, Plus, Spline } from 'lucide-react';
 import { nameOf } from '../../../design/graph/name-of.ts';
 import { soleComponent } from '../../../design/layout/layout-topology.ts';
-import type { Position } from '../../../design/layout/rect.ts';
+import { isDevice } from '../../../design/model/devices.ts';
 import { useAction, type ActionId, type ActionView } from '../../platform/react/actions.tsx';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
+import { paletteChoices } from '../../store/place-item.ts';
 import { failing } from '../../store/simulation.ts';
-import { paletteItems, placeItem } from '../../store/place-item.ts';
 import type { MenuItem } from '../../ui/menu-items.tsx';
-import { dropCommand } from './interaction/drop.ts';
+import { elementOfLine } from './scene/links.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { useAdditions } from './use-additions.ts';
 import { texts } from './texts.ts';
@@ -17,10 +17,9 @@ import { texts } from './texts.ts';
 /** More links would make the menu longer than the page. */
 const mostLinks = 20;
 
-/** Where the menu was opened: on an element, or at a point of the canvas. */
+/** Where the menu was opened: on an element, or on the open canvas. */
 export interface MenuPlace {
   readonly id: string | undefined;
-  readonly point: Position;
 }
 
 /** The menu items for an element or for the canvas. Empty while the menu is closed. */
@@ -28,8 +27,8 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
   const t = useTexts(texts);
   const { session } = useWorkspace();
   const edit = useEdit();
-  const { index, layout } = scene;
-  const additions = useAdditions(scene);
+  const { index } = scene;
+  const additions = useAdditions();
   const rename = useActionItem('rename-selection');
   const connect = useActionItem('connect-to');
   const move = useActionItem('move-to');
@@ -39,34 +38,18 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
   const cut = useActionItem('cut-selection');
   const paste = useActionItem('paste');
   const duplicate = useActionItem('duplicate-selection');
-  const lock = useActionItem('toggle-lock');
   const ungroup = useActionItem('ungroup');
   const spread = useActionItem('spread-over-zones');
-  const addresses = useActionItem('show-hosts');
-  const arrange = [
-    useActionItem('align-left'),
-    useActionItem('align-centre'),
-    useActionItem('align-right'),
-    useActionItem('align-top'),
-    useActionItem('align-middle'),
-    useActionItem('align-bottom'),
-    useActionItem('distribute-horizontal'),
-    useActionItem('distribute-vertical'),
-    useActionItem('tidy-layout'),
-    useActionItem('arrange-by-links'),
-  ];
   const whole = [
     useActionItem('select-all'),
     useActionItem('fit-view'),
     useActionItem('tidy-layout'),
-    useActionItem('arrange-by-links'),
-    useActionItem('place-freely'),
     useActionItem('undo'),
     useActionItem('redo'),
   ];
 
   if (place === null) return [];
-  const { id, point } = place;
+  const { id } = place;
 
   const submenu = (items: readonly MenuItem[]): MenuItem[] =>
     items.length === 0
@@ -75,25 +58,25 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
 
   if (id === undefined) {
     return [
-      ...submenu(additions(paletteItems, (item) => dropCommand(index, layout, item, {}, point))),
+      ...submenu(additions(paletteChoices, () => ({}))),
       paste,
       { kind: 'separator', id: 'after-add' },
       ...whole,
     ];
   }
   const link = index.topology.links.find((each) => each.id === id);
-  const host = index.hosts.has(id) ? id : undefined;
+  const host = index.hosts.has(id) && !isDevice(id) ? id : undefined;
   const domain = index.domains.has(id) ? id : undefined;
   const children =
     host !== undefined
       ? additions(
-          paletteItems.filter(({ make }) => make === 'component'),
-          (item) => placeItem(item, { host }),
+          paletteChoices.filter(({ make }) => make === 'component' || make === 'note'),
+          () => ({ host }),
         )
       : domain !== undefined
         ? additions(
-            paletteItems.filter(({ make }) => make !== 'endpoint'),
-            (item) => dropCommand(index, layout, item, { domain }, point),
+            paletteChoices.filter(({ make }) => make !== 'endpoint'),
+            () => ({ failureDomain: domain }),
           )
         : [];
   const modes: MenuItem[] =
@@ -135,7 +118,7 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
     ...whatIf,
     ...submenu(children),
     ...modes,
-    ...(named && domain === undefined ? [connect] : []),
+    ...(named && domain === undefined && !isDevice(id) ? [connect] : []),
     ...(links.length === 0
       ? []
       : [
@@ -148,23 +131,11 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
           },
         ]),
     ...(movable ? [move] : []),
-    ...(named ? [rename, cut, copy, duplicate] : []),
+    ...(named ? [rename] : []),
+    ...(named && !isDevice(id) ? [cut, copy, duplicate] : []),
     ...(host !== undefined || domain !== undefined ? [paste] : []),
-    ...(named ? [lock] : []),
     ...(domain === undefined ? [] : [ungroup]),
-    ...(session.getState().selection.size > 1
-      ? [
-          {
-            kind: 'submenu' as const,
-            id: 'arrange',
-            icon: AlignStartVertical,
-            label: t('menu.arrange'),
-            items: arrange,
-          },
-          spread,
-          addresses,
-        ]
-      : []),
+    ...(session.getState().selection.size > 1 ? [spread] : []),
     frame,
     { kind: 'separator', id: 'before-delete' },
     remove,
@@ -186,7 +157,7 @@ function linkItems(
     .map((link) => ({
       id: link.id,
       label: link.ariaLabel ?? link.id,
-      onSelect: () => onSelect(link.id),
+      onSelect: () => onSelect(elementOfLine(link.id)),
     }));
 }
 

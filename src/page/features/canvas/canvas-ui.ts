@@ -1,9 +1,10 @@
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Guide } from '../../../design/layout/snap.ts';
+import type { Rect } from '../../../design/layout/rect.ts';
 import type { Message } from '../../../design/model/message.ts';
 import type { Hint } from './interaction/hint.ts';
+import type { Foreseen } from './scene/foreseen.ts';
 
 /** State of a drag in progress. Only the canvas uses it. */
 export interface CanvasUi {
@@ -12,9 +13,11 @@ export interface CanvasUi {
   readonly hint: Hint | undefined;
   /** Why the drop would be refused. */
   readonly refusal: Message | undefined;
-  /** Lines that show the alignment of the dragged shape. */
-  readonly guides: readonly Guide[];
-  /** Pointer position relative to the upper left corner of the canvas, in CSS pixels. */
+  /** The row in which the dragged shape will take its slot. */
+  readonly row: Rect | undefined;
+  /** The design after the drop of the dragged palette entry. */
+  readonly foreseen: Foreseen | undefined;
+  /** Pointer position in the window, in CSS pixels. */
   readonly pointer: { readonly x: number; readonly y: number };
   /** The shape from which a link is being drawn. */
   readonly linkFrom: string | undefined;
@@ -22,8 +25,13 @@ export interface CanvasUi {
 
 export type CanvasUiStore = StoreApi<CanvasUi>;
 
-export const noGuides: readonly Guide[] = [];
-const idle = { target: undefined, hint: undefined, refusal: undefined, guides: noGuides };
+const idle = {
+  target: undefined,
+  hint: undefined,
+  refusal: undefined,
+  row: undefined,
+  foreseen: undefined,
+};
 
 export function createCanvasUi(): CanvasUiStore {
   return createStore<CanvasUi>()(() => ({

@@ -1,7 +1,13 @@
 import type { ReactFlowState } from '@xyflow/react';
-import type { VisibleArea } from './interaction/snapper.ts';
+import type { Rect } from '../../../design/layout/rect.ts';
 
 /** The visible part of the canvas. */
+export interface VisibleArea {
+  /** In canvas units. */
+  readonly rect: Rect;
+  readonly zoom: number;
+}
+
 export function visibleAreaOf({
   transform: [x, y, zoom],
   width,

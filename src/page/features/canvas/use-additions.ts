@@ -1,44 +1,47 @@
+import { StickyNote } from 'lucide-react';
+import { addItem, planAddition } from '../../platform/react/addition.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { paletteKind, type DropPlace } from '../../store/place-item.ts';
+import type { PaletteChoice } from '../../store/session-store.ts';
+import { texts } from './texts.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
-import type { Command } from '../../../design/commands/command.ts';
-import { useEdit } from '../../platform/react/edit.ts';
 import { kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
-import { itemKind, addedElementId } from '../../store/place-item.ts';
-import type { PaletteItem } from '../../store/session-store.ts';
 import type { MenuAction } from '../../ui/menu-items.tsx';
-import type { Scene } from './scene/use-scene.ts';
 
-/** Creates menu items that add elements. `make` returns the command for each. */
+/** Creates menu items that add entries. Without a place, each goes where a click on it would. */
 export type Additions = (
-  items: readonly PaletteItem[],
-  make: (item: PaletteItem) => Command,
+  items: readonly PaletteChoice[],
+  placeOf: (item: PaletteChoice) => DropPlace | undefined,
 ) => MenuAction[];
 
 /** Returns menu items that add elements and then select them. Refused ones are left out. */
-export function useAdditions({ index }: Scene, onAdded?: (id: string) => void): Additions {
+export function useAdditions(onAdded?: (id: string) => void): Additions {
+  const t = useTexts(texts);
   const { language } = useText();
-  const { document, session } = useWorkspace();
-  const edit = useEdit();
-  const add = (item: PaletteItem, command: Command): void => {
-    if (!edit(command).ok) return;
-    const made = addedElementId(index.topology, document.getState().topology, item);
-    if (made === undefined) return;
-    session.getState().select([made]);
-    session.getState().requestView('reveal', [made]);
+  const workspace = useWorkspace();
+  const { document, session } = workspace;
+  const add = (item: PaletteChoice, place: DropPlace | undefined): void => {
+    const before = session.getState().selection;
+    addItem(workspace, item, place);
+    const { selection, requestView } = session.getState();
+    const [made] = selection;
+    if (selection === before || made === undefined) return;
+    requestView('reveal', [made]);
     onAdded?.(made);
   };
-  return (items, make) =>
+  return (items, placeOf) =>
     items.flatMap((item) => {
-      const command = make(item);
-      if (!applyCommand(index.topology, command).ok) return [];
-      const kind = itemKind(item);
-      return [
-        {
-          id: `add-${kind}`,
-          label: kindTitle(kind, language),
-          icon: kindIcons[kind],
-          onSelect: () => add(item, command),
-        },
-      ];
+      const place = placeOf(item);
+      const { command } = planAddition(workspace, item, place);
+      if (!applyCommand(document.getState().topology, command).ok) return [];
+      const kind = paletteKind(item);
+      const isOwn = kind === 'note' || kind === 'vip';
+      return {
+        id: `add-${kind}`,
+        label: isOwn ? t(`menu.${kind}`) : kindTitle(kind, language),
+        icon: kind === 'note' ? StickyNote : kindIcons[kind],
+        onSelect: () => add(item, place),
+      };
     });
 }

@@ -1,14 +1,11 @@
 import { useRef, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { gridStep } from '../../../design/layout/metrics.ts';
 import { useAction } from '../../platform/react/actions.tsx';
-import { nudgeKey } from '../../store/calm-design.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { announce } from '../../ui/announce.ts';
 import { focusShape } from './focus-shape.ts';
-import { nudgeCommand } from './interaction/move.ts';
 import { stepCommand } from './interaction/table-move.ts';
 import { nextShape, type Direction } from './interaction/walk.ts';
 import type { Scene } from './scene/use-scene.ts';
@@ -34,8 +31,7 @@ export interface CanvasKeys {
 /**
  * Handles keys on a focused shape:
  * - Arrow keys focus and select the next shape. With Ctrl or Cmd, they only focus it.
- * - With Shift, arrow keys move a host to the next location, and a location past its neighbour. If
- *   shapes are placed by hand, they move by one step of the grid.
+ * - With Shift, arrow keys move a host to the next location, and a location past its neighbour.
  * - Space adds the shape to the selection. Enter opens the inspector.
  *
  * On the canvas itself, an arrow key focuses the first shape.
@@ -48,7 +44,8 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
   const byPointer = useRef(false);
   const space = useRef<string | undefined>(undefined);
   const { index, layout, rects, nodes } = scene;
-  const select = (ids: Iterable<string>): void => session.getState().select(ids);
+  const select = (ids: Iterable<string>): void =>
+    session.getState().select(ids, { inspect: false });
 
   const goTo = (id: string | undefined, choose: boolean): void => {
     if (id === undefined) {
@@ -66,14 +63,6 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
     const { selection } = session.getState();
     const moved = selection.has(id) ? selection : new Set([id]);
     if (moved !== selection) select(moved);
-    if (!layout.isTable) {
-      const command = nudgeCommand(index, layout, moved, {
-        x: by.x * gridStep,
-        y: by.y * gridStep,
-      });
-      if (command !== undefined) edit(command, { mergeKey: nudgeKey(moved) });
-      return;
-    }
     const command = stepCommand(index, moved, id, by.x + by.y > 0 ? 1 : -1);
     if (command === undefined) announce(t('aria.nothingThere'));
     else {

@@ -28,8 +28,8 @@ export function useSelectionChanges(): (changes: readonly (NodeChange | EdgeChan
         else selection.delete(id);
       }
       const same = selection.size === before.size && [...selection].every((id) => before.has(id));
-      if (!same) session.getState().select(selection);
-      if (!simulating) session.getState().set({ inspecting: selection.size > 0 });
+      // A press may begin a drag, so only the click opens the inspector.
+      if (!same) session.getState().select(selection, { inspect: false });
     },
     [document, session, flow],
   );

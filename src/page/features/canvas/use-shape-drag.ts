@@ -2,19 +2,19 @@ import { useStoreApi, type OnNodeDrag, type Transform } from '@xyflow/react';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
+import { withoutDeviceCards } from '../../../design/graph/device-cards.ts';
 import type { Position } from '../../../design/layout/rect.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
-import { visibleAreaOf } from './canvas-view.ts';
-import { clearDrag, noGuides, type CanvasUiStore } from './canvas-ui.ts';
+import { clearDrag, type CanvasUiStore } from './canvas-ui.ts';
 import { createCarrier, type Carrier } from './interaction/carrier.ts';
 import { copyCommand } from './interaction/copy.ts';
 import { movedShapes } from './interaction/dragged.ts';
 import { hintForCopies, hintForMoves } from './interaction/hint.ts';
 import { moveCommand } from './interaction/move.ts';
 import { partedPlaces } from './interaction/part-shapes.ts';
-import { createSnapper, type Snapper } from './interaction/snapper.ts';
-import { spotForShape, spotTarget, type Moved } from './interaction/spot.ts';
+import { spotTarget, type Moved } from './interaction/spot.ts';
+import { rowAround } from './interaction/table-move.ts';
 import { farZoom, manyShapes } from './overview/use-large-canvas.ts';
 import type { CanvasNode } from './scene/nodes.ts';
 import type { Scene } from './scene/use-scene.ts';
@@ -44,8 +44,8 @@ export interface ShapeDrag {
 }
 
 /**
- * Handles dragging of shapes. In a table, the others make room. Shapes that are placed by hand snap
- * to others, unless Ctrl or Cmd is held. Escape cancels. Alt leaves the originals and drops copies.
+ * Handles dragging of shapes. In their row, the others make room. Escape cancels. Alt leaves the
+ * originals and drops copies.
  */
 export function useShapeDrag(
   scene: Scene,
@@ -58,12 +58,12 @@ export function useShapeDrag(
   const order = useRef('');
   const flow = useStoreApi();
   const edit = useEdit();
-  const { preferences, session } = useWorkspace();
-  const snapper = useRef<Snapper | undefined>(undefined);
+  const { session } = useWorkspace();
   const moved = useRef<readonly Moved[]>([]);
   const shown = useRef<string | undefined>(undefined);
   const escape = useRef<AbortController | undefined>(undefined);
   const { index, layout } = scene;
+  const { topology } = withoutDeviceCards(index);
   const latest = useRef(scene);
   useEffect(() => {
     latest.current = scene;
@@ -104,26 +104,24 @@ export function useShapeDrag(
     setParted(undefined);
   }, [ui]);
 
-  const onDragStart = useCallback<OnNodeDrag<CanvasNode>>(
-    (_event, node, nodes) => {
-      const given = new AbortController();
-      escape.current = given;
-      const onKeyDown = (event: KeyboardEvent): void => {
-        if (event.key !== 'Escape') return;
-        // Escape cancels only the drag and keeps the selection.
-        event.preventDefault();
-        event.stopPropagation();
-        given.abort();
-        putDown();
-      };
-      addEventListener('keydown', onKeyDown, { capture: true, signal: given.signal });
-      // A component becomes a row in a host, so there is no position to snap to.
-      snapper.current =
-        node.type === 'component'
-          ? undefined
-          : createSnapper(layout, node.id, new Set(nodes.map(({ id }) => id)));
-    },
-    [layout, putDown],
+  const onDragStart = useCallback<OnNodeDrag<CanvasNode>>(() => {
+    const given = new AbortController();
+    escape.current = given;
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (event.key !== 'Escape') return;
+      // Escape cancels only the drag and keeps the selection.
+      event.preventDefault();
+      event.stopPropagation();
+      given.abort();
+      putDown();
+    };
+    addEventListener('keydown', onKeyDown, { capture: true, signal: given.signal });
+  }, [putDown]);
+
+  const commandFor = useCallback(
+    ({ altKey }: { altKey: boolean }) =>
+      altKey ? copyCommand(index, moved.current) : moveCommand(index, layout, moved.current),
+    [index, layout],
   );
 
   const onDrag = useCallback<OnNodeDrag<CanvasNode>>(
@@ -133,27 +131,13 @@ export function useShapeDrag(
       const at = toCanvas(pointer);
       const origin = ({ parentId }: CanvasNode): Position =>
         layout.shapes.get(parentId ?? '')?.rect ?? { x: 0, y: 0 };
-      const corner = { x: origin(node).x + node.position.x, y: origin(node).y + node.position.y };
-      const free =
-        layout.isTable || event.ctrlKey || event.metaKey || !preferences.getState().snapping;
-      const { domain } = spotForShape(index, layout, node.id, at);
-      const snapped = free
-        ? undefined
-        : snapper.current?.(corner, domain, visibleAreaOf(flow.getState()));
-      const by = {
-        x: (snapped?.corner.x ?? corner.x) - corner.x,
-        y: (snapped?.corner.y ?? corner.y) - corner.y,
-      };
-      const places = nodes.map(
-        ({ id, position: { x, y } }) => [id, { x: x + by.x, y: y + by.y }] as const,
-      );
-      show({ x: node.position.x + by.x, y: node.position.y + by.y }, new Map(places));
-      const corners = nodes.map((each, n): [string, Position] => {
-        const { x, y } = places[n]?.[1] ?? each.position;
-        return [each.id, { x: origin(each).x + x, y: origin(each).y + y }];
-      });
+      show(node.position, new Map(nodes.map(({ id, position }) => [id, position])));
+      const corners = nodes.map((each): [string, Position] => [
+        each.id,
+        { x: origin(each).x + each.position.x, y: origin(each).y + each.position.y },
+      ]);
       moved.current = movedShapes(index, layout, node.id, new Map(corners), at);
-      if (layout.isTable && latest.current.nodes.length <= manyShapes) {
+      if (latest.current.nodes.length <= manyShapes) {
         const change = event.altKey ? undefined : moveCommand(index, layout, moved.current);
         const now = JSON.stringify(change ?? null);
         if (now !== order.current) {
@@ -164,33 +148,35 @@ export function useShapeDrag(
       }
 
       const hint = (event.altKey ? hintForCopies : hintForMoves)(index, moved.current);
-      const target = hint && spotTarget(moved.current.find(({ id }) => id === node.id)?.spot ?? {});
-      ui.setState({ pointer, guides: snapped?.guides ?? noGuides });
-      const key = hint && `${hint.key} ${target}`;
+      const held = moved.current.find(({ id }) => id === node.id);
+      const target = hint && spotTarget(held?.spot ?? {});
+      const isLoose = node.type !== 'component' && held?.spot.domain === undefined;
+      const row = held && isLoose ? rowAround(index, layout, held) : undefined;
+      ui.setState({ pointer });
+      const key = `${hint?.key} ${target} ${row?.y}`;
       if (key === shown.current) return;
       shown.current = key;
-      const plan = event.altKey ? copyCommand : moveCommand;
-      const command = hint && plan(index, layout, moved.current);
-      const result = command && applyCommand(index.topology, command);
-      ui.setState({ target, hint, refusal: result?.ok === false ? result.reason : undefined });
+      const command = hint && commandFor(event);
+      const result = command && applyCommand(topology, command);
+      ui.setState({ target, hint, row, refusal: result?.ok === false ? result.reason : undefined });
     },
-    [toCanvas, index, layout, ui, flow, preferences, show],
+    [toCanvas, index, topology, layout, ui, show, commandFor],
   );
 
   const onDrop = useCallback<OnNodeDrag<CanvasNode>>(
     (event) => {
       escape.current?.abort();
       const copying = event.altKey;
-      const command = (copying ? copyCommand : moveCommand)(index, layout, moved.current);
+      const command = commandFor(event);
       // The shape glides from the pointer to its place.
-      if (layout.isTable) session.getState().set({ isLayoutAnimated: true });
+      session.getState().set({ isLayoutAnimated: true });
       const result = command && edit(command);
       if (copying && result?.ok === true) {
-        session.getState().select(pastedRoots(index.topology, result.topology));
+        session.getState().select(pastedRoots(topology, result.topology), { inspect: false });
       }
       putDown();
     },
-    [index, layout, edit, session, putDown],
+    [topology, commandFor, edit, session, putDown],
   );
 
   return { dragged, parted, onDragStart, onDrag, onDrop };

@@ -1,13 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  frameFor,
-  hasRoomForMap,
-  isClearOfControls,
-  isInView,
-  viewFor,
-  viewWith,
-} from './view-fit.ts';
+import { frameFor, isClearOfControls, isInView, viewFor, viewWith } from './view-fit.ts';
 
 const zooms = { least: 0.1, most: 1 };
 const size = { width: 950, height: 540 };
@@ -32,8 +25,11 @@ describe('viewFor', () => {
     const view = viewFor({ x: 100, y: 50, width: 200, height: 100 }, frame, zooms);
     expect(view.zoom).toBe(1);
     expect(view.x + 200).toBe(size.width / 2);
-    // Above it is room for the answer to “What if this fails?”.
-    expect(view.y + 100).toBe((84 + size.height - 20) / 2);
+    expect(view.y + 100).toBe(size.height / 2);
+  });
+
+  it('leaves room above a high drawing for the answer to “What if this fails?”', () => {
+    expect(viewFor({ x: 0, y: 0, width: 200, height: 400 }, frame, zooms).y).toBe(112);
   });
 
   it('centres it between palette and panel', () => {
@@ -69,7 +65,7 @@ describe('viewWith', () => {
 
   it('centres the first shape of a design', () => {
     expect(isInView(shape, view, frame)).toBe(false);
-    expect(viewWith(shape, shape, view, frame)).toEqual({ x: 355, y: 242, zoom: 1 });
+    expect(viewWith(shape, shape, view, frame)).toEqual({ x: 355, y: 210, zoom: 1 });
   });
 
   it('moves a large drawing no further than needed', () => {
@@ -102,12 +98,4 @@ it('detects what the controls cover', () => {
   const low = { y: size.height - 60, width: 40, height: 40 };
   const at = { x: 0, y: 0, zoom: 1 };
   expect([0, 300].map((x) => isClearOfControls({ ...low, x }, at, size))).toEqual([false, true]);
-});
-
-describe('hasRoomForMap', () => {
-  it('hides the minimap on a small canvas', () => {
-    expect(hasRoomForMap(size)).toBe(true);
-    expect(hasRoomForMap({ width: 342, height: 480 })).toBe(false);
-    expect(hasRoomForMap({ width: 950, height: 200 })).toBe(false);
-  });
 });

@@ -31,7 +31,7 @@ it.each([
   ['address', 'show-hosts'],
   ['地址', 'show-hosts'],
   ['虚拟化宿主机', 'add-hypervisor'],
-  ['save topology', 'save-file-as'],
+  ['save topology', 'save-file'],
   ['cidr', 'show-hosts'],
   ['fix all', 'fix-all-safe'],
 ])('finds actions by words that their labels no longer have: %s', (query, id) => {

@@ -1,11 +1,9 @@
-import type { PaletteItem } from '../../store/session-store.ts';
+import type { PaletteChoice } from '../../store/session-store.ts';
 
 export interface PaletteGroup {
   /** Text key under `groups`. */
-  readonly id: 'machines' | 'control-plane' | 'endpoints';
-  readonly items: readonly PaletteItem[];
-  /** Shown after a click on “More”. */
-  readonly more?: readonly PaletteItem[];
+  readonly id: 'control-plane' | 'places' | 'endpoints' | 'more';
+  readonly items: readonly PaletteChoice[];
 }
 
 export const paletteGroups: readonly PaletteGroup[] = [
@@ -18,27 +16,19 @@ export const paletteGroups: readonly PaletteGroup[] = [
       { make: 'component', kind: 'worker' },
     ],
   },
-  {
-    id: 'machines',
-    items: [{ make: 'host' }, { make: 'failure-domain', kind: 'zone' }],
-    more: [
-      { make: 'failure-domain', kind: 'region' },
-      { make: 'failure-domain', kind: 'rack' },
-      { make: 'failure-domain', kind: 'hypervisor' },
-      { make: 'failure-domain', kind: 'power' },
-      { make: 'failure-domain', kind: 'switch' },
-    ],
-  },
-  {
-    id: 'endpoints',
-    items: [{ make: 'endpoint', kind: 'vip' }],
-    more: [
-      { make: 'endpoint', kind: 'kube-vip' },
-      { make: 'endpoint', kind: 'node-proxy' },
-      { make: 'endpoint', kind: 'external-lb' },
-      { make: 'endpoint', kind: 'cloud-lb' },
-      { make: 'endpoint', kind: 'dns' },
-      { make: 'endpoint', kind: 'direct' },
-    ],
-  },
+  { id: 'places', items: [{ make: 'failure-domain', kind: 'zone' }, { make: 'note' }] },
+  { id: 'endpoints', items: [{ make: 'endpoint', kind: 'vip' }] },
 ];
+
+/** Shown after a click on “More”. */
+export const rareGroup: PaletteGroup = {
+  id: 'more',
+  items: [
+    { make: 'host' },
+    { make: 'failure-domain', kind: 'region' },
+    { make: 'failure-domain', kind: 'rack' },
+    { make: 'failure-domain', kind: 'hypervisor' },
+    { make: 'failure-domain', kind: 'power' },
+    { make: 'failure-domain', kind: 'switch' },
+  ],
+};

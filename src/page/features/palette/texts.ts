@@ -1,14 +1,14 @@
 import type { TextTable } from '../../../locales/text-table.ts';
 
 export const texts = {
-  locked: 'Read-only during a simulation or comparison. Exit it to edit.',
   title: 'Drag to add',
   more: 'More',
   fewer: 'Fewer',
   add: 'Add {name}',
   explain: 'What does “{name}” mean?',
   groups: {
-    machines: 'Hosts and failure domains',
+    places: 'Zones and notes',
+    more: 'Hosts and failure domains',
     'control-plane': 'Control plane',
     endpoints: 'Endpoints',
   },
@@ -32,28 +32,14 @@ export const texts = {
       hint: 'kube-apiserver, controller manager and scheduler of one node',
     },
     etcd: { name: 'etcd member', hint: 'Stacked on a master’s host, external on its own host' },
+    note: {
+      name: { en: 'Note', as: 'text' },
+      hint: 'A short text on a host, a zone or the whole design',
+    },
     worker: { name: 'Worker', hint: 'A node that runs workloads' },
-    vip: { name: 'VIP', hint: 'A virtual IP address that keepalived moves between load balancers' },
-    'kube-vip': {
-      name: 'kube-vip',
-      hint: 'A VIP held by the masters themselves. Needs etcd quorum',
+    vip: {
+      name: 'API address',
+      hint: 'How clients reach the API: a VIP, your own load balancer or a cloud load balancer',
     },
-    'cloud-lb': {
-      name: 'Cloud load balancer',
-      hint: 'The provider’s own load balancer in front of the masters',
-    },
-    'external-lb': {
-      name: 'External load balancer',
-      hint: 'Your company’s own devices in front of the masters, such as a pair of F5',
-    },
-    'node-proxy': {
-      name: 'Proxy on each node',
-      hint: 'HAProxy or NGINX on each worker, in front of all masters. Needs no VIP',
-    },
-    dns: {
-      name: 'DNS endpoint',
-      hint: 'One name for several addresses. Cached, with no health check',
-    },
-    direct: { name: 'Direct endpoint', hint: 'Clients connect directly to one master' },
   },
 } satisfies TextTable;

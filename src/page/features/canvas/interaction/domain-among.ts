@@ -7,7 +7,7 @@ import type { Position } from '../../../../design/layout/rect.ts';
 const leaving = 80;
 
 /**
- * The domain that a dragged domain goes to in a table: the innermost one at the pointer that can
+ * The domain that a dragged domain goes to: the innermost one at the pointer that can
  * contain it. Beside the others, for example left of the first zone, it stays among them.
  * @param hit the domain at the pointer
  */

@@ -1,9 +1,7 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { innerCorner } from '../../../../design/layout/hit.ts';
 import type { Layout } from '../../../../design/layout/layout-topology.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
-import type { Moved } from './spot.ts';
-import { spotForShape, type DropSpot } from './spot.ts';
+import { type Moved, spotForShape, type DropSpot } from './spot.ts';
 
 /**
  * Finds the new positions of shapes that are dragged together. The pointer decides for the shape
@@ -20,11 +18,10 @@ export function movedShapes(
   const spot = spotForShape(index, layout, held, pointer, new Set(corners.keys()));
   const home = homeOf(index, held);
   const follow = index.components.has(held) ? spot.host !== home.host : spot.domain !== home.domain;
-  const spots = Array.from(corners, ([id, corner]): Moved => {
+  return Array.from(corners, ([id, corner]): Moved => {
     if (id === held) return { id, corner, spot };
     return { id, corner, spot: follow ? spotBeside(index, id, spot) : homeOf(index, id) };
   });
-  return follow ? inside(layout, spots, spot.domain) : spots;
 }
 
 /** The current location of a shape. */
@@ -38,18 +35,4 @@ function homeOf(index: TopologyIndex, id: string): DropSpot {
 function spotBeside(index: TopologyIndex, id: string, { host, domain }: DropSpot): DropSpot {
   if (index.endpoints.has(id)) return {};
   return index.components.has(id) ? { host, domain } : { domain };
-}
-
-/** Shifts all shapes by the same distance, so that none overlaps the border of the domain. */
-function inside(layout: Layout, moved: readonly Moved[], domain: string | undefined): Moved[] {
-  const least = innerCorner(layout, domain);
-  const into = moved.filter(({ spot }) => spot.domain === domain);
-  if (least === undefined) return [...moved];
-  const x = Math.max(0, least.x - Math.min(...into.map(({ corner }) => corner.x)));
-  const y = Math.max(0, least.y - Math.min(...into.map(({ corner }) => corner.y)));
-  return moved.map((each) =>
-    each.spot.domain === domain
-      ? { ...each, corner: { x: each.corner.x + x, y: each.corner.y + y } }
-      : each,
-  );
 }

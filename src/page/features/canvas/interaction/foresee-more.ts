@@ -1,6 +1,7 @@
 import { oneMore } from '../../../../design/commands/layers/count-layer.ts';
 import { applyCommand } from '../../../../design/commands/apply.ts';
 import type { Command } from '../../../../design/commands/command.ts';
+import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import { sayVerdict } from '../../../../verdict/statement/say-verdict.ts';
@@ -19,7 +20,7 @@ export function foreseeMore(
   index: TopologyIndex,
   members: readonly string[],
 ): { readonly commands: readonly Command[]; readonly verdict: Message | undefined } | undefined {
-  const kind = index.components.get(members[0] ?? '')?.kind;
+  const kind = withDeviceCards(index).components.get(members[0] ?? '')?.kind;
   if (kind === undefined || kind === 'worker' || index.elements.size > mostElements)
     return undefined;
   const command = oneMore(index, members);
@@ -27,7 +28,7 @@ export function foreseeMore(
   if (command === undefined || result?.ok !== true) return undefined;
   const after = indexTopology(result.topology);
   const { state, sentence: verdict } = sayVerdict(after);
-  const count = after.hosts.size - index.hosts.size;
+  const count = withDeviceCards(after).hosts.size - withDeviceCards(index).hosts.size;
   return {
     commands: [command],
     verdict: state === 'sketch' ? undefined : message(texts[kind], { count, verdict }),

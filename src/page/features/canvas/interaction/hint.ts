@@ -1,10 +1,9 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { ComponentKind } from '../../../../design/model/topology.ts';
 import type { ElementKind } from '../../../platform/react/kind-icon.tsx';
-import type { PaletteItem } from '../../../store/session-store.ts';
-import type { Moved } from './spot.ts';
+import type { PaletteChoice } from '../../../store/session-store.ts';
+import { type Moved, spotTarget, type DropSpot } from './spot.ts';
 import type { texts } from '../texts.ts';
-import { spotTarget, type DropSpot } from './spot.ts';
 
 /** Describes what a drop will do: a text key below `hints` and its data. */
 export interface Hint {
@@ -16,25 +15,18 @@ export interface Hint {
   /** Number of shapes, if there are several. */
   readonly count?: number;
   /** A second text key, for the components that will share the host. */
-  readonly beside?: 'stackedMaster' | 'stackedEtcd' | 'sharesMaster' | 'bringsEtcd';
+  readonly beside?: 'stackedMaster' | 'stackedEtcd' | 'sharesMaster';
 }
 
-export function hintForItem(index: TopologyIndex, item: PaletteItem, spot: DropSpot): Hint {
-  const kind: ElementKind = item.make === 'host' ? 'host' : item.kind;
-  const place = nameOf(index, spotTarget(spot));
-  if (item.make !== 'component') {
-    return place === undefined ? { key: 'add', kind } : { key: 'addIn', kind, place };
-  }
-  const beside = {
-    ...(item.kind === 'control-plane' && isStacked(index) && { beside: 'bringsEtcd' as const }),
-    ...(spot.host !== undefined && besideOn(index, item.kind, spot.host)),
-  };
-  if (place === undefined) return { key: 'addWithHost', kind, ...beside };
-  return { key: spot.host === undefined ? 'addWithHostIn' : 'addOn', kind, place, ...beside };
-}
-
-function isStacked({ topology }: TopologyIndex): boolean {
-  return topology.etcdClusters.some(({ placement }) => placement === 'stacked');
+/** Undefined unless the entry joins a host. Otherwise its slot shows what a drop does. */
+export function hintForItem(
+  index: TopologyIndex,
+  item: PaletteChoice,
+  { host }: DropSpot,
+): Hint | undefined {
+  const place = nameOf(index, host);
+  if (item.make !== 'component' || host === undefined || place === undefined) return undefined;
+  return { key: 'addOn', kind: item.kind, place, ...besideOn(index, item.kind, host) };
 }
 
 /** Undefined if the drop changes only positions. */

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyCommand } from '../../../../design/commands/apply.ts';
 import type { Command } from '../../../../design/commands/command.ts';
-import { currentPlaces } from '../../../../design/commands/current-places.ts';
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
@@ -10,9 +9,8 @@ import type { Topology } from '../../../../design/model/topology.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { copyCommand } from './copy.ts';
 import { movedShapes } from './dragged.ts';
-import { dropCommand } from './drop.ts';
 import { hintForItem, hintForMove, hintForMoves } from './hint.ts';
-import { moveCommand, nudgeCommand } from './move.ts';
+import { moveCommand } from './move.ts';
 import { spotForItem, spotForShape } from './spot.ts';
 
 function scene(document: Topology): { index: TopologyIndex; layout: Layout } {
@@ -33,9 +31,7 @@ function middleOf(layout: Layout, id: string): Position {
   return { x: rect.x + rect.width / 2, y: rect.y + rect.height / 2 };
 }
 
-/** Placed by hand. `table-move.test.ts` has the same design as a table. */
-const table = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
-const document = { ...table, layout: currentPlaces(table) };
+const document = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 const { index, layout } = scene(document);
 const emptyCanvas = { x: -4000, y: -4000 };
 const etcd = { make: 'component', kind: 'etcd' } as const;
@@ -61,18 +57,6 @@ describe('dropping from the palette', () => {
     expect(spotForItem(index, layout, etcd, middleOf(layout, 'm1'))).toEqual({ domain: 'zone-a' });
   });
 
-  it('puts a free host under the pointer and moves nothing else', () => {
-    const point = { x: 900, y: -500 };
-    const after = applied(document, dropCommand(index, layout, { make: 'host' }, {}, point));
-    const next = scene(after).layout;
-    const made = after.hosts.at(-1);
-    const rect = made && next.shapes.get(made.id)?.rect;
-    expect(rect && point.x - rect.x).toBe(rect && rect.width / 2);
-    for (const shape of layout.shapes.values()) {
-      expect(next.shapes.get(shape.id)?.rect).toEqual(shape.rect);
-    }
-  });
-
   it('says what sharing a host means', () => {
     expect(hintForItem(index, etcd, { host: 'host-lb1', domain: 'zone-a' })).toEqual({
       key: 'addOn',
@@ -82,11 +66,7 @@ describe('dropping from the palette', () => {
     expect(hintForItem(index, etcd, { host: 'host-m1' })).toMatchObject({
       beside: 'stackedMaster',
     });
-    expect(hintForItem(index, etcd, {})).toEqual({ key: 'addWithHost', kind: 'etcd' });
-    const master = { make: 'component', kind: 'control-plane' } as const;
-    expect(hintForItem(index, master, { domain: 'zone-a' })).toMatchObject({
-      beside: 'bringsEtcd',
-    });
+    expect(hintForItem(index, etcd, { domain: 'zone-a' })).toBeUndefined();
   });
 });
 
@@ -105,19 +85,6 @@ describe('dragging shapes', () => {
     const after = applied(document, drag('host-m1', emptyCanvas));
     expect(after.hosts.find(({ id }) => id === 'host-m1')?.failureDomain).toBeUndefined();
     expect(scene(after).layout.shapes.get('host-m1')?.rect).toMatchObject({ x: -4100, y: -4020 });
-  });
-
-  it('changes the position in a zone without moving other shapes', () => {
-    const { x, y } = middleOf(layout, 'host-m1');
-    const after = applied(document, drag('host-m1', { x: x + 10, y: y + 10 }));
-    const next = scene(after).layout;
-    for (const id of ['host-lb1', 'zone-a']) {
-      const { x: left, y: top } = next.shapes.get(id)?.rect ?? { x: NaN, y: NaN };
-      expect({ left, top }).toEqual({
-        left: layout.shapes.get(id)?.rect.x,
-        top: layout.shapes.get(id)?.rect.y,
-      });
-    }
   });
 
   it('moves a component to another host or zone, away from its master', () => {
@@ -167,26 +134,33 @@ describe('dragging shapes', () => {
   });
 });
 
-describe('nudgeCommand', () => {
-  it('moves the selection and keeps its neighbours in failure domain', () => {
-    const after = applied(
-      document,
-      nudgeCommand(index, layout, new Set(['host-m1', 'm1']), { x: 16, y: 0 }),
+describe('cards and their slots', () => {
+  const rows = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+  const slotOf = (id: string): Position => scene(rows).layout.shapes.get(id)!.rect;
+  const drop = (design: Topology, id: string, corner: Position): Topology => {
+    const from = scene(design);
+    const spot = spotForShape(from.index, from.layout, id, corner);
+    return applied(design, moveCommand(from.index, from.layout, [{ id, spot, corner }]));
+  };
+  const away = drop(rows, 'host-m3', { x: 700, y: 500 });
+
+  it('a card stays on free space, and nothing else gets a place', () => {
+    expect(away).toEqual({ ...rows, layout: { 'host-m3': { x: 700, y: 500 } } });
+  });
+
+  it('a card that returns to its row takes the slot where it is dropped', () => {
+    const { x, y } = slotOf('host-m1');
+    const back = drop(away, 'host-m3', { x: x - 30, y: y + 20 });
+    expect(back.layout).toEqual({});
+    expect(scene(back).layout.shapes.get('host-m3')?.rect).toEqual(slotOf('host-m1'));
+  });
+
+  it('a card that is dragged out of its zone moves no zone, and takes a slot in the next', () => {
+    const out = drop(document, 'host-m1', emptyCanvas);
+    expect(scene(out).layout.shapes.get('zone-c')?.rect.y).toBe(
+      layout.shapes.get('zone-c')?.rect.y,
     );
-    const next = scene(after).layout;
-    const rect = layout.shapes.get('host-m1')?.rect;
-    expect(next.shapes.get('host-m1')?.rect.x).toBe((rect?.x ?? NaN) + 16);
-    expect(next.shapes.get('host-lb1')?.rect).toEqual(layout.shapes.get('host-lb1')?.rect);
-  });
-
-  it('does not move a host twice if its zone moves too', () => {
-    const command = nudgeCommand(index, layout, new Set(['zone-a', 'host-m1']), { x: 16, y: 0 });
-    expect(command).toMatchObject({ type: 'set-layout' });
-    expect(command?.type === 'set-layout' && command.placements['host-m1']).toBeUndefined();
-  });
-
-  it('does nothing for components and links', () => {
-    expect(nudgeCommand(index, layout, new Set(['m1', 'lb1-m1']), { x: 1, y: 0 })).toBeUndefined();
+    expect(drop(out, 'host-m1', middleOf(scene(out).layout, 'zone-b')).layout).toEqual({});
   });
 });
 
@@ -194,7 +168,7 @@ describe('shapes that are dragged together', () => {
   const corners = (...ids: string[]): Map<string, Position> =>
     new Map(ids.map((id) => [id, layout.shapes.get(id)?.rect ?? emptyCanvas]));
 
-  it('follow the one under the pointer into another zone, in the same arrangement', () => {
+  it('follow the one under the pointer into another zone', () => {
     const moved = movedShapes(
       index,
       layout,
@@ -206,21 +180,17 @@ describe('shapes that are dragged together', () => {
     expect(hintForMoves(index, moved)).toEqual({ key: 'moveManyIn', count: 3, place: 'zone-c' });
     const after = applied(document, moveCommand(index, layout, moved));
     expect(after.hosts.filter(({ failureDomain }) => failureDomain === 'zone-c')).toHaveLength(4);
-    const next = scene(after).layout;
-    const way = (from: Layout): number =>
-      (from.shapes.get('host-m1')?.rect.y ?? NaN) - (from.shapes.get('host-lb1')?.rect.y ?? NaN);
-    expect(way(next)).toBe(way(layout));
   });
 
   it('stay where they are when copies are put there', () => {
     const at = middleOf(layout, 'zone-c');
     const moved = movedShapes(index, layout, 'host-m1', corners('host-m1', 'host-lb1'), at);
-    const after = applied(document, copyCommand(index, layout, moved));
+    const after = applied(document, copyCommand(index, moved));
     expect(after.hosts.slice(0, document.hosts.length)).toEqual(document.hosts);
     const copies = after.hosts.slice(document.hosts.length);
     expect(copies.map(({ failureDomain }) => failureDomain)).toEqual(['zone-c', 'zone-c']);
     const home = movedShapes(index, layout, 'm1', corners('m1'), middleOf(layout, 'm1'));
-    expect(copyCommand(index, layout, home)).toBeUndefined();
+    expect(copyCommand(index, home)).toBeUndefined();
   });
 
   it('stay in their own zones if the one under the pointer does', () => {

@@ -1,9 +1,11 @@
 import { applyCommand } from '../../../../design/commands/apply.ts';
 import type { Command } from '../../../../design/commands/command.ts';
+import { withoutDeviceCards, withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
 import { toRelative } from '../../../../design/layout/hit.ts';
 import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
+import { layoutWithGaps } from '../scene/foreseen.ts';
 import type { DraggedPositions } from '../scene/with-dragged.ts';
 
 /**
@@ -17,10 +19,10 @@ export function partedPlaces(
 ): DraggedPositions {
   const places = new Map<string, { x: number; y: number }>();
   if (command?.type !== 'reorder') return places;
-  const result = applyCommand(index.topology, command);
+  const result = applyCommand(withoutDeviceCards(index).topology, command);
   if (!result.ok) return places;
   const layOut = layout.isColumn === true ? layoutInColumn : layoutTopology;
-  const next = layOut(indexTopology(result.topology));
+  const next = layoutWithGaps(withDeviceCards(indexTopology(result.topology)), layOut).layout;
   for (const { id, parent, rect } of next.shapes.values()) {
     const before = layout.shapes.get(id);
     if (id === command.id || before === undefined) continue;

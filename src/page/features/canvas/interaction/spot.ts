@@ -1,9 +1,13 @@
+import { nearestAllowedContainer } from '../../../../design/commands/parts/paste.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { hitDomain, hitHost } from '../../../../design/layout/hit.ts';
 import type { Layout } from '../../../../design/layout/layout-topology.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
+import { isDevice } from '../../../../design/model/devices.ts';
+import type { DropPlace } from '../../../store/place-item.ts';
+import type { PaletteChoice } from '../../../store/session-store.ts';
+import { noteOwnerAt } from '../notes/note-owner.ts';
 import { domainAmong } from './domain-among.ts';
-import type { PaletteItem } from '../../../store/session-store.ts';
 
 /** The host and failure domain at a point, which a shape can be dropped into. */
 export interface DropSpot {
@@ -27,17 +31,30 @@ export function spotTarget(spot: DropSpot): string | undefined {
  * Where a palette entry would go: components onto hosts, endpoints outside everything. A host that
  * already has a component of this kind is skipped, because the ports would conflict. The component
  * gets a new host next to it.
+ * @param shown the layout on the screen, if that is a preview. A host counts only where both layouts
+ *   have it, so that the target does not change back and forth.
  */
 export function spotForItem(
   index: TopologyIndex,
   layout: Layout,
-  item: PaletteItem,
+  item: PaletteChoice,
   point: Position,
+  shown: Layout = layout,
 ): DropSpot {
   if (item.make === 'endpoint') return {};
-  const domain = hitDomain(layout, point);
-  const host = item.make === 'component' ? hitHost(layout, point) : undefined;
-  if (host === undefined || item.make !== 'component') return { domain };
+  if (item.make === 'note') {
+    const owner = noteOwnerAt(layout, point);
+    return index.hosts.has(owner ?? '') ? { host: owner } : { domain: owner };
+  }
+  const coming = new Set(Array.from(shown.shapes.keys()).filter((id) => !index.elements.has(id)));
+  const domain = hitDomain(shown, point, coming);
+  if (item.make === 'failure-domain') {
+    return { domain: nearestAllowedContainer(index, item.kind, domain) };
+  }
+  const host = hostAt(layout, point);
+  if (item.make !== 'component' || host === undefined || host !== hitHost(shown, point)) {
+    return { domain };
+  }
   const there = index.componentsOnHost.get(host) ?? [];
   return there.some(({ kind }) => kind === item.kind) ? { domain } : { host, domain };
 }
@@ -51,9 +68,20 @@ export function spotForShape(
   moving: ReadonlySet<string> = new Set([id]),
 ): DropSpot {
   if (index.endpoints.has(id)) return {};
-  const host = index.components.has(id) ? hitHost(layout, point, moving) : undefined;
+  const host = index.components.has(id) ? hostAt(layout, point, moving) : undefined;
   const domain = hitDomain(layout, point, moving);
-  return layout.isTable && index.domains.has(id)
+  return index.domains.has(id)
     ? { domain: domainAmong(index, layout, id, domain, point) }
     : { host, domain };
+}
+
+/** A spot as the place of a new element. */
+export function placeAtSpot({ host, domain }: DropSpot): DropPlace {
+  return { host, failureDomain: domain };
+}
+
+/** Quorate installs nothing on a device, so a device takes no component. */
+function hostAt(layout: Layout, point: Position, except?: ReadonlySet<string>): string | undefined {
+  const host = hitHost(layout, point, except);
+  return host !== undefined && isDevice(host) ? undefined : host;
 }

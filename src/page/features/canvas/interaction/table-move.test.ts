@@ -7,7 +7,6 @@ import type { Position } from '../../../../design/layout/rect.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { copyCommand } from './copy.ts';
-import { dropCommand } from './drop.ts';
 import { moveCommand } from './move.ts';
 import { partedPlaces } from './part-shapes.ts';
 import { spotForShape } from './spot.ts';
@@ -76,10 +75,9 @@ describe('dragging in a table', () => {
     expect([...places.keys()]).toEqual(['zone-b']);
   });
 
-  it('drops new shapes and copies without a position', () => {
+  it('drops copies into their slots', () => {
     const point = { x: 9000, y: 9000 };
-    expect(dropCommand(index, layout, { make: 'host' }, {}, point)).toEqual({ type: 'add-host' });
-    const copy = copyCommand(index, layout, [{ id: 'host-m2', spot: {}, corner: point }]);
+    const copy = copyCommand(index, [{ id: 'host-m2', spot: {}, corner: point }]);
     expect(applied(copy).layout).toEqual({});
   });
 });

@@ -1,48 +1,65 @@
 import type { Command } from '../../../../design/commands/command.ts';
-import { commandLabel } from '../../../../design/commands/describe-command.ts';
 import { moveInto } from '../../../../design/commands/move-into.ts';
+import { withoutDeviceCards } from '../../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { tierOf, type Layout } from '../../../../design/layout/layout-topology.ts';
-import type { Position, Rect } from '../../../../design/layout/rect.ts';
+import { boundsOf, contains, type Position, type Rect } from '../../../../design/layout/rect.ts';
+import { isDevice } from '../../../../design/model/devices.ts';
+import { marginOf } from '../../../../picture/drawn/layer-labels.ts';
 import type { Moved } from './spot.ts';
 
-/**
- * Returns the command for a drop in a table: a shape goes to the location at the pointer, and
- * between the shapes of its row there. Undefined if it stays where it was.
- */
-export function tableCommand(
-  index: TopologyIndex,
-  layout: Layout,
-  moved: readonly Moved[],
-): Command | undefined {
-  const [first] = moved;
-  if (first === undefined) return undefined;
-  const { id, spot } = first;
-  const there = spot.domain;
-  const ids = moved.flatMap((each) => (index.endpoints.has(each.id) ? [] : [each.id]));
-  const stays = homeOf(index, id) === there;
-  const move = stays ? undefined : moveInto(index, ids, there ?? null);
-  if (moved.length > 1) return move;
-  const order = orderCommand(index, layout, first);
-  if (move === undefined || order === undefined) return move ?? order;
-  return { type: 'batch', label: commandLabel(index.topology, move), commands: [move, order] };
-}
-
-function homeOf(index: TopologyIndex, id: string): string | undefined {
+/** The domain that a host or domain is in. */
+export function homeOf(index: TopologyIndex, id: string): string | undefined {
   return index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent;
 }
 
+function slotOf({ shapes }: Layout, id: string): Rect | undefined {
+  const shape = shapes.get(id);
+  return shape?.slot ?? shape?.rect;
+}
+
+/** The row on the open canvas that has the middle of a dragged shape, if that is its own row. */
+export function rowAround(
+  index: TopologyIndex,
+  layout: Layout,
+  { id, corner }: Moved,
+): Rect | undefined {
+  const own = layout.shapes.get(id)?.rect;
+  const slots = rowOf(index, id, undefined).flatMap((each) => {
+    const shape = layout.shapes.get(each);
+    return (Object.hasOwn(index.topology.layout, each) ? shape?.slot : shape?.rect) ?? [];
+  });
+  if (own === undefined || slots.length === 0) return undefined;
+  const row = bandAround(layout, boundsOf(slots));
+  const middle = { x: corner.x + own.width / 2, y: corner.y + own.height / 2 };
+  return contains(row, middle) ? row : undefined;
+}
+
+/** Room of a row above and below its cards, and beside them for a card that passes the last one. */
+const around = { x: 96, y: 22 };
+
+/** The whole row of some slots, from its name in the margin to the other side of the drawing. */
+export function bandAround({ bounds, isColumn }: Layout, slots: Rect): Rect {
+  if (isColumn === true) {
+    return { x: bounds.x - 6, y: slots.y - 4, width: bounds.width + 12, height: slots.height + 8 };
+  }
+  const x = marginOf(bounds) - 16;
+  const right = Math.max(bounds.x + bounds.width + around.y, slots.x + slots.width + around.x);
+  return { x, y: slots.y - around.y, width: right - x, height: slots.height + 2 * around.y };
+}
+
 /** Puts a shape between its neighbours in the document, whose order the columns follow. */
-function orderCommand(
+export function orderCommand(
   index: TopologyIndex,
   layout: Layout,
   { id, spot, corner }: Moved,
 ): Command | undefined {
-  const own = layout.shapes.get(id)?.rect;
+  const own = slotOf(layout, id);
   if (own === undefined) return undefined;
-  const row = rowOf(index, id, spot.domain);
+  // Devices and hosts are in different lists.
+  const row = rowOf(index, id, spot.domain).filter((each) => isDevice(each) === isDevice(id));
   const others = row.filter((each) => each !== id);
-  const rects = others.flatMap((each) => layout.shapes.get(each)?.rect ?? []);
+  const rects = others.flatMap((each) => slotOf(layout, each) ?? []);
   const isBefore = comparer(own, corner, row.includes(id) ? [own, ...rects] : rects);
   const after = rects.findIndex(isBefore);
   const next = others[after < 0 ? others.length - 1 : after];
@@ -99,7 +116,7 @@ export function stepCommand(
   if (next === undefined) return undefined;
   if (domain !== undefined) {
     const hosts = [...ids].flatMap((each) => index.components.get(each)?.host ?? each);
-    return moveInto(index, [...new Set(hosts)], next);
+    return moveInto(withoutDeviceCards(index), [...new Set(hosts)], next);
   }
   return index.hosts.has(card)
     ? undefined

@@ -1,5 +1,4 @@
 import { kindFamilyOf } from '../../../platform/react/kind-icon.tsx';
-import { heatLevel, type HeatLevel } from '../scene/heat.ts';
 import type { CanvasLink } from '../scene/links.ts';
 import type { CanvasNode } from '../scene/nodes.ts';
 
@@ -8,8 +7,6 @@ export interface PaintStyle {
   readonly fill: string;
   /** Opacity of the fill, from 0 to 1. */
   readonly cover: number;
-  /** Background below the fill, if it is not that of the parent. */
-  readonly ground?: string;
   readonly edge: string;
   readonly width: number;
   readonly dash?: readonly number[];
@@ -32,12 +29,7 @@ const known = new WeakMap<CanvasNode['data'], PaintStyle>();
 
 function lookOf({ data, type }: CanvasNode): PaintStyle {
   const plain = plainLook(type, data);
-  const { heat, played } = data;
-  if (heat !== undefined) {
-    const look = { ...plain, ...heatLook(heat), cover: 1 };
-    if (type !== 'domain') return look;
-    return { ...look, cover: 0.45, ground: '--color-canvas', ink: '--color-text' };
-  }
+  const { played } = data;
   const cut = played?.cutFrom === undefined ? undefined : { edge: '--color-error', dash: dashed };
   switch (played?.fate) {
     case 'failed':
@@ -93,24 +85,6 @@ function plainLook(type: CanvasNode['type'], data: CanvasNode['data']): PaintSty
   }
   const token = `--kind-${family}`;
   return { ...solid(`${token}-soft`, `${token}-border`, token), width: 1 };
-}
-
-const heatEdges: Readonly<Record<HeatLevel, string>> = {
-  none: '--color-border',
-  least: '--color-heat-mid',
-  low: '--color-heat-high',
-  mid: '--color-heat-high',
-  high: '--color-heat-high',
-  most: '--color-heat-most',
-};
-
-/** Colours for a share of the downtime, from 0 to 1. */
-export function heatLook(share: number): Pick<PaintStyle, 'fill' | 'edge' | 'ink'> {
-  const level = heatLevel(share);
-  if (level === 'none')
-    return { fill: '--color-raised', edge: heatEdges.none, ink: '--color-text' };
-  const ink = level === 'high' || level === 'most' ? `--color-on-heat-${level}` : '--color-on-heat';
-  return { fill: `--color-heat-${level}`, edge: heatEdges[level], ink };
 }
 
 /** Frame around a selected or changed shape. Undefined for most shapes. */

@@ -46,14 +46,10 @@ function paintShape(brush: Brush, { node, rect }: PlacedNode): void {
   // Very small corners look the same when square, and paint much faster.
   const square = radius * zoom < leastCorner;
   if (!square) outline(brush, rect, radius);
-  const fill = (token: string, cover: number): void => {
-    context.globalAlpha = faint * cover;
-    context.fillStyle = brush.ground(token);
-    if (square) context.fillRect(rect.x, rect.y, rect.width, rect.height);
-    else context.fill();
-  };
-  if (look.ground !== undefined) fill(look.ground, 1);
-  fill(look.fill, look.cover);
+  context.globalAlpha = faint * look.cover;
+  context.fillStyle = brush.ground(look.fill);
+  if (square) context.fillRect(rect.x, rect.y, rect.width, rect.height);
+  else context.fill();
   context.globalAlpha = faint;
   setLine(brush, look);
   if (square) context.strokeRect(rect.x, rect.y, rect.width, rect.height);
@@ -80,9 +76,12 @@ function isUnseen({ type, data, selected }: CanvasNode): boolean {
 /** Whether a row is too small to show anything. In a large design, nearly all rows are workers. */
 function isSpeck({ type, data, selected }: CanvasNode, height: number): boolean {
   const plain = data.severity === undefined && data.mark === undefined && selected !== true;
-  const state = data.heat ?? data.played;
   return (
-    type === 'component' && data.kind === 'worker' && plain && state === undefined && height < 3
+    type === 'component' &&
+    data.kind === 'worker' &&
+    plain &&
+    data.played === undefined &&
+    height < 3
   );
 }
 
@@ -152,9 +151,8 @@ function paintPlaces(brush: Brush, placed: readonly PlacedNode[]): void {
     const middle = Math.max(above, rect.y + Math.max(usual, size * 0.7));
     taken.set(node.id, middle + size * 0.6);
     const { ink, fill } = lookOfShape(node);
-    const halo = node.data.heat === undefined ? { halo: fill } : {};
     brush.context.globalAlpha = node.className === dimmed ? 0.28 : 1;
-    paintIconAndName(brush, node, rect, { ink, middle, scale: size / plain, ...halo });
+    paintIconAndName(brush, node, rect, { ink, middle, scale: size / plain, halo: fill });
   }
   brush.context.globalAlpha = 1;
 }

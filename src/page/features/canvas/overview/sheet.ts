@@ -1,8 +1,8 @@
 import type { Rect } from '../../../../design/layout/rect.ts';
+import type { VisibleArea } from '../canvas-view.ts';
 import type { PaintResources } from './ink.ts';
 import type { Brush } from './brush.ts';
 import { covers } from './placed.ts';
-import type { VisibleArea } from '../interaction/snapper.ts';
 
 /** A painted part of the canvas. It is larger than the view, so that panning needs no repaint. */
 export interface PaintedSheet {

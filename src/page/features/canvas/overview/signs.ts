@@ -1,10 +1,8 @@
-import { shareText } from '../../../../verdict/analysis/exact/availability-text.ts';
 import type { Severity } from '../../../../verdict/diagnostics/diagnostic.ts';
 import { fateStrokes } from '../../../../design/model/fate-icons.ts';
 import { kindStrokes } from '../../../../design/model/kind-icons.ts';
 import type { CanvasNode } from '../scene/nodes.ts';
 import type { Mark } from '../scene/preview.ts';
-import { heatLook } from './looks.ts';
 
 /** A sign to the right of a shape's name. Colours are theme tokens. */
 export type ShapeSign =
@@ -31,7 +29,6 @@ const markStrokes: Readonly<Record<Mark, string>> = {
   former: '',
   moved: 'M2 5h12l-3-3M14 11H2l3 3',
 };
-const lock = 'M3 7h10v7H3zM5 7V5a3 3 0 0 1 6 0v2';
 const scissors =
   'M4 2a2 2 0 1 0 0 4a2 2 0 1 0 0-4zM4 10a2 2 0 1 0 0 4a2 2 0 1 0 0-4zM5.5 5.5L14 13M5.5 10.5L14 3';
 
@@ -50,14 +47,13 @@ export function iconOf({ type, data }: CanvasNode): string {
 
 /** The signs of a shape, from its right edge, in the same order as on the shape itself. */
 export function signsOf({ data }: CanvasNode): readonly ShapeSign[] {
-  const { severity, mark, heat, locked, played } = data;
+  const { severity, mark, played } = data;
   const { fate, holds, lost, cutFrom } = played ?? {};
   const signs: ShapeSign[] = [];
   if (fate !== undefined) signs.push({ strokes: fateStrokes[fate], ink: fateInks[fate] });
   if (severity !== undefined) {
     signs.push({ strokes: severityStrokes[severity], ink: `--color-${severity}` });
   }
-  if (heat !== undefined && heat > 0) signs.push({ ...heatLook(heat), words: shareText(heat) });
   if (mark !== undefined) signs.push({ strokes: markStrokes[mark], ink: '--color-accent' });
   if (holds !== undefined || lost !== undefined) {
     signs.push({
@@ -68,7 +64,6 @@ export function signsOf({ data }: CanvasNode): readonly ShapeSign[] {
       struck: holds === undefined,
     });
   }
-  if (locked) signs.push({ strokes: lock, ink: '--color-text-subtle' });
   if (cutFrom !== undefined) signs.push({ strokes: scissors, ink: '--color-error' });
   return signs;
 }

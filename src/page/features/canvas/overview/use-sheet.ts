@@ -1,10 +1,9 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useState } from 'react';
 import type { Rect } from '../../../../design/layout/rect.ts';
-import type { VisibleArea } from '../interaction/snapper.ts';
 import { covers } from './placed.ts';
 import { serves, sheetFor, type PaintedSheet } from './sheet.ts';
-import { visibleAreaOf } from '../canvas-view.ts';
+import { visibleAreaOf, type VisibleArea } from '../canvas-view.ts';
 
 /** Milliseconds without movement after which the view is at rest. */
 const rest = 120;

@@ -1,6 +1,7 @@
 import { diffTopologies, type TopologyDiff } from '../../../../design/diff/diff-topologies.ts';
 import { withLinkIdsOf } from '../../../../design/diff/link-ids.ts';
 import { membersOf, unionOf } from '../../../../design/diff/union.ts';
+import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import {
   indexTopology,
   nodeAddress,
@@ -21,6 +22,8 @@ export interface ComparedMove {
 export interface ComparedScene {
   /** The later state, together with elements that only the earlier one has. */
   readonly index: TopologyIndex;
+  /** The later state alone. */
+  readonly later: TopologyIndex;
   readonly layout: Layout;
   readonly marks: ReadonlyMap<string, Mark>;
   readonly moves: readonly ComparedMove[];
@@ -33,8 +36,10 @@ export interface ComparedScene {
  * @param traces for the list of changes: a moved host is also drawn where it was, and a link is marked
  * only if it is a change in that list
  */
-export function compareScene(given: Topology, after: Topology, traces = false): ComparedScene {
-  const before = withLinkIdsOf(given, after);
+export function compareScene(from: Topology, to: Topology, traces = false): ComparedScene {
+  const later = withDeviceCards(indexTopology(to));
+  const { topology: after } = later;
+  const before = withLinkIdsOf(withDeviceCards(indexTopology(from)).topology, after);
   const whole = diffTopologies(before, after);
   const diff = traces ? withoutImpliedLinks(whole) : whole;
   const moved = diff.elements.filter(
@@ -45,6 +50,7 @@ export function compareScene(given: Topology, after: Topology, traces = false): 
   const traced = [...index.hosts.keys(), ...index.components.keys()].filter(isTrace);
   return {
     index,
+    later,
     layout,
     marks: new Map([...marksOf(diff), ...traced.map((id) => [id, 'former'] as const)]),
     moves: diff.elements.flatMap(({ id, place }) => {

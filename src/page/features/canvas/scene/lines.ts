@@ -1,6 +1,8 @@
+import { storedLinkId } from '../../../../design/graph/device-cards.ts';
 import { membersUsedBy, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Layout, Shape } from '../../../../design/layout/layout-topology.ts';
 import type { LinkLane } from '../../../../design/layout/link-path.ts';
+import type { Rect } from '../../../../design/layout/rect.ts';
 import { canvasLanes } from '../../../../picture/drawn/canvas-lanes.ts';
 import { flowsOf, possibleHolders } from '../../../../picture/drawn/flows.ts';
 import { balancersFormOne } from '../../../../picture/drawn/joined-balancers.ts';
@@ -65,7 +67,7 @@ function linkLines(index: TopologyIndex): Line[] {
   return index.topology.links.flatMap((link): Line[] => {
     const { id, kind, from, to } = link;
     const standby = kind === 'forwards' && link.mode === 'standby';
-    const base = { element: id, kind, from, standby, derived: false };
+    const base = { element: storedLinkId(id), kind, from, standby, derived: false };
     const host = index.components.get(from)?.host;
     const isInside = (target: string): boolean =>
       host !== undefined && index.components.get(target)?.host === host;
@@ -109,6 +111,7 @@ function peerLines(index: TopologyIndex, { shapes }: Layout): Line[] {
   return groups.flatMap(({ id, kind, peers }) => {
     const ordered = peers
       .flatMap((peer) => shapes.get(peer) ?? [])
+      .map((shape) => ({ id: shape.id, rect: inSlot(shapes, shape) }))
       .toSorted((a, b) => a.rect.y - b.rect.y || a.rect.x - b.rect.x);
     return ordered.slice(1).flatMap(({ id: to, rect }, at): Line[] => {
       const from = ordered[at];
@@ -118,6 +121,12 @@ function peerLines(index: TopologyIndex, { shapes }: Layout): Line[] {
       return [{ id: line, element: line, kind, from: from.id, to, standby: false, derived: true }];
     });
   });
+}
+
+/** Where a component would be with its card in its slot, so that a moved card keeps its lines. */
+function inSlot(shapes: Layout['shapes'], { parent = '', rect }: Shape): Rect {
+  const card = shapes.get(parent);
+  return card?.slot === undefined ? rect : { ...rect, y: rect.y + card.slot.y - card.rect.y };
 }
 
 function joinedBalancers(index: TopologyIndex): readonly string[] {

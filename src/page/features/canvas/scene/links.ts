@@ -70,7 +70,7 @@ export function projectLinks(input: LinkInput): CanvasLink[] {
           input.selection.has(input.layout.shapes.get(end)?.parent ?? ''),
       );
     const played = input.played?.link({ ...line, id: element, process: processOf(line.kind) });
-    const mark = input.marks.get(element);
+    const mark = input.marks.get(line.id) ?? input.marks.get(element);
     if (line.quiet === true && !active && mark === undefined && played === undefined) return [];
     return [
       {

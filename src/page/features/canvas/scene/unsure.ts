@@ -1,5 +1,4 @@
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { isPlacedFreely } from '../../../../design/layout/card-width.ts';
 import type { Layout } from '../../../../design/layout/layout-topology.ts';
 import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
 import type { Component, Host } from '../../../../design/model/topology.ts';
@@ -22,7 +21,7 @@ export function layoutWithUnsure<Laid extends { readonly layout: Layout }>(
   layoutOf: (index: TopologyIndex) => Laid,
 ): Laid & { readonly unsure: readonly Unsure[] } {
   const { topology, loadBalancers, controlPlanes } = index;
-  if (topology.checks.unknown === undefined || isPlacedFreely(topology)) {
+  if (topology.checks.unknown === undefined) {
     return { ...layoutOf(index), unsure: [] };
   }
   // With two load balancers, the question is whether they share a VIP.

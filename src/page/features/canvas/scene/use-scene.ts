@@ -1,11 +1,14 @@
 import { useCallback, useMemo, useState } from 'react';
+import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
+import { isSketch } from '../../../../design/graph/sketch.ts';
+import type { PlacedNote } from '../../../../picture/drawn/note-places.ts';
 import { sceneAtRest } from '../../../../verdict/analysis/scenario/scene-at-rest.ts';
 import type { Diagnostic } from '../../../../verdict/diagnostics/diagnostic.ts';
-import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { relatedTo } from '../../../../design/graph/related.ts';
 import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
 import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
-import type { Rect } from '../../../../design/layout/rect.ts';
+import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
 import { useColumn, useNarrow, useTouch } from '../../../platform/react/narrow.ts';
 import { useSimulationResult } from '../../../platform/react/simulation.ts';
 import {
@@ -17,33 +20,38 @@ import {
 import { layerLabels, type LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { scenarioOf } from '../../../store/simulation.ts';
+import { usePlacedNotes } from '../notes/use-placed-notes.ts';
 import { compareScene, type ComparedMove, type ComparedScene } from './compared.ts';
 import { describeLink } from './describe.ts';
 import { drawnRects } from './drawn-ids.ts';
-import { heatOfShapes } from './heat.ts';
+import type { EmptyRow } from './empty-rows.ts';
+import { layoutWithGaps, type Foreseen } from './foreseen.ts';
 import { createLayouter } from './keep-layout.ts';
 import { createKeeper } from './keep-same.ts';
 import { projectLinks, type CanvasLink } from './links.ts';
 import { createNodeMaker, projectNodes, type CanvasNode } from './nodes.ts';
-import { layoutWithMissing } from './missing.ts';
 import { previewCommands, type Mark } from './preview.ts';
 import { createProblemMarks } from './severities.ts';
 import { dimLinks } from './with-focus.ts';
 import { useShapeDescriptions, type Say } from './use-shape-descriptions.ts';
-import { layoutWithUnsure, type Unsure } from './unsure.ts';
+import type { Unsure } from './unsure.ts';
 import { texts } from '../texts.ts';
-import { comparisonIn, heatIn, previewIn, simulationIn } from '../../../store/mode.ts';
+import { comparisonIn, previewIn, shownSimulationIn } from '../../../store/mode.ts';
 
 export interface Scene {
-  /** The drawn design, but never a preview, which is not interactive. */
+  /** The design with cards for its devices. Never a preview, which is not interactive. */
   readonly index: TopologyIndex;
   readonly layout: Layout;
+  /** The box around all shapes on the screen, also those of a preview. */
+  readonly bounds: Rect;
   /** What the margin says beside the rows. */
   readonly labels: readonly LayerLabel[];
   /** The same without a preview. */
   readonly restLabels: readonly LayerLabel[];
   /** What may exist, as far as anybody has said. */
   readonly unsure: readonly Unsure[];
+  readonly notes: readonly PlacedNote[];
+  readonly emptyRows: readonly EmptyRow[];
   /** Positions on the canvas of everything drawn, by id. */
   readonly rects: ReadonlyMap<string, Rect>;
   readonly nodes: readonly CanvasNode[];
@@ -66,24 +74,28 @@ const noDiagnostics: readonly Diagnostic[] = [];
 const noLinks: readonly CanvasLink[] = [];
 const noLabels: readonly LayerLabel[] = [];
 const noneUnsure: readonly Unsure[] = [];
+const noRows: readonly EmptyRow[] = [];
 const noFailures: readonly string[] = [];
 
-/** Everything on the canvas: shapes and links with selection, problems and preview. */
-export function useScene(): Scene {
+/**
+ * Everything on the canvas: shapes and links with selection, problems and preview.
+ * @param foreseen the result of a drop, which is shown in place of the design
+ */
+export function useScene(foreseen?: Foreseen): Scene {
   const t = useTexts(texts);
-  const now = useCalmIndex();
+  const design = useCalmIndex();
+  const now = withDeviceCards(design);
   const compared = useComparedScene();
   const comparing = compared !== null;
   const index = compared?.index ?? now;
   const selection = useSession((state) => state.selection);
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   const commands = useSession(previewIn);
-  const heatMap = useSession(heatIn);
 
   const { language } = useText();
   // A phone has no room for a margin.
   const narrow = useNarrow();
-  const simulation = useSession(simulationIn);
+  const simulation = useSession(shownSimulationIn);
   const failed = useMemo(
     () => (simulation === null ? noFailures : scenarioOf(simulation).failed),
     [simulation],
@@ -104,45 +116,42 @@ export function useScene(): Scene {
       // The margin counts the later state alone.
       return { ...compared, layout, labels: labelsOf(compared.later, layout) };
     }
-    const { layout, missing, unsure } = layoutWithUnsure(index, (of) =>
-      layoutWithMissing(of, layouter),
-    );
-    return { index, layout, missing, unsure, labels: labelsOf(index, layout), marks: nothing };
+    const drawing = layoutWithGaps(index, layouter);
+    return { ...drawing, index, labels: labelsOf(index, drawing.layout), marks: nothing };
   }, [index, compared, layouter, isColumn, labelsOf]);
   const preview = useMemo(() => {
+    if (foreseen !== undefined) {
+      return { ...foreseen, labels: labelsOf(foreseen.index, foreseen.layout) };
+    }
     if (commands === null) return undefined;
-    const { topology, marks } = previewCommands(index.topology, commands);
+    const { topology, marks } = previewCommands(design.topology, commands);
     // Removed elements stay in the picture.
-    const both = compareScene(index.topology, topology);
+    const both = compareScene(design.topology, topology);
     if (isColumn) return { ...both, layout: layoutInColumn(both.index), labels: noLabels };
-    const labels = labelsOf(indexTopology(topology), both.layout);
+    const labels = labelsOf(both.later, both.layout);
     return { ...both, labels, marks: new Map([...both.marks, ...marks]) };
-  }, [index, commands, isColumn, labelsOf]);
+  }, [design, foreseen, commands, isColumn, labelsOf]);
   const shown = preview ?? drawn;
   const result = useSimulationResult();
   const simulating = simulation !== null;
-  const stopped = useSession((state) => state.assessment?.stopped);
+  // Nothing is wrong with a sketch for being unfinished.
+  const isUnfinished = isSketch(design);
+  const stopped = useSession((state) => (isUnfinished ? undefined : state.assessment?.stopped));
   const played = useMemo(() => {
     if (preview !== undefined || comparing) return undefined;
     if (result !== null) return result.scene();
     return stopped && sceneAtRest(stopped);
   }, [result, preview, comparing, stopped]);
   // During a simulation or comparison, hide the problems of the design.
-  const findings = (simulating || comparing ? undefined : diagnostics) ?? noDiagnostics;
+  const findings =
+    (simulating || comparing || isUnfinished ? undefined : diagnostics) ?? noDiagnostics;
   const [marksOf] = useState(createProblemMarks);
   const found = useMemo(() => marksOf(findings), [marksOf, findings]);
 
-  const heat = useMemo(
-    () => (heatMap === null ? undefined : heatOfShapes(drawn.index, heatMap)),
-    [drawn, heatMap],
-  );
-
-  const missing = 'missing' in drawn ? drawn.missing : undefined;
-  const told = useMemo(() => ({ ...found, heat, missing }), [found, heat, missing]);
   const say = useShapeDescriptions(t, {
     index: drawn.index,
     preview: preview?.index,
-    found: told,
+    found,
     played: played?.shapes,
     compared: comparing ? drawn.marks : undefined,
   });
@@ -159,11 +168,11 @@ export function useScene(): Scene {
   const [makeNode] = useState(createNodeMaker);
   const nodes = useMemo(() => {
     const all = projectNodes(
-      { ...shown, language, ...found, heat, selection, related, isTouch, played: played?.shapes },
+      { ...shown, language, ...found, selection, related, isTouch, played: played?.shapes },
       makeNode,
     );
     return keepNodes(all);
-  }, [shown, language, found, heat, played, selection, related, isTouch, keepNodes, makeNode]);
+  }, [shown, language, found, played, selection, related, isTouch, keepNodes, makeNode]);
 
   const [keepLinks] = useState(() => createKeeper<CanvasLink>());
   const links = useMemo(() => {
@@ -180,17 +189,24 @@ export function useScene(): Scene {
 
   const reading = useDocument((state) => state.readOnly);
   const unsure = preview === undefined && 'unsure' in drawn ? drawn.unsure : noneUnsure;
+  const emptyRows = 'emptyRows' in shown ? shown.emptyRows : noRows;
+  const notes = usePlacedNotes(shown.index, shown.layout);
   const rects = useMemo(() => {
     const all = drawnRects(shown.layout, shown.labels);
     for (const { fact, rect } of unsure) all.set(`unsure ${fact}`, rect);
+    for (const { kind, slots } of emptyRows) all.set(`empty ${kind}`, boundsOf(slots));
+    for (const { id, rect } of notes) all.set(`note ${id}`, rect);
     return all;
-  }, [shown, unsure]);
+  }, [shown, unsure, emptyRows, notes]);
   return {
     index,
     layout: drawn.layout,
+    bounds: shown.layout.bounds,
     labels: shown.labels,
     restLabels: drawn.labels,
     unsure,
+    notes,
+    emptyRows,
     rects,
     nodes,
     links,
@@ -204,14 +220,11 @@ export function useScene(): Scene {
 }
 
 /** The comparison on the canvas. Null if there is none. */
-function useComparedScene(): (ComparedScene & { readonly later: TopologyIndex }) | null {
+function useComparedScene(): ComparedScene | null {
   const comparison = useSession(comparisonIn);
   // Without a comparison, the canvas must not render for each letter that the user types.
   const design = useDocument((state) => comparison && state.topology);
   const before = comparison && (comparison.before.topology ?? design);
   const after = comparison && (comparison.after.topology ?? design);
-  return useMemo(
-    () => before && after && { ...compareScene(before, after, true), later: indexTopology(after) },
-    [before, after],
-  );
+  return useMemo(() => before && after && compareScene(before, after, true), [before, after]);
 }

@@ -1,3 +1,5 @@
+import { Grid2x2 } from 'lucide-react';
+import { Button } from '../../../ui/button.tsx';
 import { Panel, useStore } from '@xyflow/react';
 import { memo, type ReactElement } from 'react';
 import type { Rect } from '../../../../design/layout/rect.ts';
@@ -9,7 +11,7 @@ import styles from '../canvas.module.css';
 import { texts } from '../texts.ts';
 
 /**
- * The zoom, in the lower left corner of the canvas.
+ * The zoom and “Tidy up”, in the lower left corner of the canvas.
  * @param column a design that fills the width. The controls would cover it, so they appear only when
  *   it has left its place.
  */
@@ -26,16 +28,24 @@ export const CanvasControls = memo(function CanvasControls({
     const fills = left >= 0 && left + column.width * scale <= width && scale > 0.8;
     return fills && top < height && top + column.height * scale > 0;
   });
+  const tidy = useAction('tidy-layout');
   return isInPlace ? null : (
-    <Panel position="bottom-left" className={styles['controls'] ?? ''}>
-      <Toolbar label={t('controls')}>
-        <ActionButton id="zoom-out" />
-        <span className={styles['zoom']} title={t('zoom', { percent: zoom })}>
-          {zoom}%
-        </span>
-        <ActionButton id="zoom-in" />
-        <ActionButton id="fit-view" />
-      </Toolbar>
+    <Panel position="bottom-left" className={styles['corner'] ?? ''}>
+      <div className={styles['controls']}>
+        <Toolbar label={t('controls')}>
+          <ActionButton id="zoom-out" />
+          <span className={styles['zoom']} title={t('zoom', { percent: zoom })}>
+            {zoom}%
+          </span>
+          <ActionButton id="zoom-in" />
+          <ActionButton id="fit-view" />
+        </Toolbar>
+      </div>
+      {tidy.enabled && column === undefined && (
+        <Button icon={Grid2x2} onClick={tidy.run}>
+          {tidy.label}
+        </Button>
+      )}
     </Panel>
   );
 });

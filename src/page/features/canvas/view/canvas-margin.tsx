@@ -1,5 +1,6 @@
 import { ViewportPortal } from '@xyflow/react';
 import { memo, type ReactElement } from 'react';
+import { deviceIdOf } from '../../../../design/model/devices.ts';
 import type { LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { useWorkspace } from '../../../platform/react/workspace.tsx';
@@ -44,7 +45,7 @@ export const CanvasMargin = memo(function CanvasMargin({
   const t = useTexts(texts);
   const { session } = useWorkspace();
   const select = (ids: readonly string[]): void => {
-    session.getState().select(ids);
+    session.getState().select(ids.map((id) => deviceIdOf(id) ?? id));
     session.getState().set({ inspecting: true });
   };
   return (

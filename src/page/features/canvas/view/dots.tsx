@@ -1,12 +1,11 @@
 import { useStoreApi, type ReactFlowState } from '@xyflow/react';
 import { useLayoutEffect, useRef, type CSSProperties, type ReactElement } from 'react';
-import { gridStep } from '../../../../design/layout/metrics.ts';
 import styles from './dots.module.css';
 
-/** Canvas units between dots: every third snap position. */
-const gap = 3 * gridStep;
+/** Canvas units between dots. */
+export const dotGap = 24;
 /** For the first rendering, before the view is known. */
-const atFirst = { '--step': `${gap}px` } as CSSProperties;
+const atFirst = { '--step': `${dotGap}px` } as CSSProperties;
 /** Minimum distance in pixels. Closer dots would look like a grey surface. */
 const closest = 5;
 
@@ -22,7 +21,7 @@ export function Dots(): ReactElement {
     const follow = ({ transform: [x, y, zoom] }: ReactFlowState): void => {
       const { style } = ground.current ?? {};
       if (style === undefined) return;
-      const step = gap * zoom;
+      const step = dotGap * zoom;
       if (zoom !== shown) {
         shown = zoom;
         style.setProperty('--step', `${step}px`);

@@ -88,7 +88,7 @@ function LinkLine({
         id={id}
         path={path}
         interactionWidth={joins ? 0 : 16}
-        {...(!joins && { markerEnd: markerUrl(kind, state === 'active') })}
+        {...(!joins && { markerEnd: markerUrl(kind, state === 'active' || data.mark === 'added') })}
       />
       {lane !== undefined && !lane.falls && <path className={styles['bus']} d={busOf(path)} />}
       {Icon !== undefined && (

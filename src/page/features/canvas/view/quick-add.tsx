@@ -3,12 +3,10 @@ import { useRef, useState, type ReactElement } from 'react';
 import type { Position } from '../../../../design/layout/rect.ts';
 import { useSession, useWorkspace } from '../../../platform/react/workspace.tsx';
 import { useTexts } from '../../../platform/react/use-texts.ts';
-import { paletteItems } from '../../../store/place-item.ts';
-import { addAtBestLocation } from '../../../store/suggest-locations.ts';
+import { paletteChoices } from '../../../store/place-item.ts';
 import { MenuAt } from '../../../ui/menu.tsx';
 import { focusShape } from '../focus-shape.ts';
-import { dropCommand } from '../interaction/drop.ts';
-import { spotForItem } from '../interaction/spot.ts';
+import { spotForItem, placeAtSpot } from '../interaction/spot.ts';
 import type { Scene } from '../scene/use-scene.ts';
 import { useAdditions } from '../use-additions.ts';
 import { shapeUnder } from '../use-canvas-keys.ts';
@@ -38,22 +36,22 @@ function QuickAddMenu({ scene, toCanvas }: QuickAddProps): ReactElement | null {
   const [client] = useState(
     () => pointer ?? belowHead(opener) ?? middleOf(flow.getState().domNode),
   );
-  const additions = useAdditions(scene, (id) => {
+  const additions = useAdditions((id) => {
     made.current = id;
   });
   const { index, layout } = scene;
   const point = toCanvas({ clientX: client.x, clientY: client.y });
-  const items = additions(paletteItems, (item) =>
+  const items = additions(paletteChoices, (item) =>
     pointer === undefined && selection.size > 0
-      ? addAtBestLocation(index, item, selection)
-      : dropCommand(index, layout, item, spotForItem(index, layout, item, point), point),
+      ? undefined
+      : placeAtSpot(spotForItem(index, layout, item, point)),
   );
   const close = (): void => {
     session.getState().set({ quickAdd: false });
     // Focus the new element, or return the focus to where it was.
     requestAnimationFrame(() => {
       if (made.current !== undefined) focusShape(made.current);
-      else if (opener instanceof HTMLElement) opener.focus();
+      else if (opener instanceof HTMLElement && session.getState().newNote === null) opener.focus();
     });
   };
   return <MenuAt label={t('quickAdd')} point={client} items={items} onClose={close} />;

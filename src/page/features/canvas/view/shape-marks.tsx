@@ -1,5 +1,5 @@
 import { useNodeId } from '@xyflow/react';
-import { ArrowRightLeft, CircleMinus, CirclePlus, Lock, PencilLine } from 'lucide-react';
+import { ArrowRightLeft, CircleMinus, CirclePlus, PencilLine } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { Severity } from '../../../../verdict/diagnostics/diagnostic.ts';
 import { soleComponent } from '../../../../design/layout/layout-topology.ts';
@@ -14,7 +14,6 @@ import type { ExplainedDiagnostic } from '../../../store/assessment.ts';
 import { SeverityIcon } from '../../../ui/severity-icon.tsx';
 import type { CanvasNode } from '../scene/nodes.ts';
 import type { Mark } from '../scene/preview.ts';
-import { HeatMark } from './heat-mark.tsx';
 import { PlayedCut, PlayedMark } from './played-parts.tsx';
 import styles from './shapes.module.css';
 import { texts } from '../texts.ts';
@@ -24,13 +23,11 @@ import { texts } from '../texts.ts';
  * rendered only if it shows something.
  */
 export function ShapeMarks({ data }: { data: CanvasNode['data'] }): ReactElement {
-  const { locked, mark, heat = 0, severity, findings, played } = data;
+  const { mark, severity, findings, played } = data;
   return (
     <>
       {played?.cutFrom !== undefined && <PlayedCut cutFrom={played.cutFrom} />}
-      {locked && <LockMark />}
       {mark !== undefined && <PreviewMark mark={mark} data={data} />}
-      {heat > 0 && <HeatMark share={heat} />}
       {severity !== undefined && <StateBadge severity={severity} count={findings} />}
       {played?.fate !== undefined && severity === undefined && (
         <PlayedMark played={played} fate={played.fate} />
@@ -119,16 +116,6 @@ function PreviewMark({
       title={t(comparing ? `compared.${mark}` : `marks.${mark}`)}
     >
       <Icon size={14} aria-hidden />
-    </span>
-  );
-}
-
-/** Marks a shape with a locked position. */
-function LockMark(): ReactElement {
-  const t = useTexts(texts);
-  return (
-    <span className={styles['lock']} title={t('locked')}>
-      <Lock size={12} aria-hidden />
     </span>
   );
 }

@@ -2,7 +2,6 @@ import { Handle, Position } from '@xyflow/react';
 import type { ReactElement } from 'react';
 import { useSession } from '../../../platform/react/workspace.tsx';
 import { useCanvasUi } from '../canvas-ui.ts';
-import { heatLevel } from '../scene/heat.ts';
 import { dotPosition, linkDots, type CanvasNode } from '../scene/nodes.ts';
 import styles from './shapes.module.css';
 
@@ -10,9 +9,9 @@ import styles from './shapes.module.css';
 export function useShapeState(
   id: string,
   selected: boolean,
-  data: Pick<CanvasNode['data'], 'mark' | 'heat' | 'played' | 'inSelection'>,
+  data: Pick<CanvasNode['data'], 'mark' | 'played' | 'inSelection'>,
 ): Record<`data-${string}`, string | undefined> {
-  const { mark, heat, played, inSelection } = data;
+  const { mark, played, inSelection } = data;
   const highlighted = useSession((state) => state.highlighted.has(id));
   const target = useCanvasUi((state) => state.target === id);
   const refused = useCanvasUi((state) => state.refusal !== undefined);
@@ -21,7 +20,6 @@ export function useShapeState(
     'data-highlighted-shape': highlighted ? '' : undefined,
     'data-target': target ? (refused ? 'refused' : 'accepted') : undefined,
     'data-mark': mark,
-    'data-heat': heat === undefined ? undefined : heatLevel(heat),
     'data-fate': played?.fate,
     'data-cut': played?.cutFrom === undefined ? undefined : '',
   };

@@ -1,0 +1,31 @@
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { cardWidthOf } from '../../../../design/layout/card-width.ts';
+import { soleComponent, componentRows } from '../../../../design/layout/layout-topology.ts';
+import { hostHeight, endpointHeight } from '../../../../design/layout/metrics.ts';
+import type { Size } from '../../../../design/layout/rect.ts';
+import type { ElementKind } from '../../../../design/model/kind-names.ts';
+import type { Component } from '../../../../design/model/topology.ts';
+
+/** What a dragged palette entry looks like. */
+export interface HeldCard extends Size {
+  readonly kind: ElementKind;
+  readonly name: string;
+  /** The rows of a host with several components. */
+  readonly parts: readonly Component[];
+}
+
+/** The card of an element that a drop adds. A component has that of its new host. */
+export function heldCard(after: TopologyIndex, id: string): HeldCard | undefined {
+  const width = cardWidthOf(after);
+  const host = after.hosts.get(after.components.get(id)?.host ?? id);
+  if (host !== undefined) {
+    const only = soleComponent(after, host.id);
+    const parts = only === undefined ? componentRows(after, host.id) : [];
+    const height = hostHeight(Math.max(1, parts.length));
+    return { kind: only?.kind ?? 'host', name: host.name, parts, width, height };
+  }
+  const endpoint = after.endpoints.get(id);
+  const { kind, name } = endpoint ?? after.domains.get(id) ?? {};
+  if (kind === undefined || name === undefined) return undefined;
+  return { kind, name, parts: [], width, height: endpoint === undefined ? 72 : endpointHeight };
+}

@@ -1,0 +1,85 @@
+import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Rect } from '../../../../design/layout/rect.ts';
+import { componentSchema, hostSchema } from '../../../../design/model/topology.ts';
+import { isUnknown } from '../../../../design/model/unknown.ts';
+
+/** A layer that has no card yet, with the slots of its usual cards. */
+export interface EmptyRow {
+  readonly kind: keyof typeof usualCounts;
+  readonly slots: readonly Rect[];
+}
+
+const usualCounts = { 'load-balancer': 2, 'control-plane': 3, etcd: 3 } as const;
+
+/** Lays out a design with room for the layers that it lacks. */
+export function layoutWithEmptyRows(
+  index: TopologyIndex,
+  layoutOf: (index: TopologyIndex) => Layout,
+): { readonly layout: Layout; readonly emptyRows: readonly EmptyRow[] } {
+  const kinds = emptyLayers(index);
+  if (kinds.length === 0) return { layout: layoutOf(index), emptyRows: [] };
+  const { topology } = index;
+  const homes = homesOf(index);
+  // No id of a design has a space.
+  const cards = kinds.flatMap((kind) =>
+    Array.from({ length: usualCounts[kind] }, (_, at) => ({
+      kind,
+      host: `slot ${kind} ${at}`,
+      failureDomain: homes[at % homes.length],
+    })),
+  );
+  const blank = hostSchema.parse({ id: 'slot', name: 'slot' });
+  const layout = layoutOf(
+    indexTopology({
+      ...topology,
+      hosts: [
+        ...topology.hosts,
+        ...cards.map(({ host, failureDomain }) => ({ ...blank, id: host, failureDomain })),
+      ],
+      components: [
+        ...topology.components,
+        ...cards.map(({ kind, host }) => ({
+          ...componentSchema.parse({ id: 'slot', name: 'slot', host: 'slot', kind }),
+          id: `${host} part`,
+          host,
+        })),
+      ],
+    }),
+  );
+  const shapes = new Map(layout.shapes);
+  for (const { host } of cards) for (const id of [host, `${host} part`]) shapes.delete(id);
+  const emptyRows = kinds.map((kind) => ({
+    kind,
+    slots: cards.flatMap(
+      (card) => (card.kind === kind && layout.shapes.get(card.host)?.rect) || [],
+    ),
+  }));
+  return { layout: { ...layout, shapes }, emptyRows };
+}
+
+function emptyLayers(index: TopologyIndex): readonly EmptyRow['kind'][] {
+  const { hosts, endpoints, failureDomains, layout } = index.topology;
+  // An empty design has no rows, and neither has one that is drawn all by hand.
+  const shapes = [...endpoints, ...failureDomains, ...hosts];
+  if (shapes.every(({ id }) => Object.hasOwn(layout, id))) return [];
+  // Of the endpoints, only a VIP needs load balancers.
+  const lacksFront =
+    index.loadBalancers.length === 0 &&
+    endpoints.every(({ kind }) => kind === 'vip') &&
+    !isUnknown(index.topology, 'load-balancers');
+  return [
+    ...(lacksFront ? (['load-balancer'] as const) : []),
+    ...(index.controlPlanes.length === 0 ? (['control-plane'] as const) : []),
+    ...(index.etcdMembers.length === 0 ? (['etcd'] as const) : []),
+  ];
+}
+
+/** The zones share the slots, unless the rows of the design are outside them. */
+function homesOf({ topology }: TopologyIndex): readonly (string | undefined)[] {
+  const zones = topology.failureDomains.flatMap(({ id, kind }) => (kind === 'zone' ? [id] : []));
+  const isOutside = topology.hosts.some(
+    ({ id, failureDomain }) => failureDomain === undefined && !Object.hasOwn(topology.layout, id),
+  );
+  return isOutside || zones.length === 0 ? [undefined] : zones;
+}

@@ -1,0 +1,55 @@
+import { describe, expect, it } from 'vitest';
+import { applyCommand } from '../../../../design/commands/apply.ts';
+import { indexTopology } from '../../../../design/graph/topology-index.ts';
+import { hitDomain } from '../../../../design/layout/hit.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
+import { additionTo } from '../../../store/plan-addition.ts';
+import type { PaletteItem } from '../../../store/session-store.ts';
+import { layoutWithGaps, foresee } from './foreseen.ts';
+
+const drawn = (design: TopologyBuilder) =>
+  layoutWithGaps(indexTopology(design.build()), layoutTopology);
+const emptyIn = (design: TopologyBuilder) => drawn(design).emptyRows.map(({ kind }) => kind);
+
+function dragged(design: TopologyBuilder, item: PaletteItem) {
+  const built = design.build();
+  const hosts = built.hosts.map((host) => ({ ...host, addresses: [] }));
+  const index = indexTopology({ ...built, hosts });
+  const result = applyCommand(index.topology, additionTo(index, item, {}, () => true).command);
+  if (!result.ok) throw new Error(result.reason.text.en);
+  return foresee(index, drawn(design).layout, indexTopology(result.topology));
+}
+
+describe('empty rows', () => {
+  it('are the layers that a begun design lacks', () => {
+    expect(emptyIn(topology())).toEqual([]);
+    expect(emptyIn(topology().loadBalancers(1))).toEqual(['control-plane', 'etcd']);
+    expect(emptyIn(topology().controlPlanes(1))).toEqual(['load-balancer', 'etcd']);
+    expect(emptyIn(topology().stacked(3).loadBalancers(2))).toEqual([]);
+  });
+
+  it('are no shapes, and lie in the zones if the hosts do', () => {
+    const { layout, emptyRows } = drawn(topology().zones(3));
+    expect([...layout.shapes.keys()]).toEqual(['zone-a', 'zone-b', 'zone-c']);
+    const masters = emptyRows.find(({ kind }) => kind === 'control-plane')?.slots ?? [];
+    expect(masters.map((slot) => hitDomain(layout, slot))).toEqual([...layout.shapes.keys()]);
+  });
+});
+
+describe('the design after a drop', () => {
+  it('keeps the rows where they are when the VIP comes above them', () => {
+    const design = topology().loadBalancers(1);
+    const after = dragged(design, { make: 'component', kind: 'load-balancer' });
+    expect(after.marks.get(after.index.topology.endpoints[0]?.id ?? '')).toBe('added');
+    expect(after.emptyRows).toEqual(drawn(design).emptyRows);
+  });
+
+  it('marks the hosts that a zone would take', () => {
+    const { index, marks } = dragged(topology().controlPlanes(2), {
+      make: 'failure-domain',
+      kind: 'zone',
+    });
+    expect(index.topology.hosts.map(({ id }) => marks.get(id))).toEqual(['moved', 'moved']);
+  });
+});

@@ -1,0 +1,188 @@
+import { useReactFlow } from '@xyflow/react';
+import { useEffect, useRef, useState, type RefObject } from 'react';
+import { applyCommand } from '../../../design/commands/apply.ts';
+import { withDeviceCards } from '../../../design/graph/device-cards.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import type { Rect, Position } from '../../../design/layout/rect.ts';
+import type { Message } from '../../../design/model/message.ts';
+import { addItem, planAddition } from '../../platform/react/addition.ts';
+import { topologyIndex, useWorkspace, type Workspace } from '../../platform/react/workspace.tsx';
+import { addedElementId } from '../../store/place-item.ts';
+import type { PaletteChoice } from '../../store/session-store.ts';
+import { clearDrag, type CanvasUiStore } from './canvas-ui.ts';
+import { heldCard, type HeldCard } from './interaction/held-card.ts';
+import { hintForItem } from './interaction/hint.ts';
+import { spotForItem, spotTarget, placeAtSpot, type DropSpot } from './interaction/spot.ts';
+import { bandAround } from './interaction/table-move.ts';
+import { manyShapes } from './overview/use-large-canvas.ts';
+import { foresee } from './scene/foreseen.ts';
+import type { Scene } from './scene/use-scene.ts';
+import { fitZoom } from './view-after.ts';
+import type { CanvasViewport } from './view-fit.ts';
+import { dotGap } from './view/dots.tsx';
+
+/** What a drop at one spot does. */
+interface Plan {
+  readonly spot: DropSpot;
+  /** Where the new shape will be. */
+  readonly slot: Rect | undefined;
+}
+
+/**
+ * Follows the entry that is dragged out of the palette: shows what its drop would do, and does it.
+ * Escape, or a release beside the canvas, adds nothing. Returns the card under the hand.
+ */
+export function usePaletteDrag(
+  scene: Scene,
+  ui: CanvasUiStore,
+  frame: RefObject<HTMLElement | null>,
+): HeldCard | 'note' | undefined {
+  const workspace = useWorkspace();
+  const flow = useReactFlow();
+  const [held, setHeld] = useState<HeldCard | 'note' | undefined>(undefined);
+  const latest = useRef(scene);
+  useEffect(() => {
+    latest.current = scene;
+  });
+
+  useEffect(() => {
+    const { session, document: design } = workspace;
+    let plan: Plan | undefined;
+    let isLifted = false;
+
+    const lift = (item: PaletteChoice): void => {
+      const { layout } = latest.current;
+      const { after, id } = outcomeOf(workspace, item, {});
+      setHeld(item.make === 'note' ? 'note' : after && heldCard(after, id ?? ''));
+      if (layout.shapes.size === 0) void flow.zoomTo(layout.isColumn === true ? 1 : fitZoom);
+    };
+
+    const follow = (item: PaletteChoice, { clientX: x, clientY: y }: PointerEvent): void => {
+      const { current: canvas } = frame;
+      ui.setState({ pointer: { x, y } });
+      if (canvas?.contains(document.elementFromPoint(x, y)) !== true) {
+        plan = undefined;
+        clearDrag(ui);
+        return;
+      }
+      const { index, layout } = latest.current;
+      const point = flow.screenToFlowPosition({ x, y });
+      const spot = spotForItem(index, layout, item, point, ui.getState().foreseen?.layout);
+      if (plan === undefined || spotTarget(plan.spot) !== spotTarget(spot)) {
+        plan = showPlan(workspace, latest.current, ui, item, spot);
+      }
+      if (layout.shapes.size > 0 || plan.slot === undefined) return;
+      const box = canvas.getBoundingClientRect();
+      const view = viewAround(plan.slot, { x: x - box.x, y: y - box.y }, flow.getZoom());
+      // A column is as wide as the canvas.
+      const middle = (box.width - (ui.getState().foreseen?.layout.bounds.width ?? 0)) / 2;
+      void flow.setViewport(layout.isColumn === true ? { ...view, x: middle } : view);
+    };
+
+    const drop = (item: PaletteChoice, { spot }: Plan): void => {
+      const { topology } = design.getState();
+      const shift = ui.getState().foreseen?.shift;
+      addItem(workspace, item, placeAtSpot(spot));
+      if (shift === undefined || design.getState().topology === topology) return;
+      // Everything stays on the screen where the preview had it.
+      const { x, y, zoom } = flow.getViewport();
+      void flow.setViewport({ x: x + shift.x * zoom, y: y + shift.y * zoom, zoom });
+    };
+
+    const end = (): void => {
+      if (session.getState().draggedItem === null) return;
+      plan = undefined;
+      isLifted = false;
+      clearDrag(ui);
+      setHeld(undefined);
+      session.getState().set({ draggedItem: null });
+    };
+    const onPointer = (event: PointerEvent): void => {
+      const item = session.getState().draggedItem;
+      if (item === null || !event.isPrimary) return;
+      if (!isLifted) lift(item);
+      isLifted = true;
+      if (event.type === 'pointermove') follow(item, event);
+      else {
+        if (plan !== undefined) drop(item, plan);
+        end();
+      }
+    };
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (session.getState().draggedItem === null) return;
+      // No shortcut may change the design below the preview.
+      event.stopPropagation();
+      if (event.key === 'Escape') end();
+    };
+    const stop = new AbortController();
+    const { signal } = stop;
+    addEventListener('pointermove', onPointer, { signal });
+    addEventListener('pointerup', onPointer, { signal });
+    addEventListener('pointercancel', end, { signal });
+    addEventListener('keydown', onKeyDown, { capture: true, signal });
+    return () => {
+      stop.abort();
+      end();
+    };
+  }, [workspace, flow, ui, frame]);
+  return held;
+}
+
+/** The design after a drop as it is drawn, and the element that the entry stands for. */
+function outcomeOf(
+  workspace: Workspace,
+  item: PaletteChoice,
+  spot: DropSpot,
+): {
+  readonly after?: TopologyIndex;
+  readonly id?: string | undefined;
+  readonly refusal?: Message;
+} {
+  if (item.make === 'note') return {};
+  const { topology } = workspace.document.getState();
+  const { command, existing } = planAddition(workspace, item, placeAtSpot(spot));
+  const result = applyCommand(topology, command);
+  if (!result.ok) return { refusal: result.reason };
+  return {
+    after: withDeviceCards(topologyIndex(result.topology)),
+    id: existing ?? addedElementId(topology, result.topology, item),
+  };
+}
+
+/** Shows the design after the drop. A host that takes the entry, or a large design, is only marked. */
+function showPlan(
+  workspace: Workspace,
+  { index, layout }: Scene,
+  ui: CanvasUiStore,
+  item: PaletteChoice,
+  spot: DropSpot,
+): Plan {
+  const { after, id, refusal } = outcomeOf(workspace, item, spot);
+  const isShown = after !== index && spot.host === undefined && layout.shapes.size <= manyShapes;
+  const foreseen = after && isShown ? foresee(index, layout, after) : undefined;
+  const card = foreseen?.index.components.get(id ?? '')?.host ?? id;
+  const slot = foreseen?.layout.shapes.get(card ?? '')?.rect;
+  ui.setState({
+    foreseen,
+    row:
+      foreseen && slot && item.make !== 'failure-domain'
+        ? bandAround(foreseen.layout, slot)
+        : undefined,
+    target: foreseen === undefined ? spotTarget(spot) : undefined,
+    hint: hintForItem(index, item, spot),
+    refusal,
+  });
+  return { spot, slot };
+}
+
+/** The view that has a slot under the pointer. It moves by whole dots, so the ground stands still. */
+function viewAround(
+  { x, y, width, height }: Rect,
+  pointer: Position,
+  zoom: number,
+): CanvasViewport {
+  const step = dotGap * zoom;
+  const near = (to: number, middle: number): number =>
+    Math.round((to - middle * zoom) / step) * step;
+  return { x: near(pointer.x, x + width / 2), y: near(pointer.y, y + height / 2), zoom };
+}

@@ -1,0 +1,85 @@
+import { boundsOf, type Rect } from '../../../design/layout/rect.ts';
+import { manyShapes } from './overview/use-large-canvas.ts';
+import { hasSameContent } from './scene/keep-same.ts';
+import type { Scene } from './scene/use-scene.ts';
+import {
+  isInView,
+  viewFor,
+  shareShown,
+  viewWith,
+  type Frame,
+  type CanvasViewport,
+} from './view-fit.ts';
+import { readableZoom } from './view/text-steps.ts';
+
+/** Minimum zoom. Large designs can be zoomed out further. */
+export const leastZoom = (shapes: number): number => (shapes > manyShapes ? 0.01 : 0.1);
+/** Maximum zoom when the view is fitted to the design, or to selected elements. */
+export const fitZoom = 1.25;
+/** If an edit leaves less of the design in sight, the view is fitted. */
+const leastShown = 0.5;
+
+/** The box around everything on the canvas, with its margin. */
+export function wholeScene({ rects, labels }: Scene): Rect {
+  return boundsOf([...rects.values(), ...labels.map(({ rect }) => rect)]);
+}
+
+/** What a fitted view shows. Of a column, its beginning counts. */
+export function fittedPart(scene: Scene): Rect {
+  const whole = wholeScene(scene);
+  return scene.layout.isColumn === true ? { ...whole, height: Math.min(whole.height, 1) } : whole;
+}
+
+interface Shown {
+  readonly scene: Scene;
+  readonly frame: Frame;
+}
+
+interface Circumstances {
+  readonly isFitted: boolean;
+  /** Whether the change is a drop from the palette. */
+  readonly isDropped: boolean;
+  readonly isInspecting: boolean;
+  readonly selected: Rect | undefined;
+}
+
+/** The view after the drawing or its room has changed. Undefined if the view stays. */
+export function viewAfter(
+  was: Shown,
+  { scene, frame }: Shown,
+  view: CanvasViewport,
+  { isFitted, isDropped, isInspecting, selected }: Circumstances,
+): CanvasViewport | undefined {
+  const [before, whole] = [wholeScene(was.scene), wholeScene(scene)];
+  const isEdited = !hasSameContent(before, whole);
+  if (scene.rects.size === 0 || (!isEdited && hasSameContent(was.frame, frame))) return undefined;
+  const isNew = was.scene.rects.size === 0;
+  const isShown = isInView(whole, view, frame);
+  const fit = (least: number, most: number): CanvasViewport =>
+    viewFor(fittedPart(scene), frame, { least, most });
+  const least = leastZoom(scene.nodes.length);
+  if (isNew) return isDropped && isShown ? undefined : fit(least, fitZoom);
+  // A card stays where the hand has put it.
+  const { layout: places } = scene.index.topology;
+  const isPlaced = places !== was.scene.index.topology.layout && Object.keys(places).length > 0;
+  const share = shareShown(whole, view, frame);
+  if (isPlaced && share > 0) return undefined;
+  // A click on a card closes a wide panel. If the card moved then, a second click would miss it.
+  if (!isEdited && isInspecting && frame.right < was.frame.right) return undefined;
+  const wasShown = isInView(before, view, was.frame);
+  const isLost =
+    share === 0 || (share < leastShown && shareShown(before, view, frame) >= leastShown);
+  const isColumn = scene.layout.isColumn === true;
+  const follows = (isFitted && !(isColumn && isEdited && !wasShown)) || (wasShown && !isShown);
+  // Text keeps its size: a drawing that would become smaller is panned instead.
+  const readable = Math.min(view.zoom, readableZoom);
+  const next = follows
+    ? fit(readable, isFitted ? fitZoom : view.zoom)
+    : isEdited && isLost && !isColumn
+      ? fit(least, fitZoom)
+      : undefined;
+  const keeps = selected && (isDropped || isInView(selected, view, was.frame));
+  return keeps && !isInView(selected, next ?? view, frame)
+    ? viewWith(selected, whole, next ?? view, frame)
+    : next;
+}

@@ -1,0 +1,54 @@
+import { ViewportPortal } from '@xyflow/react';
+import type { CSSProperties, ReactElement } from 'react';
+import type { Rect } from '../../../../design/layout/rect.ts';
+import { marginOf, labelWidth } from '../../../../picture/drawn/layer-labels.ts';
+import { layerNames } from '../../../../picture/drawn/words.ts';
+import { useNarrow } from '../../../platform/react/narrow.ts';
+import { useText } from '../../../platform/react/workspace.tsx';
+import { testIds } from '../../../ui/test-ids.ts';
+import { useCanvasUi } from '../canvas-ui.ts';
+import type { Scene } from '../scene/use-scene.ts';
+import styles from './rows.module.css';
+
+function at({ x, y, width, height }: Rect): CSSProperties {
+  return { transform: `translate(${x}px, ${y}px)`, width, height };
+}
+
+/** The grey slots of the layers that a design lacks. The line above the canvas says the same. */
+export function EmptyRows({ scene }: { scene: Scene }): ReactElement {
+  const { pick } = useText();
+  // A phone has no margin, so the first slot has the name.
+  const hasMargin = !useNarrow();
+  return (
+    <ViewportPortal>
+      {scene.emptyRows.map(({ kind, slots }) => {
+        const name = pick(layerNames[kind]);
+        const x = marginOf(scene.bounds);
+        return (
+          <div key={kind} aria-hidden data-testid={testIds.emptyRow}>
+            {hasMargin && slots[0] !== undefined && (
+              <span className={styles['name']} style={at({ ...slots[0], x, width: labelWidth })}>
+                {name}
+              </span>
+            )}
+            {slots.map((slot, n) => (
+              <span key={`${slot.x} ${slot.y}`} className={styles['slot']} style={at(slot)}>
+                {!hasMargin && n === 0 && name}
+              </span>
+            ))}
+          </div>
+        );
+      })}
+    </ViewportPortal>
+  );
+}
+
+/** Tints the row in which the dragged card will take its slot. */
+export function TintedRow(): ReactElement | null {
+  const row = useCanvasUi((state) => state.row);
+  return row === undefined ? null : (
+    <ViewportPortal>
+      <div className={styles['tint']} style={at(row)} />
+    </ViewportPortal>
+  );
+}
