@@ -1,9 +1,8 @@
+import { gzipSync } from 'node:zlib';
 import { loadBalancerExplanations } from '../src/bundle/explanations/load-balancer.ts';
 import { localized } from '../src/design/model/message.ts';
-import { missingAddress } from '../src/bundle/notes.ts';
-import type { SiteHost } from '../src/design/site/site.ts';
 import { expect, test } from './fixtures.ts';
-import { named, part, startingWith } from './labels.ts';
+import { named, part } from './labels.ts';
 import { bytesOf } from './pages/designer-page.ts';
 import { readZip } from './zip.ts';
 
@@ -12,127 +11,113 @@ test.beforeEach(async ({ designer }) => {
   await designer.openPanel('files');
 });
 
-test('shows the file tree and the content of files, and remembers its grouping', async ({
+test('a template is a draft, and its files are explained beside their lines', async ({
+  designer,
+}) => {
+  const { configs, page } = designer;
+  await expect(configs.state).toContainText(/^A draft: \d+ addresses/);
+  const path = 'hosts/lb-1/etc/haproxy/haproxy.cfg';
+  const explained = loadBalancerExplanations.find((each) => each.path.test(path))!;
+  const { reason } = explained.lines.find(({ line }) => line.test('balance leastconn'))!;
+  await expect(configs.file(path)).toContainText(part(localized(explained.about)));
+  const content = configs.content(path);
+  const line = await content.getByText('balance leastconn').first().boundingBox();
+  const note = await content
+    .getByRole('note')
+    .filter({ hasText: part(localized(reason)) })
+    .boundingBox();
+  expect(Math.abs(note!.y - line!.y)).toBeLessThan(6);
+  await expect(content.locator('mark')).toContainText(['10.0.0.21', '10.0.0.22', '10.0.0.23']);
+
+  await configs.root.getByRole('combobox', named('configs:installer')).click();
+  await page.getByRole('option', { name: 'kubespray' }).click();
+  await expect(configs.root).toContainText('ansible-playbook -i');
+  const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
+  await configs.open(vars);
+  await expect(configs.file(vars)).toContainText(part('configs:file.limits'));
+  await configs.root.getByRole('button', named('configs:fillIn')).click();
+  await expect(designer.panel('hosts')).toBeVisible();
+});
+
+test('a design with an error is not to be installed, and a missing file says why', async ({
   designer,
 }) => {
   const { configs } = designer;
-  for (const folder of ['hosts', 'checks', 'docs']) {
-    await expect(
-      configs.tree.getByRole('treeitem', { name: new RegExp(`^${folder}\\b`) }),
-    ).toBeVisible();
-  }
-  const haproxy = 'hosts/lb-1/etc/haproxy/haproxy.cfg';
-  await configs.open(haproxy);
-  await expect(configs.content(haproxy)).toContainText('mode tcp');
-  const keepalived = 'hosts/lb-1/etc/keepalived/keepalived.conf';
-  await configs.open(keepalived);
-  await expect(configs.content(keepalived)).toContainText('vrrp_instance');
-  await expect(configs.file(keepalived)).toContainText('0644');
-  await configs.open('hosts/lb-1/install.sh');
-  await expect(configs.file('hosts/lb-1/install.sh')).toContainText('0755');
-
-  await configs.root.getByRole('radio', named('configs:byKind')).click();
-  await configs.tree.getByRole('treeitem', { name: startingWith('configs:kinds.kubeadm') }).click();
-  await configs.tree.getByRole('treeitem', { name: 'master-2 · join.yaml' }).click();
-  await expect(configs.file('hosts/master-2/etc/kubernetes/kubeadm/join.yaml')).toBeVisible();
-  await designer.reload();
+  const { text } = await designer.saveFile();
+  const content = text.replace('"10.0.0.22"', '"10.0.0.999"');
+  await designer.press('new-design');
+  await designer.openFiles({
+    name: 'wrong.topology.json',
+    content: content.replace('stacked-3-zones', 'wrong'),
+  });
+  await expect(designer.designName).toHaveValue('wrong');
   await designer.openPanel('files');
-  await expect(configs.root.getByRole('radio', named('configs:byKind'))).toBeChecked();
+  await expect(configs.state).toContainText(part('configs:state.notReady'));
+  await expect(configs.root).toContainText(part('configs:next.broken'));
+  const path = 'hosts/master-2/etc/kubernetes/kubeadm/join.yaml';
+  await configs.open(path);
+  await expect(configs.file(path)).toContainText(part('configs:file.absent'));
+  await expect(configs.content(path).getByRole('listitem').first()).toContainText('master-2');
 });
 
-test('marks changes since the last export, also after a reload', async ({ designer }) => {
-  const { canvas, configs, inspector } = designer;
-  const path = 'hosts/lb-2/etc/keepalived/keepalived.conf';
-  await configs.open(path);
-  await expect(configs.root).toContainText(part('configs:neverExported'));
-  await canvas.select(canvas.shape('load-balancer', 'lb-2'));
-  await inspector.open('vips');
-  await inspector.enter(inspector.number('load-balancer.priority'), '88');
-  await designer.openPanel('files');
-  await configs.open(path);
-  await expect(configs.content(path)).toContainText('priority 88');
-  await expect(configs.changedLines(path)).toHaveCount(0);
-
+test('a download saves one version, which the changes start from', async ({ designer }) => {
+  const { configs, changes, page } = designer;
   await configs.downloadZip();
-  await expect(configs.root).toContainText(
-    new RegExp(`${part('configs:sinceNothing').source}20\\d\\d`),
-  );
-  await designer.openPanel('settings');
-  await inspector.open('vips');
-  await inspector.enter(inspector.number('load-balancer.priority'), '77');
-  await designer.openPanel('files');
-  await configs.open(path);
-  await expect(configs.changedLines(path)).toContainText(['priority 77']);
-  await expect(configs.root).toContainText(part('configs:since'));
-  await configs.root.getByRole('radio', named('configs:changed')).click();
-  await expect(configs.tree.getByRole('treeitem', { name: /keepalived\.conf/ })).toHaveCount(1);
-  await configs.file(path).getByRole('button', named('configs:showDiff')).click();
-  await expect(configs.file(path).getByRole('deletion')).toContainText('priority 88');
-
+  await configs.downloadZip();
+  await designer.designName.fill('later');
+  await designer.designName.blur();
+  await changes.saveVersion('by hand');
+  await designer.saved();
   await designer.reload();
-  await designer.openPanel('files');
-  await configs.open(path);
-  await expect(configs.changedLines(path)).toContainText(['priority 77']);
-
-  await test.step('a renamed host: its files are new, the old ones are removed', async () => {
-    await canvas.rename(canvas.shape('host', 'master-3'), 'cp-berlin');
-    await designer.openPanel('files');
-    await configs.open('hosts/cp-berlin/install.sh');
-    await expect(configs.root).toContainText(part('configs:isNew'));
-    await configs.open('hosts/master-3/install.sh');
-    await expect(configs.root).toContainText(part('configs:isRemoved'));
-  });
-  await configs.root.getByRole('button', named('configs:forget')).click();
-  await expect(configs.root).toContainText(part('configs:neverExported'));
+  await changes.open();
+  await expect(changes.state('before')).toContainText(/^Exported on .*20\d\d/);
+  await expect(changes.rows).toHaveCount(1);
+  await changes.state('before').click();
+  await expect(page.getByRole('option', { name: /^Exported on/ })).toHaveCount(1);
 });
 
-test('explains the purpose of a file, its lines, its limits, and why it is missing', async ({
-  designer,
-}) => {
-  const { canvas, configs, inspector } = designer;
-  const path = 'hosts/lb-1/etc/haproxy/haproxy.cfg';
-  await configs.open(path);
-  const explained = loadBalancerExplanations.find((each) => each.path.test(path))!;
-  const { reason } = explained.lines.find(({ line }) => line.test('balance leastconn'))!;
-  const about = configs.file(path).getByRole('complementary', named('configs:explain'));
-  await expect(about).toContainText(part(localized(explained.about)));
-  await about.getByRole('button', { name: /balance leastconn/ }).click();
-  await expect(configs.content(path).getByText('balance leastconn')).toBeInViewport();
-  const noted = configs.content(path).locator('.cm-notedLine', { hasText: 'balance leastconn' });
-  await expect(noted).toHaveAttribute('title', part(localized(reason)));
-  await noted.click();
-  await expect(about.locator('[aria-current=true]')).toContainText('balance leastconn');
-
-  const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
-  await configs.open(vars);
-  await expect(configs.file(vars)).toContainText(part('configs:limits'));
-  await configs.file(vars).getByRole('button', named('configs:explain')).click();
-  await expect(configs.file(vars)).not.toContainText(part('configs:limits'));
-
-  await test.step('a file that cannot be written, with the reason', async () => {
-    await canvas.select(canvas.shape('host', 'master-2'));
-    await inspector.text('host.addresses').press('Backspace');
-    await inspector.enter(inspector.text('host.addresses'), '10.0.0.999');
-    const path = 'hosts/master-2/etc/kubernetes/kubeadm/join.yaml';
-    await designer.openPanel('files');
-    await configs.open(path);
-    await expect(configs.file(path)).toContainText(part('configs:absentTitle'));
-    await expect(configs.file(path)).toContainText(
-      part(missingAddress({ host: { name: 'master-2' } } as SiteHost, '').text, {
-        host: 'master-2',
-      }),
-    );
-    await configs.root.getByRole('searchbox').fill('master-2 join');
-    await expect(configs.tree.getByTitle(path, { exact: true })).toContainText(
-      part('configs:absent'),
-    );
-  });
+test('the last export of an earlier release becomes a version', async ({ designer }) => {
+  const { changes, page } = designer;
+  const { text } = await designer.saveFile();
+  const files = [{ path: 'topology.json', content: text.replace('"lb-1"', '"old-lb"') }];
+  await designer.saved();
+  await page.evaluate(
+    async (bytes) => {
+      const answer = <T>(request: IDBRequest<T>): Promise<T> =>
+        new Promise((resolve) => {
+          request.addEventListener('success', () => resolve(request.result));
+        });
+      const designs = await answer(indexedDB.open('quorate'));
+      const ids = await answer(designs.transaction('designs').objectStore('designs').getAllKeys());
+      const opening = indexedDB.open('quorate-exports', 1);
+      opening.addEventListener('upgradeneeded', () => {
+        const store = opening.result.createObjectStore('exports', { keyPath: 'designId' });
+        const exportedAt = Date.UTC(2025, 2, 15, 12);
+        store.put({ designId: 'damaged', exportedAt, packed: new ArrayBuffer(3) });
+        for (const designId of ids) {
+          store.put({ designId, exportedAt, hash: '', packed: new Uint8Array(bytes).buffer });
+        }
+      });
+      (await answer(opening)).close();
+    },
+    [...gzipSync(JSON.stringify(files))],
+  );
+  // The second time, the old database is gone.
+  for (let load = 0; load < 2; load += 1) {
+    await designer.reload();
+    await changes.open();
+    await expect(changes.state('before')).toContainText('Exported on 15 Mar 2025');
+    await expect(changes.root).toContainText('old-lb');
+    await expect
+      .poll(() => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name)))
+      .not.toContain('quorate-exports');
+  }
 });
 
 test('downloads a zip with all files and their permissions', async ({ designer }) => {
   const { configs } = designer;
   const download = await configs.downloadZip();
-  expect(download.suggestedFilename()).toBe('quorate-stacked-3-zones.zip');
+  expect(download.suggestedFilename()).toBe('stacked-3-zones-draft.zip');
   const zip = await bytesOf(download);
   const entries = readZip(zip);
   const roles = {

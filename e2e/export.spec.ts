@@ -24,6 +24,8 @@ const copied = (designer: DesignerPage): Promise<string> =>
 test('a picture shows what was chosen, and is copied', async ({ designer }) => {
   const dialog = await exported(designer);
   expect(await dialog.svg()).toContain('10.0.0.21');
+  await expectAccessible(designer, 'export', '[role=dialog]');
+  await dialog.root.getByText(label('export:picture.options')).click();
   await dialog.root.getByRole('checkbox', named('export:picture.parts.addresses')).click();
   await expect.poll(() => dialog.svg()).not.toContain('10.0.0.21');
   await dialog.root.getByRole('button', named('export:picture.copy')).click();
@@ -37,17 +39,10 @@ test('a picture shows what was chosen, and is copied', async ({ designer }) => {
 test('every picture and page opens again as the same design', async ({ designer }) => {
   const dialog = await exported(designer);
   const files: { name: string; content: Buffer }[] = [];
-  const keep = async (): Promise<void> => {
-    const download = await dialog.download('download');
+  for (const format of ['SVG', 'PNG', 'PDF', 'draw.io', 'HTML']) {
+    const download = await dialog.download(format === 'HTML' ? 'document' : 'picture', format);
     files.push({ name: download.suggestedFilename(), content: await bytesOf(download) });
-  };
-  for (const format of ['SVG', 'PNG', 'PDF', 'draw.io']) {
-    await dialog.root.getByRole('radio', { name: format }).click();
-    await keep();
   }
-  await dialog.show('document');
-  await dialog.choose('document.targets.html.name');
-  await keep();
   expect(files.map(({ name }) => name)).toEqual(
     ['svg', 'png', 'pdf', 'drawio', 'html'].map((format) => `stacked-3-zones.${format}`),
   );
@@ -63,40 +58,22 @@ test('every picture and page opens again as the same design', async ({ designer 
   }
 });
 
-test('the text for a page shows the picture, and has no link to this computer', async ({
+test('a document is the page with its picture, and the firewall table is CSV', async ({
   designer,
 }) => {
   const dialog = await exported(designer);
-  await dialog.show('document');
-  await dialog.choose('document.targets.markdown.name');
-  await dialog.root.getByRole('checkbox', named('export:document.hosts')).click();
-  await dialog.root.getByRole('button', named('export:document.copy')).click();
-  await expect.poll(() => copied(designer)).toContain('](stacked-3-zones.svg)');
-  expect(await copied(designer)).toContain('| api-vip | 10.0.0.10:6443 |');
-  expect(await copied(designer)).not.toContain('http');
-  await expect(dialog.root).toContainText(label('export:document.noLink'));
-  const picture = await dialog.download('download');
-  expect(picture.suggestedFilename()).toBe('stacked-3-zones.svg');
-
-  await dialog.choose('document.targets.mermaid.name');
-  const text = dialog.root.getByRole('textbox', named('export:document.mermaidText'));
-  await expect(text).toHaveValue(/^```mermaid\nflowchart /);
-});
-
-test('configs with examples are a draft, and are downloaded or looked at', async ({ designer }) => {
-  await designer.startFrom('stacked-3-zones');
-  const dialog = new ExportDriver(designer.page);
-  await designer.press('export');
-  await dialog.show('configs');
-  await expect(dialog.root).toContainText(label('export:configs.draft'));
-  await expect(dialog.root).not.toContainText(label('export:configs.ready'));
-  await expect(dialog.root).toContainText('Address of api-vip: 10.0.0.10');
-  await expect(dialog.root).toContainText('RUNBOOK.md');
-  const zip = await dialog.download('configs.downloadDraft');
-  expect(zip.suggestedFilename()).toMatch(/\.zip$/);
-  await expectAccessible(designer, 'export', '[role=dialog]');
-  await dialog.root.getByRole('button', named('export:configs.look')).click();
-  await expect(designer.configs.root).toBeVisible();
+  const page = await dialog.download('document');
+  expect(page.suggestedFilename()).toBe('stacked-3-zones.md');
+  const text = (await bytesOf(page)).toString();
+  expect(text).toContain('| api-vip | 10.0.0.10:6443 |');
+  expect(text).toContain('[picture]: data:image/svg+xml;base64,');
+  expect(text).not.toContain('http://');
+  const table = await dialog.download('firewall');
+  expect(table.suggestedFilename()).toBe('stacked-3-zones-connections.csv');
+  expect((await bytesOf(table)).toString()).toContain('lb-2,10.0.0.12,master-1,10.0.0.21,6443,TCP');
+  await expect(dialog.root).toContainText(label('export:onlyHere'));
+  await dialog.button('files').click();
+  await expect(designer.configs.tree).toBeVisible();
 });
 
 /** The formatted text on the clipboard. */
@@ -110,7 +87,8 @@ const formatted = (designer: DesignerPage): Promise<string> =>
 
 test('two clicks copy a page for Word, with its picture and tables', async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
-  await designer.chooseFromMenu('copy-document');
+  await designer.press('export');
+  await new ExportDriver(designer.page).button('page').click();
   await expect(designer.toast('Confluence')).toBeVisible();
   const html = await formatted(designer);
   expect(html).toMatch(
@@ -137,9 +115,7 @@ test.describe('on a server for others', () => {
     await designer.startFrom('stacked-3-zones');
     const dialog = new ExportDriver(page);
     await designer.press('export');
-    await dialog.show('document');
-    await expect(dialog.root.getByRole('table').first()).toBeVisible();
-    await dialog.root.getByRole('button', named('export:document.copyPage')).click();
+    await dialog.button('page').click();
     await expect(designer.toast('Confluence')).toBeVisible();
     await page.goto(address.href);
     const link = /href="http:\/\/plain-http\.test\/#([^"]+)"/.exec(await formatted(designer))?.[1];
@@ -147,33 +123,14 @@ test.describe('on a server for others', () => {
   });
 });
 
-test('the connections are a table, a CSV file and Markdown', async ({ designer }) => {
-  const dialog = await exported(designer);
-  await dialog.show('document');
-  await expect(dialog.root.getByRole('table').first()).toBeVisible();
-  await expectAccessible(designer, 'document', '[role=dialog]');
-  await dialog.choose('document.targets.connections.name');
-  await expect(dialog.root.getByRole('row', { name: /VRRP/ })).toContainText(hostile);
-  const file = await dialog.download('document.downloadCsv');
-  expect(file.suggestedFilename()).toBe('stacked-3-zones-connections.csv');
-  expect((await bytesOf(file)).toString()).toContain('lb-2,10.0.0.12,master-1,10.0.0.21,6443,TCP');
-  await dialog.root.getByRole('button', named('export:document.copyMarkdown')).click();
-  await expect.poll(() => copied(designer)).toContain('| 2380 | TCP |');
-});
-
-test('pictures show a simulation only while its switch is on, and links never', async ({
-  designer,
-}) => {
+test('pictures show a simulation only while its switch is on', async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.simulation.begin();
   await designer.simulation.strip.getByRole('button', { name: 'zone-a' }).click();
   const dialog = new ExportDriver(designer.page);
   await designer.press('export');
-  await expect.poll(() => dialog.svg()).toContain('zone-a is lost');
-  await dialog.show('link');
-  await expect(dialog.root).toContainText(label('export:link.ownComputer'));
-  await expect.poll(() => dialog.svg()).toContain('Survives');
-  await dialog.show('picture');
-  await dialog.root.getByRole('checkbox', named('export:failures')).click();
-  expect((await bytesOf(await dialog.download('download'))).toString()).not.toContain('is lost');
+  await expect.poll(() => dialog.svg()).toContain('is lost');
+  await dialog.root.getByRole('checkbox', named('export:picture.failures')).click();
+  const file = await dialog.download('picture', 'SVG');
+  expect((await bytesOf(file)).toString()).not.toContain('is lost');
 });

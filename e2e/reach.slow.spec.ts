@@ -88,7 +88,12 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
   shortcuts: command('show-shortcuts'),
   'fix-all': command('fix-all-safe'),
   export: command('export'),
-  share: command('export'),
+  'copy-by-hand': async (designer) => {
+    await designer.page.evaluate(() => {
+      navigator.clipboard.write = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
+    });
+    await designer.runCommand('copy-share-link');
+  },
   'paste-rows': (designer) => designer.dropFiles({ name: 'hosts.tsv', content: rows }),
   commands: ({ page }) => page.keyboard.press('Control+k'),
   find: command('find-element'),

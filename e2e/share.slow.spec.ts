@@ -2,11 +2,9 @@ import type { Page } from '@playwright/test';
 import { receivedTexts } from '../src/page/app/receive-design.ts';
 import { readLink } from '../src/design/share/read-link.ts';
 import { wordOfLink } from '../src/design/share/word-of-link.ts';
-import { expectAccessible } from './expect-accessible.ts';
 import { expect, test, withoutFileAccess } from './fixtures.ts';
 import { label, named, part } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
-import { ExportDriver } from './pages/export-dialog.ts';
 
 function clipboard(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
@@ -19,7 +17,7 @@ async function copyLink(designer: DesignerPage): Promise<string> {
   await page.keyboard.press('Shift+L');
   await expect.poll(() => clipboard(page)).toContain('#quorate1:');
   const link = await clipboard(page);
-  await expect(designer.toast(String(link.length))).toBeVisible();
+  await expect(designer.toast('only on this computer')).toBeVisible();
   return link;
 }
 
@@ -135,18 +133,12 @@ test('an unreadable link gives one message and changes nothing', async ({ design
   await expect(refusal('about')).toHaveCount(0);
 });
 
-test('a secret is not shared, a large design is saved instead, and a link can be copied by hand', async ({
+test('a secret or a very large design is not shared, and a link can be copied by hand', async ({
   designer,
 }) => {
   const { page } = designer;
-  const share = new ExportDriver(page);
   await designer.startFrom('single-master');
   const topology = await designer.topology();
-  await designer.press('export');
-  await expect(share.copyLink).toBeFocused();
-  await expect(share.code).toBeVisible();
-  await expectAccessible(designer, 'share', '[role=dialog]');
-  await page.keyboard.press('Escape');
 
   const content = JSON.stringify({
     ...topology,
@@ -156,11 +148,8 @@ test('a secret is not shared, a large design is saved instead, and a link can be
   await expect(designer.designName).toHaveValue('leak');
   await page.evaluate(() => navigator.clipboard.writeText('untouched'));
   await page.keyboard.press('Shift+L');
-  await expect(share.root).toContainText('metadata.description');
-  await expect(share.link).toHaveCount(0);
-  await expect(share.code).toHaveCount(0);
+  await expect(designer.toast('metadata.description')).toBeVisible();
   expect(await clipboard(page)).toBe('untouched');
-  await share.root.getByRole('button', named('export:link.problems')).click();
   await expect(designer.problems.of('security/secret-in-bundle')).toBeVisible();
 
   // Names that have nothing in common do not compress.
@@ -173,20 +162,17 @@ test('a secret is not shared, a large design is saved instead, and a link can be
   await designer.openFiles({ name: 'large.topology.json', content: large });
   await expect(designer.designName).toHaveValue('large');
   await page.keyboard.press('Shift+L');
-  await expect(share.root).toContainText(/\b\d{5,6}\b/);
-  const download = page.waitForEvent('download');
-  await share.root.getByRole('button', named('export:link.save')).click();
-  expect((await download).suggestedFilename()).toMatch(/\.topology\.json$/);
-  await page.keyboard.press('Escape');
+  await expect(designer.toast(/\b\d{5,6} characters.*Save the design/)).toBeVisible();
 
   await designer.startFrom('single-master');
   await page.evaluate(() => {
     navigator.clipboard.write = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
   });
   await page.keyboard.press('Shift+L');
-  await expect(share.link).toHaveValue(/#quorate1:[\w-]+$/);
-  await share.link.focus();
-  const selected = await share.link.evaluate((field) => {
+  const link = page.getByRole('textbox', named('export:byHand.label'));
+  await expect(link).toHaveValue(/#quorate1:[\w-]+$/);
+  await expect(link).toBeFocused();
+  const selected = await link.evaluate((field) => {
     const { selectionStart, selectionEnd, value } = field as HTMLInputElement;
     return [selectionStart, selectionEnd, value.length];
   });

@@ -1,28 +1,24 @@
 import type { Download, Locator, Page } from '@playwright/test';
-import { named, startingWith, type KeyIn } from '../labels.ts';
+import { label, named } from '../labels.ts';
 
-/** The dialog with everything that leaves the page. */
+type Way = 'mermaid' | 'files' | 'page' | 'document' | 'firewall' | 'embed' | 'link';
+
+/** The popover with everything that leaves the page. */
 export class ExportDriver {
   readonly root: Locator;
   /** The picture as documents show it. */
   readonly preview: Locator;
-  readonly link: Locator;
-  readonly copyLink: Locator;
-  /** HTML that embeds the design. */
-  readonly code: Locator;
   readonly #page: Page;
 
   constructor(page: Page) {
     this.#page = page;
     this.root = page.getByRole('dialog', named('export:title'));
     this.preview = this.root.getByRole('img', named('export:picture.preview'));
-    this.link = this.root.getByRole('textbox', named('export:link.label'));
-    this.copyLink = this.root.getByRole('button', named('export:link.copy'));
-    this.code = this.root.getByRole('textbox', named('export:embed.code'));
   }
 
-  async show(tab: KeyIn<'export:tabs.'>): Promise<void> {
-    await this.root.getByRole('tab', named(`export:tabs.${tab}`)).click();
+  /** The button in the row of a way. */
+  button(way: Way): Locator {
+    return this.root.getByRole('button', { name: label(`export:${way}.name`) });
   }
 
   /** The source of the shown picture. */
@@ -32,24 +28,18 @@ export class ExportDriver {
     );
   }
 
-  /** Clicks a button that downloads a file. */
-  async download(button: KeyIn<'export:'>): Promise<Download> {
+  /** @param format as its list names it */
+  async download(what: 'picture' | 'document' | 'firewall', format?: string): Promise<Download> {
+    if (what !== 'firewall' && format !== undefined) {
+      await this.root.getByRole('combobox', named(`export:${what}.format`)).click();
+      await this.#page.getByRole('option', { name: format, exact: true }).click();
+    }
     const download = this.#page.waitForEvent('download');
-    await this.root.getByRole('button', named(`export:${button}`)).click();
+    await (
+      what === 'picture'
+        ? this.root.getByRole('button', { name: label('export:download'), exact: true })
+        : this.button(what)
+    ).click();
     return download;
-  }
-
-  /** Chooses an option that has an explanation. */
-  async choose(option: KeyIn<'export:'>): Promise<void> {
-    await this.root.getByRole('radio', { name: startingWith(`export:${option}`) }).click();
-  }
-
-  async chooseSize(size: KeyIn<'export:embed.sizes.'>): Promise<void> {
-    await this.root.getByRole('combobox', named('export:embed.size')).click();
-    await this.#page.getByRole('option', named(`export:embed.sizes.${size}`)).click();
-  }
-
-  async chooseTheme(theme: KeyIn<'export:themes.'>): Promise<void> {
-    await this.root.getByRole('radio', named(`export:themes.${theme}`)).click();
   }
 }

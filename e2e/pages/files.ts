@@ -2,25 +2,29 @@ import { expect, type Download, type Locator, type Page } from '@playwright/test
 import { testIds } from '../../src/page/ui/test-ids.ts';
 import { named } from '../labels.ts';
 
-/** The files of the bundle below the canvas. */
+/** The files of the bundle. */
 export class ConfigsDriver {
   readonly root: Locator;
   readonly tree: Locator;
+  /** “Ready to install”, or why not. */
+  readonly state: Locator;
   readonly #page: Page;
 
   constructor(page: Page) {
     this.#page = page;
     this.root = page.getByTestId(testIds.configs);
-    this.tree = this.root.getByRole('tree', named('configs:files'));
+    this.tree = this.root.getByRole('navigation', named('configs:list.title'));
+    this.state = this.root.locator('[data-readiness]');
   }
 
-  /** Opens a file by its path, using the filter. */
+  /** Opens a file by its path, using the search. */
   async open(path: string): Promise<void> {
-    const filter = this.root.getByRole('searchbox', named('configs:search'));
-    await filter.fill(path);
+    const search = this.root.getByRole('searchbox', named('configs:list.search'));
+    await search.fill(path);
     await this.tree.getByTitle(path, { exact: true }).click();
     await expect(this.file(path)).toBeVisible();
-    await filter.fill('');
+    // On a phone, the file has taken the place of the list.
+    if (await search.isVisible()) await search.fill('');
   }
 
   /** The view of a file that is open. */
@@ -28,19 +32,18 @@ export class ConfigsDriver {
     return this.root.getByRole('region', { name: path, exact: true });
   }
 
-  /** The lines of the open file that are in view. */
+  /** The lines of the open file, with their explanations. */
   content(path: string): Locator {
-    return this.file(path).getByRole('textbox', { name: path });
+    return this.file(path).getByRole('article');
   }
 
-  /** The lines of the open file that changed since the export. */
-  changedLines(path: string): Locator {
-    return this.content(path).locator('.cm-changedLine');
-  }
-
+  /** Downloads the zip, also as a draft. */
   async downloadZip(): Promise<Download> {
     const download = this.#page.waitForEvent('download');
-    await this.root.getByRole('button', named('configs:downloadZip')).click();
+    await this.root
+      .getByRole('button', named('configs:downloadZip'))
+      .or(this.root.getByRole('button', named('configs:downloadDraft')))
+      .click();
     return download;
   }
 }

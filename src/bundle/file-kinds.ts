@@ -1,14 +1,14 @@
-/** The purpose of a file in the bundle, independent of its host. */
+/** The purpose of a file in the bundle, independent of its host, in the order of lists. */
 export const fileKinds = [
   'docs',
   'install',
-  'keepalived',
   'haproxy',
   'nginx',
-  'etcd',
-  'pki',
+  'keepalived',
   'kubeadm',
   'kube-vip',
+  'etcd',
+  'pki',
   'system',
   'firewall',
   'cloud',

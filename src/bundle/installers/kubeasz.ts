@@ -1,11 +1,10 @@
-import { hostFiles } from './host-files.ts';
+import { hostFiles, kubeaszName, installCommand } from './host-files.ts';
 import {
   printAnsibleIni,
   type AnsibleHost,
   type AnsibleSection,
   type AnsibleVariable,
 } from '../../format/ansible-ini.ts';
-import { identifierSlug } from '../../format/slug.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
 import { message, type Message } from '../../design/model/message.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
@@ -53,13 +52,14 @@ export const kubeaszExporter: Exporter = {
     if (groups === undefined) return withoutGroups(context, hostFiles.kubeasz);
     const masters = hostsOf(groups.controlPlanes);
     if (masters.length === 0) return { files: [], ...remarks(context, groups) };
-    const name = identifierSlug(context.index.topology.cluster.clusterName, 'kubernetes');
+    const { cluster } = context.index.topology;
+    const name = kubeaszName(cluster);
     const content = printAnsibleIni({
       heading: [
         context.header,
         `ezctl new ${name}`,
         `Put this at /etc/kubeasz/clusters/${name}/hosts, then:`,
-        `ezctl setup ${name} all`,
+        installCommand('kubeasz', cluster),
         ...releaseComment('kubeasz', context),
         'Set the Kubernetes version and further API names (MASTER_CERT_HOSTS) in config.yml in the same folder.',
       ],

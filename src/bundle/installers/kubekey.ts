@@ -1,5 +1,5 @@
 import { usualAccess } from '../../design/site/access.ts';
-import { hostFiles } from './host-files.ts';
+import { hostFiles, installCommand } from './host-files.ts';
 import { identifierSlug } from '../../format/slug.ts';
 import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { ipFamily, parseCidr } from '../../design/model/ip.ts';
@@ -80,7 +80,7 @@ export const kubekeyExporter: Exporter = {
           hostFiles.kubekey,
           'Inventory',
           [
-            'For kubekey 4: kk create cluster -i inventory.yaml -c config.yaml',
+            `For kubekey 4: ${installCommand('kubekey', context.index.topology.cluster)}`,
             ...releaseComment('kubekey', context),
             isRoot(context.site.access)
               ? 'kubekey logs in as root with the keys in ~/.ssh. If that does not fit, set user and private_key in the connector. Do not put passwords here.'

@@ -1,5 +1,5 @@
 import { usualAccess, type Access } from '../../design/site/access.ts';
-import { hostFiles } from './host-files.ts';
+import { hostFiles, installCommand } from './host-files.ts';
 import { sh } from '../../format/shell.ts';
 import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { canonicalIp, parseCidr, type Cidr, type IpFamily } from '../../design/model/ip.ts';
@@ -57,7 +57,7 @@ export const kubesprayExporter: Exporter = {
     return {
       files: [
         file('hosts.yaml', inventory(context, groups), [
-          'In a kubespray checkout, run: ansible-playbook -i inventory/hosts.yaml -b cluster.yml',
+          `In a kubespray checkout, run: ${installCommand('kubespray', context.index.topology.cluster)}`,
           ...releaseComment('kubespray', context),
         ]),
         file('group_vars/all/all.yml', forAll(context)),

@@ -90,3 +90,25 @@ it('repeats from a step, and never returns to the steps before it', () => {
 it.each([['--from'], ['--from', '7'], ['--from', '.'], ['--force']])('refuses %s %s', (...args) => {
   expect(scriptOf({ run: [does('a')] })(args)).toMatchObject({ status: 2, did: [] });
 });
+
+it('does not start for a draft unless it is told that the examples are right', () => {
+  const example = `Address of $(touch hacked): 192.0.2.10`;
+  const step = {
+    title: verbatim('part'),
+    run: [does('a'), commands('false')],
+    check: [],
+    undo: [],
+  };
+  const script = stepScript('test', 'RUNBOOK.md', [{ number: 0, step }], 'en', [verbatim(example)]);
+  writeFileSync(at('setup.sh'), script);
+  const run = (...args: string[]) =>
+    spawnSync('sh', [at('setup.sh'), ...args], { encoding: 'utf8' });
+  for (const refused of [run(), run('--from', '0')]) {
+    expect(refused.status).toBe(2);
+    expect(refused.stderr).toContain(example);
+  }
+  expect(run('--dry-run').stdout).toContain('echo a');
+  expect(['did', 'logs', 'hacked'].filter((name) => existsSync(at(name)))).toEqual([]);
+  expect(run('--examples-are-right').stderr).toContain('sh setup.sh --examples-are-right');
+  expect(readFileSync(at('did'), 'utf8')).toBe('a\n');
+});

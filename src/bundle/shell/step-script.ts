@@ -17,18 +17,22 @@ export interface Numbered {
 /**
  * A script that runs the commands of the page, block by block. It has no logic for Kubernetes.
  * @param page with the same steps for people, such as `RUNBOOK.md`
+ * @param examples values that nobody has stated. With any, the script must be told that they are right.
  */
 export function stepScript(
   header: string,
   page: string,
   steps: readonly Numbered[],
   language: Language,
+  examples: readonly Message[] = [],
 ): string {
   const say = (said: Message): string => renderMessage(said, language);
   return script(
     [header, `Carries out ${page}, and stops at the first failure. Run it again to go on there.`],
     [
       `page=${page}`,
+      ...options.split('\n'),
+      ...(examples.length === 0 ? [] : draftGuard(examples.map(say))),
       ...runner.split('\n'),
       ...steps.flatMap(({ number, step }) => [
         '',
@@ -49,18 +53,33 @@ export function stepScript(
   );
 }
 
-const runner = String.raw`cd "$(dirname -- "$0")"
-self=$(basename -- "$0") dry_run=no from='' began=$(date +%s)
-usage() { echo "usage: sh $self [--dry-run] [--from STEP]" >&2; exit 2; }
+function draftGuard(examples: readonly string[]): string[] {
+  return [
+    'if [ "$dry_run" = no ] && [ "$examples_are_right" = no ]; then',
+    '    echo "This bundle is a draft. Nobody has stated the following, so Quorate chose it:" >&2',
+    hereDocument('cat >&2', examples.map((each) => `  - ${plainText(each)}\n`).join('')),
+    '    echo "Nothing was changed. Enter the real values in the design, and export again." >&2',
+    '    echo "If all of these are right, start with: sh $self --examples-are-right" >&2',
+    '    exit 2',
+    'fi',
+  ];
+}
+
+const options = String.raw`cd "$(dirname -- "$0")"
+self=$(basename -- "$0") dry_run=no examples_are_right=no from='' began=$(date +%s)
+again="sh $self"
+usage() { echo "usage: sh $self [--dry-run] [--from STEP] [--examples-are-right]" >&2; exit 2; }
 while [ $# -gt 0 ]; do
     case $1 in
         --dry-run) dry_run=yes ;;
+        --examples-are-right) examples_are_right=yes again="sh $self $1" ;;
         --from) cut -d' ' -f1,2 "$self" | grep -qxF "step ${'$'}{2:-}" || usage; from=$2; shift ;;
         *) usage ;;
     esac
     shift
-done
-# What is done is noted here, apart for each version of this script.
+done`;
+
+const runner = String.raw`# What is done is noted here, apart for each version of this script.
 logs=logs/$(cksum <"$self" | cut -d' ' -f1)
 if [ "$dry_run" = no ]; then
     # The logs can show details of the hosts.
@@ -82,7 +101,7 @@ by_hand() {
     printf '  Your turn: '; cat
     [ "$dry_run" = no ] || return 0
     : >"$log.shown"
-    echo "  See step $number in $page. Then go on with: sh $self"
+    echo "  See step $number in $page. Then go on with: $again"
     exit 3
 }
 block() {
@@ -93,7 +112,7 @@ block() {
     if [ "$1" = asks ]; then : >"$log"; sh -c "$commands" <&3 || status=$?; else sh -c "$commands" </dev/null >"$log" 2>&1 || status=$?; fi
     if [ "$status" != 0 ]; then
         tail -n 12 "$log" | sed 's/^/    /' >&2
-        echo "Step $number has failed. See $log, and this step in $page. Then go on with: sh $self" >&2
+        echo "Step $number has failed. See $log, and this step in $page. Then go on with: $again" >&2
         exit 1
     fi
     : >"$log.done"

@@ -1,15 +1,8 @@
 // @vitest-environment jsdom
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { embedCode, type EmbedChoice } from './embed-code.ts';
+import { embedCode } from './embed-code.ts';
 
-const choice: EmbedChoice = {
-  form: 'iframe',
-  width: 800,
-  height: 500,
-  theme: null,
-  language: null,
-};
 const base = 'https://example.org/quorate/';
 
 function elementsOf(code: string): Element[] {
@@ -20,31 +13,8 @@ function elementsOf(code: string): Element[] {
 
 describe('embed code', () => {
   it('is an iframe of the embed page', () => {
-    expect(embedCode({ base, word: 'quorate1:abc', name: 'prod' }, choice)).toBe(
-      '<iframe src="https://example.org/quorate/embed.html#quorate1:abc" title="prod" width="800" height="500" loading="lazy" frameborder="0"></iframe>',
-    );
-  });
-
-  it('includes the chosen theme and language', () => {
-    const code = embedCode(
-      { base, word: 'quorate1:abc', name: 'prod' },
-      { ...choice, width: '100%', theme: 'dark', language: 'zh' },
-    );
-    const [frame] = elementsOf(code);
-    expect(frame?.getAttribute('src')).toBe(`${base}embed.html?theme=dark&lang=zh#quorate1:abc`);
-    expect(frame?.getAttribute('width')).toBe('100%');
-  });
-
-  it('can be a script with a custom element', () => {
-    const code = embedCode(
-      { base, word: 'quorate1:abc', name: 'prod' },
-      { ...choice, form: 'component', theme: 'light' },
-    );
-    expect(code).toBe(
-      [
-        '<script type="module" src="https://example.org/quorate/quorate-diagram.js"></script>',
-        '<quorate-diagram data="quorate1:abc" title="prod" width="800" height="500" theme="light"></quorate-diagram>',
-      ].join('\n'),
+    expect(embedCode({ base, word: 'quorate1:abc', name: 'prod' })).toBe(
+      '<iframe src="https://example.org/quorate/embed.html#quorate1:abc" title="prod" width="100%" height="500" loading="lazy" frameborder="0"></iframe>',
     );
   });
 
@@ -55,18 +25,15 @@ describe('embed code', () => {
           fc.string(),
           fc.constantFrom('"><script>alert(1)</script>', "' onload='x", '&lt;'),
         ),
-        fc.constantFrom('iframe' as const, 'component' as const),
-        (name, form) => {
-          const code = embedCode({ base, word: 'quorate1:abc', name }, { ...choice, form });
+        (name) => {
+          const code = embedCode({ base, word: 'quorate1:abc', name });
           const elements = elementsOf(code);
           const [shown] = elements.slice(-1);
-          expect(elements.map(({ localName }) => localName)).toEqual(
-            form === 'iframe' ? ['iframe'] : ['script', 'quorate-diagram'],
-          );
+          expect(elements.map(({ localName }) => localName)).toEqual(['iframe']);
           expect(shown?.getAttribute('title')).toBe(
             name.replaceAll(/\s+/g, ' ').replaceAll('\0', '\u{fffd}'),
           );
-          expect(shown?.attributes).toHaveLength(form === 'iframe' ? 6 : 4);
+          expect(shown?.attributes).toHaveLength(6);
         },
       ),
     );

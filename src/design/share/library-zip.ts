@@ -17,7 +17,7 @@ export interface LibraryVersion {
   /** Milliseconds since 1970. */
   readonly savedAt: number;
   /** Whether the user saved it, or the page did so automatically. */
-  readonly origin: 'user' | 'restore';
+  readonly origin: 'user' | 'restore' | 'export';
   readonly text: string;
 }
 
@@ -176,7 +176,10 @@ function readManifest(text = ''): Map<string, Listed> {
                 name: textOf(version['name'], 120),
                 note: textOf(version['note'], 2000),
                 savedAt: version['savedAt'],
-                origin: version['origin'] === 'user' ? 'user' : 'restore',
+                origin:
+                  version['origin'] === 'user' || version['origin'] === 'export'
+                    ? version['origin']
+                    : 'restore',
               },
             ]
           : [],

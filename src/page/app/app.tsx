@@ -19,7 +19,6 @@ import { Dock } from './dock.tsx';
 import { FileDrop } from './file-drop.tsx';
 import { lazyFeature } from './lazy-feature.ts';
 import { Notices } from './notices.tsx';
-import { Printing } from './printing.tsx';
 import type { Services } from './services.ts';
 import { keepEarlyKey, typeEarlyKeys } from './early-keys.ts';
 import { handleShortcut } from './shortcuts.ts';
@@ -117,7 +116,6 @@ function Shell({ services }: Pick<AppProps, 'services'>): ReactNode {
           <PartBoundary>
             <BackupHint />
           </PartBoundary>
-          <Printing />
           <LiveRegion />
           <Dialogs services={services} />
         </ToastProvider>

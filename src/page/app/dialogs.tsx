@@ -18,7 +18,6 @@ interface DialogProps extends Pick<Services, 'storage' | 'versions' | 'disk'> {
 }
 
 const palette = () => import('../features/command-palette/command-palette.tsx');
-const exports = async () => (await import('../features/export/export-dialog.tsx')).ExportDialog;
 const chooser = () => import('../features/command-palette/choose-target.tsx');
 
 /** Loads each dialog when it opens. */
@@ -33,8 +32,8 @@ export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<Dial
   present: async () => (await import('../features/presentation/present-dialog.tsx')).PresentDialog,
   presentation: async () =>
     (await import('../features/presentation/presentation.tsx')).Presentation,
-  export: exports,
-  share: exports,
+  export: async () => (await import('../features/export/export-popover.tsx')).ExportPopover,
+  'copy-by-hand': async () => (await import('../features/export/copy-by-hand.tsx')).CopyByHand,
   'paste-rows': async () => (await import('../features/hosts/paste-dialog.tsx')).PasteDialog,
   'fix-all': async () => (await import('../features/problems/fix-all-dialog.tsx')).FixAllDialog,
   connect: async () => (await chooser()).ConnectTo,

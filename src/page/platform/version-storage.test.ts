@@ -35,6 +35,11 @@ describe('the versions of a design', () => {
     expect(versionsToDelete(full, version(0))).toEqual([]);
   });
 
+  it('keep the exports, however many others are saved automatically', () => {
+    const exports = many(versionLimits.automatic, 'export');
+    expect(versionsToDelete(exports, version(99, 'restore'))).toEqual([]);
+  });
+
   it('replace older ones at the limit if saved automatically', () => {
     const automatic = many(versionLimits.automatic, 'restore');
     const surplus = versionsToDelete([...many(50), ...automatic], version(99, 'restore'));

@@ -3,9 +3,9 @@ import { lazyDatabase } from './database.ts';
 
 /**
  * `user`: saved by the user. `restore`: saved automatically, after an import or before a
- * replacement.
+ * replacement. `export`: saved by a download of the zip, and named by its date until it is renamed.
  */
-export type VersionOrigin = 'user' | 'restore';
+export type VersionOrigin = 'user' | 'restore' | 'export';
 
 /** A saved version of a design. Its text never changes. */
 export interface StoredVersion {
@@ -22,7 +22,7 @@ export interface StoredVersion {
 
 /**
  * Versions stored per design. At the limit, a manual save is refused. An automatic one replaces the
- * oldest.
+ * oldest of its origin.
  */
 export const versionLimits = { byHand: 50, automatic: 10 } as const;
 
@@ -58,8 +58,14 @@ export function openVersionStorage(name = 'quorate-versions'): VersionStorage {
   const database = lazyDatabase<VersionSchema>(name, (db) => {
     db.createObjectStore('versions', { keyPath: 'id' }).createIndex('designId', 'designId');
   });
-  return {
+  let adopted: Promise<void> | undefined;
+  const storage: VersionStorage = {
     async list(designId) {
+      // After a failure, the old exports stay where they are until the page is loaded again.
+      adopted ??= import('./old-exports.ts')
+        .then(({ adoptOldExports }) => adoptOldExports((version) => storage.add(version)))
+        .catch(() => undefined);
+      await adopted;
       return newestFirst(
         await (await database()).getAllFromIndex('versions', 'designId', designId),
       );
@@ -92,6 +98,7 @@ export function openVersionStorage(name = 'quorate-versions'): VersionStorage {
       await (await database()).delete('versions', id);
     },
   };
+  return storage;
 }
 
 /** Newest first. Versions with the same time are sorted by id, descending. */
@@ -106,7 +113,7 @@ export function versionsToDelete(
 ): readonly StoredVersion[] | undefined {
   const byHand = version.origin === 'user';
   const alike = newestFirst(
-    others.filter(({ id, origin }) => id !== version.id && (origin === 'user') === byHand),
+    others.filter(({ id, origin }) => id !== version.id && origin === version.origin),
   );
   if (byHand) return alike.length >= versionLimits.byHand ? undefined : [];
   return alike.slice(versionLimits.automatic - 1);

@@ -22,9 +22,10 @@ export interface DialogProps {
   flush?: boolean | undefined;
   /**
    * - `search`: near the top of the page, with a title only for screen readers. Escape closes it.
-   * - `tabs`: the content is `Tabs`, and their row begins with the title.
+   * - `popover`: below the end of the top bar, without a title, and the page stays bright. On a
+   *   small screen, it is a sheet like the others.
    */
-  look?: 'plain' | 'search' | 'tabs' | undefined;
+  look?: 'plain' | 'search' | 'popover' | undefined;
   /** Element to focus first. The default is the first control. */
   initialFocus?: RefObject<HTMLElement | null> | undefined;
   /** Called after the dialog has closed and the focus has returned. */
@@ -80,10 +81,20 @@ export function Dialog({
   return (
     <RadixDialog.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <RadixDialog.Portal>
-        <div className={styles['scrim']} data-scrim data-testid={testIds.dialogScrim} />
-        <div className={cx(styles['place'], search && styles['high'])}>
+        <div
+          className={cx(styles['scrim'], look === 'popover' && styles['clear'])}
+          data-scrim
+          data-testid={testIds.dialogScrim}
+        />
+        <div
+          className={cx(
+            styles['place'],
+            search && styles['high'],
+            look === 'popover' && styles['popover'],
+          )}
+        >
           <RadixDialog.Content
-            className={cx(styles['dialog'], styles[size], look === 'tabs' && styles['tabs'])}
+            className={cx(styles['dialog'], styles[size])}
             data-testid={testId}
             onOpenAutoFocus={focusFirst}
             onCloseAutoFocus={giveBack}

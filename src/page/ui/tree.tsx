@@ -9,7 +9,10 @@ import { findByPrefix, useTypeahead } from './typeahead.ts';
 /** A node of a {@link Tree}, and how it is shown. */
 export interface TreeItem extends TreeNode {
   icon?: IconComponent | undefined;
-  /** A mark at the end of the row. */
+  isStrong?: boolean | undefined;
+  /** Right after the label. */
+  mark?: ReactNode;
+  /** A hint at the end of the row. */
   badge?: ReactNode;
   title?: string | undefined;
   /** Dims the row, for example if there is nothing to open. */
@@ -100,14 +103,14 @@ export function Tree({
   };
 
   return (
-    <ul ref={root} role="tree" aria-label={label} className={styles['tree']} data-testid={testId}>
+    <ul ref={root} role="tree" aria-label={label} data-testid={testId}>
       {rows.map((row, at) => {
-        const { id, icon: Icon, badge, title, isMuted } = row.node;
+        const { id, icon: Icon, mark, badge, title, isMuted, isStrong } = row.node;
         return (
           <li
             key={id}
             role="treeitem"
-            className={cx(styles['item'], isMuted && styles['muted'])}
+            className={cx(styles['item'], isMuted && styles['muted'], isStrong && styles['strong'])}
             tabIndex={row === stop ? 0 : -1}
             aria-level={row.level}
             aria-posinset={row.position}
@@ -122,18 +125,15 @@ export function Tree({
               if (row.expandable) toggle(id);
             }}
           >
-            {Array.from({ length: row.level - 1 }, (_unused, depth) => (
-              <span key={depth} className={styles['guide']} />
-            ))}
-            <span className={styles['chevron']}>
-              {row.expandable && <ChevronRight size={13} aria-hidden />}
+            <span className={styles['icon']}>
+              {row.expandable ? (
+                <ChevronRight size={14} aria-hidden />
+              ) : (
+                Icon && <Icon size={14} aria-hidden />
+              )}
             </span>
-            {Icon && (
-              <span className={styles['icon']}>
-                <Icon size={14} aria-hidden />
-              </span>
-            )}
             <span className={styles['label']}>{row.node.label}</span>
+            {mark}
             {badge !== undefined && <span className={styles['badge']}>{badge}</span>}
           </li>
         );

@@ -55,6 +55,11 @@ export function printMarkdown(report: BlockPart, language: Language): string {
   return markdownDocument([...blocksOf(report).flatMap(print), ...embedded]);
 }
 
+/** Like {@link printMarkdown}, for a report without code. Hugo would run what is in braces. */
+export function printForHugo(report: BlockPart, language: Language): string {
+  return withoutBraces(printMarkdown(report, language));
+}
+
 /** A table for a page of a site. MDX and Hugo would run what is in braces. */
 export function tableForPage(
   format: 'markdown' | 'hugo' | 'asciidoc',

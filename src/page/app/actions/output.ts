@@ -13,11 +13,11 @@ import { localizedTexts, message, type Language } from '../../../design/model/me
 import { writeClipboard } from '../../platform/clipboard.ts';
 import { saveFile } from '../../platform/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
-import { pageAddress } from '../../platform/page-address.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { copyDocument } from '../../platform/react/copy-document.ts';
-import { keepExport } from '../../platform/react/last-export.ts';
+import { copyShared } from '../../platform/react/copy-shared.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
+import type { VersionStorage } from '../../platform/version-storage.ts';
 import type { Services } from '../services.ts';
 import { components, content, opens } from './action-helpers.ts';
 import { runTask } from './long-task.ts';
@@ -31,13 +31,11 @@ const texts = localizedTexts({
   mermaidCopied: 'Mermaid text copied.',
   mermaidRefused:
     'The browser blocked copying. Select the text in the Mermaid panel and copy it there.',
-  linkCopied:
-    'Link copied ({length} characters). The link contains the whole design. Nothing is stored on a server.',
-  linkLong:
-    'Link copied ({length} characters). Some chat and mail programs cut links after 2,000. Test the link where you paste it, or send the topology file.',
+  notKept:
+    'The zip was downloaded, but this browser could not save the version. To plan a later change, keep the zip.',
 });
 
-export const outputActions = ({ language }: Services) =>
+export const outputActions = ({ language, versions }: Services) =>
   ({
     present: {
       icon: Presentation,
@@ -49,7 +47,7 @@ export const outputActions = ({ language }: Services) =>
       icon: Download,
       shortcuts: ['Shift+E'],
       needs: [components],
-      run: (workspace) => downloadBundle(workspace, language()),
+      run: (workspace) => downloadBundle(workspace, versions),
     },
     'download-review': {
       icon: ClipboardCheck,
@@ -61,36 +59,48 @@ export const outputActions = ({ language }: Services) =>
       needs: [components],
       run: (workspace) => copyDocument(workspace, language()),
     },
-    // The browser opens its dialog, and `Printing` renders the page for it.
-    print: { icon: Printer, shortcuts: ['Mod+P'], byBrowser: true, run: () => print() },
+    print: {
+      icon: Printer,
+      shortcuts: ['Mod+P'],
+      worksInText: true,
+      needs: [content],
+      run: async (workspace) =>
+        (await import('../../features/export/print-page.ts')).printPage(workspace),
+    },
     'copy-mermaid': {
       icon: ClipboardCopy,
       shortcuts: ['Shift+C'],
       needs: [components],
-      run: (workspace) => copyMermaid(workspace, language()),
+      run: copyMermaid,
     },
     'copy-share-link': {
       icon: Link,
       shortcuts: ['Shift+L'],
       needs: [content],
-      run: copyShareLink,
+      run: (workspace) => copyShared(workspace, 'link'),
     },
     export: { icon: ImageDown, needs: [content], run: opens('export') },
   }) satisfies ActionRows;
 
-function downloadBundle({ document, session }: Workspace, language: Language): Promise<void> {
+/** Every download of the zip: its name says whether it is a draft, and it saves a version. */
+function downloadBundle({ document, session }: Workspace, versions: VersionStorage): Promise<void> {
+  const { language, notify, set } = session.getState();
   const { topology, designId } = document.getState();
   const input = { topology, language };
   return runTask(session, texts.writing, async (signal, onProgress) => {
     try {
-      const { zip, ...kept } = await runJob('bundleZip', input, { signal, onProgress });
-      saveFile(`quorate-${fileSlug(topology.metadata.name, 'design')}.zip`, zip, 'application/zip');
-      await keepExport({ designId, exportedAt: Date.now(), ...kept });
+      const { zip, isDraft } = await runJob('bundleZip', input, { signal, onProgress });
+      const name = fileSlug(topology.metadata.name, 'design');
+      saveFile(`${name}${isDraft ? '-draft' : ''}.zip`, zip, 'application/zip');
     } catch (error) {
       if (signal.aborted) return;
-      session.getState().notify('error', message(texts.noBundle, { error: String(error) }));
-      session.getState().set({ panel: 'files' });
+      notify('error', message(texts.noBundle, { error: String(error) }));
+      set({ panel: 'files' });
+      return;
     }
+    await import('../../platform/keep-export.ts')
+      .then(({ keepExport }) => keepExport(versions, designId, topology))
+      .catch(() => notify('warning', message(texts.notKept)));
   });
 }
 
@@ -105,53 +115,16 @@ async function downloadReview({ document, session }: Workspace, language: Langua
   }
 }
 
-async function copyMermaid(
-  { document, session, preferences }: Workspace,
-  reader: Language,
-): Promise<void> {
-  const { diagramView, notify, set } = session.getState();
-  const file = import('../../platform/doc-file.ts').then(({ docFile }) =>
-    docFile(document.getState().topology, diagramView, 'mermaid', {
-      reader,
-      carry: preferences.getState().carryDesign,
-    }),
+async function copyMermaid(workspace: Workspace): Promise<void> {
+  const { notify, set } = workspace.session.getState();
+  const text = import('../../platform/mermaid-text.ts').then(({ mermaidToCopy }) =>
+    mermaidToCopy(workspace),
   );
-  const copied = await tryToCopy(file.then(({ content }) => content.toString()));
-  const { lacks } = await file;
-  if (!copied) {
+  try {
+    await writeClipboard(text);
+    notify('ok', message(texts.mermaidCopied));
+  } catch {
     notify('warning', message(texts.mermaidRefused));
     set({ panel: 'mermaid' });
-    return;
   }
-  notify('ok', message(texts.mermaidCopied));
-  for (const lack of lacks) notify('warning', lack);
-}
-
-async function copyShareLink({ document, session }: Workspace): Promise<void> {
-  const { notify, set } = session.getState();
-  const made = import('../../../design/share/share-link.ts').then(({ shareLink }) =>
-    shareLink(document.getState().topology, pageAddress()),
-  );
-  const url = made.then((link) => {
-    if (!link.ok) throw new Error(link.reason);
-    return link.url;
-  });
-  const copied = await tryToCopy(url);
-  const link = await made;
-  if (!link.ok || !copied) {
-    // The dialog lets the user copy the link by hand, or explains why there is none.
-    set({ dialog: { id: 'share' } });
-    return;
-  }
-  const data = { length: link.url.length };
-  if (link.long) notify('warning', message(texts.linkLong, data));
-  else notify('ok', message(texts.linkCopied, data));
-}
-
-/** Copies a text. Returns false if the browser blocks it or there is no text. */
-function tryToCopy(text: Promise<string>): Promise<boolean> {
-  return writeClipboard(text).then(
-    () => true,
-    () => false,
-  );
 }

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { Topology } from '../../../design/model/topology.ts';
 import { newVersion } from '../../platform/new-version.ts';
+import { useTime } from '../../platform/react/use-time.ts';
 import { useDocument, useText } from '../../platform/react/workspace.tsx';
 import { storageFault } from '../../platform/storage-fault.ts';
 import {
@@ -37,14 +38,20 @@ export function useVersions(storage: VersionStorage): Versions {
   const designId = useDocument((state) => state.designId);
   const [list, setList] = useState<readonly StoredVersion[] | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
-  const reload = useCallback(
-    () =>
-      storage.list(designId).then(setList, (error: unknown) => {
+  const time = useTime();
+  const reload = useCallback(() => {
+    const named = (version: StoredVersion): StoredVersion =>
+      version.origin === 'export' && version.name === ''
+        ? { ...version, name: t('version.exported', { date: time(version.savedAt) }) }
+        : version;
+    return storage.list(designId).then(
+      (all) => setList(all.map(named)),
+      (error: unknown) => {
         setList([]);
         setProblem(t('version.unreadable', { error: say(storageFault(error)) }));
-      }),
-    [storage, designId, t, say],
-  );
+      },
+    );
+  }, [storage, designId, t, say, time]);
   useEffect(() => void reload(), [reload]);
   const change = (made: Promise<void>): void => {
     setProblem(null);

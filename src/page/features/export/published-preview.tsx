@@ -4,25 +4,14 @@ import { drawnJob } from '../../../picture/files/drawn/drawn-job.ts';
 import { browserPainter } from '../../platform/browser-painter.ts';
 import { useSession, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import styles from './export.module.css';
 import { texts } from './texts.ts';
 import type { PictureChoices } from '../../platform/react/drawn-options.ts';
 
-export interface PublishedPreviewProps {
-  readonly options: PictureChoices;
-  /** As in CSS. Its own width by default. */
-  readonly width?: number | string;
-}
-
 /** The design as readers of a document see it. */
-export function PublishedPreview({ options, width }: PublishedPreviewProps): ReactNode {
+export function PublishedPreview({ options }: { readonly options: PictureChoices }): ReactNode {
   const t = useTexts(texts);
   const url = useImageUrl(useDrawing(options));
-  return (
-    url !== null && (
-      <img className={styles['picture']} src={url} alt={t('picture.preview')} style={{ width }} />
-    )
-  );
+  return url !== null && <img src={url} alt={t('picture.preview')} />;
 }
 
 function useDrawing(options: PictureChoices): string {

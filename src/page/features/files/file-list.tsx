@@ -1,178 +1,153 @@
-import { File, FileTerminal, FileX2, Folder, SearchX } from 'lucide-react';
+import { FileText, Terminal } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import type { BundleChanges, FileChange } from '../../../change/compare-bundles.ts';
+import { fileKind } from '../../../bundle/file-kinds.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { Badge } from '../../ui/badge.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { Tree, type TreeItem } from '../../ui/tree.tsx';
-import styles from './configs.module.css';
-import {
-  fileTree,
-  folderIds,
-  foldersAbove,
-  isOpenAtFirst,
-  kindTree,
-  matchesQuery,
-  pathsBelow,
-  type FileNode,
-} from './file-tree.ts';
-import { isChanged, type ListedFile } from './listed-files.ts';
-import { useConfigsMemory } from './panel-memory.ts';
+import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
+import type { AboutBundle } from './bundle-state.tsx';
+import { baseName, fileGroups, folderOf } from './file-groups.ts';
+import styles from './files.module.css';
 import { texts } from './texts.ts';
 
-export interface FileListProps {
-  readonly listed: readonly ListedFile[];
-  readonly changes: BundleChanges;
-  readonly changedOnly: boolean;
-  readonly by: 'host' | 'kind';
-  /** Path of the file that is shown. */
-  readonly selected: string | undefined;
+interface FileListProps extends AboutBundle {
+  readonly hidden: boolean;
+  /** What the search field shows. `query` follows it. */
+  readonly typed: string;
+  readonly query: string;
+  readonly onType: (text: string) => void;
+  readonly selected: string | null;
+  /** Whether the arrow keys open files. */
+  readonly followsFocus: boolean;
+  readonly onSelect: (path: string) => void;
 }
 
-/** The files as a tree that can be filtered by name. */
-export function FileList({ listed, changes, changedOnly, by, selected }: FileListProps): ReactNode {
+/** A search opens the groups that it finds, unless their rows would bury the list. */
+const mostOpened = 30;
+
+/** Where to start, then each host with its files by name, then the rest. */
+export function FileList(props: FileListProps): ReactNode {
+  const { bundle, installer, hidden, typed, query, onType, selected, followsFocus, onSelect } =
+    props;
   const t = useTexts(texts);
-  const { toggled, set } = useConfigsMemory();
-  const [query, setQuery] = useState('');
-  const filtered = changedOnly || query.trim() !== '';
-  const nodes = useMemo(() => {
-    const paths = listed
-      .filter(({ path }) => matchesQuery(path, query.trim()))
-      .filter((each) => !changedOnly || isChanged(each, changes))
-      .map(({ path }) => path);
-    return by === 'kind' ? kindTree(paths, (kind) => t(`kinds.${kind}`)) : fileTree(paths);
-  }, [listed, query, changedOnly, changes, by, t]);
-  const byPath = useMemo(() => new Map(listed.map((each) => [each.path, each])), [listed]);
-  const all = useMemo(() => folderIds(nodes), [nodes]);
-  // While a filter is active, all folders are open. Folders closed then are open again with the
-  // next filter.
-  const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
-  const against = useMemo(
-    () =>
-      toggled ?? new Set(foldersAbove(nodes, selected ?? '').filter((id) => !isOpenAtFirst(id))),
-    [toggled, nodes, selected],
-  );
-  const open = useMemo(
+  const groups = useMemo(() => fileGroups(bundle, installer, query), [bundle, installer, query]);
+  const absent = new Set(bundle.absent.map(({ path }) => path));
+  const withExamples = new Set(bundle.examples.map(({ element }) => element));
+  const leaf = (path: string, hint?: string, label = baseName(path)): TreeItem => ({
+    id: path,
+    label,
+    title: path,
+    isMuted: absent.has(path),
+    badge: absent.has(path) ? t('list.absent') : hint,
+  });
+  const group = (id: string, label: string, children: readonly TreeItem[]): TreeItem => ({
+    id,
+    label,
+    children,
+    badge: t('list.count', { count: children.filter((each) => each.isMuted !== true).length }),
+  });
+  /** What a file belongs to, if its name does not say so. */
+  const hintOf = (path: string): string | undefined => {
+    const [folder = '', name = ''] = path.split('/').slice(-2);
+    const kind = fileKind(path);
+    if (folder.endsWith('.service.d')) return folder;
+    if (kind === 'firewall') return t('list.firewall');
+    if (kind === 'system') return folder;
+    return kind === 'install' || name.includes(kind) ? undefined : kind;
+  };
+  const startHints = new Map([
+    ['setup.sh', t('list.setup')],
+    ['RUNBOOK.md', t('list.runbook')],
+    ['tools/README.md', 'tools'],
+  ]);
+  const sections = {
+    start: groups.start.map((path) => ({
+      ...leaf(path, startHints.get(path)),
+      icon: path.endsWith('.sh') ? Terminal : FileText,
+    })),
+    hosts: groups.hosts.map(({ id, name, folder, paths }) => ({
+      ...group(
+        folder,
+        name,
+        paths.map((path) => leaf(path, hintOf(path))),
+      ),
+      isStrong: true,
+      mark: withExamples.has(id) && (
+        <i className={styles['dot']}>
+          <VisuallyHidden>{t('list.hasExamples')}</VisuallyHidden>
+        </i>
+      ),
+    })),
+    rest: (['docs', 'others'] as const).flatMap((id) =>
+      groups[id].length === 0
+        ? []
+        : group(
+            `${id}/`,
+            t(`list.${id}`),
+            groups[id].map((path) =>
+              leaf(path, path.split('/').slice(0, -1).slice(0, 2).join('/')),
+            ),
+          ),
+    ),
+  };
+  const folders = [...sections.hosts, ...sections.rest];
+  const [opened, setOpened] = useState<ReadonlySet<string>>(
     () =>
       new Set(
-        all.filter((id) => (filtered ? !closed.has(id) : isOpenAtFirst(id) !== against.has(id))),
+        folders
+          .filter(({ children }) => children?.some(({ id }) => id === selected))
+          .map(({ id }) => id),
       ),
-    [all, filtered, closed, against],
   );
-  const setOpen = (next: ReadonlySet<string>): void => {
-    if (filtered) {
-      setClosed(new Set(all.filter((id) => !next.has(id))));
-      return;
-    }
-    const elsewhere = [...against].filter((id) => !all.includes(id));
-    const here = all.filter((id) => next.has(id) !== isOpenAtFirst(id));
-    set({ toggled: new Set([...elsewhere, ...here]) });
-  };
+  const [found, setFound] = useState<{ query: string; opened: ReadonlySet<string> } | null>(null);
+  const expanded =
+    query === ''
+      ? opened
+      : found?.query === query
+        ? found.opened
+        : new Set(folders.slice(0, mostOpened).map(({ id }) => id));
 
-  const list = useRef<HTMLDivElement>(null);
-  // When the panel opens, scroll to the selected file.
+  const list = useRef<HTMLElement>(null);
+  const wasHidden = useRef(hidden);
   useEffect(() => {
-    list.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
-  }, []);
+    const row = list.current?.querySelector<HTMLElement>('[aria-selected=true]');
+    row?.scrollIntoView({ block: 'nearest' });
+    // The button that led back to the list is gone.
+    if (wasHidden.current && !hidden) row?.focus();
+    wasHidden.current = hidden;
+  }, [hidden]);
 
-  const changed = (path: string): boolean => {
-    const file = byPath.get(path);
-    return file !== undefined && isChanged(file, changes);
-  };
-  const item = (node: FileNode): TreeItem =>
-    node.children === undefined
-      ? leaf(node, byPath.get(node.id)?.state ?? 'written', changes.files.get(node.id))
-      : {
-          id: node.id,
-          label: node.label,
-          icon: Folder,
-          badge: (
-            <FolderBadge files={node.files} changed={pathsBelow(node).filter(changed).length} />
-          ),
-          children: node.children.map(item),
-        };
-
+  const shown = (['start', 'hosts', 'rest'] as const).filter((id) => sections[id].length > 0);
   return (
-    <div className={styles['files']}>
+    <nav ref={list} className={styles['list']} aria-label={t('list.title')} hidden={hidden}>
       <SearchField
         className={styles['search']}
-        label={t('search')}
-        value={query}
-        onChange={(next) => {
-          setQuery(next);
-          setClosed(new Set());
-        }}
+        label={t('list.search')}
+        value={typed}
+        onChange={onType}
       />
-      <div ref={list} className={styles['tree']}>
-        {nodes.length === 0 ? (
-          <EmptyState icon={SearchX} title={t('noMatch')} text={t('noMatchText')} />
-        ) : (
+      {shown.length === 0 && <output>{t('list.noMatch')}</output>}
+      {shown.map((id) => (
+        <div key={id}>
+          <h3>{t(`list.${id}`)}</h3>
           <Tree
-            label={t('files')}
-            items={nodes.map(item)}
-            expanded={open}
-            onExpandedChange={setOpen}
-            selected={selected}
-            selectionFollowsFocus
-            onSelect={(id) => {
-              // Keep the folders open that contain the current file.
-              if (!id.endsWith('/')) set({ path: id, toggled: against });
+            label={t(`list.${id}`)}
+            items={sections[id]}
+            expanded={expanded}
+            onExpandedChange={(next) =>
+              query === '' ? setOpened(next) : setFound({ query, opened: next })
+            }
+            selected={selected ?? undefined}
+            selectionFollowsFocus={followsFocus}
+            onSelect={(path) => {
+              if (path.endsWith('/')) return;
+              // The file is still in view when the search ends.
+              if (query !== '') setOpened(new Set([...opened, folderOf(path)]));
+              onSelect(path);
             }}
           />
-        )}
-      </div>
-    </div>
+        </div>
+      ))}
+    </nav>
   );
-}
-
-function leaf(
-  { id, label }: FileNode,
-  state: ListedFile['state'],
-  change: FileChange | undefined,
-): TreeItem {
-  const shown = { id, label, title: id };
-  if (state !== 'written') {
-    return { ...shown, icon: FileX2, isMuted: true, badge: <GoneBadge state={state} /> };
-  }
-  return {
-    ...shown,
-    icon: id.endsWith('.sh') ? FileTerminal : File,
-    badge: <FileBadge change={change} />,
-  };
-}
-
-function GoneBadge({ state }: { state: 'absent' | 'removed' }): ReactNode {
-  const t = useTexts(texts);
-  return <Badge tone={state === 'absent' ? 'warning' : 'neutral'}>{t(state)}</Badge>;
-}
-
-function FileBadge({ change }: { change: FileChange | undefined }): ReactNode {
-  const t = useTexts(texts);
-  if (change === undefined) return null;
-  if (change.isNew) return <Badge tone="ok">{t('new')}</Badge>;
-  return <Badge tone="warning">{changeCount(change, t('mode'))}</Badge>;
-}
-
-function FolderBadge({ files, changed }: { files: number; changed: number }): ReactNode {
-  const t = useTexts(texts);
-  return (
-    <span className={styles['counts']}>
-      {changed > 0 && (
-        <Badge tone="warning" title={t('changedFiles', { count: changed })}>
-          {changed}
-        </Badge>
-      )}
-      <Badge title={t('fileCount', { count: files })}>{files}</Badge>
-    </span>
-  );
-}
-
-/** Formats a change as `+3 −1`. If only the permissions changed, there are no lines to count. */
-export function changeCount({ changed, removed }: FileChange, modeOnly: string): string {
-  const parts = [
-    changed.length > 0 ? `+${changed.length}` : '',
-    removed > 0 ? `−${removed}` : '',
-  ].filter((part) => part !== '');
-  return parts.length === 0 ? modeOnly : parts.join(' ');
 }

@@ -1,180 +1,117 @@
-import { BookOpenText, Copy, Download, FileDiff, MoveDown } from 'lucide-react';
-import { useMemo, useState, type ReactNode } from 'react';
-import { fileHunks, type BundleState, type FileChange } from '../../../change/compare-bundles.ts';
+import { ChevronLeft, Copy } from 'lucide-react';
+import { useMemo, type ReactNode } from 'react';
+import type { DesignBundle } from '../../../bundle/design-bundle.ts';
 import { explainFile } from '../../../bundle/explanations/explain-file.ts';
-import type { BundleFile } from '../../../bundle/exporter.ts';
-import { fileSlug } from '../../../format/slug.ts';
-import { message } from '../../../design/model/message.ts';
-import { saveFile } from '../../platform/files.ts';
-import { useCodeLabels } from '../../platform/react/code-labels.ts';
+import { message, type Message } from '../../../design/model/message.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
-import { usePreferences, useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
+import { useText } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
-import { CodeView } from '../../ui/code-view/code-view.tsx';
-import { DiffView } from '../../ui/code-view/diff-view.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { AboutFile } from './about-file.tsx';
-import { changeStarts } from './bundle-changes.ts';
-import { baseName, octalMode, symbolicMode } from './bundle-file.ts';
-import styles from './configs.module.css';
-import { changeCount } from './file-list.tsx';
-import type { FileRemarks } from './file-notes.ts';
-import { FilePath } from './file-path.tsx';
+import { baseName } from './file-groups.ts';
+import { FileLines } from './file-lines.tsx';
+import { notesOf } from './file-notes.ts';
+import styles from './files.module.css';
 import { texts } from './texts.ts';
 
-export interface FileViewProps {
-  readonly file: BundleFile;
-  readonly change: FileChange | undefined;
-  readonly said: FileRemarks;
-  /** The bundle that `change` compares with. Undefined if nothing was exported. */
-  readonly before: BundleState | undefined;
-  readonly after: BundleState;
+interface FileViewProps {
+  readonly bundle: DesignBundle;
+  readonly path: string;
+  /** The lines that have this text are marked. */
+  readonly query: string;
+  /** Given if the file takes the place of the list. */
+  readonly onBack: (() => void) | undefined;
 }
 
-/**
- * Shows one file. Lines that changed since the export are marked, and so are lines with an
- * explanation.
- */
-export function FileView({ file, change, said, before, after }: FileViewProps): ReactNode {
+const mostNames = 3;
+
+/** One file with its purpose and its limits, or why it cannot be written. */
+export function FileView({ bundle, path, query, onBack }: FileViewProps): ReactNode {
   const t = useTexts(texts);
-  const { pick } = useText();
-  const labels = useCodeLabels();
+  const { pick, language } = useText();
   const copy = useCopyText();
-  const { preferences } = useWorkspace();
-  const isExplained = usePreferences((state) => state.fileReasons);
-  const [showsDiff, setShowsDiff] = useState(false);
-  const changed = useMemo(
-    // In a new file, all lines are new, so do not mark them.
-    () => (change === undefined || change.isNew ? [] : change.changed),
-    [change],
+  const file = bundle.files.find((each) => each.path === path);
+  const explained = useMemo(() => file && explainFile(file), [file]);
+  const host = bundle.hosts.find(({ folder }) => path.startsWith(folder));
+  const own = path.slice(host?.folder.length ?? 0);
+  const name = baseName(path);
+  const folder = own.slice(0, -name.length);
+  const twins = useMemo(() => {
+    const same = new Set(
+      bundle.files.filter(({ content }) => content === file?.content).map((each) => each.path),
+    );
+    return bundle.hosts.filter((each) => host && each !== host && same.has(each.folder + own));
+  }, [bundle, file, host, own]);
+  const names = new Intl.ListFormat(language === 'en' ? 'en-GB' : language).format(
+    twins.slice(0, mostNames).map((each) => each.name),
   );
-  const starts = useMemo(() => changeStarts(changed), [changed]);
-  const walk = useWalk(starts, file.content);
-  const [asked, setAsked] = useState<{ line: number; reveal: boolean } | null>(null);
-  const goTo = (line: number): void => {
-    setShowsDiff(false);
-    // Reset first, so that the same line can be shown again.
-    setAsked({ line, reveal: false });
-    requestAnimationFrame(() => setAsked({ line, reveal: true }));
-  };
-  const explained = useMemo(() => explainFile(file), [file]);
-  const noted = useMemo(
-    () =>
-      (explained?.lines ?? []).map(({ line, reason, source }) => ({
-        line,
-        title: `${pick(reason)}\n${source}`,
-      })),
-    [explained, pick],
-  );
-  const isDiffed = change?.isNew === false && before !== undefined;
-  const hunks = useMemo(
-    () =>
-      showsDiff && isDiffed && before !== undefined ? fileHunks(before, after, file.path) : null,
-    [showsDiff, isDiffed, before, after, file.path],
-  );
-  const name = baseName(file.path);
+  const { notes, limits } = notesOf(bundle, path);
+  const absent = bundle.absent.find((each) => each.path === path);
   return (
-    <section className={styles['file']} aria-label={file.path}>
-      <header className={styles['head']}>
-        <FilePath path={file.path} />
-        <span className={styles['mode']} title={t('modeOf', { mode: symbolicMode(file.mode) })}>
-          {octalMode(file.mode)}
-        </span>
-        <span className={styles['grow']} />
-        {change?.isNew === true && <span className={styles['isNew']}>{t('isNew')}</span>}
-        {change?.isNew === false && (
+    <section className={styles['file']} aria-label={path}>
+      <div className={styles['about']}>
+        {onBack && (
+          <IconButton ref={takeFocus} icon={ChevronLeft} label={t('file.back')} onClick={onBack} />
+        )}
+        <div>
+          <h3>
+            <span>{host ? `${host.name}: ${folder && `/${folder}`}` : folder}</span>
+            {name}
+          </h3>
+          <p>
+            {explained && pick(explained.about)}{' '}
+            {twins.length > mostNames
+              ? t('file.sameOnMany', { count: twins.length })
+              : twins.length > 0 && t('file.same', { names })}
+          </p>
+        </div>
+        {file && (
           <Button
             size="s"
-            variant="ghost"
-            className={styles['changes']}
-            icon={MoveDown}
-            disabled={starts.length === 0 || hunks !== null}
-            aria-label={t('nextChange', { count: starts.length })}
-            title={t('nextChange', { count: starts.length })}
-            onClick={() => {
-              setAsked(null);
-              walk.goOn();
-            }}
+            icon={Copy}
+            onClick={() => copy(file.content, message({ en: '{name} copied.' }, { name }))}
           >
-            {changeCount(change, t('mode'))}
+            {t('file.copy')}
           </Button>
         )}
-        {isDiffed && (
-          <IconButton
-            icon={FileDiff}
-            size="s"
-            label={t('showDiff')}
-            pressed={showsDiff}
-            onClick={() => setShowsDiff(!showsDiff)}
-          />
-        )}
-        <IconButton
-          icon={BookOpenText}
-          size="s"
-          label={t('explain')}
-          pressed={isExplained}
-          onClick={() => preferences.getState().set({ fileReasons: !isExplained })}
-        />
-        <IconButton
-          icon={Copy}
-          size="s"
-          label={t('copy')}
-          onClick={() => copy(file.content, message({ en: '{name} copied.' }, { name }))}
-        />
-        <IconButton
-          icon={Download}
-          size="s"
-          label={t('download', { name })}
-          onClick={() => saveFile(fileSlug(name, 'file'), file.content, 'text/plain')}
-        />
-      </header>
-      <div className={styles['body']}>
-        <div className={styles['code']}>
-          {hunks === null ? (
-            <CodeView
-              text={file.content}
-              language={file.syntax}
-              ariaLabel={file.path}
-              labels={labels}
-              changedLines={changed}
-              notedLines={noted}
-              onNotedLine={(line) => {
-                preferences.getState().set({ fileReasons: true });
-                setAsked({ line, reveal: false });
-              }}
-              revealLine={asked === null ? walk.line : asked.reveal ? asked.line : undefined}
-            />
-          ) : (
-            <DiffView label={t('diffOf', { path: file.path })} hunks={hunks} />
-          )}
-        </div>
-        {isExplained && (
-          <AboutFile explained={explained} said={said} current={asked?.line} onLine={goTo} />
-        )}
       </div>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it */}
+      <article className={styles['content']} aria-label={name} tabIndex={0}>
+        <Remarks title={t('file.absent')} remarks={absent?.reasons ?? []} />
+        {file && (
+          <>
+            <Remarks title={t('file.lacks')} remarks={notes.map((each) => each.message)} />
+            <Remarks title={t('file.limits')} remarks={limits.map((each) => each.message)} />
+            <FileLines
+              file={file}
+              explained={explained?.lines ?? []}
+              examples={bundle.examples}
+              query={query}
+            />
+          </>
+        )}
+      </article>
     </section>
   );
 }
 
-/**
- * Steps through the changes of a file and starts again after the last one. An opened file starts at
- * the first change. A file that changes while it is open does not scroll.
- */
-function useWalk(
-  starts: readonly number[],
-  text: string,
-): { line: number | undefined; goOn: () => void } {
-  const [walk, setWalk] = useState({ text, at: 0, shown: true });
-  const current = walk.text === text ? walk : null;
-  return {
-    line: current?.shown === true ? starts[current.at] : undefined,
-    goOn() {
-      const at = current === null ? 0 : (current.at + 1) % starts.length;
-      // With a single change, the line number stays the same. Reset it first, to scroll there
-      // again.
-      setWalk({ text, at, shown: false });
-      requestAnimationFrame(() => setWalk({ text, at, shown: true }));
-    },
-  };
+/** The row that opened the file is hidden. */
+function takeFocus(button: HTMLElement | null): void {
+  button?.focus();
+}
+
+function Remarks(props: { title: string; remarks: readonly Message[] }): ReactNode {
+  const { say } = useText();
+  return (
+    props.remarks.length > 0 && (
+      <div className={styles['remarks']}>
+        <h4>{props.title}</h4>
+        <ul>
+          {[...new Set(props.remarks.map(say))].map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      </div>
+    )
+  );
 }

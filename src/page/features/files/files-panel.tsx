@@ -1,197 +1,120 @@
-import { CircleX, Download, FileCode2, TriangleAlert, X } from 'lucide-react';
-import { useEffect, useMemo, useState, type ReactNode } from 'react';
-import { compareBundles } from '../../../change/compare-bundles.ts';
-import type { Bundle } from '../../../bundle/bundle.ts';
-import { useAction } from '../../platform/react/actions.tsx';
-import { useLastExport } from '../../platform/react/last-export.ts';
-import { useNarrowPanel } from '../../platform/react/narrow.ts';
-import { useDocument, usePreferences, useWorkspace } from '../../platform/react/workspace.tsx';
+import { CircleX, FileCode2 } from 'lucide-react';
+import { useDeferredValue, useState, type ReactNode } from 'react';
+import { createStore, useStore } from 'zustand';
+import type { DesignBundle } from '../../../bundle/design-bundle.ts';
+import { installerIds, type InstallerId } from '../../../bundle/installers/host-files.ts';
+import { useMedia } from '../../platform/react/media.ts';
+import { useColumn } from '../../platform/react/narrow.ts';
+import { PanelFrame } from '../../platform/react/panel-frame.tsx';
+import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { Button } from '../../ui/button.tsx';
-import { cx } from '../../ui/cx.ts';
+import { useDocument, useLanguage } from '../../platform/react/workspace.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { SegmentedControl } from '../../ui/segmented-control.tsx';
-import { Failure } from '../../ui/failure.tsx';
-import { Progress } from '../../ui/progress.tsx';
+import { BareSelect } from '../../ui/select.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
-import { SplitPane } from '../../ui/split-pane.tsx';
 import { testIds } from '../../ui/test-ids.ts';
-import { AbsentView } from './absent-view.tsx';
-import { BundleNotes } from './bundle-notes.tsx';
-import { noChanges } from './bundle-changes.ts';
-import styles from './configs.module.css';
-import { ExportState } from './export-state.tsx';
+import { BundleButtons, BundleState, NextStep } from './bundle-state.tsx';
+import { pathToShow } from './file-groups.ts';
 import { FileList } from './file-list.tsx';
-import { fileToShow } from './bundle-file.ts';
-import { notesOf } from './file-notes.ts';
 import { FileView } from './file-view.tsx';
-import { isChanged, listedFiles } from './listed-files.ts';
-import { useConfigsMemory } from './panel-memory.ts';
-import { useBundle } from './use-bundle.ts';
+import styles from './files.module.css';
 import { texts } from './texts.ts';
 
-/** All files of the bundle, with the changes since the last export. */
+/** Outlasts the panel, because people go to Hosts and come back to the same file. */
+const choices = createStore<{ readonly path: string | null; readonly installer: InstallerId }>(
+  () => ({ path: null, installer: 'kubeadm' }),
+);
+
+/** All files of the bundle, and whether they can be installed. */
 export function FilesPanel(): ReactNode {
   const t = useTexts(texts);
-  const empty = useDocument((state) => state.topology.components.length === 0);
-  if (empty) return <EmptyState icon={FileCode2} title={t('empty')} text={t('emptyText')} />;
-  return <WrittenConfigs />;
+  const language = useLanguage();
+  const topology = useDocument((state) => state.topology);
+  const isEmpty = topology.components.length === 0;
+  const { latest, error } = useJob('bundle', isEmpty ? null : { topology, language });
+  if (!isEmpty && error === null && latest !== null) return <Files bundle={latest.result} />;
+  return (
+    <PanelFrame title={t('title')}>
+      {isEmpty ? (
+        <EmptyState icon={FileCode2} title={t('empty')} text={t('emptyText')} />
+      ) : error === null ? (
+        <div className={styles['waiting']}>
+          <Spinner label={t('writing')} showLabel />
+        </div>
+      ) : (
+        <EmptyState icon={CircleX} title={t('failed')} text={t('failedText', { error })} />
+      )}
+    </PanelFrame>
+  );
 }
 
-function WrittenConfigs(): ReactNode {
+function Files({ bundle }: { readonly bundle: DesignBundle }): ReactNode {
   const t = useTexts(texts);
-  const { bundle, writing, progress, error } = useBundle();
-  const close = useAction('close-panel');
-  if (bundle === null) {
-    return error === null ? (
-      <div className={styles['waiting']}>
-        <Spinner label={t('writing')} showLabel />
-        {progress !== null && (
-          <div className={styles['late']}>
-            <Progress label={t('writing')} value={progress} />
-            <Button size="s" icon={X} onClick={close.run}>
-              {t('cancel')}
-            </Button>
-          </div>
-        )}
-      </div>
-    ) : (
-      <EmptyState icon={CircleX} title={t('failed')} text={t('failedText', { error })} />
-    );
-  }
-  return <Files bundle={bundle} writing={writing} error={error} />;
-}
-
-interface FilesProps {
-  readonly bundle: Bundle;
-  readonly writing: boolean;
-  readonly error: string | null;
-}
-
-function Files({ bundle, writing, error }: FilesProps): ReactNode {
-  const t = useTexts(texts);
-  const kept = useLastExport(useDocument((state) => state.designId));
-  const changes = useMemo(
-    () => (kept === null || kept === undefined ? noChanges : compareBundles(kept, bundle)),
-    [kept, bundle],
+  const { path: chosen, installer } = useStore(choices);
+  const [typed, setTyped] = useState('');
+  const query = useDeferredValue(typed.trim());
+  // A phone has room for the list or for one file.
+  const isColumn = useColumn();
+  const [isReading, setIsReading] = useState(false);
+  const fitsHead = useMedia('(width >= 1100px)');
+  const path = pathToShow(bundle, chosen);
+  const about = { bundle, installer };
+  const installWith = (
+    <div className={styles['installer']}>
+      <span aria-hidden>{t('installer')}</span>
+      <BareSelect
+        label={t('installer')}
+        options={installerIds.map((value) => ({ value, label: value }))}
+        value={installer}
+        onChange={(next) => choices.setState({ installer: next })}
+      />
+    </div>
   );
-  const listed = useMemo(
-    () => listedFiles(bundle.files, bundle.absent, changes, kept?.files ?? []),
-    [bundle, changes, kept],
-  );
-  const changedCount = listed.filter((each) => isChanged(each, changes)).length;
-  const { path, treeWidth, treeHeight, set } = useConfigsMemory();
-  const by = usePreferences((state) => state.filesBy);
-  const { preferences } = useWorkspace();
-  const [changedOnly, setChangedOnly] = useState(false);
-  const [notesOpen, setNotesOpen] = useState(false);
-  const only = changedOnly && changedCount > 0;
-  const chosen = listed.find((each) => each.path === path);
-  const fallback = fileToShow(
-    bundle.files,
-    path,
-    (candidate) => changes.files.get(candidate)?.isNew === true,
-  );
-  const shownPath = chosen?.path ?? fallback?.path ?? null;
-  // Remember the file that is shown by default, so that the next edit does not switch to another
-  // one.
-  useEffect(() => set({ path: shownPath }), [shownPath, set]);
-  const file = chosen === undefined || chosen.state === 'written' ? fallback : undefined;
-  const notes = bundle.notes.length;
-  const zip = useAction('download-bundle');
-  const narrow = useNarrowPanel();
-
+  const showsList = !isColumn || !isReading;
   return (
     <div className={styles['panel']} data-testid={testIds.configs}>
-      <div className={styles['bar']}>
-        <SegmentedControl
-          label={t('order')}
-          size="s"
-          value={by}
-          onChange={(filesBy) => preferences.getState().set({ filesBy })}
-          segments={[
-            { value: 'host', label: t('byHost') },
-            { value: 'kind', label: t('byKind') },
-          ]}
-        />
-        <SegmentedControl
-          label={t('which')}
-          size="s"
-          value={only ? 'changed' : 'all'}
-          onChange={(which) => setChangedOnly(which === 'changed')}
-          segments={[
-            { value: 'all', label: t('all', { count: bundle.files.length }) },
-            {
-              value: 'changed',
-              label: t('changed', { count: changedCount }),
-              disabled: changedCount === 0,
-            },
-          ]}
-        />
-        <ExportState kept={kept} isChanged={changedCount > 0} />
-        <span className={styles['status']}>
-          {writing && <Spinner label={t('writing')} size={14} />}
-        </span>
-        {notes > 0 && (
-          <Button
-            size="s"
-            variant="ghost"
-            icon={TriangleAlert}
-            className={cx(styles['notesButton'], styles['warned'])}
-            aria-expanded={notesOpen}
-            onClick={() => setNotesOpen(!notesOpen)}
-          >
-            {t('notes', { count: notes })}
-          </Button>
-        )}
-        <Button size="s" icon={Download} disabled={!zip.enabled} onClick={zip.run}>
-          {t('downloadZip')}
-        </Button>
-      </div>
-      {error !== null && (
-        <div className={styles['error']}>
-          <Failure>{t('stale', { error })}</Failure>
-        </div>
-      )}
-      {notesOpen && notes > 0 && (
-        <BundleNotes notes={bundle.notes} onOpen={(next) => set({ path: next })} />
-      )}
-      <div className={styles['panes']}>
-        <SplitPane
-          label={t('resize')}
-          orientation={narrow ? 'vertical' : 'horizontal'}
-          size={narrow ? treeHeight : treeWidth}
-          min={narrow ? 80 : 160}
-          max={520}
-          minRest={narrow ? 100 : 240}
-          onSizeChange={(size) => set(narrow ? { treeHeight: size } : { treeWidth: size })}
-          first={
-            <FileList
-              listed={listed}
-              changes={changes}
-              changedOnly={only}
-              by={by}
-              selected={shownPath ?? undefined}
+      <PanelFrame
+        title={t('size', { files: bundle.files.length, hosts: bundle.hosts.length })}
+        head={
+          <>
+            {fitsHead && <BundleState {...about} />}
+            {installWith}
+            {fitsHead && <BundleButtons {...about} />}
+          </>
+        }
+        footer={
+          <div className={styles['footer']}>
+            {!fitsHead && <BundleState {...about} />}
+            {showsList && <NextStep {...about} />}
+            {!fitsHead && <BundleButtons {...about} />}
+          </div>
+        }
+      >
+        <div className={styles['split']}>
+          <FileList
+            {...about}
+            hidden={!showsList}
+            typed={typed}
+            query={query}
+            onType={setTyped}
+            selected={isColumn ? chosen : path}
+            followsFocus={!isColumn}
+            onSelect={(next) => {
+              choices.setState({ path: next });
+              setIsReading(true);
+            }}
+          />
+          {(!isColumn || isReading) && (
+            <FileView
+              key={path}
+              bundle={bundle}
+              path={path}
+              query={query}
+              onBack={isColumn ? () => setIsReading(false) : undefined}
             />
-          }
-          second={
-            chosen?.state === 'absent' || chosen?.state === 'removed' ? (
-              <AbsentView key={chosen.path} listed={chosen} />
-            ) : (
-              file !== undefined && (
-                <FileView
-                  key={file.path}
-                  file={file}
-                  change={changes.files.get(file.path)}
-                  said={notesOf(bundle, file.path)}
-                  before={kept ?? undefined}
-                  after={bundle}
-                />
-              )
-            )
-          }
-        />
-      </div>
+          )}
+        </div>
+      </PanelFrame>
     </div>
   );
 }

@@ -5,7 +5,6 @@ import { writeOwnText } from '../../../design/persistence/own-text.ts';
 import type { DesignStorage } from '../../platform/design-storage.ts';
 import { newId } from '../../platform/new-id.ts';
 import { storageFault } from '../../platform/storage-fault.ts';
-import { forgetExport } from '../../platform/react/last-export.ts';
 import { useSession, useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { readStoredDesign, type StoredDesign } from '../../platform/stored-design.ts';
 import type { VersionStorage } from '../../platform/version-storage.ts';
@@ -147,7 +146,6 @@ export function useLibrary(
         await storage.remove(gone.map(({ id }) => id));
         for (const { id } of gone) {
           for (const version of await versions.list(id)) await versions.remove(version.id);
-          await forgetExport(id);
           await onRemove(id);
         }
         return { tone: 'ok', text: t('removed', { count: gone.length }) };

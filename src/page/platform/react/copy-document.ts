@@ -1,6 +1,5 @@
 import { localizedTexts, message, type Language } from '../../../design/model/message.ts';
 import { writeFormatted } from '../clipboard.ts';
-import type { FormattedOptions } from '../formatted-design.ts';
 import type { Workspace } from './workspace.tsx';
 
 const texts = localizedTexts({
@@ -12,14 +11,13 @@ const texts = localizedTexts({
 export async function copyDocument(
   { document, session }: Workspace,
   language: Language,
-  options?: FormattedOptions,
 ): Promise<void> {
   const { topology } = document.getState();
   const { notify } = session.getState();
   try {
     await writeFormatted(
       import('../formatted-design.ts').then(({ formattedDesign }) =>
-        formattedDesign(topology, language, options),
+        formattedDesign(topology, language),
       ),
     );
     notify('ok', message(texts.copied));

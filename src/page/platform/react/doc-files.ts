@@ -7,7 +7,7 @@ import { fileTypeOf, type FileFormat } from '../../../picture/files/registry.ts'
 import type { PageDocFile } from '../doc-file.ts';
 import { saveFile } from '../files.ts';
 import { copyPng } from '../picture-clipboard.ts';
-import { notifyCopyResult, useCopyText } from './copy-text.ts';
+import { notifyCopyResult } from './copy-text.ts';
 import { useWorkspace } from './workspace.tsx';
 
 const texts = localizedTexts({
@@ -20,7 +20,6 @@ const texts = localizedTexts({
 interface FileChoices {
   /** Whether Quorate can open the file as a design. */
   readonly carry: boolean;
-  readonly scale?: number;
 }
 
 /** Creates a file of the current design, even if the picture on the page is older. */
@@ -33,7 +32,6 @@ type MakeFile<Format> = (
 export interface DocFiles<Format> {
   /** The format that is being created. */
   readonly busy: Format | null;
-  readonly copy: (format: Format) => void;
   /** Copies the PNG as a picture, for documents and chats. */
   readonly copyPicture: () => void;
   readonly download: (format: Format) => Promise<void>;
@@ -41,25 +39,20 @@ export interface DocFiles<Format> {
 
 /**
  * Copies and downloads files for documents. Reports the result as a toast.
- * @param view added to the design's name in the file name
  */
 export function useDocFiles<Format extends FileFormat>(
   makeFile: MakeFile<Format | 'png'>,
-  view?: string,
 ): DocFiles<Format | 'png'> {
   const { document, session, preferences } = useWorkspace();
-  const copyText = useCopyText();
   const [busy, setBusy] = useState<Format | 'png' | null>(null);
 
   const make = async (format: Format | 'png'): Promise<PageDocFile | undefined> => {
     const { notify } = session.getState();
-    const { carryDesign, pictureScale } = preferences.getState();
+    const { carryDesign } = preferences.getState();
     setBusy(format);
     try {
-      // A PDF page has a fixed scale for printing.
-      const scale = format === 'png' && { scale: pictureScale };
       const { topology } = document.getState();
-      const file = await makeFile(topology, format, { carry: carryDesign, ...scale });
+      const file = await makeFile(topology, format, { carry: carryDesign });
       for (const lack of file.lacks) notify('warning', lack);
       return file;
     } catch (error) {
@@ -77,12 +70,6 @@ export function useDocFiles<Format extends FileFormat>(
   };
   return {
     busy,
-    copy(format) {
-      copyText(
-        contentOf(format).then((content) => content.toString()),
-        message(texts.copied),
-      );
-    },
     copyPicture() {
       const made = contentOf('png');
       void notifyCopyResult(session.getState().notify, copyPng(made), {
@@ -96,8 +83,7 @@ export function useDocFiles<Format extends FileFormat>(
       if (file === undefined) return;
       const { extension, mediaType } = fileTypeOf(format);
       const name = fileSlug(document.getState().topology.metadata.name, 'design');
-      const whole = view === undefined ? name : `${name}-${view}`;
-      saveFile(`${whole}.${extension}`, file.content, mediaType);
+      saveFile(`${name}.${extension}`, file.content, mediaType);
     },
   };
 }

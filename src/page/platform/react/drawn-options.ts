@@ -8,13 +8,11 @@ export type PictureChoices = Omit<DrawnOptions, 'carry'>;
 
 /**
  * Options of the drawn picture: the user's choices and the simulated scenario.
- * @param onlySelection whether the picture shows only the selection
  * @param withFailures whether it shows the simulation
  */
-export function useDrawnOptions(onlySelection = false, withFailures = true): PictureChoices {
+export function useDrawnOptions(withFailures = true): PictureChoices {
   const language = useLanguage();
   const chosen = usePreferences((state) => state.drawnPicture);
-  const selection = useSession((state) => (onlySelection ? state.selection : undefined));
   const simulation = useSession(simulationIn);
   const index = useTopologyIndex();
   return useMemo(() => {
@@ -23,11 +21,10 @@ export function useDrawnOptions(onlySelection = false, withFailures = true): Pic
       language,
       ...(title ? {} : { title: false }),
       ...parts,
-      only: selection === undefined || selection.size === 0 ? undefined : [...selection],
       played:
         !withFailures || simulation === null || simulation.cursor === 0
           ? undefined
           : { ...runSimulation(index, simulation), example: simulation.example },
     };
-  }, [language, chosen, selection, simulation, index, withFailures]);
+  }, [language, chosen, simulation, index, withFailures]);
 }

@@ -1,11 +1,14 @@
+import { useMemo } from 'react';
 import { useLanguage } from './workspace.tsx';
 
 /** Formats a time of the clock, such as `24 Dec 2026, 05:34`. */
 export function useTime(): (time: number | Date) => string {
   const language = useLanguage();
-  const format = new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
-    dateStyle: 'medium',
-    timeStyle: 'short',
-  });
-  return (time) => format.format(time);
+  return useMemo(() => {
+    const format = new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
+      dateStyle: 'medium',
+      timeStyle: 'short',
+    });
+    return (time) => format.format(time);
+  }, [language]);
 }

@@ -8,7 +8,7 @@ const look = EditorView.theme({
   '&': {
     height: '100%',
     color: 'var(--color-text)',
-    backgroundColor: 'var(--color-surface)',
+    backgroundColor: 'var(--code-ground, var(--color-surface))',
     fontSize: 'var(--font-size-12)',
   },
   '&.cm-focused': { outline: 'none' },
@@ -23,17 +23,18 @@ const look = EditorView.theme({
   },
   '.cm-scroller': {
     fontFamily: 'var(--font-mono)',
-    lineHeight: '18px',
+    lineHeight: 'var(--code-line, 18px)',
     scrollbarWidth: 'thin',
     scrollbarColor: 'var(--color-border-strong) transparent',
   },
   '.cm-content': { padding: '6px 0', caretColor: 'var(--color-accent)' },
-  '.cm-line': { padding: '0 12px 0 8px' },
+  '.cm-line': { padding: '0 var(--code-end, 12px) 0 8px' },
   '.cm-cursor': { borderLeftColor: 'var(--color-accent)', borderLeftWidth: '2px' },
   '.cm-gutters': {
     border: 'none',
+    display: 'var(--code-gutters, flex) !important',
     color: 'var(--color-text-subtle)',
-    backgroundColor: 'var(--color-surface)',
+    backgroundColor: 'var(--code-ground, var(--color-surface))',
   },
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '36px', padding: '0 8px 0 6px' },
   '.cm-activeLineGutter': { color: 'var(--color-text)', backgroundColor: 'transparent' },
@@ -45,9 +46,6 @@ const look = EditorView.theme({
     backgroundColor: 'var(--color-code-changed)',
     boxShadow: 'inset 3px 0 var(--color-code-changed-mark)',
   },
-  '.cm-notedLine': { cursor: 'help' },
-  '.cm-notedGutter': { color: 'var(--color-accent)', fontWeight: '700' },
-  '.cm-notedGutter:not(.cm-changedGutter)': { boxShadow: 'inset 3px 0 var(--color-accent)' },
   '.cm-marker': {
     textDecoration: 'underline wavy var(--color-error)',
     textDecorationSkipInk: 'none',
@@ -135,7 +133,7 @@ const look = EditorView.theme({
   },
 });
 
-const colours = HighlightStyle.define([
+export const codeColours = [
   { tag: [tags.comment, tags.quote], color: 'var(--color-code-comment)' },
   { tag: [tags.keyword, tags.operatorKeyword], color: 'var(--color-code-keyword)' },
   {
@@ -159,7 +157,7 @@ const colours = HighlightStyle.define([
   { tag: tags.strong, fontWeight: '600' },
   { tag: tags.operator, color: 'var(--color-text-muted)' },
   { tag: tags.invalid, color: 'var(--color-error)' },
-]);
+];
 
 /** The look of every code view. */
-export const codeTheme: Extension = [look, syntaxHighlighting(colours)];
+export const codeTheme: Extension = [look, syntaxHighlighting(HighlightStyle.define(codeColours))];

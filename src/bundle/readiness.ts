@@ -1,0 +1,27 @@
+import type { DesignBundle } from './design-bundle.ts';
+import { installerFolder, installerIds, type InstallerId } from './installers/host-files.ts';
+import type { AbsentFile } from './notes.ts';
+
+/**
+ * What a bundle is good for. All but `ready` are drafts.
+ * - `unfinished`: the design lacks masters or etcd.
+ * - `errors`: the design has errors.
+ * - `incomplete`: files that the installer needs could not be written.
+ * - `examples`: Quorate chose values that nobody has stated.
+ */
+export type Readiness = 'unfinished' | 'errors' | 'incomplete' | 'examples' | 'ready';
+
+export function readinessOf(bundle: DesignBundle, installer: InstallerId = 'kubeadm'): Readiness {
+  if (bundle.isSketch) return 'unfinished';
+  if (bundle.errors.length > 0) return 'errors';
+  if (missingFiles(bundle, installer).length > 0) return 'incomplete';
+  return bundle.chosen.length > 0 ? 'examples' : 'ready';
+}
+
+/** kubeasz has no files for IPv6, for example, which does not matter to kubeadm. */
+export function missingFiles({ absent }: DesignBundle, installer: InstallerId): AbsentFile[] {
+  const others = installerIds.flatMap((each) =>
+    each === installer || each === 'kubeadm' ? [] : installerFolder(each),
+  );
+  return absent.filter(({ path }) => !others.some((folder) => path.startsWith(folder)));
+}

@@ -1,0 +1,49 @@
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import { fileSlug } from '../../../format/slug.ts';
+import { carriedDesign } from '../../../picture/files/job.ts';
+import { connectionCsv } from '../../../report/connection-table.ts';
+import { pageFile, type PageFormat } from '../../../report/page-file.ts';
+import { saveFile } from '../../platform/files.ts';
+import { pageFoot } from '../../platform/formatted-design.ts';
+import { runJob } from '../../platform/jobs/client.ts';
+import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
+
+const texts = localizedTexts({
+  failed: 'The page could not be written: {error}. The design is unchanged.',
+  inside:
+    'The picture is inside the file, and GitHub does not show such pictures. Use Mermaid or the SVG there.',
+});
+
+const fileTypes = {
+  markdown: ['md', 'text/markdown'],
+  hugo: ['md', 'text/markdown'],
+  asciidoc: ['adoc', 'text/asciidoc'],
+  html: ['html', 'text/html'],
+} as const;
+
+/** Downloads the page for Word in another format, and reports what went wrong. */
+export async function downloadPage(
+  { document, session, preferences }: Workspace,
+  format: PageFormat,
+): Promise<void> {
+  const { topology } = document.getState();
+  const { language, notify } = session.getState();
+  try {
+    const page = await runJob('documentPage', { topology, language });
+    const carry = format === 'html' && preferences.getState().carryDesign;
+    const { carried, notes } = carriedDesign(topology, carry);
+    const [extension, type] = fileTypes[format];
+    const text = pageFile(format, page, pageFoot(topology, language), carried?.word);
+    saveFile(`${fileSlug(topology.metadata.name, 'design')}.${extension}`, text, type);
+    for (const note of notes) notify('warning', note);
+    if (format === 'markdown') notify('info', message(texts.inside));
+  } catch (error) {
+    notify('error', message(texts.failed, { error: String(error) }));
+  }
+}
+
+export function downloadFirewallTable({ document, session }: Workspace): void {
+  const { topology } = document.getState();
+  const table = connectionCsv(topologyIndex(topology), session.getState().language);
+  saveFile(`${fileSlug(topology.metadata.name, 'design')}-connections.csv`, table, 'text/csv');
+}

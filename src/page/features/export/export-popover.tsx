@@ -1,0 +1,153 @@
+import { ChevronRight, Code, File, FileText, Folder, Link, Table, Workflow } from 'lucide-react';
+import { useId, useState, type ReactNode } from 'react';
+import { isOwnComputer } from '../../../design/share/own-computer.ts';
+import { pageAddress } from '../../platform/page-address.ts';
+import { useAction } from '../../platform/react/actions.tsx';
+import { useNarrow } from '../../platform/react/narrow.ts';
+import { useBundleOutline } from '../../platform/react/use-bundle-outline.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useDocument, useWorkspace } from '../../platform/react/workspace.tsx';
+import { copyShared } from '../../platform/react/copy-shared.ts';
+import { Button, type ButtonProps } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import type { IconComponent } from '../../ui/icon.ts';
+import { BareSelect } from '../../ui/select.tsx';
+import { downloadFirewallTable, downloadPage } from './downloads.ts';
+import styles from './export.module.css';
+import { PictureExport } from './picture-export.tsx';
+import { texts } from './texts.ts';
+import type { PageFormat } from '../../../report/page-file.ts';
+
+/** Everything that leaves the page. */
+export function ExportPopover(): ReactNode {
+  const t = useTexts(texts);
+  const workspace = useWorkspace();
+  const { set } = workspace.session.getState();
+  // Zones and empty hosts alone give a picture and a link, but nothing else.
+  const disabled = useDocument((state) => state.topology.components.length === 0);
+  const size = useBundleOutline();
+  const page = useAction('copy-document');
+  const review = useAction('download-review');
+  const [format, setFormat] = useState<PageFormat | 'review'>('markdown');
+  const narrow = useNarrow();
+  const onlyHere = isOwnComputer(pageAddress()) ? t('onlyHere') : undefined;
+  const shows = (panel: 'mermaid' | 'files'): ButtonProps => ({
+    variant: 'ghost',
+    disabled,
+    onClick: () => set({ dialog: null, panel }),
+    children: (
+      <>
+        {t('show')}
+        <ChevronRight size={14} aria-hidden />
+      </>
+    ),
+  });
+  return (
+    <Dialog look="popover" flush title={t('title')} onClose={() => set({ dialog: null })}>
+      <PictureExport />
+      <ul className={styles['ways']}>
+        <Way
+          icon={Workflow}
+          name={t('mermaid.name')}
+          about={t('mermaid.about')}
+          button={shows('mermaid')}
+        />
+        <Way
+          icon={Folder}
+          name={t('files.name')}
+          about={size === null ? t('files.about') : t('files.size', size)}
+          button={shows('files')}
+        />
+      </ul>
+      <ul className={styles['ways']}>
+        <Way
+          icon={FileText}
+          name={t('page.name')}
+          about={t('page.about')}
+          button={{ children: t('copy'), disabled, onClick: page.run }}
+        />
+        <Way
+          icon={File}
+          name={t('document.name')}
+          about={t('document.about')}
+          button={{
+            children: t('download'),
+            disabled,
+            onClick: format === 'review' ? review.run : () => void downloadPage(workspace, format),
+          }}
+        >
+          <BareSelect
+            label={t('document.format')}
+            size="s"
+            value={format}
+            onChange={setFormat}
+            disabled={disabled}
+            options={[
+              { value: 'markdown', label: 'Markdown' },
+              { value: 'html', label: 'HTML' },
+              { value: 'asciidoc', label: 'AsciiDoc' },
+              { value: 'hugo', label: 'Hugo' },
+              { value: 'review', label: t('document.review') },
+            ]}
+          />
+        </Way>
+        <Way
+          icon={Table}
+          name={t('firewall.name')}
+          about={t('firewall.about')}
+          button={{
+            children: t('download'),
+            disabled,
+            onClick: () => downloadFirewallTable(workspace),
+          }}
+        />
+        <Way
+          icon={Code}
+          name={t('embed.name')}
+          about={onlyHere ?? t('embed.about')}
+          button={{ children: t('copy'), onClick: () => void copyShared(workspace, 'embed') }}
+        />
+        {/* A narrow top bar has no room for it. */}
+        {narrow && (
+          <Way
+            icon={Link}
+            name={t('link.name')}
+            about={onlyHere ?? t('link.about')}
+            button={{ children: t('copy'), onClick: () => void copyShared(workspace, 'link') }}
+          />
+        )}
+      </ul>
+    </Dialog>
+  );
+}
+
+interface WayProps {
+  readonly icon: IconComponent;
+  readonly name: string;
+  readonly about: string;
+  readonly button: ButtonProps;
+  /** A choice before the button. */
+  readonly children?: ReactNode;
+}
+
+function Way({ icon: Icon, name, about, button, children }: WayProps): ReactNode {
+  const id = useId();
+  return (
+    <li>
+      <Icon size={16} aria-hidden />
+      <div className={styles['words']}>
+        <b id={`${id}-name`}>{name}</b>
+        <p id={`${id}-about`}>{about}</p>
+      </div>
+      {children !== undefined && <div className={styles['choice']}>{children}</div>}
+      <Button
+        {...button}
+        id={id}
+        size="s"
+        className={styles['go']}
+        aria-labelledby={`${id} ${id}-name`}
+        aria-describedby={`${id}-about`}
+      />
+    </li>
+  );
+}

@@ -1,0 +1,107 @@
+import { ChevronRight, Copy, Download } from 'lucide-react';
+import { useState, type ReactNode } from 'react';
+import { pictureColours } from '../../../picture/drawn/colours.ts';
+import { drawnFile } from '../../platform/doc-file.ts';
+import { useDocFiles } from '../../platform/react/doc-files.ts';
+import { useDrawnOptions } from '../../platform/react/drawn-options.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useLanguage, usePreferences, useSession } from '../../platform/react/workspace.tsx';
+import { simulationIn } from '../../store/mode.ts';
+import { Button } from '../../ui/button.tsx';
+import { Checkbox } from '../../ui/checkbox.tsx';
+import { BareSelect } from '../../ui/select.tsx';
+import styles from './export.module.css';
+import { PublishedPreview } from './published-preview.tsx';
+import { texts } from './texts.ts';
+
+const formats = [
+  { value: 'png', label: 'PNG' },
+  { value: 'svg', label: 'SVG' },
+  { value: 'pdf', label: 'PDF' },
+  { value: 'drawio', label: 'draw.io' },
+] as const;
+type Format = (typeof formats)[number]['value'];
+
+const parts = ['title', 'legend', 'addresses', 'notes', 'workers', 'ports'] as const;
+
+/** The picture, the ways to take it, and what it shows. */
+export function PictureExport(): ReactNode {
+  const t = useTexts(texts);
+  const language = useLanguage();
+  const { drawnPicture: drawn, carryDesign, set } = usePreferences((state) => state);
+  const hasFailed = useSession((state) => (simulationIn(state)?.cursor ?? 0) > 0);
+  const [withFailures, setWithFailures] = useState(true);
+  const [format, setFormat] = useState<Format>('png');
+  const options = useDrawnOptions(withFailures);
+  const { copyPicture, download } = useDocFiles<Format>((topology, as, choices) =>
+    drawnFile(topology, as, { ...options, ...choices }),
+  );
+  const isDark = drawn.theme === 'dark';
+  const theme = t(isDark ? 'picture.dark' : 'picture.light');
+  const shown = parts.flatMap((part) =>
+    part !== 'workers' && drawn[part] ? t(`picture.shown.${part}`) : [],
+  );
+  const list = new Intl.ListFormat(language === 'en' ? 'en-GB' : language).format(shown);
+  return (
+    <div className={styles['picture']}>
+      <div
+        className={styles['preview']}
+        style={{ background: pictureColours[isDark ? 'dark' : 'light'].ground }}
+      >
+        <PublishedPreview options={options} />
+      </div>
+      <div className={styles['take']}>
+        <Button variant="primary" icon={Copy} onClick={copyPicture}>
+          {t('picture.copy')}
+        </Button>
+        <div className={styles['format']}>
+          <BareSelect
+            label={t('picture.format')}
+            options={formats}
+            value={format}
+            onChange={setFormat}
+          />
+        </div>
+        <Button icon={Download} onClick={() => void download(format)}>
+          {t('download')}
+        </Button>
+      </div>
+      {hasFailed && (
+        <div className={styles['failures']}>
+          <Checkbox
+            label={t('picture.failures')}
+            checked={withFailures}
+            onChange={setWithFailures}
+          />
+        </div>
+      )}
+      <details className={styles['options']}>
+        <summary>
+          <ChevronRight size={14} aria-hidden />
+          {t('picture.options')}
+          <span>{shown.length === 0 ? theme : t('picture.summary', { theme, parts: list })}</span>
+        </summary>
+        <div>
+          {parts.map((part) => (
+            <Checkbox
+              key={part}
+              label={t(`picture.parts.${part}`)}
+              checked={drawn[part]}
+              onChange={(checked) => set({ drawnPicture: { ...drawn, [part]: checked } })}
+            />
+          ))}
+          <Checkbox
+            label={t('picture.dark')}
+            checked={isDark}
+            onChange={(dark) => set({ drawnPicture: { ...drawn, theme: dark ? 'dark' : 'light' } })}
+          />
+          <Checkbox
+            label={t('picture.carry')}
+            checked={carryDesign}
+            onChange={(checked) => set({ carryDesign: checked })}
+          />
+        </div>
+      </details>
+    </div>
+  );
+}

@@ -1,0 +1,152 @@
+import { Copy, Download } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { DesignBundle } from '../../../bundle/design-bundle.ts';
+import {
+  hostFiles,
+  installCommand,
+  type InstallerId,
+} from '../../../bundle/installers/host-files.ts';
+import { missingFiles, readinessOf } from '../../../bundle/readiness.ts';
+import { message } from '../../../design/model/message.ts';
+import { accessOf } from '../../../design/site/access.ts';
+import { openValues } from '../../../design/site/open-values.ts';
+import { useAction } from '../../platform/react/actions.tsx';
+import { useCopyText } from '../../platform/react/copy-text.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import {
+  useDocument,
+  useSession,
+  useText,
+  useTopologyIndex,
+} from '../../platform/react/workspace.tsx';
+import { Button } from '../../ui/button.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { SeverityIcon } from '../../ui/severity-icon.tsx';
+import { Spinner } from '../../ui/spinner.tsx';
+import styles from './files.module.css';
+import { texts } from './texts.ts';
+
+export interface AboutBundle {
+  readonly bundle: DesignBundle;
+  readonly installer: InstallerId;
+}
+
+/** “Ready to install”, or why the bundle is not. */
+export function BundleState({ bundle, installer }: AboutBundle): ReactNode {
+  const t = useTexts(texts);
+  const { language } = useText();
+  const hasGaps = openValues(useTopologyIndex()).length > 0;
+  const readiness = readinessOf(bundle, installer);
+  const examples = (): string => {
+    const count = bundle.chosen.length;
+    if (!hasGaps) return t('state.questions', { count });
+    const [addresses = 0, interfaces = 0] = ['address', 'interface'].map(
+      (kind) => bundle.examples.filter(({ what }) => what === kind).length,
+    );
+    const rest = count - addresses - interfaces;
+    const parts = [
+      ...(addresses > 0 ? [t('state.addresses', { count: addresses })] : []),
+      ...(interfaces > 0 ? [t('state.interfaces', { count: interfaces })] : []),
+      ...(rest > 0
+        ? [t(rest < count ? 'state.otherValues' : 'state.values', { count: rest })]
+        : []),
+    ];
+    const list = new Intl.ListFormat(language === 'en' ? 'en-GB' : language).format(parts);
+    return t('state.examples', { list, count });
+  };
+  const isBroken = readiness === 'errors' || readiness === 'incomplete';
+  return (
+    <output className={styles['state']} data-readiness={isBroken ? 'broken' : readiness}>
+      {readiness === 'ready' ? (
+        <>
+          <SeverityIcon severity="ok" size={16} />
+          {t('state.ready')}
+        </>
+      ) : (
+        <span>
+          <b>{t(isBroken ? 'state.notReady' : 'state.draft')}</b>{' '}
+          {readiness === 'examples'
+            ? examples()
+            : t(`state.${readiness}`, {
+                count: (readiness === 'errors' ? bundle.errors : missingFiles(bundle, installer))
+                  .length,
+              })}
+        </span>
+      )}
+    </output>
+  );
+}
+
+/** The download, and the way to a bundle that is ready. */
+export function BundleButtons({ bundle }: AboutBundle): ReactNode {
+  const t = useTexts(texts);
+  const zip = useAction('download-bundle');
+  const set = useSession((state) => state.set);
+  const isWriting = useSession((state) => state.task !== null);
+  const hasGaps = openValues(useTopologyIndex()).length > 0;
+  // The zip is the same for all installers.
+  const readiness = readinessOf(bundle);
+  const fills = readiness === 'examples' && hasGaps;
+  const isReady = readiness === 'ready';
+  return (
+    <div className={styles['buttons']}>
+      <span className={styles['writing']}>{isWriting && <Spinner label={t('writing')} />}</span>
+      <Button variant={isReady ? 'primary' : 'default'} icon={Download} onClick={zip.run}>
+        {t(isReady ? 'downloadZip' : 'downloadDraft')}
+      </Button>
+      {/* Otherwise the line with the verdict has the next step, and the one blue button. */}
+      {!isReady && readiness !== 'unfinished' && (
+        <Button
+          variant={fills ? 'primary' : 'default'}
+          onClick={() => set({ panel: fills ? 'hosts' : 'problems' })}
+        >
+          {t(fills ? 'fillIn' : 'showProblems')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** What to do with the zip. It names a command only if the zip has the file for it. */
+export function NextStep({ bundle, installer }: AboutBundle): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  const copy = useCopyText();
+  const cluster = useDocument((state) => state.topology.cluster);
+  const readiness = readinessOf(bundle, installer);
+  const file = installer === 'kubeadm' ? 'setup.sh' : hostFiles[installer];
+  const command = installCommand(installer, cluster);
+  const hasCommand = bundle.files.some(({ path }) => path === file);
+  const [reason] = [...bundle.errors, ...(missingFiles(bundle, installer)[0]?.reasons ?? [])];
+  const line = (first: string, rest: string | undefined, between?: ReactNode): ReactNode => (
+    <p className={styles['next']}>
+      <b>{first}</b>
+      {between}
+      <span>{rest}</span>
+    </p>
+  );
+  if (readiness === 'unfinished') return line(t('next.unfinished'), t('next.unfinishedText'));
+  if (reason !== undefined) return line(t('next.broken'), say(reason));
+  if (!hasCommand) return null;
+  if (readiness === 'examples') {
+    const rest = t(installer === 'kubeadm' ? 'next.setupWaits' : 'next.toolGoesOn');
+    return line(t('next.draft'), rest, <code className={styles['command']}>{command}</code>);
+  }
+  const rest =
+    installer === 'kubeadm'
+      ? t('next.setup', { count: bundle.hosts.length, user: accessOf(cluster).user })
+      : t('next.tool', { file });
+  return line(
+    t('next.type'),
+    rest,
+    <code className={styles['command']} data-ready>
+      {command}
+      <IconButton
+        icon={Copy}
+        size="s"
+        label={t('next.copy')}
+        onClick={() => copy(command, message({ en: 'Copied.' }))}
+      />
+    </code>,
+  );
+}

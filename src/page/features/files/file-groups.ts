@@ -1,0 +1,71 @@
+import type { DesignBundle } from '../../../bundle/design-bundle.ts';
+import { fileKind, fileKinds } from '../../../bundle/file-kinds.ts';
+import { installerFolder, type InstallerId } from '../../../bundle/installers/host-files.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+
+/** The paths of a bundle in the order of the list, with those that could not be written. */
+export interface FileGroups {
+  readonly start: readonly string[];
+  readonly hosts: readonly (DesignBundle['hosts'][number] & {
+    readonly paths: readonly string[];
+  })[];
+  readonly docs: readonly string[];
+  readonly others: readonly string[];
+}
+
+/** @param query keeps the files that have all its words in their path, or all of it in a line */
+export function fileGroups(bundle: DesignBundle, installer: InstallerId, query = ''): FileGroups {
+  const wanted = query.toLowerCase();
+  const words = wanted.split(/\s+/);
+  const paths = [...bundle.files, ...bundle.absent]
+    .filter(
+      (file) =>
+        words.every((word) => file.path.toLowerCase().includes(word)) ||
+        ('content' in file && file.content.toLowerCase().includes(wanted)),
+    )
+    .map(({ path }) => path);
+  const first =
+    installer === 'kubeadm'
+      ? ['setup.sh', 'README.md', 'RUNBOOK.md', 'network-team.md']
+      : [installerFolder(installer), 'tools/README.md', 'README.md', 'network-team.md'];
+  const start = first.flatMap((each) => paths.filter((path) => path.startsWith(each)));
+  const folders = new Set(bundle.hosts.map(({ folder }) => folder));
+  const groups = groupBy(
+    paths.filter((path) => !start.includes(path)),
+    (path) => (folders.has(folderOf(path)) ? folderOf(path) : path.startsWith('docs/')),
+  );
+  return {
+    start,
+    hosts: bundle.hosts.flatMap((host) => {
+      const own = groups.get(host.folder)?.toSorted((a, b) => rank(a) - rank(b));
+      return own === undefined ? [] : [{ ...host, paths: own }];
+    }),
+    docs: groups.get(true) ?? [],
+    others: groups.get(false) ?? [],
+  };
+}
+
+/** `hosts/lb-1/` for the files of that host. */
+export function folderOf(path: string): string {
+  return `${path.split('/', 2).join('/')}/`;
+}
+
+export function baseName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
+/** The configs that people look for come first, then scripts and units, and the installation last. */
+function rank(path: string): number {
+  const kind = fileKind(path);
+  const isConfig = /\/(?:haproxy\.cfg|[^/.]+\.(?:yaml|env)|(?:nginx|keepalived)\.conf)$/.test(path);
+  const part = kind === 'install' ? 3 : path.includes('.service.d/') ? 2 : isConfig ? 0 : 1;
+  return part * fileKinds.length + fileKinds.indexOf(kind);
+}
+
+/** The chosen file if the bundle still has it, otherwise the main config of the first host. */
+export function pathToShow(bundle: DesignBundle, chosen: string | null): string {
+  const all = [...bundle.files, ...bundle.absent].map(({ path }) => path);
+  if (chosen !== null && all.includes(chosen)) return chosen;
+  const own = all.filter((path) => folderOf(path) === bundle.hosts[0]?.folder);
+  return own.toSorted((a, b) => rank(a) - rank(b))[0] ?? 'README.md';
+}

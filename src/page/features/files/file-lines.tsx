@@ -1,0 +1,147 @@
+/* oxlint-disable react/no-array-index-key -- lines and their parts have no identity but their place */
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import type { ExplainedLine } from '../../../bundle/explanations/explain-file.ts';
+import type { BundleFile } from '../../../bundle/exporter.ts';
+import type { OpenValue } from '../../../design/site/open-values.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useSession, useText } from '../../platform/react/workspace.tsx';
+import { Button } from '../../ui/button.tsx';
+import type { Token } from '../../ui/code-view/highlight.ts';
+import styles from './file-lines.module.css';
+import { findExamples } from './find-examples.ts';
+import { texts } from './texts.ts';
+
+interface FileLinesProps {
+  readonly file: BundleFile;
+  readonly explained: readonly ExplainedLine[];
+  readonly examples: readonly OpenValue[];
+  readonly query: string;
+}
+
+/** The design and the runbook of a large cluster have many thousands. */
+const mostLines = 2000;
+
+/** The lines of a file, each explanation beside its line. Examples are marked. */
+export function FileLines({ file, explained, examples, query }: FileLinesProps): ReactNode {
+  const t = useTexts(texts);
+  const { pick } = useText();
+  const set = useSession((state) => state.set);
+  const all = useMemo(() => file.content.replace(/\n$/, '').split('\n'), [file]);
+  const isFound = (line: string): boolean =>
+    query !== '' && line.toLowerCase().includes(query.toLowerCase());
+  const [wantsAll, setWantsAll] = useState(false);
+  const showsAll = wantsAll || all.findIndex(isFound) >= mostLines;
+  const lines = useMemo(() => (showsAll ? all : all.slice(0, mostLines)), [all, showsAll]);
+  const tokens = useTokens(lines, file.syntax);
+  const marks = useMemo(() => {
+    const values = new Set(examples.flatMap(({ example }) => example ?? []));
+    return all.map((line) => findExamples(line, values));
+  }, [all, examples]);
+  const count = new Set(marks.flat().map(({ text }) => text)).size;
+  const firstExample = marks.findIndex((each) => each.length > 0);
+
+  const root = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (query !== '')
+      root.current?.querySelector('[data-found]')?.scrollIntoView({ block: 'center' });
+  }, [query]);
+
+  // An explanation has the room down to the next one, and pushes that one away if it needs more.
+  const told = new Set([...explained.map(({ line }) => line - 1), firstExample]);
+  const starts = lines.flatMap((_, at) => (at === 0 || told.has(at) ? at : []));
+  const row = (at: number): ReactNode => {
+    const line = lines[at] ?? '';
+    return (
+      <div
+        key={at}
+        className={styles['line']}
+        data-number={at + 1}
+        data-told={told.has(at) || undefined}
+        data-found={isFound(line) || undefined}
+      >
+        <code>{painted(tokens?.[at] ?? [{ text: line }], marks[at] ?? [])}</code>
+      </div>
+    );
+  };
+  return (
+    <div
+      ref={root}
+      className={styles['lines']}
+      data-explained={told.size > 1 || count > 0 || undefined}
+    >
+      {starts.map((start, part) => (
+        <div key={start} className={styles['part']}>
+          {row(start)}
+          {told.has(start) && (
+            <div className={styles['told']} role="note">
+              {explained
+                .filter(({ line }) => line === start + 1)
+                .map(({ reason, source }, at) => (
+                  <details key={at}>
+                    <summary>
+                      {pick(reason)} <span>{t('file.source')}</span>
+                    </summary>
+                    {source}
+                  </details>
+                ))}
+              {start === firstExample && (
+                <p>
+                  {t('file.examples', { count })}{' '}
+                  <button type="button" onClick={() => set({ panel: 'hosts' })}>
+                    {t('file.fillIn', { count })}
+                  </button>
+                </p>
+              )}
+            </div>
+          )}
+          <div className={styles['rest']}>
+            {lines.slice(start + 1, starts[part + 1]).map((_, at) => row(start + 1 + at))}
+          </div>
+        </div>
+      ))}
+      {lines.length < all.length && (
+        <Button className={styles['all']} onClick={() => setWantsAll(true)}>
+          {t('file.showAll', { count: all.length })}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** The colours of each line. Undefined until the grammars have loaded, and if they cannot. */
+function useTokens(
+  lines: readonly string[],
+  syntax: BundleFile['syntax'],
+): readonly (readonly Token[])[] | undefined {
+  const [library, setLibrary] = useState<typeof import('../../ui/code-view/highlight.ts')>();
+  useEffect(() => {
+    import('../../ui/code-view/highlight.ts').then(setLibrary, () => undefined);
+  }, []);
+  return useMemo(() => library?.highlightLines(lines.join('\n'), syntax), [library, lines, syntax]);
+}
+
+/** An example is one mark, even if the grammar splits it. */
+function painted(tokens: readonly Token[], marks: ReturnType<typeof findExamples>): ReactNode {
+  const between = (from: number, to: number): ReactNode => {
+    let end = 0;
+    return tokens.map(({ text, colour }, at) => {
+      const start = end;
+      end += text.length;
+      const part = text.slice(Math.max(0, from - start), Math.max(0, to - start));
+      return colour === undefined || part === '' ? (
+        part
+      ) : (
+        <span key={at} style={{ color: colour }}>
+          {part}
+        </span>
+      );
+    });
+  };
+  const ends = [0, ...marks.map(({ from, text }) => from + text.length)];
+  return ends.map((end, at) => (
+    <span key={at}>
+      {between(end, marks[at]?.from ?? Infinity)}
+      {marks[at] && <mark>{marks[at].text}</mark>}
+    </span>
+  ));
+}

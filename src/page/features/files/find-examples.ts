@@ -1,0 +1,15 @@
+import { isExampleName } from '../../../design/model/examples.ts';
+
+/** Addresses, names and interfaces. A colon belongs to a word only in an IPv6 address. */
+const words = /[\da-f]{0,4}(?::[\da-f]{0,4}){2,7}|[\w-]+(?:\.[\w-]+)*/gi;
+
+/** Where a line has an example as a whole word, so that 192.0.2.1 is not found in 192.0.2.10. */
+export function findExamples(
+  line: string,
+  examples: ReadonlySet<string>,
+): { readonly from: number; readonly text: string }[] {
+  if (examples.size === 0) return [];
+  return [...line.matchAll(words)].flatMap(({ 0: text, index: from }) =>
+    examples.has(text) || isExampleName(text) ? [{ from, text }] : [],
+  );
+}

@@ -1,0 +1,30 @@
+import { language } from '@codemirror/language';
+import { EditorState } from '@codemirror/state';
+import { highlightCode, tagHighlighter } from '@lezer/highlight';
+import { codeColours } from './code-theme.ts';
+import { LANGUAGES } from './languages.ts';
+import type { CodeLanguage } from './types.ts';
+
+export interface Token {
+  readonly text: string;
+  /** As in CSS. */
+  readonly colour?: string | undefined;
+}
+
+const highlighter = tagHighlighter(codeColours.map(({ tag }, at) => ({ tag, class: String(at) })));
+
+/** The lines of a text in the colours of the editor. Undefined for plain text. */
+export function highlightLines(text: string, syntax: CodeLanguage): Token[][] | undefined {
+  const grammar = EditorState.create({ extensions: LANGUAGES[syntax] }).facet(language);
+  if (grammar === null) return undefined;
+  const lines: Token[][] = [[]];
+  highlightCode(
+    text,
+    grammar.parser.parse(text),
+    highlighter,
+    (part, found) =>
+      lines.at(-1)?.push({ text: part, colour: codeColours[parseInt(found, 10)]?.color }),
+    () => lines.push([]),
+  );
+  return lines;
+}

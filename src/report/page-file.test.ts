@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import { templates } from '../design/model/templates/registry.ts';
+import { designPage } from './design-page.ts';
+import { pageFile, type PageFormat } from './page-file.ts';
+
+const template = templates.find(({ id }) => id === 'stacked-3-zones')!.build();
+const foot = { date: '1 May 2026', link: { label: 'Open', url: 'https://example.org/#q' } };
+
+function fileOf(format: PageFormat, description = ''): string {
+  const topology = { ...template, metadata: { ...template.metadata, description } };
+  return pageFile(format, designPage(indexTopology(topology), 'en'), foot);
+}
+
+it.each(['markdown', 'html', 'asciidoc', 'hugo'] as const)('has the whole page as %s', (format) => {
+  expect(fileOf(format)).toMatch(
+    /Survives any one host or zone[^]*What if[^]*10\.0\.0\.10:6443[^]*Open problems[^]*1 May 2026.*example\.org/,
+  );
+  expect(fileOf(format)).toContain('data:image/svg+xml;base64,');
+});
+
+it('lets no note become a shortcode, a directive or an element', () => {
+  expect(fileOf('hugo', '{{< readfile "x" >}} {{% x %}}')).not.toContain('{{');
+  expect(fileOf('html', '<script>alert(1)</script>')).not.toContain('<script');
+  for (const note of ['include::/etc/passwd[]', ':allow-uri-read: yes', 'WARNING: no', 'a:: b']) {
+    expect(fileOf('asciidoc', note)).not.toMatch(/^(?:include::|:allow|WARNING)|:: /m);
+  }
+});

@@ -1,0 +1,60 @@
+import { base64 } from '@scure/base';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
+import { languageTags } from '../design/model/message.ts';
+import { hugoFrontMatter } from '../format/hugo.ts';
+import { xmlText } from '../format/xml.ts';
+import { blocksOf, heading, paragraph, type Block } from './blocks/block.ts';
+import { printAsciidoc } from './blocks/print-asciidoc.ts';
+import { printHtml } from './blocks/print-html.ts';
+import { printForHugo, printMarkdown } from './blocks/print-markdown.ts';
+import type { DesignPage } from './design-page.ts';
+import { footLine, type PageFoot } from './formatted-page.ts';
+
+export type PageFormat = 'markdown' | 'html' | 'asciidoc' | 'hugo';
+
+/** The picture of a page as a `data:` address. */
+export function pictureAddress({ picture }: DesignPage): string {
+  return `data:image/svg+xml;base64,${base64.encode(utf8ToBytes(picture.svg))}`;
+}
+
+/**
+ * The page as one file, with the picture inside.
+ * @param carried the encoded design, with which Quorate opens an HTML page again
+ */
+export function pageFile(
+  format: PageFormat,
+  page: DesignPage,
+  foot: PageFoot,
+  carried?: string,
+): string {
+  const { language, title, lead, picture, tables, problems } = page;
+  const shown: Block = {
+    kind: 'picture',
+    source: pictureAddress(page),
+    alternative: picture.description,
+  };
+  const body = blocksOf(lead, shown, tables, problems, paragraph(footLine(foot)));
+  const titled = [heading(1, title), body];
+  switch (format) {
+    case 'markdown':
+      return printMarkdown(titled, language);
+    case 'hugo':
+      return `${hugoFrontMatter(title)}\n${printForHugo(body, language)}`;
+    case 'asciidoc':
+      return printAsciidoc(titled, language);
+    case 'html':
+      return [
+        '<!doctype html>',
+        `<html lang="${languageTags[language]}">`,
+        '<meta charset="utf-8">',
+        '<meta name="viewport" content="width=device-width, initial-scale=1">',
+        `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">`,
+        ...(carried === undefined ? [] : [`<meta name="quorate" content="${xmlText(carried)}">`]),
+        `<title>${xmlText(title)}</title>`,
+        '<style>body{max-width:56rem;margin:2rem auto;padding:0 1rem;font:15px/1.5 system-ui,sans-serif}img{max-width:100%}</style>',
+        printHtml(titled, language),
+        '</html>',
+        '',
+      ].join('\n');
+  }
+}
