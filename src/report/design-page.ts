@@ -29,6 +29,7 @@ import {
 import { spaced, strongText } from './blocks/inline.ts';
 import { connectionLimits, connectionTable } from './connection-table.ts';
 import { generalNoteBlocks, ownedNoteBlocks } from './note-blocks.ts';
+import { sourcesTable } from './download-sources.ts';
 import { whatIfTable } from './what-if-table.ts';
 
 const texts = localizedTexts({
@@ -37,6 +38,7 @@ const texts = localizedTexts({
   tableAssumes: 'This table assumes the likely answer to each open question.',
   addresses: 'Addresses',
   connections: 'Connections',
+  sources: 'Software and certificates',
   problems: 'Open problems',
   toFill: 'Values for the installation: {toFill}.',
   none: 'No problems found.',
@@ -99,6 +101,7 @@ export function designPage(index: TopologyIndex, language: Language): DesignPage
         connectionTable(index, { language, addresses: false, mostNames: mostWorkers }),
         connectionLimits,
       ),
+      section(texts.sources, sourcesTable(index.topology, language)),
     ),
     problems: blocksOf(heading(2, texts.problems), problemsOf(index)),
   };

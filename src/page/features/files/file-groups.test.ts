@@ -30,7 +30,7 @@ it('begins a host with its main config, and shows that one until another is chos
 it('finds files by the words of their path, or by a line', () => {
   const found = (query: string) =>
     fileGroups(bundle, 'kubeadm', query).hosts.flatMap(({ paths }) => paths);
-  expect(found('master-2 JOIN')).toEqual(['hosts/master-2/etc/kubernetes/kubeadm/join.yaml']);
+  expect(found('master-2 JOIN.yaml')).toEqual(['hosts/master-2/etc/kubernetes/kubeadm/join.yaml']);
   expect(found('balance leastconn').map(baseName)).toEqual(['haproxy.cfg', 'haproxy.cfg']);
 });
 
