@@ -4,7 +4,6 @@ import { bankDesign } from '../src/testing/bank-design.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named } from './labels.ts';
 import { bytesOf } from './pages/designer-page.ts';
-import { ExportDriver } from './pages/export-dialog.ts';
 import { readZip } from './zip.ts';
 
 const { cluster } = bankDesign();
@@ -57,11 +56,9 @@ test('the cluster of a bank is drawn by hand, and its bundle follows the setting
   await expect(inspector.root).not.toContainText('Write it as');
   await expect(verdict.survives('zone')).toBeVisible();
 
-  await page.getByRole('button', { name: 'Export', exact: true }).click();
-  const dialog = new ExportDriver(page);
-  await dialog.show('configs');
-  await expect(dialog.root).toContainText(label('export:configs.ready'));
-  const download = await dialog.download('configs.download');
+  await designer.openPanel('files');
+  await expect(designer.configs.state).toHaveText(label('configs:state.ready'));
+  const download = await designer.configs.downloadZip();
   await download.saveAs(info.outputPath('bank.zip'));
   const files = [...readZip(await bytesOf(download))];
   const text = (end: string) => files.find(([path]) => path.endsWith(end))?.[1].text;
