@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { kindTitle } from '../src/design/model/kind-names.ts';
-import { propertyLabels } from '../src/design/model/properties.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, part } from './labels.ts';
 import type { PaletteKind } from './pages/canvas.ts';
@@ -118,11 +117,9 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await choose(label('app:actions.show-hosts'));
     await walkTo(page.getByRole('button', named('outline:fill.open')), 'Tab');
     await press('Enter');
-    await keyboard.type('10.0.0.0/24
-');
+    await keyboard.type('10.0.0.0/24\n');
     await expect(page.getByRole('textbox', { name: 'Interface of lb-1' })).toBeFocused();
-    await keyboard.type('
-');
+    await keyboard.type('\n');
     await expect(page.getByText(label('outline:footer.done'))).toBeVisible();
     await press('Control+Shift+F6');
     await expect(canvas.shape('load-balancer', 'lb-1')).toBeFocused();

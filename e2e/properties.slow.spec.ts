@@ -6,7 +6,7 @@ import { rule as certShort } from '../src/verdict/diagnostics/rules/security/cer
 import { rule as masterMin } from '../src/verdict/diagnostics/rules/sizing/master-min.ts';
 import { expect, test } from './fixtures.ts';
 import { placedIn } from './pages/canvas.ts';
-import { named, part, reportedBy, whole } from './labels.ts';
+import { named, part, reportedBy } from './labels.ts';
 
 test.beforeEach(async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
@@ -123,12 +123,9 @@ test('keepalived and HAProxy settings reach their files, with problems at the fi
 test('properties of the design: name, profile, networks', async ({ designer }) => {
   const { inspector, page, problems } = designer;
   await designer.openPanel('settings');
-  await expect(inspector.title).toHaveText(whole('inspector:settings'));
-  await inspector.enter(inspector.text('metadata.name'), 'Prod Berlin');
-  await expect(designer.designName).toHaveValue('Prod Berlin');
+  await designer.designName.fill('Prod Berlin');
   await inspector.choose('checks.profile', { value: 'learning' });
   await inspector.choose('cluster.environment', { value: 'aws' });
-  await inspector.open('network');
   const pods = inspector.text('cluster.podSubnets');
   await pods.pressSequentially('10.300.0.0/16,');
   await expect(pods).toHaveAccessibleDescription(
@@ -137,7 +134,11 @@ test('properties of the design: name, profile, networks', async ({ designer }) =
   await page.keyboard.press('Backspace');
   await pods.fill('');
   await pods.pressSequentially('10.96.0.0/12 ');
-  await inspector.enter(inspector.text('cluster.endpoint'), 'api.prod.example');
+  await designer.openPanel('hosts');
+  await inspector.enter(
+    page.getByRole('textbox', { name: 'DNS name of the API' }),
+    'api.prod.example',
+  );
   await designer.openPanel('problems');
   await expect(problems.of('lb/vrrp-public-cloud')).toHaveCount(1);
   await expect(problems.of('network/pod-service-overlap')).toHaveCount(1);
@@ -209,7 +210,7 @@ test('flags, feature gates and versions of the control plane are set and checked
 }) => {
   const { canvas, inspector, page, problems } = designer;
   await designer.openPanel('settings');
-  await inspector.section('controlPlane').click();
+  await inspector.root.getByRole('button', { name: /^Flags and feature gates/ }).click();
   await inspector.text('cluster.featureGates').pressSequentially('Some=maybe ');
   await expect(inspector.text('cluster.featureGates')).toHaveAccessibleDescription(
     /RootlessControlPlane=true/,

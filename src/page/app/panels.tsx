@@ -28,7 +28,7 @@ const panels: Readonly<Record<Exclude<Shown, 'changes'>, FunctionComponent>> = {
     async () => (await import('../features/analysis/analysis-panel.tsx')).AnalysisPanel,
   ),
   settings: lazyPart(
-    async () => (await import('../features/inspector/settings-form.tsx')).SettingsForm,
+    async () => (await import('../features/inspector/settings/settings-panel.tsx')).SettingsPanel,
   ),
   import: lazyPart(async () => (await import('./imported-panel.tsx')).ImportedPanel),
   'what-if': lazyPart(

@@ -1,4 +1,18 @@
-import type { PanelId, SessionState } from './session-store.ts';
+import type { Mode } from './mode.ts';
+
+/**
+ * - `import` says how files were read, and exists only after an import.
+ * - `what-if` lists what can fail on a narrow page, whose line has no room for it.
+ */
+export type PanelId =
+  | 'problems'
+  | 'hosts'
+  | 'mermaid'
+  | 'files'
+  | 'analysis'
+  | 'settings'
+  | 'import'
+  | 'what-if';
 
 /** `slim` is as wide as a form, `wide` takes about half of the page, and `full` all of it. */
 export type PanelSize = 'slim' | 'wide' | 'full';
@@ -14,7 +28,11 @@ export const panelSizes: Readonly<Record<PanelId, PanelSize>> = {
   files: 'full',
 };
 
-type Panels = Pick<SessionState, 'mode' | 'inspecting' | 'panel'>;
+interface Panels {
+  readonly mode: Mode;
+  readonly inspecting: boolean;
+  readonly panel: PanelId | null;
+}
 
 /** The one thing that is open beside the canvas, if any. */
 export function shownPanel({

@@ -2,7 +2,7 @@ import { applyCommand } from '../../design/commands/apply.ts';
 import type { Command } from '../../design/commands/command.ts';
 import { commandLabel } from '../../design/commands/describe-command.ts';
 import { DesignDraft } from '../../design/commands/draft.ts';
-import { bringVip } from '../../design/commands/layers/bring-vip.ts';
+import { bringVip, firstVip } from '../../design/commands/layers/bring-vip.ts';
 import { shareOfZone } from '../../design/commands/layers/zone-share.ts';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -118,8 +118,9 @@ function addAddress({ topology, loadBalancers, vipsOf }: TopologyIndex): Planned
     const notice = { message: message(texts.hasAddress, { name: first.name }) };
     return { command: nothing, existing: first.id, notice };
   }
-  const kind = isCloud(topology.cluster.environment) ? 'cloud-lb' : 'vip';
-  return { command: { type: 'add-endpoint', kind } };
+  if (isCloud(topology.cluster.environment))
+    return { command: { type: 'add-endpoint', kind: 'cloud-lb' } };
+  return { command: first === undefined ? firstVip : { type: 'add-endpoint', kind: 'vip' } };
 }
 
 function addZone(

@@ -15,7 +15,7 @@ import type { ShownComparison } from './comparison.ts';
 import type { Imported } from './imported.ts';
 import { editing, isReadOnly, type Mode } from './mode.ts';
 import type { OpenDialog } from './open-dialog.ts';
-import { panelSizes } from './open-panel.ts';
+import { panelSizes, type PanelId } from './open-panel.ts';
 import type { Simulation } from './simulation.ts';
 
 /** What a palette entry adds to the design. */
@@ -27,20 +27,6 @@ export type PaletteItem =
 
 /** Anything in the palette. A note is no element, and gets its text first. */
 export type PaletteChoice = PaletteItem | { readonly make: 'note' };
-
-/**
- * - `import` says how files were read, and exists only after an import.
- * - `what-if` lists what can fail on a narrow page, whose line has no room for it.
- */
-export type PanelId =
-  | 'problems'
-  | 'hosts'
-  | 'mermaid'
-  | 'files'
-  | 'analysis'
-  | 'settings'
-  | 'import'
-  | 'what-if';
 
 /**
  * Asks the canvas to move its view. `request` increases, so that the same request can be repeated.

@@ -36,6 +36,7 @@ export interface ReaderDialogProps {
   chosen: string;
   onChoose: (id: string) => void;
   onClose: () => void;
+  footer?: ReactNode;
   /** Renders the page of an item. */
   children: (id: string) => ReactNode;
 }
@@ -67,6 +68,7 @@ export function ReaderDialog(props: ReaderDialogProps): ReactElement {
       onClose={props.onClose}
       title={props.title}
       description={props.description}
+      footer={props.footer}
       initialFocus={fromList ? search : page}
     >
       <div className={cx(styles['layout'], chosen !== '' && styles['reading'])}>

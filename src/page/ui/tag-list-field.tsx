@@ -16,6 +16,8 @@ export interface TagListFieldProps extends FieldText {
   onChange: (values: string[]) => void;
   /** Returns the error of a value, or undefined if it is valid. */
   errorOf?: ((value: string, index: number) => string | undefined) | undefined;
+  /** Returns a few quiet words after a value. */
+  noteOf?: ((value: string) => string | undefined) | undefined;
   /** Accessible name of the button that removes a value. */
   removeLabel: (value: string) => string;
   placeholder?: string | undefined;
@@ -42,6 +44,7 @@ export function TagListField({
   values,
   onChange,
   errorOf,
+  noteOf,
   removeLabel,
   placeholder,
   mono = false,
@@ -116,6 +119,9 @@ export function TagListField({
                 title={errors[index]}
               >
                 <span className={cx(styles['text'], mono && styles['mono'])}>{value}</span>
+                {noteOf?.(value) !== undefined && (
+                  <span className={styles['note']}>{noteOf(value)}</span>
+                )}
                 <button
                   type="button"
                   className={styles['remove']}

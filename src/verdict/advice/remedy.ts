@@ -1,5 +1,6 @@
 import { applyCommand } from '../../design/commands/apply.ts';
 import { DesignDraft } from '../../design/commands/draft.ts';
+import { firstVip } from '../../design/commands/layers/bring-vip.ts';
 import { pairLoadBalancers } from '../../design/commands/layers/front.ts';
 import { growMastersTo, growVotersTo } from '../../design/commands/layers/grow.ts';
 import { giveMastersEtcd, addMissingLinks } from '../../design/commands/layers/missing-parts.ts';
@@ -127,7 +128,7 @@ function* usualChanges(index: TopologyIndex, isSketched: boolean): Iterable<Verd
       true,
       (draft) => index.topology.etcdClusters.forEach((each) => growVotersTo(draft, each, 3)),
     ],
-    [texts.balancers, balancers > 0 && !hasOtherFront && !isCloud(environment), pairLoadBalancers],
+    [texts.balancers, balancers > 0 && !hasOtherFront && !isCloud(environment), addPair],
     [texts.thirdZone, isSketched && zones === 2, (draft) => spreadOverZones(draft, 3)],
     [texts.spread, isSketched && zones > 1, (draft) => spreadOverZones(draft, zones)],
   ];
@@ -137,4 +138,9 @@ function* usualChanges(index: TopologyIndex, isSketched: boolean): Iterable<Verd
     const { commands } = draft;
     if (commands !== undefined) yield { label: message(label, { count: balancers }), commands };
   }
+}
+
+function addPair(draft: DesignDraft): void {
+  if (draft.index.topology.endpoints.length === 0) draft.run(firstVip);
+  pairLoadBalancers(draft);
 }

@@ -10,6 +10,7 @@ export const help = {
   },
   'show-glossary': {
     icon: CircleQuestionMark,
+    searchWords: ['glossary', 'terms', '术语'],
     run: opens('glossary'),
   },
   'show-licences': { icon: Scale, run: () => void open('licenses.txt', '_blank', 'noopener') },

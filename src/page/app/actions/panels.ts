@@ -8,8 +8,7 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import type { ActionRows, ActionRow } from '../../platform/react/actions.tsx';
-import { shownPanel } from '../../store/open-panel.ts';
-import type { PanelId } from '../../store/session-store.ts';
+import { shownPanel, type PanelId } from '../../store/open-panel.ts';
 import { goToRegion } from '../regions.ts';
 
 export const panels = {

@@ -3,6 +3,7 @@ import { useMemo, useRef, useState, type ReactElement } from 'react';
 import { languages, type Language } from '../../../design/model/message.ts';
 import type { SettingField } from '../../../design/model/settings.ts';
 import { translate } from '../../../locales/text-table.ts';
+import { findSettings } from '../../platform/find-settings.ts';
 import { actionTexts } from '../../platform/react/action-texts.ts';
 import {
   shortcutOf,
@@ -22,6 +23,7 @@ import {
 import { showSettings } from '../../platform/react/show-settings.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useAllTranslations } from '../../platform/react/use-translations.ts';
+import { withOtherWords } from '../../platform/synonyms.ts';
 import { mostRecent } from '../../store/preferences-store.ts';
 import { failing } from '../../store/simulation.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -29,11 +31,10 @@ import { SearchList, type SearchListGroup, type SearchListItem } from '../../ui/
 import { testIds } from '../../ui/test-ids.ts';
 import styles from './command-palette.module.css';
 import { elementEntries, findElements } from './element-entries.ts';
-import { findSettings } from './find-settings.ts';
 import { findTerms } from './find-terms.ts';
 import { foundItem } from './found-item.ts';
 import { findActions, type FoundAction, type ActionEntry } from './find-actions.ts';
-import { actionWords, withOtherWords } from './other-words.ts';
+import { actionWords } from './other-words.ts';
 import { WalkKeys } from './walk-keys.tsx';
 import { texts } from './texts.ts';
 

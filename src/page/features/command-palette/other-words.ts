@@ -1,25 +1,5 @@
 import type { ActionId } from '../../platform/react/actions.tsx';
-
-/** Words of the page, each followed by words that people may type instead. */
-const synonyms: readonly (readonly [word: string, ...others: readonly string[]])[] = [
-  ['problem', 'finding'],
-  ['template', 'starter'],
-  ['firewall', 'packet filter'],
-  ['VIP', 'virtual IP', '虚拟 IP'],
-  ['host', 'machine'],
-  ['master', 'control plane node', '主节点'],
-  ['load balancer', 'proxy'],
-  ['failure domain', 'place'],
-  ['DNS name of the API', 'API endpoint', 'controlPlaneEndpoint'],
-  ['API 的域名', 'API 入口'],
-  ['模板', '起始模板'],
-  ['架构图', '图表'],
-  ['宿主机', '虚拟化宿主机'],
-  ['入口', '端点'],
-  ['堆叠 etcd', '混合部署'],
-  ['防火墙', '包过滤'],
-  ['导出', '输出'],
-];
+import { withOtherWords } from '../../platform/synonyms.ts';
 
 /** Further names of actions: labels that they had before, and important contents. */
 const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
@@ -56,16 +36,4 @@ const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
 /** Returns everything that an action is found by, except for its label as shown. */
 export function actionWords(id: ActionId, labels: readonly string[]): readonly string[] {
   return withOtherWords([...labels, ...(otherNames[id] ?? [])]);
-}
-
-/** Returns the texts, and their variants with a synonym in place of a word. */
-export function withOtherWords(texts: readonly string[]): readonly string[] {
-  return texts.flatMap((text) => [
-    text,
-    ...synonyms.flatMap(([word, ...others]) => {
-      const at = text.toLowerCase().indexOf(word.toLowerCase());
-      if (at < 0) return [];
-      return others.map((other) => text.slice(0, at) + other + text.slice(at + word.length));
-    }),
-  ]);
 }

@@ -1,8 +1,10 @@
 import { SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
 import { terms } from '../../../help/glossary/terms.ts';
+import { useAction, type ActionId } from '../../platform/react/actions.tsx';
 import { useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
+import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { ReaderDialog } from '../../ui/reader-dialog.tsx';
 import { searchTerms } from './search-terms.ts';
@@ -46,8 +48,23 @@ export function GlossaryDialog(): ReactNode {
         set({ dialog: { id: 'glossary', term: terms.find((each) => each.id === id)?.id } })
       }
       onClose={() => set({ dialog: null })}
+      footer={
+        <>
+          <MoreHelp id="show-rules" />
+          <MoreHelp id="show-licences" />
+        </>
+      }
     >
       {(id) => terms.map((term) => term.id === id && <TermPage key={id} term={term} />)}
     </ReaderDialog>
+  );
+}
+
+function MoreHelp({ id }: { id: ActionId }): ReactNode {
+  const { icon, label, run } = useAction(id);
+  return (
+    <Button icon={icon} onClick={run}>
+      {label}
+    </Button>
   );
 }

@@ -1,8 +1,6 @@
 import type { TextTable } from '../../../locales/text-table.ts';
 
 export const texts = {
-  settings: 'Settings',
-  wholeDesign: 'For the whole design',
   link: 'Link',
   severity: { error: 'Error', warning: 'Warning', info: 'Note' },
   close: 'Close',
@@ -65,8 +63,6 @@ export const texts = {
     inside: 'Inside',
     etcd: 'etcd',
     reach: 'Incoming traffic',
-    design: 'General',
-    kubernetes: 'Kubernetes',
     selected: 'Selected',
     vips: 'VIP',
     port: 'Port',
@@ -78,8 +74,6 @@ export const texts = {
     operations: 'Operations',
     hardware: 'Hardware',
     availability: 'Availability',
-    controlPlane: 'Control plane',
-    network: 'Network',
     installation: 'Installation',
   },
   fields: {

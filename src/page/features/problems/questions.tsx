@@ -3,7 +3,6 @@ import { useId, useState, type ReactNode } from 'react';
 import type { Message } from '../../../design/model/message.ts';
 import { factKey } from '../../../design/model/unknown.ts';
 import { showCell } from '../../platform/react/hosts-cell.ts';
-import { showSettings } from '../../platform/react/show-settings.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { OpenFact } from '../../store/assessment.ts';
@@ -109,7 +108,7 @@ function useShow({ key, element }: OpenFact): () => void {
   const { session } = useWorkspace();
   return () => {
     const { select, requestView, set } = session.getState();
-    if (element === null) showSettings(session);
+    if (element === null) set({ panel: 'settings' });
     else if (key === factKey({ fact: 'backup', element }))
       showCell(session, { what: 'backup', element });
     else {

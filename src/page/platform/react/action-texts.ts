@@ -94,6 +94,6 @@ export const actionTexts = {
     panels: 'Panels',
     design: 'Design',
     output: 'Output',
-    help: 'Help',
+    help: 'Help and search',
   },
 } satisfies TextTable;

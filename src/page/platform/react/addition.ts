@@ -1,17 +1,12 @@
 import { withDeviceCards } from '../../../design/graph/device-cards.ts';
-import { kindTitle } from '../../../design/model/kind-names.ts';
-import { renderMessage, message } from '../../../design/model/message.ts';
 import type { Host, Topology } from '../../../design/model/topology.ts';
 import { addedElementId, type DropPlace } from '../../store/place-item.ts';
 import { additionTo, firstAccepted, type PlannedAddition } from '../../store/plan-addition.ts';
 import type { PaletteItem } from '../../store/session-store.ts';
 import { suggestLocations } from '../../store/suggest-locations.ts';
-import { announce } from '../../ui/announce.ts';
 import { topologyIndex, type Workspace } from './workspace.tsx';
 
 type Stores = Pick<Workspace, 'document' | 'session'>;
-
-const added = { en: '{name} added and selected.' };
 
 /** Ids repeat in other designs. A host that the user moves gets another key. */
 const placeKey = (design: string, { id, failureDomain = '' }: Host): string =>
@@ -44,7 +39,7 @@ export function addItem(
 ): void {
   const { document, session } = stores;
   const { topology: before, dispatch } = document.getState();
-  const { select, requestView, notify, set, language } = session.getState();
+  const { select, requestView, notify, set } = session.getState();
   if (item.make === 'note') {
     set({ newNote: { on: ownerOfNote(stores, place) } });
     return;
@@ -62,13 +57,6 @@ export function addItem(
   if (made === undefined) return;
   select([made], { inspect: false });
   if (existing !== undefined) set({ inspecting: true });
-  else
-    announce(
-      renderMessage(
-        message(added, { name: kindTitle(item.make === 'host' ? 'host' : item.kind, language) }),
-        language,
-      ),
-    );
   if (place === undefined) requestView('reveal', [made]);
 }
 

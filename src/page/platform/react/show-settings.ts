@@ -1,7 +1,23 @@
 import type { SettingField } from '../../../design/model/settings.ts';
+import { cellKey, type HostsCell } from '../../store/hosts-cell.ts';
 import type { SessionStore } from '../../store/session-store.ts';
 
-/** Shows the settings of the whole design, and moves the focus to one of them if it is named. */
-export function showSettings(session: SessionStore, field: SettingField | null = null): void {
-  session.getState().set({ panel: 'settings', askedSetting: field });
+const cellsOfSettings: Readonly<Record<string, HostsCell['what']>> = {
+  endpoint: 'api-name',
+  sshUser: 'ssh-user',
+  packageSource: 'package-source',
+};
+
+/** The cell of a setting that is edited in Hosts. No value is both there and in Settings. */
+export function cellOfSetting({ part, name }: SettingField): HostsCell | undefined {
+  const what = part === 'cluster' ? cellsOfSettings[name] : undefined;
+  return what && { what };
+}
+
+/** Opens the panel that has a setting, and moves the focus to its field. */
+export function showSettings(session: SessionStore, field: SettingField): void {
+  const cell = cellOfSetting(field);
+  const { set } = session.getState();
+  if (cell === undefined) set({ panel: 'settings', askedSetting: field });
+  else set({ panel: 'hosts', askedCell: cellKey(cell) });
 }

@@ -1,16 +1,21 @@
 // @vitest-environment jsdom
 import { act } from 'react';
 import { expect, it } from 'vitest';
-import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
-import { click, press, type as enter } from '../../ui/testing/mount.ts';
-import { SettingsForm } from './settings-form.tsx';
-import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
+import { settingsIn } from '../../../../design/model/settings.ts';
+import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
+import { cellOfSetting } from '../../../platform/react/show-settings.ts';
+import { click, press, type as enter } from '../../../ui/testing/mount.ts';
+import { settingGroups, settingFolds } from './layout.ts';
+import { SettingsPanel } from './settings-panel.tsx';
+import { showInWorkspace, type ShownPart } from '../../../app/testing/show-in-workspace.tsx';
 
 let page: ShownPart;
 
 const showNetwork = (design: TopologyBuilder) => {
-  page = showInWorkspace(design.build(), () => <SettingsForm />);
-  const section = page.all('h3 > button').find((each) => each.textContent?.startsWith('Network'));
+  page = showInWorkspace(design.build(), () => <SettingsPanel />);
+  const section = page
+    .all('h3 > button')
+    .find((each) => each.textContent?.startsWith('More of the network'));
   if (section !== undefined) click(section);
   return () => page.now().network;
 };
@@ -54,7 +59,7 @@ it('offers no firewall without a domain', () => {
 
 it('removes the firewall rules from the hosts', () => {
   const network = showNetwork(topology().stacked(1));
-  click(page.get('[role=switch]'));
+  click(page.get('[data-property="network.hostFirewall"] [role=switch]'));
   expect(network().hostFirewall).toBe(false);
 });
 
@@ -78,9 +83,11 @@ it('lists the kubeadm settings of an import, and removes one', () => {
     topology()
       .with(({ cluster }) => Object.assign(cluster, { kubeadm }))
       .build(),
-    () => <SettingsForm />,
+    () => <SettingsPanel />,
   );
-  const section = page.all('h3 > button').find(({ textContent }) => textContent?.includes('dns.'));
+  const section = page
+    .all('h3 > button')
+    .find(({ textContent }) => textContent?.includes('Other kubeadm settings'));
   if (section !== undefined) click(section);
   const list = page.get('[data-testid="kept-fields"]');
   expect(list.textContent).toContain('imageRepository: registry.example.com');
@@ -101,9 +108,30 @@ it.each([
 ] as const)('opens the section of a setting that was searched for: %s.%s', (part, name) => {
   // jsdom has no layout.
   Element.prototype.scrollIntoView = () => undefined;
-  page = showInWorkspace(topology().stacked(1).build(), () => <SettingsForm />);
+  page = showInWorkspace(topology().stacked(1).build(), () => <SettingsPanel />);
   act(() => page.session.getState().set({ askedSetting: { part, name } }));
   const field = page.get(`[data-property="${part}.${name}"]`);
   expect(field.contains(document.activeElement)).toBe(true);
   expect(page.session.getState().askedSetting).toBeNull();
+});
+
+it('has a field for every setting that Hosts lacks, and for no other', () => {
+  const design = topology()
+    .with(({ cluster }) => Object.assign(cluster, { kubeadm: {} }))
+    .build();
+  const wanted = settingsIn(design).filter((setting) => cellOfSetting(setting) === undefined);
+  const placed = [...Object.values(settingGroups), ...Object.values(settingFolds)].flat();
+  expect(placed.toSorted()).toEqual(wanted.map(({ part, name }) => `${part}.${name}`).toSorted());
+});
+
+it('shows a changed value instead of the hint of its fold', () => {
+  showNetwork(topology().cluster({ httpProxy: 'http://proxy.example.com:3128' }));
+  expect(page.container.textContent).toContain('Proxy and registryhttp://proxy.example.com:3128');
+  expect(page.container.textContent).toContain('sshPort, jump host');
+});
+
+it('gives all pairs of zones one round trip', () => {
+  const network = showNetwork(topology().zones(3));
+  enter(field('Not measured'), '2');
+  expect(network().roundTripTimes.map(({ milliseconds }) => milliseconds)).toEqual([2, 2, 2]);
 });

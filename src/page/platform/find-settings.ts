@@ -1,9 +1,9 @@
-import { inLanguage, languages, type Language } from '../../../design/model/message.ts';
-import { inWords, valueText } from '../../../design/model/properties.ts';
-import { settingsIn, type Setting } from '../../../design/model/settings.ts';
-import type { Topology } from '../../../design/model/topology.ts';
-import { fuzzyMatch, type TextRange } from '../../ui/fuzzy.ts';
-import { withOtherWords } from './other-words.ts';
+import { inLanguage, languages, type Language } from '../../design/model/message.ts';
+import { inWords, valueText } from '../../design/model/properties.ts';
+import { settingsIn, type Setting } from '../../design/model/settings.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { fuzzyMatch, type TextRange } from '../ui/fuzzy.ts';
+import { withOtherWords } from './synonyms.ts';
 
 export interface FoundSetting {
   readonly setting: Setting;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { topology } from '../../../testing/topology-builder.ts';
+import { topology } from '../../testing/topology-builder.ts';
 import { findSettings } from './find-settings.ts';
 
 const design = topology().cluster({ kubernetesVersion: '1.35.1' }).stacked(3).build();

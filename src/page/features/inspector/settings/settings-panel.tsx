@@ -1,0 +1,204 @@
+import { useState, type ReactElement } from 'react';
+import { sameValue } from '../../../../design/diff/same-value.ts';
+import { propertyOf, properties, inWords, valueText } from '../../../../design/model/properties.ts';
+import { emptyTopology } from '../../../../design/model/topology.ts';
+import { findSettings } from '../../../platform/find-settings.ts';
+import { PanelFrame } from '../../../platform/react/panel-frame.tsx';
+import { cellOfSetting, showSettings } from '../../../platform/react/show-settings.ts';
+import { useTexts } from '../../../platform/react/use-texts.ts';
+import {
+  useSession,
+  useDocument,
+  useText,
+  useWorkspace,
+} from '../../../platform/react/workspace.tsx';
+import { SearchField } from '../../../ui/search-field.tsx';
+import { elementProblems } from '../element-problems.ts';
+import { Section } from '../parts.tsx';
+import { PropertyField } from '../property-section.tsx';
+import { shownRows, useSettings, type FormSubject } from '../subject.ts';
+import { useAskedSetting } from '../use-asked-setting.ts';
+import { settingGroups, settingFolds, type SettingKey } from './layout.ts';
+import styles from './settings.module.css';
+import { MustSurvive, SubnetList, CommonRoundTrip } from './short-forms.tsx';
+import { texts } from './texts.ts';
+
+type Subjects = Readonly<Record<'checks' | 'cluster' | 'network', FormSubject>>;
+
+const split = (key: SettingKey) => key.split('.') as [keyof Subjects, string];
+
+/** The settings of the whole design: those that most designs need, then folds with the rest. */
+export function SettingsPanel(): ReactElement {
+  const t = useTexts(texts);
+  const set = useSession((state) => state.set);
+  const asked = useSession((state) => state.askedSetting);
+  const [query, setQuery] = useState('');
+  if (asked !== null && query !== '') setQuery('');
+  useAskedSetting();
+  const subjects = useSubjects();
+  const head = (
+    <>
+      <span className={styles['lead']}>
+        {t('inHosts')}{' '}
+        <button type="button" className={styles['link']} onClick={() => set({ panel: 'hosts' })}>
+          {t('hosts')}
+        </button>
+      </span>
+      <SearchField className={styles['find']} label={t('find')} value={query} onChange={setQuery} />
+    </>
+  );
+  return (
+    <PanelFrame title={t('title')} head={head}>
+      <div className={styles['settings']}>
+        {query.trim() === '' ? (
+          <AllSettings subjects={subjects} />
+        ) : (
+          <Found query={query} subjects={subjects} />
+        )}
+      </div>
+    </PanelFrame>
+  );
+}
+
+/** The parts of the settings, each with the problems of its fields. */
+function useSubjects(): Subjects {
+  const topology = useDocument((state) => state.topology);
+  const diagnostics = useSession((state) => state.assessment?.diagnostics);
+  const parts = ['cluster', 'network'] as const;
+  const names = parts.flatMap((part) => shownRows(part, [topology[part]]).map(([name]) => name));
+  const { byField } = elementProblems(diagnostics ?? [], parts, names);
+  return {
+    checks: useSettings('checks'),
+    cluster: useSettings('cluster', byField),
+    network: useSettings('network', byField),
+  };
+}
+
+function SettingInput({ id, subjects }: { id: SettingKey; subjects: Subjects }): ReactElement {
+  const [part, name] = split(id);
+  return id === 'checks.profile' ? (
+    <div data-property={id}>
+      <MustSurvive />
+    </div>
+  ) : (
+    <div>
+      <PropertyField subject={subjects[part]} name={name} />
+    </div>
+  );
+}
+
+function AllSettings({ subjects }: { subjects: Subjects }): ReactElement {
+  const t = useTexts(texts);
+  return (
+    <>
+      {(Object.keys(settingGroups) as (keyof typeof settingGroups)[]).map((group) => (
+        <div key={group} className={styles['group']} data-group={group}>
+          <h3>{t(`groups.${group}`)}</h3>
+          <div className={styles['fields']}>
+            {settingGroups[group].map((id) => (
+              <SettingInput key={id} id={id} subjects={subjects} />
+            ))}
+            {group === 'network' && (
+              <>
+                <div className={styles['double']}>
+                  <SubnetList subject={subjects.network} />
+                </div>
+                <CommonRoundTrip subject={subjects.network} />
+              </>
+            )}
+          </div>
+        </div>
+      ))}
+      <h3 className={styles['rare']}>{t('rare')}</h3>
+      {(Object.keys(settingFolds) as (keyof typeof settingFolds)[]).map((fold) => (
+        <SettingsFold key={fold} fold={fold} subjects={subjects} />
+      ))}
+    </>
+  );
+}
+
+const defaults = emptyTopology('');
+
+/** The group “Network” shows these in short. */
+const shownAbove: ReadonlySet<SettingKey> = new Set([
+  'network.hostSubnets',
+  'network.roundTripTimes',
+]);
+
+/** Opens for a problem, and for a setting that was searched for. */
+function SettingsFold({
+  fold,
+  subjects,
+}: {
+  fold: keyof typeof settingFolds;
+  subjects: Subjects;
+}): ReactElement {
+  const t = useTexts(texts);
+  const { language } = useText();
+  const asked = useSession((state) => state.askedSetting);
+  const ids: readonly SettingKey[] = settingFolds[fold];
+  const changed = ids.flatMap((id) => {
+    const [part, name] = split(id);
+    const [value, property] = [subjects[part].elements[0]?.[name], propertyOf(part, name)];
+    const usual = [undefined, defaults[part][name], properties[part].usual[name]];
+    if (
+      property === undefined ||
+      shownAbove.has(id) ||
+      usual.some((each) => sameValue(each, value))
+    )
+      return [];
+    const isText =
+      typeof value === 'string' || (Array.isArray(value) && typeof value[0] === 'string');
+    const label = inWords(property.label, language);
+    if (typeof value === 'number') return `${label} ${value}`;
+    return isText ? (valueText(property, value, language) ?? []) : label;
+  });
+  const opens = ids
+    .map(split)
+    .some(
+      ([part, name]) =>
+        subjects[part].findings.has(name) || (asked?.part === part && asked.name === name),
+    );
+  return (
+    <Section
+      title={t(`folds.${fold}.title`)}
+      value={changed.join(t('comma')) || t(`folds.${fold}.hint`)}
+      closed={!opens}
+    >
+      {ids.map((id) => (
+        <SettingInput key={id} id={id} subjects={subjects} />
+      ))}
+    </Section>
+  );
+}
+
+function Found({ query, subjects }: { query: string; subjects: Subjects }): ReactElement {
+  const t = useTexts(texts);
+  const { language } = useText();
+  const { session } = useWorkspace();
+  const found = findSettings(
+    useDocument((state) => state.topology),
+    query,
+    language,
+  );
+  return (
+    <div className={styles['found']}>
+      {found.length === 0 && <output>{t('nothing', { query })}</output>}
+      {found.map(({ setting, label }) => {
+        const id = `${setting.part}.${setting.name}` as SettingKey;
+        return cellOfSetting(setting) === undefined ? (
+          <SettingInput key={id} id={id} subjects={subjects} />
+        ) : (
+          <button
+            key={id}
+            type="button"
+            className={styles['link']}
+            onClick={() => showSettings(session, setting)}
+          >
+            {t('showInHosts', { name: label })}
+          </button>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,116 @@
+import { useMemo, type ReactElement } from 'react';
+import { demandOf } from '../../../../design/model/demand.ts';
+import { parseCidr } from '../../../../design/model/ip.ts';
+import { message } from '../../../../design/model/message.ts';
+import { properties } from '../../../../design/model/properties.ts';
+import { profiles } from '../../../../design/model/schema/checks.ts';
+import { describeDemand } from '../../../../verdict/analysis/describe-demand.ts';
+import { useTexts } from '../../../platform/react/use-texts.ts';
+import { useText, useDocument, usePositionFreeIndex } from '../../../platform/react/workspace.tsx';
+import { useWords } from '../controls.tsx';
+import { ChoiceProperty, ListProperty, NumberProperty } from '../fields.tsx';
+import { roundTripRows, withRoundTrip } from '../round-trips.ts';
+import { useWrite, type FormSubject } from '../subject.ts';
+import { texts } from './texts.ts';
+
+interface Props {
+  readonly subject: FormSubject;
+}
+
+const ownGoal = 'own';
+
+/** A profile, or the goal from “Find a design” for as long as the design has one. */
+export function MustSurvive(): ReactElement {
+  const { say } = useText();
+  const words = useWords();
+  const write = useWrite();
+  const checks = useDocument((state) => state.topology.checks);
+  const { label, choices } = properties.checks.rows.profile;
+  const options = [
+    ...profiles.map((value) => ({
+      value,
+      label: words(choices[value].label),
+      note: words(choices[value].note),
+    })),
+    ...(checks.goal ? [{ value: ownGoal, label: say(describeDemand(demandOf(checks))) }] : []),
+  ];
+  return (
+    <ChoiceProperty<string>
+      label={words(label)}
+      layout="row"
+      options={options}
+      value={checks.goal ? ownGoal : checks.profile}
+      write={(profile) =>
+        profile === ownGoal
+          ? undefined
+          : write({ type: 'update-settings', part: 'checks', patch: { profile, goal: undefined } })
+      }
+    />
+  );
+}
+
+/** The networks alone. “More of the network” says where each of them is. */
+export function SubnetList({ subject }: Props): ReactElement {
+  const t = useTexts(texts);
+  const words = useWords();
+  const index = usePositionFreeIndex();
+  const { hostSubnets } = index.topology.network;
+  const of = (cidr: string) => hostSubnets.find((each) => each.cidr === cidr);
+  const placeOf = (cidr: string): string | undefined => {
+    const place = index.domains.get(of(cidr)?.failureDomain ?? '')?.name;
+    if (place !== undefined) return t('inPlace', { place });
+    return of(cidr)?.stretched === true ? t('allZones') : undefined;
+  };
+  const unnamed = hostSubnets.filter(({ cidr }) => cidr === '');
+  const named = hostSubnets.filter((each) => !unnamed.includes(each));
+  return (
+    <ListProperty
+      label={words(properties.network.rows.hostSubnets.label)}
+      layout="row"
+      placeholder="10.0.1.0/24"
+      value={useMemo(() => hostSubnets.map(({ cidr }) => cidr).filter(Boolean), [hostSubnets])}
+      noteOf={placeOf}
+      errorOf={(value) => (parseCidr(value) === undefined ? t('notACidr', { value }) : undefined)}
+      write={(cidrs) =>
+        subject.write('hostSubnets', [
+          ...unnamed,
+          ...named.filter(({ cidr }) => cidrs.includes(cidr)),
+          ...cidrs
+            .filter((cidr) => of(cidr) === undefined)
+            .map((cidr) => ({ cidr, stretched: false })),
+        ])
+      }
+    />
+  );
+}
+
+const needsZones = { en: 'The design has fewer than two zones. Add zones first.' };
+
+/** One time for all pairs of zones. */
+export function CommonRoundTrip({ subject }: Props): ReactElement {
+  const t = useTexts(texts);
+  const index = usePositionFreeIndex();
+  const pairs = roundTripRows(index);
+  const [time, ...others] = new Set(pairs.map(({ milliseconds }) => milliseconds));
+  const withAll = (value: number | undefined) =>
+    pairs.reduce(
+      (times, { from, to }) => withRoundTrip(times, from.id, to.id, value),
+      index.topology.network.roundTripTimes,
+    );
+  return (
+    <NumberProperty
+      label={t('roundTrip')}
+      layout="row"
+      unit="ms"
+      min={0}
+      step={0.5}
+      placeholder={t(others.length > 0 ? 'differs' : 'notMeasured')}
+      value={others.length > 0 ? undefined : time}
+      write={(value) =>
+        pairs.length === 0 && value !== undefined
+          ? message(needsZones)
+          : subject.write('roundTripTimes', withAll(value))
+      }
+    />
+  );
+}

@@ -1,0 +1,36 @@
+import type { TextTable } from '../../../../locales/text-table.ts';
+
+export const texts = {
+  title: 'Settings',
+  inHosts: 'Names and addresses are in',
+  hosts: 'Hosts',
+  find: 'Find a setting',
+  nothing: 'No setting matches “{query}”.',
+  showInHosts: '{name}: show in Hosts',
+  groups: { cluster: 'Cluster', network: 'Network', security: 'Security' },
+  rare: 'Rarely needed',
+  comma: ', ',
+  folds: {
+    proxy: { title: 'Proxy and registry', hint: 'HTTP proxy, exceptions, image registry, mirrors' },
+    ssh: { title: 'ssh', hint: 'Port, jump host' },
+    network: {
+      title: 'More of the network',
+      hint: 'Firewalls, DHCP ranges, DNS servers, round trip of each pair',
+    },
+    size: {
+      title: { en: 'Size', as: 'cluster' },
+      hint: 'Planned nodes, CPUs, separate etcd for events',
+    },
+    names: { title: 'Names and ports', hint: 'Cluster name, DNS domain, API server port' },
+    flags: {
+      title: 'Flags and feature gates',
+      hint: 'kube-apiserver, controller manager, scheduler, kubeadm',
+    },
+  },
+  allZones: 'in all zones',
+  inPlace: 'in {place}',
+  notACidr: '{value} is not a network. Write it as 10.0.0.0/16.',
+  roundTrip: 'Round trip between zones',
+  notMeasured: 'Not measured',
+  differs: 'Differs by pair',
+} satisfies TextTable;
