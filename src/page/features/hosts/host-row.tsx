@@ -23,8 +23,16 @@ import { TextCell } from './text-cell.tsx';
 import { texts } from './texts.ts';
 import { useCopyTable } from './use-copy-table.ts';
 
+export interface HostRowProps {
+  readonly row: HostRow;
+  /** Among all rows of the table, of which only some are drawn. */
+  readonly position: number;
+  /** Whether the table has that column. */
+  readonly hasInterfaces: boolean;
+}
+
 /** An endpoint or a host. Its icon opens the menu of the row. */
-export function HostRowView({ row, position }: { row: HostRow; position: number }): ReactElement {
+export function HostRowView({ row, position, hasInterfaces }: HostRowProps): ReactElement {
   const t = useTexts(texts);
   const { language } = useText();
   const { id, kinds, cells } = row;
@@ -71,11 +79,13 @@ export function HostRowView({ row, position }: { row: HostRow; position: number 
         <td className={styles['address']}>
           {cells.address && <TextCell cell={cells.address} card={id} />}
         </td>
-        <td className={styles['interface']} data-title={t('columns.interface')}>
-          {cells.interface && <TextCell cell={cells.interface} card={id} />}
-        </td>
+        {hasInterfaces && (
+          <td className={styles['interface']} data-title={t('columns.interface')}>
+            {cells.interface && <TextCell cell={cells.interface} card={id} />}
+          </td>
+        )}
       </tr>
-      <Reasons cells={all} span={5} />
+      <Reasons cells={all} span={hasInterfaces ? 5 : 4} />
     </>
   );
 }

@@ -46,6 +46,10 @@ export function HostsPanel(): ReactElement {
   );
   if (further.length > 0) setAssumed([...assumed, ...further]);
 
+  const rowsNow = useCallback(
+    () => cellsByRow(topologyIndex(document.getState().topology), assumed),
+    [document, assumed],
+  );
   const table = useMemo(
     (): Table => ({
       caret,
@@ -54,10 +58,16 @@ export function HostsPanel(): ReactElement {
       refusals,
       refuse,
       coming,
-      rowsNow: () => cellsByRow(topologyIndex(document.getState().topology), assumed),
-      onComplete: () => download.current?.focus(),
+      rowsNow,
+      onComplete(from) {
+        const wrong = rowsNow()
+          .flat()
+          .find(({ key }) => key !== from && errors.has(key));
+        if (wrong === undefined) download.current?.focus();
+        else caret.goTo(wrong.key);
+      },
     }),
-    [caret, readOnly, errors, refusals, refuse, coming, document, assumed],
+    [caret, readOnly, errors, refusals, refuse, coming, rowsNow],
   );
   const rows = hostRows(index);
   const open = openValues(index);
@@ -69,9 +79,9 @@ export function HostsPanel(): ReactElement {
   if (isFilling && !canFill) setFilling(false);
   const endFill = (isFilled: boolean): void => {
     setFilling(false);
-    const next = nextOpenCell(table.rowsNow(), '');
+    const next = nextOpenCell(rowsNow(), '');
     if (!isFilled) caret.goTo(fillKey);
-    else if (next === undefined) table.onComplete();
+    else if (next === undefined) table.onComplete(fillKey);
     else caret.goTo(next.key);
   };
   const hasGaps = open.some(({ what, example }) => what === 'address' && example === undefined);

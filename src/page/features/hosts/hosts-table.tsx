@@ -3,6 +3,7 @@ import {
   useEffect,
   useRef,
   useState,
+  type CSSProperties,
   type ReactElement,
   type ReactNode,
   type RefObject,
@@ -14,6 +15,7 @@ import { kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { topologyIndex, useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { Menu, MenuEntries } from '../../ui/menu.tsx';
+import { columnWidths } from './columns.ts';
 import { HostRowView } from './host-row.tsx';
 import styles from './hosts.module.css';
 import { Reasons } from './reasons.tsx';
@@ -22,11 +24,8 @@ import { useTable } from './table-context.ts';
 import { TextCell } from './text-cell.tsx';
 import { texts } from './texts.ts';
 
-const columns = ['name', 'runs', 'zone', 'address', 'interface'] as const;
 /** Rows that are drawn or left out together. */
 const partSize = 20;
-/** An IPv4 address fits into the usual column. */
-const longestAddress = 18;
 
 export interface HostsTableProps {
   readonly rows: readonly HostRow[];
@@ -41,18 +40,24 @@ export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
     Object.values(cells).some(({ key }) => key === caret.at),
   );
   const starts = Array.from({ length: Math.ceil(rows.length / partSize) }, (_, n) => n * partSize);
-  const isLong = rows.some(({ cells }) => (cells.address?.value.length ?? 0) > longestAddress);
+  const widths = columnWidths(rows);
+  const total = [...widths.values()].reduce((sum, each) => sum + each);
+  // A narrow panel has name and address side by side.
+  const style = {
+    '--name': `${(widths.get('name') ?? 0) - 44}fr`,
+    '--address': `${widths.get('address')}fr`,
+  } as CSSProperties;
   return (
     <table
       className={styles['hosts']}
       aria-label={t('label')}
       aria-rowcount={rows.length + 1}
-      data-long={isLong || undefined}
+      style={style}
     >
       <thead>
         <tr aria-rowindex={1}>
-          {columns.map((column) => (
-            <th key={column} scope="col" className={styles[column]}>
+          {Array.from(widths, ([column, width]) => (
+            <th key={column} scope="col" style={{ width: `${(100 * width) / total}%` }}>
               {t(`columns.${column}`)}
             </th>
           ))}
@@ -66,7 +71,12 @@ export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
         return (
           <Part key={start} scroller={scroller} isNeeded={isNeeded}>
             {part.map((row, n) => (
-              <HostRowView key={row.id} row={row} position={start + n + 2} />
+              <HostRowView
+                key={row.id}
+                row={row}
+                position={start + n + 2}
+                hasInterfaces={widths.has('interface')}
+              />
             ))}
           </Part>
         );

@@ -16,8 +16,8 @@ export interface Table {
   readonly refuse: (key: string, reason: string | undefined) => void;
   /** The addresses that “Fill addresses” would give, by element. */
   readonly coming: ReadonlyMap<string, readonly string[]> | undefined;
-  /** Called when Enter has ended the last blue cell. */
-  readonly onComplete: () => void;
+  /** After the last blue cell, leads to a red one, or else to the download. */
+  readonly onComplete: (from: string) => void;
 }
 
 export const TableContext = createContext<Table | null>(null);

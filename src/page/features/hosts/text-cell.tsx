@@ -64,7 +64,7 @@ export function TextCell({ cell, card }: { cell: Cell; card?: string }): ReactEl
     else if (!commit()) return;
     const rows = rowsNow();
     const next = nextOpenCell(rows, key);
-    if (next === undefined && open !== undefined) onComplete();
+    if (next === undefined && open !== undefined) onComplete(key);
     else caret.goTo((next ?? cellBelow(rows, key, 1) ?? cell).key);
   };
   const press = (event: KeyboardEvent): void => {
