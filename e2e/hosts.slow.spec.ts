@@ -71,6 +71,7 @@ test('a thousand hosts get their addresses, and only the rows in view are drawn'
     .cluster({ endpoint: '' })
     .build();
   for (const host of design.hosts) host.addresses = [];
+  for (const cluster of design.etcdClusters) cluster.backupTarget = 'backup.shop.internal';
   await designer.dropFiles({ name: 'large.json', content: JSON.stringify(design) });
   await expect(designer.designName).toHaveValue(design.metadata.name);
   await designer.openPanel('hosts');

@@ -21,7 +21,7 @@ test('a template becomes real with a network and the keyboard', async ({ designe
   await hosts.getByRole('button', named('outline:fill.open')).click();
   await keyboard.type('10.20.0.0/24');
   await expect(cell(designer, 'Address of master-1')).toHaveValue('10.20.0.21');
-  await expectAccessible(designer, 'filling addresses', '[data-view]');
+  await expectAccessible(designer, 'filling addresses', '[data-panel=hosts]');
   await keyboard.press('Enter');
   await expect(cell(designer, 'Interface of lb-1')).toBeFocused();
   await keyboard.type('ens192\n');
@@ -46,7 +46,7 @@ test('cells are typed over, pasted into and undone, and a wrong one says why', a
   await address.click();
   await keyboard.type('10.0.0.300\n');
   await expect(address).toHaveAccessibleDescription(/10\.0\.0\.300.*not an IP address/);
-  await expectAccessible(designer, 'a wrong value', '[data-view]');
+  await expectAccessible(designer, 'a wrong value', '[data-panel=hosts]');
   await designer.openPanel('problems');
   await page.getByRole('button', named('problems:inHosts')).click();
   await expect(address).toBeFocused();

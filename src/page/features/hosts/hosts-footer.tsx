@@ -1,8 +1,9 @@
 import { Download } from 'lucide-react';
 import type { ReactElement, Ref } from 'react';
 import { useAction } from '../../platform/react/actions.tsx';
+import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useSession } from '../../platform/react/workspace.tsx';
+import { useSession, useLanguage, useDocument } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import styles from './hosts.module.css';
@@ -19,10 +20,11 @@ export function HostsFooter({ count, download }: HostsFooterProps): ReactElement
   const t = useTexts(texts);
   const set = useSession((state) => state.set);
   const zip = useAction('download-bundle');
-  const readiness = useSession(({ assessment }) => {
-    if (assessment?.diagnostics.some(({ severity }) => severity === 'error')) return 'errors';
-    return assessment?.statement.state === 'sketch' ? 'unfinished' : 'ready';
-  });
+  const language = useLanguage();
+  const topology = useDocument((state) => state.topology);
+  // With something to fill in, the zip is a draft, and no worker has to write it to find out.
+  const { latest } = useJob('bundleOutline', count > 0 ? null : { topology, language });
+  const readiness = latest?.result.readiness;
   const isReady = count === 0 && readiness === 'ready';
   return (
     <>
