@@ -1,6 +1,5 @@
 import { propertyLabels } from '../src/design/model/properties.ts';
 import { rule as listenDns } from '../src/verdict/diagnostics/rules/etcd/listen-dns.ts';
-import { rule as noBackup } from '../src/verdict/diagnostics/rules/etcd/no-backup.ts';
 import { rule as nopreemptWeight } from '../src/verdict/diagnostics/rules/lb/nopreempt-weight.ts';
 import { rule as certShort } from '../src/verdict/diagnostics/rules/security/cert-short.ts';
 import { rule as masterMin } from '../src/verdict/diagnostics/rules/sizing/master-min.ts';
@@ -15,24 +14,21 @@ test.beforeEach(async ({ designer }) => {
 test('an invalid address is marked while typing, and reported by the rules', async ({
   designer,
 }) => {
-  const { canvas, inspector, page } = designer;
+  const { canvas, inspector } = designer;
   await canvas.select(canvas.shape('host', 'master-1'));
   await expect(inspector.title).toHaveText('master-1');
   const addresses = inspector.text('host.addresses');
-  await addresses.pressSequentially('10.0.0.999 ');
+  await addresses.fill('10.0.0.999');
   // The field says it at once, and the rule in its own words as soon as the check has ended.
   await expect(addresses).toHaveAccessibleDescription(/10\.0\.0\.999.* is not an IP address/);
   await expect(addresses).toHaveAttribute('aria-invalid', 'true');
   await designer.openPanel('problems');
   await expect(designer.problems.of('network/ip-invalid')).toHaveCount(1);
 
-  await designer.openPanel('settings');
-  await inspector.root
-    .getByRole('button', named('inspector:removeValue', { value: '10.0.0.999' }))
-    .click();
+  await canvas.select(canvas.shape('host', 'master-1'));
+  await addresses.fill('');
+  await addresses.pressSequentially('10.0.0.21, 2001:db8::11');
   await expect(addresses).not.toHaveAttribute('aria-invalid', 'true');
-  await addresses.pressSequentially('2001:db8::11');
-  await page.keyboard.press('Enter');
   const host = (await designer.topology()).hosts.find(({ name }) => name === 'master-1');
   expect(host?.addresses).toEqual(['10.0.0.21', '2001:db8::11']);
 });
@@ -62,15 +58,17 @@ test('an invalid port is refused, equal priorities are reported, and a VIP has i
   await inspector.enter(inspector.number('load-balancer.priority'), '110');
   await designer.openPanel('problems');
   await expect(problems.of('lb/priority-equal')).toHaveCount(1);
-  await designer.openPanel('settings');
+  await canvas.select(canvas.shape('load-balancer', 'lb-2'));
   await inspector.choose('load-balancer.software', { name: 'NGINX' });
   await inspector.choose('load-balancer.healthCheck', { name: 'TCP' });
 
   await canvas.select(canvas.shape('vip', 'api-vip'));
+  await inspector.open('advanced');
   await inspector.enter(inspector.number('vip.virtualRouterId'), '300');
   await designer.openPanel('problems');
   await expect(problems.of('lb/vrid-range')).toHaveCount(1);
-  await designer.openPanel('settings');
+  await canvas.select(canvas.shape('vip', 'api-vip'));
+  await inspector.open('advanced');
   await inspector.enter(inspector.number('vip.virtualRouterId'), '52');
   const address = inspector.text('vip.address');
   await address.fill('10.0.0');
@@ -246,13 +244,7 @@ test('only operational settings of an etcd cluster are set, checked and exported
   const { canvas, inspector, problems, configs } = designer;
   await designer.startFrom('external-5-5-3-zones');
   await canvas.select(canvas.shape('etcd-cluster', 'etcd-cluster'));
-  await expect(inspector.text('etcd-cluster.backupTarget')).toBeHidden();
-  await inspector.section('operations').click();
-  await inspector.enter(inspector.text('etcd-cluster.backupTarget'), '');
-  await expect(inspector.text('etcd-cluster.backupTarget')).toHaveAccessibleDescription(
-    reportedBy(noBackup),
-  );
-  await inspector.enter(inspector.text('etcd-cluster.backupTarget'), 's3://backups/etcd');
+  await inspector.open('operations');
   await inspector.enter(inspector.number('etcd-cluster.certificateDays'), '90');
   await expect(inspector.number('etcd-cluster.certificateDays')).toHaveAccessibleDescription(
     reportedBy(certShort, { days: 90, count: 90 }),
@@ -267,14 +259,13 @@ test('only operational settings of an etcd cluster are set, checked and exported
   await designer.openPanel('problems');
   await expect(problems.of('etcd/listen-dns')).toHaveCount(1);
   await expect(problems.of('security/cert-short')).toHaveCount(0);
-  await designer.openPanel('settings');
+  await canvas.select(canvas.shape('etcd-cluster', 'etcd-cluster'));
   await inspector.open('operations');
   await inspector.text('fields.optionValue').fill('https://0.0.0.0:2379');
   await designer.openPanel('problems');
   await expect(problems.of('etcd/listen-dns')).toHaveCount(0);
   const { etcdClusters } = await designer.topology();
   expect(etcdClusters[0]).toMatchObject({
-    backupTarget: 's3://backups/etcd',
     certificateDays: 90,
     certificateRenewal: true,
     options: [{ name: 'listen-client-urls', value: 'https://0.0.0.0:2379' }],

@@ -70,7 +70,6 @@ const fieldOfRule: Readonly<Record<string, string>> = {
   'etcd/version-eol': 'version',
   'etcd/kubeadm-min-version': 'version',
   'etcd/upgrade-path': 'runningVersion',
-  'etcd/no-backup': 'backupTarget',
   'etcd/removed-flag': 'options',
   'etcd/prevote-off': 'options',
   'etcd/plain-http': 'options',
