@@ -1,5 +1,6 @@
 import { expect, test } from './fixtures.ts';
 import { named, part } from './labels.ts';
+import { placedIn } from './pages/canvas.ts';
 
 test('with your own load balancer, the load balancers become devices', async ({ designer }) => {
   const { canvas, inspector, page, verdict } = designer;
@@ -20,6 +21,15 @@ test('with your own load balancer, the load balancers become devices', async ({ 
   const { hosts, endpoints } = await designer.topology();
   expect(hosts).toHaveLength(before.hosts.length - 2);
   expect(endpoints).toMatchObject([{ devices: [{ name: 'lb-1' }, { name: 'lb-2' }] }]);
+
+  const count = (how: 'oneMore' | 'oneLess'): Promise<void> =>
+    canvas.root
+      .getByRole('button', named(`canvas:count.${how}`, { name: 'Load balancers' }))
+      .click();
+  await count('oneMore');
+  await expect(canvas.shape('host', 'lb-3')).toHaveAccessibleName(placedIn('zone', 'zone-c'));
+  await count('oneLess');
+  await expect(canvas.shape('host', 'lb-3')).toHaveCount(0);
 
   const device = canvas.shape('host', 'lb-2');
   await canvas.select(device);

@@ -1,3 +1,4 @@
+import { patched } from '../design/commands/edit.ts';
 import { domainChain, indexTopology } from '../design/graph/topology-index.ts';
 import type {
   Cluster,
@@ -43,9 +44,17 @@ export function withDescriptiveChanges(now: Topology, goal: Topology): Topology 
       const wanted = goal.etcdClusters.find(({ id }) => id === cluster.id);
       return wanted === undefined ? cluster : { ...wanted, ...runningEtcd(cluster) };
     }),
-    endpoints: told(now.endpoints, goal.endpoints),
+    endpoints: told(now.endpoints, goal.endpoints).map((each) => withWantedDevices(each, goal)),
     links: now.links,
   };
+}
+
+/** The network team changes its devices, and no host notices it. */
+function withWantedDevices(endpoint: Endpoint, goal: Topology): Endpoint {
+  const wanted = goal.endpoints.find(({ id }) => id === endpoint.id);
+  if (endpoint.kind !== 'external-lb' || wanted?.kind !== 'external-lb') return endpoint;
+  const { devices, takeover } = wanted;
+  return patched(endpoint, { devices, takeover }) as Endpoint;
 }
 
 /** Returns the settings that affect a running etcd cluster, and its members. */

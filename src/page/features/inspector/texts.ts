@@ -35,7 +35,6 @@ export const texts = {
   addSubnet: 'Add subnet',
   addFirewall: 'Add firewall',
   addDevices: 'Add two devices',
-  addDevice: 'Add device',
   removeFirewall: 'Remove firewall',
   notAFirewallEntry: '{value} is not valid. Use tcp/PORT, udp/PORT, a port range or vrrp.',
   notAnAddressOrCidr:
@@ -90,7 +89,6 @@ export const texts = {
     subnetOf: 'Failure domain',
     stretched: 'Stretched subnet',
     zone: 'Zone',
-    deviceAt: 'Location',
     note: { en: 'Note', as: 'text' },
     firewallAround: 'Protects',
     firewallAllows: 'Allowed traffic',
