@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { loadBalancerExplanations } from '../src/bundle/explanations/load-balancer.ts';
 import { localized } from '../src/design/model/message.ts';
+import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { named, part } from './labels.ts';
 import { bytesOf } from './pages/designer-page.ts';
@@ -28,6 +29,7 @@ test('a template is a draft, and its files are explained beside their lines', as
     .boundingBox();
   expect(Math.abs(note!.y - line!.y)).toBeLessThan(6);
   await expect(content.locator('mark')).toContainText(['10.0.0.21', '10.0.0.22', '10.0.0.23']);
+  await expectAccessible(designer, 'a draft');
 
   await configs.root.getByRole('combobox', named('configs:installer')).click();
   await page.getByRole('option', { name: 'kubespray' }).click();
@@ -37,6 +39,27 @@ test('a template is a draft, and its files are explained beside their lines', as
   await expect(configs.file(vars)).toContainText(part('configs:file.limits'));
   await configs.root.getByRole('button', named('configs:fillIn')).click();
   await expect(designer.panel('hosts')).toBeVisible();
+});
+
+test('a design without examples is ready, and its setup.sh asks nothing', async ({ designer }) => {
+  const { configs } = designer;
+  const { checks, metadata, ...rest } = await designer.topology();
+  const stated = {
+    ...rest,
+    checks: { ...checks, examples: undefined },
+    metadata: { ...metadata, name: 'real' },
+  };
+  const content = JSON.stringify(stated).replaceAll('example.internal', 'shop.corp');
+  await designer.press('new-design');
+  await designer.openFiles({ name: 'real.topology.json', content });
+  await expect(designer.designName).toHaveValue('real');
+  await designer.openPanel('files');
+  await expect(configs.state).toContainText(part('configs:state.ready'));
+  await expect(configs.root).toContainText('sh setup.sh');
+  await expectAccessible(designer, 'files');
+  const zip = await configs.downloadZip();
+  expect(zip.suggestedFilename()).toBe('real.zip');
+  expect(readZip(await bytesOf(zip)).get('setup.sh')?.text).not.toContain('is a draft');
 });
 
 test('a design with an error is not to be installed, and a missing file says why', async ({

@@ -29,7 +29,6 @@ import { texts as library } from '../src/page/features/library/texts.ts';
 import { texts as outline } from '../src/page/features/hosts/texts.ts';
 import { texts as palette } from '../src/page/features/palette/texts.ts';
 import { texts as presentation } from '../src/page/features/presentation/texts.ts';
-import { texts as print } from '../src/page/features/print/texts.ts';
 import { texts as problems } from '../src/page/features/problems/texts.ts';
 import { texts as rules } from '../src/page/features/rules/texts.ts';
 import { texts as simulation } from '../src/page/features/simulation/texts.ts';
@@ -59,7 +58,6 @@ const tables = {
   outline,
   palette,
   presentation,
-  print,
   problems,
   rules,
   simulation,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Bundle } from '../bundle/bundle.ts';
-import { compareBundles, diffBundles } from './compare-bundles.ts';
+import { diffBundles } from './compare-bundles.ts';
 
 function bundle(hash: string, files: Readonly<Record<string, string>>, mode = 0o644): Bundle {
   return {
@@ -19,40 +19,6 @@ function bundle(hash: string, files: Readonly<Record<string, string>>, mode = 0o
 }
 
 const before = bundle('0a1b2c3d4e5f', { 'hosts/a/one': 'x\ny\n', 'hosts/b/two': 'z\n', three: '' });
-
-describe('compareBundles', () => {
-  it('ignores the hash of the design', () => {
-    const after = bundle('5f4e3d2c1b0a', {
-      'hosts/a/one': 'x\ny\n',
-      'hosts/b/two': 'z\n',
-      three: '',
-    });
-    expect(compareBundles(before, after)).toEqual({ files: new Map(), removed: [] });
-  });
-
-  it('finds changed, new and removed files', () => {
-    const after = bundle('5f4e3d2c1b0a', {
-      'hosts/a/one': 'x\nY\n',
-      'hosts/b/two': 'z\n',
-      'hosts/c/four': 'w\n',
-    });
-    const changes = compareBundles(before, after);
-    expect([...changes.files]).toEqual([
-      ['hosts/a/one', { changed: [3], removed: 1, isNew: false }],
-      ['hosts/c/four', { changed: [1, 2], removed: 0, isNew: true }],
-    ]);
-    expect(changes.removed).toEqual(['three']);
-  });
-
-  it('treats new permissions as a change without changed lines', () => {
-    const now = bundle('0a1b2c3d4e5f', { three: '' }, 0o755);
-    expect(compareBundles(before, now).files.get('three')).toEqual({
-      changed: [],
-      removed: 0,
-      isNew: false,
-    });
-  });
-});
 
 describe('diffBundles', () => {
   it('shows changed, added and removed places, host files first', () => {

@@ -4,7 +4,7 @@ export const loadBalancerExplanations: readonly Explanation[] = [
   {
     path: /\/etc\/haproxy\/haproxy\.cfg$/,
     about:
-      'The TCP load balancer in front of the masters. It is the same on every host in the group. keepalived decides which host holds the VIP.',
+      'The TCP load balancer in front of the masters. keepalived decides which host holds the VIP.',
     lines: [
       {
         line: /^maxconn /,

@@ -128,12 +128,12 @@ function painted(tokens: readonly Token[], marks: ReturnType<typeof findExamples
       const start = end;
       end += text.length;
       const part = text.slice(Math.max(0, from - start), Math.max(0, to - start));
-      return colour === undefined || part === '' ? (
-        part
-      ) : (
-        <span key={at} style={{ color: colour }}>
-          {part}
-        </span>
+      return (
+        part !== '' && (
+          <span key={at} style={{ color: colour }}>
+            {unbroken(part)}
+          </span>
+        )
       );
     });
   };
@@ -144,4 +144,21 @@ function painted(tokens: readonly Token[], marks: ReturnType<typeof findExamples
       {marks[at] && <mark>{marks[at].text}</mark>}
     </span>
   ));
+}
+
+/** Longer words must break, or they would leave a phone's screen. */
+const longestUnbroken = 30;
+
+/** A browser would break `--dry-run` after its hyphens, where it reads as two words. */
+function unbroken(text: string): ReactNode {
+  if (!text.includes('-')) return text;
+  return text.split(/( )/).map((word, at) =>
+    word.includes('-') && word.length <= longestUnbroken ? (
+      <span key={at} className={styles['word']}>
+        {word}
+      </span>
+    ) : (
+      word
+    ),
+  );
 }

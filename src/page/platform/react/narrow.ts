@@ -40,8 +40,3 @@ export function useColumn(): boolean {
 export function useTouch(): boolean {
   return useMedia('(pointer: coarse)');
 }
-
-/** Whether the panel around a component is too small for columns. */
-export function useNarrowPanel(): boolean {
-  return useMedia('(width < 600px)');
-}
