@@ -31,6 +31,47 @@ test('a demand gives designs at once, and one click opens the recommended one', 
   await expect(designer.canvas.root).toContainText('FRA-1');
 });
 
+test('a list of hosts and one answer give the design behind the company’s load balancer', async ({
+  designer,
+}) => {
+  const { page, verdict, canvas } = designer;
+  await page.getByRole('button', { name: 'Any one zone' }).click();
+  const dialog = page.getByRole('dialog', { name: question });
+  await dialog.getByRole('button', { name: 'Any two hosts' }).click();
+  await dialog.getByText('Use your own hosts').click();
+  await dialog
+    .getByRole('textbox', { name: 'List of hosts' })
+    .fill(
+      [
+        'fra1-cp01\t10.20.1.11\tFRA-1',
+        'fra1-cp02\t10.20.1.12\tFRA-1',
+        'fra2-cp01\t10.20.2.11\tFRA-2',
+        'fra2-cp02\t10.20.2.12\tFRA-2',
+        'muc-cp01\t10.30.1.11\tMUC',
+      ].join('\n'),
+    );
+  await dialog
+    .getByRole('radiogroup', { name: 'Do you have a load balancer?' })
+    .getByRole('radio', { name: 'Yes' })
+    .click();
+  await expect(dialog.getByRole('listitem')).toHaveCount(1);
+  await dialog.getByRole('button', { name: /^Use this design.*load balancer outside/ }).click();
+  await verdict.root.getByRole('button', { name: 'They are', exact: true }).click();
+  await expect(verdict.sentence).toHaveText('Survives any two hosts or one zone');
+  await expect(canvas.root).toContainText('muc-cp01');
+});
+
+test('an open design gets the changes that reach the goal, as one step', async ({ designer }) => {
+  const { page, verdict } = designer;
+  await designer.startFrom('bad-two-zones-2-1');
+  const before = await designer.topology();
+  await designer.press('find-design');
+  await page.getByRole('button', { name: /^Make the change/ }).click();
+  await expect(verdict.survives('zone')).toBeVisible();
+  await designer.undoButton().click();
+  await expect.poll(() => designer.topology()).toEqual(before);
+});
+
 test('the keyboard alone answers the questions', async ({ designer }) => {
   const { page } = designer;
   await designer.press('find-design');

@@ -139,6 +139,6 @@ test('shows a saved scenario', async ({ designer }) => {
   const show = page.getByTestId(testIds.presentation);
   await expect(show.getByRole('heading', { name: titleOf('intact') })).toBeVisible();
   await page.keyboard.press('ArrowRight');
-  await expect(show.getByRole('heading', { name: 'Power of <b>zone-b</b>' })).toBeVisible();
+  await expect(show.locator('header')).toContainText('Power of <b>zone-b</b>: zone-b is lost.');
   await expect(show.getByText(progress(2, 2))).toBeVisible();
 });

@@ -17,9 +17,7 @@ export type Mode =
       readonly verdict?: Message | undefined;
     }
   /** Failures that the canvas shows while the pointer is on them in the analysis. */
-  | { readonly kind: 'glance'; readonly simulation: Simulation }
-  /** Each element's share of the downtime, from 0 to 1, shown as colours. */
-  | { readonly kind: 'heat'; readonly shares: ReadonlyMap<string, number> };
+  | { readonly kind: 'glance'; readonly simulation: Simulation };
 
 export const editing: Mode = { kind: 'edit' };
 
@@ -55,9 +53,4 @@ export function comparisonIn({ mode }: InMode): ShownComparison | null {
 /** The edits that the canvas previews, or null. */
 export function previewIn({ mode }: InMode): readonly Command[] | null {
   return mode.kind === 'preview' ? mode.commands : null;
-}
-
-/** The heat map on the canvas, or null. */
-export function heatIn({ mode }: InMode): ReadonlyMap<string, number> | null {
-  return mode.kind === 'heat' ? mode.shares : null;
 }

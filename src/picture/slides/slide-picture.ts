@@ -37,8 +37,10 @@ const gap = 24;
 
 const placeText: Localized = { en: '{number} / {of}' };
 
-/** Widths to choose from. Documents use 700. */
-const widths = [600, 800, 1000];
+/** Widths to choose from. Documents use 700. Of equally legible ones, the widest wraps least. */
+const widths = [1000, 800, 600];
+/** A larger scale is no easier to read from the last row. */
+const enoughScale = 1.6;
 
 /** Draws the design with the failures of a slide, so wide that its text is largest on a screen. */
 export function drawSlide(
@@ -48,14 +50,14 @@ export function drawSlide(
 ): SvgElement {
   const shown = showScenario(index, told);
   const pictures = widths.map((width) =>
-    drawPicture(index, { ...options, title: false, width, ...shown }),
+    drawPicture(index, { ...options, title: false, legend: false, width, ...shown }),
   );
   return pictures.reduce((best, each) => (scaleOf(each) > scaleOf(best) ? each : best));
 }
 
 /** How much a picture is enlarged below the texts. */
 function scaleOf({ attributes: { width, height } }: SvgElement): number {
-  return Math.min(room / Number(width), (usual.height - 220) / Number(height));
+  return Math.min(enoughScale, room / Number(width), (usual.height - 220) / Number(height));
 }
 
 /**

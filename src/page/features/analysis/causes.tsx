@@ -41,6 +41,7 @@ export function Causes({ explained, condition }: CausesProps): ReactElement {
   const help = [
     condition && t('condition', { condition: say(condition) }),
     otherMinutes < little * total && t(`these.${nounFor(all)}`, { count: all.length }),
+    !isMeasured && t('estimated'),
     all.length > 0 && t('click'),
   ];
   return (
@@ -122,7 +123,7 @@ function Combinations({ combinations, names }: CombinationsProps): ReactElement 
 
 /** The pointer or the focus shows the combination on the canvas. A click opens “What if”. */
 function Lost({ ids, children }: { ids: Combination; children: string }): ReactElement {
-  const { enter, leave, set } = useSessionCommands();
+  const { enter, leave, set, requestView } = useSessionCommands();
   const index = useTopologyIndex();
   const [isPointed, setPointed] = useState(false);
   useEffect(() => {
@@ -133,6 +134,7 @@ function Lost({ ids, children }: { ids: Combination; children: string }): ReactE
   const ask = (): void => {
     set({ panel: null });
     enter({ kind: 'simulate', simulation: losing(ids) });
+    requestView('fit');
   };
   return (
     <button

@@ -13,6 +13,7 @@ export const texts = {
     pairs: '{count|This pair causes|These {count} pairs cause} nearly all of the downtime.',
     combinations: 'These {count} combinations cause nearly all of the downtime.',
   },
+  estimated: 'The shares are estimates until you enter measured figures under “Assumptions”.',
   click: 'Click one to see what happens.',
   cause: { en: 'Cause', as: 'of downtime' },
   down: 'Down a year',

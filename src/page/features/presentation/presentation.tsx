@@ -1,4 +1,12 @@
-import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react';
+import {
+  CircleCheck,
+  CircleHelp,
+  CircleX,
+  ChevronLeft,
+  ChevronRight,
+  NotebookText,
+  X,
+} from 'lucide-react';
 import { useEffect, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { svgMarkup } from '../../../format/svg-element.ts';
 import { drawSlide } from '../../../picture/slides/slide-picture.ts';
@@ -13,7 +21,6 @@ import {
 } from '../../platform/react/workspace.tsx';
 import { FullWindow } from '../../ui/full-window.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import styles from './presentation.module.css';
@@ -21,7 +28,7 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { useAskedSlide, useToldSlides } from './use-slides.ts';
 import { texts } from './texts.ts';
 
-const severities = { good: 'ok', bad: 'error', open: 'info' } as const;
+const signs = { good: CircleCheck, bad: CircleX, open: CircleHelp };
 
 /** Shows the effects of one failure per slide, full screen. Turn slides by keyboard or pointer. */
 export function Presentation(): ReactElement {
@@ -47,6 +54,7 @@ export function Presentation(): ReactElement {
   };
   if (slide === undefined) return <></>;
   const title = say(slide.title);
+  const Sign = signs[slide.tone];
   const progress = t('progress', { number: at + 1, of: slides.length });
   return (
     <FullWindow
@@ -62,7 +70,7 @@ export function Presentation(): ReactElement {
       >
         <header className={styles['head']}>
           <h2 data-tone={slide.tone}>
-            <SeverityIcon severity={severities[slide.tone]} />
+            <Sign size="1em" aria-hidden />
             {say(slide.result)}
           </h2>
           <p className={styles['outcome']}>{say(slide.outcome)}</p>

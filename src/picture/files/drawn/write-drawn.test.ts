@@ -41,13 +41,21 @@ it('is SVG that any reader can parse, without anything that runs or loads', asyn
 it('says in a simulation what is left', () => {
   const design = topology().loadBalancers(2).stacked(3).vip('10.0.0.100').build();
   expect(jobOf(design).verdict).toBe('Survives any one host.');
+  const lost = { failed: ['host-m1'] };
+  const played = { scenario: lost, report: explainScenario(indexTopology(design), lost) };
+  expect(jobOf(design, { played }).shown).toMatchObject({
+    heading: 'The API keeps working',
+    tone: 'good',
+  });
   const after = (...failed: string[]): string => {
     const scenario = { failed };
     const report = explainScenario(indexTopology(design), scenario);
     return jobOf(design, { played: { scenario, report } }).verdict;
   };
-  expect(after('host-m1')).toBe('Until master-1 returns, the next failure can stop the API.');
-  expect(after('host-m1', 'host-m2')).toMatch(/^It is back when one of them returns/);
+  expect(after('host-m1')).toBe(
+    'master-1 is lost. Requests hang for up to 10 s. Until master-1 returns, the next failure can stop the API.',
+  );
+  expect(after('host-m1', 'host-m2')).toMatch(/are lost\. It is back when one of them returns/);
 });
 
 /** The content of the first page of a PDF, as its operators. */

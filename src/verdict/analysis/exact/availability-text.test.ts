@@ -3,7 +3,6 @@ import { renderMessage } from '../../../design/model/message.ts';
 import {
   availabilityAndDowntime,
   availabilityText,
-  downtimesText,
   downtimeText,
   fromPercent,
   percentFor,
@@ -61,15 +60,6 @@ describe('downtimeText', () => {
     expect(renderMessage(downtimeText(minutes), 'en')).toBe(en);
     expect(renderMessage(downtimeText(minutes), 'zh')).toBe(zh);
   });
-});
-
-it('distinguishes two similar times', () => {
-  const said = (before: number, after: number): string[] =>
-    downtimesText(before, after).map((text) => renderMessage(text, 'en'));
-  expect(said(55.4, 54.62)).toEqual(['55.4 min/year', '54.6 min/year']);
-  expect(said(265, 2.9)).toEqual(['265 min/year', '2.9 min/year']);
-  expect(said(265.1, 264.9)).toEqual(['265.1 min/year', '264.9 min/year']);
-  expect(said(3, 3)[0]).toBe('3.0 min/year');
 });
 
 it('prints both in one text', () => {

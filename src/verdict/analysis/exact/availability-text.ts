@@ -85,16 +85,6 @@ export function roughDowntime({ minutesPerYear: minutes, isMeasured }: OwnDownti
   return message(rough.days, { count: Math.round(minutes / 1440) });
 }
 
-/** Formats two downtimes with as many digits as necessary to show a difference. */
-export function downtimesText(before: number, after: number): readonly [Message, Message] {
-  const said = ({ text, data }: Message): string => `${text.en} ${data?.['number'] ?? ''}`;
-  for (let digits = 2; digits <= 6; digits += 1) {
-    const [one, other] = [downtimeText(before, digits), downtimeText(after, digits)];
-    if (said(one) !== said(other)) return [one, other];
-  }
-  return [downtimeText(before), downtimeText(after)];
-}
-
 /** `99.982 % ≈ 95 min/year`. */
 export function availabilityAndDowntime(unavailability: number): Message {
   const percent = percentFor(unavailability);

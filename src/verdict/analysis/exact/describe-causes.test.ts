@@ -47,3 +47,11 @@ it('says so even if that element is assumed never to fail', () => {
   design.assumptions.availability.zone = 1;
   expect(explained(design).sentence).toBe('One failure can stop the API.');
 });
+
+it.each([
+  [['zone-a', 'zone-b'], /^No single host or zone stops the API/],
+  [['zone-a'], /^One failure can stop the API/],
+])('agrees with the verdict about devices in %j', (zones, sentence) => {
+  const design = topology().zones(3).stacked(3).externalLoadBalancer(zones).build();
+  expect(explained(design).sentence).toMatch(sentence);
+});

@@ -1,4 +1,5 @@
 import { hostsBelow, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { devicesOf } from '../../../design/model/devices.ts';
 import { groupBy } from '../../../design/model/group-by.ts';
 import { inTurn, localizedTexts, message, type Message } from '../../../design/model/message.ts';
 import { isOutsideBalancer } from '../../../design/model/outside-balancer.ts';
@@ -46,11 +47,12 @@ const texts = localizedTexts({
   only: 'the only {noun}',
   other: 'the other {noun}',
   elsewhere: '{what} elsewhere',
-  endpoint: '{name} as a whole',
+  endpoint: 'the whole load balancer {name}',
   space: 'a full etcd database',
   and: { en: '{one} and {next}', as: 'failures' },
   single: 'One failure can stop the API.',
   together: 'No single failure stops the API. {Number} at the same time can.',
+  onlyWhole: 'No single host or zone stops the API. An outage of the whole load balancer can.',
   noSingle: 'No single failure stops the API.',
 });
 
@@ -80,15 +82,44 @@ export function explainDowntime(index: TopologyIndex): ExplainedDowntime | null 
   const isFatal = (id: string): boolean => {
     judge.fail([id]);
     judge.fn.run();
-    return id !== found.downtime.region && !judge.fn.writable;
+    const canFail = !index.endpoints.has(id) || isOutsideBalancer(index.endpoints.get(id)!);
+    return canFail && id !== found.downtime.region && !judge.fn.writable;
   };
+  const fatal = [...plan.units.matters].filter(isFatal);
   const sizes = found.causes.map(({ combinations }) => combinations[0]!.length);
-  const fewest = [...plan.units.matters].some(isFatal) ? 1 : Math.min(...sizes);
-  const sentence =
-    fewest === Infinity
-      ? message(texts.noSingle)
-      : message(fewest === 1 ? texts.single : texts.together, { Number: firstWord(fewest) });
-  return { ...found, sentence };
+  return {
+    ...found,
+    causes: found.causes.map((cause) => ({
+      ...cause,
+      combinations: inReadingOrder(index, cause.combinations),
+    })),
+    sentence: firstSentence(index, fatal, Math.min(...sizes)),
+  };
+}
+
+function firstSentence(index: TopologyIndex, fatal: readonly string[], fewest: number): Message {
+  // The verdict does not count a load balancer of several parts as a single failure.
+  const hasParts = (id: string): boolean => {
+    const endpoint = index.endpoints.get(id);
+    return endpoint !== undefined && devicesOf(endpoint).length !== 1;
+  };
+  if (fatal.length > 0 && fatal.every(hasParts)) return message(texts.onlyWhole);
+  if (fatal.length > 0 || fewest === 1) return message(texts.single);
+  return message(fewest === Infinity ? texts.noSingle : texts.together, {
+    Number: firstWord(fewest),
+  });
+}
+
+/** Locations come before hosts, as in the name of the cause. */
+function inReadingOrder(
+  index: TopologyIndex,
+  combinations: readonly Combination[],
+): readonly Combination[] {
+  const order = [...index.domains.keys()];
+  const placeOf = (id = ''): number => (index.domains.has(id) ? order.indexOf(id) : order.length);
+  return combinations
+    .map((ids) => ids.toSorted((a, b) => placeOf(a) - placeOf(b)))
+    .toSorted((a, b) => placeOf(a[0]) - placeOf(b[0]));
 }
 
 /** Undefined for what has a name of its own. */
