@@ -7,7 +7,6 @@ import { possibleOffers } from '../../../design/commands/offers/offer.ts';
 import { copyPart } from '../../../design/commands/parts/copy-part.ts';
 import { planDuplicate, planPaste } from '../../../design/commands/parts/plan-paste.ts';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { layoutTopology } from '../../../design/layout/layout-topology.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { familiesWithFixes } from '../../../verdict/advice/problem-fixes.ts';
@@ -46,14 +45,12 @@ const each = (commands: readonly (Command | undefined)[]): Edits =>
 const ways: Readonly<Record<string, (index: TopologyIndex) => Edits>> = {
   drop: (index) =>
     each(paletteItems.map((item) => additionTo(index, item, {}, () => true).command)),
-  duplicate: (index) =>
-    each([...index.elements.keys()].map((id) => planDuplicate(index, layoutTopology(index), [id]))),
+  duplicate: (index) => each([...index.elements.keys()].map((id) => planDuplicate(index, [id]))),
   paste: (index) => {
-    const layout = layoutTopology(index);
     const parts = [[...index.hosts.keys()], [...index.elements.keys()]].map((ids) =>
-      copyPart(index, layout, ids),
+      copyPart(index, ids),
     );
-    return each(parts.map((part) => planPaste(index, layout, part, {})));
+    return each(parts.map((part) => planPaste(index, part, {})));
   },
   grow: (index) => each(index.topology.components.map((component) => addAnother(index, component))),
   fix: (index) => runDiagnostics(index).flatMap(({ fix }) => (fix ? [fix.commands] : [])),
