@@ -19,6 +19,7 @@ import { NoteField } from './note-field.tsx';
 import { nextNoteOwner } from './note-owner.ts';
 import styles from './notes.module.css';
 import { texts } from './texts.ts';
+import { useInSight } from './use-in-sight.ts';
 import { useNoteDrag } from './use-note-drag.ts';
 import { newNoteId } from './use-placed-notes.ts';
 
@@ -96,6 +97,8 @@ export function NoteCard({ note, index, layout, readOnly }: NoteCardProps): Reac
     event.stopPropagation();
   };
   const drag = useNoteDrag(layout, moveTo);
+  const element = useRef<HTMLDivElement>(null);
+  useInSight(element, `${rect.x} ${rect.y}`);
 
   const label = t('named', { note: nameFor(on), text });
   const words = (
@@ -106,6 +109,7 @@ export function NoteCard({ note, index, layout, readOnly }: NoteCardProps): Reac
   );
   return (
     <div
+      ref={element}
       className={cx(styles['note'], !readOnly && 'nopan nodrag nokey')}
       data-raised={isWriting || drag.isMoving || undefined}
       style={{

@@ -24,7 +24,7 @@ export function nextNoteOwner(
 }
 
 /** Whether a domain has only other domains in it and nothing beside it, as the only region has. */
-export function isAroundAll({ shapes }: Layout, id: string): boolean {
+function isAroundAll({ shapes }: Layout, id: string): boolean {
   const places = [...shapes.values()].filter(
     ({ kind }) => kind === 'host' || kind === 'failure-domain',
   );

@@ -6,6 +6,7 @@ import {
   type Layout,
   type ShapeKind,
 } from '../../../../design/layout/layout-topology.ts';
+import { domainPadding } from '../../../../design/layout/metrics.ts';
 import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
 import { canHaveNote, notesInDesign } from '../../../../design/model/notes.ts';
 import type { DesignNote } from '../../../../design/model/topology.ts';
@@ -16,11 +17,13 @@ import {
 } from '../../../../picture/drawn/note-places.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { useSession } from '../../../platform/react/workspace.tsx';
+import type { EmptyRow } from '../scene/empty-rows.ts';
 import { texts } from './texts.ts';
 
 /** The id of the note that is being written. No stored note can have it. */
 export const newNoteId = ':new';
 
+const noRows: readonly EmptyRow[] = [];
 const noNotes: readonly PlacedNote[] = [];
 /** Between the notes of the design and the drawing below them. */
 const above = 28;
@@ -28,7 +31,11 @@ const above = 28;
 const leastWidth = 340;
 
 /** The notes of the drawn design with their places, and the one that is being written. */
-export function usePlacedNotes(index: TopologyIndex, layout: Layout): readonly PlacedNote[] {
+export function usePlacedNotes(
+  index: TopologyIndex,
+  layout: Layout,
+  emptyRows: readonly EmptyRow[] = noRows,
+): readonly PlacedNote[] {
   const placeholder = useTexts(texts)('placeholder');
   const begun = useSession((state) => state.newNote);
   return useMemo(() => {
@@ -37,18 +44,21 @@ export function usePlacedNotes(index: TopologyIndex, layout: Layout): readonly P
       const hasOwner = begun.on !== undefined && canHaveNote(index.topology, begun.on);
       notes.push({ id: newNoteId, text: placeholder, on: hasOwner ? begun.on : undefined });
     }
-    return notes.length === 0 ? noNotes : placeOnCanvas(index, layout, notes);
-  }, [index, layout, begun, placeholder]);
+    return notes.length === 0 ? noNotes : placeOnCanvas(index, layout, emptyRows, notes);
+  }, [index, layout, emptyRows, begun, placeholder]);
 }
 
 /** Keeps the order of the notes, so that a note that moves keeps its element and the focus. */
-export function placeOnCanvas(
+function placeOnCanvas(
   index: TopologyIndex,
-  { shapes, bounds }: Layout,
+  { shapes, bounds, isColumn }: Layout,
+  emptyRows: readonly EmptyRow[],
   notes: readonly DesignNote[],
 ): readonly PlacedNote[] {
-  const area = { ...bounds, width: Math.max(leastWidth, bounds.width) };
   const frameless = onlyRegion(index)?.id;
+  const inset = frameless === undefined || isColumn === true ? 0 : domainPadding;
+  const width = Math.max(leastWidth, bounds.width - 2 * inset);
+  const area = { ...bounds, x: bounds.x + inset, width, height: bounds.height - inset };
   const rectsOf = (wanted: ShapeKind): Rect[] =>
     [...shapes.values()].flatMap(({ id, kind, rect }) =>
       kind === wanted && id !== frameless ? [rect] : [],
@@ -59,7 +69,7 @@ export function placeOnCanvas(
       area,
       cards: rectsOf('host'),
       frames: rectsOf('failure-domain'),
-      others: rectsOf('endpoint'),
+      others: [...rectsOf('endpoint'), ...emptyRows.flatMap(({ slots }) => slots)],
       ownerOf: (id) => ({
         name: nameInLabel(index.topology, id),
         rect: id === frameless ? undefined : shapes.get(id)?.rect,
