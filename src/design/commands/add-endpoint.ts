@@ -9,7 +9,7 @@ import {
   type Topology,
 } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
-import { addLinks, append, checked, idSource, placeAt } from './edit.ts';
+import { addLinks, append, checked, idSource } from './edit.ts';
 import { newEndpointName } from './names.ts';
 
 const added: Localized = { en: 'Add {kind} {name}' };
@@ -21,7 +21,7 @@ const added: Localized = { en: 'Add {kind} {name}' };
  * master if there is only one. The address stays empty.
  */
 export const addEndpoint: CommandDefinition<'add-endpoint'> = {
-  apply(topology, { kind, provider, name, position }) {
+  apply(topology, { kind, provider, name }) {
     const index = indexTopology(topology);
     const endpoint = checked(endpointSchema, {
       id: idSource(topology)(kind),
@@ -29,7 +29,7 @@ export const addEndpoint: CommandDefinition<'add-endpoint'> = {
       name: name ?? newEndpointName(topology, kind),
       ...propertiesOf(index, kind, provider),
     });
-    const added = placeAt(append(topology, 'endpoints', endpoint), endpoint.id, position);
+    const added = append(topology, 'endpoints', endpoint);
     return addLinks(
       added,
       targetsOf(index, kind).map((to) => ({ kind: 'forwards' as const, from: endpoint.id, to })),

@@ -3,7 +3,7 @@ import { failureDomainKindNames } from '../model/kind-names.ts';
 import { message, type Localized } from '../model/message.ts';
 import { failureDomainSchema } from '../model/topology.ts';
 import { EditRefusal, type CommandDefinition } from './definition.ts';
-import { append, checked, idSource, placeAt } from './edit.ts';
+import { append, checked, idSource } from './edit.ts';
 import { newDomainName } from './names.ts';
 import { nestingProblem } from './nesting.ts';
 import { theDomain } from './references.ts';
@@ -11,7 +11,7 @@ import { theDomain } from './references.ts';
 const added: Localized = { en: 'Add {kind} {name}', as: 'place' };
 
 export const addFailureDomain: CommandDefinition<'add-failure-domain'> = {
-  apply(topology, { kind, parent, name, position }) {
+  apply(topology, { kind, parent, name }) {
     const index = indexTopology(topology);
     if (parent !== undefined) {
       theDomain(index, parent);
@@ -24,7 +24,7 @@ export const addFailureDomain: CommandDefinition<'add-failure-domain'> = {
       name: name ?? newDomainName(topology, kind),
       parent,
     });
-    return placeAt(append(topology, 'failureDomains', domain), domain.id, position);
+    return append(topology, 'failureDomains', domain);
   },
   label(before, { kind, name }) {
     return message(added, {

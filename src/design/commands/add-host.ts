@@ -1,15 +1,15 @@
 import { message } from '../model/message.ts';
 import type { CommandDefinition } from './definition.ts';
-import { append, placeAt } from './edit.ts';
+import { append } from './edit.ts';
 import { newHostName } from './names.ts';
 import { newHost } from './new-host.ts';
 import { nameInLabel, requireDomain } from './references.ts';
 
 export const addHost: CommandDefinition<'add-host'> = {
-  apply(topology, { failureDomain, name = newHostName(topology), kind, addresses, position }) {
+  apply(topology, { failureDomain, name = newHostName(topology), kind, addresses }) {
     if (failureDomain !== undefined) requireDomain(topology, failureDomain);
     const host = newHost(topology, { name, failureDomain, kind, addresses });
-    return placeAt(append(topology, 'hosts', host), host.id, position);
+    return append(topology, 'hosts', host);
   },
   label(before, { failureDomain, name: given }) {
     const name = given ?? newHostName(before);

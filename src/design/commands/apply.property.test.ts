@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Position } from '../layout/rect.ts';
 import { languages, renderMessage } from '../model/message.ts';
 import { parseTopology } from '../model/parse-topology.ts';
 import {
@@ -83,11 +82,10 @@ const somePosition = fc.oneof(
 const given = <T extends object>(object: T): T =>
   Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined)) as T;
 const someTarget = fc
-  .tuple(fc.nat(2), idIn('hosts'), idIn('failureDomains'), somePosition)
-  .map(([n, host, domain, position]) => (topology: Topology): DropTarget => {
-    const at = position === undefined ? {} : { position: position as Position };
+  .tuple(fc.nat(2), idIn('hosts'), idIn('failureDomains'))
+  .map(([n, host, domain]) => (topology: Topology): DropTarget => {
     if (n === 0) return { host: host(topology) };
-    return n === 1 ? { failureDomain: domain(topology), ...at } : at;
+    return n === 1 ? { failureDomain: domain(topology) } : {};
   });
 const somePatch = fc.dictionary(
   fc.oneof(
@@ -112,32 +110,24 @@ const somePatch = fc.dictionary(
 
 const simpleDraft: fc.Arbitrary<Draft> = fc.oneof(
   fc
-    .tuple(
-      fc.constantFrom(...failureDomainKinds),
-      idIn('failureDomains'),
-      fc.boolean(),
-      someName,
-      somePosition,
-    )
+    .tuple(fc.constantFrom(...failureDomainKinds), idIn('failureDomains'), fc.boolean(), someName)
     .map(
-      ([kind, parent, free, name, position]): Draft =>
+      ([kind, parent, free, name]): Draft =>
         (topology) =>
           given({
             type: 'add-failure-domain',
             kind,
             parent: free ? undefined : parent(topology),
             name,
-            position,
           }) as Command,
     ),
-  fc.tuple(idIn('failureDomains'), fc.boolean(), someName, somePosition).map(
-    ([domain, free, name, position]): Draft =>
+  fc.tuple(idIn('failureDomains'), fc.boolean(), someName).map(
+    ([domain, free, name]): Draft =>
       (topology) =>
         given({
           type: 'add-host',
           failureDomain: free ? undefined : domain(topology),
           name,
-          position,
         }) as Command,
   ),
   fc.tuple(fc.constantFrom(...componentKinds), someTarget, someName).map(
@@ -145,10 +135,10 @@ const simpleDraft: fc.Arbitrary<Draft> = fc.oneof(
       (topology) =>
         given({ type: 'add-component', kind, target: target(topology), name }) as Command,
   ),
-  fc.tuple(fc.constantFrom(...endpointKinds), someName, somePosition).map(
-    ([kind, name, position]): Draft =>
+  fc.tuple(fc.constantFrom(...endpointKinds), someName).map(
+    ([kind, name]): Draft =>
       () =>
-        given({ type: 'add-endpoint', kind, name, position }) as Command,
+        given({ type: 'add-endpoint', kind, name }) as Command,
   ),
   fc.tuple(someId, someId).map(([a, b]): Draft => (topology) => ({
     type: 'connect',
@@ -194,24 +184,22 @@ const simpleDraft: fc.Arbitrary<Draft> = fc.oneof(
         () =>
           ({ type: 'update-settings', part, patch }) as Command,
     ),
-  fc.tuple(idIn('hosts'), idIn('failureDomains'), fc.boolean(), somePosition).map(
-    ([host, domain, free, position]): Draft =>
+  fc.tuple(idIn('hosts'), idIn('failureDomains'), fc.boolean()).map(
+    ([host, domain, free]): Draft =>
       (topology) =>
         given({
           type: 'move-host',
           host: host(topology),
           failureDomain: free ? null : domain(topology),
-          position,
         }) as Command,
   ),
-  fc.tuple(idIn('failureDomains'), idIn('failureDomains'), fc.boolean(), somePosition).map(
-    ([domain, parent, free, position]): Draft =>
+  fc.tuple(idIn('failureDomains'), idIn('failureDomains'), fc.boolean()).map(
+    ([domain, parent, free]): Draft =>
       (topology) =>
         given({
           type: 'move-failure-domain',
           domain: domain(topology),
           parent: free ? null : parent(topology),
-          position,
         }) as Command,
   ),
   fc

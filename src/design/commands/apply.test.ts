@@ -66,9 +66,16 @@ describe('failure domains', () => {
   it('pass their contents to the parent when removed, at the same position', () => {
     const topology = run(
       nested,
-      { type: 'add-host', failureDomain: 'rack-1', position: { x: 5, y: 6 } },
-      { type: 'add-host', failureDomain: 'zone-1', position: { x: 1, y: 1 } },
-      { type: 'set-layout', placements: { 'rack-1': { x: 10, y: 20 }, 'zone-2': { x: 9, y: 9 } } },
+      { type: 'add-host', failureDomain: 'rack-1' },
+      { type: 'add-host', failureDomain: 'zone-1' },
+      {
+        type: 'set-layout',
+        placements: {
+          'host-1': { x: 5, y: 6 },
+          'rack-1': { x: 10, y: 20 },
+          'zone-2': { x: 9, y: 9 },
+        },
+      },
       {
         type: 'update-settings',
         part: 'network',
@@ -98,8 +105,8 @@ describe('failure domains', () => {
     expect(topology.layout['zone-2']).toEqual({ x: 9, y: 9 });
     const rackGone = run(
       nested,
-      { type: 'add-host', failureDomain: 'rack-1', position: { x: 5, y: 6 } },
-      { type: 'set-layout', placements: { 'rack-1': { x: 10, y: 20 } } },
+      { type: 'add-host', failureDomain: 'rack-1' },
+      { type: 'set-layout', placements: { 'host-1': { x: 5, y: 6 }, 'rack-1': { x: 10, y: 20 } } },
       { type: 'remove', ids: ['rack-1'] },
     );
     expect(rackGone.layout['host-1']).toMatchObject({ x: 15, y: 26 });

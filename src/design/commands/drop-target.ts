@@ -1,6 +1,6 @@
 import type { ComponentKind, Topology } from '../model/topology.ts';
 import type { DropTarget } from './command.ts';
-import { append, placeAt } from './edit.ts';
+import { append } from './edit.ts';
 import { requireDomain, theHostOf } from './references.ts';
 import { hostNameFor } from './names.ts';
 import { newHost } from './new-host.ts';
@@ -17,17 +17,18 @@ export function hostForDrop(
 ): { readonly topology: Topology; readonly host: string } {
   if ('host' in target) return { topology, host: theHostOf(topology, target.host).id };
   const domain =
-    'failureDomain' in target ? requireDomain(topology, target.failureDomain).id : undefined;
+    target.failureDomain === undefined
+      ? undefined
+      : requireDomain(topology, target.failureDomain).id;
   const name = hostNameFor(topology, hostName);
   const host = newHost(topology, { name, failureDomain: domain, kind });
   return {
-    topology: placeAt(append(topology, 'hosts', host), host.id, target.position),
+    topology: append(topology, 'hosts', host),
     host: host.id,
   };
 }
 
 /** The id of the host or domain that is the target. Undefined for the open canvas. */
 export function dropTargetId(target: DropTarget): string | undefined {
-  if ('host' in target) return target.host;
-  return 'failureDomain' in target ? target.failureDomain : undefined;
+  return 'host' in target ? target.host : target.failureDomain;
 }

@@ -1,5 +1,4 @@
 import type { z } from 'zod/mini';
-import type { Position } from '../layout/rect.ts';
 import { identified, idsIn } from '../model/ids.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { describeIssue } from '../model/parse-topology.ts';
@@ -136,15 +135,7 @@ export function setPlacements(
   return { ...topology, layout: Object.fromEntries(layout) };
 }
 
-/**
- * Moves a shape to a position in its container and keeps its size. Without a position, the
- * automatic layout places it.
- */
-export function placeAt(topology: Topology, id: string, position: Position | undefined): Topology {
-  const stored = storedPlacement(topology, id);
-  if (position === undefined) {
-    return stored === undefined ? topology : setPlacements(topology, [[id, undefined]]);
-  }
-  if (stored?.x === position.x && stored.y === position.y) return topology;
-  return setPlacements(topology, [[id, { ...stored, x: position.x, y: position.y }]]);
+/** Forgets the place of a shape, which means nothing in another container. */
+export function returnedToSlot(topology: Topology, id: string): Topology {
+  return Object.hasOwn(topology.layout, id) ? setPlacements(topology, [[id, undefined]]) : topology;
 }

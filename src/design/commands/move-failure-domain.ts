@@ -3,7 +3,7 @@ import { failureDomainKindNames } from '../model/kind-names.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { failureDomainSchema } from '../model/topology.ts';
 import { EditRefusal, refuse, type CommandDefinition } from './definition.ts';
-import { checked, patched, placeAt, replace } from './edit.ts';
+import { checked, patched, replace, returnedToSlot } from './edit.ts';
 import { subtreeNestingProblem } from './nesting.ts';
 import { nameInLabel, theDomain } from './references.ts';
 
@@ -14,23 +14,20 @@ const texts = localizedTexts({
 });
 
 export const moveFailureDomain: CommandDefinition<'move-failure-domain'> = {
-  apply(topology, { domain: id, parent, position }) {
+  apply(topology, { domain: id, parent }) {
     const index = indexTopology(topology);
     const domain = theDomain(index, id);
     const target = parent === null ? undefined : theDomain(index, parent).id;
-    if (domain.parent === target) {
-      return position === undefined ? topology : placeAt(topology, id, position);
-    }
+    if (domain.parent === target) return topology;
     if (domainChain(index, target).some((above) => above.id === id)) {
       refuse(texts.intoItself, { name: domain.name });
     }
     const problem = subtreeNestingProblem(index, id, target);
     if (problem !== undefined) throw new EditRefusal(problem);
     const moved = checked(failureDomainSchema, patched(domain, { parent: target }));
-    return placeAt(
+    return returnedToSlot(
       replace(topology, 'failureDomains', id, () => moved),
       id,
-      position,
     );
   },
   label(before, { domain: id, parent }) {

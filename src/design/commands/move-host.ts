@@ -3,23 +3,21 @@ import { message } from '../model/message.ts';
 import { hostSchema } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
 import { patchDevice } from './edit-devices.ts';
-import { checked, patched, placeAt, replace } from './edit.ts';
+import { checked, patched, replace, returnedToSlot } from './edit.ts';
 import { nameInLabel, requireDomain, theHostOf } from './references.ts';
 
 export const moveHost: CommandDefinition<'move-host'> = {
-  apply(topology, { host: id, failureDomain, position }) {
+  apply(topology, { host: id, failureDomain }) {
     const device = devicesIn(topology).get(id);
     const host = device ?? theHostOf(topology, id);
     const domain = failureDomain === null ? undefined : requireDomain(topology, failureDomain).id;
-    if (host.failureDomain === domain) {
-      return position === undefined ? topology : placeAt(topology, id, position);
-    }
+    if (host.failureDomain === domain) return topology;
     const patch = { failureDomain: domain };
     const moved =
       device === undefined
         ? replace(topology, 'hosts', id, (each) => checked(hostSchema, patched(each, patch)))
         : patchDevice(topology, device, patch);
-    return placeAt(moved, id, position);
+    return returnedToSlot(moved, id);
   },
   label(before, { host, failureDomain }) {
     const name = nameInLabel(before, host);

@@ -12,13 +12,7 @@ export function planComponentMove(index: TopologyIndex, id: string, target: Drop
   const host = hostMadeFor(index, id);
   if (host === undefined) return move;
   if (!('host' in target)) {
-    const { position } = target;
-    return {
-      type: 'move-host',
-      host: host.id,
-      failureDomain: 'failureDomain' in target ? target.failureDomain : null,
-      ...(position !== undefined && { position }),
-    };
+    return { type: 'move-host', host: host.id, failureDomain: target.failureDomain ?? null };
   }
   if (target.host === host.id) return move;
   return {

@@ -13,7 +13,7 @@ import {
   type Topology,
 } from '../model/topology.ts';
 import { EditRefusal, refuse, type CommandDefinition } from './definition.ts';
-import { checked, patched, placeAt } from './edit.ts';
+import { checked, patched, returnedToSlot } from './edit.ts';
 import { refuseBrokenReferences } from './gate.ts';
 import { nestingProblem } from './nesting.ts';
 import { nameInLabel } from './references.ts';
@@ -101,5 +101,5 @@ function settle(
     const problem = nestingProblem(indexTopology(after), domain.kind, domain.parent);
     if (problem !== undefined) throw new EditRefusal(problem);
   }
-  return placeAt(after, id, undefined);
+  return returnedToSlot(after, id);
 }

@@ -1,5 +1,6 @@
 import { applyCommand } from '../../../../design/commands/apply.ts';
 import type { Command } from '../../../../design/commands/command.ts';
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import {
   elementCollections,
   type Topology,
@@ -44,4 +45,23 @@ export function compareTopologies(before: Topology, after: Topology): ReadonlyMa
     for (const id of old.keys()) marks.set(id, 'removed');
   }
   return marks;
+}
+
+/** A VIP or cluster that only gains or loses members is not marked, because the members are. */
+export function withoutGrown(
+  marks: readonly (readonly [id: string, mark: Mark])[],
+  before: TopologyIndex,
+  after: TopologyIndex,
+): ReadonlyMap<string, Mark> {
+  const parts = ({ elements }: TopologyIndex, id: string): readonly [number, string] => {
+    const { members, ...rest } = { members: [], ...elements.get(id) };
+    return [Array.isArray(members) ? members.length : 0, JSON.stringify(rest)];
+  };
+  return new Map(
+    marks.filter(([id, mark]) => {
+      if (mark !== 'changed') return true;
+      const [was, is] = [parts(before, id), parts(after, id)];
+      return was[0] === is[0] || was[1] !== is[1];
+    }),
+  );
 }

@@ -17,7 +17,7 @@ import {
   useText,
   useCalmIndex,
 } from '../../../platform/react/workspace.tsx';
-import { layerLabels, type LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
+import { layerLabels, marginOf, type LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { scenarioOf } from '../../../store/simulation.ts';
 import { usePlacedNotes } from '../notes/use-placed-notes.ts';
@@ -30,7 +30,7 @@ import { createLayouter } from './keep-layout.ts';
 import { createKeeper } from './keep-same.ts';
 import { projectLinks, type CanvasLink } from './links.ts';
 import { createNodeMaker, projectNodes, type CanvasNode } from './nodes.ts';
-import { previewCommands, type Mark } from './preview.ts';
+import { previewCommands, withoutGrown, type Mark } from './preview.ts';
 import { createProblemMarks } from './severities.ts';
 import { dimLinks } from './with-focus.ts';
 import { useShapeDescriptions, type Say } from './use-shape-descriptions.ts';
@@ -74,6 +74,7 @@ const noDiagnostics: readonly Diagnostic[] = [];
 const noLinks: readonly CanvasLink[] = [];
 const noLabels: readonly LayerLabel[] = [];
 const noneUnsure: readonly Unsure[] = [];
+const noneSelected: ReadonlySet<string> = new Set();
 const noRows: readonly EmptyRow[] = [];
 const noFailures: readonly string[] = [];
 
@@ -88,7 +89,12 @@ export function useScene(foreseen?: Foreseen): Scene {
   const compared = useComparedScene();
   const comparing = compared !== null;
   const index = compared?.index ?? now;
-  const selection = useSession((state) => state.selection);
+  // In the result of a drop, only what would change is blue.
+  const selection = useSession((state) =>
+    foreseen === undefined ? state.selection : noneSelected,
+  );
+  // The table of hosts previews addresses, which show by themselves that they are examples.
+  const isMarked = useSession((state) => state.panel !== 'hosts');
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   const commands = useSession(previewIn);
 
@@ -127,10 +133,11 @@ export function useScene(foreseen?: Foreseen): Scene {
     const { topology, marks } = previewCommands(design.topology, commands);
     // Removed elements stay in the picture.
     const both = compareScene(design.topology, topology);
-    if (isColumn) return { ...both, layout: layoutInColumn(both.index), labels: noLabels };
-    const labels = labelsOf(both.later, both.layout);
-    return { ...both, labels, marks: new Map([...both.marks, ...marks]) };
-  }, [design, foreseen, commands, isColumn, labelsOf]);
+    const drawing = layoutWithGaps(both.index, isColumn ? layoutInColumn : layoutTopology);
+    const labels = labelsOf(both.later, drawing.layout);
+    const all = isMarked ? withoutGrown([...both.marks, ...marks], design, both.later) : nothing;
+    return { ...both, ...drawing, labels, marks: all };
+  }, [design, foreseen, commands, isColumn, isMarked, labelsOf]);
   const shown = preview ?? drawn;
   const result = useSimulationResult();
   const simulating = simulation !== null;
@@ -194,10 +201,14 @@ export function useScene(foreseen?: Foreseen): Scene {
   const rects = useMemo(() => {
     const all = drawnRects(shown.layout, shown.labels);
     for (const { fact, rect } of unsure) all.set(`unsure ${fact}`, rect);
-    for (const { kind, slots } of emptyRows) all.set(`empty ${kind}`, boundsOf(slots));
+    for (const { kind, slots } of emptyRows) {
+      const row = boundsOf(slots);
+      const name = narrow ? row : { ...row, x: marginOf(shown.layout.bounds) };
+      all.set(`empty ${kind}`, boundsOf([name, row]));
+    }
     for (const { id, rect } of notes) all.set(`note ${id}`, rect);
     return all;
-  }, [shown, unsure, emptyRows, notes]);
+  }, [shown, unsure, emptyRows, notes, narrow]);
   return {
     index,
     layout: drawn.layout,
