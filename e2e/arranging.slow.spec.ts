@@ -2,7 +2,7 @@ import { kindTitle } from '../src/design/model/kind-names.ts';
 import { expect, test } from './fixtures.ts';
 import { named } from './labels.ts';
 
-test('hosts are spread over zones and selected by keyboard', async ({ designer }) => {
+test('hosts are spread over zones, and zones are selected by keyboard', async ({ designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom('seed-stacked');
   // New zones stand free: nothing is selected.
@@ -11,6 +11,7 @@ test('hosts are spread over zones and selected by keyboard', async ({ designer }
     await designer.runCommand('add-zone');
     await expect(canvas.shapes('zone')).toHaveCount(n);
   }
+  await canvas.dragInto(canvas.shape('host', 'node3'), 'zone', 'zone-a');
   await canvas.root.getByRole('treeitem').first().focus();
   await page.keyboard.press('Control+a');
   await designer.runCommand('spread-over-zones');

@@ -79,8 +79,12 @@ test('touch pans, zooms, selects, moves and opens the menu', async ({ designer }
 
   await canvas.press('fit-view');
   await expect.poll(() => canvas.zoom()).toBeLessThan(zoomed * 1.1);
+  await page.touchscreen.tap(...(await headOf(host)));
+  await expect(designer.inspector.root).toBeVisible();
+  // Closes the sheet, and keeps the selection.
+  await page.keyboard.press('Escape');
+  await expect(designer.inspector.root).toBeHidden();
   const [x, y] = await headOf(host);
-  await page.touchscreen.tap(x, y);
   const still = await headOf(other);
   await fingers.move([[x, y], await headOf(canvas.shape('host', 'master-2'))]);
   await expect(designer.undoButton()).toBeEnabled();

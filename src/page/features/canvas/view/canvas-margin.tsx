@@ -1,12 +1,14 @@
-import { ViewportPortal } from '@xyflow/react';
+import { useStore, ViewportPortal } from '@xyflow/react';
 import { memo, type ReactElement } from 'react';
+import { widthOf } from '../../../../design/layout/text-size.ts';
 import { deviceIdOf } from '../../../../design/model/devices.ts';
-import type { LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
+import { labelWidth, type LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { useWorkspace } from '../../../platform/react/workspace.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { texts } from '../texts.ts';
 import styles from './canvas-margin.module.css';
+import { textSize, zoomStepOf } from './text-steps.ts';
 
 /** An endpoint further away has no arrow. */
 const mostArrow = 240;
@@ -23,10 +25,13 @@ function Arrow({ from, to }: { from: number; to: number }): ReactElement {
 
 /** The name of a layer, and how many of it the API needs. */
 export function LayerName({ title, needs }: { title: string; needs: string }): ReactElement {
+  const size = useStore(({ transform }) => textSize(12, zoomStepOf(transform[2])));
+  // Without room for “needs 1 of 2 · 1 up”, its last phrase stays. Some fonts have a wide dot.
+  const fits = widthOf(needs, { size }) + size <= labelWidth + 6;
   return (
     <span className={styles['words']}>
       <b title={title}>{title}</b>
-      {needs !== '' && <span>{needs}</span>}
+      {needs !== '' && <span>{fits ? needs : needs.split(' · ').at(-1)}</span>}
     </span>
   );
 }

@@ -1,5 +1,6 @@
 import { Handle, Position } from '@xyflow/react';
 import type { ReactElement } from 'react';
+import { isDevice } from '../../../../design/model/devices.ts';
 import { useSession } from '../../../platform/react/workspace.tsx';
 import { useCanvasUi } from '../canvas-ui.ts';
 import { dotPosition, linkDots, type CanvasNode } from '../scene/nodes.ts';
@@ -19,6 +20,7 @@ export function useShapeState(
     'data-selected': selected || inSelection ? '' : undefined,
     'data-highlighted-shape': highlighted ? '' : undefined,
     'data-target': target ? (refused ? 'refused' : 'accepted') : undefined,
+    'data-device': isDevice(id) ? '' : undefined,
     'data-mark': mark,
     'data-fate': played?.fate,
     'data-cut': played?.cutFrom === undefined ? undefined : '',
