@@ -21,7 +21,7 @@ export function pictureAddress({ picture }: DesignPage): string {
  * The page as one file, with the picture inside.
  * @param carried the encoded design, with which Quorate opens an HTML page again
  */
-export function pageFile(
+export function designPageFile(
   format: PageFormat,
   page: DesignPage,
   foot: PageFoot,

@@ -2,7 +2,7 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import { fileSlug } from '../../../format/slug.ts';
 import { carriedDesign } from '../../../picture/files/job.ts';
 import { connectionCsv } from '../../../report/connection-table.ts';
-import { pageFile, type PageFormat } from '../../../report/page-file.ts';
+import { designPageFile, type PageFormat } from '../../../report/page-file.ts';
 import { saveFile } from '../../platform/files.ts';
 import { pageFoot } from '../../platform/formatted-design.ts';
 import { runJob } from '../../platform/jobs/client.ts';
@@ -33,7 +33,7 @@ export async function downloadPage(
     const carry = format === 'html' && preferences.getState().carryDesign;
     const { carried, notes } = carriedDesign(topology, carry);
     const [extension, type] = fileTypes[format];
-    const text = pageFile(format, page, pageFoot(topology, language), carried?.word);
+    const text = designPageFile(format, page, pageFoot(topology, language), carried?.word);
     saveFile(`${fileSlug(topology.metadata.name, 'design')}.${extension}`, text, type);
     for (const note of notes) notify('warning', note);
     if (format === 'markdown') notify('info', message(texts.inside));

@@ -32,7 +32,7 @@ export interface AboutBundle {
 }
 
 /** “Ready to install”, or why the bundle is not. */
-export function BundleState({ bundle, installer }: AboutBundle): ReactNode {
+export function ReadinessLine({ bundle, installer }: AboutBundle): ReactNode {
   const t = useTexts(texts);
   const { language } = useText();
   const hasGaps = openValues(useTopologyIndex()).length > 0;

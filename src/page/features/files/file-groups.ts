@@ -32,7 +32,7 @@ export function fileGroups(bundle: DesignBundle, installer: InstallerId, query =
   const folders = new Set(bundle.hosts.map(({ folder }) => folder));
   const groups = groupBy(
     paths.filter((path) => !start.includes(path)),
-    (path) => (folders.has(folderOf(path)) ? folderOf(path) : path.startsWith('docs/')),
+    (path) => (folders.has(hostFolderIn(path)) ? hostFolderIn(path) : path.startsWith('docs/')),
   );
   return {
     start,
@@ -46,7 +46,7 @@ export function fileGroups(bundle: DesignBundle, installer: InstallerId, query =
 }
 
 /** `hosts/lb-1/` for the files of that host. */
-export function folderOf(path: string): string {
+export function hostFolderIn(path: string): string {
   return `${path.split('/', 2).join('/')}/`;
 }
 
@@ -66,6 +66,6 @@ function rank(path: string): number {
 export function pathToShow(bundle: DesignBundle, chosen: string | null): string {
   const all = [...bundle.files, ...bundle.absent].map(({ path }) => path);
   if (chosen !== null && all.includes(chosen)) return chosen;
-  const own = all.filter((path) => folderOf(path) === bundle.hosts[0]?.folder);
+  const own = all.filter((path) => hostFolderIn(path) === bundle.hosts[0]?.folder);
   return own.toSorted((a, b) => rank(a) - rank(b))[0] ?? 'README.md';
 }

@@ -6,7 +6,7 @@ import { SearchField } from '../../ui/search-field.tsx';
 import { Tree, type TreeItem } from '../../ui/tree.tsx';
 import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import type { AboutBundle } from './bundle-state.tsx';
-import { baseName, fileGroups, folderOf } from './file-groups.ts';
+import { baseName, fileGroups, hostFolderIn } from './file-groups.ts';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
 
@@ -142,7 +142,7 @@ export function FileList(props: FileListProps): ReactNode {
             onSelect={(path) => {
               if (path.endsWith('/')) return;
               // The file is still in view when the search ends.
-              if (query !== '') setOpened(new Set([...opened, folderOf(path)]));
+              if (query !== '') setOpened(new Set([...opened, hostFolderIn(path)]));
               onSelect(path);
             }}
           />

@@ -13,7 +13,7 @@ import { EmptyState } from '../../ui/empty-state.tsx';
 import { BareSelect } from '../../ui/select.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { testIds } from '../../ui/test-ids.ts';
-import { BundleButtons, BundleState, NextStep } from './bundle-state.tsx';
+import { BundleButtons, ReadinessLine, NextStep } from './bundle-state.tsx';
 import { pathToShow } from './file-groups.ts';
 import { FileList } from './file-list.tsx';
 import { FileView } from './file-view.tsx';
@@ -77,14 +77,14 @@ function Files({ bundle }: { readonly bundle: DesignBundle }): ReactNode {
         title={t('size', { files: bundle.files.length, hosts: bundle.hosts.length })}
         head={
           <>
-            {fitsHead && <BundleState {...about} />}
+            {fitsHead && <ReadinessLine {...about} />}
             {installWith}
             {fitsHead && <BundleButtons {...about} />}
           </>
         }
         footer={
           <div className={styles['footer']}>
-            {!fitsHead && <BundleState {...about} />}
+            {!fitsHead && <ReadinessLine {...about} />}
             {showsList && <NextStep {...about} />}
             {!fitsHead && <BundleButtons {...about} />}
           </div>
