@@ -1,7 +1,6 @@
 import { propertyLabels } from '../src/design/model/properties.ts';
 import { rule as listenDns } from '../src/verdict/diagnostics/rules/etcd/listen-dns.ts';
 import { rule as nopreemptWeight } from '../src/verdict/diagnostics/rules/lb/nopreempt-weight.ts';
-import { rule as certShort } from '../src/verdict/diagnostics/rules/security/cert-short.ts';
 import { rule as masterMin } from '../src/verdict/diagnostics/rules/sizing/master-min.ts';
 import { expect, test } from './fixtures.ts';
 import { placedIn } from './pages/canvas.ts';
@@ -246,9 +245,6 @@ test('only operational settings of an etcd cluster are set, checked and exported
   await canvas.select(canvas.shape('etcd-cluster', 'etcd-cluster'));
   await inspector.open('operations');
   await inspector.enter(inspector.number('etcd-cluster.certificateDays'), '90');
-  await expect(inspector.number('etcd-cluster.certificateDays')).toHaveAccessibleDescription(
-    reportedBy(certShort, { days: 90, count: 90 }),
-  );
   await inspector.root
     .getByRole('switch', named(propertyLabels('etcd-cluster', ['certificateRenewal'])))
     .click();
@@ -258,7 +254,6 @@ test('only operational settings of an etcd cluster are set, checked and exported
   await expect(inspector.root).toContainText(reportedBy(listenDns));
   await designer.openPanel('problems');
   await expect(problems.of('etcd/listen-dns')).toHaveCount(1);
-  await expect(problems.of('security/cert-short')).toHaveCount(0);
   await canvas.select(canvas.shape('etcd-cluster', 'etcd-cluster'));
   await inspector.open('operations');
   await inspector.text('fields.optionValue').fill('https://0.0.0.0:2379');

@@ -41,6 +41,21 @@ describe('a device', () => {
     expect(parseTopology(drawn.topology).ok).toBe(false);
   });
 
+  it('is not counted among the load balancers behind it', () => {
+    const design = topology()
+      .stacked(3)
+      .loadBalancers(1)
+      .externalLoadBalancer([], { devices: [{ name: 'a' }] })
+      .build();
+    const drawn = withDeviceCards(indexTopology(design));
+    expect(
+      oneLess(
+        drawn,
+        drawn.loadBalancers.map(({ id }) => id),
+      ),
+    ).toBeUndefined();
+  });
+
   it('is moved and renamed like a host', () => {
     const design = bank();
     const moved = after(design, moveInto(indexTopology(design), ['f5:device-2'], 'zone-a'), {

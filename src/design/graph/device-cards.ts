@@ -7,7 +7,7 @@ const storedOf = new WeakMap<TopologyIndex, TopologyIndex>();
 
 /**
  * The design as it is drawn: each device is a host with a load balancer, between its endpoint and
- * the targets of that endpoint. Returns the same index if there is no device to add.
+ * the masters. Returns the same index if there is no device to add.
  *
  * The result is for pictures only. Its ids are not valid in a document, so it cannot be stored.
  */
@@ -37,6 +37,9 @@ export function storedLinkId(drawnId: string): string {
 
 function drawnTopology(topology: Topology, devices: readonly BalancerDevice[]): Topology {
   const behind = new Map(devices.map(({ endpoint }) => [endpoint.id, devicesOf(endpoint)]));
+  const masters = new Set(
+    topology.components.flatMap(({ id, kind }) => (kind === 'control-plane' ? [id] : [])),
+  );
   const host = hostSchema.parse({ id: 'device', name: '', interface: '' });
   const balancer = loadBalancerSchema.parse({
     kind: 'load-balancer',
@@ -73,13 +76,17 @@ function drawnTopology(topology: Topology, devices: readonly BalancerDevice[]): 
         to: balancerOnDevice(id),
         mode: behind.get(endpoint.id)?.[0]?.id === id ? 'active' : 'standby',
       })),
-      ...topology.links.flatMap(
-        (link) =>
-          behind
-            .get(link.from)
-            ?.map(({ id }) => ({ ...link, id: `${link.id} ${id}`, from: balancerOnDevice(id) })) ??
-          link,
-      ),
+      ...topology.links.flatMap((link) => {
+        // Load balancers are in the row of the devices, so their lines come from the endpoint.
+        const through = masters.has(link.to) ? behind.get(link.from) : undefined;
+        return (
+          through?.map(({ id }) => ({
+            ...link,
+            id: `${link.id} ${id}`,
+            from: balancerOnDevice(id),
+          })) ?? link
+        );
+      }),
     ],
   };
 }
