@@ -37,7 +37,8 @@ export function drawLegend(sheet: PictureSheet, explained: Explained, width: num
   itemsOf(sheet, explained).forEach((item, at) => {
     const indent = item.sample === 'none' ? 0 : 34;
     const needed = indent + widthOf(item.words, style);
-    if (at === 0) sheet.y += 24;
+    // Without frames, the label of the last row can end below its cards.
+    if (at === 0) sheet.y += explained.table.framed ? 24 : 32;
     else if (x + needed > width - edge) {
       x = edge;
       sheet.y += 18;
@@ -64,7 +65,11 @@ function itemsOf(sheet: PictureSheet, { table, lines, endings, ports = false }: 
   const joins = (colour: LineColour): boolean =>
     sheet.layers.joins.some(({ attributes }) => attributes['stroke'] === sheet.colours[colour]);
   if (lines.hasArrows('line')) add('arrow', pictureTexts.requests);
-  if (lines.dashed) add('dashes', pictureTexts.takesOver);
+  // Without masters, the picture is about how the VIP moves.
+  const isPair =
+    table.endpoints.every(({ kind }) => kind === 'vip') &&
+    table.rows.every(({ key }) => key === 'load-balancer');
+  if (lines.dashed) add('dashes', isPair ? pictureTexts.takesOverByVrrp : pictureTexts.takesOver);
   if (lines.hasBalancerBus || joins('line')) add('thick', pictureTexts.eachToEach);
   if (lines.hasArrows('etcdLine')) add('arrow', pictureTexts.toEtcd, 'etcdLine');
   if (joins('etcdLine') || table.links.some(({ peers }) => peers)) {

@@ -78,7 +78,9 @@ it('draws every note inside the picture, over no card and no other note, and as 
 
 it('says nothing against a sketch', () => {
   const pair = topology().loadBalancers(2).vip('').build();
-  expect(textsIn(pair)).toContain('keepalived + HAProxy');
+  expect(textsIn(pair)).toEqual(
+    expect.arrayContaining(['keepalived + HAProxy', 'takes over (VRRP)']),
+  );
   const sketch = topology().loadBalancers(2).controlPlanes(3).build();
   expect(textsIn(sketch).join(' ')).not.toMatch(/No API endpoint|unusable|no address/);
 });

@@ -1,8 +1,8 @@
 import { describeCounts } from '../../mermaid/summary.ts';
 import { localizedTexts, message, renderMessage } from '../../../design/model/message.ts';
-import { asciidocImage, asciidocLink } from '../../../format/asciidoc.ts';
+import { asciidocImage } from '../../../format/asciidoc.ts';
 import { hugoFigure } from '../../../format/hugo.ts';
-import { markdownImage, markdownLink } from '../../../format/markdown.ts';
+import { markdownImage } from '../../../format/markdown.ts';
 import type { FormatId } from '../doc-format.ts';
 import type { DrawnJob } from './drawn-job.ts';
 
@@ -41,9 +41,4 @@ export function linkPicture(
     renderMessage(message(texts.sentence, { one }), language);
   const parts = [sentence(heading), verdict, counts === '' ? '' : sentence(counts)];
   return `${writers[format](file, parts.filter((part) => part !== '').join(' '))}\n`;
-}
-
-/** The line of a page that opens the design. */
-export function linkDesign(format: LinkingFormat, label: string, url: string): string {
-  return `${(format === 'asciidoc' ? asciidocLink : markdownLink)(label, url)}\n`;
 }

@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom';
 import { nameInLabel } from '../../../../design/commands/references.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { Layout } from '../../../../design/layout/layout-topology.ts';
-import { descriptionNoteId } from '../../../../design/model/notes.ts';
+import { descriptionNoteId, notesInDesign } from '../../../../design/model/notes.ts';
 import { noteLimits } from '../../../../design/model/schema/notes.ts';
 import { limits } from '../../../../design/model/topology.ts';
 import type { PlacedNote } from '../../../../picture/drawn/note-places.ts';
@@ -69,7 +69,9 @@ export function NoteCard({ note, index, layout, readOnly }: NoteCardProps): Reac
   };
   const remove = (): void => {
     focus(undefined);
-    if (edit({ type: 'remove-note', id }).ok) announce(t('removed'));
+    // A field that was emptied has removed its note when it lost the focus.
+    const isThere = notesInDesign(design.getState().topology).some((each) => each.id === id);
+    if (!isThere || edit({ type: 'remove-note', id }).ok) announce(t('removed'));
   };
   /** Returns false if the design refuses the text, which then stays in the field. */
   const save = (written: string): boolean => {
