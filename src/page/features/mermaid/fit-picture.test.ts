@@ -22,5 +22,5 @@ it('keeps a picture clear of the controls', () => {
 
 it('keeps the text of a large picture readable', () => {
   const { scale, whole } = fitPicture({ width: 900, height: 3_840 }, room, corner);
-  expect([Math.round(16 * scale), whole]).toEqual([9, 0.1]);
+  expect([Math.round(16 * scale), whole]).toEqual([10, 0.1]);
 });

@@ -1,7 +1,9 @@
 import type { Size } from '../../../design/layout/rect.ts';
 
 /** Below this scale, Mermaid's text of 16 px is hard to read. */
-const readable = 0.56;
+const smallest = 0.48;
+/** The scale of a picture that has to scroll. */
+const readable = 0.65;
 const largest = 1.15;
 const margin = 8;
 
@@ -24,10 +26,10 @@ export function fitPicture(picture: Size, room: Size, corner: Size): PictureFit 
     const across = (room.width - left - 2 * margin) / picture.width;
     const down = (room.height - top - 2 * margin) / picture.height;
     const whole = Math.max(0.01, Math.min(across, down, largest));
-    return { scale: Math.max(whole, readable), whole, left, top };
+    return { scale: whole < smallest ? readable : whole, whole, left, top };
   };
   const [beside, below] = [within(corner.width, 0), within(0, corner.height)];
-  if (below.whole >= beside.whole) return below;
+  if (below.whole >= Math.max(beside.whole, smallest)) return below;
   const isClear = (room.width - picture.width * beside.scale) / 2 >= corner.width;
   return isClear ? { ...beside, left: 0 } : beside;
 }

@@ -6,7 +6,7 @@ import { shownText } from '../../platform/mermaid-text.ts';
 import { useCodeLabels } from '../../platform/react/code-labels.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
-import { CodeEditor, CodeView } from '../../ui/code-view/code-view.tsx';
+import { CodeEditor } from '../../ui/code-view/code-view.tsx';
 import type { CodeMarker } from '../../ui/code-view/types.ts';
 import styles from './mermaid-panel.module.css';
 import { texts } from './texts.ts';
@@ -41,15 +41,10 @@ export function MermaidSourceText(props: MermaidTextProps): ReactNode {
   );
   // Without edits of the text, the keys for undo and redo apply to the design.
   const ofDesign = (travel: 'undo' | 'redo') => (): boolean => {
-    if (draft === undefined) document.getState()[travel]();
+    if (draft === undefined && canEdit) document.getState()[travel]();
     return draft === undefined;
   };
-  const shared = {
-    language: 'mermaid',
-    ariaLabel: label,
-    labels: useCodeLabels(),
-    wrap: true,
-  } as const;
+  const labels = useCodeLabels();
   return (
     <div className={styles['source']}>
       <div className={styles['aside']}>
@@ -61,21 +56,19 @@ export function MermaidSourceText(props: MermaidTextProps): ReactNode {
           </span>
         )}
       </div>
-      {canEdit ? (
-        <CodeEditor
-          {...shared}
-          value={text}
-          onChange={edits.type}
-          markers={markers}
-          changedLines={changed}
-          savepoint={diagram.text}
-          onUndo={ofDesign('undo')}
-          onRedo={ofDesign('redo')}
-          onEscape={onEscape}
-        />
-      ) : (
-        <CodeView {...shared} text={text} />
-      )}
+      <CodeEditor
+        ariaLabel={label}
+        labels={labels}
+        readOnly={!canEdit}
+        value={text}
+        onChange={edits.type}
+        markers={markers}
+        changedLines={changed}
+        savepoint={diagram.text}
+        onUndo={ofDesign('undo')}
+        onRedo={ofDesign('redo')}
+        onEscape={onEscape}
+      />
     </div>
   );
 }

@@ -14,12 +14,11 @@ const NO_LINES: readonly number[] = [];
 export function CodeMirrorEditor({
   value,
   onChange,
-  language,
   ariaLabel,
   labels,
   markers = NO_MARKERS,
   changedLines = NO_LINES,
-  wrap = false,
+  readOnly = false,
   onUndo,
   onRedo,
   savepoint,
@@ -61,8 +60,8 @@ export function CodeMirrorEditor({
   }, []);
   useEffect(() => {
     const marks = [markErrors(markers), markChanged(changedLines)];
-    mounted.current?.configure({ language, labels, ariaLabel, wrap, marks });
-  }, [language, labels, ariaLabel, wrap, markers, changedLines]);
+    mounted.current?.configure({ labels, ariaLabel, readOnly, marks });
+  }, [labels, ariaLabel, readOnly, markers, changedLines]);
   useEffect(() => mounted.current?.setText(value), [value]);
   useEffect(() => {
     mounted.current?.view.dispatch({ annotations: isolateHistory.of('full') });

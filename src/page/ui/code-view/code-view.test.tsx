@@ -2,7 +2,7 @@
 import { act, type ReactElement } from 'react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { mount, type Mounted } from '../testing/mount.ts';
-import { CodeEditor, CodeView } from './code-view.tsx';
+import { CodeEditor } from './code-view.tsx';
 
 const LABELS = {
   find: '查找',
@@ -17,7 +17,7 @@ const LABELS = {
   onLine: 'line',
   controlCharacter: 'control',
 };
-const COMMON = { language: 'haproxy', ariaLabel: 'haproxy.cfg', labels: LABELS } as const;
+const COMMON = { ariaLabel: 'Text', labels: LABELS, onChange: vi.fn<() => void>() } as const;
 const CHANGED = [2];
 
 // jsdom has no layout, but CodeMirror needs one after each change.
@@ -29,7 +29,7 @@ afterEach(() => page.unmount());
 /** The shadow root that contains the loaded view. */
 async function loaded(): Promise<ShadowRoot> {
   await act(async () => {
-    await Promise.all([import('./code-mirror-view.tsx'), import('./code-mirror-editor.tsx')]);
+    await import('./code-mirror-editor.tsx');
     await new Promise((resolve) => {
       setTimeout(resolve);
     });
@@ -42,16 +42,20 @@ async function loaded(): Promise<ShadowRoot> {
 const lines = (root: ShadowRoot): (string | null)[] =>
   [...root.querySelectorAll('.cm-line')].map((line) => line.textContent);
 
-it('shows plain text at once, then the viewer with the changed lines', async () => {
-  page = mount(<CodeView {...COMMON} text={'global\n  maxconn 10'} changedLines={CHANGED} />);
+it('shows plain text at once, then the editor with the changed lines', async () => {
+  page = mount(
+    <CodeEditor {...COMMON} readOnly value={'global\n  maxconn 10'} changedLines={CHANGED} />,
+  );
   expect(page.get('pre').textContent).toBe('global\n  maxconn 10');
   const root = await loaded();
   expect(lines(root)).toEqual(['global', '  maxconn 10']);
   expect(root.querySelector('.cm-changedLine')?.textContent).toBe('  maxconn 10');
   const content = root.querySelector('.cm-content');
-  expect(content?.getAttribute('aria-label')).toBe('haproxy.cfg');
+  expect(content?.getAttribute('aria-label')).toBe('Text');
   expect(content?.getAttribute('aria-readonly')).toBe('true');
-  page.rerender(<CodeView {...COMMON} text={'global\r\n  maxconn 20'} changedLines={[]} />);
+  page.rerender(
+    <CodeEditor {...COMMON} readOnly value={'global\r\n  maxconn 20'} changedLines={[]} />,
+  );
   expect(lines(root)).toEqual(['global', '  maxconn 20']);
   expect(root.querySelector('.cm-changedLine')).toBeNull();
 });

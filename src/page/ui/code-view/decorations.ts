@@ -6,7 +6,7 @@ import {
   type Text,
 } from '@codemirror/state';
 import { Decoration, EditorView, GutterMarker, gutterLineClass } from '@codemirror/view';
-import type { CodeMarker, NotedLine } from './types.ts';
+import type { CodeMarker } from './types.ts';
 
 class LineClass extends GutterMarker {
   override elementClass: string;
@@ -23,7 +23,6 @@ class LineClass extends GutterMarker {
 
 const changedLine = Decoration.line({ class: 'cm-changedLine' });
 const changedGutter = new LineClass('cm-changedGutter');
-const notedGutter = new LineClass('cm-notedGutter');
 const markerGutter = new LineClass('cm-markerGutter');
 
 /** Start positions of the given lines. Numbers outside the text are skipped. */
@@ -44,39 +43,6 @@ export function markChanged(numbers: readonly number[]): Extension {
     gutterLineClass.compute(['doc'], (state) =>
       RangeSet.of(starts(state).map((at) => changedGutter.range(at))),
     ),
-  ];
-}
-
-/** Marks lines that have a note. A click on one calls `onPress` with its number. */
-export function markNoted(
-  notes: readonly NotedLine[],
-  onPress: ((line: number) => void) | undefined,
-): Extension {
-  const titles = new Map(notes.map(({ line, title }) => [line, title]));
-  const starts = (state: EditorState): number[] => lineStarts(state.doc, [...titles.keys()]);
-  return [
-    EditorView.decorations.compute(['doc'], (state) =>
-      Decoration.set(
-        starts(state).map((at) => {
-          const title = titles.get(state.doc.lineAt(at).number) ?? '';
-          return Decoration.line({ class: 'cm-notedLine', attributes: { title } }).range(at);
-        }),
-      ),
-    ),
-    gutterLineClass.compute(['doc'], (state) =>
-      RangeSet.of(starts(state).map((at) => notedGutter.range(at))),
-    ),
-    EditorView.domEventHandlers({
-      click: (event, view) => {
-        const at = view.posAtCoords({ x: event.clientX, y: event.clientY });
-        const line = at === null ? undefined : view.state.doc.lineAt(at).number;
-        // A click that ends a text selection does not open the note.
-        if (line !== undefined && titles.has(line) && view.state.selection.main.empty) {
-          onPress?.(line);
-        }
-        return false;
-      },
-    }),
   ];
 }
 

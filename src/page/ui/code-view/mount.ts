@@ -22,8 +22,8 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { codeTheme } from './code-theme.ts';
-import { LANGUAGES } from './languages.ts';
-import type { CodeLabels, CodeLanguage } from './types.ts';
+import { mermaid } from './stream-modes.ts';
+import type { CodeLabels } from './types.ts';
 
 /** Marks changes that came from the props rather than from the user. */
 export const FromOutside = Annotation.define<boolean>();
@@ -75,10 +75,9 @@ export function replacement(
 
 /** Settings that can change after the view was created. */
 export interface CodeSettings {
-  language: CodeLanguage;
   labels: CodeLabels;
   ariaLabel: string;
-  wrap: boolean;
+  readOnly: boolean;
   marks: Extension;
 }
 
@@ -87,15 +86,12 @@ export interface MountedCode {
   view: EditorView;
   setText: (text: string) => void;
   configure: (settings: CodeSettings) => void;
-  /** Scrolls to a line, from 1, and puts the cursor there. */
-  reveal: (line: number, column?: number) => void;
   destroy: () => void;
 }
 
-function settingsExtension({ language, labels, ariaLabel, wrap, marks }: CodeSettings): Extension {
+function settingsExtension({ labels, ariaLabel, readOnly, marks }: CodeSettings): Extension {
   return [
-    LANGUAGES[language],
-    wrap ? EditorView.lineWrapping : [],
+    EditorState.readOnly.of(readOnly),
     marks,
     // An editable element is always in the tab order, but some accessibility checkers miss that.
     EditorView.contentAttributes.of({ 'aria-label': ariaLabel, tabindex: '0' }),
@@ -129,6 +125,8 @@ export function mountCode(host: HTMLElement, extension: Extension): MountedCode 
     root,
     state: EditorState.create({
       extensions: [
+        mermaid,
+        EditorView.lineWrapping,
         lineNumbers(),
         highlightSpecialChars(),
         drawSelection(),
@@ -157,14 +155,6 @@ export function mountCode(host: HTMLElement, extension: Extension): MountedCode 
     },
     configure(next) {
       view.dispatch({ effects: settings.reconfigure(settingsExtension(next)) });
-    },
-    reveal(number, column = 1) {
-      const line = view.state.doc.line(Math.max(1, Math.min(view.state.doc.lines, number)));
-      const at = Math.min(line.to, line.from + Math.max(0, column - 1));
-      view.dispatch({
-        selection: { anchor: at },
-        effects: EditorView.scrollIntoView(at, { y: 'center' }),
-      });
     },
     destroy() {
       view.destroy();

@@ -29,31 +29,6 @@ export interface CodeLabels {
   controlCharacter: string;
 }
 
-/** A line that has a note. */
-export interface NotedLine {
-  /** From 1. */
-  line: number;
-  /** Tooltip of the line. */
-  title: string;
-}
-
-export interface CodeViewProps {
-  text: string;
-  language: CodeLanguage;
-  /** Accessible name. */
-  ariaLabel: string;
-  labels: CodeLabels;
-  /** Numbers of the lines to mark as changed, from 1. */
-  changedLines?: readonly number[] | undefined;
-  /** Lines that have a note, counted from 1. A click on one calls `onNotedLine`. */
-  notedLines?: readonly NotedLine[] | undefined;
-  onNotedLine?: ((line: number) => void) | undefined;
-  /** Breaks long lines instead of scrolling sideways. */
-  wrap?: boolean | undefined;
-  /** Scrolls to this line, counted from 1. */
-  revealLine?: number | undefined;
-}
-
 /** An error in the text of an editor. */
 export interface CodeMarker {
   /** From 1. A line or column after the end is drawn at the end. */
@@ -67,11 +42,11 @@ export interface CodeEditorProps {
   value: string;
   /** Called when the user edits the text, but not when `value` changes. */
   onChange: (value: string) => void;
-  language: CodeLanguage;
+  readOnly?: boolean | undefined;
   /** Accessible name. */
   ariaLabel: string;
   labels: CodeLabels;
-  /** Underlined in the text, and listed below it. */
+  /** Underlined in the text. */
   markers?: readonly CodeMarker[] | undefined;
   /** Numbers of the lines to mark as changed, from 1. */
   changedLines?: readonly number[] | undefined;
@@ -85,5 +60,4 @@ export interface CodeEditorProps {
   savepoint?: unknown;
   /** Called when Escape is pressed. Escape also moves the focus out of the editor. */
   onEscape?: (() => void) | undefined;
-  wrap?: boolean | undefined;
 }

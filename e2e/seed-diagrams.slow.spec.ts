@@ -1,0 +1,102 @@
+import { expect, test } from './fixtures.ts';
+import type { DesignerPage } from './pages/designer-page.ts';
+
+// The four diagrams of the page that Quorate was made for, drawn on an empty canvas.
+
+async function add(
+  { canvas }: DesignerPage,
+  kind: 'load-balancer' | 'control-plane' | 'etcd',
+  count: number,
+): Promise<void> {
+  for (let n = 1; n <= count; n += 1) {
+    await canvas.paletteEntry(kind).press('Enter');
+    await expect(canvas.shapes(kind)).toHaveCount(n);
+  }
+}
+
+async function copiedLines({ diagram }: DesignerPage): Promise<string[]> {
+  return (await diagram.copy()).split('\n').map((line) => line.trim());
+}
+
+/** The names in the order in which the picture shows them, from the top or from the left. */
+function inPicture(svg: string, names: readonly string[], axis: 'x' | 'y'): string[] {
+  const place = (name: string): number =>
+    Number(new RegExp(`<text[^>]* ${axis}="([\\d.-]+)"[^>]*>${name}<`).exec(svg)?.[1]);
+  expect(names.map(place)).not.toContain(Number.NaN);
+  return names.toSorted((one, other) => place(one) - place(other));
+}
+
+test('a keepalived pair, and then its masters', async ({ designer }) => {
+  const { diagram } = designer;
+  await add(designer, 'load-balancer', 2);
+  await designer.openPanel('mermaid');
+  await diagram.drawn('load-balancing');
+  expect(await copiedLines(designer)).toEqual([
+    'flowchart LR',
+    ...[1, 2].flatMap((n) => [
+      `subgraph lb-${n}`,
+      `k${n}(keepalived${n})`,
+      `f${n}(haproxy)`,
+      `k${n} --> f${n}`,
+      'end',
+    ]),
+    'api-vip(api-vip)',
+    'api-vip --> lb-1',
+    'api-vip -.-> lb-2',
+    'lb-1 <-->|vrrp| lb-2',
+  ]);
+
+  await add(designer, 'control-plane', 3);
+  await diagram.show('traffic');
+  expect(await copiedLines(designer)).toEqual([
+    'flowchart TD',
+    'lb-1',
+    'lb-2',
+    ...[1, 2, 3].map((n) => `m${n}(master-${n})`),
+    'api-vip(api-vip)',
+    'api-vip --> lb-1',
+    'api-vip -.-> lb-2',
+    'lb-1 & lb-2 --> m1 & m2 & m3',
+  ]);
+});
+
+test('stacked etcd, with master-1 on top', async ({ designer }) => {
+  const { canvas, diagram } = designer;
+  const masters = ['master-1', 'master-2', 'master-3'];
+  await add(designer, 'load-balancer', 2);
+  await add(designer, 'control-plane', 3);
+  await designer.page.getByRole('button', { name: 'On the masters' }).click();
+  await expect(canvas.shapes('etcd')).toHaveCount(3);
+  await designer.openPanel('mermaid');
+  await diagram.drawn('cluster');
+  expect(await copiedLines(designer)).toHaveLength(23);
+  expect(inPicture(await diagram.svg(), masters, 'y')).toEqual(masters);
+  await diagram.option('components').click();
+  await expect.poll(() => diagram.svg()).toContain('scheduler');
+  expect(inPicture(await diagram.svg(), masters, 'y')).toEqual(masters);
+});
+
+test('external etcd', async ({ designer }) => {
+  const { diagram, page } = designer;
+  await add(designer, 'load-balancer', 2);
+  await add(designer, 'control-plane', 3);
+  await page.getByRole('button', { name: 'On its own hosts' }).click();
+  await designer.openPanel('mermaid');
+  await diagram.drawn('cluster');
+  expect(await copiedLines(designer)).toEqual([
+    'flowchart TD',
+    'lb-1',
+    'lb-2',
+    ...[1, 2, 3].map((n) => `master-${n}([master-${n}])`),
+    'subgraph etcd-cluster',
+    ...[1, 2, 3].map((n) => `etcd-${n}[(etcd-${n})]:::dbclass`),
+    'etcd-1 ~~~ etcd-2 ~~~ etcd-3',
+    'end',
+    'api-vip(api-vip)',
+    'api-vip ---> lb-1',
+    'api-vip -..-> lb-2',
+    'lb-1 & lb-2 ---> master-1 & master-2 & master-3',
+    'master-1 & master-2 & master-3 --- etcd-cluster',
+    'classDef dbclass fill:#f96,color:#333;',
+  ]);
+});
