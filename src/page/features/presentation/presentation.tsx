@@ -70,7 +70,7 @@ export function Presentation(): ReactElement {
       >
         <header className={styles['head']}>
           <h2 data-tone={slide.tone}>
-            <Sign size="1em" aria-hidden />
+            <Sign viewBox="0 0 24 24" aria-hidden />
             {say(slide.result)}
           </h2>
           <p className={styles['outcome']}>{say(slide.outcome)}</p>
