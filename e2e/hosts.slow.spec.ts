@@ -86,3 +86,27 @@ test('a thousand hosts get their addresses, and only the rows in view are drawn'
   await page.keyboard.type('10.20.0.0/16\n');
   await expect(hosts).toContainText(label('outline:footer.done'));
 });
+
+test('a long address hides the note of a VIP wholly, instead of cutting it', async ({
+  designer,
+}) => {
+  const { page, canvas } = designer;
+  await designer.startFrom('stacked-3-zones');
+  const vip = canvas.shape('vip', 'api-vip');
+  // Whether the lines of the note are inside its box. A cut note has both answers.
+  const lines = () =>
+    vip.getByText('held by one load balancer').evaluate((note) => {
+      const text = document.createRange();
+      text.selectNodeContents(note);
+      const { bottom } = note.getBoundingClientRect();
+      const shown = [...text.getClientRects()].map(({ y, height }) => y + height / 2 < bottom);
+      return [...new Set(shown)];
+    });
+  // Whether the note fits next to the short address depends on the fonts of the computer.
+  expect(await lines()).toHaveLength(1);
+  await designer.openPanel('hosts');
+  await page.getByRole('textbox', { name: 'Address of api-vip' }).fill('2001:db8:1000:2000::100');
+  await page.keyboard.press('Enter');
+  await expect(vip).toContainText('2001:db8');
+  expect(await lines()).toEqual([false]);
+});

@@ -121,17 +121,20 @@ export function AddHost(): ReactElement {
   const { language } = useText();
   const workspace = useWorkspace();
   const actions = useActions();
-  const { readOnly } = useTable();
+  const { caret, readOnly } = useTable();
+  const made = useRef<string | undefined>(undefined);
   const add = async (kind: (typeof addable)[number]): Promise<void> => {
     const { document, session } = workspace;
     const before = topologyIndex(document.getState().topology).hosts;
     // Otherwise the component could go onto the host of the last caret.
     session.getState().select([]);
     await actions[`add-${kind}`].run(workspace);
-    const made = document.getState().topology.hosts.find(({ id }) => !before.has(id));
-    // The menu gives the focus back to its button first.
-    if (made !== undefined)
-      session.getState().set({ askedCell: cellKey({ what: 'name', element: made.id }) });
+    made.current = document.getState().topology.hosts.find(({ id }) => !before.has(id))?.id;
+  };
+  // The menu gives the focus back to its button when it has closed.
+  const passOn = (): void => {
+    if (made.current !== undefined) caret.goTo(cellKey({ what: 'name', element: made.current }));
+    made.current = undefined;
   };
   const items = addable.map((kind) => ({
     id: kind,
@@ -142,7 +145,7 @@ export function AddHost(): ReactElement {
   return (
     <Menu
       trigger={
-        <button type="button" className={styles['add']} disabled={readOnly}>
+        <button type="button" className={styles['add']} disabled={readOnly} onFocus={passOn}>
           <Plus size={14} aria-hidden />
           {t('add')}
         </button>
