@@ -61,7 +61,8 @@ test('cells are typed over, pasted into and undone, and a wrong one says why', a
   await hosts.getByRole('button', named('outline:add')).press('Enter');
   await page.getByRole('menuitem', { name: 'Worker' }).press('Enter');
   await expect(cell(designer, 'Name of worker-4')).toBeFocused();
-  await keyboard.type('gpu-1\t');
+  await keyboard.type('gpu-1');
+  await keyboard.press('Tab');
   const zone = hosts.getByRole('combobox', { name: 'Zone of gpu-1' });
   await expect(zone).toBeFocused();
   await zone.selectOption({ label: 'zone-c' });
