@@ -4,8 +4,10 @@ import { applyCommand } from '../../design/commands/apply.ts';
 import type { Command } from '../../design/commands/command.ts';
 import { commandLabel } from '../../design/commands/describe-command.ts';
 import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
+import { switchEndpoint } from '../../design/commands/layers/switch-endpoint.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
+import { endpointKinds } from '../../design/model/schema/endpoints.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { remedyOf } from '../../verdict/advice/remedy.ts';
 import type { Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
@@ -117,5 +119,24 @@ it('two load balancers and three masters in any order are green after one click'
       }
     }),
     { numRuns: 20 },
+  );
+});
+
+it('the main button leads to green with each kind of API address', () => {
+  const kind = fc.constantFrom(...endpointKinds);
+  fc.assert(
+    fc.property(
+      fc.array(drop, { maxLength: 8 }),
+      kind,
+      fc.array(drop, { maxLength: 4 }),
+      (before, chosen, after) => {
+        const drawn = afterDrops([...before, { item: { make: 'endpoint', kind: 'vip' } }]);
+        const command = switchEndpoint(indexTopology(drawn), drawn.endpoints[0]!.id, chosen);
+        const result = command && applyCommand(drawn, command);
+        expect(
+          deadEnd(afterDrops(after, result?.ok === true ? result.topology : drawn)),
+        ).toBeUndefined();
+      },
+    ),
   );
 });

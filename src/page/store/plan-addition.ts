@@ -77,6 +77,9 @@ function placeOfCard(index: TopologyIndex, kind: ComponentKind, place: DropPlace
   // Quorate installs nothing on a device.
   const device = devicesIn(index.topology).get(place.host ?? '');
   if (device !== undefined) return { failureDomain: device.failureDomain };
+  // A master that is dropped on a master is meant to stand next to it.
+  const hasSame = index.componentsOnHost.get(place.host ?? '')?.some((each) => each.kind === kind);
+  if (hasSame === true) return { failureDomain: index.hosts.get(place.host ?? '')?.failureDomain };
   const isBeside = place.host === undefined && place.failureDomain === undefined;
   const allInside = index.topology.hosts.every(({ failureDomain }) => failureDomain !== undefined);
   return isBeside && allInside

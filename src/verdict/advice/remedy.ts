@@ -1,29 +1,19 @@
 import { applyCommand } from '../../design/commands/apply.ts';
 import { DesignDraft } from '../../design/commands/draft.ts';
-import { firstVip } from '../../design/commands/layers/bring-vip.ts';
-import { pairLoadBalancers } from '../../design/commands/layers/front.ts';
-import { growMastersTo, growVotersTo } from '../../design/commands/layers/grow.ts';
-import { giveMastersEtcd, addMissingLinks } from '../../design/commands/layers/missing-parts.ts';
-import { spreadOverZones } from '../../design/commands/layers/zones.ts';
-import { domainsOfKind } from '../../design/graph/domains.ts';
+import { usualChanges, type UsualChange } from '../../design/commands/layers/usual-changes.ts';
+import { sameValue } from '../../design/diff/same-value.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { isCloud } from '../../design/model/environment.ts';
 import { hasNoRealAddress } from '../../design/model/examples.ts';
-import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import type { FailureDomain } from '../../design/model/topology.ts';
 import type { Fix, Diagnostic } from '../diagnostics/diagnostic.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { sayVerdict } from '../statement/say-verdict.ts';
 import type { SaidVerdict } from '../statement/statement.ts';
 
 const texts = localizedTexts({
-  etcd: 'Give each master etcd',
-  links: 'Add the missing links',
-  masters: 'Expand to three masters',
-  voters: 'Expand to three etcd members',
-  balancers: '{count|Add a second load balancer|Add two load balancers}',
-  thirdZone: 'Add a third zone',
-  spread: 'Spread hosts across zones',
   several: '{first}, and {count} more {count|change|changes}',
+  nothing: 'Nothing',
 });
 
 /** Each attempt takes as long as a verdict. */
@@ -56,12 +46,7 @@ export function remedyOf(
     if (step === undefined) return null;
     steps.push(step);
     now = { index: step.after, findings: checkDesign(step.after).findings };
-    if (errorsIn(now.findings) > errorsIn(findings)) continue;
-    const [{ label: first } = step, ...more] = steps;
-    return {
-      label: more.length === 0 ? first : message(texts.several, { first, count: more.length }),
-      commands: steps.flatMap(({ commands }) => commands),
-    };
+    if (errorsIn(now.findings) <= errorsIn(findings)) return together(steps);
   }
   return null;
 }
@@ -87,11 +72,16 @@ function nextStep(judged: Judged): (VerdictRemedy & { readonly after: TopologyIn
 }
 
 /** How many of the losses in the sentence are survived after a change. */
-function helpOf({ ids, fatal, likely }: SaidVerdict, after: SaidVerdict): 'all' | 'some' | 'none' {
+function helpOf(
+  { ids, fatal, likely, sentence }: SaidVerdict,
+  after: SaidVerdict,
+): 'all' | 'some' | 'none' {
   if (after.likely === 'survives') return 'all';
   if (after.likely !== 'fails') return 'none';
   if (likely === 'down' || !after.fatal.some((id) => ids.includes(id))) return 'all';
-  return fatal.some((id) => !after.fatal.includes(id)) ? 'some' : 'none';
+  // A host can be fatal for two reasons: as the only master, and as the only way in.
+  const hasOtherReason = after.fatal.length <= fatal.length && !sameValue(sentence, after.sentence);
+  return hasOtherReason || fatal.some((id) => !after.fatal.includes(id)) ? 'some' : 'none';
 }
 
 /** The fixes of the problems come first in a real cluster, because they change the least. */
@@ -105,42 +95,44 @@ function* candidates(
     .toSorted((a, b) => Number(isAbout(b)) - Number(isAbout(a)))
     .flatMap(({ fix }) => fix ?? [])
     .slice(0, mostFixes);
-  const isSketched = index.topology.hosts.every((host) => hasNoRealAddress(index.topology, host));
+  const isSketched = isSketchedOnly(index);
   if (!isSketched) yield* fixes;
-  yield* usualChanges(index, isSketched);
+  yield* usualRemedies(index, index.domains.get(ids[0] ?? ''));
   if (isSketched) yield* fixes;
 }
 
-/** What a drawing usually lacks. Only sketched hosts are moved, because an address ties a host. */
-function* usualChanges(index: TopologyIndex, isSketched: boolean): Iterable<VerdictRemedy> {
-  const zones = domainsOfKind(index, 'zone').length;
-  const balancers = 2 - index.loadBalancers.length;
-  const hasOtherFront = index.topology.endpoints.some(
-    ({ kind }) => !['vip', 'dns', 'direct'].includes(kind),
-  );
-  const { environment } = index.topology.cluster;
-  const changes: [label: Localized, fits: boolean, build: (draft: DesignDraft) => void][] = [
-    [texts.etcd, true, giveMastersEtcd],
-    [texts.links, true, addMissingLinks],
-    [texts.masters, true, (draft) => growMastersTo(draft, 3)],
-    [
-      texts.voters,
-      true,
-      (draft) => index.topology.etcdClusters.forEach((each) => growVotersTo(draft, each, 3)),
-    ],
-    [texts.balancers, balancers > 0 && !hasOtherFront && !isCloud(environment), addPair],
-    [texts.thirdZone, isSketched && zones === 2, (draft) => spreadOverZones(draft, 3)],
-    [texts.spread, isSketched && zones > 1, (draft) => spreadOverZones(draft, zones)],
-  ];
-  for (const [label, fits, build] of changes) {
-    const draft = new DesignDraft(index);
-    if (fits) build(draft);
-    const { commands } = draft;
-    if (commands !== undefined) yield { label: message(label, { count: balancers }), commands };
+/** Each of the usual changes alone, then all together, because one may only help with another. */
+function* usualRemedies(
+  index: TopologyIndex,
+  fatal: FailureDomain | undefined,
+): Iterable<VerdictRemedy> {
+  const changes = usualChanges(isSketchedOnly(index), fatal);
+  for (const change of changes) yield* tried(index, change)?.remedy ?? [];
+  const steps: VerdictRemedy[] = [];
+  let now = index;
+  for (const change of changes) {
+    const done = tried(now, change);
+    steps.push(...(done?.remedy ?? []));
+    now = done?.after ?? now;
   }
+  if (steps.length > 1) yield together(steps);
 }
 
-function addPair(draft: DesignDraft): void {
-  if (draft.index.topology.endpoints.length === 0) draft.run(firstVip);
-  pairLoadBalancers(draft);
+function tried(index: TopologyIndex, change: UsualChange) {
+  const draft = new DesignDraft(index);
+  const label = change(draft);
+  const { commands } = draft;
+  return label && commands && { remedy: [{ label, commands }], after: draft.index };
+}
+
+function together(steps: readonly VerdictRemedy[]): VerdictRemedy {
+  const [first = message(texts.nothing), ...more] = steps.map(({ label }) => label);
+  return {
+    label: more.length === 0 ? first : message(texts.several, { first, count: more.length }),
+    commands: steps.flatMap(({ commands }) => commands),
+  };
+}
+
+function isSketchedOnly({ topology }: TopologyIndex): boolean {
+  return topology.hosts.every((host) => hasNoRealAddress(topology, host));
 }

@@ -40,7 +40,7 @@ export const view = ({ language, theme }: Services) =>
     'switch-language': {
       icon: Languages,
       searchWords: ['language', 'Chinese', 'English', '语言', '中文', '英文'],
-      labelData: () => ({ other: language() === 'en' ? '中文' : 'English' }),
+      labelData: () => ({ language: language() === 'en' ? '中文' : 'English' }),
       run: ({ preferences }) =>
         preferences.getState().set({ language: language() === 'en' ? 'zh' : 'en' }),
     },
@@ -48,7 +48,7 @@ export const view = ({ language, theme }: Services) =>
       icon: theme() === 'light' ? Moon : Sun,
       searchWords: ['light', 'dark', '浅色', '深色'],
       labelData: () => ({
-        other: theme() === 'light' ? { en: 'Dark theme' } : { en: 'Light theme' },
+        theme: theme() === 'light' ? { en: 'Dark theme' } : { en: 'Light theme' },
       }),
       run: ({ preferences }) =>
         preferences.getState().set({ theme: theme() === 'light' ? 'dark' : 'light' }),
