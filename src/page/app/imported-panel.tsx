@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import { ImportPanel } from '../features/import/import-panel.tsx';
 import { OpenQuestions } from '../features/problems/questions.tsx';
 import { chooseFiles } from '../platform/files.ts';
-import { PanelFrame } from '../platform/react/panel-frame.tsx';
 import { useSession, useWorkspace } from '../platform/react/workspace.tsx';
+import { PanelFrame } from '../ui/panel-frame.tsx';
 import { ImportTitle } from './import-title.tsx';
 import { openFiles } from './open-files.ts';
 

@@ -1,8 +1,10 @@
 import { Suspense, type FunctionComponent, type ReactNode } from 'react';
+import { useAction } from '../platform/react/actions.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
 import { shownPanel } from '../store/open-panel.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
+import { PanelClose } from '../ui/panel-frame.tsx';
 import { Spinner } from '../ui/spinner.tsx';
 import { useBoundaryLabels } from './boundary-labels.ts';
 import { chooseCompared } from './choose-compared.ts';
@@ -39,6 +41,7 @@ const panels: Readonly<Record<Exclude<Shown, 'changes'>, FunctionComponent>> = {
 /** The content of the open panel. Each loads when it is first shown. */
 export function OpenPanel({ shown, services }: { shown: Shown; services: Services }): ReactNode {
   const t = useTexts(texts);
+  const close = useAction('close-panel');
   const Panel = shown === 'changes' ? undefined : panels[shown];
   return (
     <ErrorBoundary key={shown} labels={useBoundaryLabels()}>
@@ -49,7 +52,9 @@ export function OpenPanel({ shown, services }: { shown: Shown; services: Service
           </div>
         }
       >
-        {Panel ? <Panel /> : <ChangesPanel {...services} chooseFiles={chooseCompared} />}
+        <PanelClose value={close}>
+          {Panel ? <Panel /> : <ChangesPanel {...services} chooseFiles={chooseCompared} />}
+        </PanelClose>
       </Suspense>
     </ErrorBoundary>
   );

@@ -1,4 +1,4 @@
-import { textUpTo, wholeBetween } from '../../design/model/schema/primitives.ts';
+import { textUpTo } from '../../design/model/schema/primitives.ts';
 import { pictureThemes, viewIds } from '../../design/model/schema/views.ts';
 import { z } from '../../design/model/schema/z.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -18,8 +18,6 @@ const preferencesSchema = z.object({
   theme: z.catch(z.enum(themes), 'system'),
   /** Whether a single letter, digit or sign, without a modifier, is a shortcut. */
   singleKeys: z.catch(z.boolean(), true),
-  /** Pixels per unit of a downloaded picture. */
-  pictureScale: z.catch(wholeBetween(1, 4), 2),
   /** What the drawn picture of a design shows. */
   drawnPicture: z.catch(
     z.object({
@@ -55,10 +53,6 @@ const preferencesSchema = z.object({
   mermaidComponents: z.catch(z.boolean(), false),
   mermaidDirections: z.catch(z.partialRecord(z.enum(viewIds), z.enum(['LR', 'TD'])), {}),
   mermaidAsMarkdown: z.catch(z.boolean(), false),
-  /** How the files in the Configs panel are grouped. */
-  filesBy: z.catch(z.enum(['host', 'kind']), 'host'),
-  /** Whether the Configs panel explains the open file. */
-  fileReasons: z.catch(z.boolean(), true),
 });
 
 export type Preferences = z.infer<typeof preferencesSchema>;

@@ -1,7 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Command } from '../../design/commands/command.ts';
 import type { Position } from '../../design/layout/rect.ts';
-import type { ViewId } from '../../picture/mermaid/view.ts';
 import type { Language, Localized, Message } from '../../design/model/message.ts';
 import type { PropertyOwner } from '../../design/model/properties.ts';
 import type {
@@ -114,8 +113,6 @@ interface SessionData {
   readonly panel: PanelId | null;
   /** Whether the inspector shows the selection instead of the panel, which returns after it. */
   readonly inspecting: boolean;
-  /** The Mermaid view that is shown and copied. Its options are stored in the design. */
-  readonly diagramView: ViewId;
   readonly dialog: OpenDialog | null;
   readonly mode: Mode;
   /** Null unless the open design was imported since the page was loaded. */
@@ -197,7 +194,6 @@ export function createSessionStore(): SessionStore {
     draggedItem: null,
     panel: null,
     inspecting: false,
-    diagramView: 'cluster',
     dialog: null,
     earlyKeys: [],
     imported: null,

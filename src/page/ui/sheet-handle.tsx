@@ -2,7 +2,6 @@
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';
 import styles from './sheet.module.css';
 import { restOfSheet, sheetShares, type SheetStop } from './sheet-stops.ts';
-import { testIds } from './test-ids.ts';
 
 /** CSS pixels that a finger can move during a tap. */
 const tapSlack = 6;
@@ -112,7 +111,6 @@ export function SheetHandle({
       aria-valuenow={Math.round(100 * sheetShares[stop])}
       aria-valuemin={0}
       aria-valuemax={100}
-      data-testid={testIds.splitSeparator}
       data-full={stop === 'full' || undefined}
       onPointerDown={start}
       onPointerMove={move}

@@ -10,7 +10,6 @@ export const testIds = {
   toast: 'toast',
   codeView: 'code-view',
   codeEditor: 'code-editor',
-  splitSeparator: 'split-separator',
   errorBoundary: 'error-boundary',
   palette: 'palette',
   /** A palette entry, by the kind of element that it adds. */
@@ -30,7 +29,6 @@ export const testIds = {
   inspector: 'inspector',
   simulation: 'simulation',
   answer: 'answer',
-  failures: 'failures',
   verdict: 'verdict',
   toFill: 'to-fill',
   /** An item of the verdict bar, by the kind that fails. */
@@ -40,7 +38,6 @@ export const testIds = {
   /** The part of the verdict bar that shows the availability of the API. */
   availabilityChip: 'verdict-availability',
   analysis: 'analysis',
-  versions: 'versions',
   library: 'library',
   presentation: 'presentation',
   /** The list of differences next to the canvas, and the strip above it. */
@@ -49,5 +46,4 @@ export const testIds = {
   changesLine: 'changes-line',
   diagram: 'diagram',
   configs: 'configs',
-  outline: 'outline',
 } as const;

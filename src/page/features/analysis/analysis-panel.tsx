@@ -8,7 +8,6 @@ import { availabilityText } from '../../../verdict/analysis/exact/availability-t
 import { describeOwnDowntime } from '../../../verdict/analysis/exact/downtime-notes.ts';
 import { saveFile } from '../../platform/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
-import { PanelFrame } from '../../platform/react/panel-frame.tsx';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import {
@@ -18,6 +17,7 @@ import {
   topologyIndex,
 } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
+import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import styles from './analysis.module.css';

@@ -70,7 +70,6 @@ export function decideChanges(
       });
     }
   }
-  comparison.onDecided?.();
   if (along > 0) notify('info', message(texts.along, { count: along }));
   if (isAll) {
     leave('compare');

@@ -3,7 +3,6 @@ import { useCallback, useMemo, useRef, useState, type ReactElement } from 'react
 import { addressGroups, type AddressFill } from '../../../design/commands/fill-addresses.ts';
 import { openRows, openValues } from '../../../design/site/open-values.ts';
 import { useAction } from '../../platform/react/actions.tsx';
-import { PanelFrame } from '../../platform/react/panel-frame.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import {
   topologyIndex,
@@ -16,6 +15,7 @@ import { cellKey, cellsOfProblem } from '../../store/hosts-cell.ts';
 import { isReadOnly } from '../../store/mode.ts';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
+import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { FillForm } from './fill-form.tsx';
 import { HostsFooter } from './hosts-footer.tsx';
 import { AddHost, ClusterTable, HostsTable } from './hosts-table.tsx';

@@ -10,7 +10,6 @@ import {
 import type { ViewId, Diagram, ViewOptions } from '../../../picture/mermaid/view.ts';
 import { mermaidWork } from '../../platform/mermaid-text.ts';
 import { useNarrow } from '../../platform/react/narrow.ts';
-import { PanelFrame } from '../../platform/react/panel-frame.tsx';
 import { usePreview } from '../../platform/react/preview.ts';
 import { useTheme } from '../../platform/react/theme.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -24,6 +23,7 @@ import {
 } from '../../platform/react/workspace.tsx';
 import { isReadOnly } from '../../store/mode.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
+import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { ApplyStrip } from './apply-strip.tsx';

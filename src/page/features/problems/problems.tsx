@@ -1,7 +1,6 @@
 import { CircleCheck, CircleHelp, CircleX, ListChecks, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
 import { wholeStatement } from '../../../verdict/statement/statement.ts';
-import { PanelFrame } from '../../platform/react/panel-frame.tsx';
 import {
   useDocument,
   useSession,
@@ -10,6 +9,7 @@ import {
 } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
+import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { Filters } from './filters.tsx';
 import { grouped, withKeys, matches, type Listed } from './problem-groups.ts';

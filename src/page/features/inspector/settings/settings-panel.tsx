@@ -3,7 +3,6 @@ import { sameValue } from '../../../../design/diff/same-value.ts';
 import { propertyOf, properties, inWords, valueText } from '../../../../design/model/properties.ts';
 import { emptyTopology } from '../../../../design/model/topology.ts';
 import { findSettings } from '../../../platform/find-settings.ts';
-import { PanelFrame } from '../../../platform/react/panel-frame.tsx';
 import { cellOfSetting, showSettings } from '../../../platform/react/show-settings.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import {
@@ -12,6 +11,7 @@ import {
   useText,
   useWorkspace,
 } from '../../../platform/react/workspace.tsx';
+import { PanelFrame } from '../../../ui/panel-frame.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
 import { elementProblems } from '../element-problems.ts';
 import { Section } from '../parts.tsx';

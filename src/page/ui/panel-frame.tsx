@@ -1,8 +1,13 @@
 import { X } from 'lucide-react';
-import type { ReactNode } from 'react';
-import { IconButton } from '../../ui/icon-button.tsx';
-import { useAction } from './actions.tsx';
+import { createContext, use, type ReactNode } from 'react';
+import { IconButton } from './icon-button.tsx';
 import styles from './panel-frame.module.css';
+
+/** How the page closes the open panel. */
+export const PanelClose = createContext<{
+  readonly label: string;
+  readonly run: () => void;
+} | null>(null);
 
 export interface PanelFrameProps {
   readonly title: ReactNode;
@@ -23,13 +28,20 @@ export function PanelFrame({
   footer,
   children,
 }: PanelFrameProps): ReactNode {
-  const close = useAction('close-panel');
+  const close = use(PanelClose);
   return (
     <div className={styles['frame']}>
       <div className={styles['head']} data-head-only={headOnly || undefined}>
         <h2>{title}</h2>
         <div className={styles['beside']}>{head}</div>
-        <IconButton icon={X} label={close.label} className={styles['close']} onClick={close.run} />
+        {close && (
+          <IconButton
+            icon={X}
+            label={close.label}
+            className={styles['close']}
+            onClick={close.run}
+          />
+        )}
       </div>
       <div className={styles['body']} data-region-start tabIndex={-1}>
         {children}
