@@ -49,7 +49,7 @@ async function doMainJob(
   await press(button(page, 'Copy'));
   await expect(button(page, 'Copied')).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
-  expect(text).toMatch(/^flowchart [^]*api-vip[^]*master-3/);
+  expect(text).toMatch(/^flowchart [^]*master-1[^]*api-vip/);
   expect(text).not.toContain('%%');
 
   await press(page.locator('[data-action=show-files]'));

@@ -1,4 +1,4 @@
-import { Link, Menu as MenuIcon, Save, TriangleAlert } from 'lucide-react';
+import { ChevronDown, Link, Menu as MenuIcon, Save, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useAction, type ActionId } from '../platform/react/actions.tsx';
 import { useNarrow } from '../platform/react/narrow.ts';
@@ -109,6 +109,7 @@ function TextButton({ id, label, icon, variant = 'ghost' }: TextButtonProps): Re
       onClick={action.run}
     >
       {label ?? action.label}
+      {id === 'export' && <ChevronDown size={15} aria-hidden />}
     </Button>
   );
 }

@@ -40,7 +40,6 @@ export interface ShownComparison {
   readonly notes?: readonly Message[];
   /** Opens what came from outside as a separate design instead. */
   readonly openApart?: () => void;
-  readonly onDecided?: () => void;
   readonly decided?: Decided;
 }
 

@@ -8,6 +8,7 @@ import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { devicesIn } from '../../design/model/devices.ts';
 import { isCloud } from '../../design/model/environment.ts';
+import { joinedNames } from '../../design/model/joined-names.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { Host, ComponentKind } from '../../design/model/topology.ts';
 import { placeItem, type DropPlace } from './place-item.ts';
@@ -144,7 +145,11 @@ function addZone(
   if (added === undefined || hosts.length === 0) return { command };
   const moves = (to: (host: Host) => string | null): Command[] =>
     hosts.map((host) => ({ type: 'move-host', host: host.id, failureDomain: to(host) }));
-  const data = { zone: added.name, count: hosts.length, names: hosts.map(({ name }) => name) };
+  const data = {
+    zone: added.name,
+    count: hosts.length,
+    names: joinedNames(hosts.map(({ name }) => name)),
+  };
   const isAll = hosts.length > 1 && hosts.length === withDeviceCards(index).hosts.size;
   const [will, did] = isAll
     ? [texts.willHoldAll, texts.holdsAll]

@@ -10,7 +10,7 @@ import {
   holderAddress,
 } from '../../design/graph/virtual-ips.ts';
 import { cidrContains, cidrsOverlap, ipFamily, parseCidr } from '../../design/model/ip.ts';
-import { message, type Message } from '../../design/model/message.ts';
+import { joinedNames } from '../../design/model/joined-names.ts';
 import type { Host } from '../../design/model/topology.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import type { DesignDraft } from '../../design/commands/draft.ts';
@@ -67,8 +67,8 @@ export function subnetQuestion(
     data: {
       address: vip.address,
       names: isShared
-        ? together(placesOf(index, inside, [...outside]))
-        : together(holders.map(({ name }) => name)),
+        ? joinedNames(placesOf(index, inside, [...outside]))
+        : joinedNames(holders.map(({ name }) => name)),
     },
     yes: [
       isShared ? answers.theyDo : answers.itIs,
@@ -90,14 +90,6 @@ function placesOf(
   return all.includes('') || new Set(all).size < all.length
     ? groups.flat().map(({ name }) => name)
     : all.map((id) => nameOf(index, id));
-}
-
-/** `a, b and c` */
-function together(names: readonly string[]): Message {
-  const last = names.at(-1) ?? '';
-  return names.length < 2
-    ? message({ en: '{last}' }, { last })
-    : message({ en: '{others} and {last}' }, { others: names.slice(0, -1), last });
 }
 
 /** The smallest network with all addresses. Undefined for addresses of two families. */

@@ -24,7 +24,9 @@ export function StepButton({ label, command, isMain = false }: StepButtonProps):
   const isNext = useSession((state) => (shownSize(state) ?? 'slim') === 'slim');
   const apply = (): void => {
     const { topology: before } = workspace.document.getState();
-    if (edit(command).ok) markChosenPlaces(workspace, before);
+    if (!edit(command).ok) return;
+    markChosenPlaces(workspace, before);
+    workspace.session.getState().select([]);
   };
   return useDocument((state) => state.readOnly) ? null : (
     <Button

@@ -64,9 +64,11 @@ export function SettingsPanel(): ReactElement {
 function useSubjects(): Subjects {
   const topology = useDocument((state) => state.topology);
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
+  // Notes only repeat that a switch is off.
+  const counted = diagnostics?.filter(({ severity }) => severity !== 'info') ?? [];
   const parts = ['cluster', 'network'] as const;
   const names = parts.flatMap((part) => shownRows(part, [topology[part]]).map(([name]) => name));
-  const { byField } = elementProblems(diagnostics ?? [], parts, names);
+  const { byField } = elementProblems(counted, parts, names);
   return {
     checks: useSettings('checks'),
     cluster: useSettings('cluster', byField),
