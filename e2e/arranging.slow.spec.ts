@@ -55,6 +55,7 @@ test('focus mode follows the selection', async ({ designer }) => {
 
 test('the quick add menu opens at the pointer', async ({ designer }) => {
   const { page, canvas } = designer;
+  await canvas.arrived();
   await canvas.root.dblclick({ position: { x: 200, y: 120 } });
   const menu = page.getByRole('menu', named('canvas:quickAdd'));
   await canvas.addition('zone').click();

@@ -77,3 +77,29 @@ test('the canvas stays in place when the verdict arrives', async ({ designer }) 
   await expect(verdict.root).toBeVisible();
   expect(await canvas.root.boundingBox()).toEqual(before);
 });
+
+test('the palette works before the canvas has arrived', async ({ designer }) => {
+  const { page, canvas } = designer;
+  let load = (): void => undefined;
+  const held = new Promise<void>((resolve) => {
+    load = resolve;
+  });
+  await page.route('**/assets/canvas-*.js', async (route) => {
+    await held;
+    await route.continue();
+  });
+  await page.reload({ waitUntil: 'commit' });
+  const carry = async (): Promise<void> => {
+    await canvas.paletteEntry('load-balancer').hover();
+    await page.mouse.down();
+    await page.mouse.move(900, 200, { steps: 3 });
+  };
+  await carry();
+  await page.mouse.up();
+  await canvas.paletteEntry('control-plane').click();
+  await carry();
+  load();
+  await expect(canvas.shapes('host')).toHaveCount(2);
+  await page.mouse.up();
+  await expect(canvas.shapes('load-balancer')).toHaveCount(2);
+});

@@ -2,6 +2,7 @@ import type { CDPSession, Locator, Page } from '@playwright/test';
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named } from './labels.ts';
+import { placedIn } from './pages/canvas.ts';
 import { linkToTemplate } from './pages/designer-page.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
@@ -57,7 +58,6 @@ test('touch pans, zooms, selects, moves and opens the menu', async ({ designer }
   await designer.starters.choose('stacked-3-zones');
   await designer.judged();
   const host = canvas.shape('host', 'worker-1');
-  const other = canvas.shape('host', 'lb-1');
   const zoomed = await canvas.zoom();
 
   const before = await headOf(host);
@@ -85,12 +85,11 @@ test('touch pans, zooms, selects, moves and opens the menu', async ({ designer }
   await page.keyboard.press('Escape');
   await expect(designer.inspector.root).toBeHidden();
   const [x, y] = await headOf(host);
-  const still = await headOf(other);
   await fingers.move([[x, y], await headOf(canvas.shape('host', 'master-2'))]);
-  await expect(designer.undoButton()).toBeEnabled();
-  expect(await headOf(other), 'the view stays').toEqual(still);
+  await expect(host).toHaveAccessibleName(placedIn('zone', 'zone-b'));
+  await expect.poll(() => canvas.shows(host)).toBe(true);
 
-  await fingers.pressUntil(still, designer.menuItem('rename-selection'));
+  await fingers.pressUntil(await headOf(host), designer.menuItem('rename-selection'));
   await designer.menuItem('rename-selection').tap();
   await expect(canvas.root.getByTestId(testIds.renameField)).toBeFocused();
 });

@@ -74,8 +74,9 @@ function startOf(page, modules) {
  * @param {string} other
  * @param {readonly string[]} soon modules that the page loads right after the first paint. They get
  *   one more file, and another one for what they share with the other page.
+ * @param {string} [canvas] a module that must not wait for those. It gets a file of its own.
  */
-export function fewFiles(page, other, soon = []) {
+export function fewFiles(page, other, soon = [], canvas) {
   /** @type {Map<string, ReadonlySet<string>>} */
   const known = new Map();
   /**
@@ -97,6 +98,7 @@ export function fewFiles(page, other, soon = []) {
     const shared = start(other, modules).has(id);
     if (!start(page, modules).has(id)) {
       if (shared && PICTURE.test(id)) return 'picture';
+      if (canvas !== undefined && start(canvas, modules).has(id)) return shared ? 'both' : 'canvas';
       if (!soon.some((file) => start(file, modules).has(id))) return null;
       return shared ? 'both' : 'panels';
     }

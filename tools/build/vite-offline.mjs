@@ -59,10 +59,9 @@ export async function writeServiceWorker(folder, onUse = () => false) {
  *
  * @param {(importer: string, imported: string) => boolean} seldom whether a module is rarely
  *   needed. If only this import leads to it, it is cached on first use. Both are module ids.
- * @param {readonly string[]} [seldomWorkers] names of workers that are rarely needed
  * @returns {import('vite').Plugin}
  */
-export function offline(seldom, seldomWorkers = []) {
+export function offline(seldom) {
   let folder = '';
   /** @type {Set<string>} */
   let seldomUsed = new Set();
@@ -98,12 +97,7 @@ export function offline(seldom, seldomWorkers = []) {
       order: 'post',
       sequential: true,
       async handler() {
-        await writeServiceWorker(
-          folder,
-          (file) =>
-            seldomUsed.has(file) ||
-            seldomWorkers.some((name) => file.startsWith(`assets/${name}-`)),
-        );
+        await writeServiceWorker(folder, (file) => seldomUsed.has(file));
       },
     },
   };

@@ -6,6 +6,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 const SOURCES = path.resolve(import.meta.dirname, '../../src/page');
+/** The designer loads its canvas later, but must not wait for more texts then. */
+const LATER = new Map([['app/main.tsx', ['features/canvas/canvas.tsx']]]);
 /** A worker makes the verdict, but the page translates it. */
 const VERDICT = path.resolve(SOURCES, '../verdict/statement/say-verdict.ts');
 const WORDS_OF_VERDICT = /verdict.(?:statement|unknown|analysis.(?:counted|describe-))/;
@@ -52,7 +54,10 @@ export function pageTexts() {
       const [file = '', entry] = id.split('?for=');
       if (entry === undefined) return null;
       const texts = JSON.parse(readFileSync(file, 'utf8'));
-      const code = codeFrom(path.join(SOURCES, entry)) + codeFrom(VERDICT, WORDS_OF_VERDICT);
+      const parts = [entry, ...(LATER.get(entry) ?? [])];
+      const code =
+        parts.map((part) => codeFrom(path.join(SOURCES, part))).join('\n') +
+        codeFrom(VERDICT, WORDS_OF_VERDICT);
       const own = JSON.stringify(textsIn(texts, code));
       // A string is faster to read than an object literal.
       return { code: `export default JSON.parse(${JSON.stringify(own)})`, moduleType: 'js' };

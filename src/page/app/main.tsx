@@ -1,3 +1,5 @@
+import { loadCanvas } from '../features/canvas/canvas-area.tsx';
+import { firstLook } from '../platform/first-look/leave.ts';
 import '../ui/theme.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -25,6 +27,10 @@ enforceTrustedTypes();
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
+
+// A page that opens a design needs the canvas first. If it fails here, the page asks for it again.
+const preloadCanvas = (): Promise<unknown> => loadCanvas().catch(() => undefined);
+if (location.hash !== '' || firstLook()?.dataset['design'] !== undefined) void preloadCanvas();
 
 const preferences = createPreferencesStore(preferenceStorage);
 const language = () => initialLanguage(preferences.getState().language, navigator.languages);
@@ -65,6 +71,7 @@ keepLook(root, () => {
   return { design: designId, lasting: mode.kind === 'edit' && hasContent(topology) };
 });
 
+if (hasContent(workspace.document.getState().topology)) await preloadCanvas();
 createRoot(root).render(
   <StrictMode>
     <App services={services} actions={createActions(services)} />

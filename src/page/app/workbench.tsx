@@ -1,5 +1,5 @@
 import { Suspense, type ReactNode } from 'react';
-import { Canvas } from '../features/canvas/canvas.tsx';
+import { CanvasArea } from '../features/canvas/canvas-area.tsx';
 import { Palette } from '../features/palette/palette.tsx';
 import { useNarrow, useLandscape } from '../platform/react/narrow.ts';
 import { usePanelWidth } from '../platform/react/panel-width.ts';
@@ -67,7 +67,7 @@ export function Workbench({ services }: { services: Services }): ReactNode {
         )}
         <div className={styles['canvas']}>
           <ErrorBoundary labels={boundary}>
-            <Canvas />
+            <CanvasArea />
           </ErrorBoundary>
           <PartBoundary>{simulating && !narrow && <Answer />}</PartBoundary>
         </div>

@@ -102,11 +102,11 @@ export function usePaletteDrag(
       if (item === null || !event.isPrimary) return;
       if (!isLifted) lift(item);
       isLifted = true;
-      if (event.type === 'pointermove') follow(item, event);
-      else {
-        if (plan !== undefined) drop(item, plan);
-        end();
-      }
+      // Without a plan at the release, the drag may have begun before the canvas was there.
+      if (event.type === 'pointermove' || plan === undefined) follow(item, event);
+      if (event.type === 'pointermove') return;
+      if (plan !== undefined) drop(item, plan);
+      end();
     };
     const onKeyDown = (event: KeyboardEvent): void => {
       if (session.getState().draggedItem === null) return;
@@ -120,10 +120,7 @@ export function usePaletteDrag(
     addEventListener('pointerup', onPointer, { signal });
     addEventListener('pointercancel', end, { signal });
     addEventListener('keydown', onKeyDown, { capture: true, signal });
-    return () => {
-      stop.abort();
-      end();
-    };
+    return () => stop.abort();
   }, [workspace, flow, ui, frame]);
   return held;
 }

@@ -197,7 +197,7 @@ export function useScene(foreseen?: Foreseen): Scene {
   const reading = useDocument((state) => state.readOnly);
   const unsure = preview === undefined && 'unsure' in drawn ? drawn.unsure : noneUnsure;
   const emptyRows = 'emptyRows' in shown ? shown.emptyRows : noRows;
-  const notes = usePlacedNotes(shown.index, shown.layout);
+  const notes = usePlacedNotes(shown.index, shown.layout, emptyRows);
   const rects = useMemo(() => {
     const all = drawnRects(shown.layout, shown.labels);
     for (const { fact, rect } of unsure) all.set(`unsure ${fact}`, rect);

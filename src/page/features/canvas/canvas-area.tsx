@@ -1,0 +1,71 @@
+import {
+  Suspense,
+  useEffect,
+  useRef,
+  useState,
+  type ComponentType,
+  type ReactElement,
+} from 'react';
+import { hasContent } from '../../../design/model/has-content.ts';
+import { notesInDesign } from '../../../design/model/notes.ts';
+import { addItem } from '../../platform/react/addition.ts';
+import { useDocument, useSession, useWorkspace } from '../../platform/react/workspace.tsx';
+import { isReadOnly } from '../../store/mode.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
+import { testIds } from '../../ui/test-ids.ts';
+import styles from './view/empty-canvas.module.css';
+import { EmptyCanvas } from './view/empty-canvas.tsx';
+
+let loaded: ComponentType | undefined;
+
+/** Loads the canvas. A page that waits for this shows its design in the first rendering. */
+export async function loadCanvas(): Promise<ComponentType> {
+  loaded = (await import('./canvas.tsx')).Canvas;
+  return loaded;
+}
+
+const LazyCanvas = lazyPart(loadCanvas);
+
+/** The canvas, and the start page of an empty design. Start page and palette work without the canvas. */
+export function CanvasArea(): ReactElement {
+  const [Canvas] = useState(() => loaded ?? LazyCanvas);
+  const isEmpty = useDocument(
+    ({ topology, readOnly }) =>
+      !readOnly && !hasContent(topology) && notesInDesign(topology).length === 0,
+  );
+  const isBusy = useSession((state) => isReadOnly(state) || state.newNote !== null);
+  const isDragging = useSession((state) => state.draggedItem !== null);
+  return (
+    <div className={styles['area']} data-testid={testIds.canvas} data-region-start>
+      {!import.meta.env.SSR && (
+        <Suspense fallback={<EarlyDrop />}>
+          <Canvas />
+        </Suspense>
+      )}
+      {isEmpty && !isBusy && <EmptyCanvas isHidden={isDragging} />}
+    </div>
+  );
+}
+
+/** Ends a drag from the palette that is over before the canvas has arrived. */
+function EarlyDrop(): ReactElement {
+  const workspace = useWorkspace();
+  const ground = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const { session } = workspace;
+    const end = (): void => session.getState().set({ draggedItem: null });
+    const drop = ({ clientX, clientY }: PointerEvent): void => {
+      const { draggedItem } = session.getState();
+      const isOver = document.elementFromPoint(clientX, clientY) === ground.current;
+      if (draggedItem !== null && isOver) addItem(workspace, draggedItem, {});
+      end();
+    };
+    const stop = new AbortController();
+    const { signal } = stop;
+    addEventListener('pointerup', drop, { signal });
+    addEventListener('pointercancel', end, { signal });
+    addEventListener('keydown', ({ key }) => key === 'Escape' && end(), { signal });
+    return () => stop.abort();
+  }, [workspace]);
+  return <div ref={ground} className={styles['area']} />;
+}
