@@ -57,7 +57,7 @@ test('the cluster of a bank is drawn by hand, and its bundle follows the setting
   await expect(verdict.survives('zone')).toBeVisible();
 
   await designer.openPanel('files');
-  await expect(designer.configs.state).toHaveText(label('configs:state.ready'));
+  await expect(designer.configs.state).toHaveText(label('files:state.ready'));
   const download = await designer.configs.downloadZip();
   await download.saveAs(info.outputPath('bank.zip'));
   const files = [...readZip(await bytesOf(download))];

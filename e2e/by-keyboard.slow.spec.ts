@@ -68,7 +68,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     // A host with one component is one shape.
     await press('ArrowUp', 'ArrowLeft');
     await expect(canvas.shape('zone', 'zone-a')).toBeFocused();
-    await add('vip', 'vip-1');
+    await add('vip', 'api-vip');
     await press('ArrowDown', 'ArrowDown');
     await expect(canvas.shape('zone', 'zone-a')).toBeFocused();
     await add('load-balancer', 'lb-2');
@@ -81,7 +81,9 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     const expectLinked = async (): Promise<void> => {
       const names = 'master-1, master-2, master-3';
       await expect(balancer).toHaveAccessibleName(part('canvas:aria.forwardsTo', { names }));
-      await expect(balancer).toHaveAccessibleName(part('canvas:aria.mayHold', { names: 'vip-1' }));
+      await expect(balancer).toHaveAccessibleName(
+        part('canvas:aria.mayHold', { names: 'api-vip' }),
+      );
     };
     await expectLinked();
     await press('Shift+F10');
@@ -115,12 +117,12 @@ test('a design is created, broken, fixed and exported without a pointer', async 
   await test.step('addresses for all', async () => {
     await press('Control+k');
     await choose(label('app:actions.show-hosts'));
-    await walkTo(page.getByRole('button', named('outline:fill.open')), 'Tab');
+    await walkTo(page.getByRole('button', named('hosts:fill.open')), 'Tab');
     await press('Enter');
     await keyboard.type('10.0.0.0/24\n');
     await expect(page.getByRole('textbox', { name: 'Interface of lb-1' })).toBeFocused();
     await keyboard.type('\n');
-    await expect(page.getByText(label('outline:footer.done'))).toBeVisible();
+    await expect(page.getByText(label('hosts:footer.done'))).toBeVisible();
     await press('Control+Shift+F6');
     await expect(canvas.shape('load-balancer', 'lb-1')).toBeFocused();
   });
@@ -133,7 +135,8 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await choose('zone-a');
     await expect(heard).toHaveText(/^Fails if zone-a is lost/);
     const finding = problems.of('failure-domain/zone-not-survived');
-    await press('1');
+    await press('Control+k');
+    await choose(label('app:actions.show-problems'));
     await expect(finding).toHaveCount(1);
     await press('Control+F6', 'Home');
     await walkTo(
@@ -151,7 +154,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     const download = page.waitForEvent('download');
     await press('Shift+E');
     const file = await download;
-    expect(file.suggestedFilename()).toMatch(/^quorate-.*\.zip$/);
+    expect(file.suggestedFilename()).toMatch(/^untitled.*\.zip$/);
     const zip = readZip(await readFile(await file.path()));
     expect(zip.get('hosts/lb-1/etc/haproxy/haproxy.cfg')?.text).toContain('server master-3 ');
     expect(await page.locator('body').getAttribute('data-pointed')).toBeNull();

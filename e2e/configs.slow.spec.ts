@@ -31,13 +31,13 @@ test('a template is a draft, and its files are explained beside their lines', as
   await expect(content.locator('mark')).toContainText(['10.0.0.21', '10.0.0.22', '10.0.0.23']);
   await expectAccessible(designer, 'a draft');
 
-  await configs.root.getByRole('combobox', named('configs:installer')).click();
+  await configs.root.getByRole('combobox', named('files:installer')).click();
   await page.getByRole('option', { name: 'kubespray' }).click();
   await expect(configs.root).toContainText('ansible-playbook -i');
   const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
   await configs.open(vars);
-  await expect(configs.file(vars)).toContainText(part('configs:file.limits'));
-  await configs.root.getByRole('button', named('configs:fillIn')).click();
+  await expect(configs.file(vars)).toContainText(part('files:file.limits'));
+  await configs.root.getByRole('button', named('files:fillIn')).click();
   await expect(designer.panel('hosts')).toBeVisible();
 });
 
@@ -54,7 +54,7 @@ test('a design without examples is ready, and its setup.sh asks nothing', async 
   await designer.openFiles({ name: 'real.topology.json', content });
   await expect(designer.designName).toHaveValue('real');
   await designer.openPanel('files');
-  await expect(configs.state).toContainText(part('configs:state.ready'));
+  await expect(configs.state).toContainText(part('files:state.ready'));
   await expect(configs.root).toContainText('sh setup.sh');
   await expectAccessible(designer, 'files');
   const zip = await configs.downloadZip();
@@ -75,11 +75,11 @@ test('a design with an error is not to be installed, and a missing file says why
   });
   await expect(designer.designName).toHaveValue('wrong');
   await designer.openPanel('files');
-  await expect(configs.state).toContainText(part('configs:state.notReady'));
-  await expect(configs.root).toContainText(part('configs:next.broken'));
+  await expect(configs.state).toContainText(part('files:state.notReady'));
+  await expect(configs.root).toContainText(part('files:next.broken'));
   const path = 'hosts/master-2/etc/kubernetes/kubeadm/join.yaml';
   await configs.open(path);
-  await expect(configs.file(path)).toContainText(part('configs:file.absent'));
+  await expect(configs.file(path)).toContainText(part('files:file.absent'));
   await expect(configs.content(path).getByRole('listitem').first()).toContainText('master-2');
 });
 

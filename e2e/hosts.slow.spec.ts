@@ -10,23 +10,23 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
   await designer.startFrom('seed-stacked');
   await designer.openPanel('hosts');
   const names = designer.panel('hosts').getByRole('rowheader', { name: /^m\d$/ });
-  await page.getByRole('button', named('outline:paste.open')).click();
+  await page.getByRole('button', named('hosts:paste.open')).click();
   const dialog = page.getByRole('dialog');
   await dialog
-    .getByRole('textbox', named('outline:paste.text'))
+    .getByRole('textbox', named('hosts:paste.text'))
     .fill(
       '可用区\t主机名\t角色\tIP地址\na\tm1\tmaster, etcd\t10.0.0.11\nb\tm2\tmaster, etcd\t10.0.0.12\nc\tm3\tmaster, etcd\t10.0.0.13\nc\tm4\twizard\t10.0.0.14',
     );
-  await dialog.getByRole('radio', named('outline:listUse.add')).click();
+  await dialog.getByRole('radio', named('hosts:listUse.add')).click();
   await expectAccessible(designer, 'rows to paste', '[role=dialog]');
   await expect(dialog.getByRole('row', { name: /wizard/ })).toContainText(
-    part('outline:paste.changes.wrong'),
+    part('hosts:paste.changes.wrong'),
   );
   await expect(
-    dialog.getByText(part('outline:paste.counts', { add: 3, change: 0, same: 0 })),
+    dialog.getByText(part('hosts:paste.counts', { add: 3, change: 0, same: 0 })),
   ).toBeVisible();
-  await expect(dialog.getByText(part('outline:paste.leftOut', { count: 1 }))).toBeVisible();
-  await dialog.getByRole('button', named('outline:paste.apply', { count: 3 })).click();
+  await expect(dialog.getByText(part('hosts:paste.leftOut', { count: 1 }))).toBeVisible();
+  await dialog.getByRole('button', named('hosts:paste.apply', { count: 3 })).click();
   await expect(dialog).toHaveCount(0);
   await expect(names).toHaveCount(3);
   await page.keyboard.press('Control+z');
@@ -36,26 +36,24 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
   await page.evaluate(() => navigator.clipboard.writeText('m9,10.0.0.9,worker'));
   await designer.canvas.root.click({ position: { x: 5, y: 5 } });
   await page.keyboard.press('Control+v');
-  await expect(dialog.getByRole('textbox', named('outline:paste.text'))).toHaveValue(
+  await expect(dialog.getByRole('textbox', named('hosts:paste.text'))).toHaveValue(
     'm9,10.0.0.9,worker',
   );
-  await dialog.getByRole('textbox', named('outline:paste.text')).fill('zone\tip\na\t10.0.0.1');
+  await dialog.getByRole('textbox', named('hosts:paste.text')).fill('zone\tip\na\t10.0.0.1');
   await expect(dialog.getByRole('alert')).toBeVisible();
-  await expect(dialog.getByRole('button', named('outline:paste.applyNone'))).toBeDisabled();
+  await expect(dialog.getByRole('button', named('hosts:paste.applyNone'))).toBeDisabled();
 
   // Merged cells come as one value with empty ones below it.
-  await dialog
-    .getByRole('textbox', named('outline:paste.text'))
-    .fill('zone\tname\nzone-a\tm1\n\tm2');
+  await dialog.getByRole('textbox', named('hosts:paste.text')).fill('zone\tname\nzone-a\tm1\n\tm2');
   const second = dialog.getByRole('row', { name: /m2/ });
   await expect(second).toContainText('zone-a');
-  await dialog.getByRole('checkbox', named('outline:paste.merged')).click();
+  await dialog.getByRole('checkbox', named('hosts:paste.merged')).click();
   await expect(second).not.toContainText('zone-a');
 
   // So do those of a file.
   await page.keyboard.press('Escape');
   await designer.dropFiles({ name: 'hosts.csv', content: 'name,ip\nm9,10.0.0.9\n' });
-  await dialog.getByRole('button', named('outline:paste.apply', { count: 1 })).click();
+  await dialog.getByRole('button', named('hosts:paste.apply', { count: 1 })).click();
   await expect(names).toHaveCount(1);
 });
 
@@ -76,15 +74,15 @@ test('a thousand hosts get their addresses, and only the rows in view are drawn'
   await expect(designer.designName).toHaveValue(design.metadata.name);
   await designer.openPanel('hosts');
   const hosts = designer.panel('hosts');
-  await expect(hosts).toContainText(label('outline:footer.count', { count: 1001 }));
+  await expect(hosts).toContainText(label('hosts:footer.count', { count: 1001 }));
   expect(await hosts.getByRole('row').count()).toBeLessThan(100);
   await hosts.getByRole('rowheader').nth(19).scrollIntoViewIfNeeded();
   await hosts.getByRole('rowheader').nth(19).hover();
   await page.mouse.wheel(0, 20_000);
   await expect(hosts.getByRole('rowheader', { name: /\D51\d$/ }).first()).toBeAttached();
-  await hosts.getByRole('button', named('outline:fill.open')).click();
+  await hosts.getByRole('button', named('hosts:fill.open')).click();
   await page.keyboard.type('10.20.0.0/16\n');
-  await expect(hosts).toContainText(label('outline:footer.done'));
+  await expect(hosts).toContainText(label('hosts:footer.done'));
 });
 
 test('a long address hides the note of a VIP wholly, instead of cutting it', async ({

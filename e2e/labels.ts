@@ -19,14 +19,14 @@ import { texts as analysis } from '../src/page/features/analysis/texts.ts';
 import { texts as canvas } from '../src/page/features/canvas/texts.ts';
 import { texts as changes } from '../src/page/features/changes/texts.ts';
 import { texts as commandPalette } from '../src/page/features/command-palette/texts.ts';
-import { texts as configs } from '../src/page/features/files/texts.ts';
-import { texts as diagram } from '../src/page/features/mermaid/texts.ts';
+import { texts as files } from '../src/page/features/files/texts.ts';
+import { texts as mermaid } from '../src/page/features/mermaid/texts.ts';
 import { texts as exports } from '../src/page/features/export/texts.ts';
 import { texts as help } from '../src/page/features/help/texts.ts';
 import { texts as imports } from '../src/page/features/import/texts.ts';
 import { texts as inspector } from '../src/page/features/inspector/texts.ts';
 import { texts as library } from '../src/page/features/library/texts.ts';
-import { texts as outline } from '../src/page/features/hosts/texts.ts';
+import { texts as hosts } from '../src/page/features/hosts/texts.ts';
 import { texts as palette } from '../src/page/features/palette/texts.ts';
 import { texts as presentation } from '../src/page/features/presentation/texts.ts';
 import { texts as problems } from '../src/page/features/problems/texts.ts';
@@ -48,14 +48,14 @@ const tables = {
   canvas,
   changes,
   'command-palette': commandPalette,
-  configs,
-  diagram,
+  files,
+  mermaid,
   export: exports,
   help,
   import: imports,
   inspector,
   library,
-  outline,
+  hosts,
   palette,
   presentation,
   problems,

@@ -75,7 +75,7 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   await page.keyboard.insertText(
     '\nthing\nclick m1 href "javascript:document.title=1"\nx["<img src=x onerror=document.title=1>"]',
   );
-  const told = diagram.root.getByRole('list', named('diagram:notTaken'));
+  const told = diagram.root.getByRole('list', named('mermaid:notTaken'));
   await expect(told).toContainText('thing');
   await expect.poll(() => diagram.svg()).toContain('thing');
   expect(await diagram.svg()).not.toMatch(/javascript|onerror|<img/);

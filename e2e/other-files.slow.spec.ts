@@ -14,9 +14,9 @@ test('a workbook shows its rows first, and a column can be reassigned', async ({
   });
   await designer.dropFiles({ name: 'hosts.xlsx', content });
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('combobox', named('outline:paste.column', { number: 4 })).click();
-  await page.getByRole('option', { name: label('outline:paste.fields.zone'), exact: true }).click();
-  await dialog.getByRole('button', named('outline:paste.apply', { count: 2 })).click();
+  await dialog.getByRole('combobox', named('hosts:paste.column', { number: 4 })).click();
+  await page.getByRole('option', { name: label('hosts:paste.fields.zone'), exact: true }).click();
+  await dialog.getByRole('button', named('hosts:paste.apply', { count: 2 })).click();
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(2);
   const { failureDomains } = await designer.topology();
   expect(failureDomains.map(({ name }) => name)).toEqual(['north', 'south']);

@@ -41,8 +41,7 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
   // Until the check has ended, the list has the fixes of the design before.
   await page.see(byId(testIds.verdictSentence), /^Fails if zone-a/);
 
-  await page.press('1');
-  await page.click('[data-apply]');
+  await page.click(byId(testIds.step));
   await page.see(canvas, /^etcd-5$/);
 
   await page.click('[data-action="export"]');

@@ -13,13 +13,13 @@ export class ConfigsDriver {
   constructor(page: Page) {
     this.#page = page;
     this.root = page.getByTestId(testIds.configs);
-    this.tree = this.root.getByRole('navigation', named('configs:list.title'));
+    this.tree = this.root.getByRole('navigation', named('files:list.title'));
     this.state = this.root.locator('[data-readiness]');
   }
 
   /** Opens a file by its path, using the search. */
   async open(path: string): Promise<void> {
-    const search = this.root.getByRole('searchbox', named('configs:list.search'));
+    const search = this.root.getByRole('searchbox', named('files:list.search'));
     await search.fill(path);
     await this.tree.getByTitle(path, { exact: true }).click();
     await expect(this.file(path)).toBeVisible();
@@ -41,8 +41,8 @@ export class ConfigsDriver {
   async downloadZip(): Promise<Download> {
     const download = this.#page.waitForEvent('download');
     await this.root
-      .getByRole('button', named('configs:downloadZip'))
-      .or(this.root.getByRole('button', named('configs:downloadDraft')))
+      .getByRole('button', named('files:downloadZip'))
+      .or(this.root.getByRole('button', named('files:downloadDraft')))
       .click();
     return download;
   }

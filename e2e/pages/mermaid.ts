@@ -23,8 +23,8 @@ export class DiagramDriver {
   constructor(page: Page) {
     this.#page = page;
     this.root = page.getByTestId(testIds.diagram);
-    this.picture = this.root.getByRole('img', named('diagram:pictureDescribed'));
-    this.text = this.root.getByRole('textbox', named('diagram:text'));
+    this.picture = this.root.getByRole('img', named('mermaid:pictureDescribed'));
+    this.text = this.root.getByRole('textbox', named('mermaid:text'));
     this.state = this.root.locator('output[data-status]');
   }
 
@@ -37,13 +37,13 @@ export class DiagramDriver {
   }
 
   option(option: 'components' | 'topDown' | 'markdown'): Locator {
-    return this.#page.getByRole('checkbox', named(`diagram:${option}`));
+    return this.#page.getByRole('checkbox', named(`mermaid:${option}`));
   }
 
   /** Clicks “Copy” and returns the clipboard text. */
   async copy(): Promise<string> {
-    await this.#page.getByRole('button', { name: whole('diagram:copy') }).click();
-    await expect(this.#page.getByRole('button', named('diagram:copied'))).toBeVisible();
+    await this.#page.getByRole('button', { name: whole('mermaid:copy') }).click();
+    await expect(this.#page.getByRole('button', named('mermaid:copied'))).toBeVisible();
     return this.#page.evaluate(() => navigator.clipboard.readText());
   }
 
@@ -53,7 +53,7 @@ export class DiagramDriver {
   }
 
   async decide(decision: 'apply' | 'discard'): Promise<void> {
-    await this.root.getByRole('button', named(`diagram:${decision}`)).click();
+    await this.root.getByRole('button', named(`mermaid:${decision}`)).click();
   }
 
   /** Opens a Mermaid view and waits for its picture. */
@@ -64,7 +64,7 @@ export class DiagramDriver {
 
   /** Waits for the picture of a view. Mermaid is slow, especially the first time. */
   async drawn(view: ViewId): Promise<void> {
-    const { name } = named('diagram:pictureDescribed', { view: nameOf(view) });
+    const { name } = named('mermaid:pictureDescribed', { view: nameOf(view) });
     await expect(this.picture).toHaveAccessibleName(name);
   }
 

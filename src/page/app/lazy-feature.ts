@@ -6,5 +6,7 @@ import { loadAllTexts } from './languages.ts';
 export function lazyFeature<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): FunctionComponent<Props> {
+  // The first look has only the styles of the first load.
+  if (import.meta.env.SSR) return () => null;
   return lazyPart(async () => (await Promise.all([load(), loadAllTexts()]))[0]);
 }

@@ -5,7 +5,7 @@ import type { DocumentStore } from '../store/document-store.ts';
 import type { SessionStore } from '../store/session-store.ts';
 
 const opened: Localized = {
-  en: 'Opened “{name}”. The previous design is under Menu › Recent designs.',
+  en: 'Opened “{name}”. The previous design is under Menu › Designs.',
 };
 
 /** Opens a topology as a new design. Stored designs do not change. */

@@ -39,7 +39,7 @@ const texts = localizedTexts({
     'This design was changed in another tab, and the new version is shown here too. You can undo this.',
   removed: '“{name}” was deleted in another tab. Edit it here to restore it.',
   parted:
-    '“{name}” was changed in two tabs at the same time. Both versions are saved. The other one is under Menu › Recent designs.',
+    '“{name}” was changed in two tabs at the same time. Both versions are saved. The other one is under Menu › Designs.',
   saveFailed:
     'Your latest edits could not be saved in this browser ({error}). Save to a file (Ctrl/Cmd+S).',
 });

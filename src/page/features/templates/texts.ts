@@ -2,7 +2,7 @@ import type { TextTable } from '../../../locales/text-table.ts';
 
 export const texts = {
   title: 'Start from a template',
-  description: 'Opens as a new design. Your current one stays under Menu › Recent designs.',
+  description: 'Opens as a new design. Your current one stays under Menu › Designs.',
   good: 'Templates',
   bad: 'Common mistakes',
   use: 'Use template',

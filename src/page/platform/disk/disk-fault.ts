@@ -1,7 +1,7 @@
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
 
 const gone: Localized = {
-  en: 'the file was moved or deleted. Choose another with Menu › Save as….',
+  en: 'the file was moved or deleted. Choose another with Menu › Save to file.',
 };
 const locked: Localized = {
   en: 'the file is read-only or in use by another program. Quorate tries again after your next edit.',

@@ -26,6 +26,9 @@ it('warns of the backup only when nothing is left to fill in', () => {
       .loadBalancers(2)
       .vip(vip)
       .cluster({ endpoint: '' })
+      .with(({ etcdClusters }) => {
+        delete etcdClusters[0]!.backupTarget;
+      })
       .build();
   expect(shown(design(''))).not.toContain('etcd/no-backup');
   expect(shown(design('10.0.0.100'))).toContain('etcd/no-backup');
