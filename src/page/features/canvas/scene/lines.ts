@@ -113,12 +113,23 @@ function peerLines(index: TopologyIndex, { shapes }: Layout): Line[] {
       .flatMap((peer) => shapes.get(peer) ?? [])
       .map((shape) => ({ id: shape.id, rect: inSlot(shapes, shape) }))
       .toSorted((a, b) => a.rect.y - b.rect.y || a.rect.x - b.rect.x);
-    return ordered.slice(1).flatMap(({ id: to, rect }, at): Line[] => {
+    const pairs = ordered.slice(1).flatMap((to, at) => {
       const from = ordered[at];
       // Only neighbours in a row are joined.
-      if (from === undefined || Math.abs(from.rect.y - rect.y) >= rect.height) return [];
+      const isLevel = from !== undefined && Math.abs(from.rect.y - to.rect.y) < to.rect.height;
+      return isLevel ? [[from.id, to.id] as const] : [];
+    });
+    // A moved card that has no row joins the nearest peer.
+    for (const { id: alone, rect } of ordered) {
+      const isMoved = Object.hasOwn(index.topology.layout, shapes.get(alone)?.parent ?? '');
+      if (!isMoved || pairs.some((pair) => pair.includes(alone))) continue;
+      const way = (other: Rect): number => Math.hypot(other.x - rect.x, other.y - rect.y);
+      const [, nearest] = ordered.toSorted((a, b) => way(a.rect) - way(b.rect));
+      if (nearest !== undefined) pairs.push([nearest.id, alone]);
+    }
+    return pairs.map(([from, to]): Line => {
       const line = `cluster:${id}:${to}`;
-      return [{ id: line, element: line, kind, from: from.id, to, standby: false, derived: true }];
+      return { id: line, element: line, kind, from, to, standby: false, derived: true };
     });
   });
 }
