@@ -29,20 +29,17 @@ try {
   for (const [locale, file] of Object.entries(PICTURES)) {
     const page = await browser.newPage({
       locale,
-      viewport: { width: 1280, height: 760 },
+      viewport: { width: 1440, height: 800 },
       deviceScaleFactor: 1.5,
       reducedMotion: 'reduce',
       serviceWorkers: 'block',
     });
-    await page.addInitScript(() => {
-      localStorage['quorate.preferences'] = JSON.stringify({
-        seenHints: ['verdict', 'simulate', 'commands'],
-      });
-    });
     await page.goto(`${server.resolvedUrls?.local[0]}#${design}`);
-    await page.getByRole('application').getByText('master-2').first().click();
-    await page.waitForTimeout(1000);
-    await page.keyboard.press('Shift+Digit1');
+    await page.getByRole('application').getByText('master-2').first().waitFor();
+    await page.getByRole('button', { name: 'Mermaid', exact: true }).click();
+    await page.getByRole('img', { name: /Mermaid/ }).waitFor();
+    await page.mouse.move(0, 0);
+    // The design moves into the space that the panel leaves.
     await page.waitForTimeout(1000);
     await page.screenshot({ path: path.join(ROOT, 'docs/images', file) });
     await page.close();

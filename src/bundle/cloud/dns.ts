@@ -10,7 +10,7 @@ export const zoneFile = 'dns/api.zone';
 const timeToLive = 60;
 
 const texts = localizedTexts({
-  name: 'DNS endpoint “{endpoint}” has no records, because the API endpoint in the cluster settings is not a DNS name. Enter one.',
+  name: 'DNS endpoint “{endpoint}” has no records, because the API endpoint is not a DNS name. Enter the DNS name of the API in Hosts.',
   addresses:
     'DNS endpoint “{endpoint}” has no records, because no connected host has a valid address. Connect one.',
 });

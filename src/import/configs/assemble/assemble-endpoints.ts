@@ -10,9 +10,9 @@ import type { KnownHost } from './known-hosts.ts';
 const texts = localizedTexts({
   endpoint: 'No file contains the API endpoint (controlPlaneEndpoint). {address} is assumed.',
   noEndpoint:
-    'No file contains the API endpoint (controlPlaneEndpoint). Add the VIP, or enter the DNS name of the API in the cluster settings.',
+    'No file contains the API endpoint (controlPlaneEndpoint). Add the VIP, or enter the DNS name of the API in Hosts.',
   noName:
-    'No file contains the name under which nodes reach their proxy. Enter it in the cluster settings.',
+    'No file contains the name under which nodes reach their proxy. Enter it in Hosts, as the DNS name of the API.',
   certified:
     'the API certificate also includes {names}, but no file gives their addresses. If they are masters, also import an inventory or the load balancer’s config.',
   usual:
