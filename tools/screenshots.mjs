@@ -37,6 +37,8 @@ try {
     await page.goto(`${server.resolvedUrls?.local[0]}#${design}`);
     await page.getByRole('application').getByText('master-2').first().waitFor();
     await page.getByRole('button', { name: 'Mermaid', exact: true }).click();
+    // The second view, Load balancing, fits into the panel as a whole.
+    await page.getByRole('tab').nth(1).click();
     await page.getByRole('img', { name: /Mermaid/ }).waitFor();
     await page.mouse.move(0, 0);
     // The design moves into the space that the panel leaves.
