@@ -38,7 +38,7 @@ test('axe finds no violations in any state of the page', async ({ designer }) =>
   await expect(designer.view.getByRole('textbox')).toBeVisible();
   await expectAccessible(designer, 'configs', panel);
 
-  await page.keyboard.press('7');
+  await page.keyboard.press('Shift+W');
   await canvas.shape('zone', 'zone-a').focus();
   await page.keyboard.press('x');
   await expect(simulation.answer).toHaveAttribute('data-api', 'unavailable');

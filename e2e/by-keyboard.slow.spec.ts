@@ -3,7 +3,7 @@ import type { Locator } from '@playwright/test';
 import { kindTitle } from '../src/design/model/kind-names.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named, part } from './labels.ts';
-import type { PaletteKind } from './pages/canvas.ts';
+import type { DroppedKind } from './pages/canvas.ts';
 import { readZip } from './zip.ts';
 
 test('a design is created, broken, fixed and exported without a pointer', async ({ designer }) => {
@@ -15,7 +15,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     for (const key of keys) await keyboard.press(key);
   };
   /** Opens the list of what can be added where the keyboard is, and chooses by typing. */
-  const add = async (kind: PaletteKind, name: string): Promise<void> => {
+  const add = async (kind: DroppedKind, name: string): Promise<void> => {
     await press('a');
     const entry = canvas.addition(kind);
     await expect(entry).toBeVisible();

@@ -126,7 +126,7 @@ test('shows the chosen slides in order, stores them in the design, exports them'
 test('shows a saved scenario', async ({ designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom(starter);
-  await page.keyboard.press('7');
+  await page.keyboard.press('Shift+W');
   await canvas.shape('zone', 'zone-b').focus();
   await page.keyboard.press('x');
   await designer.simulation.press('save');

@@ -168,7 +168,7 @@ function withoutEmptyExampleSubnets(topology: Topology): Topology {
   const { network, hosts } = topology;
   const hostSubnets = network.hostSubnets.filter(
     ({ cidr }) =>
-      !isExample(topology, cidr) ||
+      (cidr !== '' && !isExample(topology, cidr)) ||
       hosts.some(({ addresses }) => addresses.some((each) => cidrContains(cidr, each))),
   );
   return hostSubnets.length === network.hostSubnets.length

@@ -293,11 +293,13 @@ function subnetsCommand(
   const before = topology.network.hostSubnets;
   const typed = chosen.flatMap(({ networks }) => networks);
   const isReplaced = ({ cidr }: { cidr: string }): boolean =>
-    isExample(topology, cidr) &&
-    typed.some(({ family }) => family === parseCidr(cidr)?.family) &&
-    topology.hosts.every(
-      ({ id, addresses }) => filled.has(id) || !addresses.some((each) => cidrContains(cidr, each)),
-    );
+    cidr === '' ||
+    (isExample(topology, cidr) &&
+      typed.some(({ family }) => family === parseCidr(cidr)?.family) &&
+      topology.hosts.every(
+        ({ id, addresses }) =>
+          filled.has(id) || !addresses.some((each) => cidrContains(cidr, each)),
+      ));
   const hostSubnets = before.filter((each) => !isReplaced(each));
   const wasStretched = before.some((each) => each.stretched && isReplaced(each));
   for (const { networks, location } of chosen) {

@@ -99,7 +99,23 @@ export function holdersOutsideSubnet(index: TopologyIndex, endpoint: VirtualIp):
   return [
     ...(vip === undefined ? [] : apartByAddress(index, endpoint, vip)),
     ...apartByLocation(index, endpoint, vip),
+    ...apartByZone(index, endpoint),
   ];
+}
+
+/** Zones are usually routed. Until an address or a subnet says more, each may have its own subnet. */
+function apartByZone(index: TopologyIndex, endpoint: VirtualIp): Strays {
+  if (index.topology.network.hostSubnets.length > 0) return [];
+  const placed = holdersOf(index, endpoint).flatMap((host) => {
+    const zone = domainOfKind(index, host, 'zone');
+    return zone
+      ? [{ host, zone, isKnown: holderAddress(index, endpoint, host) !== undefined }]
+      : [];
+  });
+  const home = placed.find(({ isKnown }) => isKnown) ?? placed[0];
+  return placed
+    .filter(({ zone, isKnown }) => !isKnown && zone !== home?.zone)
+    .map(({ host }) => ({ host, subnet: { cidr: '', declared: false } }));
 }
 
 /** Holders without an address whose location has its own subnet, and not that of the VIP. */

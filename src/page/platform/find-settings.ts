@@ -2,7 +2,7 @@ import { inLanguage, languages, type Language } from '../../design/model/message
 import { inWords, valueText } from '../../design/model/properties.ts';
 import { settingsIn, type Setting } from '../../design/model/settings.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { fuzzyMatch, type TextRange } from '../ui/fuzzy.ts';
+import { fuzzyMatch, type TextRange } from './fuzzy.ts';
 import { withOtherWords } from './synonyms.ts';
 
 export interface FoundSetting {

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand';
-import { markdownFence } from '../../format/markdown.ts';
+import { mermaidBlock } from '../../picture/files/formats/markdown.ts';
 import { drawShortView, firstViewOf } from '../../picture/mermaid/short-view.ts';
 import type { Diagram, ViewId } from '../../picture/mermaid/view.ts';
 import { topologyIndex, type Workspace } from './react/workspace.tsx';
@@ -39,5 +39,5 @@ export function mermaidToCopy({ document, session, preferences }: Workspace): st
     direction: mermaidDirections[view],
   };
   const text = drafts?.[view]?.text ?? shownText(drawShortView(index, view, options));
-  return mermaidAsMarkdown ? markdownFence(text, 'mermaid') : text;
+  return mermaidAsMarkdown ? mermaidBlock(text) : text;
 }

@@ -1,7 +1,6 @@
 import { gunzipSync, strFromU8 } from 'fflate';
 import { deleteDB, type DBSchema } from 'idb';
 import { lazyDatabase } from './database.ts';
-import type { StoredVersion } from './version-storage.ts';
 
 /** The last downloaded bundle of a design, as earlier releases stored it. */
 interface OldExport {
@@ -9,6 +8,16 @@ interface OldExport {
   readonly exportedAt: number;
   /** The files as JSON, compressed with gzip. */
   readonly packed: ArrayBuffer;
+}
+
+interface ExportedVersion {
+  readonly id: string;
+  readonly designId: string;
+  readonly name: string;
+  readonly note: string;
+  readonly savedAt: number;
+  readonly origin: 'export';
+  readonly text: string;
 }
 
 interface OldSchema extends DBSchema {
@@ -19,7 +28,7 @@ const name = 'quorate-exports';
 
 /** Turns the bundles that earlier releases stored into versions, and then deletes their database. */
 export async function adoptOldExports(
-  add: (version: StoredVersion) => Promise<void>,
+  add: (version: ExportedVersion) => Promise<void>,
 ): Promise<void> {
   const database = await lazyDatabase<OldSchema>(name, () => undefined)();
   const rows = database.objectStoreNames.contains('exports')

@@ -14,7 +14,7 @@ import type { Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
-import { afterDrops } from './after-drops.ts';
+import { afterDrops, type Drop } from './after-drops.ts';
 import { paletteItems } from './place-item.ts';
 import type { PaletteItem } from './session-store.ts';
 
@@ -37,8 +37,12 @@ const mostClicks = 10;
 function mainButton(index: TopologyIndex, findings: readonly Diagnostic[]): Command | undefined {
   const step = nextSketchStep(index);
   if (step !== undefined) return step.choices[0]?.command;
-  const [fact] = sayVerdict(index).facts;
-  const fix = fact === undefined ? remedyOf(index, findings) : questionOf(index, fact)?.answers[0];
+  const {
+    state,
+    facts: [fact],
+  } = sayVerdict(index);
+  const remedy = state === 'depends' ? null : remedyOf(index, findings);
+  const fix = remedy ?? (fact && questionOf(index, fact)?.answers[0]);
   return fix ? { type: 'batch', label: fix.label, commands: fix.commands } : undefined;
 }
 
@@ -139,4 +143,35 @@ it('the main button leads to green with each kind of API address', () => {
       },
     ),
   );
+});
+
+it('asks whether the zones of a sketched VIP share a subnet, and believes either answer', () => {
+  const kinds = [
+    'load-balancer',
+    'load-balancer',
+    'control-plane',
+    'control-plane',
+    'control-plane',
+  ] as const;
+  const zone: Drop = { item: { make: 'failure-domain', kind: 'zone' } };
+  const after = (topology: Topology, command: Command): TopologyIndex => {
+    const result = applyCommand(topology, command);
+    if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));
+    return indexTopology(result.topology);
+  };
+  const drawn = afterDrops([
+    ...kinds.map((kind): Drop => ({ item: { make: 'component', kind } })),
+    zone,
+    zone,
+    zone,
+  ]);
+  const index = after(drawn, nextSketchStep(indexTopology(drawn))!.choices[0]!.command);
+  const said = (of: TopologyIndex): string => renderMessage(sayVerdict(of).sentence, 'en');
+  expect(said(index)).toBe('Survives any one host or zone, if zone-a and zone-b share a subnet');
+  const [yes, no] = questionOf(index, sayVerdict(index).facts[0]!)!.answers.map(
+    ({ label, commands }) => after(index.topology, { type: 'batch', label, commands }),
+  );
+  expect(said(yes!)).toBe('Survives any one host or zone');
+  expect(said(no!)).toMatch(/^Fails if /);
+  expect(deadEnd(no!.topology)).toBeUndefined();
 });

@@ -10,7 +10,6 @@ import {
   type Ref,
 } from 'react';
 import { cx } from './cx.ts';
-import type { TextRange } from './fuzzy.ts';
 import type { IconComponent } from './icon.ts';
 import { Kbd } from './kbd.tsx';
 import styles from './search-list.module.css';
@@ -20,7 +19,7 @@ export interface SearchListItem {
   readonly id: string;
   readonly label: string;
   /** Parts of the label that match the query. */
-  readonly ranges?: readonly TextRange[] | undefined;
+  readonly ranges?: readonly (readonly [start: number, end: number])[] | undefined;
   readonly icon?: IconComponent | undefined;
   /** In a lighter colour, after the label. */
   readonly detail?: string | undefined;
@@ -198,7 +197,13 @@ function target(key: string, at: number, count: number): number | undefined {
   }
 }
 
-function Marked({ text, ranges }: { text: string; ranges: readonly TextRange[] }): ReactElement {
+function Marked({
+  text,
+  ranges,
+}: {
+  text: string;
+  ranges: readonly (readonly [start: number, end: number])[];
+}): ReactElement {
   const parts: ReactNode[] = [];
   let at = 0;
   for (const [start, end] of ranges) {

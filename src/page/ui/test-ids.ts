@@ -8,7 +8,6 @@ export const testIds = {
   commandPalette: 'command-palette',
   toasts: 'toasts',
   toast: 'toast',
-  codeView: 'code-view',
   codeEditor: 'code-editor',
   errorBoundary: 'error-boundary',
   palette: 'palette',

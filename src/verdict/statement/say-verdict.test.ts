@@ -119,7 +119,12 @@ it('does not call a host fatal that it invented', async () => {
 });
 
 it('says the same of a design whose addresses are missing', () => {
-  const sound = () => topology().zones(3).stacked(3).loadBalancers(2);
+  const sound = () =>
+    topology()
+      .zones(3)
+      .stacked(3)
+      .loadBalancers(2)
+      .with(({ network }) => network.hostSubnets.push({ cidr: '10.0.0.0/16', stretched: true }));
   const sketch = sound()
     .vip('')
     .with(({ hosts }) => hosts.forEach((host) => void (host.addresses = [])));

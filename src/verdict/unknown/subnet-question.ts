@@ -51,6 +51,17 @@ export function subnetQuestion(
     (cidr) => !hostSubnets.some((each) => each.cidr === cidr),
   );
   const common = new Set(own).size === 1 ? own[0] : commonNetwork(addresses);
+  // A sketch has no addresses yet, so the answer is stored as subnets without a network.
+  const zones = new Set(holders.flatMap((host) => domainOfKind(index, host, 'zone')?.id ?? []));
+  const [shared, apart] = strayed.includes('')
+    ? [
+        [{ cidr: '', stretched: true }],
+        [...zones].map((failureDomain) => ({ cidr: '', failureDomain })),
+      ]
+    : [
+        common === undefined ? [] : [{ cidr: common, stretched: true }],
+        separate.map((cidr) => ({ cidr })),
+      ];
   const isShared = inside.length > 0;
   return {
     // Zones can be joined, but an address that no holder is near is most likely a mistake.
@@ -70,11 +81,8 @@ export function subnetQuestion(
         ? joinedNames(placesOf(index, inside, [...outside]))
         : joinedNames(holders.map(({ name }) => name)),
     },
-    yes: [
-      isShared ? answers.theyDo : answers.itIs,
-      set(common === undefined ? [] : [{ cidr: common, stretched: true }]),
-    ],
-    no: [isShared ? answers.theyDoNot : answers.itIsNot, set(separate.map((cidr) => ({ cidr })))],
+    yes: [isShared ? answers.theyDo : answers.itIs, set(shared)],
+    no: [isShared ? answers.theyDoNot : answers.itIsNot, set(apart)],
   };
 }
 

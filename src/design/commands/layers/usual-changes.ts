@@ -1,5 +1,6 @@
 import { domainsOfKind } from '../../graph/domains.ts';
 import { votersOf } from '../../graph/topology-index.ts';
+import { virtualIps, holdersOutsideSubnet } from '../../graph/virtual-ips.ts';
 import { isCloud } from '../../model/environment.ts';
 import { localizedTexts, message, type Message, type Localized } from '../../model/message.ts';
 import type { FailureDomain } from '../../model/topology.ts';
@@ -20,6 +21,7 @@ const texts = localizedTexts({
   voters: 'Expand to {count} etcd members',
   balancers: '{count|Add a second load balancer|Add two load balancers}',
   vip: 'Use load balancers with a VIP',
+  proxy: 'Use a proxy on each node',
   threeZones: 'Spread hosts across three zones',
   thirdZone: 'Add a third zone',
   spread: 'Spread hosts across zones',
@@ -112,3 +114,14 @@ const spreadAcrossZones =
     }
     return message(zones === 1 ? texts.threeZones : zones === 2 ? texts.thirdZone : texts.spread);
   };
+
+/** A VIP does not move between subnets. A proxy on each node needs nothing from the network. */
+const replaceWithProxy: UsualChange = (draft) => {
+  const { index } = draft;
+  const vip = virtualIps(index).find((each) =>
+    holdersOutsideSubnet(index, each).some(({ subnet }) => subnet.declared),
+  );
+  const command = vip && switchEndpoint(index, vip.id, 'node-proxy');
+  if (command !== undefined) draft.run(command);
+  return command && message(texts.proxy);
+};

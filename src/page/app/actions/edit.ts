@@ -121,7 +121,7 @@ export const edit = {
   },
   'toggle-simulation': {
     icon: FlaskConical,
-    shortcuts: ['7'],
+    shortcuts: ['Shift+W'],
     needs: [components],
     isChecked: ({ session }) => isSimulating(session.getState()),
     run: ({ session }) => {

@@ -4,13 +4,13 @@ import { connectable, connectEach } from '../../../design/commands/connect-each.
 import { moveInto, moveTargets } from '../../../design/commands/move-into.ts';
 import type { Command } from '../../../design/commands/command.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { fuzzyMatch } from '../../platform/fuzzy.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { kindNames, kindOf } from '../../platform/react/kind-icon.tsx';
 import { useSession, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import type { Translate } from '../../../locales/text-table.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { fuzzyMatch } from '../../ui/fuzzy.ts';
 import type { IconComponent } from '../../ui/icon.ts';
 import { SearchList, type SearchListItem } from '../../ui/search-list.tsx';
 import styles from './command-palette.module.css';

@@ -1,5 +1,5 @@
+import { fuzzyMatch, type TextRange } from '../../platform/fuzzy.ts';
 import { actionGroups, type ActionGroup, type ActionId } from '../../platform/react/actions.tsx';
-import { fuzzyMatch, type TextRange } from '../../ui/fuzzy.ts';
 
 /** An action with its searchable texts. */
 export interface ActionEntry {

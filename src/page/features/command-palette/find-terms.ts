@@ -1,8 +1,8 @@
 import type { Term } from '../../../help/glossary/term.ts';
 import { terms } from '../../../help/glossary/terms.ts';
 import { inLanguage, languages, type Language } from '../../../design/model/message.ts';
+import { fuzzyMatch, type TextRange } from '../../platform/fuzzy.ts';
 import { withOtherWords } from '../../platform/synonyms.ts';
-import { fuzzyMatch, type TextRange } from '../../ui/fuzzy.ts';
 
 export interface FoundTerm {
   readonly term: Term;

@@ -17,7 +17,7 @@ import { Menu, MenuEntries } from '../../ui/menu.tsx';
 import { writeCell } from './cells.ts';
 import styles from './hosts.module.css';
 import { Reasons } from './reasons.tsx';
-import { cellBelow, type Cell, type HostRow } from './rows.ts';
+import { cellBelow, type HostsTableCell, type HostRow } from './rows.ts';
 import { useTable } from './table-context.ts';
 import { TextCell } from './text-cell.tsx';
 import { texts } from './texts.ts';
@@ -93,7 +93,7 @@ export function HostRowView({ row, position, hasInterfaces }: HostRowProps): Rea
 /** No id has a space. */
 const newZone = 'new zone';
 
-function ZoneCell({ cell, host }: { cell: Cell; host: string }): ReactElement {
+function ZoneCell({ cell, host }: { cell: HostsTableCell; host: string }): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const edit = useEdit();

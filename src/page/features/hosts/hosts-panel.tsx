@@ -20,8 +20,8 @@ import { FillForm } from './fill-form.tsx';
 import { HostsFooter } from './hosts-footer.tsx';
 import { AddHost, ClusterTable, HostsTable } from './hosts-table.tsx';
 import styles from './hosts.module.css';
-import { assumedValues, cellsByRow, clusterRows, hostRows, nextOpenCell } from './rows.ts';
-import { TableContext, type Table } from './table-context.ts';
+import { valuesAssumedIn, cellsByRow, clusterRows, hostRows, nextOpenCell } from './rows.ts';
+import { TableContext, type HostsTableState } from './table-context.ts';
 import { texts } from './texts.ts';
 import { useCaret } from './use-caret.ts';
 import { useCopyTable } from './use-copy-table.ts';
@@ -40,8 +40,8 @@ export function HostsPanel(): ReactElement {
   const [isFilling, setFilling] = useState(false);
   const [coming, setComing] = useState<AddressFill['addresses']>();
   // A row stays when its value is stated, so that it does not vanish under the caret.
-  const [assumed, setAssumed] = useState(() => assumedValues(index));
-  const further = assumedValues(index).filter(
+  const [assumed, setAssumed] = useState(() => valuesAssumedIn(index));
+  const further = valuesAssumedIn(index).filter(
     (each) => !assumed.some(({ what, element }) => what === each.what && element === each.element),
   );
   if (further.length > 0) setAssumed([...assumed, ...further]);
@@ -51,7 +51,7 @@ export function HostsPanel(): ReactElement {
     [document, assumed],
   );
   const table = useMemo(
-    (): Table => ({
+    (): HostsTableState => ({
       caret,
       readOnly,
       errors,
@@ -154,7 +154,7 @@ function Clipboard({ isEmpty }: { isEmpty: boolean }): ReactElement {
   );
 }
 
-function useCellErrors(): Table['errors'] {
+function useCellErrors(): HostsTableState['errors'] {
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   return useMemo(() => {
     const errors = new Map<string, ExplainedDiagnostic>();
@@ -166,9 +166,9 @@ function useCellErrors(): Table['errors'] {
   }, [diagnostics]);
 }
 
-function useRefusals(): [Table['refusals'], Table['refuse']] {
-  const [refusals, setRefusals] = useState<Table['refusals']>(new Map());
-  const refuse = useCallback<Table['refuse']>((key, reason) => {
+function useRefusals(): [HostsTableState['refusals'], HostsTableState['refuse']] {
+  const [refusals, setRefusals] = useState<HostsTableState['refusals']>(new Map());
+  const refuse = useCallback<HostsTableState['refuse']>((key, reason) => {
     setRefusals((before) => {
       if (before.get(key) === reason) return before;
       const after = new Map(before);

@@ -3,12 +3,18 @@ import { useEdit } from '../../platform/react/edit.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
 import styles from './hosts.module.css';
-import type { Cell } from './rows.ts';
+import type { HostsTableCell } from './rows.ts';
 import { useTable } from './table-context.ts';
 import { reasonId } from './text-cell.tsx';
 
 /** A line below a row for each of its wrong cells, with the fix if it keeps what was meant. */
-export function Reasons({ cells, span }: { cells: readonly Cell[]; span: number }): ReactNode {
+export function Reasons({
+  cells,
+  span,
+}: {
+  cells: readonly HostsTableCell[];
+  span: number;
+}): ReactNode {
   const { say } = useText();
   const edit = useEdit();
   const { errors, refusals, readOnly, caret } = useTable();

@@ -11,13 +11,20 @@ import { runCommands } from '../../../testing/run-commands.ts';
 import type { HostsCell } from '../../store/hosts-cell.ts';
 import { writeCell } from './cells.ts';
 import { pasteCells } from './paste-cells.ts';
-import { assumedValues, cellBelow, cellsByRow, hostRows, nextOpenCell, type Cell } from './rows.ts';
+import {
+  valuesAssumedIn,
+  cellBelow,
+  cellsByRow,
+  hostRows,
+  nextOpenCell,
+  type HostsTableCell,
+} from './rows.ts';
 
 const template = (): Topology => templateById('stacked-3-zones')!.build();
 
-function rowsOf(design: Topology): readonly (readonly Cell[])[] {
+function rowsOf(design: Topology): readonly (readonly HostsTableCell[])[] {
   const index = indexTopology(design);
-  return cellsByRow(index, assumedValues(index));
+  return cellsByRow(index, valuesAssumedIn(index));
 }
 
 /** As an import that found none of the values of the cluster. */

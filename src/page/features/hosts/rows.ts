@@ -35,7 +35,7 @@ const texts = localizedTexts({
   plain: '{value}',
 });
 
-export interface Cell extends HostsCell {
+export interface HostsTableCell extends HostsCell {
   readonly key: string;
   readonly label: Message;
   readonly value: string;
@@ -50,11 +50,13 @@ export interface HostRow {
   readonly id: string;
   /** What it is or runs. The first one gives the icon. */
   readonly kinds: readonly ElementKind[];
-  readonly cells: { readonly name: Cell } & Partial<Record<'zone' | 'address' | 'interface', Cell>>;
+  readonly cells: { readonly name: HostsTableCell } & Partial<
+    Record<'zone' | 'address' | 'interface', HostsTableCell>
+  >;
 }
 
 export interface ClusterRow {
-  readonly cell: Cell;
+  readonly cell: HostsTableCell;
   readonly why: Message;
 }
 
@@ -74,7 +76,7 @@ function cell(
   label: Message,
   value: string,
   empty?: Message,
-): Cell {
+): HostsTableCell {
   const key = cellKey(place);
   return { ...place, key, label, value, empty, open: openByKey(index).get(key) };
 }
@@ -88,13 +90,13 @@ export const hostRows = oncePerPart((index: TopologyIndex): readonly HostRow[] =
     what: 'name' | 'zone',
     { id, name }: { id: string; name: string },
     value: string,
-  ): Cell => cell(index, { what, element: id }, message(texts[what], { name }), value);
+  ): HostsTableCell => cell(index, { what, element: id }, message(texts[what], { name }), value);
   const asked = (
     what: 'address' | 'interface',
     element: string,
     value: string,
     empty?: Message,
-  ): Cell => {
+  ): HostsTableCell => {
     const made = cell(
       index,
       { what, element },
@@ -136,11 +138,11 @@ export const hostRows = oncePerPart((index: TopologyIndex): readonly HostRow[] =
 });
 
 /** Values that have a row only because an import did not find them. Settings has them otherwise. */
-export function assumedValues(index: TopologyIndex): readonly OpenValue[] {
+export function valuesAssumedIn(index: TopologyIndex): readonly OpenValue[] {
   return openValues(index).filter((each) => usualValue(index.topology, each) !== undefined);
 }
 
-/** @param assumed those of {@link assumedValues} that have a row, even if they are stated by now */
+/** @param assumed those of {@link valuesAssumedIn} that have a row, even if they are stated by now */
 export function clusterRows(
   index: TopologyIndex,
   assumed: readonly OpenValue[],
@@ -222,7 +224,7 @@ function apiRow(index: TopologyIndex): ClusterRow {
 export function cellsByRow(
   index: TopologyIndex,
   assumed: readonly OpenValue[],
-): readonly (readonly Cell[])[] {
+): readonly (readonly HostsTableCell[])[] {
   return [
     ...hostRows(index).map(({ cells }) => Object.values(cells)),
     ...clusterRows(index, assumed).map((row) => [row.cell]),
@@ -230,7 +232,10 @@ export function cellsByRow(
 }
 
 /** The next blue cell after this one. After the last one, the search begins at the top. */
-export function nextOpenCell(rows: readonly (readonly Cell[])[], key: string): Cell | undefined {
+export function nextOpenCell(
+  rows: readonly (readonly HostsTableCell[])[],
+  key: string,
+): HostsTableCell | undefined {
   const cells = rows.flat();
   const at = cells.findIndex((each) => each.key === key);
   return [...cells.slice(at + 1), ...cells.slice(0, at + 1)].find(({ open }) => open !== undefined);
@@ -238,12 +243,12 @@ export function nextOpenCell(rows: readonly (readonly Cell[])[], key: string): C
 
 /** The cell some rows below, or above if `by` is negative. Rows without that column are passed. */
 export function cellBelow(
-  rows: readonly (readonly Cell[])[],
+  rows: readonly (readonly HostsTableCell[])[],
   key: string,
   by: number,
-): Cell | undefined {
+): HostsTableCell | undefined {
   const what = rows.flat().find((each) => each.key === key)?.what;
-  const isOfHost = (row: readonly Cell[]): boolean => row[0]?.what === 'name';
+  const isOfHost = (row: readonly HostsTableCell[]): boolean => row[0]?.what === 'name';
   const from = rows.find((row) => row.some((each) => each.key === key)) ?? [];
   const column = rows.flatMap((row) =>
     isOfHost(row)

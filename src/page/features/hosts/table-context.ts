@@ -1,14 +1,14 @@
 import { createContext, use } from 'react';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
-import type { Cell } from './rows.ts';
+import type { HostsTableCell } from './rows.ts';
 import type { Caret } from './use-caret.ts';
 
 /** What all cells share. */
-export interface Table {
+export interface HostsTableState {
   readonly caret: Caret;
   readonly readOnly: boolean;
   /** The rows as they are now, after an edit that is not drawn yet. */
-  readonly rowsNow: () => readonly (readonly Cell[])[];
+  readonly rowsNow: () => readonly (readonly HostsTableCell[])[];
   /** The first error of each cell, by its key. */
   readonly errors: ReadonlyMap<string, ExplainedDiagnostic>;
   /** Why the design did not take what is typed in a cell, by its key. */
@@ -20,9 +20,9 @@ export interface Table {
   readonly onComplete: (from: string) => void;
 }
 
-export const TableContext = createContext<Table | null>(null);
+export const TableContext = createContext<HostsTableState | null>(null);
 
-export function useTable(): Table {
+export function useTable(): HostsTableState {
   const table = use(TableContext);
   if (table === null) throw new Error('TableContext is missing');
   return table;

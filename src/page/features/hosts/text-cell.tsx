@@ -16,7 +16,7 @@ import { KEEPS_ESCAPE } from '../../ui/editing-target.ts';
 import { writeCell } from './cells.ts';
 import styles from './hosts.module.css';
 import { pasteCells } from './paste-cells.ts';
-import { cellBelow, nextOpenCell, type Cell } from './rows.ts';
+import { cellBelow, nextOpenCell, type HostsTableCell } from './rows.ts';
 import { useTable } from './table-context.ts';
 import { texts } from './texts.ts';
 
@@ -32,7 +32,7 @@ const steps: Readonly<Record<string, number>> = {
 export const reasonId = (key: string): string => `hosts-reason-${key.replaceAll(' ', '-')}`;
 
 /** A cell that can be typed over. The design gets the text when the caret leaves. */
-export function TextCell({ cell, card }: { cell: Cell; card?: string }): ReactElement {
+export function TextCell({ cell, card }: { cell: HostsTableCell; card?: string }): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const workspace = useWorkspace();

@@ -13,10 +13,15 @@ export const markdownFormat: DocFormat = {
   async write(job) {
     if (job.noComment === true) {
       const inside = mermaidToKeep({ ...job, diagram: { ...job.diagram, text: pageText(job) } });
-      return { content: fileText([markdownFence(inside.text, 'mermaid')]), notes: inside.notes };
+      return { content: fileText([mermaidBlock(inside.text)]), notes: inside.notes };
     }
     const { text, design, notes } = diagramForPage(job);
     const comment = design.length === 0 ? [] : [`<!-- ${design.join('\n')}`, '-->'];
-    return { content: fileText([markdownFence(text, 'mermaid'), ...comment]), notes };
+    return { content: fileText([mermaidBlock(text), ...comment]), notes };
   },
 };
+
+/** A diagram as a block that GitHub and wikis render. */
+export function mermaidBlock(text: string): string {
+  return markdownFence(text, 'mermaid');
+}

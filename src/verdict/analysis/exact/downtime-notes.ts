@@ -1,3 +1,5 @@
+import { onlyZone } from '../../../design/graph/domains.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
 import {
   localizedTexts,
   message,
@@ -40,9 +42,12 @@ export function downtimeNotes(
 }
 
 const withoutZones: Localized = { en: '{downtime}, without zone failures' };
+const oneZone: Localized = { en: '{downtime}, all in one zone' };
 
 /** “About 1 minute down a year, without zone failures” */
 export function describeOwnDowntime(topology: Topology, own: OwnDowntime): Message {
   const downtime = roughDowntime(own);
-  return own.isMeasured && lacksZones(topology) ? message(withoutZones, { downtime }) : downtime;
+  if (!own.isMeasured) return downtime;
+  if (lacksZones(topology)) return message(withoutZones, { downtime });
+  return onlyZone(indexTopology(topology)) ? message(oneZone, { downtime }) : downtime;
 }

@@ -66,9 +66,10 @@ export const rule = ruleOnDesign({
   },
 });
 
+/** A subnet without a network only says which zones share one. */
 function invalidSubnets({ topology }: TopologyIndex): Problem<'notANetwork'>[] {
   return topology.network.hostSubnets
-    .filter(({ cidr }) => parseCidr(cidr) === undefined)
+    .filter(({ cidr }) => cidr !== '' && parseCidr(cidr) === undefined)
     .map(({ cidr }) => ({ says: 'notANetwork', data: { cidr }, on: [networkSettings] }));
 }
 
