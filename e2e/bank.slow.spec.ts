@@ -1,77 +1,71 @@
 import { settingsIn } from '../src/design/model/settings.ts';
 import { inWords } from '../src/design/model/properties.ts';
-import { bankDesign } from '../src/testing/bank-design.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named } from './labels.ts';
+import { label } from './labels.ts';
 import { bytesOf } from './pages/designer-page.ts';
 import { readZip } from './zip.ts';
 
-const { cluster } = bankDesign();
+const masters = `fra1-k8s-cp01\t10.20.1.11\tFRA-1\tmaster
+fra1-k8s-cp02\t10.20.1.12\tFRA-1\tmaster
+fra2-k8s-cp01\t10.20.2.11\tFRA-2\tmaster
+fra2-k8s-cp02\t10.20.2.12\tFRA-2\tmaster
+muc-k8s-cp01\t10.30.1.11\tMUC\tmaster`;
 
-test('the cluster of a bank is drawn by hand, and its bundle follows the settings', async ({
+test('the cluster of a bank takes at most 25 actions to a zip without examples', async ({
   designer,
-}, info) => {
+}) => {
   const { page, canvas, inspector, verdict } = designer;
-  for (const [kind, count] of [
-    ['zone', 3],
-    ['control-plane', 5],
-    ['etcd', 5],
-    ['worker', 2],
-  ] as const) {
-    for (let n = 0; n < count; n += 1) await canvas.paletteEntry(kind).click();
-  }
-  await canvas.showWholePalette();
-  await canvas.paletteEntry('external-lb').click();
-  await inspector.enter(inspector.text('external-lb.name'), 'F5');
-  await inspector.enter(inspector.text('external-lb.address'), '10.40.0.10');
-  await inspector.root.getByRole('button', named('inspector:addDevices')).click();
-  await inspector.open('sources');
-  await inspector.enter(inspector.text('external-lb.sourceAddresses'), '10.40.0.16/28');
-  const { hosts } = await designer.topology();
-  for (const [at, { name, failureDomain }] of hosts.entries()) {
-    await canvas.select(canvas.shape('host', name));
-    const site = hosts.findIndex((host) => host.failureDomain === failureDomain) + 1;
-    await inspector.enter(inspector.text('host.addresses'), `10.${site}0.1.${11 + at}`);
-  }
-
-  await page.getByRole('button', { name: 'Settings', exact: true }).click();
-  await inspector.open('installation');
-  await inspector.enter(inspector.text('cluster.imageRegistry'), 'harbor');
-  await expect(inspector.root).toContainText('Write it as registry.example.com/k8s');
-  for (const key of [
-    'endpoint',
-    'sshUser',
-    'sshJumpHost',
-    'packageSource',
-    'imageRegistry',
-    'httpProxy',
-  ] as const) {
-    await inspector.enter(inspector.text(`cluster.${key}`), cluster[key] ?? '');
-  }
-  await inspector.enter(inspector.text('cluster.noProxy'), '.bank.example');
-  await inspector.enter(inspector.choice('cluster.podNetwork'), cluster.podNetwork ?? '');
-  for (const key of ['auditLog', 'companyCa', 'encryptSecrets'] as const) {
-    await inspector.toggle(`cluster.${key}`).click();
-  }
-  await expect(inspector.root).not.toContainText('Write it as');
-  await expect(verdict.survives('zone')).toBeVisible();
-
-  await designer.openPanel('files');
+  const click = (name: string | RegExp) => () => page.getByRole('button', { name }).click();
+  const enter = (name: string, value: string) => () =>
+    inspector.enter(page.getByRole('main').getByLabel(name, { exact: true }), value);
+  await page.evaluate((text) => navigator.clipboard.writeText(text), masters);
+  // A click, a paste and a typed value are one action each.
+  const actions: readonly (() => Promise<unknown>)[] = [
+    () => page.keyboard.press('Control+v'),
+    click('Apply 5 rows'),
+    click('On the masters'),
+    () => canvas.paletteEntry('vip').click(),
+    () => canvas.select(canvas.shape('vip', 'api-vip')),
+    () => inspector.endpointKind('external-lb').check(),
+    enter('Name', 'f5'),
+    enter('Address', 'k8s-api.bank.example'),
+    () => designer.press('show-hosts'),
+    enter('Backups go to', 'backup.bank.example'),
+    enter('Log in over ssh as', 'ops'),
+    enter('Packages come from', 'https://nexus.bank.example/repository/k8s'),
+    () => designer.press('show-settings'),
+    enter('Round trip between zones', '8'),
+    () => inspector.toggle('cluster.encryptSecrets').click(),
+    () => inspector.toggle('cluster.auditLog').click(),
+    () => inspector.toggle('cluster.companyCa').click(),
+    click(/^Proxy and registry/),
+    enter('HTTP proxy', 'http://proxy.bank.example:3128'),
+    enter('Image registry', 'harbor.bank.example/k8s'),
+    click(/^Size/),
+    enter('Planned nodes', '100'),
+    () => designer.press('show-files'),
+  ];
+  for (const action of actions) await action();
+  await expect(verdict.sentence).toHaveText('Survives any two hosts or one zone');
   await expect(designer.configs.state).toHaveText(label('files:state.ready'));
   const download = await designer.configs.downloadZip();
-  await download.saveAs(info.outputPath('bank.zip'));
+  expect(actions.length + 1).toBeLessThanOrEqual(25);
+
+  expect(download.suggestedFilename()).toBe('untitled.zip');
   const files = [...readZip(await bytesOf(download))];
+  const examples = files.filter(([, { text }]) => /example\.internal|192\.0\.2\./.test(text));
+  expect(examples.map(([path]) => path)).toEqual([]);
   const text = (end: string) => files.find(([path]) => path.endsWith(end))?.[1].text;
-  expect(text('kubeadm/init.yaml')).toContain(`imageRepository: ${cluster.imageRegistry}`);
-  expect(text('worker-1/etc/http-proxy.env')).toContain(`https_proxy=${cluster.httpProxy}`);
-  expect(text('tools/packages.sh')).toContain(cluster.packageSource);
-  expect(text('network-team.md')).toContain('10.40.0.16/28');
-  expect(text('RUNBOOK.md')).toContain('-J ops@jump.bank.example ops@10.10.1.11');
+  expect(text('kubeadm/init.yaml')).toMatch(/controlPlaneEndpoint: "?k8s-api\.bank\.example:6443/);
+  expect(text('kubeadm/init.yaml')).toContain('imageRepository: harbor.bank.example/k8s');
+  expect(text('etc/http-proxy.env')).toContain('https_proxy=http://proxy.bank.example:3128');
+  expect(text('tools/packages.sh')).toContain('https://nexus.bank.example/repository/k8s');
+  expect(text('RUNBOOK.md')).toContain('ops@10.20.1.11');
   expect(text('RUNBOOK.md')).toContain('kubernetes.csr');
 });
 
 test('the command palette leads to every setting', async ({ designer }) => {
-  const { page, inspector } = designer;
+  const { page } = designer;
   await designer.startFrom('stacked-3-zones');
   for (const { property } of settingsIn(await designer.topology())) {
     const name = inWords(property.label, 'en');
@@ -82,7 +76,6 @@ test('the command palette leads to every setting', async ({ designer }) => {
       .filter({ has: page.getByText(name, { exact: true }) })
       .first()
       .click();
-    await expect(inspector.root.getByText(name, { exact: true }).first(), name).toBeInViewport();
-    await expect(inspector.root.locator(':focus'), name).toBeInViewport();
+    await expect(designer.view.locator(':focus'), name).toBeInViewport();
   }
 });

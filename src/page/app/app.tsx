@@ -126,11 +126,12 @@ function Shell({ services }: Pick<AppProps, 'services'>): ReactNode {
 
 /** Has its height before its content is loaded, so that the canvas does not move later. */
 function VerdictLine({ services }: Pick<AppProps, 'services'>): ReactNode {
+  const isEmpty = useCalmPositionFreeIndex().elements.size === 0;
   const simulating = useSession(isSimulating);
   const comparing = useSession(({ mode }) => mode.kind === 'compare');
   const WhatIf = useNarrow() ? AnswerLine : WhatIfBar;
   return (
-    <div className={styles['verdict']}>
+    <div className={styles['verdict']} data-empty={isEmpty || undefined}>
       <PartBoundary>
         {comparing && <ChangesLine versions={services.versions} />}
         {!comparing && (simulating ? <WhatIf /> : <VerdictBar />)}

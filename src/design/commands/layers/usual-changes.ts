@@ -58,6 +58,7 @@ export function usualChanges(
   return [
     ...additions,
     replaceWithVip,
+    replaceWithProxy,
     spreadAcrossZones(fatal?.kind === 'zone' ? 1 : 2),
     leaveFatal,
   ];
