@@ -5,7 +5,7 @@ import { named, part, startingWith } from './labels.ts';
 
 /** What has come up or changed while the rest of the page is as it was. */
 const dialogs = '[role=dialog]';
-const panel = '[data-view]';
+const panel = '[data-panel]';
 
 test('axe finds no violations in any state of the page', async ({ designer }) => {
   test.slow();
@@ -34,9 +34,11 @@ test('axe finds no violations in any state of the page', async ({ designer }) =>
   await expectAccessible(designer, 'Mermaid diagram', panel);
 
   await designer.openPanel('files');
-  await expect(designer.view.getByRole('treeitem').first()).toBeVisible();
-  await expect(designer.view.getByRole('textbox')).toBeVisible();
-  await expectAccessible(designer, 'configs', panel);
+  await expect(designer.view.getByRole('article')).toBeVisible();
+  await expectAccessible(designer, 'files', panel);
+
+  await designer.openPanel('settings');
+  await expectAccessible(designer, 'settings', panel);
 
   await page.keyboard.press('Shift+W');
   await canvas.shape('zone', 'zone-a').focus();
@@ -103,7 +105,7 @@ test('the focus moves on when a key removes the focused element', async ({ desig
   await expect(page.getByTestId(testIds.renameField)).toBeFocused();
   await keyboard.press('Escape');
 
-  await designer.openPanel('settings');
+  await host.press('Enter');
   await inspector.root.getByRole('button', named('app:actions.delete-selection')).press('Enter');
   await expect(page.locator('body :focus')).toBeVisible();
   await designer.openPanel('problems');
@@ -178,6 +180,7 @@ test.describe('at 200% zoom and in high contrast mode', () => {
       template,
       canvas.root.getByRole('button', { name: startingWith('canvas:empty.open') }),
     ]) {
+      await offer.scrollIntoViewIfNeeded();
       await expect(offer).toBeInViewport({ ratio: 1 });
     }
     await template.click();

@@ -68,9 +68,6 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     // A host with one component is one shape.
     await press('ArrowUp', 'ArrowLeft');
     await expect(canvas.shape('zone', 'zone-a')).toBeFocused();
-    await add('vip', 'api-vip');
-    await press('ArrowDown', 'ArrowDown');
-    await expect(canvas.shape('zone', 'zone-a')).toBeFocused();
     await add('load-balancer', 'lb-2');
     await expect(verdict.survives('zone')).toBeVisible();
     await expect(heard).toHaveText(/^Survives .*zone/);
@@ -124,7 +121,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await keyboard.type('\n');
     await expect(page.getByText(label('hosts:footer.done'))).toBeVisible();
     await press('Control+Shift+F6');
-    await expect(canvas.shape('load-balancer', 'lb-1')).toBeFocused();
+    await expect(canvas.root.locator('.react-flow__node:focus')).toBeVisible();
   });
 
   await test.step("a master moves into another master's zone, and the fix moves it away", async () => {

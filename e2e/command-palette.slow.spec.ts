@@ -80,9 +80,9 @@ test('elements are found by name, address, role and problem', async ({ designer 
 test('a setting is found by its name, and its field has the focus', async ({ designer }) => {
   const { page, inspector } = designer;
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('api endpoint');
+  await page.keyboard.type('dns name');
   await page.keyboard.press('Enter');
-  await expect(inspector.text('cluster.endpoint')).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'DNS name of the API' })).toBeFocused();
   // In a section that is closed at first.
   await page.keyboard.press('Control+k');
   await page.keyboard.type('host dns');

@@ -178,7 +178,7 @@ test.describe('without a network for a while', () => {
     await heard();
     await page.keyboard.press('Shift+L');
     await heard();
-    await designer.openPanel('files');
+    await designer.press('show-files');
     const missing = page.getByRole('alert').filter({ hasText: part('app:crash.notLoaded') });
     await expect(missing).toContainText(part('app:crash.tryOrReload'));
     await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);

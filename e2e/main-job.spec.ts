@@ -21,8 +21,6 @@ interface Hand {
   readonly press: (button: Locator) => Promise<void>;
 }
 
-test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
-
 const button = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
 

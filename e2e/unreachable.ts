@@ -61,8 +61,8 @@ function findHidden(): { hidden: string[]; scrollers: Scroller[] } {
     [...element.childNodes].some(
       (node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim() !== '',
     );
-  /** Behind a dialog, on the canvas, or in an editor. */
-  const leftOut = '[inert], [aria-hidden=true], .react-flow, svg, .cm-editor';
+  /** Behind a dialog, on the canvas, in an editor, or a phrase that is only shown if it fits. */
+  const leftOut = '[inert], [aria-hidden=true], .react-flow, svg, .cm-editor, [data-if-room]';
   /** Texts for screen readers are in a box of one pixel. */
   const isTiny = (element: Element | null): boolean => {
     const { width = 2, height = 2 } = element?.getBoundingClientRect() ?? {};

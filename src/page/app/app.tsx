@@ -2,7 +2,11 @@ import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { ActionsProvider, type Actions } from '../platform/react/actions.tsx';
 import { loadSimulator } from '../platform/react/simulation.ts';
 import { useNarrow } from '../platform/react/narrow.ts';
-import { useSession, WorkspaceProvider } from '../platform/react/workspace.tsx';
+import {
+  useSession,
+  WorkspaceProvider,
+  useCalmPositionFreeIndex,
+} from '../platform/react/workspace.tsx';
 import { PartBoundary } from '../ui/lazy-part.tsx';
 import { LiveRegion } from '../ui/live-region.tsx';
 import { whenWhole } from './when-whole.ts';

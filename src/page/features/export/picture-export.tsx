@@ -1,5 +1,7 @@
 import { ChevronRight, Copy, Download } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
+import { joinedNames } from '../../../design/model/joined-names.ts';
+import { renderMessage } from '../../../design/model/message.ts';
 import { pictureColours } from '../../../picture/drawn/colours.ts';
 import { drawnFile } from '../../platform/doc-file.ts';
 import { useDocFiles } from '../../platform/react/doc-files.ts';
@@ -41,7 +43,7 @@ export function PictureExport(): ReactNode {
   const shown = parts.flatMap((part) =>
     part !== 'workers' && drawn[part] ? t(`picture.shown.${part}`) : [],
   );
-  const list = new Intl.ListFormat(language === 'en' ? 'en-GB' : language).format(shown);
+  const list = renderMessage(joinedNames(shown), language);
   return (
     <div className={styles['picture']}>
       <div

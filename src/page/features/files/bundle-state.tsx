@@ -7,7 +7,8 @@ import {
   type InstallerId,
 } from '../../../bundle/installers/host-files.ts';
 import { missingFiles, readinessOf } from '../../../bundle/readiness.ts';
-import { message } from '../../../design/model/message.ts';
+import { joinedNames } from '../../../design/model/joined-names.ts';
+import { message, renderMessage } from '../../../design/model/message.ts';
 import { accessOf } from '../../../design/site/access.ts';
 import { openValues } from '../../../design/site/open-values.ts';
 import { useAction } from '../../platform/react/actions.tsx';
@@ -51,7 +52,7 @@ export function ReadinessLine({ bundle, installer }: AboutBundle): ReactNode {
         ? [t(rest < count ? 'state.otherValues' : 'state.values', { count: rest })]
         : []),
     ];
-    const list = new Intl.ListFormat(language === 'en' ? 'en-GB' : language).format(parts);
+    const list = renderMessage(joinedNames(parts), language);
     return t('state.examples', { list, count });
   };
   const isBroken = readiness === 'errors' || readiness === 'incomplete';

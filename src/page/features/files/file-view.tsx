@@ -2,7 +2,8 @@ import { ChevronLeft, Copy } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
 import { explainFile } from '../../../bundle/explanations/explain-file.ts';
-import { message, type Message } from '../../../design/model/message.ts';
+import { joinedNames } from '../../../design/model/joined-names.ts';
+import { message, renderMessage, type Message } from '../../../design/model/message.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText } from '../../platform/react/workspace.tsx';
@@ -42,8 +43,9 @@ export function FileView({ bundle, path, query, onBack }: FileViewProps): ReactN
     );
     return bundle.hosts.filter((each) => host && each !== host && same.has(each.folder + own));
   }, [bundle, file, host, own]);
-  const names = new Intl.ListFormat(language === 'en' ? 'en-GB' : language).format(
-    twins.slice(0, mostNames).map((each) => each.name),
+  const names = renderMessage(
+    joinedNames(twins.slice(0, mostNames).map((each) => each.name)),
+    language,
   );
   const { notes, limits } = notesOf(bundle, path);
   const absent = bundle.absent.find((each) => each.path === path);

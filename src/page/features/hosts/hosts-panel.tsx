@@ -98,7 +98,7 @@ export function HostsPanel(): ReactElement {
     <PanelFrame
       title={t('title')}
       head={
-        <p className={styles['hint']}>
+        <p className={styles['hint']} data-if-room>
           <span>{t(hint)}</span> {hint === 'hint' && <span>{t('hintHow')}</span>}
         </p>
       }

@@ -1,7 +1,7 @@
 import type { Size } from '../../../design/layout/rect.ts';
 
 /** Below this scale, Mermaid's text of 16 px is hard to read. */
-const smallest = 0.48;
+const smallest = 0.4;
 /** The scale of a picture that has to scroll. */
 const readable = 0.65;
 const largest = 1.15;
