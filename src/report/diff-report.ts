@@ -1,12 +1,7 @@
+import { changeKinds, diffSummary, changeNames } from '../design/diff/diff-summary.ts';
 import { localizedTexts, message, type Language, type Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
-import {
-  changeKinds,
-  diffSummary,
-  describeDiff,
-  changeNames,
-  type ChangeDescription,
-} from '../design/diff/describe-diff.ts';
+import { describeDiff, type ChangeDescription } from '../design/diff/describe-diff.ts';
 import type { DiffKind, TopologyDiff } from '../design/diff/diff-topologies.ts';
 import { heading, listBlock, groupBlock, closeTogether, type BlockPart } from './blocks/block.ts';
 import { spaced, labelled, withSemicolons } from './blocks/inline.ts';

@@ -1,7 +1,8 @@
+import { changeNames } from '../../design/diff/diff-summary.ts';
 import { touching } from '../../report/blocks/inline.ts';
 import type { Severity } from '../../verdict/diagnostics/diagnostic.ts';
 import type { Rule, StricterProfile } from '../../verdict/diagnostics/rule.ts';
-import { changeNames, type ChangeDescription } from '../../design/diff/describe-diff.ts';
+import type { ChangeDescription } from '../../design/diff/describe-diff.ts';
 import { changeLine } from '../../report/diff-report.ts';
 import {
   comma,

@@ -16,11 +16,11 @@ import type { DrawnCluster } from './clusters.ts';
 import { DesignNotes } from './design-notes.ts';
 import { originOf, readingOf } from './drawing.ts';
 import { ownerAmong } from './flowchart-notes.ts';
+import { providerOfDrawing } from './provider.ts';
 import type { Recognised } from './recognised.ts';
 import { isLayerSymbol, type DiagramPart } from './parts.ts';
 import { prefixOf, type DrawnHost } from './places.ts';
 import { isForwarder } from './relations.ts';
-import { providerOfDrawing } from './readings.ts';
 import { reviewOf } from './review.ts';
 import { providerOf } from './roles.ts';
 

@@ -9,6 +9,7 @@ import { indexTopology, type TopologyIndex } from '../../design/graph/topology-i
 import { renderMessage } from '../../design/model/message.ts';
 import { endpointKinds } from '../../design/model/schema/endpoints.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { topology } from '../../testing/topology-builder.ts';
 import { remedyOf } from '../../verdict/advice/remedy.ts';
 import type { Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
@@ -174,4 +175,22 @@ it('asks whether the zones of a sketched VIP share a subnet, and believes either
   expect(said(yes!)).toBe('Survives any one host or zone');
   expect(said(no!)).toMatch(/^Fails if /);
   expect(deadEnd(no!.topology)).toBeUndefined();
+});
+
+it('leads masters with real addresses in separate subnets to green', () => {
+  const design = topology()
+    .zones(3)
+    .stacked(3)
+    .with((drawn) => {
+      drawn.hosts.forEach((host, at) => {
+        host.addresses = [`10.${at}.0.11`];
+        drawn.network.hostSubnets.push({
+          cidr: `10.${at}.0.0/24`,
+          failureDomain: host.failureDomain,
+          stretched: false,
+        });
+      });
+    })
+    .cluster({ endpoint: '' });
+  expect(deadEnd(design.build())).toBeUndefined();
 });

@@ -1,4 +1,5 @@
 import { domainsOfKind } from '../../graph/domains.ts';
+import { statedIndex } from '../../graph/stated.ts';
 import { votersOf } from '../../graph/topology-index.ts';
 import { virtualIps, holdersOutsideSubnet } from '../../graph/virtual-ips.ts';
 import { isCloud } from '../../model/environment.ts';
@@ -34,8 +35,7 @@ export type UsualChange = (draft: DesignDraft) => Message | undefined;
 /**
  * What a drawing usually lacks, in the order in which one would add it.
  *
- * @param isSketched whether no host has a real address. Only then hosts are moved and the endpoint
- *   is replaced, which would take a running cluster down.
+ * @param isSketched whether no host has a real address. Only then are hosts moved.
  * @param fatal a location whose loss stops the API
  */
 export function usualChanges(
@@ -48,6 +48,7 @@ export function usualChanges(
     named(texts.masters, (draft) => growMastersTo(draft, 3)),
     addVoters,
     addPair,
+    replaceWithProxy,
   ];
   if (!isSketched) return additions;
   const leaveFatal: UsualChange = (draft) => {
@@ -58,7 +59,6 @@ export function usualChanges(
   return [
     ...additions,
     replaceWithVip,
-    replaceWithProxy,
     spreadAcrossZones(fatal?.kind === 'zone' ? 1 : 2),
     leaveFatal,
   ];
@@ -116,12 +116,15 @@ const spreadAcrossZones =
     return message(zones === 1 ? texts.threeZones : zones === 2 ? texts.thirdZone : texts.spread);
   };
 
-/** A VIP does not move between subnets. A proxy on each node needs nothing from the network. */
+/** A VIP does not move between subnets. A proxy on each node needs nothing from the network.
+ * A VIP with a real address stays, because clients may use it. */
 const replaceWithProxy: UsualChange = (draft) => {
   const { index } = draft;
-  const vip = virtualIps(index).find((each) =>
-    holdersOutsideSubnet(index, each).some(({ subnet }) => subnet.declared),
-  );
+  const vip = virtualIps(statedIndex(index))
+    .filter(({ address }) => address === '')
+    .find((each) =>
+      holdersOutsideSubnet(statedIndex(index), each).some(({ subnet }) => subnet.declared),
+    );
   const command = vip && switchEndpoint(index, vip.id, 'node-proxy');
   if (command !== undefined) draft.run(command);
   return command && message(texts.proxy);

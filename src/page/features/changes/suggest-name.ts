@@ -1,4 +1,5 @@
-import { diffSummary, describeDiff, changeNames } from '../../../design/diff/describe-diff.ts';
+import { describeDiff } from '../../../design/diff/describe-diff.ts';
+import { diffSummary, changeNames } from '../../../design/diff/diff-summary.ts';
 import { diffTopologies } from '../../../design/diff/diff-topologies.ts';
 import { colon, inLanguage, renderMessage, type Language } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';

@@ -147,8 +147,7 @@ export function clusterRows(
   index: TopologyIndex,
   assumed: readonly OpenValue[],
 ): readonly ClusterRow[] {
-  const { cluster, etcdClusters, hosts } = index.topology;
-  if (hosts.length === 0) return [];
+  const { cluster, etcdClusters } = index.topology;
   const none = message(texts.none);
   const plain = (value: string): Message => message(texts.plain, { value });
   return [
