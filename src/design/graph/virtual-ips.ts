@@ -99,12 +99,14 @@ export function holdersOutsideSubnet(index: TopologyIndex, endpoint: VirtualIp):
   return [
     ...(vip === undefined ? [] : apartByAddress(index, endpoint, vip)),
     ...apartByLocation(index, endpoint, vip),
-    ...apartByZone(index, endpoint),
   ];
 }
 
-/** Zones are usually routed. Until an address or a subnet says more, each may have its own subnet. */
-function apartByZone(index: TopologyIndex, endpoint: VirtualIp): Strays {
+/**
+ * Holders in another zone, of whose subnet no address and no setting says anything. Zones are
+ * usually routed, so the VIP may not reach them.
+ */
+export function holdersInUnknownSubnets(index: TopologyIndex, endpoint: VirtualIp): Strays {
   if (index.topology.network.hostSubnets.length > 0) return [];
   const placed = holdersOf(index, endpoint).flatMap((host) => {
     const zone = domainOfKind(index, host, 'zone');

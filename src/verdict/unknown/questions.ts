@@ -1,6 +1,12 @@
 import type { Command } from '../../design/commands/command.ts';
+import { statedIndex } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { nameOf } from '../../design/graph/name-of.ts';
+import {
+  virtualIps,
+  holdersOutsideSubnet,
+  holdersInUnknownSubnets,
+} from '../../design/graph/virtual-ips.ts';
 import { message, type Message } from '../../design/model/message.ts';
 import {
   factNames,
@@ -70,13 +76,21 @@ export function isLikelyGood(index: TopologyIndex, unknown: UnknownFact): boolea
 }
 
 /**
- * Facts for which an import has drawn the usual answer. Nobody can compute what else may be true, so
- * a design survives only on their condition.
+ * Facts for which an import or a sketch has drawn the usual answer. The analysis takes that answer,
+ * so a design survives only on their condition.
  */
 export function guessedFacts(index: TopologyIndex): readonly UnknownFact[] {
   const listed = listedUnknown(index.topology);
   const guessed: readonly FactId[] = ['invented', 'etcd-placement', 'other-files'];
-  return guessed.flatMap((fact) => listed.filter((each) => each.fact === fact));
+  const stated = statedIndex(index);
+  const subnets = virtualIps(stated)
+    .filter(
+      (vip) =>
+        holdersOutsideSubnet(stated, vip).length === 0 &&
+        holdersInUnknownSubnets(stated, vip).length > 0,
+    )
+    .map(({ id }): UnknownFact => ({ fact: 'subnet', element: id }));
+  return [...guessed.flatMap((fact) => listed.filter((each) => each.fact === fact)), ...subnets];
 }
 
 /** The drawn answer to one of the {@link guessedFacts}, as a condition. */

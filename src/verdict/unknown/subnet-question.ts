@@ -8,6 +8,7 @@ import {
   virtualIps,
   addressOrPeerOf,
   holderAddress,
+  holdersInUnknownSubnets,
 } from '../../design/graph/virtual-ips.ts';
 import { cidrContains, cidrsOverlap, ipFamily, parseCidr } from '../../design/model/ip.ts';
 import { joinedNames } from '../../design/model/joined-names.ts';
@@ -26,7 +27,8 @@ export function subnetQuestion(
   const vip = virtualIps(index).find(({ id }) => id === element);
   if (vip === undefined) return undefined;
   const holders = holdersOf(index, vip);
-  const strays = holdersOutsideSubnet(index, vip);
+  const known = holdersOutsideSubnet(index, vip);
+  const strays = known.length > 0 ? known : holdersInUnknownSubnets(index, vip);
   const outside = new Set(strays.map(({ host }) => host));
   const inside = holders.filter((host) => !outside.has(host));
   const anchor = addressOrPeerOf(index, vip) ?? '';
