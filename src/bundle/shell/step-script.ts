@@ -55,7 +55,7 @@ export function stepScript(
 
 function draftGuard(examples: readonly string[]): string[] {
   return [
-    'if [ "$dry_run" = no ] && [ "$examples_are_right" = no ]; then',
+    'if [ "$dry_run" = no ] && [ -z "$confirmed" ]; then',
     '    echo "This bundle is a draft. Nobody has stated the following, so Quorate chose it:" >&2',
     hereDocument('cat >&2', examples.map((each) => `  - ${plainText(each)}\n`).join('')),
     '    echo "Nothing was changed. Enter the real values in the design, and export again." >&2',
@@ -66,18 +66,18 @@ function draftGuard(examples: readonly string[]): string[] {
 }
 
 const options = String.raw`cd "$(dirname -- "$0")"
-self=$(basename -- "$0") dry_run=no examples_are_right=no from='' began=$(date +%s)
-again="sh $self"
+self=$(basename -- "$0") dry_run=no confirmed='' from='' began=$(date +%s)
 usage() { echo "usage: sh $self [--dry-run] [--from STEP] [--examples-are-right]" >&2; exit 2; }
 while [ $# -gt 0 ]; do
     case $1 in
         --dry-run) dry_run=yes ;;
-        --examples-are-right) examples_are_right=yes again="sh $self $1" ;;
+        --examples-are-right) confirmed=" $1" ;;
         --from) cut -d' ' -f1,2 "$self" | grep -qxF "step ${'$'}{2:-}" || usage; from=$2; shift ;;
         *) usage ;;
     esac
     shift
-done`;
+done
+again="sh $self$confirmed"`;
 
 const runner = String.raw`# What is done is noted here, apart for each version of this script.
 logs=logs/$(cksum <"$self" | cut -d' ' -f1)
