@@ -34,6 +34,10 @@ export async function doMainJob(
 
 async function mainJob(page: UserPage, address: string, downloads: string): Promise<string> {
   await page.open(address);
+  await page.drag(byId(testIds.paletteItem('load-balancer')), { x: 700, y: 400 });
+  await page.see(byId(testIds.nextStep), /^Next: masters$/);
+  await page.see(canvas, /^lb-1$/);
+  await page.click('[data-action="new-design"]');
   await page.click(byId(testIds.template('stacked-3-zones')));
   await page.see(byId(testIds.verdictSentence), /^Survives .*zone/);
   await page.click(byId(testIds.paletteItem('control-plane')));
@@ -57,7 +61,7 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
   });
 
   await page.press(SHIFT, 'L');
-  await page.see(byId(testIds.toast), /\d/);
+  await page.see(byId(testIds.toast), /^Link copied/);
   await page.see(byId(testIds.saveState), whole('app:saveState.saved'));
   await page.open(address);
   await page.see(canvas, /^etcd-5$/);

@@ -58,6 +58,19 @@ export class UserPage {
     await this.#browser.send('actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
   }
 
+  /** Drags an element with the mouse to a point of the page. */
+  async drag(selector: string, to: Place): Promise<void> {
+    const { x, y } = await this.see(selector);
+    const actions = [
+      { type: 'pointerMove', duration: 0, x, y },
+      { type: 'pointerDown', button: 0 },
+      { type: 'pointerMove', duration: 100, x: x + 20, y },
+      { type: 'pointerMove', duration: 100, ...to },
+      { type: 'pointerUp', button: 0 },
+    ];
+    await this.#browser.send('actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
+  }
+
   /** Presses keys at the same time. */
   async press(...keys: readonly string[]): Promise<void> {
     const actions = [
