@@ -49,5 +49,9 @@ export function describeOwnDowntime(topology: Topology, own: OwnDowntime): Messa
   const downtime = roughDowntime(own);
   if (!own.isMeasured) return downtime;
   if (lacksZones(topology)) return message(withoutZones, { downtime });
-  return onlyZone(indexTopology(topology)) ? message(oneZone, { downtime }) : downtime;
+  // The page calls this after each edit, so the zones are counted before an index is built.
+  const zones = topology.failureDomains.filter(({ kind }) => kind === 'zone');
+  return zones.length === 1 && onlyZone(indexTopology(topology))
+    ? message(oneZone, { downtime })
+    : downtime;
 }
