@@ -17,7 +17,7 @@ export interface Numbered {
 /**
  * A script that runs the commands of the page, block by block. It has no logic for Kubernetes.
  * @param page with the same steps for people, such as `RUNBOOK.md`
- * @param examples values that nobody has stated. With any, the script must be told that they are right.
+ * @param examples values that nobody has stated. The script then needs `--examples-are-right`.
  */
 export function stepScript(
   header: string,

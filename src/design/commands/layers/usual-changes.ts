@@ -116,8 +116,10 @@ const spreadAcrossZones =
     return message(zones === 1 ? texts.threeZones : zones === 2 ? texts.thirdZone : texts.spread);
   };
 
-/** A VIP does not move between subnets. A proxy on each node needs nothing from the network.
- * A VIP with a real address stays, because clients may use it. */
+/**
+ * A VIP does not move between subnets. A proxy on each node needs nothing from the network.
+ * A VIP with a real address stays, because clients may use it.
+ */
 const replaceWithProxy: UsualChange = (draft) => {
   const { index } = draft;
   const vip = virtualIps(statedIndex(index))

@@ -14,7 +14,7 @@ import { withinBudget } from './node-store.ts';
 import { ownDowntime } from './own-downtime.ts';
 import { probabilities } from './probability.ts';
 
-/** Ids of elements whose loss together stops the API. A host stands for the programs on it. */
+/** Ids of elements whose loss together stops the API. A host includes its programs. */
 export type Combination = readonly string[];
 
 export interface Cause<Kind> {
