@@ -194,3 +194,13 @@ it('leads masters with real addresses in separate subnets to green', () => {
     .cluster({ endpoint: '' });
   expect(deadEnd(design.build())).toBeUndefined();
 });
+
+it('leads a sketch whose hosts got IPv6 addresses to green', () => {
+  const design = topology()
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('fd00:20::a')
+    .cluster({ endpoint: '' })
+    .with(({ hosts }) => hosts.forEach((host, at) => void (host.addresses = [`fd00:20::1${at}`])));
+  expect(deadEnd(design.build())).toBeUndefined();
+});

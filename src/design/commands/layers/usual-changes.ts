@@ -3,6 +3,7 @@ import { statedIndex } from '../../graph/stated.ts';
 import { votersOf } from '../../graph/topology-index.ts';
 import { virtualIps, holdersOutsideSubnet } from '../../graph/virtual-ips.ts';
 import { isCloud } from '../../model/environment.ts';
+import { ipFamily, parseCidr } from '../../model/ip.ts';
 import { localizedTexts, message, type Message, type Localized } from '../../model/message.ts';
 import type { FailureDomain } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
@@ -23,6 +24,7 @@ const texts = localizedTexts({
   balancers: '{count|Add a second load balancer|Add two load balancers}',
   vip: 'Use load balancers with a VIP',
   proxy: 'Use a proxy on each node',
+  ipv6: 'Use IPv6 for pods and services',
   threeZones: 'Spread hosts across three zones',
   thirdZone: 'Add a third zone',
   spread: 'Spread hosts across zones',
@@ -43,6 +45,7 @@ export function usualChanges(
   fatal: FailureDomain | undefined,
 ): readonly UsualChange[] {
   const additions = [
+    moveToIpv6,
     named(texts.etcd, giveMastersEtcd),
     named(texts.links, addMissingLinks),
     named(texts.masters, (draft) => growMastersTo(draft, 3)),
@@ -130,4 +133,19 @@ const replaceWithProxy: UsualChange = (draft) => {
   const command = vip && switchEndpoint(index, vip.id, 'node-proxy');
   if (command !== undefined) draft.run(command);
   return command && message(texts.proxy);
+};
+
+/** A new design has IPv4 networks for pods and services, which hosts with only IPv6 cannot use. */
+const moveToIpv6: UsualChange = (draft) => {
+  const { hosts, cluster } = draft.index.topology;
+  const families = new Set(
+    hosts.flatMap(({ addresses }) => addresses.map((each) => ipFamily(each))),
+  );
+  const hasIpv6 = [...cluster.podSubnets, ...cluster.serviceSubnets].some(
+    (cidr) => parseCidr(cidr)?.family === 'IPv6',
+  );
+  if (families.size !== 1 || !families.has('IPv6') || hasIpv6) return undefined;
+  const patch = { podSubnets: ['fd00:10:244::/56'], serviceSubnets: ['fd00:10:96::/112'] };
+  draft.run({ type: 'update-settings', part: 'cluster', patch });
+  return message(texts.ipv6);
 };
