@@ -29,7 +29,7 @@ test('axe finds no violations in any state of the page', async ({ designer }) =>
   await expectAccessible(designer, 'analysis', panel);
 
   await designer.openPanel('mermaid');
-  await designer.diagram.show('cluster');
+  await designer.mermaid.show('cluster');
   await expect(designer.view.getByRole('textbox')).toBeVisible();
   await expectAccessible(designer, 'Mermaid diagram', panel);
 

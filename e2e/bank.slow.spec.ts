@@ -47,8 +47,8 @@ test('the cluster of a bank takes at most 25 actions to a zip without examples',
   ];
   for (const action of actions) await action();
   await expect(verdict.sentence).toHaveText('Survives any two hosts or one zone');
-  await expect(designer.configs.state).toHaveText(label('files:state.ready'));
-  const download = await designer.configs.downloadZip();
+  await expect(designer.files.state).toHaveText(label('files:state.ready'));
+  const download = await designer.files.downloadZip();
   expect(actions.length + 1).toBeLessThanOrEqual(25);
 
   expect(download.suggestedFilename()).toBe('untitled.zip');

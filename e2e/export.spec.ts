@@ -73,7 +73,7 @@ test('a document is the page with its picture, and the firewall table is CSV', a
   expect((await bytesOf(table)).toString()).toContain('lb-2,10.0.0.12,master-1,10.0.0.21,6443,TCP');
   await expect(dialog.root).toContainText(label('export:onlyHere'));
   await dialog.button('files').click();
-  await expect(designer.configs.tree).toBeVisible();
+  await expect(designer.files.tree).toBeVisible();
 });
 
 /** The formatted text on the clipboard. */

@@ -65,7 +65,7 @@ test.beforeEach(({ page }) => {
 test('a file full of hostile names is drawn, listed and exported as text', async ({ designer }) => {
   // Mermaid takes its time over a page full of boxes.
   test.slow();
-  const { canvas, diagram, configs, page } = designer;
+  const { canvas, mermaid, files, page } = designer;
   await designer.openFiles({ name: 'hostile.topology.json', content: designOf(hostile) });
   await expect(canvas.shapes('host')).toHaveCount(hostile.length);
   await expect(designer.designName).toHaveValue(hostile[4]);
@@ -76,15 +76,15 @@ test('a file full of hostile names is drawn, listed and exported as text', async
 
   await designer.openPanel('mermaid');
   for (const view of ['cluster', 'failure-domains'] as const) {
-    await diagram.show(view);
-    const svg = await diagram.svg();
+    await mermaid.show(view);
+    const svg = await mermaid.svg();
     expect(svg, view).not.toMatch(/<script|<img|<foreignObject|\son\w+\s*=\s*["']|javascript:/i);
   }
   await expectHarmless(designer);
 
   await designer.openPanel('files');
-  await expect(configs.tree).toBeVisible();
-  const zip = readZip(await bytesOf(await configs.downloadZip()));
+  await expect(files.tree).toBeVisible();
+  const zip = readZip(await bytesOf(await files.downloadZip()));
   for (const path of zip.keys()) {
     expect(path).toMatch(/^[\w.@-]+(\/[\w.@-]+)*$/);
     expect(path.split('/').some((part) => /^\.+$/.test(part) || part.length > 128)).toBe(false);

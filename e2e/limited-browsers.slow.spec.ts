@@ -131,9 +131,9 @@ test('copying works if only a click may write to the clipboard, as in Safari', a
   await page.keyboard.press('Shift+L');
   await expect.poll(clipboard).toContain('#quorate1:');
   await designer.openPanel('mermaid');
-  await designer.diagram.chooseView('cluster');
-  await designer.diagram.option('markdown').click();
-  expect(await designer.diagram.copy()).toMatch(/^```mermaid/);
+  await designer.mermaid.chooseView('cluster');
+  await designer.mermaid.option('markdown').click();
+  expect(await designer.mermaid.copy()).toMatch(/^```mermaid/);
 });
 
 test.describe('without fonts and workers', () => {
@@ -185,9 +185,9 @@ test.describe('without a network for a while', () => {
 
     await page.unroute('**/assets/*');
     await missing.getByRole('button', named('app:crash.retry')).click();
-    await expect(designer.configs.tree).toBeVisible();
+    await expect(designer.files.tree).toBeVisible();
     // With its style sheet, which is asked for but once by itself.
-    await expect(designer.configs.root).toHaveCSS('display', 'flex');
+    await expect(designer.files.root).toHaveCSS('display', 'flex');
     await designer.chooseFromMenu('compare-designs');
     await designer.changes.close();
     await page.keyboard.press('?');

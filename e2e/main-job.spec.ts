@@ -43,7 +43,7 @@ async function doMainJob(
   await expect(verdict.counts).toHaveText('Problems');
 
   await press(page.locator('[data-action=show-mermaid]'));
-  await expect(designer.diagram.picture).toBeVisible();
+  await expect(designer.mermaid.picture).toBeVisible();
   await press(button(page, 'Copy'));
   await expect(button(page, 'Copied')).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
@@ -51,7 +51,7 @@ async function doMainJob(
   expect(text).not.toContain('%%');
 
   await press(page.locator('[data-action=show-files]'));
-  await expect(designer.configs.state).toContainText('A draft');
+  await expect(designer.files.state).toContainText('A draft');
   const download = page.waitForEvent('download');
   await press(button(page, 'Download as a draft'));
   const zip = await download;

@@ -11,12 +11,12 @@ import type { DesignerPage } from './pages/designer-page.ts';
 test.beforeEach(async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.openPanel('mermaid');
-  await designer.diagram.show('traffic');
+  await designer.mermaid.show('traffic');
 });
 
 /** Puts the cursor at the end of the line that holds some text. */
 async function atEndOf(designer: DesignerPage, text: string): Promise<void> {
-  await designer.diagram.text.locator('.cm-line', { hasText: text }).first().click();
+  await designer.mermaid.text.locator('.cm-line', { hasText: text }).first().click();
   await designer.page.keyboard.press('End');
 }
 
@@ -25,80 +25,80 @@ async function undo(page: Page): Promise<void> {
 }
 
 test('typed edits are drawn, previewed, and applied as one step', async ({ designer }) => {
-  const { diagram, canvas, page } = designer;
+  const { mermaid, canvas, page } = designer;
   const before = await designer.topology();
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.type('-new');
   await page.keyboard.press('End');
   await page.keyboard.type('\nm9(master-9)');
-  await expect(diagram.state).toHaveText(
+  await expect(mermaid.state).toHaveText(
     'Your text renames master-3 to master-3-new and adds the master master-9.',
   );
   await expect(canvas.root).toContainText('master-9');
-  await expect.poll(() => diagram.svg()).toContain('master-9');
+  await expect.poll(() => mermaid.svg()).toContain('master-9');
   await expect(designer.undoButton()).toBeDisabled();
-  expect(await diagram.copy()).toContain('m9(master-9)');
+  expect(await mermaid.copy()).toContain('m9(master-9)');
 
-  await diagram.decide('apply');
+  await mermaid.decide('apply');
   await expect(canvas.shape('control-plane', 'master-9')).toBeVisible();
-  await expect(diagram.state).toHaveCount(0);
-  await expect(diagram.text).toContainText('(master-9)');
+  await expect(mermaid.state).toHaveCount(0);
+  await expect(mermaid.text).toContainText('(master-9)');
 
   await atEndOf(designer, 'm3(master-3-new)');
   await undo(page);
-  await expect(diagram.text).not.toContainText('master-9');
+  await expect(mermaid.text).not.toContainText('master-9');
   expect(await designer.topology()).toEqual(before);
-  await diagram.text.focus();
+  await mermaid.text.focus();
   await page.keyboard.press('Tab');
-  await expect(diagram.text).not.toBeFocused();
-  await diagram.text.focus();
+  await expect(mermaid.text).not.toBeFocused();
+  await mermaid.text.focus();
   await page.keyboard.press('Escape');
-  await expect(diagram.text).not.toBeFocused();
+  await expect(mermaid.text).not.toBeFocused();
 });
 
 test('an error is located, and what cannot be applied is reported and runs nothing', async ({
   designer,
 }) => {
-  const { diagram, canvas, page } = designer;
+  const { mermaid, canvas, page } = designer;
   const shapes = await canvas.shapes('control-plane').count();
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.type('\nm1 --> [[[');
-  await expect(diagram.state).toHaveText(/^Line 7: /);
-  await expect(diagram.text.locator('.cm-marker')).toBeVisible();
+  await expect(mermaid.state).toHaveText(/^Line 7: /);
+  await expect(mermaid.text.locator('.cm-marker')).toBeVisible();
   expect(await canvas.shapes('control-plane').count()).toBe(shapes);
-  await expect(diagram.picture).toBeVisible();
+  await expect(mermaid.picture).toBeVisible();
   await undo(page);
-  await expect(diagram.state).toHaveCount(0);
+  await expect(mermaid.state).toHaveCount(0);
 
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.insertText(
     '\nthing\nclick m1 href "javascript:document.title=1"\nx["<img src=x onerror=document.title=1>"]',
   );
-  const told = diagram.root.getByRole('list', named('mermaid:notTaken'));
+  const told = mermaid.root.getByRole('list', named('mermaid:notTaken'));
   await expect(told).toContainText('thing');
-  await expect.poll(() => diagram.svg()).toContain('thing');
-  expect(await diagram.svg()).not.toMatch(/javascript|onerror|<img/);
+  await expect.poll(() => mermaid.svg()).toContain('thing');
+  expect(await mermaid.svg()).not.toMatch(/javascript|onerror|<img/);
   expect(await page.title()).not.toBe('1');
 });
 
 test('edits on the canvas and in the text both count', async ({ designer }) => {
-  const { diagram, canvas, page } = designer;
+  const { mermaid, canvas, page } = designer;
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.type('\nm9(master-9)');
   await page.keyboard.press('Escape');
   await designer.openPanel('problems');
   await canvas.rename(canvas.shape('load-balancer', 'lb-1'), 'edge-proxy');
   await designer.openPanel('mermaid');
-  await expect(diagram.text).toContainText('m9(master-9)');
-  await diagram.decide('apply');
-  await expect(diagram.text).toContainText('edge-proxy');
-  await expect(diagram.text).toContainText('(master-9)');
+  await expect(mermaid.text).toContainText('m9(master-9)');
+  await mermaid.decide('apply');
+  await expect(mermaid.text).toContainText('edge-proxy');
+  await expect(mermaid.text).toContainText('(master-9)');
 
   await atEndOf(designer, 'm3(master-3)');
   await page.keyboard.type('\nm8(master-8)');
-  await diagram.decide('discard');
-  await expect(diagram.text).not.toContainText('master-8');
+  await mermaid.decide('discard');
+  await expect(mermaid.text).not.toContainText('master-8');
   await expect(canvas.root).not.toContainText('master-8');
 });
 

@@ -7,7 +7,7 @@ const failProxy = message({ en: 'Fail {what}' }, { what: 'proxy on worker-1' });
 test('a proxy on each node replaces the load balancers, and only its own node fails with it', async ({
   designer,
 }) => {
-  const { canvas, configs, inspector, simulation, verdict } = designer;
+  const { canvas, files, inspector, simulation, verdict } = designer;
   await designer.startFrom('stacked-3-zones');
   await canvas.select(canvas.shape('vip', 'api-vip'));
   await designer.runCommand('change-node-proxy');
@@ -21,10 +21,10 @@ test('a proxy on each node replaces the load balancers, and only its own node fa
   await canvas.select(proxy);
   await inspector.choose('node-proxy.software', { value: 'nginx' });
   await designer.openPanel('files');
-  await configs.open('hosts/worker-1/etc/kubernetes/node-proxy/nginx.conf');
-  await expect(
-    configs.content('hosts/worker-1/etc/kubernetes/node-proxy/nginx.conf'),
-  ).toContainText('listen 127.0.0.1:6443');
+  await files.open('hosts/worker-1/etc/kubernetes/node-proxy/nginx.conf');
+  await expect(files.content('hosts/worker-1/etc/kubernetes/node-proxy/nginx.conf')).toContainText(
+    'listen 127.0.0.1:6443',
+  );
   await designer.openPanel('files');
 
   await simulation.begin();

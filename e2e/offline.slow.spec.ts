@@ -103,7 +103,7 @@ test.describe('below a path', () => {
     context,
     server,
   }) => {
-    const { page, canvas, diagram } = designer;
+    const { page, canvas, mermaid } = designer;
     await kept(page);
     const session = await context.newCDPSession(page);
     const { errors, data } = await session.send('Page.getAppManifest');
@@ -126,8 +126,8 @@ test.describe('below a path', () => {
     await designer.startFrom('stacked-3-zones');
     await expect(canvas.shapes('control-plane')).toHaveCount(3);
     await designer.openPanel('mermaid');
-    await diagram.show('cluster');
-    expect(await diagram.svg()).toContain('<text');
+    await mermaid.show('cluster');
+    expect(await mermaid.svg()).toContain('<text');
     const download = page.waitForEvent('download');
     await designer.press('download-bundle');
     const files = readZip(await bytesOf(await download));
@@ -182,7 +182,7 @@ test('a tab with the previous version still works, and offers the new one', asyn
   // Parts that this tab has not loaded before, and that no server has any more.
   await expect(other.page).toHaveTitle('Quorate');
   await other.openPanel('mermaid');
-  await other.diagram.show('cluster');
+  await other.mermaid.show('cluster');
   expect(await cacheNames(other.page)).toHaveLength(2);
 
   const told = other.toast(part('app:update.ready'));

@@ -91,7 +91,7 @@ test('an invalid port is refused, equal priorities are reported, and a VIP has i
 test('keepalived and HAProxy settings reach their files, with problems at the field', async ({
   designer,
 }) => {
-  const { canvas, inspector, configs } = designer;
+  const { canvas, inspector, files } = designer;
   await canvas.select(canvas.shapes('vip').first());
   await expect(inspector.section('advanced')).toHaveAttribute('aria-expanded', 'false');
   await inspector.section('advanced').click();
@@ -110,11 +110,11 @@ test('keepalived and HAProxy settings reach their files, with problems at the fi
 
   await designer.openPanel('files');
   const keepalived = 'hosts/lb-1/etc/keepalived/keepalived.conf';
-  await configs.open(keepalived);
-  await expect(configs.content(keepalived)).toContainText('weight -30');
+  await files.open(keepalived);
+  await expect(files.content(keepalived)).toContainText('weight -30');
   const haproxy = 'hosts/lb-1/etc/haproxy/haproxy.cfg';
-  await configs.open(haproxy);
-  await expect(configs.content(haproxy)).toContainText('timeout client 35s');
+  await files.open(haproxy);
+  await expect(files.content(haproxy)).toContainText('timeout client 35s');
 });
 
 test('properties of the design: name, profile, networks', async ({ designer }) => {
@@ -240,7 +240,7 @@ test('flags, feature gates and versions of the control plane are set and checked
 test('only operational settings of an etcd cluster are set, checked and exported', async ({
   designer,
 }) => {
-  const { canvas, inspector, problems, configs } = designer;
+  const { canvas, inspector, problems, files } = designer;
   await designer.startFrom('external-5-5-3-zones');
   await canvas.select(canvas.shape('etcd-cluster', 'etcd-cluster'));
   await inspector.open('operations');
@@ -267,6 +267,6 @@ test('only operational settings of an etcd cluster are set, checked and exported
   });
   await designer.openPanel('files');
   const file = 'hosts/etcd-1/etc/etcd/etcd.env';
-  await configs.open(file);
-  await expect(configs.content(file)).toContainText('ETCD_LISTEN_CLIENT_URLS=https://0.0.0.0:2379');
+  await files.open(file);
+  await expect(files.content(file)).toContainText('ETCD_LISTEN_CLIENT_URLS=https://0.0.0.0:2379');
 });

@@ -14,8 +14,8 @@ async function add(
   }
 }
 
-async function copiedLines({ diagram }: DesignerPage): Promise<string[]> {
-  return (await diagram.copy()).split('\n').map((line) => line.trim());
+async function copiedLines({ mermaid }: DesignerPage): Promise<string[]> {
+  return (await mermaid.copy()).split('\n').map((line) => line.trim());
 }
 
 /** The names in the order in which the picture shows them, from the top or from the left. */
@@ -27,10 +27,10 @@ function inPicture(svg: string, names: readonly string[], axis: 'x' | 'y'): stri
 }
 
 test('a keepalived pair, and then its masters', async ({ designer }) => {
-  const { diagram } = designer;
+  const { mermaid } = designer;
   await add(designer, 'load-balancer', 2);
   await designer.openPanel('mermaid');
-  await diagram.drawn('load-balancing');
+  await mermaid.drawn('load-balancing');
   expect(await copiedLines(designer)).toEqual([
     'flowchart LR',
     ...[1, 2].flatMap((n) => [
@@ -47,7 +47,7 @@ test('a keepalived pair, and then its masters', async ({ designer }) => {
   ]);
 
   await add(designer, 'control-plane', 3);
-  await diagram.show('traffic');
+  await mermaid.show('traffic');
   expect(await copiedLines(designer)).toEqual([
     'flowchart TD',
     'lb-1',
@@ -61,28 +61,28 @@ test('a keepalived pair, and then its masters', async ({ designer }) => {
 });
 
 test('stacked etcd, with master-1 on top', async ({ designer }) => {
-  const { canvas, diagram } = designer;
+  const { canvas, mermaid } = designer;
   const masters = ['master-1', 'master-2', 'master-3'];
   await add(designer, 'load-balancer', 2);
   await add(designer, 'control-plane', 3);
   await designer.page.getByRole('button', { name: 'On the masters' }).click();
   await expect(canvas.shapes('etcd')).toHaveCount(3);
   await designer.openPanel('mermaid');
-  await diagram.drawn('cluster');
+  await mermaid.drawn('cluster');
   expect(await copiedLines(designer)).toHaveLength(23);
-  expect(inPicture(await diagram.svg(), masters, 'y')).toEqual(masters);
-  await diagram.option('components').click();
-  await expect.poll(() => diagram.svg()).toContain('scheduler');
-  expect(inPicture(await diagram.svg(), masters, 'y')).toEqual(masters);
+  expect(inPicture(await mermaid.svg(), masters, 'y')).toEqual(masters);
+  await mermaid.option('components').click();
+  await expect.poll(() => mermaid.svg()).toContain('scheduler');
+  expect(inPicture(await mermaid.svg(), masters, 'y')).toEqual(masters);
 });
 
 test('external etcd', async ({ designer }) => {
-  const { diagram, page } = designer;
+  const { mermaid, page } = designer;
   await add(designer, 'load-balancer', 2);
   await add(designer, 'control-plane', 3);
   await page.getByRole('button', { name: 'On its own hosts' }).click();
   await designer.openPanel('mermaid');
-  await diagram.drawn('cluster');
+  await mermaid.drawn('cluster');
   expect(await copiedLines(designer)).toEqual([
     'flowchart TD',
     'lb-1',

@@ -78,7 +78,7 @@ test('a problem is waived with a reason, no longer counts, and returns after und
 
 async function readmeOf(designer: DesignerPage): Promise<string> {
   await designer.openPanel('files');
-  const zip = readZip(await bytesOf(await designer.configs.downloadZip()));
+  const zip = readZip(await bytesOf(await designer.files.downloadZip()));
   return zip.get('README.md')?.text ?? '';
 }
 

@@ -3,7 +3,7 @@ import { testIds } from '../../src/page/ui/test-ids.ts';
 import { named } from '../labels.ts';
 
 /** The files of the bundle. */
-export class ConfigsDriver {
+export class FilesDriver {
   readonly root: Locator;
   readonly tree: Locator;
   /** “Ready to install”, or why not. */

@@ -11,7 +11,7 @@ function nameOf(view: ViewId): Localized {
 }
 
 /** The Mermaid panel. */
-export class DiagramDriver {
+export class MermaidDriver {
   readonly root: Locator;
   /** The picture of a Mermaid view. */
   readonly picture: Locator;

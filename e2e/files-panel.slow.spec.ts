@@ -15,13 +15,13 @@ test.beforeEach(async ({ designer }) => {
 test('a template is a draft, and its files are explained beside their lines', async ({
   designer,
 }) => {
-  const { configs, page } = designer;
-  await expect(configs.state).toContainText(/^A draft: \d+ addresses/);
+  const { files, page } = designer;
+  await expect(files.state).toContainText(/^A draft: \d+ addresses/);
   const path = 'hosts/lb-1/etc/haproxy/haproxy.cfg';
   const explained = loadBalancerExplanations.find((each) => each.path.test(path))!;
   const { reason } = explained.lines.find(({ line }) => line.test('balance leastconn'))!;
-  await expect(configs.file(path)).toContainText(part(localized(explained.about)));
-  const content = configs.content(path);
+  await expect(files.file(path)).toContainText(part(localized(explained.about)));
+  const content = files.content(path);
   const line = await content.getByText('balance leastconn').first().boundingBox();
   const note = await content
     .getByRole('note')
@@ -31,18 +31,18 @@ test('a template is a draft, and its files are explained beside their lines', as
   await expect(content.locator('mark')).toContainText(['10.0.0.21', '10.0.0.22', '10.0.0.23']);
   await expectAccessible(designer, 'a draft');
 
-  await configs.root.getByRole('combobox', named('files:installer')).click();
+  await files.root.getByRole('combobox', named('files:installer')).click();
   await page.getByRole('option', { name: 'kubespray' }).click();
-  await expect(configs.root).toContainText('ansible-playbook -i');
+  await expect(files.root).toContainText('ansible-playbook -i');
   const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
-  await configs.open(vars);
-  await expect(configs.file(vars)).toContainText(part('files:file.limits'));
-  await configs.root.getByRole('button', named('files:fillIn')).click();
+  await files.open(vars);
+  await expect(files.file(vars)).toContainText(part('files:file.limits'));
+  await files.root.getByRole('button', named('files:fillIn')).click();
   await expect(designer.panel('hosts')).toBeVisible();
 });
 
 test('a design without examples is ready, and its setup.sh asks nothing', async ({ designer }) => {
-  const { configs } = designer;
+  const { files } = designer;
   const { checks, metadata, ...rest } = await designer.topology();
   const stated = {
     ...rest,
@@ -54,10 +54,10 @@ test('a design without examples is ready, and its setup.sh asks nothing', async 
   await designer.openFiles({ name: 'real.topology.json', content });
   await expect(designer.designName).toHaveValue('real');
   await designer.openPanel('files');
-  await expect(configs.state).toContainText(part('files:state.ready'));
-  await expect(configs.root).toContainText('sh setup.sh');
+  await expect(files.state).toContainText(part('files:state.ready'));
+  await expect(files.root).toContainText('sh setup.sh');
   await expectAccessible(designer, 'files');
-  const zip = await configs.downloadZip();
+  const zip = await files.downloadZip();
   expect(zip.suggestedFilename()).toBe('real.zip');
   expect(readZip(await bytesOf(zip)).get('setup.sh')?.text).not.toContain('is a draft');
 });
@@ -65,7 +65,7 @@ test('a design without examples is ready, and its setup.sh asks nothing', async 
 test('a design with an error is not to be installed, and a missing file says why', async ({
   designer,
 }) => {
-  const { configs } = designer;
+  const { files } = designer;
   const { text } = await designer.saveFile();
   const content = text.replace('"10.0.0.22"', '"10.0.0.999"');
   await designer.press('new-design');
@@ -75,18 +75,18 @@ test('a design with an error is not to be installed, and a missing file says why
   });
   await expect(designer.designName).toHaveValue('wrong');
   await designer.openPanel('files');
-  await expect(configs.state).toContainText(part('files:state.notReady'));
-  await expect(configs.root).toContainText(part('files:next.broken'));
+  await expect(files.state).toContainText(part('files:state.notReady'));
+  await expect(files.root).toContainText(part('files:next.broken'));
   const path = 'hosts/master-2/etc/kubernetes/kubeadm/join.yaml';
-  await configs.open(path);
-  await expect(configs.file(path)).toContainText(part('files:file.absent'));
-  await expect(configs.content(path).getByRole('listitem').first()).toContainText('master-2');
+  await files.open(path);
+  await expect(files.file(path)).toContainText(part('files:file.absent'));
+  await expect(files.content(path).getByRole('listitem').first()).toContainText('master-2');
 });
 
 test('a download saves one version, which the changes start from', async ({ designer }) => {
-  const { configs, changes, page } = designer;
-  await configs.downloadZip();
-  await configs.downloadZip();
+  const { files, changes, page } = designer;
+  await files.downloadZip();
+  await files.downloadZip();
   await designer.designName.fill('later');
   await designer.designName.blur();
   await changes.saveVersion('by hand');
@@ -138,8 +138,8 @@ test('the last export of an earlier release becomes a version', async ({ designe
 });
 
 test('downloads a zip with all files and their permissions', async ({ designer }) => {
-  const { configs } = designer;
-  const download = await configs.downloadZip();
+  const { files } = designer;
+  const download = await files.downloadZip();
   expect(download.suggestedFilename()).toBe('stacked-3-zones-draft.zip');
   const zip = await bytesOf(download);
   const entries = readZip(zip);
