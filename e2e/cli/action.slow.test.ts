@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -21,6 +21,17 @@ const action = parse(readFileSync(path.join(root, 'action.yml'), 'utf8')) as {
 const [install, check] = action.runs.steps;
 const { folder, quorate } = commandLine();
 const inFolder = (name: string): string => path.join(folder, name);
+
+/**
+ * Copies the source, as the runner downloads it. Other tests write reports and builds into the
+ * checkout meanwhile, and the `tar` of the action fails if a folder changes while it reads.
+ */
+function downloadAction(): void {
+  const ignored = readFileSync(path.join(root, '.gitignore'), 'utf8').split('\n');
+  const leftOut = new Set(['.git', ...ignored].map((name) => path.resolve(root, name)));
+  leftOut.delete(root);
+  cpSync(root, inFolder('action'), { recursive: true, filter: (from) => !leftOut.has(from) });
+}
 
 /** What expressions can name, as the runner knows it. */
 const context = new Map<string, string>();
@@ -51,7 +62,7 @@ function runStep({ id, env, run }: Step, inputs: Record<string, string> = {}) {
       env: {
         ...Object.fromEntries([...outer, ...values]),
         ...files,
-        GITHUB_ACTION_PATH: root,
+        GITHUB_ACTION_PATH: inFolder('action'),
         RUNNER_TEMP: folder,
         npm_config_prefer_offline: 'true',
       },
@@ -69,14 +80,17 @@ it('builds its archive, and checks the designs and diagrams of a repository', as
   task,
   skip,
 }) => {
+  // A second try must not find the design that the first one has changed.
+  rmSync(inFolder('repository'), { recursive: true, force: true });
   mkdirSync(inFolder('repository/my docs'), { recursive: true });
+  downloadAction();
   const installed = runStep(install);
   const reason = installed.status === 0 ? undefined : unreachableRegistry(installed.log);
   if (reason !== undefined) {
     task.meta.notRun = reason;
     skip(reason);
   }
-  expect(installed).toMatchObject({ status: 0 });
+  if (installed.status !== 0) throw new Error(`Not installed:\n${installed.log.slice(-1000)}`);
 
   const design = 'repository/prod.topology.yaml';
   const page = 'repository/my docs/cluster.md';
