@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 /**
  * @typedef {object} Tally
  * @property {number} passed
- * @property {readonly string[]} failed The name of each failed test.
+ * @property {readonly string[]} failed The name of each failed test, with its error if known.
  * @property {readonly string[]} notRun A line for each group of tests that did not run.
  */
 
@@ -23,6 +23,7 @@ import { readFileSync } from 'node:fs';
  *     title: string,
  *     ancestorTitles: readonly string[],
  *     meta?: { notRun?: string },
+ *     failureMessages?: readonly string[] | null,
  *   }[],
  * }[]} testResults
  */
@@ -64,6 +65,21 @@ function lines(skips) {
 }
 
 /**
+ * The errors of a test without their stacks. A CI service often keeps only the end of a long log.
+ *
+ * @param {readonly string[] | null | undefined} messages One for each try.
+ */
+function errorLines(messages) {
+  return [...new Set(messages)].flatMap((message) => {
+    const all = message.split('\n');
+    const place = all.find((line) => /^\s+at .*\.test\./.test(line)) ?? [];
+    return [all.filter((line) => !/^\s+at /.test(line)).slice(0, 20), place]
+      .flat()
+      .map((line) => line.trim().slice(0, 200));
+  });
+}
+
+/**
  * @param {VitestReport} report
  * @param {string} root Folder that file names are shown relative to.
  * @returns {Tally}
@@ -77,11 +93,12 @@ export function tallyVitest(report, root) {
   for (const file of report.testResults) {
     const shown = file.name.startsWith(root) ? file.name.slice(root.length + 1) : file.name;
     const before = failed.length;
-    for (const { status, title, ancestorTitles, meta } of file.assertionResults) {
+    for (const { status, title, ancestorTitles, meta, failureMessages } of file.assertionResults) {
       const path = [shown, ...ancestorTitles.filter(Boolean)];
       if (status === 'passed') passed += 1;
-      else if (status === 'failed') failed.push([...path, title].join(' › '));
-      else {
+      else if (status === 'failed') {
+        failed.push([[...path, title].join(' › '), ...errorLines(failureMessages)].join('\n    '));
+      } else {
         const reason = meta?.notRun ?? (status === 'todo' ? 'marked as to do' : NO_REASON);
         const group = meta?.notRun ? path : [...path, title];
         skips.push({ group: group.join(' › '), reason });

@@ -21,6 +21,14 @@ describe('vitest report', () => {
     expect(tally).toEqual({ passed: 2, failed, notRun: [] });
   });
 
+  it('gives the error of a failed test, and the line of the test', () => {
+    const error = 'Error: no tar\n    at run (chai.js:1:1)\n    at e2e/haproxy.test.ts:7:3';
+    const results = [{ ...result('failed', 'b'), failureMessages: [error, error] }];
+    expect(tallyVitest({ testResults: [file('failed', results)] }, '/repo').failed).toEqual([
+      'e2e/haproxy.test.ts › haproxy › b\n    Error: no tar\n    at e2e/haproxy.test.ts:7:3',
+    ]);
+  });
+
   it('counts a file that does not load as a failure', () => {
     const testResults = [file('failed', []), file('failed', [result('passed', 'a')])];
     const failed = ['e2e/haproxy.test.ts', 'e2e/haproxy.test.ts'];
