@@ -142,7 +142,9 @@ for (const { name, viewport, by } of sizes) {
         await designer.judged();
         await expect(designer.main.getByText(label('app:loading'))).toHaveCount(0);
         await expect(designer.main.locator('[aria-busy=true]')).toHaveCount(0);
-        expect.soft(await unreachable(page, by), state).toEqual([]);
+        // A sheet can still move or fill, and a finger then begins beside it.
+        const settled = expect.configure({ soft: true });
+        await settled.poll(() => unreachable(page, by), { message: state }).toEqual([]);
       };
       await check('canvas');
       for (const panel of ['problems', 'hosts', 'mermaid', 'files', 'analysis'] as const) {
