@@ -13,6 +13,7 @@ import { applyCommand } from './apply.ts';
 import { oneMore, oneLess } from './layers/count-layer.ts';
 import { switchEndpoint } from './layers/switch-endpoint.ts';
 import { moveInto } from './move-into.ts';
+import { planDuplicate, pastedRoots } from './parts/plan-paste.ts';
 
 const bank = (): Topology =>
   topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
@@ -39,6 +40,17 @@ describe('a device', () => {
     expect(withDeviceCards(indexTopology(drawn.topology)).hosts.size).toBe(5);
     expect(index.hosts.size).toBe(3);
     expect(parseTopology(drawn.topology).ok).toBe(false);
+  });
+
+  it('is duplicated in its zone, also together with a host', () => {
+    const before = bank();
+    const duplicated = (...ids: string[]): Topology =>
+      after(before, planDuplicate(indexTopology(before), ids));
+    const alone = duplicated('f5:device-2');
+    expect(listed(alone).at(-1)).toBe('f5:device-3 f5-3 zone-b');
+    expect(pastedRoots(before, alone)).toEqual(['f5:device-3']);
+    expect(pastedRoots(before, duplicated('f5:device-1', before.hosts[0]!.id))).toHaveLength(2);
+    expect(listed(duplicated('f5', 'f5:device-1'))).toHaveLength(4);
   });
 
   it('is not counted among the load balancers behind it', () => {

@@ -1,4 +1,6 @@
+import type { Rect } from './rect.ts';
 import { routeLink, type Anchor, type RouteEnd, type Side } from './route-link.ts';
+import { passesBehind, wayAround } from './way-around.ts';
 
 /** How far a link within one host extends beyond its card, in canvas units. */
 const bulge = 26;
@@ -12,6 +14,9 @@ const arc = 24;
 /** How far a curve swings out if it starts in the direction away from its other end. */
 const swing = 8;
 
+/** A curve is compared with the cards in this many straight parts. */
+const curveParts = 32;
+
 /** Where a link runs between two rows of cards. */
 export interface LinkLane {
   /** Height of the horizontal part, which all links of a group share. */
@@ -20,6 +25,14 @@ export interface LinkLane {
   readonly offset: number;
   /** Whether the link falls straight down from a card that is as wide as its targets. */
   readonly falls: boolean;
+}
+
+/** The way of a link that would otherwise pass behind a card. */
+export interface Detour {
+  readonly spots: readonly Spot[];
+  /** The corners of both cards. The way does not apply while one of them is dragged elsewhere. */
+  readonly from: Spot;
+  readonly to: Spot;
 }
 
 interface Spot {
@@ -100,10 +113,71 @@ export function canvasPath(
   to: RouteEnd,
   kind: string | undefined,
   lane: LinkLane | undefined,
+  detour?: Detour,
 ): LinkPath {
+  if (detour !== undefined && isAt(from.card, detour.from) && isAt(to.card, detour.to)) {
+    return detourPath(corners(detour.spots));
+  }
   if (kind === 'move') return archPath(from, to);
-  if (kind === 'member' || kind === 'peer') return peerPath(from, to);
+  if (joinsPeers(kind)) return peerPath(from, to);
   return (lane && lanePath(from, to, lane)) ?? linkPath(from, to);
+}
+
+/**
+ * Returns the way around the cards for a link whose usual path passes behind one. Undefined if the
+ * link needs none, or there is none.
+ * @param avoided the cards that are a reason for a detour
+ */
+export function detourOf(
+  { from, to, kind, lane }: UsualLink,
+  avoided: readonly Rect[],
+  cards: readonly Rect[],
+): Detour | undefined {
+  const usual = spotsOnPath(canvasPath(from, to, kind, lane)[0]);
+  const isOther = (card: Rect): boolean => card !== from.card && card !== to.card;
+  if (!avoided.some((card) => isOther(card) && passesBehind(usual, card))) return undefined;
+  const spots = wayAround(from, to, joinsPeers(kind) ? 'peer' : 'request', cards);
+  return spots && { spots, from: from.card, to: to.card };
+}
+
+interface UsualLink {
+  readonly from: RouteEnd;
+  readonly to: RouteEnd;
+  readonly kind: string;
+  readonly lane: LinkLane | undefined;
+}
+
+/** The corners of a path of this file, or points at short distances along its curve. */
+export function spotsOnPath(path: string): readonly Spot[] {
+  const spots = path.split(' ').map((word) => {
+    const [x = 0, y = 0] = word
+      .replace(/^[MLC]/, '')
+      .split(',')
+      .map(Number);
+    return { x, y };
+  });
+  if (!path.includes('C')) return spots;
+  return Array.from({ length: curveParts + 1 }, (_, n) => {
+    const [t, u] = [n / curveParts, 1 - n / curveParts];
+    const weights = [u ** 3, 3 * u * u * t, 3 * u * t * t, t ** 3];
+    const along = (axis: 'x' | 'y'): number =>
+      spots.reduce((sum, spot, k) => sum + spot[axis] * (weights[k] ?? 0), 0);
+    return { x: along('x'), y: along('y') };
+  });
+}
+
+function joinsPeers(kind: string | undefined): boolean {
+  return kind === 'member' || kind === 'peer';
+}
+
+function isAt(a: Spot, b: Spot): boolean {
+  return Math.abs(a.x - b.x) + Math.abs(a.y - b.y) < 1;
+}
+
+/** The label is at the last turn, where the link has left those with the same source. */
+function detourPath(spots: readonly Spot[]): LinkPath {
+  const { x = 0, y = 0 } = spots.at(-2) ?? {};
+  return [`M${spots.map(at).join(' L')}`, x, y];
 }
 
 /** Returns an arch from card to card that stays visible above the shapes between them. */

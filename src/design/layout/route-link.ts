@@ -55,8 +55,8 @@ function vertical(
   const towards = centre(target.card) >= centre(source.card) ? 'right' : 'left';
   const against = towards === 'right' ? 'left' : 'right';
   return {
-    source: anchor(source, freeOut ? out : towards),
-    target: anchor(target, freeIn ? into : against),
+    source: anchorAt(source, freeOut ? out : towards),
+    target: anchorAt(target, freeIn ? into : against),
   };
 }
 
@@ -67,23 +67,23 @@ function sideways(source: RouteEnd, target: RouteEnd): LinkRoute {
   const left = source.card.x - target.card.x - target.card.width;
   if (right >= 0) {
     return {
-      source: anchor(source, dips && right > farAway ? 'bottom' : 'right'),
-      target: anchor(target, 'left'),
+      source: anchorAt(source, dips && right > farAway ? 'bottom' : 'right'),
+      target: anchorAt(target, 'left'),
     };
   }
   if (left >= 0) {
     return {
-      source: anchor(source, dips && left > farAway ? 'bottom' : 'left'),
-      target: anchor(target, 'right'),
+      source: anchorAt(source, dips && left > farAway ? 'bottom' : 'left'),
+      target: anchorAt(target, 'right'),
     };
   }
-  return { source: anchor(source, 'right'), target: anchor(target, 'right') };
+  return { source: anchorAt(source, 'right'), target: anchorAt(target, 'right') };
 }
 
 /**
  * At the upper and lower edge in the middle of the card, at the sides next to the shape's own row.
  */
-function anchor({ shape, card }: RouteEnd, side: Side): Anchor {
+export function anchorAt({ shape, card }: RouteEnd, side: Side): Anchor {
   switch (side) {
     case 'top':
       return { x: centre(card), y: card.y, side };

@@ -28,3 +28,6 @@ export const tabDesignStorage = textStorage(() => sessionStorage, 'quorate.desig
 
 /** Where the user last looked on the canvas, and in which design. */
 export const viewStorage = textStorage(() => localStorage, 'quorate.view');
+
+/** The hosts whose zone Quorate chose, one in each line. */
+export const placeStorage = textStorage(() => localStorage, 'quorate.places');

@@ -1,9 +1,8 @@
-import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { DropPlace } from './place-item.ts';
-import { additionTo } from './plan-addition.ts';
+import { additionTo, applyAddition } from './plan-addition.ts';
 import type { PaletteItem } from './session-store.ts';
 
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */
@@ -21,8 +20,8 @@ export function afterDrops(drops: readonly Drop[], start: Topology = blankTopolo
       ...topology.hosts.map(({ id, failureDomain }) => ({ host: id, failureDomain })),
     ];
     const place = (on === undefined ? undefined : places[on % places.length]) ?? {};
-    const { command } = additionTo(indexTopology(topology), item, place, () => true);
-    const result = applyCommand(topology, command);
+    const addition = additionTo(indexTopology(topology), item, place, () => true);
+    const result = applyAddition(topology, addition);
     return result.ok ? result.topology : topology;
   }, start);
 }

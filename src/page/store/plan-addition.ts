@@ -10,7 +10,7 @@ import { devicesIn } from '../../design/model/devices.ts';
 import { isCloud } from '../../design/model/environment.ts';
 import { joinedNames } from '../../design/model/joined-names.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import type { Host, ComponentKind } from '../../design/model/topology.ts';
+import type { Host, ComponentKind, Topology } from '../../design/model/topology.ts';
 import { placeItem, type DropPlace } from './place-item.ts';
 import type { NoticeAction, PaletteItem } from './session-store.ts';
 import { zonesWithFewest } from './suggest-locations.ts';
@@ -33,7 +33,8 @@ const mostNames = 4;
 
 /** What a palette entry does to a design. */
 export interface PlannedAddition {
-  readonly command: Command;
+  /** Undefined if the entry adds nothing to the design by itself. */
+  readonly command?: Command;
   /** What the line says during the drag, if the drop does more than add one card. */
   readonly foretold?: Message;
   /** Says which hosts have moved, and offers to take that back. */
@@ -41,9 +42,6 @@ export interface PlannedAddition {
   /** The element that is shown instead of a new one. */
   readonly existing?: string;
 }
-
-/** No edit, for an entry that adds nothing to the design by itself. */
-const nothing: Command = { type: 'batch', label: message({ en: 'Nothing' }), commands: [] };
 
 /**
  * Plans a drop, with all that belongs to it in one undo step: the second load balancer brings the
@@ -59,7 +57,7 @@ export function additionTo(
 ): PlannedAddition {
   switch (item.make) {
     case 'note':
-      return { command: nothing };
+      return {};
     case 'endpoint':
       return item.kind === 'vip' ? addAddress(index) : { command: placeItem(item, place) };
     case 'failure-domain':
@@ -120,7 +118,7 @@ function addAddress({ topology, loadBalancers, vipsOf }: TopologyIndex): Planned
   const isSketched = topology.hosts.every(({ addresses }) => addresses.length === 0);
   if (first !== undefined && isUsed && isSketched) {
     const notice = { message: message(texts.hasAddress, { name: first.name }) };
-    return { command: nothing, existing: first.id, notice };
+    return { existing: first.id, notice };
   }
   if (isCloud(topology.cluster.environment))
     return { command: { type: 'add-endpoint', kind: 'cloud-lb' } };
@@ -171,6 +169,14 @@ function addZone(
   };
 }
 
+/** The design after an addition, or why the addition is refused. */
+export function applyAddition(
+  topology: Topology,
+  { command }: PlannedAddition,
+): ReturnType<typeof applyCommand> {
+  return command === undefined ? { ok: true, topology } : applyCommand(topology, command);
+}
+
 /** The first of these places that accepts a palette entry. Without one, the addition is refused. */
 export function firstAccepted(
   index: TopologyIndex,
@@ -179,7 +185,7 @@ export function firstAccepted(
 ): PlannedAddition {
   for (const place of places) {
     const addition = plan(place);
-    if (applyCommand(index.topology, addition.command).ok) return addition;
+    if (applyAddition(index.topology, addition).ok) return addition;
   }
   return plan({});
 }

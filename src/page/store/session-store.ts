@@ -103,8 +103,6 @@ interface SessionData {
   readonly viewRequest: ViewRequest;
   /** Elements to emphasise, for example while the pointer is over their problem. */
   readonly highlighted: ReadonlySet<string>;
-  /** The hosts whose zone Quorate chose, see `addition.ts`. A new zone may take only these. */
-  readonly chosenPlaces: ReadonlySet<string>;
   readonly renaming: string | null;
   /** A note that is being written and is not yet in the design. */
   readonly newNote: { readonly on?: string | undefined } | null;
@@ -188,7 +186,6 @@ export function createSessionStore(): SessionStore {
     selection: new Set(),
     viewRequest: { kind: 'fit', ids: [], request: 0 },
     highlighted: new Set(),
-    chosenPlaces: new Set(),
     renaming: null,
     newNote: null,
     draggedItem: null,

@@ -95,7 +95,7 @@ describe('the best location', () => {
         suggestLocations(index, item, selection, before),
         (place) => ({ command: placeItem(item, place) }),
       );
-      const result = applyCommand(design, command);
+      const result = applyCommand(design, command!);
       if (!result.ok) throw new Error(result.reason.text.en);
       selected = addedElementId(design, result.topology, item);
       before = design;

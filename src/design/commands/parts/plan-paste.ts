@@ -1,5 +1,7 @@
 import { placeOf, type TopologyIndex } from '../../graph/topology-index.ts';
+import { devicesIn, deviceIdOf } from '../../model/devices.ts';
 import { hasId } from '../../model/ids.ts';
+import { message } from '../../model/message.ts';
 import { rootsOf, type CopiedPart } from '../../model/part.ts';
 import type { Topology } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
@@ -38,12 +40,41 @@ export function planDuplicate(
   index: TopologyIndex,
   selection: Iterable<string>,
 ): Command | undefined {
-  const part = copyPart(index, selection);
-  if (isEmptyPart(part)) return undefined;
+  const ids = [...selection];
+  const part = copyPart(index, ids);
   const containers = Object.fromEntries(
     rootsOf(part).map((id) => [id, placeOf(index, id) ?? null]),
   );
-  return { type: 'paste', verb: 'duplicate', part, containers };
+  const devices = devicesIn(index.topology);
+  return withDeviceCopies(
+    index.topology,
+    isEmptyPart(part) ? undefined : { type: 'paste', verb: 'duplicate', part, containers },
+    new Map(ids.map((id) => [id, devices.get(deviceIdOf(id) ?? '')?.failureDomain])),
+  );
+}
+
+/**
+ * Adds copies of devices to an edit that duplicates other shapes. A part cannot contain a device
+ * without its endpoint, so each copy is a new device of the same endpoint.
+ * @param places all shapes that are duplicated, with the location of their copy
+ */
+export function withDeviceCopies(
+  topology: Topology,
+  others: Command | undefined,
+  places: ReadonlyMap<string, string | undefined>,
+): Command | undefined {
+  const copies = [...places].flatMap(([id, failureDomain]): Command[] => {
+    const endpoint = devicesIn(topology).get(deviceIdOf(id) ?? '')?.endpoint.id;
+    // The copy of an endpoint has its devices already.
+    if (endpoint === undefined || places.has(endpoint)) return [];
+    return [
+      { type: 'add-device', endpoint, ...(failureDomain !== undefined && { failureDomain }) },
+    ];
+  });
+  const commands = others === undefined ? copies : [others, ...copies];
+  if (commands.length < 2) return commands[0];
+  const label = message({ en: 'Duplicate {count} elements' }, { count: places.size });
+  return { type: 'batch', label, commands };
 }
 
 /** Returns the edit that adds a copy of a host or domain to a container. */
@@ -61,10 +92,13 @@ export function pastedRoots(before: Topology, after: Topology): readonly string[
   const isNew = ({ id }: { readonly id: string }): boolean => !hasId(before, id);
   const stands = (container: string | undefined): boolean =>
     container === undefined || hasId(before, container);
+  const hadDevices = (endpoint: string): boolean =>
+    before.endpoints.some(({ id, kind }) => id === endpoint && kind === 'external-lb');
   return [
     ...after.failureDomains.filter((each) => isNew(each) && stands(each.parent)),
     ...after.hosts.filter((each) => isNew(each) && stands(each.failureDomain)),
     ...after.endpoints.filter(isNew),
+    ...[...devicesIn(after).values()].filter((each) => isNew(each) && hadDevices(each.endpoint.id)),
     ...after.components.filter((each) => isNew(each) && stands(each.host)),
   ].map(({ id }) => id);
 }

@@ -14,6 +14,7 @@ import {
   Wrench,
 } from 'lucide-react';
 import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
+import { isDevice } from '../../../design/model/devices.ts';
 import type { Localized, Message } from '../../../design/model/message.ts';
 import type { ActionRow, ActionRows } from '../../platform/react/actions.tsx';
 import { deleteElements } from '../../platform/react/edit.ts';
@@ -27,7 +28,13 @@ import { components, needsEditing, need, opens, reasons, selection } from './act
 import { copy, cutAs, duplicate, pasteFromClipboard } from './clipboard.ts';
 import { comparisonIn, isSimulating, simulationIn } from '../../store/mode.ts';
 
-const shapes = need(hasSelectedShape, reasons.nothingSelected);
+const shapes = need(
+  (workspace) => hasSelectedShape(workspace) || hasSelectedDevice(workspace),
+  reasons.nothingSelected,
+);
+const copiable = need(hasSelectedShape, {
+  en: 'A device belongs to its load balancer. Duplicate the device, or drag it to another zone.',
+});
 
 export const edit = {
   undo: {
@@ -45,7 +52,7 @@ export const edit = {
     icon: Copy,
     shortcuts: ['Mod+C'],
     byBrowser: true,
-    needs: [shapes],
+    needs: [shapes, copiable],
     run: async (workspace) => {
       await copy(workspace);
     },
@@ -54,7 +61,7 @@ export const edit = {
     icon: Scissors,
     shortcuts: ['Mod+X'],
     byBrowser: true,
-    needs: [needsEditing, shapes],
+    needs: [needsEditing, shapes, copiable],
     run: async (workspace) => {
       // Delete only what was copied successfully.
       const text = await copy(workspace);
@@ -137,6 +144,10 @@ export const edit = {
 function hasSelectedShape({ document, session }: Workspace): boolean {
   const index = topologyIndex(document.getState().topology);
   return [...session.getState().selection].some((id) => kindOf(index, id) !== undefined);
+}
+
+function hasSelectedDevice({ session }: Workspace): boolean {
+  return [...session.getState().selection].some(isDevice);
 }
 
 function hasSafeFix({ session }: Workspace): boolean {

@@ -1,18 +1,11 @@
-import {
-  Suspense,
-  useEffect,
-  useRef,
-  useState,
-  type ComponentType,
-  type ReactElement,
-} from 'react';
+import { Suspense, useState, type ComponentType, type ReactElement } from 'react';
 import { hasContent } from '../../../design/model/has-content.ts';
 import { notesInDesign } from '../../../design/model/notes.ts';
-import { addItem } from '../../platform/react/addition.ts';
-import { useDocument, useSession, useWorkspace } from '../../platform/react/workspace.tsx';
+import { useDocument, useSession } from '../../platform/react/workspace.tsx';
 import { isReadOnly } from '../../store/mode.ts';
 import { lazyPart } from '../../ui/lazy-part.tsx';
 import { testIds } from '../../ui/test-ids.ts';
+import { EarlyDrag } from './view/early-drag.tsx';
 import styles from './view/empty-canvas.module.css';
 import { EmptyCanvas } from './view/empty-canvas.tsx';
 
@@ -38,34 +31,11 @@ export function CanvasArea(): ReactElement {
   return (
     <div className={styles['area']} data-testid={testIds.canvas} data-region-start>
       {!import.meta.env.SSR && (
-        <Suspense fallback={<EarlyDrop />}>
+        <Suspense fallback={<EarlyDrag />}>
           <Canvas />
         </Suspense>
       )}
       {isEmpty && !isBusy && <EmptyCanvas isHidden={isDragging} />}
     </div>
   );
-}
-
-/** Ends a drag from the palette that is over before the canvas has arrived. */
-function EarlyDrop(): ReactElement {
-  const workspace = useWorkspace();
-  const ground = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    const { session } = workspace;
-    const end = (): void => session.getState().set({ draggedItem: null });
-    const drop = ({ clientX, clientY }: PointerEvent): void => {
-      const { draggedItem } = session.getState();
-      const isOver = document.elementFromPoint(clientX, clientY) === ground.current;
-      if (draggedItem !== null && isOver) addItem(workspace, draggedItem, {});
-      end();
-    };
-    const stop = new AbortController();
-    const { signal } = stop;
-    addEventListener('pointerup', drop, { signal });
-    addEventListener('pointercancel', end, { signal });
-    addEventListener('keydown', ({ key }) => key === 'Escape' && end(), { signal });
-    return () => stop.abort();
-  }, [workspace]);
-  return <div ref={ground} className={styles['area']} />;
 }

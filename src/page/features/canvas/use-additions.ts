@@ -2,9 +2,9 @@ import { StickyNote } from 'lucide-react';
 import { addItem, planAddition } from '../../platform/react/addition.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { paletteKind, type DropPlace } from '../../store/place-item.ts';
+import { applyAddition } from '../../store/plan-addition.ts';
 import type { PaletteChoice } from '../../store/session-store.ts';
 import { texts } from './texts.ts';
-import { applyCommand } from '../../../design/commands/apply.ts';
 import { kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import type { MenuAction } from '../../ui/menu-items.tsx';
@@ -33,8 +33,8 @@ export function useAdditions(onAdded?: (id: string) => void): Additions {
   return (items, placeOf) =>
     items.flatMap((item) => {
       const place = placeOf(item);
-      const { command } = planAddition(workspace, item, place);
-      if (!applyCommand(document.getState().topology, command).ok) return [];
+      const addition = planAddition(workspace, item, place);
+      if (!applyAddition(document.getState().topology, addition).ok) return [];
       const kind = paletteKind(item);
       const isOwn = kind === 'note' || kind === 'vip';
       return {

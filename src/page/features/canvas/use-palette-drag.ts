@@ -1,6 +1,5 @@
 import { useReactFlow } from '@xyflow/react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
-import { applyCommand } from '../../../design/commands/apply.ts';
 import { withDeviceCards } from '../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { Rect, Position } from '../../../design/layout/rect.ts';
@@ -8,6 +7,7 @@ import type { Message } from '../../../design/model/message.ts';
 import { addItem, planAddition } from '../../platform/react/addition.ts';
 import { topologyIndex, useWorkspace, type Workspace } from '../../platform/react/workspace.tsx';
 import { addedElementId } from '../../store/place-item.ts';
+import { applyAddition } from '../../store/plan-addition.ts';
 import type { PaletteChoice } from '../../store/session-store.ts';
 import { clearDrag, type CanvasUiStore } from './canvas-ui.ts';
 import { heldCard, type HeldCard } from './interaction/held-card.ts';
@@ -18,7 +18,7 @@ import { manyShapes } from './overview/use-large-canvas.ts';
 import { foresee } from './scene/foreseen.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { fitZoom } from './view-after.ts';
-import type { CanvasViewport } from './view-fit.ts';
+import { paletteRoom, leastMargin, type CanvasViewport } from './view-fit.ts';
 import { dotGap } from './view/dots.tsx';
 
 /** What a drop at one spot does. */
@@ -69,7 +69,8 @@ export function usePaletteDrag(
       const point = flow.screenToFlowPosition({ x, y });
       const spot = spotForItem(index, layout, item, point, ui.getState().foreseen?.layout);
       if (plan === undefined || spotTarget(plan.spot) !== spotTarget(spot)) {
-        plan = showPlan(workspace, latest.current, ui, item, spot);
+        const left = (paletteRoom + leastMargin - flow.getViewport().x) / flow.getZoom();
+        plan = showPlan(workspace, latest.current, ui, item, spot, left);
       }
       if (layout.shapes.size > 0 || plan.slot === undefined) return;
       const box = canvas.getBoundingClientRect();
@@ -137,12 +138,12 @@ function outcomeOf(
 } {
   if (item.make === 'note') return {};
   const { topology } = workspace.document.getState();
-  const { command, existing } = planAddition(workspace, item, placeAtSpot(spot));
-  const result = applyCommand(topology, command);
+  const addition = planAddition(workspace, item, placeAtSpot(spot));
+  const result = applyAddition(topology, addition);
   if (!result.ok) return { refusal: result.reason };
   return {
     after: withDeviceCards(topologyIndex(result.topology)),
-    id: existing ?? addedElementId(topology, result.topology, item),
+    id: addition.existing ?? addedElementId(topology, result.topology, item),
   };
 }
 
@@ -153,10 +154,11 @@ function showPlan(
   ui: CanvasUiStore,
   item: PaletteChoice,
   spot: DropSpot,
+  left: number,
 ): Plan {
   const { after, id, refusal } = outcomeOf(workspace, item, spot);
   const isShown = after !== index && spot.host === undefined && layout.shapes.size <= manyShapes;
-  const foreseen = after && isShown ? foresee(index, layout, after) : undefined;
+  const foreseen = after && isShown ? foresee(index, layout, after, left) : undefined;
   const card = foreseen?.index.components.get(id ?? '')?.host ?? id;
   const slot = foreseen?.layout.shapes.get(card ?? '')?.rect;
   ui.setState({

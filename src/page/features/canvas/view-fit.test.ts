@@ -68,6 +68,11 @@ describe('viewWith', () => {
     expect(viewWith(shape, shape, view, frame)).toEqual({ x: 355, y: 210, zoom: 1 });
   });
 
+  it('shows the beginning of a zone that is higher than a phone', () => {
+    const zone = { x: 20, y: 300, width: 350, height: 900 };
+    expect(viewWith(zone, zone, view, { ...frame, isAtTop: true }).y).toBe(-280);
+  });
+
   it('moves a large drawing no further than needed', () => {
     const drawing = { x: 0, y: 0, width: 3000, height: 2000 };
     const right = { ...shape, x: 800, y: 100 };

@@ -1,5 +1,6 @@
 import { ChevronUp, CircleQuestionMark, Ellipsis, StickyNote } from 'lucide-react';
 import { useState, type KeyboardEvent, type ReactElement } from 'react';
+import { flushSync } from 'react-dom';
 import { useAction } from '../../platform/react/actions.tsx';
 import { kindFamilyOf, kindIcons } from '../../platform/react/kind-icon.tsx';
 import { useNarrow } from '../../platform/react/narrow.ts';
@@ -39,7 +40,11 @@ export function Palette(): ReactElement {
         type="button"
         className={styles['more']}
         aria-expanded={more}
-        onClick={() => setMore(!more)}
+        onClick={({ currentTarget }) => {
+          flushSync(() => setMore(!more));
+          // In a small window, the new entries are beyond the edge of the palette.
+          currentTarget.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+        }}
       >
         {more ? <ChevronUp size={15} aria-hidden /> : <Ellipsis size={15} aria-hidden />}
         {t(more ? 'fewer' : 'more')}

@@ -4,13 +4,10 @@ import { addedElementId, type DropPlace } from '../../store/place-item.ts';
 import { additionTo, firstAccepted, type PlannedAddition } from '../../store/plan-addition.ts';
 import type { PaletteItem } from '../../store/session-store.ts';
 import { suggestLocations } from '../../store/suggest-locations.ts';
+import { chosenPlacesOf, keepChosenPlaces } from '../chosen-places.ts';
 import { topologyIndex, type Workspace } from './workspace.tsx';
 
 type Stores = Pick<Workspace, 'document' | 'session'>;
-
-/** Ids repeat in other designs. A host that the user moves gets another key. */
-const placeKey = (design: string, { id, failureDomain = '' }: Host): string =>
-  `${design} ${id} ${failureDomain}`;
 
 /** What a palette entry would do. Without a place, it goes where a click on the entry puts it. */
 export function planAddition(
@@ -19,10 +16,10 @@ export function planAddition(
   place?: DropPlace,
 ): PlannedAddition {
   const { topology, history, designId } = document.getState();
-  const { selection, chosenPlaces } = session.getState();
+  const { selection } = session.getState();
   const index = topologyIndex(topology);
   const plan = (at: DropPlace): PlannedAddition =>
-    additionTo(index, item, at, (host) => chosenPlaces.has(placeKey(designId, host)));
+    additionTo(index, item, at, chosenPlacesOf(designId));
   if (place !== undefined || item.make === 'note') return plan(place ?? {});
   return firstAccepted(
     index,
@@ -45,15 +42,15 @@ export function addItem(
     return;
   }
   const { command, notice, existing } = planAddition(stores, item, place);
-  const result = dispatch(command);
-  if (!result.ok) {
+  const result = command && dispatch(command);
+  if (result?.ok === false) {
     notify('warning', result.reason);
     return;
   }
   const isAimed = place?.failureDomain !== undefined || place?.host !== undefined;
   if (item.make === 'failure-domain' || !isAimed) markChosenPlaces(stores, before);
   if (notice !== undefined) notify('info', notice.message, notice.action);
-  const made = existing ?? addedElementId(before, result.topology, item);
+  const made = existing ?? addedElementId(before, document.getState().topology, item);
   if (made === undefined) return;
   select([made], { inspect: false });
   if (existing !== undefined) set({ inspecting: true });
@@ -61,15 +58,11 @@ export function addItem(
 }
 
 /** Remembers that Quorate chose the zones of the hosts that the last edit added or moved. */
-export function markChosenPlaces({ document, session }: Stores, before: Topology): void {
+export function markChosenPlaces({ document }: Stores, before: Topology): void {
   const { topology, designId } = document.getState();
-  const keys = (design: Topology): string[] =>
-    withDeviceCards(topologyIndex(design)).topology.hosts.map((host) => placeKey(designId, host));
-  const old = new Set(keys(before));
-  const { chosenPlaces, set } = session.getState();
-  set({
-    chosenPlaces: new Set([...chosenPlaces, ...keys(topology).filter((key) => !old.has(key))]),
-  });
+  const cards = (design: Topology): readonly Host[] =>
+    withDeviceCards(topologyIndex(design)).topology.hosts;
+  keepChosenPlaces(designId, cards(before), cards(topology));
 }
 
 /** What the note is dropped on, or else the one selected host or location. */

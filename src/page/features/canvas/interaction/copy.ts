@@ -1,5 +1,6 @@
 import type { Command } from '../../../../design/commands/command.ts';
 import { copyPart, isEmptyPart } from '../../../../design/commands/parts/copy-part.ts';
+import { withDeviceCopies } from '../../../../design/commands/parts/plan-paste.ts';
 import { withoutDeviceCards } from '../../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { Moved } from './spot.ts';
@@ -13,11 +14,11 @@ export function copyCommand(index: TopologyIndex, moved: readonly Moved[]): Comm
   if (moved.some(({ id, spot }) => spot.host !== undefined && spot.host === hostOf(index, id))) {
     return undefined;
   }
+  const stored = withoutDeviceCards(index);
   const part = copyPart(
-    withoutDeviceCards(index),
+    stored,
     moved.map(({ id }) => id),
   );
-  if (isEmptyPart(part)) return undefined;
   const containers: Record<string, string | null> = {};
   let onto: string | undefined;
   for (const { id, spot } of moved) {
@@ -28,7 +29,11 @@ export function copyCommand(index: TopologyIndex, moved: readonly Moved[]): Comm
     containers[root] = spot.domain ?? null;
   }
   const host = onto === undefined ? {} : { host: onto };
-  return { type: 'paste', verb: 'duplicate', part, containers, ...host };
+  return withDeviceCopies(
+    stored.topology,
+    isEmptyPart(part) ? undefined : { type: 'paste', verb: 'duplicate', part, containers, ...host },
+    new Map(moved.map(({ id, spot }) => [id, spot.domain])),
+  );
 }
 
 function hostOf(index: TopologyIndex, id: string): string | undefined {

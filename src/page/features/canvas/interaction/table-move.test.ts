@@ -10,7 +10,7 @@ import { copyCommand } from './copy.ts';
 import { moveCommand } from './move.ts';
 import { partedPlaces } from './part-shapes.ts';
 import { spotForShape } from './spot.ts';
-import { stepCommand } from './table-move.ts';
+import { stepCommand, rowAround } from './table-move.ts';
 
 const design = topology()
   .domain('region', 'east')
@@ -40,6 +40,18 @@ function applied(command: Command | undefined): Topology {
 
 const zonesOf = ({ failureDomains }: Topology): string[] =>
   failureDomains.flatMap(({ kind, name }) => (kind === 'zone' ? [name] : []));
+
+it('leaves a high card on free space after the same distance as a low one', () => {
+  const sketch = indexTopology(topology().stacked(3).loadBalancers(2).build());
+  const drawn = layoutTopology(sketch);
+  const stays = (by: number): boolean[] =>
+    ['host-lb2', 'host-m3'].map((id) => {
+      const { x, y } = drawn.shapes.get(id)!.rect;
+      return rowAround(sketch, drawn, { id, spot: {}, corner: { x, y: y + by } }) === undefined;
+    });
+  expect(stays(40)).toEqual([false, false]);
+  expect(stays(60)).toEqual([true, true]);
+});
 
 describe('dragging in a table', () => {
   const column = rectOf('zone-b').x - rectOf('zone-a').x;

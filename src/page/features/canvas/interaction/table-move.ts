@@ -3,6 +3,7 @@ import { moveInto } from '../../../../design/commands/move-into.ts';
 import { withoutDeviceCards } from '../../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { tierOf, type Layout } from '../../../../design/layout/layout-topology.ts';
+import { cardHeight } from '../../../../design/layout/metrics.ts';
 import { boundsOf, contains, type Position, type Rect } from '../../../../design/layout/rect.ts';
 import { isDevice } from '../../../../design/model/devices.ts';
 import { marginOf } from '../../../../picture/drawn/layer-labels.ts';
@@ -32,7 +33,10 @@ export function rowAround(
   if (own === undefined || slots.length === 0) return undefined;
   const row = bandAround(layout, boundsOf(slots));
   const middle = { x: corner.x + own.width / 2, y: corner.y + own.height / 2 };
-  return contains(row, middle) ? row : undefined;
+  // A high card leaves its row after the same distance as a low one.
+  const inset = Math.max(0, own.height - cardHeight) / 2;
+  const core = { ...row, y: row.y + inset, height: row.height - 2 * inset };
+  return contains(core, middle) ? row : undefined;
 }
 
 /** Room of a row above and below its cards, and beside them for a card that passes the last one. */

@@ -1,23 +1,27 @@
-import { ViewportPortal } from '@xyflow/react';
-import type { ReactElement } from 'react';
+import { useStore, ViewportPortal } from '@xyflow/react';
+import { useMemo, type ReactElement } from 'react';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { Layout } from '../../../../design/layout/layout-topology.ts';
-import type { PlacedNote } from '../../../../picture/drawn/note-places.ts';
+import { noteMetrics } from '../../../../picture/drawn/note-text.ts';
+import { textScale } from '../view/text-steps.ts';
 import { NoteCard } from './note-card.tsx';
 import styles from './notes.module.css';
+import type { NotesAt } from './use-placed-notes.ts';
 
 interface CanvasNotesProps {
   readonly scene: {
     readonly index: TopologyIndex;
     readonly layout: Layout;
-    readonly notes: readonly PlacedNote[];
+    readonly notesAt: NotesAt;
   };
   readonly readOnly: boolean;
 }
 
 /** The notes, and the dotted lines to their owners. */
 export function CanvasNotes({ scene, readOnly }: CanvasNotesProps): ReactElement {
-  const { index, layout, notes } = scene;
+  const { index, layout, notesAt } = scene;
+  const scale = useStore(({ transform }) => textScale(noteMetrics.size, transform[2]));
+  const notes = useMemo(() => notesAt(scale), [notesAt, scale]);
   return (
     <ViewportPortal>
       {notes.length > 0 && (
@@ -34,7 +38,14 @@ export function CanvasNotes({ scene, readOnly }: CanvasNotesProps): ReactElement
         </svg>
       )}
       {notes.map((note) => (
-        <NoteCard key={note.id} note={note} index={index} layout={layout} readOnly={readOnly} />
+        <NoteCard
+          key={note.id}
+          note={note}
+          scale={scale}
+          index={index}
+          layout={layout}
+          readOnly={readOnly}
+        />
       ))}
     </ViewportPortal>
   );

@@ -25,6 +25,8 @@ import { newNoteId } from './use-placed-notes.ts';
 
 interface NoteCardProps {
   readonly note: PlacedNote;
+  /** How many times as large as usual it is drawn. Its box has that size already. */
+  readonly scale: number;
   readonly index: TopologyIndex;
   readonly layout: Layout;
   readonly readOnly: boolean;
@@ -38,8 +40,9 @@ const steps: Readonly<Record<string, number>> = {
 };
 
 /** One note. A click selects it, and a second click, a tap or Enter puts the caret into it. */
-export function NoteCard({ note, index, layout, readOnly }: NoteCardProps): ReactElement {
+export function NoteCard({ note, scale, index, layout, readOnly }: NoteCardProps): ReactElement {
   const { id, on, text, heading, lines, rect } = note;
+  const width = rect.width / scale;
   const t = useTexts(texts);
   const edit = useEdit();
   const { document: design, session } = useWorkspace();
@@ -115,15 +118,15 @@ export function NoteCard({ note, index, layout, readOnly }: NoteCardProps): Reac
       className={cx(styles['note'], !readOnly && 'nopan nodrag nokey')}
       data-raised={isWriting || drag.isMoving || undefined}
       style={{
-        transform: `translate(${rect.x + drag.offset.x}px, ${rect.y + drag.offset.y}px)`,
-        minWidth: rect.width,
+        transform: `translate(${rect.x + drag.offset.x}px, ${rect.y + drag.offset.y}px) scale(${scale})`,
+        minWidth: width,
       }}
     >
       {isWriting ? (
         <NoteField
           label={nameFor(on)}
           text={isNew ? '' : text}
-          width={on === undefined ? Math.max(320, rect.width) : Math.max(160, rect.width)}
+          width={on === undefined ? Math.max(320, width) : Math.max(160, width)}
           longest={id === descriptionNoteId ? limits.text : noteLimits.length}
           onEnd={finish}
         />

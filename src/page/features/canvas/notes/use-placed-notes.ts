@@ -30,12 +30,15 @@ const above = 28;
 /** Notes have this much room also above and below a narrower drawing. */
 const leastWidth = 340;
 
-/** The notes of the drawn design with their places, and the one that is being written. */
+/** The places of the notes, if they are drawn so many times as large as usual. */
+export type NotesAt = (scale: number) => readonly PlacedNote[];
+
+/** The notes of the drawn design, and the one that is being written. */
 export function usePlacedNotes(
   index: TopologyIndex,
   layout: Layout,
   emptyRows: readonly EmptyRow[] = noRows,
-): readonly PlacedNote[] {
+): NotesAt {
   const placeholder = useTexts(texts)('placeholder');
   const begun = useSession((state) => state.newNote);
   return useMemo(() => {
@@ -44,24 +47,30 @@ export function usePlacedNotes(
       const hasOwner = begun.on !== undefined && canHaveNote(index.topology, begun.on);
       notes.push({ id: newNoteId, text: placeholder, on: hasOwner ? begun.on : undefined });
     }
-    return notes.length === 0 ? noNotes : placeOnCanvas(index, layout, emptyRows, notes);
+    return (scale) =>
+      notes.length === 0 ? noNotes : placeOnCanvas(index, layout, emptyRows, notes, scale);
   }, [index, layout, emptyRows, begun, placeholder]);
 }
 
-/** Keeps the order of the notes, so that a note that moves keeps its element and the focus. */
+/**
+ * Keeps the order of the notes, so that a note that moves keeps its element and the focus. Larger
+ * notes are placed like usual ones in a smaller drawing.
+ */
 function placeOnCanvas(
   index: TopologyIndex,
   { shapes, bounds, isColumn }: Layout,
   emptyRows: readonly EmptyRow[],
   notes: readonly DesignNote[],
+  scale: number,
 ): readonly PlacedNote[] {
+  const shrunk = (rect: Rect): Rect => scaled(rect, 1 / scale);
   const frameless = onlyRegion(index)?.id;
   const inset = frameless === undefined || isColumn === true ? 0 : domainPadding;
   const width = Math.max(leastWidth, bounds.width - 2 * inset);
-  const area = { ...bounds, x: bounds.x + inset, width, height: bounds.height - inset };
+  const area = shrunk({ ...bounds, x: bounds.x + inset, width, height: bounds.height - inset });
   const rectsOf = (wanted: ShapeKind): Rect[] =>
     [...shapes.values()].flatMap(({ id, kind, rect }) =>
-      kind === wanted && id !== frameless ? [rect] : [],
+      kind === wanted && id !== frameless ? [shrunk(rect)] : [],
     );
   const owned = notesAtOwners(
     notes.filter(({ on }) => on !== undefined),
@@ -69,12 +78,12 @@ function placeOnCanvas(
       area,
       cards: rectsOf('host'),
       frames: rectsOf('failure-domain'),
-      others: [...rectsOf('endpoint'), ...emptyRows.flatMap(({ slots }) => slots)],
-      ownerOf: (id) => ({
-        name: nameInLabel(index.topology, id),
-        rect: id === frameless ? undefined : shapes.get(id)?.rect,
-        isFrame: index.domains.has(id),
-      }),
+      others: [...rectsOf('endpoint'), ...emptyRows.flatMap(({ slots }) => slots.map(shrunk))],
+      ownerOf: (id) => {
+        const rect = id === frameless ? undefined : shapes.get(id)?.rect;
+        const name = nameInLabel(index.topology, id);
+        return { name, rect: rect && shrunk(rect), isFrame: index.domains.has(id) };
+      },
     },
   );
   const general = notesInRows(
@@ -88,5 +97,15 @@ function placeOnCanvas(
     rect: { ...note.rect, y: note.rect.y - lift },
   }));
   const byId = new Map([...lifted, ...owned].map((note) => [note.id, note]));
-  return notes.flatMap(({ id }) => byId.get(id) ?? []);
+  return notes
+    .flatMap(({ id }) => byId.get(id) ?? [])
+    .map((note) => ({
+      ...note,
+      rect: scaled(note.rect, scale),
+      leader: note.leader.map(({ x, y }) => ({ x: x * scale, y: y * scale })),
+    }));
+}
+
+function scaled({ x, y, width, height }: Rect, by: number): Rect {
+  return { x: x * by, y: y * by, width: width * by, height: height * by };
 }

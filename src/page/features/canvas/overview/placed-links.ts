@@ -1,6 +1,7 @@
 import { canvasPath } from '../../../../design/layout/link-path.ts';
 import type { RouteEnd } from '../../../../design/layout/route-link.ts';
-import type { CanvasLink, LinkEnd } from '../scene/links.ts';
+import type { LinkEnd } from '../scene/lines.ts';
+import type { CanvasLink } from '../scene/links.ts';
 import type { Placed } from './placed.ts';
 
 export interface PlacedLink {
@@ -19,7 +20,7 @@ export function placeLinks(placed: Placed, links: readonly CanvasLink[]): Placed
     const last = known.get(link);
     if (last !== undefined && sameEnd(last.from, from) && sameEnd(last.to, to))
       return [last.placed];
-    const [way] = canvasPath(from, to, link.data?.kind, link.data?.lane);
+    const [way] = canvasPath(from, to, link.data?.kind, link.data?.lane, link.data?.detour);
     const made = { link, way, path: new Path2D(way) };
     known.set(link, { from, to, placed: made });
     return [made];

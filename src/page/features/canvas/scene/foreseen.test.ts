@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { applyCommand } from '../../../../design/commands/apply.ts';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { hitDomain } from '../../../../design/layout/hit.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
-import { additionTo } from '../../../store/plan-addition.ts';
+import { additionTo, applyAddition } from '../../../store/plan-addition.ts';
 import type { PaletteItem } from '../../../store/session-store.ts';
 import { layoutWithGaps, foresee } from './foreseen.ts';
 
@@ -16,7 +15,10 @@ function dragged(design: TopologyBuilder, item: PaletteItem) {
   const built = design.build();
   const hosts = built.hosts.map((host) => ({ ...host, addresses: [] }));
   const index = indexTopology({ ...built, hosts });
-  const result = applyCommand(index.topology, additionTo(index, item, {}, () => true).command);
+  const result = applyAddition(
+    index.topology,
+    additionTo(index, item, {}, () => true),
+  );
   if (!result.ok) throw new Error(result.reason.text.en);
   return foresee(index, drawn(design).layout, indexTopology(result.topology));
 }

@@ -3,6 +3,7 @@ import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
 import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
 import type { Position, Rect } from '../../../../design/layout/rect.ts';
 import { possibleHolders } from '../../../../picture/drawn/flows.ts';
+import { marginOf } from '../../../../picture/drawn/layer-labels.ts';
 import { membershipId } from '../../../store/membership.ts';
 import { layoutWithEmptyRows, type EmptyRow } from './empty-rows.ts';
 import { compareTopologies, type Mark } from './preview.ts';
@@ -31,10 +32,16 @@ export interface Foreseen extends Omit<LayoutWithGaps, 'unsure'> {
   readonly shift: Position;
 }
 
-export function foresee(before: TopologyIndex, shown: Layout, index: TopologyIndex): Foreseen {
+/** @param left where the palette ends on the canvas */
+export function foresee(
+  before: TopologyIndex,
+  shown: Layout,
+  index: TopologyIndex,
+  left = -Infinity,
+): Foreseen {
   const layOut = shown.isColumn === true ? layoutInColumn : layoutTopology;
   const { layout, emptyRows } = layoutWithGaps(index, layOut);
-  const shift = shiftOnto(shown, layout);
+  const shift = shiftOnto(shown, layout, left);
   const moved = (rect: Rect): Rect => ({ ...rect, x: rect.x + shift.x, y: rect.y + shift.y });
   const shapes = new Map(
     Array.from(layout.shapes, ([id, shape]) => [
@@ -52,7 +59,7 @@ export function foresee(before: TopologyIndex, shown: Layout, index: TopologyInd
 }
 
 /** Keeps the middle of the drawing, and the height of most cards. A column grows downwards. */
-function shiftOnto(shown: Layout, next: Layout): Position {
+function shiftOnto(shown: Layout, next: Layout, left: number): Position {
   if (shown.shapes.size === 0 || shown.isColumn === true) return { x: 0, y: 0 };
   const rises = Array.from(shown.shapes.values())
     .flatMap(({ id, kind, rect }) => {
@@ -61,7 +68,12 @@ function shiftOnto(shown: Layout, next: Layout): Position {
     })
     .toSorted((a, b) => a - b);
   const middle = ({ bounds }: Layout): number => bounds.x + bounds.width / 2;
-  return { x: Math.round(middle(shown) - middle(next)), y: rises[rises.length >> 1] ?? 0 };
+  // The names of the rows do not go under the palette.
+  const least = Math.min(left, marginOf(shown.bounds)) - marginOf(next.bounds);
+  return {
+    x: Math.round(Math.max(least, middle(shown) - middle(next))),
+    y: rises[rises.length >> 1] ?? 0,
+  };
 }
 
 function marksOf(before: TopologyIndex, after: TopologyIndex): ReadonlyMap<string, Mark> {

@@ -1,8 +1,13 @@
 import { storedLinkId } from '../../../../design/graph/device-cards.ts';
 import { membersUsedBy, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import type { Layout, Shape } from '../../../../design/layout/layout-topology.ts';
-import type { LinkLane } from '../../../../design/layout/link-path.ts';
+import {
+  componentRows,
+  type Layout,
+  type Shape,
+} from '../../../../design/layout/layout-topology.ts';
+import { detourOf, type Detour, type LinkLane } from '../../../../design/layout/link-path.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
+import type { RouteEnd } from '../../../../design/layout/route-link.ts';
 import { canvasLanes } from '../../../../picture/drawn/canvas-lanes.ts';
 import { flowsOf, possibleHolders } from '../../../../picture/drawn/flows.ts';
 import { balancersFormOne } from '../../../../picture/drawn/joined-balancers.ts';
@@ -43,7 +48,13 @@ export interface Line {
 export interface DrawnLines {
   readonly lines: readonly Line[];
   readonly lanes: ReadonlyMap<string, LinkLane>;
+  readonly detours: ReadonlyMap<string, Detour>;
 }
+
+export type LinkEnd = { host: string | undefined; first: boolean; last: boolean };
+
+/** More detours would take too long to find, and could not be told apart. */
+const mostDetours = 40;
 
 /** Cached, because the selection changes more often than the design. */
 const known = new WeakMap<Layout, { readonly index: TopologyIndex; readonly drawn: DrawnLines }>();
@@ -57,7 +68,8 @@ export function drawnLines(index: TopologyIndex, layout: Layout): DrawnLines {
     ...membershipLines(index),
     ...peerLines(index, layout),
   ].filter(({ from, to }) => shapes.has(from) && shapes.has(to));
-  const drawn = { lines, lanes: lanesOf(index, layout, lines) };
+  const lanes = lanesOf(index, layout, lines);
+  const drawn = { lines, lanes, detours: detoursOf(index, layout, lines, lanes) };
   known.set(layout, { index, drawn });
   return drawn;
 }
@@ -169,4 +181,44 @@ function lanesOf(
       return [{ id, source, target, standby, kind: kind === 'stores-in' ? 'etcd' : 'request' }];
     }),
   );
+}
+
+export function linkEndOf(index: TopologyIndex, layout: Layout, id: string): LinkEnd {
+  const host = index.components.get(id)?.host;
+  if (host === undefined || !layout.shapes.has(host)) {
+    return { host: undefined, first: true, last: true };
+  }
+  const rows = componentRows(index, host);
+  return { host, first: rows[0]?.id === id, last: rows.at(-1)?.id === id };
+}
+
+/** Leads the lines of a moved card around the other cards, and other lines around the moved card. */
+function detoursOf(
+  index: TopologyIndex,
+  layout: Layout,
+  lines: readonly Line[],
+  lanes: ReadonlyMap<string, LinkLane>,
+): ReadonlyMap<string, Detour> {
+  const detours = new Map<string, Detour>();
+  const moved = Object.keys(index.topology.layout).flatMap((id) =>
+    index.domains.has(id) ? [] : (layout.shapes.get(id)?.rect ?? []),
+  );
+  if (moved.length === 0) return detours;
+  const cards = [...layout.shapes.values()].flatMap(({ kind, rect }) =>
+    kind === 'host' || kind === 'endpoint' ? [rect] : [],
+  );
+  const endAt = (id: string): RouteEnd | undefined => {
+    const { host = id, first, last } = linkEndOf(index, layout, id);
+    const [shape, card] = [layout.shapes.get(id)?.rect, layout.shapes.get(host)?.rect];
+    return shape && card && { shape, card, first, last };
+  };
+  for (const { id, kind, ...line } of lines) {
+    if (detours.size === mostDetours) break;
+    const [from, to] = [endAt(line.from), endAt(line.to)];
+    if (from === undefined || to === undefined || from.card === to.card) continue;
+    const avoided = moved.includes(from.card) || moved.includes(to.card) ? cards : moved;
+    const detour = detourOf({ from, to, kind, lane: lanes.get(id) }, avoided, cards);
+    if (detour !== undefined) detours.set(id, detour);
+  }
+  return detours;
 }

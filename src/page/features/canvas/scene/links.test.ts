@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import { canvasPath, spotsOnPath } from '../../../../design/layout/link-path.ts';
+import { overlaps, type Rect } from '../../../../design/layout/rect.ts';
+import type { RouteEnd } from '../../../../design/layout/route-link.ts';
+import { passesBehind } from '../../../../design/layout/way-around.ts';
 import { templateById } from '../../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { membershipId } from '../../../store/membership.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
+import type { LinkEnd } from './lines.ts';
 import { elementOfLine, projectLinks, type CanvasLink } from './links.ts';
 
 function linksOf(document: Topology, ...selected: string[]): CanvasLink[] {
@@ -27,6 +32,50 @@ const kinds = (links: readonly CanvasLink[]): Record<string, number> => {
   }
   return counts;
 };
+
+describe('the lines around a card on free space', () => {
+  const stacked = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+  const external = topology()
+    .controlPlanes(3)
+    .externalEtcd(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .build();
+  const places = [-420, -200, 30, 250, 470, 700].flatMap((x) =>
+    [-220, -20, 130, 300, 480, 700].map((y) => ({ x, y })),
+  );
+
+  it.each([
+    ['stacked', stacked],
+    ['external', external],
+  ])('pass behind no card, with %s etcd', (_name, design) => {
+    const behind = design.hosts.flatMap(({ id }) =>
+      places.flatMap((place) => {
+        const moved = { ...design, layout: { [id]: place } };
+        const { shapes } = layoutTopology(indexTopology(moved));
+        const rectOf = (shape: string): Rect => shapes.get(shape)!.rect;
+        const cards = [...design.hosts, ...design.endpoints].map((each) => each.id);
+        const { x, y, width, height } = rectOf(id);
+        const room = { x: x - 30, y: y - 30, width: width + 60, height: height + 60 };
+        if (cards.some((card) => card !== id && overlaps(room, rectOf(card)))) return [];
+        const end = (shape: string, { host = shape, ...rest }: LinkEnd): RouteEnd => ({
+          ...rest,
+          shape: rectOf(shape),
+          card: rectOf(host),
+        });
+        return linksOf(moved).flatMap(({ source, target, data }) => {
+          const [from, to] = [end(source, data!.source), end(target, data!.target)];
+          const [path] = canvasPath(from, to, data!.kind, data!.lane, data!.detour);
+          return cards
+            .filter((card) => rectOf(card) !== from.card && rectOf(card) !== to.card)
+            .filter((card) => passesBehind(spotsOnPath(path), rectOf(card)))
+            .map((card) => `${id} at ${x},${y}: ${source} to ${target} behind ${card}`);
+        });
+      }),
+    );
+    expect(behind).toEqual([]);
+  });
+});
 
 describe('projectLinks', () => {
   it('draws forwarding links and VIP members, but no link inside a host', () => {

@@ -4,10 +4,10 @@ import type {
   PlayedScene,
 } from '../../../../verdict/analysis/scenario/played-scene.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { componentRows, type Layout } from '../../../../design/layout/layout-topology.ts';
-import type { LinkLane } from '../../../../design/layout/link-path.ts';
+import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Detour, LinkLane } from '../../../../design/layout/link-path.ts';
 import { depthOf } from './depth-of.ts';
-import { drawnLines, type LinkKind } from './lines.ts';
+import { drawnLines, linkEndOf, type LinkEnd, type LinkKind } from './lines.ts';
 import type { Mark } from './preview.ts';
 
 export type LinkData = {
@@ -16,6 +16,7 @@ export type LinkData = {
   element: string;
   /** Undefined if the link needs its own curve. */
   lane: LinkLane | undefined;
+  detour: Detour | undefined;
   standby: boolean;
   mark: Mark | undefined;
   played: PlayedLink | undefined;
@@ -32,8 +33,6 @@ export type LinkData = {
 export function elementOfLine(id: string): string {
   return id.split(' ', 1)[0] ?? id;
 }
-
-export type LinkEnd = { host: string | undefined; first: boolean; last: boolean };
 
 export type CanvasLink = Edge<LinkData, 'link'>;
 
@@ -54,7 +53,7 @@ export interface LinkInput {
 }
 
 export function projectLinks(input: LinkInput): CanvasLink[] {
-  const { lines, lanes } = drawnLines(input.index, input.layout);
+  const { lines, lanes, detours } = drawnLines(input.index, input.layout);
   const counts = new Map<LinkKind, number>();
   for (const { id, kind } of lines) {
     if (!lanes.has(id)) counts.set(kind, (counts.get(kind) ?? 0) + 1);
@@ -88,13 +87,14 @@ export function projectLinks(input: LinkInput): CanvasLink[] {
           kind: line.kind,
           element,
           lane: lanes.get(line.id),
+          detour: detours.get(line.id),
           standby: line.standby,
           mark,
           played,
           active,
           dense: !lanes.has(line.id) && (counts.get(line.kind) ?? 0) >= denseFrom,
-          source: endOf(input, line.from),
-          target: endOf(input, line.to),
+          source: linkEndOf(input.index, input.layout, line.from),
+          target: linkEndOf(input.index, input.layout, line.to),
         },
       },
     ];
@@ -104,13 +104,4 @@ export function projectLinks(input: LinkInput): CanvasLink[] {
 /** The process on the member that holds the address of an endpoint. */
 function processOf(kind: LinkKind): 'keepalived' | 'kube-vip' | undefined {
   return kind === 'vrrp' ? 'keepalived' : kind === 'kube-vip' ? 'kube-vip' : undefined;
-}
-
-function endOf({ index, layout }: LinkInput, id: string): LinkEnd {
-  const host = index.components.get(id)?.host;
-  if (host === undefined || !layout.shapes.has(host)) {
-    return { host: undefined, first: true, last: true };
-  }
-  const rows = componentRows(index, host);
-  return { host, first: rows[0]?.id === id, last: rows.at(-1)?.id === id };
 }

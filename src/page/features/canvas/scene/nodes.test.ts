@@ -46,6 +46,16 @@ const document = topology()
   .build();
 
 describe('projectNodes', () => {
+  it('tells screen readers that a card is selected if its only component is', () => {
+    const told = (id: string): string[] =>
+      project(document, { selection: new Set([id]) })
+        .filter(({ domAttributes: aria }) => aria?.['aria-selected'] && !aria['aria-hidden'])
+        .map((node) => node.id);
+    const { loadBalancers, controlPlanes } = indexTopology(document);
+    expect(told(loadBalancers[0]!.id)).toEqual([loadBalancers[0]!.host]);
+    expect(told(controlPlanes[0]!.id)).toEqual([controlPlanes[0]!.id]);
+  });
+
   it('lists every parent before its children', () => {
     const nodes = project(document);
     const at = new Map(nodes.map(({ id }, position) => [id, position]));

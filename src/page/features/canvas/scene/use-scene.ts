@@ -1,7 +1,6 @@
 import { useCallback, useMemo, useState } from 'react';
 import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import { isSketch } from '../../../../design/graph/sketch.ts';
-import type { PlacedNote } from '../../../../picture/drawn/note-places.ts';
 import { sceneAtRest } from '../../../../verdict/analysis/scenario/scene-at-rest.ts';
 import type { Diagnostic } from '../../../../verdict/diagnostics/diagnostic.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
@@ -20,7 +19,7 @@ import {
 import { layerLabels, marginOf, type LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { scenarioOf } from '../../../store/simulation.ts';
-import { usePlacedNotes } from '../notes/use-placed-notes.ts';
+import { usePlacedNotes, type NotesAt } from '../notes/use-placed-notes.ts';
 import { compareScene, type ComparedMove, type ComparedScene } from './compared.ts';
 import { describeLink } from './describe.ts';
 import { drawnRects } from './drawn-ids.ts';
@@ -50,7 +49,7 @@ export interface Scene {
   readonly restLabels: readonly LayerLabel[];
   /** What may exist, as far as anybody has said. */
   readonly unsure: readonly Unsure[];
-  readonly notes: readonly PlacedNote[];
+  readonly notesAt: NotesAt;
   readonly emptyRows: readonly EmptyRow[];
   /** Positions on the canvas of everything drawn, by id. */
   readonly rects: ReadonlyMap<string, Rect>;
@@ -197,7 +196,7 @@ export function useScene(foreseen?: Foreseen): Scene {
   const reading = useDocument((state) => state.readOnly);
   const unsure = preview === undefined && 'unsure' in drawn ? drawn.unsure : noneUnsure;
   const emptyRows = 'emptyRows' in shown ? shown.emptyRows : noRows;
-  const notes = usePlacedNotes(shown.index, shown.layout, emptyRows);
+  const notesAt = usePlacedNotes(shown.index, shown.layout, emptyRows);
   const rects = useMemo(() => {
     const all = drawnRects(shown.layout, shown.labels);
     for (const { fact, rect } of unsure) all.set(`unsure ${fact}`, rect);
@@ -206,9 +205,10 @@ export function useScene(foreseen?: Foreseen): Scene {
       const name = narrow ? row : { ...row, x: marginOf(shown.layout.bounds) };
       all.set(`empty ${kind}`, boundsOf([name, row]));
     }
-    for (const { id, rect } of notes) all.set(`note ${id}`, rect);
+    // At their usual size: the view follows these boxes, so they must not follow the zoom.
+    for (const { id, rect } of notesAt(1)) all.set(`note ${id}`, rect);
     return all;
-  }, [shown, unsure, emptyRows, notes, narrow]);
+  }, [shown, unsure, emptyRows, notesAt, narrow]);
   return {
     index,
     layout: drawn.layout,
@@ -216,7 +216,7 @@ export function useScene(foreseen?: Foreseen): Scene {
     labels: shown.labels,
     restLabels: drawn.labels,
     unsure,
-    notes,
+    notesAt,
     emptyRows,
     rects,
     nodes,

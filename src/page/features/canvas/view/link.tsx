@@ -9,7 +9,8 @@ import { CircleMinus, CirclePlus, CircleX, PencilLine, Scissors } from 'lucide-r
 import { memo, type ReactElement } from 'react';
 import { canvasPath } from '../../../../design/layout/link-path.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
-import type { CanvasLink, LinkEnd } from '../scene/links.ts';
+import type { LinkEnd } from '../scene/lines.ts';
+import type { CanvasLink } from '../scene/links.ts';
 import type { RouteEnd } from '../../../../design/layout/route-link.ts';
 import styles from './link.module.css';
 import { markerUrl } from './link-markers.tsx';
@@ -63,8 +64,8 @@ function LinkLine({
   const from = useEnd(source, data?.source);
   const to = useEnd(target, data?.target);
   if (from === undefined || to === undefined || data === undefined) return null;
-  const { kind, lane } = data;
-  const [path, labelX, labelY] = canvasPath(from, to, kind, lane);
+  const { kind, lane, detour } = data;
+  const [path, labelX, labelY] = canvasPath(from, to, kind, lane, detour);
   const state = selected === true || data.active ? 'active' : data.dense ? 'dense' : undefined;
   // On many parallel links, the signs would cover the links themselves.
   const mark = data.dense && state !== 'active' ? undefined : data.mark;
@@ -90,7 +91,9 @@ function LinkLine({
         interactionWidth={joins ? 0 : 16}
         {...(!joins && { markerEnd: markerUrl(kind, state === 'active' || data.mark === 'added') })}
       />
-      {lane !== undefined && !lane.falls && <path className={styles['bus']} d={busOf(path)} />}
+      {lane?.falls === false && detour === undefined && (
+        <path className={styles['bus']} d={busOf(path)} />
+      )}
       {Icon !== undefined && (
         <EdgeLabelRenderer>
           <span

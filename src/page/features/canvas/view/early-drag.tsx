@@ -1,0 +1,60 @@
+import { StickyNote } from 'lucide-react';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
+import type { Position } from '../../../../design/layout/rect.ts';
+import { kindTitle } from '../../../../design/model/kind-names.ts';
+import { addItem } from '../../../platform/react/addition.ts';
+import { kindFamilyOf, kindIcons } from '../../../platform/react/kind-icon.tsx';
+import { useSession, useText, useWorkspace } from '../../../platform/react/workspace.tsx';
+import { paletteKind, type PaletteKind } from '../../../store/place-item.ts';
+import { testIds } from '../../../ui/test-ids.ts';
+import styles from './empty-canvas.module.css';
+
+/** Follows and ends a drag from the palette while the canvas has not arrived. */
+export function EarlyDrag(): ReactElement {
+  const workspace = useWorkspace();
+  const ground = useRef<HTMLDivElement>(null);
+  const item = useSession((state) => state.draggedItem);
+  const [hand, setHand] = useState<Position | undefined>(undefined);
+  useEffect(() => {
+    const { session } = workspace;
+    const end = (): void => session.getState().set({ draggedItem: null });
+    const follow = ({ clientX: x, clientY: y }: PointerEvent): void =>
+      setHand(session.getState().draggedItem === null ? undefined : { x, y });
+    const drop = ({ clientX, clientY }: PointerEvent): void => {
+      const { draggedItem } = session.getState();
+      const isOver = document.elementFromPoint(clientX, clientY) === ground.current;
+      if (draggedItem !== null && isOver) addItem(workspace, draggedItem, {});
+      end();
+    };
+    const stop = new AbortController();
+    const { signal } = stop;
+    addEventListener('pointermove', follow, { signal });
+    addEventListener('pointerup', drop, { signal });
+    addEventListener('pointercancel', end, { signal });
+    addEventListener('keydown', ({ key }) => key === 'Escape' && end(), { signal });
+    return () => stop.abort();
+  }, [workspace]);
+  return (
+    <div ref={ground} className={styles['area']}>
+      {item !== null && hand !== undefined && <PlainCard kind={paletteKind(item)} at={hand} />}
+    </div>
+  );
+}
+
+/** Names only the kind, because the shapes and their layout come with the canvas. */
+function PlainCard({ kind, at }: { kind: PaletteKind; at: Position }): ReactElement {
+  const { language } = useText();
+  const Icon = kind === 'note' ? StickyNote : kindIcons[kind];
+  return (
+    <div
+      aria-hidden
+      className={styles['plainCard']}
+      style={{ left: at.x, top: at.y }}
+      data-family={kind === 'note' ? kind : kindFamilyOf(kind)}
+      data-testid={testIds.cardInHand}
+    >
+      <Icon size={20} />
+      {kind !== 'note' && <b>{kindTitle(kind, language)}</b>}
+    </div>
+  );
+}
