@@ -238,7 +238,7 @@ class PlainPicture {
 
   #paintOf(element: ParsedSvgElement, part: Part): SvgAttributes {
     const own = styleOf(element, ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'opacity']);
-    if (part === 'words') return { fill: this.#colours.labelGround, opacity: 0.5 };
+    if (part === 'words') return { fill: this.#colours.labelGround };
     const { fill, stroke } = part === 'box' ? this.#colours.box : this.#colours.node;
     return { fill, stroke, ...own };
   }

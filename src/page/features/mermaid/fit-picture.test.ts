@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
-import { fitPicture } from './fit-picture.ts';
+import { fitPicture, wantedHeight } from './fit-picture.ts';
 
 const room = { width: 750, height: 400 };
 const corner = { width: 136, height: 60 };
 
 it('centres a narrow picture at full height', () => {
   expect(fitPicture({ width: 400, height: 480 }, room, corner)).toMatchObject({
-    scale: 0.8,
+    whole: 0.8,
+    enlarged: undefined,
     left: 0,
     top: 0,
   });
@@ -20,7 +21,14 @@ it('keeps a picture clear of the controls', () => {
   expect(fitPicture({ width: 900, height: 200 }, room, corner)).toMatchObject({ left: 0, top: 60 });
 });
 
-it('keeps the text of a large picture readable', () => {
-  const { scale, whole } = fitPicture({ width: 900, height: 3_840 }, room, corner);
-  expect([Math.round(16 * scale), whole]).toEqual([10, 0.1]);
+it('shows a large picture whole, and offers a readable size', () => {
+  expect(fitPicture({ width: 900, height: 3_840 }, room, corner)).toMatchObject({
+    whole: 0.1,
+    enlarged: 0.8,
+  });
+});
+
+it('asks only for height that makes the picture larger', () => {
+  expect(wantedHeight({ width: 900, height: 999 }, 750)).toBe(566);
+  expect(wantedHeight({ width: 3_000, height: 1_000 }, 750)).toBe(266);
 });

@@ -1,35 +1,38 @@
 import type { Size } from '../../../design/layout/rect.ts';
 
 /** Below this scale, Mermaid's text of 16 px is hard to read. */
-const smallest = 0.4;
-/** The scale of a picture that has to scroll. */
-const readable = 0.65;
+const legible = 0.55;
+/** The scale of a picture that the user has enlarged. */
+const readable = 0.8;
 const largest = 1.15;
 const margin = 8;
 
 /** Where a picture is shown, and how large. */
 export interface PictureFit {
-  readonly scale: number;
   /** The scale at which all of the picture is visible. */
   readonly whole: number;
+  /** A scale at which its text can be read. Absent if it can be read as it is. */
+  readonly enlarged: number | undefined;
   /** Distances of the picture's frame from the edges of the room, in pixels. */
   readonly left: number;
   readonly top: number;
 }
 
-/**
- * Puts a picture beside or below the controls in the upper left corner, wherever it is larger.
- * A picture that would be too small to read is larger than its frame.
- */
+/** Puts a picture beside or below the controls in the upper left corner, wherever it is larger. */
 export function fitPicture(picture: Size, room: Size, corner: Size): PictureFit {
   const within = (left: number, top: number): PictureFit => {
     const across = (room.width - left - 2 * margin) / picture.width;
     const down = (room.height - top - 2 * margin) / picture.height;
     const whole = Math.max(0.01, Math.min(across, down, largest));
-    return { scale: whole < smallest ? readable : whole, whole, left, top };
+    return { whole, enlarged: whole < legible ? readable : undefined, left, top };
   };
   const [beside, below] = [within(corner.width, 0), within(0, corner.height)];
-  if (below.whole >= Math.max(beside.whole, smallest)) return below;
-  const isClear = (room.width - picture.width * beside.scale) / 2 >= corner.width;
+  if (below.whole >= beside.whole) return below;
+  const isClear = (room.width - picture.width * beside.whole) / 2 >= corner.width;
   return isClear ? { ...beside, left: 0 } : beside;
+}
+
+/** The height at which a picture is legible, or as large as the width lets it be. */
+export function wantedHeight(picture: Size, width: number): number {
+  return Math.ceil(picture.height * Math.min(legible, width / picture.width)) + 2 * margin;
 }

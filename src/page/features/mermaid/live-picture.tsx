@@ -1,5 +1,5 @@
 /* oxlint-disable jsx-a11y/no-noninteractive-tabindex -- what scrolls has to be reachable by keyboard */
-import { CircleDashed, Maximize, PencilRuler } from 'lucide-react';
+import { CircleDashed, ZoomIn, PencilRuler } from 'lucide-react';
 import { useCallback, useState, type ReactNode } from 'react';
 import type { Size } from '../../../design/layout/rect.ts';
 import { useNarrow } from '../../platform/react/narrow.ts';
@@ -10,7 +10,7 @@ import { EmptyState } from '../../ui/empty-state.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { maxAutoDrawnBoxes } from './diagram-text.ts';
-import { fitPicture } from './fit-picture.ts';
+import { fitPicture, wantedHeight } from './fit-picture.ts';
 import styles from './mermaid-panel.module.css';
 import { texts } from './texts.ts';
 import { usePicture, type PictureSource, type DecodedPicture } from './use-picture.ts';
@@ -63,11 +63,11 @@ interface FittedPictureProps {
   readonly label: string;
 }
 
-/** Fits a picture into its room. If its text would get too small, it scrolls instead. */
+/** Shows a picture whole. If its text is too small then, a button enlarges it, and it scrolls. */
 function FittedPicture({ picture: { url, size }, label }: FittedPictureProps): ReactNode {
   const t = useTexts(texts);
   const corner = useNarrow() ? noCorner : optionsCorner;
-  const [isWhole, setWhole] = useState(false);
+  const [isEnlarged, setEnlarged] = useState(false);
   const [room, setRoom] = useState<Size>();
   const watch = useCallback((frame: HTMLElement) => {
     const around = frame.parentElement ?? frame;
@@ -77,14 +77,16 @@ function FittedPicture({ picture: { url, size }, label }: FittedPictureProps): R
     measure();
     return () => observer.disconnect();
   }, []);
-  const { scale, whole, left, top } = fitPicture(size, room ?? size, corner);
-  const shown = isWhole ? whole : scale;
+  const { whole, enlarged, left, top } = fitPicture(size, room ?? size, corner);
+  const shown = isEnlarged ? (enlarged ?? whole) : whole;
   return (
     <>
+      {/* The frame is out of the flow, so this takes room from the text. */}
+      <div style={{ height: wantedHeight(size, (room ?? size).width) }} />
       <section
         ref={watch}
         className={styles['frame']}
-        style={{ left, top }}
+        style={{ left: shown > whole ? corner.width : left, top: shown > whole ? 0 : top }}
         aria-label={t('pictureRegion')}
         tabIndex={shown > whole ? 0 : -1}
       >
@@ -96,14 +98,14 @@ function FittedPicture({ picture: { url, size }, label }: FittedPictureProps): R
           height={Math.floor(size.height * shown)}
         />
       </section>
-      {scale > whole && (
-        <span className={styles['whole']}>
+      {enlarged !== undefined && (
+        <span className={styles['enlarge']}>
           <IconButton
-            icon={Maximize}
+            icon={ZoomIn}
             size="s"
-            label={t('whole')}
-            pressed={isWhole}
-            onClick={() => setWhole(!isWhole)}
+            label={t('enlarge')}
+            pressed={isEnlarged}
+            onClick={() => setEnlarged(!isEnlarged)}
           />
         </span>
       )}

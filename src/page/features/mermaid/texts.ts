@@ -17,7 +17,7 @@ export const texts = {
   pictureRegion: 'Diagram',
   pictureDescribed:
     '“{view}” diagram with {count} {count|box|boxes}. The Mermaid text has the same content',
-  whole: 'Show the whole diagram',
+  enlarge: 'Enlarge the diagram',
   drawing: 'Drawing the picture…',
   draw: 'Draw the picture',
   large: 'A diagram of {count} {count|box|boxes}',

@@ -21,7 +21,7 @@ export interface DecodedPicture {
 }
 
 export interface PictureState {
-  /** The latest successful picture. It can belong to an earlier text. */
+  /** The latest successful picture. It can belong to an earlier text of the same view. */
   readonly picture: DecodedPicture | null;
   /** Why the current text could not be drawn. */
   readonly error: Message | null;
@@ -46,6 +46,7 @@ export function usePicture(source: PictureSource | null): PictureState {
   const work = useRef<NewestOnly<PictureSource> | null>(null);
   // Mermaid blocks the page while it draws, so slow pictures wait for a longer pause in typing.
   const took = useRef(0);
+  const lastTitle = useRef<string>(undefined);
 
   useEffect(() => {
     const timed = async (wanted: PictureSource): Promise<Drawing> => {
@@ -72,6 +73,9 @@ export function usePicture(source: PictureSource | null): PictureState {
   const theme = source?.theme;
   useEffect(() => {
     if (title === undefined || text === undefined || theme === undefined) return undefined;
+    // Nobody types across views, so another view need not wait.
+    if (title !== lastTitle.current) took.current = 0;
+    lastTitle.current = title;
     const pause = Math.min(pauses.most, Math.max(pauses.least, 2 * took.current));
     const timer = setTimeout(() => work.current?.ask({ title, text, theme }), pause);
     return () => clearTimeout(timer);
@@ -82,5 +86,8 @@ export function usePicture(source: PictureSource | null): PictureState {
   }, [picture]);
 
   const isOfText = failure !== null && failure.source.text === text;
-  return { picture, error: isOfText ? failure.error : null };
+  return {
+    picture: picture?.source.title === title ? picture : null,
+    error: isOfText ? failure.error : null,
+  };
 }
