@@ -1,8 +1,9 @@
 import { describeToFill } from '../design/site/open-values.ts';
+import { drawShortView, firstViewOf } from '../picture/mermaid/short-view.ts';
 import { textsOf, describeConditional } from '../verdict/diagnostics/render.ts';
 import { checkDesign } from '../verdict/diagnostics/run.ts';
 import { describeUnknown } from '../verdict/diagnostics/unknown-facts.ts';
-import { svgMarkup } from '../format/svg-element.ts';
+import { svgMarkup, type SvgElement } from '../format/svg-element.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import {
   inTurn,
@@ -58,11 +59,14 @@ export interface DesignPage {
   /** The notes of the design, and the verdict. */
   readonly lead: readonly Block[];
   readonly picture: {
+    readonly drawing: SvgElement;
     readonly svg: string;
     readonly width: number;
     readonly height: number;
     readonly description: string;
   };
+  /** A Mermaid text, for readers of Markdown. */
+  readonly diagram: string;
   /** Other notes, what if, addresses and connections. */
   readonly tables: readonly Block[];
   readonly problems: readonly Block[];
@@ -87,6 +91,7 @@ export function designPage(index: TopologyIndex, language: Language): DesignPage
       caption.verdict !== '' && spaced(strongText(caption.verdict), inTurn(texts.sentences, more)),
     ),
     picture: pictureOf(index, caption, language),
+    diagram: drawShortView(index, firstViewOf(index), { language, components: false }).text,
     tables: blocksOf(
       ownedNoteBlocks(index.topology),
       works &&
@@ -121,6 +126,7 @@ function pictureOf(
   });
   const { width, height } = picture.attributes;
   return {
+    drawing: picture,
     svg: svgMarkup(picture),
     width: Number(width),
     height: Number(height),

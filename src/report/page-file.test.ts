@@ -16,7 +16,11 @@ it.each(['markdown', 'html', 'asciidoc', 'hugo'] as const)('has the whole page a
   expect(fileOf(format)).toMatch(
     /Survives any one host or zone[^]*What if[^]*10\.0\.0\.10:6443[^]*Open problems[^]*1 May 2026.*example\.org/,
   );
-  expect(fileOf(format)).toContain('data:image/svg+xml;base64,');
+  expect(fileOf(format).includes('data:image/svg+xml;base64,')).toBe(format !== 'markdown');
+});
+
+it('draws the design in Markdown with Mermaid, which GitHub shows', () => {
+  expect(fileOf('markdown')).toMatch(/^```mermaid\nflowchart LR\n[^`]*master-1[^`]*\n```$/m);
 });
 
 it('lets no note become a shortcode, a directive or an element', () => {

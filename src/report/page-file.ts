@@ -12,8 +12,7 @@ import { footLine, type PageFoot } from './formatted-page.ts';
 
 export type PageFormat = 'markdown' | 'html' | 'asciidoc' | 'hugo';
 
-/** The picture of a page as a `data:` address. */
-export function pictureAddress({ picture }: DesignPage): string {
+function pictureAddress({ picture }: DesignPage): string {
   return `data:image/svg+xml;base64,${base64.encode(utf8ToBytes(picture.svg))}`;
 }
 
@@ -28,11 +27,11 @@ export function designPageFile(
   carried?: string,
 ): string {
   const { language, title, lead, picture, tables, problems } = page;
-  const shown: Block = {
-    kind: 'picture',
-    source: pictureAddress(page),
-    alternative: picture.description,
-  };
+  // GitHub draws Mermaid, but shows no picture that is inside the file.
+  const shown: Block =
+    format === 'markdown'
+      ? { kind: 'code', syntax: 'mermaid', text: page.diagram }
+      : { kind: 'picture', source: pictureAddress(page), alternative: picture.description };
   const body = blocksOf(lead, shown, tables, problems, paragraph(footLine(foot)));
   const titled = [heading(1, title), body];
   switch (format) {

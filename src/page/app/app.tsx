@@ -9,6 +9,7 @@ import {
 } from '../platform/react/workspace.tsx';
 import { PartBoundary } from '../ui/lazy-part.tsx';
 import { LiveRegion } from '../ui/live-region.tsx';
+import { followPrinting } from './printing.ts';
 import { whenWhole } from './when-whole.ts';
 import { leaveFirstLook } from '../platform/first-look/leave.ts';
 import { isApplePlatform } from '../ui/shortcut.ts';
@@ -76,6 +77,7 @@ export function App({ services, actions }: AppProps): ReactNode {
   useEffect(() => {
     leaveFirstLook((design) => whenWhole(workspace, design));
     const stopClipboard = followClipboard(workspace);
+    const stopPrinting = followPrinting(workspace);
     // Start this late: the code for the assessment is large and would delay the canvas.
     const stopAssessing = assessContinuously(workspace);
     // Preload these dialogs, because users type into them immediately.
@@ -85,6 +87,7 @@ export function App({ services, actions }: AppProps): ReactNode {
     }, 1000);
     return () => {
       stopClipboard();
+      stopPrinting();
       stopAssessing();
       clearTimeout(soon);
     };

@@ -18,6 +18,7 @@ import { copyDocument } from '../../platform/react/copy-document.ts';
 import { copyShared } from '../../platform/react/copy-shared.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import type { VersionStorage } from '../../platform/version-storage.ts';
+import { printPage } from '../printing.ts';
 import type { Services } from '../services.ts';
 import { components, content, opens } from './action-helpers.ts';
 import { runTask } from './long-task.ts';
@@ -64,8 +65,7 @@ export const outputActions = ({ language, versions }: Services) =>
       shortcuts: ['Mod+P'],
       worksInText: true,
       needs: [content],
-      run: async (workspace) =>
-        (await import('../../features/export/print-page.ts')).printPage(workspace),
+      run: printPage,
     },
     'copy-mermaid': {
       icon: ClipboardCopy,

@@ -10,8 +10,6 @@ import { topologyIndex, type Workspace } from '../../platform/react/workspace.ts
 
 const texts = localizedTexts({
   failed: 'The page could not be written: {error}. The design is unchanged.',
-  inside:
-    'The picture is inside the file, and GitHub does not show such pictures. Use Mermaid or the SVG there.',
 });
 
 const fileTypes = {
@@ -36,7 +34,6 @@ export async function downloadPage(
     const text = designPageFile(format, page, pageFoot(topology, language), carried?.word);
     saveFile(`${fileSlug(topology.metadata.name, 'design')}.${extension}`, text, type);
     for (const note of notes) notify('warning', note);
-    if (format === 'markdown') notify('info', message(texts.inside));
   } catch (error) {
     notify('error', message(texts.failed, { error: String(error) }));
   }

@@ -69,7 +69,7 @@ export function ExportPopover(): ReactNode {
         <Way
           icon={File}
           name={t('document.name')}
-          about={t('document.about')}
+          about={t(format === 'markdown' ? 'document.withMermaid' : 'document.about')}
           button={{
             children: t('download'),
             disabled,

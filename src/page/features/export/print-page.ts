@@ -1,42 +1,48 @@
+import { hasContent } from '../../../design/model/has-content.ts';
 import { message, type Language } from '../../../design/model/message.ts';
 import { heading, type Block } from '../../../report/blocks/block.ts';
 import { spansOf, type Inline } from '../../../report/blocks/inline.ts';
-import { pictureAddress } from '../../../report/page-file.ts';
+import { designPage } from '../../../report/design-page.ts';
+import type { SvgElement } from '../../../format/svg-element.ts';
 import { pageFoot } from '../../platform/formatted-design.ts';
-import { runJob } from '../../platform/jobs/client.ts';
-import type { Workspace } from '../../platform/react/workspace.tsx';
+import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 import styles from './print.module.css';
 
 const failed = { en: 'The page could not be written: {error}. The design is unchanged.' };
 
 let paper: HTMLElement | undefined;
 
-/** Prints the page for Word. While its sheet is in the document, a printer gets nothing else. */
-export async function printPage(workspace: Workspace): Promise<void> {
-  const { topology } = workspace.document.getState();
-  const { language, notify } = workspace.session.getState();
+/**
+ * Gives the printer the page for Word and nothing else. A browser does not wait once it has begun
+ * to print, so the page is written here and not in the worker, and its picture is no image to load.
+ */
+export function layPaper({ document: design, session }: Workspace): void {
+  const { topology } = design.getState();
+  const { language, notify } = session.getState();
+  paper?.remove();
+  if (!hasContent(topology)) return;
   try {
-    const page = await runJob('documentPage', { topology, language });
-    const picture = new Image();
-    picture.src = pictureAddress(page);
-    picture.alt = page.picture.description;
-    // The browser does not wait for pictures when it prints.
-    await picture.decode();
+    const page = designPage(topologyIndex(topology), language);
     const shown = (blocks: readonly Block[]) => blocks.map((block) => nodeOf(block, language));
-    paper?.remove();
     paper = element('article', [
       ...shown([heading(1, page.title), ...page.lead]),
-      picture,
+      drawingOf(page.picture.drawing),
       ...shown([...page.tables, ...page.problems]),
       element('small', [pageFoot(topology, language).date]),
     ]);
     paper.className = styles['paper'] ?? '';
     document.body.append(paper);
     addEventListener('afterprint', () => paper?.remove(), { once: true });
-    print();
   } catch (error) {
     notify('error', message(failed, { error: String(error) }));
   }
+}
+
+function drawingOf({ name, attributes, children }: SvgElement): Node {
+  const made = document.createElementNS('http://www.w3.org/2000/svg', name);
+  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, String(value));
+  made.append(...children.map((child) => (typeof child === 'string' ? child : drawingOf(child))));
+  return made;
 }
 
 function element(tag: string, children: readonly (Node | string)[]): HTMLElement {

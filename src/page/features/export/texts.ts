@@ -41,6 +41,7 @@ export const texts = {
   document: {
     name: 'Document',
     about: 'The same page as a file',
+    withMermaid: 'The same page, with Mermaid',
     format: 'Document format',
     review: 'Design review',
   },
