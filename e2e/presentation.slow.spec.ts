@@ -21,7 +21,7 @@ function slideOf(id: string): Slide {
 const progress = (number: number, of: number): RegExp =>
   whole('presentation:progress', { number, of });
 
-const detailsOf = (id: string): string => label(tellSlide(index, slideOf(id)).outcome);
+const detailsOf = (id: string): string => label(tellSlide(index, slideOf(id)).effect ?? { en: id });
 const titleOf = (id: string): string => label(tellSlide(index, slideOf(id)).title);
 
 test('works by keyboard alone, from start to end', async ({ designer }) => {

@@ -12,7 +12,11 @@ import { tellSlide } from './tell-slide.ts';
 
 const wordsOf = ({ name, children }: SvgElement): readonly string[] =>
   children.flatMap((child) =>
-    typeof child === 'string' ? (name === 'text' ? [child] : []) : wordsOf(child),
+    typeof child === 'string'
+      ? name === 'text' || name === 'tspan'
+        ? [child]
+        : []
+      : wordsOf(child),
   );
 
 function slideOf(index: TopologyIndex, id: string): SvgElement {
@@ -32,10 +36,15 @@ it('contains title, effect and number as real text, and the details as a descrip
       'The API keeps working',
       'vip · moved to lb-2',
       'master-3',
-      'One load balancer is lost. Requests hang for up to 4 s. Until lb-1 returns, the next failure can stop the API.',
+      'One load balancer is lost.',
+      ' Requests hang for up to 4 s.',
+      'Until lb-1 returns, the next failure can stop the API.',
       '2 / 7',
       'prod',
     ]),
+  );
+  expect(svgMarkup(slide)).toMatch(
+    /"bold"[^>]*>\nOne load balancer is lost.\n<tspan font-weight="normal">/,
   );
   expect(svgMarkup(slide)).toMatch(
     /<desc>The API serves .* [\d.–]+ s: vip moves from lb-1 to lb-2/,
@@ -69,8 +78,13 @@ describe('any design', () => {
           const markup = svgMarkup(picture);
           expect(parseSvg(markup)).toBeDefined();
           expect(markup).not.toMatch(/NaN|Infinity|undefined/);
-          const last = renderMessage(told.outcome, 'en').split(' ').at(-1) ?? '';
-          expect(wordsOf(picture).join(' ')).toContain(last);
+          for (const text of [told.lost, told.effect, told.note].filter(
+            (each) => each !== undefined,
+          )) {
+            expect(wordsOf(picture).join(' ')).toContain(
+              renderMessage(text, 'en').split(' ').at(-1),
+            );
+          }
         }
       }),
       { numRuns: 25 },

@@ -8,6 +8,7 @@ import {
   semicolon,
   type Language,
   type Localized,
+  type Message,
 } from '../../design/model/message.ts';
 import { pictureColours } from '../drawn/colours.ts';
 import { drawPicture, pictureFonts } from '../drawn/draw-picture.ts';
@@ -72,7 +73,8 @@ export function slidePicture(
 ): SvgElement {
   const colours = pictureColours[theme];
   const { ground, text, muted } = colours;
-  const say = (each: Parameters<typeof renderMessage>[0]): string => renderMessage(each, language);
+  const say = (each: Message | undefined): string =>
+    each === undefined ? '' : renderMessage(each, language);
   const title = plainText(say(told.title));
   const separator = inLanguage(semicolon, language);
   const steps = told.steps.map(say).join(separator);
@@ -80,7 +82,8 @@ export function slidePicture(
 
   const head = [
     ...linesOf(say(told.result), room, { size: 52, bold: true }, colours[told.tone]),
-    ...linesOf(say(told.outcome), room, { size: 28 }, text),
+    ...withLead(say(told.lost), say(told.effect), text),
+    ...linesOf(say(told.note), room, { size: 28 }, text),
     ...linesOf(steps, room, { size: 24 }, muted),
   ];
   const number = message(placeText, { number: place.number, of: place.of });
@@ -118,6 +121,8 @@ interface Line extends TextStyle {
   readonly text: string;
   readonly fill: string;
   readonly height: number;
+  /** The text in normal weight that follows a bold one. */
+  readonly rest?: string;
 }
 
 /** The first line of a text has more space above it. */
@@ -131,6 +136,16 @@ function linesOf(text: string, width: number, style: TextStyle, fill: string): r
   }));
 }
 
+/** A bold sentence, and the text that follows it on the same line. */
+function withLead(lead: string, text: string, fill: string): readonly Line[] {
+  let left = plainText(lead);
+  return linesOf(`${lead} ${text}`, room, { size: 28, bold: true }, fill).map((line) => {
+    const strong = line.text.slice(0, left.length);
+    left = left.slice(strong.length).trimStart();
+    return Object.assign(line, { text: strong, rest: line.text.slice(strong.length) });
+  });
+}
+
 function heightOf(lines: readonly Line[]): number {
   return lines.reduce((sum, { height }) => sum + height, 0);
 }
@@ -142,7 +157,7 @@ function write(
   anchor?: 'end',
 ): readonly SvgElement[] {
   let y = top;
-  return lines.map(({ text, size, bold, fill, height }) => {
+  return lines.map(({ text, rest = '', size, bold, fill, height }) => {
     y += height;
     const attributes = {
       x,
@@ -152,6 +167,7 @@ function write(
       'text-anchor': anchor,
       fill,
     };
-    return svgElement('text', attributes, text);
+    const plain = rest === '' ? [] : [svgElement('tspan', { 'font-weight': 'normal' }, rest)];
+    return svgElement('text', attributes, text, ...plain);
   });
 }

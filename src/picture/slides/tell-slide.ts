@@ -1,17 +1,13 @@
 import { durationText } from '../../verdict/analysis/duration-text.ts';
 import { explainScenario, explainSteps } from '../../verdict/analysis/scenario/explain-scenario.ts';
-import {
-  tellFailure,
-  detailsOf,
-  type FailureHeadline,
-} from '../../verdict/analysis/scenario/tell-failure.ts';
+import { tellFailure, type FailureHeadline } from '../../verdict/analysis/scenario/tell-failure.ts';
 import { spokenName } from '../../verdict/analysis/scenario/explain/names.ts';
 import { stepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
 import type { ScenarioReport } from '../../verdict/analysis/scenario/scenario-report.ts';
 import { scenarioAfter } from '../../verdict/analysis/scenario/scenario-steps.ts';
 import type { Scenario } from '../../verdict/analysis/verdict.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { asSentences } from '../../verdict/statement/statement.ts';
 import type { Slide } from './slides.ts';
@@ -26,8 +22,12 @@ export interface ToldSlide {
   /** The first line: the result of the failure, or the verdict. */
   readonly result: Message;
   readonly tone: 'good' | 'bad' | 'open';
-  /** What is lost, for how long, and what may fail next. Can be empty. */
-  readonly outcome: Message;
+  /** What is lost, which is set in bold. Absent if nothing is. */
+  readonly lost: Message | undefined;
+  /** For how long, on the same line. */
+  readonly effect: Message | undefined;
+  /** The next line: what may fail next, or when the API is back. */
+  readonly note: Message | undefined;
   /** One clause per step of a saved scenario. */
   readonly steps: readonly Message[];
   /** VIP moves and interruptions, with their durations. */
@@ -55,17 +55,16 @@ export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
     scenario,
     report,
     ...words,
-    ...(name && { title: name, outcome: message(texts.named, { name, details: words.outcome }) }),
+    ...(name && { title: name, lost: message(texts.named, { name, details: words.lost ?? '' }) }),
     steps: name === undefined ? [] : steps.map((step) => stepClause(index, step)),
     times: distinct(reports.flatMap((each) => timesOf(index, each))),
   };
 }
 
-type Words = Pick<ToldSlide, 'title' | 'result' | 'tone' | 'outcome'>;
+type Words = Pick<ToldSlide, 'title' | 'result' | 'tone' | 'lost' | 'effect' | 'note'>;
 
-function failureWords(told: FailureHeadline): Words {
-  const { sentence, result, works } = told;
-  return { title: sentence, result, tone: works ? 'good' : 'bad', outcome: detailsOf(told) };
+function failureWords({ sentence, result, works, what, effect, note }: FailureHeadline): Words {
+  return { title: sentence, result, tone: works ? 'good' : 'bad', lost: what, effect, note };
 }
 
 const tones = {
@@ -79,8 +78,9 @@ const tones = {
 function intactWords(index: TopologyIndex): Words {
   const { sentence, otherwise, notes, state } = sayVerdict(index);
   const more = otherwise === undefined ? notes : [otherwise, ...notes];
-  const outcome = more.length === 0 ? verbatim('') : asSentences(more);
-  return { title: sentence, result: sentence, tone: tones[state], outcome };
+  const note = more.length === 0 ? undefined : asSentences(more);
+  const tone = tones[state];
+  return { title: sentence, result: sentence, tone, lost: undefined, effect: undefined, note };
 }
 
 function timesOf(index: TopologyIndex, { sides }: ScenarioReport): Message[] {

@@ -120,6 +120,7 @@ export const texts = {
     cutOff: 'isolated',
     cutFrom: 'disconnected from {names}',
     took: 'after {time}',
+    takesOver: 'takes over',
     why: {
       failed: 'failed',
       above: 'down because {about} failed',

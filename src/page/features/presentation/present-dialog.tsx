@@ -111,8 +111,12 @@ function SlideList({ all, slides, shown }: SlideListProps): ReactElement {
   };
   return (
     <ol aria-label={t(shown ? 'shown' : 'others')}>
-      {told.map(({ slide, title: headline, report, outcome }, at) => {
+      {told.map(({ slide, title: headline, report, lost, effect, note }, at) => {
         const title = say(headline);
+        // Only a name of its own does not say what is lost.
+        const details = [slide.name && lost, effect, note].flatMap((each) =>
+          each ? say(each) : [],
+        );
         return (
           <li key={slide.id} className={styles['row']}>
             <span className={styles['number']}>{shown ? at + 1 : ''}</span>
@@ -130,7 +134,7 @@ function SlideList({ all, slides, shown }: SlideListProps): ReactElement {
                   size={14}
                   label={t(`state.${report.api}`)}
                 />
-                <span>{say(outcome)}</span>
+                <span>{details.join(' ')}</span>
               </span>
             </span>
             {shown && (

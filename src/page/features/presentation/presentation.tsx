@@ -54,6 +54,9 @@ export function Presentation(): ReactElement {
   };
   if (slide === undefined) return <></>;
   const title = say(slide.title);
+  const [lost, effect, note] = [slide.lost, slide.effect, slide.note].map((each) =>
+    each === undefined ? '' : say(each),
+  );
   const Sign = signs[slide.tone];
   const progress = t('progress', { number: at + 1, of: slides.length });
   return (
@@ -73,7 +76,9 @@ export function Presentation(): ReactElement {
             <Sign viewBox="0 0 24 24" aria-hidden />
             {say(slide.result)}
           </h2>
-          <p className={styles['outcome']}>{say(slide.outcome)}</p>
+          <p className={styles['outcome']}>
+            <b>{lost}</b> {effect} <span>{note}</span>
+          </p>
           {slide.steps.length > 0 && (
             <p className={styles['steps']}>{slide.steps.map(say).join(t('separator'))}</p>
           )}
@@ -115,7 +120,7 @@ export function Presentation(): ReactElement {
           </nav>
         </footer>
         <VisuallyHidden>
-          <span aria-live="polite">{`${progress}. ${say(slide.result)}. ${say(slide.outcome)}`}</span>
+          <span aria-live="polite">{`${progress}. ${say(slide.result)}. ${lost} ${effect} ${note}`}</span>
         </VisuallyHidden>
       </div>
     </FullWindow>

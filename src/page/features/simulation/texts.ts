@@ -16,7 +16,7 @@ export const texts = {
   copyPicture: 'Copy picture',
   present: 'Present',
   times: 'What happens',
-  latest: 'at the latest after',
+  latest: 'at the latest',
   enterTime: 'Enter the time',
   seconds: '{after} s',
   minutes: '{after} min',

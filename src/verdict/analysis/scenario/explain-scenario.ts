@@ -81,6 +81,7 @@ function report(earlier: Situation, now: Situation): ScenarioReport {
     sentence: wholeSentence(index, sides, heldTwice),
     sides,
     heldTwice,
+    returned: earlier.scenario.failed.filter((id) => !now.scenario.failed.includes(id)),
   };
 }
 

@@ -35,7 +35,7 @@ export interface PlayedShape {
   readonly holds?: string;
   /** Names of the VIPs that it has lost in the last step. */
   readonly lost?: string;
-  /** Whether it has taken over a VIP in the last step. */
+  /** Whether it has taken over a VIP, or from another device, in the last step. */
   readonly took?: boolean;
   /** Time that the takeover needs. */
   readonly takes?: Duration;

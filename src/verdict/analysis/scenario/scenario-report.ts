@@ -28,6 +28,8 @@ export interface Interruption {
   /** Another part of an endpoint takes over, after this many seconds if somebody has said so. */
   readonly takeover?: {
     readonly endpoint: string;
+    /** Absent if the endpoint names no device that is left. */
+    readonly device: string | undefined;
     /** “f5-2 takes over” */
     readonly what: Message;
     readonly seconds: number | undefined;
@@ -77,4 +79,6 @@ export interface ScenarioReport {
   readonly sides: readonly SideReport[];
   /** VIPs that several sides hold at the same time (VRRP split brain). */
   readonly heldTwice: readonly string[];
+  /** Ids of what had failed before and works again. The times are those of its return. */
+  readonly returned: readonly string[];
 }

@@ -65,3 +65,11 @@ describe('tellFailure', () => {
     expect(renderMessage(headline!.note!, 'en')).toMatch(/^From zone-a: the API stops\. From /);
   });
 });
+
+it('names what has returned, because the seconds are those of its return', () => {
+  const scenario = { failed: ['zone-a'] };
+  const report = explainScenario(index, scenario, { failed: ['zone-a', 'zone-b'] });
+  expect(renderMessage(tellFailure(index, { scenario, report })!.what, 'en')).toBe(
+    'zone-a is lost, and zone-b is back.',
+  );
+});

@@ -27,11 +27,13 @@ export function PlayedMark(props: {
   );
 }
 
-/** The address that a shape has taken over, and when. */
+/** The address that a shape has taken over, and when. A device holds no address of its own. */
 export function HeldAddress({ played }: { played: PlayedShape }): ReactElement | null {
   const t = useTexts(texts);
   const { holds, took, takes } = played;
-  if (holds === undefined || took !== true) return null;
+  if (took !== true) return null;
+  if (holds === undefined)
+    return <span className={styles['address']}>{t('simulation.takesOver')}</span>;
   return (
     <span className={styles['address']}>
       {takes === undefined

@@ -99,7 +99,7 @@ export function endpointDelays(before: Situation, now: Situation, side: SideStat
     if (takeover !== 'configured' && lostParts(now, served) > lostParts(before, served)) {
       const [next] = devicesOf(served).filter((device) => isUp(now, device));
       const part = next === undefined ? message(texts.part, data) : spokenName(index, next.id);
-      const step = { endpoint: id, what: message(texts.takesOver, { part }) };
+      const step = { endpoint: id, device: next?.id, what: message(texts.takesOver, { part }) };
       // The part that takes over may learn of a failed master only afterwards.
       const checks = lost.length > 0 && typeof notice === 'number' ? notice : 0;
       found.push(
