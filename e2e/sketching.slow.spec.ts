@@ -79,6 +79,22 @@ test('zoomed out, a note stays readable and the name of the region stays whole',
   expect(lineHeight).toBeGreaterThan(1.2);
 });
 
+test('in “What if”, the row that lacks members is marked, and dead lines fade', async ({
+  designer,
+  page,
+}) => {
+  const { canvas } = designer;
+  await designer.startFrom('stacked-3-zones');
+  await page.getByRole('button', { name: 'What if…' }).click();
+  for (const name of ['master-1', 'master-2']) await canvas.select(canvas.shape('host', name));
+  await expect(canvas.root.locator('[data-lacks]')).toHaveText(/1 up$/);
+  const bus = page.locator('[data-kind="forwards"][data-played="dead"] > path:last-child').first();
+  const [faded, usual] = await bus.evaluate((line) =>
+    [line, line.parentElement!.firstElementChild!].map((each) => getComputedStyle(each).stroke),
+  );
+  expect(faded).not.toBe(usual);
+});
+
 test('the palette of a phone has one line for each Chinese name', async ({ designer, page }) => {
   await designer.switchLanguage();
   await page.setViewportSize({ width: 390, height: 844 });

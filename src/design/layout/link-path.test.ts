@@ -1,11 +1,36 @@
 import { describe, expect, it } from 'vitest';
-import { canvasPath, linkPath } from './link-path.ts';
+import { canvasPath, linkPath, detourOf } from './link-path.ts';
 import type { RouteEnd } from './route-link.ts';
 
 const card = (x: number, y: number, patch: Partial<RouteEnd> = {}): RouteEnd => {
   const rect = { x, y, width: 200, height: 80 };
   return { shape: rect, card: rect, first: true, last: true, ...patch };
 };
+
+describe('a detour', () => {
+  const pathOf = (kind: string, from: RouteEnd, to: RouteEnd, ...others: RouteEnd[]): string => {
+    const cards = [from, to, ...others].map((end) => end.card);
+    const detour = detourOf({ from, to, kind, lane: undefined }, cards, cards);
+    return canvasPath(from, to, kind, undefined, detour)[0];
+  };
+
+  it('never leaves a card where requests enter it', () => {
+    expect(pathOf('forwards', card(0, 0), card(500, -60), card(220, 0))).toBe(
+      'M100,80 L100,98 L434,98 L434,-20 L500,-20',
+    );
+  });
+
+  it('joins peers at their sides if one is above the other', () => {
+    expect(pathOf('member', card(0, 0), card(40, 200))).toMatch(/^M(0|200),40 .* L(40|240),240$/);
+    expect(pathOf('member', card(0, 0), card(300, 0))).toBe('M200,40 L300,40');
+  });
+
+  it('does not apply while one of its cards is dragged', () => {
+    const detour = { spots: [], from: { x: 0, y: 0 }, to: { x: 300, y: 0 } };
+    const [from, to] = [card(0, 0), card(320, 200)];
+    expect(canvasPath(from, to, 'forwards', undefined, detour)).toEqual(linkPath(from, to));
+  });
+});
 
 describe('path of a link', () => {
   it('shares a horizontal line with others on the way from row to row', () => {

@@ -1,4 +1,4 @@
-import type { Rect } from './rect.ts';
+import { overlaps, type Rect } from './rect.ts';
 import { routeLink, type Anchor, type RouteEnd, type Side } from './route-link.ts';
 import { passesBehind, wayAround } from './way-around.ts';
 
@@ -134,8 +134,11 @@ export function detourOf(
   cards: readonly Rect[],
 ): Detour | undefined {
   const usual = spotsOnPath(canvasPath(from, to, kind, lane)[0]);
-  const isOther = (card: Rect): boolean => card !== from.card && card !== to.card;
-  if (!avoided.some((card) => isOther(card) && passesBehind(usual, card))) return undefined;
+  // The line between two peers, one above the other, would pass behind both.
+  const isStacked = joinsPeers(kind) && overlaps({ ...from.card, y: to.card.y }, to.card);
+  const isInTheWay = (card: Rect): boolean =>
+    card === from.card || card === to.card ? isStacked : passesBehind(usual, card);
+  if (!avoided.some(isInTheWay)) return undefined;
   const spots = wayAround(from, to, joinsPeers(kind) ? 'peer' : 'request', cards);
   return spots && { spots, from: from.card, to: to.card };
 }

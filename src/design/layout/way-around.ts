@@ -81,12 +81,14 @@ export function wayAround(
   return shortest && spotsUpTo(shortest);
 }
 
-/** The first step out of each side of a card that its line may use. */
+/**
+ * The first step out of each side of a card that its line may use. A request never leaves where
+ * others enter, because both lines would look like one that skips the card.
+ */
 function exitsOf(end: RouteEnd, kind: keyof typeof distances, usual: Side): readonly Step[] {
   const { x, y } = distances[kind];
   const moves = { left: [-x, 0], right: [x, 0], top: [0, -y], bottom: [0, y] } as const;
-  const sides: readonly Side[] =
-    kind === 'peer' ? ['left', 'right'] : ['left', 'right', 'top', 'bottom'];
+  const sides: readonly Side[] = kind === 'peer' ? ['left', 'right'] : ['left', 'right', usual];
   return sides.map((side) => {
     const edge = anchorAt(end, side);
     const [right, down] = moves[side];

@@ -19,6 +19,8 @@ export interface LayerLabel {
   readonly needed?: number;
   readonly count?: number;
   readonly usesOne?: boolean;
+  /** Whether fewer are up than the API needs. */
+  readonly lacks?: boolean;
   /** The cluster or region that the label stands for. */
   readonly element: string | undefined;
   /** The elements of the layer. */

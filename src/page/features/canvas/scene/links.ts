@@ -82,7 +82,7 @@ export function projectLinks(input: LinkInput): CanvasLink[] {
         focusable: false,
         ariaLabel: input.describe(line.from, line.to),
         domAttributes: unread,
-        zIndex: active ? depthOf.activeLink : depthOf.link,
+        zIndex: depthOf[played === 'dead' ? 'deadLink' : active ? 'activeLink' : 'link'],
         data: {
           kind: line.kind,
           element,

@@ -76,6 +76,11 @@ const noneUnsure: readonly Unsure[] = [];
 const noneSelected: ReadonlySet<string> = new Set();
 const noRows: readonly EmptyRow[] = [];
 const noFailures: readonly string[] = [];
+/**
+ * Notes grow while the view is zoomed out. The view follows their boxes, so those cannot follow the
+ * zoom, and have room for notes of this scale.
+ */
+const noteRoom = 1.3;
 
 /**
  * Everything on the canvas: shapes and links with selection, problems and preview.
@@ -205,8 +210,7 @@ export function useScene(foreseen?: Foreseen): Scene {
       const name = narrow ? row : { ...row, x: marginOf(shown.layout.bounds) };
       all.set(`empty ${kind}`, boundsOf([name, row]));
     }
-    // At their usual size: the view follows these boxes, so they must not follow the zoom.
-    for (const { id, rect } of notesAt(1)) all.set(`note ${id}`, rect);
+    for (const { id, rect } of notesAt(noteRoom)) all.set(`note ${id}`, rect);
     return all;
   }, [shown, unsure, emptyRows, notesAt, narrow]);
   return {

@@ -13,7 +13,14 @@ import { textSize, zoomStepOf } from './text-steps.ts';
 /** An endpoint further away has no arrow. */
 const mostArrow = 240;
 
-function Arrow({ from, to }: { from: number; to: number }): ReactElement {
+/** The size of the second line of a label, in canvas units. */
+function useSmallSize(): number {
+  return useStore(({ transform }) => textSize(12, zoomStepOf(transform[2])));
+}
+
+/** Begins after the words, which grow while the view is zoomed out. */
+function Arrow({ words, to }: { words: string; to: number }): ReactElement {
+  const from = Math.min(to - 14, Math.max(100, widthOf(words, { size: useSmallSize() }) + 12));
   const end = to - 2;
   return (
     <svg className={styles['arrow']} width={to} height={8}>
@@ -23,15 +30,23 @@ function Arrow({ from, to }: { from: number; to: number }): ReactElement {
   );
 }
 
+interface LayerNameProps {
+  readonly title: string;
+  readonly needs: string;
+  readonly lacks: boolean;
+}
+
 /** The name of a layer, and how many of it the API needs. */
-export function LayerName({ title, needs }: { title: string; needs: string }): ReactElement {
-  const size = useStore(({ transform }) => textSize(12, zoomStepOf(transform[2])));
+export function LayerName({ title, needs, lacks }: LayerNameProps): ReactElement {
+  const size = useSmallSize();
   // Without room for “needs 1 of 2 · 1 up”, its last phrase stays. Some fonts have a wide dot.
-  const fits = widthOf(needs, { size }) + size <= labelWidth + 6;
+  const fits = widthOf(needs, { size, bold: lacks }) + size <= labelWidth + 6;
   return (
     <span className={styles['words']}>
       <b title={title}>{title}</b>
-      {needs !== '' && <span>{fits ? needs : needs.split(' · ').at(-1)}</span>}
+      {needs !== '' && (
+        <span data-lacks={lacks || undefined}>{fits ? needs : needs.split(' · ').at(-1)}</span>
+      )}
     </span>
   );
 }
@@ -55,7 +70,7 @@ export const CanvasMargin = memo(function CanvasMargin({
   };
   return (
     <ViewportPortal>
-      {labels.map(({ key, name, needs, element, members, arrow, rect }) =>
+      {labels.map(({ key, name, needs, lacks = false, element, members, arrow, rect }) =>
         element === undefined ? (
           <button
             key={key}
@@ -70,9 +85,9 @@ export const CanvasMargin = memo(function CanvasMargin({
             disabled={readOnly}
             onClick={() => select(members)}
           >
-            <LayerName title={name} needs={needs} />
+            <LayerName title={name} needs={needs} lacks={lacks} />
             {arrow !== undefined && arrow - rect.x < mostArrow && (
-              <Arrow from={100} to={arrow - rect.x} />
+              <Arrow words={needs} to={arrow - rect.x} />
             )}
           </button>
         ) : null,
