@@ -35,11 +35,14 @@ export function drawShortView(
   view: ViewId,
   { language, components, direction }: ShortOptions,
 ): Diagram {
+  // From the top, Mermaid draws the masters over the box of etcd, and a line through its title.
+  const usual = index.topology.views[view]?.direction ?? (view === 'etcd' ? 'LR' : undefined);
+  const chosen = direction ?? usual;
   return drawView(index, view, {
     language,
     detail: canShowComponents(view) && !components ? 'roles' : 'components',
     grouping: viewOf(view).documentGrouping?.(index) ?? 'host',
     colours: true,
-    ...(direction !== undefined && { direction }),
+    ...(chosen !== undefined && { direction: chosen }),
   });
 }

@@ -86,7 +86,7 @@ function FittedPicture({ picture: { url, size }, label }: FittedPictureProps): R
       <section
         ref={watch}
         className={styles['frame']}
-        style={{ left: shown > whole ? corner.width : left, top: shown > whole ? 0 : top }}
+        style={{ left: shown > whole && top === 0 ? corner.width : left, top }}
         aria-label={t('pictureRegion')}
         tabIndex={shown > whole ? 0 : -1}
       >
@@ -99,7 +99,7 @@ function FittedPicture({ picture: { url, size }, label }: FittedPictureProps): R
         />
       </section>
       {enlarged !== undefined && (
-        <span className={styles['enlarge']}>
+        <span className={styles['enlarge']} data-above={top > 0 || undefined}>
           <IconButton
             icon={ZoomIn}
             size="s"
