@@ -94,6 +94,7 @@ export const pictureTexts = localizedTexts({
   replicateOn: 'etcd members replicate (port {port})',
   withoutEndings: 'Host names are shown without {endings}',
   takesOver: 'takes over',
+  deviceTakesOver: { en: 'takes over', as: 'device' },
   takesOverByVrrp: 'takes over (VRRP)',
   noMeeting: 'lines that do not meet',
   explainNeeds: '“{needs}”: how many must be up for the API to work',

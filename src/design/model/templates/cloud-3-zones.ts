@@ -5,7 +5,7 @@ export const cloudThreeZones: Template = {
   id: 'cloud-3-zones',
   title: { en: 'Cloud load balancer in three zones' },
   description: {
-    en: 'An AWS Network Load Balancer in front of one stacked master in each zone. Survives the loss of any zone.',
+    en: 'An AWS Network Load Balancer in front of one stacked master in each zone.',
   },
   good: true,
   build: () =>

@@ -5,7 +5,7 @@ export const stackedThreeZones: Template = {
   id: 'stacked-3-zones',
   title: { en: 'Three stacked masters in three zones' },
   description: {
-    en: 'A master with its etcd member and a worker in each zone, and load balancers with a VIP in two zones. Survives the loss of any zone.',
+    en: 'A master with its etcd member and a worker in each zone, and load balancers with a VIP in two zones.',
   },
   good: true,
   build: () =>

@@ -120,7 +120,7 @@ export const texts = {
     cutOff: 'isolated',
     cutFrom: 'disconnected from {names}',
     took: 'after {time}',
-    takesOver: 'takes over',
+    takesOver: { en: 'takes over', as: 'device' },
     why: {
       failed: 'failed',
       above: 'down because {about} failed',

@@ -46,8 +46,12 @@ export function ChangesLine({ versions }: { readonly versions: VersionStorage })
         </span>
       ) : (
         <>
-          <Verdict stance={result.before} side="before" />
-          <ArrowRight size={16} className={styles['arrow']} aria-label={t('becomes')} />
+          {say(result.before.sentence) !== say(result.after.sentence) && (
+            <>
+              <Verdict stance={result.before} side="before" />
+              <ArrowRight size={16} className={styles['arrow']} aria-label={t('becomes')} />
+            </>
+          )}
           <Verdict stance={result.after} side="after" />
         </>
       )}
