@@ -89,17 +89,25 @@ export function planCopy(index: TopologyIndex, id: string, container: string | u
 
 /** Returns the top-level shapes that a paste has added: new ones in no new container. */
 export function pastedRoots(before: Topology, after: Topology): readonly string[] {
-  const isNew = ({ id }: { readonly id: string }): boolean => !hasId(before, id);
+  // Each undo asks. Most elements keep their place in their list, and then need no search.
+  const isNew =
+    (earlier: readonly { readonly id: string }[]) =>
+    ({ id }: { readonly id: string }, at: number): boolean =>
+      earlier[at]?.id !== id && !hasId(before, id);
   const stands = (container: string | undefined): boolean =>
     container === undefined || hasId(before, container);
   const hadDevices = (endpoint: string): boolean =>
     before.endpoints.some(({ id, kind }) => id === endpoint && kind === 'external-lb');
   return [
-    ...after.failureDomains.filter((each) => isNew(each) && stands(each.parent)),
-    ...after.hosts.filter((each) => isNew(each) && stands(each.failureDomain)),
-    ...after.endpoints.filter(isNew),
-    ...[...devicesIn(after).values()].filter((each) => isNew(each) && hadDevices(each.endpoint.id)),
-    ...after.components.filter((each) => isNew(each) && stands(each.host)),
+    ...after.failureDomains
+      .filter(isNew(before.failureDomains))
+      .filter((each) => stands(each.parent)),
+    ...after.hosts.filter(isNew(before.hosts)).filter((each) => stands(each.failureDomain)),
+    ...after.endpoints.filter(isNew(before.endpoints)),
+    ...[...devicesIn(after).values()].filter(
+      (each) => !hasId(before, each.id) && hadDevices(each.endpoint.id),
+    ),
+    ...after.components.filter(isNew(before.components)).filter((each) => stands(each.host)),
   ].map(({ id }) => id);
 }
 
