@@ -108,3 +108,23 @@ test('a long address hides the note of a VIP wholly, instead of cutting it', asy
   await expect(vip).toContainText('2001:db8');
   expect(await lines()).toEqual([false]);
 });
+
+test('the line leads on after IPv6 addresses, and to the cell of a duplicate', async ({
+  designer,
+}) => {
+  const { page, verdict } = designer;
+  const hosts = designer.panel('hosts');
+  const address = (name: string) => hosts.getByRole('textbox', { name: `Address of ${name}` });
+  await designer.startFrom('stacked-3-zones');
+  await designer.openPanel('hosts');
+  await hosts.getByRole('button', named('hosts:fill.open')).click();
+  await page.keyboard.type('fd00:20::/64\n');
+  await expect(verdict.sentence).toContainText('master-1, master-2, master-3');
+  await verdict.root.getByRole('button', { name: 'Use IPv6 for pods and services' }).click();
+  await expect(verdict.sentence).toContainText('Survives');
+
+  await address('master-2').fill(await address('master-1').inputValue());
+  await page.keyboard.press('Enter');
+  await verdict.root.getByRole('button', named('verdict:correct')).click();
+  await expect(hosts.locator(':focus')).toHaveAttribute('aria-invalid', 'true');
+});

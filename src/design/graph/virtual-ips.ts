@@ -13,7 +13,7 @@ import {
 export const ASSUMED_PREFIX = { IPv4: 24, IPv6: 64 } as const;
 export interface Subnet {
   readonly cidr: string;
-  /** False if the subnet follows only from the assumed prefix length. */
+  /** False if the conclusion rests on the assumed prefix length. */
   readonly declared: boolean;
 }
 
@@ -156,19 +156,24 @@ function apartByAddress(index: TopologyIndex, endpoint: VirtualIp, vip: string):
     if (subnet === undefined || usual === undefined || ipFamily(address) !== ipFamily(vip))
       return [];
     const site = domainOfKind(index, host, 'zone') ?? domainOfKind(index, host, 'region');
-    return [{ host, subnet, usual, zone: site?.id }];
+    return [{ host, address, subnet, usual, zone: site?.id }];
   });
   const inside = holders.filter(({ subnet }) => cidrContains(subnet.cidr, vip));
   const apart = inOtherZones(inside, vip);
+  // Nobody has to be asked about a holder outside the widest subnet that the VIP can have.
+  const own = subnetOf(index, vip);
+  const widest = own?.declared === true ? own.cidr : `${vip}/1`;
   return holders.flatMap((holder) => {
-    const { host, subnet, usual } = holder;
-    if (!inside.includes(holder)) return [{ host, subnet }];
+    const { host, address, subnet, usual } = holder;
+    const declared = subnet.declared || !cidrContains(widest, address);
+    if (!inside.includes(holder)) return [{ host, subnet: { ...subnet, declared } }];
     return apart.includes(holder) ? [{ host, subnet: usual }] : [];
   });
 }
 
 interface Holder {
   readonly host: Host;
+  readonly address: string;
   /** Its region, if it is in no zone. */
   readonly zone: string | undefined;
   readonly subnet: Subnet;

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { applyCommand } from '../../design/commands/apply.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { topology } from '../../testing/topology-builder.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
@@ -22,4 +24,46 @@ it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id)
 
 it('offers nothing for a design that holds', () => {
   expect(judged('stacked-3-zones').remedy).toBeNull();
+});
+
+it('names each change of a button that makes several', () => {
+  const index = indexTopology(
+    topology()
+      .stacked(1)
+      .cluster({ endpoint: '' })
+      .with(({ hosts }) => void (hosts[0]!.addresses = []))
+      .build(),
+  );
+  const { changes = [] } = remedyOf(index, checkDesign(index).findings)!;
+  expect(changes.map((each) => renderMessage(each, 'en'))).toEqual([
+    'Expand to three masters',
+    'Add two load balancers',
+  ]);
+});
+
+it('adds no hosts to outweigh a duplicate address', () => {
+  const design = topology()
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .with(({ hosts }) => void (hosts[1]!.addresses = hosts[0]!.addresses));
+  const index = indexTopology(design.build());
+  expect(sayVerdict(index).state).not.toBe('survives');
+  expect(remedyOf(index, checkDesign(index).findings)).toBeNull();
+});
+
+it('offers the fix of the cause in a design with more than 500 elements', () => {
+  const design = topology()
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .workers(250)
+    .with(({ hosts }) =>
+      hosts.slice(5).forEach((host, at) => void (host.addresses = [`10.0.1.${at + 1}`])),
+    )
+    .cluster({ podSubnets: ['10.0.0.0/16'] });
+  const index = indexTopology(design.build());
+  expect(index.elements.size).toBeGreaterThan(500);
+  const { label } = remedyOf(index, checkDesign(index).findings)!;
+  expect(renderMessage(label, 'en')).toBe('Use 10.244.0.0/16 instead');
 });

@@ -1,11 +1,16 @@
 import { applyCommand } from '../../design/commands/apply.ts';
 import { DesignDraft } from '../../design/commands/draft.ts';
-import { usualChanges, type UsualChange } from '../../design/commands/layers/usual-changes.ts';
+import {
+  usualChanges,
+  replaceWithProxy,
+  type UsualChange,
+} from '../../design/commands/layers/usual-changes.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { hasNoRealAddress } from '../../design/model/examples.ts';
-import { localizedTexts, message } from '../../design/model/message.ts';
-import type { FailureDomain } from '../../design/model/topology.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { refusalsOf } from '../conditions/refusals.ts';
+import { stopsOf } from '../conditions/stops.ts';
 import type { Fix, Diagnostic } from '../diagnostics/diagnostic.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { sayVerdict } from '../statement/say-verdict.ts';
@@ -13,16 +18,19 @@ import type { SaidVerdict } from '../statement/statement.ts';
 
 const texts = localizedTexts({
   several: '{first}, and {count} more {count|change|changes}',
-  nothing: 'Nothing',
 });
 
 /** Each attempt takes as long as a verdict. */
 const mostFixes = 6;
 const mostSteps = 6;
+/** In a larger design, only one fix is tried. */
 const mostElements = 500;
 
 /** The button beside a red verdict. */
-export type VerdictRemedy = Pick<Fix, 'label' | 'commands'>;
+export interface VerdictRemedy extends Pick<Fix, 'label' | 'commands'> {
+  /** The name of each change, if the label names only the first of several. */
+  readonly changes?: readonly Message[];
+}
 
 /** A design with its problems. */
 interface Judged {
@@ -38,17 +46,26 @@ export function remedyOf(
   index: TopologyIndex,
   findings: readonly Diagnostic[],
 ): VerdictRemedy | null {
-  if (index.elements.size > mostElements) return null;
   const steps: VerdictRemedy[] = [];
   let now: Judged = { index, findings };
-  while (steps.length < mostSteps) {
+  while (steps.length < (isLarge(index) ? 1 : mostSteps)) {
     const step = nextStep(now);
     if (step === undefined) return null;
-    steps.push(step);
+    steps.push(step.remedy);
     now = { index: step.after, findings: checkDesign(step.after).findings };
-    if (errorsIn(now.findings) <= errorsIn(findings)) return together(steps);
+    if (errorsIn(now.findings) <= errorsIn(findings)) return together(steps) ?? null;
   }
   return null;
+}
+
+function isLarge({ elements }: TopologyIndex): boolean {
+  return elements.size > mostElements;
+}
+
+/** A change, and the design after it. */
+interface Tried {
+  readonly remedy: VerdictRemedy;
+  readonly after: TopologyIndex;
 }
 
 function errorsIn(findings: readonly Diagnostic[]): number {
@@ -56,19 +73,41 @@ function errorsIn(findings: readonly Diagnostic[]): number {
 }
 
 /** The first change after which the verdict no longer names the same loss, or else names fewer. */
-function nextStep(judged: Judged): (VerdictRemedy & { readonly after: TopologyIndex }) | undefined {
+function nextStep(judged: Judged): Tried | undefined {
   const before = sayVerdict(judged.index);
   if (before.likely !== 'fails' && before.likely !== 'down') return undefined;
-  let partial: ReturnType<typeof nextStep>;
-  for (const { label, commands } of candidates(judged, before)) {
+  let partial: Tried | undefined;
+  for (const remedy of candidates(judged, before)) {
+    const { label, commands } = remedy;
     const result = applyCommand(judged.index.topology, { type: 'batch', label, commands });
     if (!result.ok) continue;
     const after = indexTopology(result.topology);
+    if (onlyShifts(judged.index, after)) continue;
     const help = helpOf(before, sayVerdict(after));
-    if (help === 'all') return { label, commands, after };
-    if (help === 'some') partial ??= { label, commands, after };
+    if (help === 'all') return { remedy, after };
+    // Two faults can hide each other, so that the verdict stays until both are gone.
+    const isCauseGone = before.cause !== undefined && faultsIn(after) < faultsIn(judged.index);
+    if (help === 'some' || isCauseGone) partial ??= { remedy, after };
   }
   return partial;
+}
+
+/** A move that makes another location fatal instead would be offered back and forth. */
+function onlyShifts(before: TopologyIndex, after: TopologyIndex): boolean {
+  const fatalIn = (index: TopologyIndex): string[] =>
+    sayVerdict(index).fatal.filter((id) => index.domains.has(id));
+  const [was, is] = [fatalIn(before), fatalIn(after)];
+  return (
+    after.components.size === before.components.size &&
+    after.domains.size === before.domains.size &&
+    was.length > 0 &&
+    is.length >= was.length &&
+    is.some((id) => !was.includes(id))
+  );
+}
+
+function faultsIn(index: TopologyIndex): number {
+  return stopsOf(index).length + refusalsOf(index).length;
 }
 
 /** How many of the losses in the sentence are survived after a change. */
@@ -91,45 +130,56 @@ function* candidates(
 ): Iterable<VerdictRemedy> {
   const isAbout = ({ rule, targets }: Diagnostic): boolean =>
     rule === cause?.rule || targets.some(({ id }) => ids.includes(id));
-  const fixes = findings
-    .toSorted((a, b) => Number(isAbout(b)) - Number(isAbout(a)))
-    .flatMap(({ fix }) => fix ?? [])
-    .slice(0, mostFixes);
   const isSketched = isSketchedOnly(index);
+  // More hosts could outweigh a wrong value, such as a duplicate address, but would not correct it.
+  const isFault = cause !== undefined && !isSketched;
+  const fixes = findings
+    .filter(({ rule }) => !isFault || rule === cause.rule)
+    .toSorted((a, b) => Number(isAbout(b)) - Number(isAbout(a)))
+    .flatMap(({ fix }) => (fix === undefined ? [] : { label: fix.label, commands: fix.commands }))
+    .slice(0, isLarge(index) ? 1 : mostFixes);
+  if (isLarge(index)) return yield* fixes;
+  const changes = isFault ? [replaceWithProxy] : usualChanges(index.domains.get(ids[0] ?? ''));
   if (!isSketched) yield* fixes;
-  yield* usualRemedies(index, index.domains.get(ids[0] ?? ''));
+  yield* usualRemedies(index, changes);
   if (isSketched) yield* fixes;
 }
 
-/** Each of the usual changes alone, then all together, because one may only help with another. */
+/** Each of the changes alone, then all together, because one may only help with another. */
 function* usualRemedies(
   index: TopologyIndex,
-  fatal: FailureDomain | undefined,
+  changes: readonly UsualChange[],
 ): Iterable<VerdictRemedy> {
-  const changes = usualChanges(isSketchedOnly(index), fatal);
-  for (const change of changes) yield* tried(index, change)?.remedy ?? [];
+  for (const change of changes) {
+    const done = tried(index, change);
+    if (done !== undefined) yield done.remedy;
+  }
   const steps: VerdictRemedy[] = [];
   let now = index;
   for (const change of changes) {
     const done = tried(now, change);
-    steps.push(...(done?.remedy ?? []));
+    if (done !== undefined) steps.push(done.remedy);
     now = done?.after ?? now;
   }
-  if (steps.length > 1) yield together(steps);
+  const all = together(steps);
+  if (all?.changes !== undefined) yield all;
 }
 
-function tried(index: TopologyIndex, change: UsualChange) {
+function tried(index: TopologyIndex, change: UsualChange): Tried | undefined {
   const draft = new DesignDraft(index);
   const label = change(draft);
   const { commands } = draft;
-  return label && commands && { remedy: [{ label, commands }], after: draft.index };
+  return label && commands && { remedy: { label, commands }, after: draft.index };
 }
 
-function together(steps: readonly VerdictRemedy[]): VerdictRemedy {
-  const [first = message(texts.nothing), ...more] = steps.map(({ label }) => label);
+function together(steps: readonly VerdictRemedy[]): VerdictRemedy | undefined {
+  const changes = steps.flatMap((step) => step.changes ?? step.label);
+  const [first, ...more] = changes;
+  if (first === undefined || more.length === 0) return steps[0];
   return {
-    label: more.length === 0 ? first : message(texts.several, { first, count: more.length }),
+    label: message(texts.several, { first, count: more.length }),
     commands: steps.flatMap(({ commands }) => commands),
+    changes,
   };
 }
 

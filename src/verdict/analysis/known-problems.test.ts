@@ -138,7 +138,7 @@ const notStarting: readonly Case[] = [
   [
     'HAProxy with too few files',
     topology().stacked(3).loadBalancers(2, { fileLimit: 100 }).vip('10.0.0.100'),
-    /lb-\d does not work\.$/,
+    /lb-1, lb-2 do not work\.$/,
   ],
   [
     'etcd with a flag that its version removed',

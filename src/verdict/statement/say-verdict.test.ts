@@ -144,5 +144,5 @@ it('recommends no VIP for masters in three subnets, because no address could wor
     );
   };
   expect(recommended((n) => `10.1.0.1${n}`)).toContain('vip');
-  expect(recommended((n) => `10.${n}.0.11`)).toEqual([]);
+  expect(recommended((n) => `10.${n}.0.11`)).toEqual(['external-lb']);
 });

@@ -1,17 +1,17 @@
 import { domainsOfKind } from '../../graph/domains.ts';
 import { statedIndex } from '../../graph/stated.ts';
 import { votersOf } from '../../graph/topology-index.ts';
-import { virtualIps, holdersOutsideSubnet } from '../../graph/virtual-ips.ts';
+import { virtualIps, holdersOutsideSubnet, holdersOf } from '../../graph/virtual-ips.ts';
 import { isCloud } from '../../model/environment.ts';
-import { ipFamily, parseCidr } from '../../model/ip.ts';
 import { localizedTexts, message, type Message, type Localized } from '../../model/message.ts';
-import type { FailureDomain } from '../../model/topology.ts';
+import { isOutsideBalancer } from '../../model/outside-balancer.ts';
+import type { FailureDomain, Component } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
 import { firstVip } from './bring-vip.ts';
-import { pairLoadBalancers } from './front.ts';
+import { pairLoadBalancers, switchFront } from './front.ts';
 import { growMastersTo, growVotersTo } from './grow.ts';
 import { giveMastersEtcd, addMissingLinks } from './missing-parts.ts';
-import { spreadVoters } from './spread.ts';
+import { spreadVoters, spreadHosts } from './spread.ts';
 import { switchEndpoint } from './switch-endpoint.ts';
 import { spreadFrom } from './zone-share.ts';
 import { spreadOverZones } from './zones.ts';
@@ -24,7 +24,7 @@ const texts = localizedTexts({
   balancers: '{count|Add a second load balancer|Add two load balancers}',
   vip: 'Use load balancers with a VIP',
   proxy: 'Use a proxy on each node',
-  ipv6: 'Use IPv6 for pods and services',
+  cloud: 'Use a cloud load balancer',
   threeZones: 'Spread hosts across three zones',
   thirdZone: 'Add a third zone',
   spread: 'Spread hosts across zones',
@@ -35,32 +35,24 @@ const texts = localizedTexts({
 export type UsualChange = (draft: DesignDraft) => Message | undefined;
 
 /**
- * What a drawing usually lacks, in the order in which one would add it.
+ * What a drawing usually lacks. Changes that only add come before those that replace or move.
  *
- * @param isSketched whether no host has a real address. Only then are hosts moved.
  * @param fatal a location whose loss stops the API
  */
-export function usualChanges(
-  isSketched: boolean,
-  fatal: FailureDomain | undefined,
-): readonly UsualChange[] {
-  const additions = [
-    moveToIpv6,
-    named(texts.etcd, giveMastersEtcd),
-    named(texts.links, addMissingLinks),
-    named(texts.masters, (draft) => growMastersTo(draft, 3)),
-    addVoters,
-    addPair,
-    replaceWithProxy,
-  ];
-  if (!isSketched) return additions;
+export function usualChanges(fatal: FailureDomain | undefined): readonly UsualChange[] {
   const leaveFatal: UsualChange = (draft) => {
     if (fatal === undefined) return undefined;
     spreadFrom(draft, fatal);
     return message(texts.spreadFrom, { place: fatal.name });
   };
   return [
-    ...additions,
+    named(texts.etcd, giveMastersEtcd),
+    named(texts.links, addMissingLinks),
+    named(texts.masters, (draft) => growMastersTo(draft, 3)),
+    addVoters,
+    addPair,
+    replaceWithProxy,
+    replaceWithCloud,
     replaceWithVip,
     spreadAcrossZones(fatal?.kind === 'zone' ? 1 : 2),
     leaveFatal,
@@ -94,10 +86,19 @@ const addPair: UsualChange = (draft) => {
   return message(texts.balancers, { count });
 };
 
+/** In a cloud, only the provider can move an address. */
+const replaceWithCloud: UsualChange = (draft) => {
+  const { cluster, endpoints } = draft.index.topology;
+  if (!isCloud(cluster.environment) || endpoints.some(isOutsideBalancer)) return undefined;
+  switchFront(draft, 'cloud');
+  return message(texts.cloud);
+};
+
 /** Neither a DNS name nor the address of one host moves to a host that works. */
 const replaceWithVip: UsualChange = (draft) => {
   const [first] = draft.index.topology.endpoints;
   const isFixed = first?.kind === 'dns' || first?.kind === 'direct';
+  if (isCloud(draft.index.topology.cluster.environment)) return undefined;
   const command = isFixed ? switchEndpoint(draft.index, first.id, 'vip') : undefined;
   if (command !== undefined) draft.run(command);
   return command && message(texts.vip);
@@ -111,41 +112,44 @@ const spreadAcrossZones =
     if (zones < least) return undefined;
     spreadOverZones(draft, Math.max(3, zones));
     // Hosts with different programs are spread apart from each other, but their members vote together.
-    for (const cluster of draft.index.topology.etcdClusters) {
-      const voters = new DesignDraft(draft.index);
-      spreadVoters(voters, cluster, 'zone');
-      for (const command of voters.commands ?? []) draft.run(command);
-    }
+    for (const cluster of draft.index.topology.etcdClusters)
+      ifPossible(draft, (trial) => spreadVoters(trial, cluster, 'zone'));
+    // A voter takes the other programs of its host along, which can leave a layer in one zone.
+    for (const layer of ['loadBalancers', 'controlPlanes'] as const)
+      ifPossible(draft, (trial) => leaveOneZone(trial, () => trial.index[layer]));
     return message(zones === 1 ? texts.threeZones : zones === 2 ? texts.thirdZone : texts.spread);
   };
 
+function ifPossible(draft: DesignDraft, edit: (trial: DesignDraft) => void): void {
+  const trial = new DesignDraft(draft.index);
+  edit(trial);
+  for (const command of trial.commands ?? []) draft.run(command);
+}
+
+/** The last component moves, so those beside an etcd member come first. */
+function leaveOneZone(draft: DesignDraft, layer: () => readonly Component[]): void {
+  const isAlone = ({ host }: Component): number =>
+    Number(!draft.index.etcdMembers.some((member) => member.host === host));
+  if (!layer().some(isAlone)) return;
+  const sorted = (): Component[] => layer().toSorted((a, b) => isAlone(a) - isAlone(b));
+  spreadHosts(draft, sorted, 'zone', Math.max(1, layer().length - 1));
+}
+
 /**
- * A VIP does not move between subnets. A proxy on each node needs nothing from the network.
- * A VIP with a real address stays, because clients may use it.
+ * A VIP does not move between subnets, whatever its address is. A proxy on each node needs nothing
+ * from the network.
  */
-const replaceWithProxy: UsualChange = (draft) => {
+export const replaceWithProxy: UsualChange = (draft) => {
   const { index } = draft;
-  const vip = virtualIps(statedIndex(index))
-    .filter(({ address }) => address === '')
-    .find((each) =>
-      holdersOutsideSubnet(statedIndex(index), each).some(({ subnet }) => subnet.declared),
-    );
+  const stated = statedIndex(index);
+  const vip = virtualIps(stated).find((each) => {
+    const places = new Set(holdersOf(stated, each).map(({ failureDomain }) => failureDomain));
+    // In one location, a holder outside the subnet of its VIP more likely has a typing error.
+    if (each.address !== '' && places.size < 2) return false;
+    const strays = holdersOutsideSubnet(stated, { ...each, address: '' });
+    return strays.some(({ subnet }) => subnet.declared);
+  });
   const command = vip && switchEndpoint(index, vip.id, 'node-proxy');
   if (command !== undefined) draft.run(command);
   return command && message(texts.proxy);
-};
-
-/** A new design has IPv4 networks for pods and services, which hosts with only IPv6 cannot use. */
-const moveToIpv6: UsualChange = (draft) => {
-  const { hosts, cluster } = draft.index.topology;
-  const families = new Set(
-    hosts.flatMap(({ addresses }) => addresses.map((each) => ipFamily(each))),
-  );
-  const hasIpv6 = [...cluster.podSubnets, ...cluster.serviceSubnets].some(
-    (cidr) => parseCidr(cidr)?.family === 'IPv6',
-  );
-  if (families.size !== 1 || !families.has('IPv6') || hasIpv6) return undefined;
-  const patch = { podSubnets: ['fd00:10:244::/56'], serviceSubnets: ['fd00:10:96::/112'] };
-  draft.run({ type: 'update-settings', part: 'cluster', patch });
-  return message(texts.ipv6);
 };

@@ -150,6 +150,7 @@ describe('load balancers', () => {
     const external = apply(design, 'external-load-balancer');
     expect(hostsOf(external, /lb/)).toEqual([]);
     expect(external.endpoints.map(({ kind }) => kind)).toEqual(['external-lb']);
+    expect(external.endpoints).toMatchObject([{ devices: [{ name: 'lb-1' }, { name: 'lb-2' }] }]);
     expect(external.links).toHaveLength(3);
     const back = apply(external, 'vip');
     expect(back.endpoints).toMatchObject([{ kind: 'vip', address: '10.0.0.10' }]);

@@ -1,9 +1,9 @@
 import { Download } from 'lucide-react';
 import type { ReactElement, Ref } from 'react';
+import type { Readiness } from '../../../bundle/readiness.ts';
 import { useAction } from '../../platform/react/actions.tsx';
-import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useSession, useLanguage, useDocument } from '../../platform/react/workspace.tsx';
+import { useSession } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import styles from './hosts.module.css';
@@ -12,20 +12,18 @@ import { texts } from './texts.ts';
 export interface HostsFooterProps {
   /** Rows with something blue. */
   readonly count: number;
+  readonly readiness: Readiness | undefined;
   readonly download: Ref<HTMLButtonElement>;
 }
 
 /** How much is left to fill in, and the download. Files says why a filled design is still a draft. */
-export function HostsFooter({ count, download }: HostsFooterProps): ReactElement {
+export function HostsFooter({ count, readiness, download }: HostsFooterProps): ReactElement {
   const t = useTexts(texts);
   const set = useSession((state) => state.set);
   const zip = useAction('download-bundle');
-  const language = useLanguage();
-  const topology = useDocument((state) => state.topology);
-  // With something to fill in, the zip is a draft, and no worker has to write it to find out.
-  const { latest } = useJob('bundleOutline', count > 0 ? null : { topology, language });
-  const readiness = latest?.result.readiness;
-  const isReady = count === 0 && readiness === 'ready';
+  const isReady = readiness === 'ready';
+  const isDraft = count > 0 || (readiness !== undefined && !isReady);
+  const hasErrors = readiness === 'errors';
   return (
     <>
       <output className={styles['state']}>
@@ -37,14 +35,17 @@ export function HostsFooter({ count, download }: HostsFooterProps): ReactElement
         ) : (
           <>
             {isReady && <SeverityIcon severity="ok" size={16} />}
-            <b>{t('footer.done')}</b>
-            {readiness === 'errors' && <span className={styles['wide']}>{t('footer.errors')}</span>}
+            {hasErrors && <SeverityIcon severity="error" size={16} />}
+            <b>{t(hasErrors ? 'footer.errors' : 'footer.done')}</b>
           </>
         )}
       </output>
       {count === 0 && (
-        <Button className={styles['wide']} onClick={() => set({ panel: 'files' })}>
-          {t('footer.files')}
+        <Button
+          className={styles['wide']}
+          onClick={() => set({ panel: hasErrors ? 'problems' : 'files' })}
+        >
+          {t(hasErrors ? 'footer.problems' : 'footer.files')}
         </Button>
       )}
       <Button
@@ -54,7 +55,7 @@ export function HostsFooter({ count, download }: HostsFooterProps): ReactElement
         disabled={!zip.enabled}
         onClick={zip.run}
       >
-        {isReady ? zip.label : t('footer.draft')}
+        {isDraft ? t('footer.draft') : zip.label}
       </Button>
     </>
   );

@@ -1,14 +1,18 @@
 import { ClipboardCopy, ClipboardPaste, Network } from 'lucide-react';
 import { useCallback, useMemo, useRef, useState, type ReactElement } from 'react';
+import type { Readiness } from '../../../bundle/readiness.ts';
 import { addressGroups, type AddressFill } from '../../../design/commands/fill-addresses.ts';
 import { openRows, openValues } from '../../../design/site/open-values.ts';
 import { useAction } from '../../platform/react/actions.tsx';
+import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import {
   topologyIndex,
   useSession,
   useTopologyIndex,
   useWorkspace,
+  useLanguage,
+  useDocument,
 } from '../../platform/react/workspace.tsx';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
 import { cellKey, cellsOfProblem } from '../../store/hosts-cell.ts';
@@ -72,6 +76,7 @@ export function HostsPanel(): ReactElement {
   const rows = hostRows(index);
   const open = openValues(index);
   const count = openRows(open).length;
+  const readiness = useReadiness(count);
   const canFill = useMemo(
     () => !readOnly && addressGroups(index, false).length > 0,
     [index, readOnly],
@@ -93,17 +98,23 @@ export function HostsPanel(): ReactElement {
         ? 'hint'
         : errors.size > 0
           ? 'hintWrong'
-          : 'hintDone';
+          : readiness === 'ready'
+            ? 'hintDone'
+            : undefined;
   return (
     <PanelFrame
       title={t('title')}
       head={
-        <p className={styles['hint']} data-if-room>
-          <span>{t(hint)}</span> {hint === 'hint' && <span>{t('hintHow')}</span>}
-        </p>
+        hint && (
+          <p className={styles['hint']} data-if-room>
+            <span>{t(hint)}</span> {hint === 'hint' && <span>{t('hintHow')}</span>}
+          </p>
+        )
       }
       footer={
-        index.hosts.size === 0 ? undefined : <HostsFooter count={count} download={download} />
+        index.hosts.size === 0 ? undefined : (
+          <HostsFooter count={count} readiness={readiness} download={download} />
+        )
       }
     >
       <TableContext value={table}>
@@ -152,6 +163,14 @@ function Clipboard({ isEmpty }: { isEmpty: boolean }): ReactElement {
       />
     </span>
   );
+}
+
+/** With something to fill in, the zip is a draft, and no worker has to write it to find out. */
+function useReadiness(toFill: number): Readiness | undefined {
+  const language = useLanguage();
+  const topology = useDocument((state) => state.topology);
+  const { latest } = useJob('bundleOutline', toFill > 0 ? null : { topology, language });
+  return toFill > 0 ? undefined : latest?.result.readiness;
 }
 
 function useCellErrors(): HostsTableState['errors'] {

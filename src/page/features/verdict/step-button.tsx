@@ -1,42 +1,68 @@
 import type { ReactNode } from 'react';
 import type { Command } from '../../../design/commands/command.ts';
-import type { Message } from '../../../design/model/message.ts';
+import { message, type Message, type Localized } from '../../../design/model/message.ts';
+import { asSentences } from '../../../verdict/statement/statement.ts';
 import { markChosenPlaces } from '../../platform/react/addition.ts';
 import { useEdit } from '../../platform/react/edit.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useWorkspace, useSession, useDocument } from '../../platform/react/workspace.tsx';
 import { shownSize } from '../../store/open-panel.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button, type ButtonProps } from '../../ui/button.tsx';
 import { testIds } from '../../ui/test-ids.ts';
+import { Tooltip } from '../../ui/tooltip.tsx';
+import { texts } from './texts.ts';
 import styles from './verdict.module.css';
+
+const done: Localized = { en: 'Changes made: {changes}' };
+
+/** A button of the line. The main one is blue. */
+export function LineButton({ isMain, ...props }: ButtonProps & { isMain: boolean }): ReactNode {
+  // The screen has one blue button, and Export and the wide panels have their own.
+  const isNext = useSession(
+    (state) => (shownSize(state) ?? 'slim') === 'slim' && state.dialog?.id !== 'export',
+  );
+  const variant = isMain && isNext ? 'primary' : 'default';
+  return <Button {...props} size="s" variant={variant} className={styles['answer']} />;
+}
 
 interface StepButtonProps {
   readonly label: Message;
   readonly command: Command;
-  readonly isMain?: boolean;
+  /** The name of each change, if the label does not name them all. */
+  readonly changes?: readonly Message[] | undefined;
+  readonly isMain: boolean;
 }
 
 /** A button of the line that changes the design. */
-export function StepButton({ label, command, isMain = false }: StepButtonProps): ReactNode {
+export function StepButton({ label, command, changes, isMain }: StepButtonProps): ReactNode {
+  const t = useTexts(texts);
   const { say } = useText();
   const workspace = useWorkspace();
   const edit = useEdit();
-  // The screen has one blue button, and these panels have their own.
-  const isNext = useSession((state) => (shownSize(state) ?? 'slim') === 'slim');
   const apply = (): void => {
     const { topology: before } = workspace.document.getState();
     if (!edit(command).ok) return;
     markChosenPlaces(workspace, before);
-    workspace.session.getState().select([]);
+    const { select, notify } = workspace.session.getState();
+    select([]);
+    // A finger gets no tooltip.
+    if (changes !== undefined) notify('info', message(done, { changes: asSentences(changes) }));
   };
-  return useDocument((state) => state.readOnly) ? null : (
-    <Button
-      size="s"
-      variant={isMain && isNext ? 'primary' : 'default'}
-      className={styles['answer']}
-      data-testid={testIds.step}
-      onClick={apply}
-    >
+  if (useDocument((state) => state.readOnly)) return null;
+  const button = (
+    <LineButton isMain={isMain} data-testid={testIds.step} onClick={apply}>
       {say(label)}
-    </Button>
+    </LineButton>
   );
+  if (changes === undefined) return button;
+  const list = (
+    <span className={styles['explanation']}>
+      <b>{t('changes')}</b>
+      {changes.map((change, at) => (
+        // oxlint-disable-next-line react/no-array-index-key -- two changes can have one name
+        <span key={at}>{`${at + 1}. ${say(change)}`}</span>
+      ))}
+    </span>
+  );
+  return <Tooltip content={list}>{button}</Tooltip>;
 }

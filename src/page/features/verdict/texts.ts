@@ -26,6 +26,8 @@ export const texts = {
   whatIf: 'What if…',
   goal: { missed: 'Goal missed: show the way', is: 'The goal: {goal}' },
   showProblems: 'Show the problems',
+  correct: 'Correct the value',
+  changes: 'One click makes these changes:',
   views: 'Views',
   dropAnywhere: 'Drop it anywhere',
   escape: 'Esc brings the start page back',

@@ -1,4 +1,5 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { parseCidr } from '../../../design/model/ip.ts';
 import type { RuleFix } from '../rule.ts';
 import { freeNetwork } from '../../../design/commands/parts/proposed-addresses.ts';
 
@@ -8,7 +9,7 @@ export function replaceNetworkFix(
   purpose: 'pod' | 'service',
   cidr: string,
 ): RuleFix | undefined {
-  const free = freeNetwork(index, purpose, cidr);
+  const free = freeNetwork(index, purpose, parseCidr(cidr)?.family, cidr);
   if (free === undefined) return undefined;
   const key = purpose === 'pod' ? 'podSubnets' : 'serviceSubnets';
   const networks = index.topology.cluster[key].map((each) => (each === cidr ? free : each));

@@ -65,12 +65,18 @@ ruleTester(rule, {
       fix: 'safe',
     },
     {
+      name: 'an API without a name',
+      topology: cloud('azure', { address: '' }).cluster({ endpoint: '' }),
+      findings: [{ messageId: 'impossible' }],
+      fix: 'suggestion',
+    },
+    {
       name: 'a hosts file that does not help, because clients use an address',
       topology: cloud('azure', { selfAccess: 'hosts-file', address: '10.0.0.99' }).cluster({
         endpoint: '10.0.0.99',
       }),
       findings: [{ messageId: 'impossible' }],
-      fix: 'none',
+      fix: 'suggestion',
     },
   ],
 });

@@ -1,4 +1,5 @@
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
+import { exampleDomain } from '../../../../design/model/examples.ts';
 import { reachesItself, selfAccessProblem } from '../../../../design/model/self-access.ts';
 import type { CloudLoadBalancer } from '../../../../design/model/topology.ts';
 import { ifUnknown } from '../../../../design/model/unknown.ts';
@@ -35,11 +36,18 @@ export const rule = ruleOnCloudBalancer({
   },
   fix: (endpoint, { index }) => {
     const patch = { selfAccess: 'hosts-file' } as const;
-    const problem = selfAccessProblem(index.topology.cluster, { ...endpoint, ...patch });
+    const { cluster } = index.topology;
+    const worksWith = (name: string): boolean =>
+      selfAccessProblem({ ...cluster, endpoint: name }, { ...endpoint, ...patch }) === undefined;
+    if (worksWith(cluster.endpoint))
+      return { safe: 'Resolve the endpoint’s name to each master’s own address', patch };
+    // The example waits in Hosts for the real name.
+    const name = `k8s-api.${exampleDomain}`;
     return (
-      problem === undefined && {
-        safe: 'Resolve the endpoint’s name to each master’s own address',
+      worksWith(name) && {
+        suggestion: 'Give the API a name that each master resolves to itself',
         patch,
+        cluster: { endpoint: name },
       }
     );
   },

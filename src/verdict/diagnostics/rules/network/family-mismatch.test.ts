@@ -37,7 +37,7 @@ ruleTester(rule, {
           data: { pods: 'IPv4 + IPv6', services: 'IPv4' },
         },
       ],
-      fix: 'none',
+      fix: 'suggestion',
     },
     {
       name: 'two IPv4 service networks',
@@ -51,7 +51,7 @@ ruleTester(rule, {
       name: 'an IPv6 VIP on IPv4 hosts',
       topology: topology().stacked(3).loadBalancers(2).vip('fd00::10'),
       findings: [{ messageId: 'virtualIp', targets: ['vip', 'host-lb1', 'host-lb2'] }],
-      fix: 'none',
+      fix: 'suggestion',
     },
     {
       name: 'an IPv6 endpoint with IPv4 masters',
@@ -62,7 +62,15 @@ ruleTester(rule, {
     {
       name: 'IPv6 services with IPv4 masters',
       topology: topology().cluster(v6).stacked(1),
-      findings: [{ messageId: 'nodes', targets: ['host-m1'], data: { families: 'IPv6' } }],
+      findings: [{ messageId: 'masters', targets: ['host-m1'], data: { families: 'IPv6' } }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'one IPv6 master among IPv4 masters',
+      topology: topology()
+        .stacked(3)
+        .with(({ hosts }) => void (hosts[2]!.addresses = ['fd00::13'])),
+      findings: [{ messageId: 'nodes', targets: ['host-m3'], data: { families: 'IPv4' } }],
       fix: 'none',
     },
   ],

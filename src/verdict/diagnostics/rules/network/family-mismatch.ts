@@ -1,6 +1,12 @@
-import { familyMismatch } from '../../../conditions/families.ts';
+import { freeNetwork } from '../../../../design/commands/parts/proposed-addresses.ts';
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { virtualIps } from '../../../../design/graph/virtual-ips.ts';
+import { parseCidr } from '../../../../design/model/ip.ts';
+import { familyMismatch, familiesOfMasters } from '../../../conditions/families.ts';
+import type { RuleFix } from '../../rule.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
+import { freeAddressFix } from '../../support/virtual-ips.ts';
 
 export const rule = ruleOnDesign({
   id: 'network/family-mismatch',
@@ -17,6 +23,8 @@ export const rule = ruleOnDesign({
       'The API endpoint {address} is {family}, but there is no {family} address on master host {hosts}.',
     nodes:
       'Services are {families}, but there is no such address on {hosts}. kube-apiserver cannot advertise itself there.',
+    masters:
+      'Services are {families}, but no master has such an address, so kube-apiserver does not start.',
   },
   why: 'An address works only on hosts with the same IP family. Kubernetes also rejects service networks in a family that pods or API servers do not have.',
   remedy: 'Use one family throughout, or give networks, masters and endpoints both.',
@@ -26,5 +34,31 @@ export const rule = ruleOnDesign({
   },
   references: [references.dualStack],
   wrong: familyMismatch,
-  fix: null,
+  fix: (index, context, { messageId, targets: [target] }) => {
+    if (messageId === 'networks' || messageId === 'masters') return followMasters(index);
+    const vip = virtualIps(index).find(({ id }) => id === target.id);
+    return vip && freeAddressFix(vip, context);
+  },
 });
+
+/** Gives pods and services one network for each family of the masters, and keeps those that fit. */
+function followMasters(index: TopologyIndex): RuleFix | undefined {
+  const families = familiesOfMasters(index);
+  const networks = (purpose: 'pod' | 'service', now: readonly string[]): string[] =>
+    families.flatMap(
+      (family) =>
+        now.find((cidr) => parseCidr(cidr)?.family === family) ??
+        freeNetwork(index, purpose, family) ??
+        [],
+    );
+  const { cluster } = index.topology;
+  const podSubnets = networks('pod', cluster.podSubnets);
+  const serviceSubnets = networks('service', cluster.serviceSubnets);
+  if (families.length === 0 || podSubnets.length + serviceSubnets.length < 2 * families.length)
+    return undefined;
+  return {
+    suggestion: 'Use {families} for pods and services',
+    data: { families: families.join(' + ') },
+    cluster: { podSubnets, serviceSubnets },
+  };
+}

@@ -30,7 +30,7 @@ export const rule = ruleOnDesign({
   // The replacement must be large enough.
   fix: (index, _, { data }) => {
     const cidr = String(data['cidr']);
-    const free = parseCidr(freeNetwork(index, 'pod', cidr) ?? '');
+    const free = parseCidr(freeNetwork(index, 'pod', parseCidr(cidr)?.family, cidr) ?? '');
     if (free === undefined) return undefined;
     const parts = 2 ** (Number(data['mask']) - free.prefixLength);
     return parts >= nodeCount(index) && replaceNetworkFix(index, 'pod', cidr);

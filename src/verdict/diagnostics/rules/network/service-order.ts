@@ -13,7 +13,6 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 export const rule = ruleOnDesign({
   id: 'network/service-order',
   severity: 'error',
-  yieldsTo: ['network/family-mismatch'],
   title: 'First service network has the wrong family',
   says: {
     differs:

@@ -1,0 +1,130 @@
+import fc from 'fast-check';
+import type { Command } from '../../../design/commands/command.ts';
+import { commandLabel } from '../../../design/commands/describe-command.ts';
+import { nextSketchStep } from '../../../design/commands/layers/sketch-steps.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { blankTopology } from '../../../design/model/blank-topology.ts';
+import { renderMessage } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { assess } from '../../platform/jobs/assess.ts';
+import { addItem, markChosenPlaces } from '../../platform/react/addition.ts';
+import { topologyIndex } from '../../platform/react/workspace.tsx';
+import type { Assessment, ExplainedDiagnostic } from '../../store/assessment.ts';
+import { createDocumentStore } from '../../store/document-store.ts';
+import { lineButtons, type LineButtons } from '../../store/line-buttons.ts';
+import { paletteKind, paletteItems, type DropPlace } from '../../store/place-item.ts';
+import { createSessionStore, type PaletteItem } from '../../store/session-store.ts';
+
+/** A palette entry, and which of the design's hosts and locations it is dropped on. */
+export interface PaletteDrop {
+  readonly item: PaletteItem;
+  /** Undefined for the free canvas. */
+  readonly on?: number | undefined;
+}
+
+/** More clicks than any drawing needs. */
+const mostClicks = 12;
+
+/** Somebody who draws and follows the line, with the stores and the choices of the page. */
+export class LineUser {
+  /** What was done and what the line said, for the report of a failed test. */
+  readonly story: string[] = [];
+  readonly #stores;
+  #assessment: Assessment | undefined;
+
+  constructor(start: Topology = blankTopology()) {
+    this.#stores = { document: createDocumentStore('one', start), session: createSessionStore() };
+  }
+
+  get index(): TopologyIndex {
+    return topologyIndex(this.#stores.document.getState().topology);
+  }
+
+  get assessment(): Assessment {
+    const { topology, revision } = this.#stores.document.getState();
+    if (this.#assessment?.revision === revision) return this.#assessment;
+    const job = assess({ topology, revision });
+    for (let step = job.next(); ; step = job.next()) {
+      if (step.done === true) return (this.#assessment = step.value);
+    }
+  }
+
+  get sentence(): string {
+    return renderMessage(this.assessment.statement.sentence, 'en');
+  }
+
+  get errors(): readonly ExplainedDiagnostic[] {
+    return this.assessment.diagnostics.filter(({ severity }) => severity === 'error');
+  }
+
+  drop(drops: readonly PaletteDrop[]): this {
+    for (const { item, on } of drops) {
+      const { failureDomains, hosts } = this.index.topology;
+      const places: DropPlace[] = [
+        ...failureDomains.map(({ id }) => ({ failureDomain: id })),
+        ...hosts.map(({ id, failureDomain }) => ({ host: id, failureDomain })),
+      ];
+      const place = (on === undefined ? undefined : places[on % places.length]) ?? {};
+      this.story.push(`drop ${paletteKind(item)} ${place.host ?? place.failureDomain ?? ''}`);
+      addItem(this.#stores, item, place);
+    }
+    return this;
+  }
+
+  /** False if the design refuses the edit. */
+  edit(command: Command | undefined, how = 'edit'): boolean {
+    if (command === undefined) return false;
+    const label = renderMessage(commandLabel(this.index.topology, command), 'en');
+    this.story.push(`${how}: ${label}`);
+    return this.#stores.document.getState().dispatch(command).ok;
+  }
+
+  /** Clicks the first button of the line, as long as it changes the design. Returns what is left. */
+  followLine(): LineButtons {
+    for (let clicks = 0; clicks < mostClicks; clicks += 1) {
+      const { topology } = this.index;
+      const sketch = nextSketchStep(this.index);
+      const buttons = sketch === undefined ? lineButtons(this.assessment) : undefined;
+      const command = buttons === undefined ? sketch?.choices[0]?.command : commandOf(buttons);
+      if (buttons !== undefined && command === undefined) return buttons;
+      const errors = sketch === undefined ? this.errors.length : Infinity;
+      if (!this.edit(command, 'click')) this.fail('The button does nothing');
+      markChosenPlaces(this.#stores, topology);
+      if (errors !== Infinity && this.errors.length > errors) this.fail('The click added errors');
+    }
+    return this.fail('The buttons do not end');
+  }
+
+  /** Follows the line, which must end green. Returns its sentence. */
+  reachGreen(): string {
+    this.followLine();
+    if (this.assessment.statement.state !== 'survives') this.fail('The line has no change left');
+    return this.sentence;
+  }
+
+  fail(why: string): never {
+    const errors = this.errors.map(
+      ({ rule, texts }) => `${rule}: ${renderMessage(texts.message, 'en')}`,
+    );
+    throw new Error([`${why}: ${this.sentence}`, ...errors, ...this.story].join('\n'));
+  }
+}
+
+function commandOf(buttons: LineButtons): Command | undefined {
+  const fix =
+    buttons.are === 'remedy' ? buttons.remedy : buttons.are === 'answers' && buttons.answers[0];
+  return fix ? { type: 'batch', label: fix.label, commands: fix.commands } : undefined;
+}
+
+/** Mostly cards and zones, as people draw. */
+export const arbitraryDrop: fc.Arbitrary<PaletteDrop> = fc.record({
+  item: fc.oneof(
+    {
+      weight: 3,
+      arbitrary: fc.constantFrom(...paletteItems.filter(({ make }) => make === 'component')),
+    },
+    { weight: 1, arbitrary: fc.constant<PaletteItem>({ make: 'failure-domain', kind: 'zone' }) },
+    { weight: 1, arbitrary: fc.constantFrom(...paletteItems) },
+  ),
+  on: fc.option(fc.nat(30), { nil: undefined, freq: 2 }),
+});

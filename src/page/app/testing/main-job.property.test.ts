@@ -1,0 +1,173 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
+import { readinessOf } from '../../../bundle/readiness.ts';
+import {
+  addressGroups,
+  fillAddresses,
+  hasSeparateSubnets,
+} from '../../../design/commands/fill-addresses.ts';
+import { switchEndpoint } from '../../../design/commands/layers/switch-endpoint.ts';
+import { acceptValue } from '../../../design/commands/state-value.ts';
+import { parseCidr } from '../../../design/model/ip.ts';
+import { environments } from '../../../design/model/schema/cluster.ts';
+import { endpointKinds } from '../../../design/model/schema/endpoints.ts';
+import { openValues } from '../../../design/site/open-values.ts';
+import { writeCell } from '../../features/hosts/cells.ts';
+import { hostRows, type HostsTableCell } from '../../features/hosts/rows.ts';
+import { cellsOfProblem, type HostsCell } from '../../store/hosts-cell.ts';
+import { LineUser, arbitraryDrop } from './line-user.ts';
+
+/** Ordinary networks, those that overlap the pod or the service network, and tiny ones. */
+const networks = [
+  (zone: number) => `192.168.${zone}.0/24`,
+  (zone: number) => `fd00:2${zone}::/64`,
+  (zone: number) => `192.168.${zone}.0/24, fd00:2${zone}::/64`,
+  (zone: number) => `10.244.${zone}.0/24`,
+  (zone: number) => `10.96.${zone}.0/24`,
+  (zone: number) => `fd00:10:244:${zone}::/64`,
+  (zone: number) => `10.${zone}.0.0/8`,
+  (zone: number) => `192.168.9.${zone * 8}/29`,
+  (zone: number) => `192.168.9.${zone * 16}/28`,
+];
+const addresses = [
+  '192.168.0.11',
+  '192.168.0.77',
+  '172.16.3.4',
+  '10.244.0.9',
+  '10.96.0.9',
+  'fd00:20::77',
+  '192.168.0.78, fd00:20::78',
+  '192.168.0.255',
+  '127.0.0.1',
+  'none',
+  '',
+];
+const apiNames = [
+  'api.corp.test',
+  '192.168.0.11',
+  '172.16.3.9',
+  'fd00:20::99',
+  'master-1',
+  'a b',
+  '',
+];
+
+type Act = (user: LineUser) => void;
+
+function fill(
+  user: LineUser,
+  network: (zone: number, known: string) => string,
+  byZone: boolean,
+): boolean {
+  const choices = addressGroups(user.index, byZone).map((group, zone) => ({
+    group,
+    network: network(zone, group.known),
+    from: '',
+  }));
+  const { groups, addresses: given, command } = fillAddresses(user.index, choices);
+  // The form says why, and stays open.
+  if (given.size === 0 || groups.some(({ problem }) => problem !== undefined)) return false;
+  return user.edit(command, choices.map((each) => each.network).join(' | '));
+}
+
+function type(user: LineUser, cell: HostsCell | undefined, text: string): void {
+  user.edit(cell && writeCell(user.index, cell, text), `type “${text}”`);
+}
+
+const addressCells = ({ index }: LineUser): HostsTableCell[] =>
+  hostRows(index).flatMap(({ cells }) => cells.address ?? []);
+
+const act: fc.Arbitrary<Act> = fc.oneof(
+  {
+    weight: 3,
+    arbitrary: fc.tuple(fc.constantFrom(...networks), fc.boolean()).map(
+      ([network, byZone]): Act =>
+        (user) =>
+          void fill(user, network, byZone),
+    ),
+  },
+  fc.tuple(fc.nat(20), fc.constantFrom(...addresses)).map(([at, text]): Act => (user) => {
+    const cells = addressCells(user);
+    type(user, cells[at % cells.length], text);
+  }),
+  fc.constantFrom(...apiNames).map(
+    (text): Act =>
+      (user) =>
+        type(user, { what: 'api-name' }, text),
+  ),
+  fc.constantFrom(...endpointKinds).map((kind): Act => (user) => {
+    const [first] = user.index.topology.endpoints;
+    user.edit(first && switchEndpoint(user.index, first.id, kind));
+  }),
+  fc.constantFrom(...environments).map((environment): Act => (user) => {
+    user.edit({ type: 'update-settings', part: 'cluster', patch: { environment } }, environment);
+  }),
+  {
+    weight: 2,
+    arbitrary: arbitraryDrop.map(
+      (drop): Act =>
+        (user) =>
+          void user.drop([drop]),
+    ),
+  },
+  fc.constant<Act>((user) => void user.followLine()),
+);
+
+/** Fills in the blue cells with values that fit those that the design has. */
+function fillIn(user: LineUser, isAfresh: boolean): void {
+  const isIpv6 = parseCidr(user.index.topology.cluster.serviceSubnets[0] ?? '')?.family === 'IPv6';
+  const usual = (zone: number): string => (isIpv6 ? `fd00:5${zone}::/64` : `172.31.${zone}.0/24`);
+  const byZone = hasSeparateSubnets(user.index);
+  if (isAfresh || !fill(user, (zone, known) => known || usual(zone), byZone))
+    fill(user, usual, byZone && !isAfresh);
+  for (const open of openValues(user.index)) {
+    if (open.what === 'api-name') type(user, { what: 'api-name' }, 'api.corp.test');
+    else if (open.what !== 'address') user.edit(acceptValue(user.index.topology, open), 'Enter');
+  }
+}
+
+/**
+ * Follows the line, then the fixes in Problems, and types over red cells. If the cells turn red
+ * again, the network was a bad choice, and the user takes another one for all hosts.
+ */
+function finish(user: LineUser): void {
+  let corrections = 0;
+  for (let round = 0; round < 16; round += 1) {
+    const buttons = user.followLine();
+    const isGreen = user.assessment.statement.state === 'survives';
+    const red = user.errors.flatMap(cellsOfProblem);
+    const fix = user.errors.find((each) => each.fix !== undefined)?.fix;
+    if (!isGreen && buttons.are !== 'cell' && red.length === 0) user.fail('The line has no way on');
+    if (red.length > 0) {
+      corrections += 1;
+      for (const cell of corrections > 2 ? [...red, ...addressCells(user)] : red)
+        type(user, cell, '');
+      if (corrections > 2) fillIn(user, true);
+    } else if (fix !== undefined) {
+      user.edit({ type: 'batch', label: fix.label, commands: fix.commands }, 'fix');
+    } else if (user.assessment.toFill > 0) fillIn(user, false);
+    else if (user.errors.length > 0) user.fail('An error has neither a fix nor a cell');
+    else return;
+  }
+  user.fail('The way does not end');
+}
+
+it('leads to “Ready to install” after any drops and anything in Hosts', () => {
+  fc.assert(
+    fc.property(
+      fc.array(arbitraryDrop, { minLength: 1, maxLength: 8, size: 'max' }),
+      fc.boolean(),
+      fc.array(act, { minLength: 1, maxLength: 5, size: 'max' }),
+      (drops, isGreenFirst, acts) => {
+        const user = new LineUser().drop(drops);
+        if (isGreenFirst) user.reachGreen();
+        for (const each of acts) each(user);
+        finish(user);
+        const bundle = buildDesignBundle(user.index.topology, 'en');
+        const readiness = readinessOf(bundle);
+        expect({ readiness, story: user.story }).toEqual({ readiness: 'ready', story: user.story });
+      },
+    ),
+  );
+});

@@ -1,0 +1,23 @@
+import type { VerdictRemedy } from '../../verdict/advice/remedy.ts';
+import type { Assessment } from './assessment.ts';
+import { cellsOfProblem, type HostsCell } from './hosts-cell.ts';
+
+/** What the line offers beside a verdict. */
+export type LineButtons =
+  /** The answers to its question, the better one first. */
+  | { readonly are: 'answers'; readonly answers: Assessment['answers'] }
+  | { readonly are: 'remedy'; readonly remedy: VerdictRemedy }
+  /** Only the user knows the right value for this cell. */
+  | { readonly are: 'cell'; readonly cell: HostsCell }
+  | { readonly are: 'problems' }
+  | { readonly are: 'none' };
+
+export function lineButtons({ statement, remedy, answers, diagnostics }: Assessment): LineButtons {
+  if (remedy !== null) return { are: 'remedy', remedy };
+  if (answers.length > 0) return { are: 'answers', answers };
+  if (statement.state === 'survives' || diagnostics.length === 0) return { are: 'none' };
+  const [cell] = diagnostics
+    .filter(({ rule, severity }) => severity === 'error' && rule === statement.cause?.rule)
+    .flatMap(cellsOfProblem);
+  return cell === undefined ? { are: 'problems' } : { are: 'cell', cell };
+}
