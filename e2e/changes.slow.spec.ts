@@ -138,6 +138,8 @@ test('another design and a file are compared, and stay unchanged', async ({ desi
   await openMine(designer);
   await designer.startFrom('single-master');
   await changes.open();
+  await expect(changes.root).toContainText(label('changes:nothingText'));
+  await changes.choose('before', /payments/);
   await expect(changes.state('before')).toContainText('payments');
   await addFile(colleague);
   await expect(changes.rows).toHaveCount(2);
