@@ -1,0 +1,89 @@
+/** What other people do while a script waits for them. */
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { LabDesign } from '../design.ts';
+import { outputOf } from '../run.ts';
+import { labCache } from './cache.ts';
+import { bootServices, commonFiles, companyAuthority, servers } from './company.ts';
+import { PlayFailure, type WholeStage } from './stage.ts';
+
+/**
+ * Does what a script asks for. Other requests only need to be read, and the check of their step shows
+ * if that is wrong.
+ * @param folder of the script
+ * @param design that the script builds
+ */
+export async function actAsPerson(
+  stage: WholeStage,
+  request: string,
+  folder: string,
+  design: LabDesign,
+): Promise<void> {
+  const page = /[\w./-]*network-team\.md/.exec(request)?.[0];
+  if (page !== undefined) {
+    stage.say('  The network team sets up the load balancer.');
+    const text = readFileSync(path.join(folder, page), 'utf8');
+    await stage.hosts.bootNew(
+      { name: 'lab-balancer', address: rowOf(text, 'Address'), device: 'eth0', layer: 'services' },
+      {
+        ...commonFiles('lab-balancer'),
+        '/srv/haproxy.cfg': balancerOfPage(text),
+        ...bootServices({ haproxy: '/usr/sbin/haproxy -db -f /srv/haproxy.cfg' }),
+      },
+    );
+  }
+  if (page !== undefined || /\bDNS\b/.test(request)) await publishName(stage, design);
+  if (/\bsign/i.test(request)) await signRequests(stage, folder);
+}
+
+async function publishName(stage: WholeStage, design: LabDesign): Promise<void> {
+  const { host, addresses } = design.site.endpoint;
+  stage.say(`  The DNS record of ${host} now points to ${addresses.join(', ')}.`);
+  const records = addresses.map((address) => `${address} ${host}\n`).join('');
+  await stage.hosts.sh(servers.name, 'cat >/srv/names/api; systemctl restart lab-names', records);
+  stage.onNewAddress?.(design);
+}
+
+async function signRequests(stage: WholeStage, folder: string): Promise<void> {
+  const extensions = path.join(stage.hosts.folder, 'authority.cnf');
+  writeFileSync(extensions, 'basicConstraints=critical,CA:TRUE\nkeyUsage=critical,keyCertSign\n');
+  for (const name of readdirSync(folder).filter((file) => file.endsWith('.csr'))) {
+    stage.say(`  The company signs ${name}.`);
+    const request = path.join(folder, name);
+    const files = ['-in', request, '-out', request.replace(/csr$/, 'crt'), '-extfile', extensions];
+    await outputOf('openssl', ['x509', '-req', '-days', '1825', ...files, ...companyAuthority]);
+  }
+  copyFileSync(path.join(labCache, 'keys/root.crt'), path.join(folder, 'company-chain.crt'));
+}
+
+function rowOf(page: string, name: string): string {
+  const row = page.split('\n').find((line) => line.startsWith(`| ${name} | `));
+  if (row === undefined) throw new PlayFailure(`network-team.md has no row “${name}”.`);
+  return row.slice(name.length + 5, -2).replaceAll('`', '');
+}
+
+/** An HAProxy config with only what `network-team.md` says. */
+export function balancerOfPage(page: string): string {
+  const value = (name: string): string => rowOf(page, name).replace(/^tcp\/| /g, '');
+  const members = page.matchAll(/^\| `([^`]+)` \| `([^`]+)` \| `tcp\/(\d+)` \|/gm);
+  const check = [
+    `inter ${value('Interval')}`,
+    `fall ${value('Failed checks until a member is down')}`,
+    `rise ${value('Successful checks until it is up again')}`,
+    ...(page.includes('| When a member is down |') ? ['on-marked-down shutdown-sessions'] : []),
+  ];
+  return [
+    'listen api',
+    '  mode tcp',
+    `  bind ${value('Address')}:${value('Port')}`,
+    `  timeout connect ${value('Connect timeout')}`,
+    `  timeout client ${value('Idle timeout')}`,
+    `  timeout server ${value('Idle timeout')}`,
+    '  balance leastconn',
+    `  option httpchk ${/GET \S+/.exec(rowOf(page, 'Request'))?.[0]}`,
+    `  http-check expect status ${value('Expected status')}`,
+    `  default-server check check-ssl verify none ${check.join(' ')}`,
+    ...Array.from(members, ([, name, address, port]) => `  server ${name} ${address}:${port}`),
+    '',
+  ].join('\n');
+}

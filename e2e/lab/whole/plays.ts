@@ -1,0 +1,225 @@
+/** Failures on a running cluster, and their repair with the chapters of the runbook. */
+import type { SiteHost } from '../../../src/design/site/site.ts';
+import { predict } from '../cases.ts';
+import { LabError } from '../lab-error.ts';
+import { repeatUntil, sleep } from '../run.ts';
+import { chapterOf, OperatorShell, type TypedChapter } from './chapters.ts';
+import { bootBareHost, computerOf } from './company.ts';
+import { PlayFailure, type WholeStage } from './stage.ts';
+
+/** One row of the report. A client writes while it runs. */
+export interface WholePlay {
+  readonly title: string;
+  readonly run: () => Promise<void>;
+  /** Seconds that the API may be away. */
+  readonly predicted?: () => number;
+  /** The runbook says that writes are lost. */
+  readonly losesWrites?: true;
+}
+
+const plays = {
+  'power-cut': powerCuts,
+  'replace-master': (stage) => [
+    { title: 'Replace the first master', run: () => replaceMaster(stage, firstMaster(stage)) },
+  ],
+  'replace-load-balancer': (stage) => [
+    { title: 'Replace a load balancer', run: () => replaceLoadBalancer(stage) },
+  ],
+  'no-api': (stage) => [{ title: 'The API does not respond', run: () => stopApi(stage) }],
+  'no-quorum': (stage) => [{ title: 'etcd has lost its quorum', run: () => loseQuorum(stage) }],
+  'etcd-full': (stage) => [{ title: 'etcd is full', run: () => fillEtcd(stage) }],
+  certificates: (stage) => [{ title: 'Renew the certificates', run: () => renew(stage) }],
+  'kubelet-certificate': (stage) => [
+    { title: 'A kubelet’s certificate has expired', run: () => expireKubelet(stage) },
+  ],
+  restore: (stage) => [
+    { title: 'Restore a snapshot', run: () => restore(stage), losesWrites: true },
+  ],
+} satisfies Record<string, (stage: WholeStage) => WholePlay[]>;
+
+export type PlayName = keyof typeof plays;
+export const playNames = Object.keys(plays) as PlayName[];
+
+export function playsNamed(stage: WholeStage, name: PlayName): WholePlay[] {
+  return plays[name](stage);
+}
+
+function needed(at: SiteHost | undefined, what: string): SiteHost {
+  if (at === undefined) throw new LabError(`This play needs ${what}.`);
+  return at;
+}
+
+const firstMaster = ({ design }: WholeStage): SiteHost =>
+  needed(design.site.controlPlanes[0], 'a master');
+const lastMaster = ({ design }: WholeStage): SiteHost =>
+  needed(design.site.controlPlanes.at(-1), 'a master');
+
+/** The first host of each role loses its power, and boots again. */
+function powerCuts(stage: WholeStage): WholePlay[] {
+  const { site } = stage.design;
+  const firsts = [site.controlPlanes[0], site.loadBalancers[0], site.hosts.find((at) => at.etcd)];
+  return [...new Set(firsts.filter((at) => at !== undefined))].map((at) => {
+    let predicted = 0;
+    const run = async (): Promise<void> => {
+      const failed = [at.host.id];
+      const cut = { name: at.name, kind: 'host', hosts: failed, scenario: { failed } } as const;
+      const { seen, recovery } = predict(stage.design, cut, await takeVips(stage, at)).outside;
+      predicted = seen === 'writable' ? recovery : Infinity;
+      await stage.hosts.cut(at.name);
+      await sleep((recovery + 20) * 1000);
+      await stage.hosts.boot(computerOf(at));
+    };
+    return { title: `Power cut of ${at.name}`, run, predicted: () => predicted };
+  });
+}
+
+/** Moves the VIPs to a load balancer, which is the worst case. Returns their holders by endpoint. */
+async function takeVips(stage: WholeStage, wanted: SiteHost): Promise<Map<string, string[]>> {
+  const { site, topology } = stage.design;
+  const holders = new Map<string, string[]>();
+  for (const vip of topology.endpoints) {
+    if (vip.kind !== 'vip') continue;
+    const isMember = vip.members.includes(wanted.loadBalancer?.id ?? '');
+    const holder = async (): Promise<SiteHost | undefined> => {
+      for (const at of site.loadBalancers) {
+        if ((await stage.hosts.sh(at.name, `ip -o address show to ${vip.address}`)) === '')
+          continue;
+        if (at === wanted || !isMember) return at;
+        await stage.hosts.sh(at.name, 'systemctl restart keepalived; sleep 10');
+      }
+      return undefined;
+    };
+    const id = (await repeatUntil(holder, 90_000, 1000))?.loadBalancer?.id;
+    if (id === undefined) throw new PlayFailure(`${vip.address} does not move to ${wanted.name}.`);
+    holders.set(vip.id, [id]);
+  }
+  return holders;
+}
+
+type Typing = (shell: OperatorShell, chapter: TypedChapter) => Promise<void>;
+
+/** Types a chapter and its check. `typeRun` replaces the plain typing of its first part. */
+async function typeChapter(
+  stage: WholeStage,
+  title: string,
+  values: Readonly<Record<string, string>> = {},
+  typeRun: Typing = (shell, { run }) => shell.typeAll(run),
+): Promise<void> {
+  const chapter = chapterOf(stage.design.files.get('RUNBOOK.md')?.text ?? '', title, values);
+  const shell = new OperatorShell(stage);
+  try {
+    await typeRun(shell, chapter);
+    await shell.typeAll(chapter.verify);
+  } finally {
+    shell.close();
+  }
+}
+
+async function replaceMaster(stage: WholeStage, lost: SiteHost): Promise<void> {
+  await bootBareHost(stage.hosts, lost);
+  const values = { lost: lost.name, through: lastMaster(stage).name };
+  await typeChapter(stage, 'Replace a master', values);
+}
+
+async function replaceLoadBalancer(stage: WholeStage): Promise<void> {
+  const alone = stage.design.site.loadBalancers.find((at) => at.controlPlane === undefined);
+  const lost = needed(alone, 'a load balancer on its own host');
+  await bootBareHost(stage.hosts, lost);
+  await typeChapter(stage, 'Replace a load balancer', { lost: lost.name });
+}
+
+/** No API server runs. The chapter must show that, and its remedy is to restart the kubelet. */
+async function stopApi(stage: WholeStage): Promise<void> {
+  const onMasters = (command: string) =>
+    Promise.all(stage.design.site.controlPlanes.map(({ name }) => stage.hosts.sh(name, command)));
+  await onMasters('systemctl stop kubelet; crictl stop "$(crictl ps --name ^kube-apiserver$)"');
+  await typeChapter(stage, 'The API does not respond', {}, async (shell, { run, verify }) => {
+    const statusOf = async (blocks: readonly string[]): Promise<number[]> => {
+      const all: number[] = [];
+      for (const block of blocks) all.push((await shell.type(block)).status);
+      return all;
+    };
+    if (!(await statusOf(run)).some(Boolean)) stage.fault('No command shows the outage.');
+    if (!(await statusOf(verify)).some(Boolean)) stage.fault('The check passes without an API.');
+    await onMasters('systemctl restart kubelet');
+    await stage.settle();
+    // The load balancers need some checks to see the masters again.
+    await sleep(10_000);
+  });
+}
+
+async function loseQuorum(stage: WholeStage): Promise<void> {
+  const lost = stage.design.site.controlPlanes.slice(0, -1);
+  needed(lost[1]?.etcd && lost[1], 'three masters with stacked etcd');
+  await Promise.all(lost.map(({ name }) => stage.hosts.cut(name)));
+  const values = { lost: lost.map(({ name }) => name).join(' '), through: lastMaster(stage).name };
+  await typeChapter(stage, 'etcd has lost its quorum', values, async (shell, { run }) => {
+    // The attempt to bring the members back must fail, because their hosts are lost.
+    const attempt = run.findIndex((block) => /systemctl restart/.test(block));
+    await shell.typeAll(run.slice(0, Math.max(0, attempt)));
+    await shell.type(run[attempt] ?? ':');
+    await shell.typeAll(run.slice(attempt + 1));
+  });
+  for (const at of lost) await replaceMaster(stage, at);
+}
+
+async function fillEtcd(stage: WholeStage): Promise<void> {
+  const filler = (text: string): string =>
+    JSON.stringify({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'filler' },
+      data: { text: text.padEnd(1_000_000, '.') },
+    });
+  const refusal = async (): Promise<true | undefined> => {
+    try {
+      await stage.kubectl('apply --server-side --validate=false -f -', filler(String(Date.now())));
+      return undefined;
+    } catch (error) {
+      return String(error).includes('database space exceeded') ? true : undefined;
+    }
+  };
+  if (!(await repeatUntil(refusal, 600_000, 0))) {
+    throw new LabError('etcd is not full after ten minutes. Give the design a smaller quota.');
+  }
+  await typeChapter(stage, 'etcd is full');
+}
+
+async function renew(stage: WholeStage): Promise<void> {
+  const port = stage.design.topology.cluster.apiServerPort;
+  const served = `openssl s_client -connect localhost:${port} 2>/dev/null | openssl x509 -noout -serial`;
+  const serials = () =>
+    Promise.all(stage.design.site.controlPlanes.map(({ name }) => stage.hosts.sh(name, served)));
+  const before = await serials();
+  await typeChapter(stage, 'Renew the certificates');
+  if ((await serials()).some((serial) => before.includes(serial))) {
+    stage.fault('An API server still uses its old certificate.');
+  }
+}
+
+async function expireKubelet(stage: WholeStage): Promise<void> {
+  const { name } = needed(stage.design.site.workers[0], 'a worker');
+  const through = lastMaster(stage).name;
+  const authority = '-CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key';
+  const expired = await stage.hosts.sh(
+    through,
+    `cd /run; openssl req -newkey rsa:2048 -nodes -keyout old.key -subj /O=system:nodes/CN=system:node:${name} |
+      openssl x509 -req -days -1 ${authority}; cat old.key`,
+  );
+  const file = '/var/lib/kubelet/pki/kubelet-client-current.pem';
+  await stage.hosts.sh(name, `cat >${file}; systemctl restart kubelet`, expired);
+  await stage.kubectl(`wait --for=condition=Ready=Unknown --timeout=110s node/${name}`);
+  await typeChapter(stage, 'certificate has expired', { lost: name, through });
+}
+
+async function restore(stage: WholeStage): Promise<void> {
+  const members = stage.design.site.hosts.filter(({ etcd }) => etcd !== undefined);
+  const secret = `secret-${Date.now()}`;
+  await stage.kubectl(`create secret generic ${secret} --from-literal kept=yes`);
+  for (const { name } of members) await stage.hosts.sh(name, 'systemctl start etcd-backup.service');
+  await stage.kubectl(`delete secret ${secret}`);
+  await typeChapter(stage, 'Rehearse the restore');
+  await stage.settle();
+  const found = await stage.kubectl(`get secret ${secret} --ignore-not-found -o name`);
+  if (found === '') stage.fault('The restore did not bring a deleted Secret back.');
+}

@@ -1,0 +1,78 @@
+/** Runs `setup.sh` and `change.sh` as an operator does, and tests their checks. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { LabDesign } from '../design.ts';
+import { operatorComputer, operatorFolder } from './company.ts';
+import { actAsPerson } from './people.ts';
+import { lastLines, PlayFailure, type Ended, type WholeStage } from './stage.ts';
+
+export interface ScriptRun {
+  /** In the operator's folder. */
+  readonly folder: string;
+  readonly script: 'setup.sh' | 'change.sh';
+  /** The design that the script builds. */
+  readonly target: LabDesign;
+  /** Whether the script runs in one go, without the tests of its checks. */
+  readonly straight: boolean;
+}
+
+export interface ScriptStep {
+  readonly number: number;
+  readonly title: string;
+  /** The step changes nothing, so its check may pass before it. */
+  readonly looks: boolean;
+}
+
+export function stepsOfScript(script: string): ScriptStep[] {
+  return Array.from(
+    script.matchAll(/^step (\d+) (.+?)( looks)?$/gm),
+    ([, number, title, looks]) => ({
+      number: Number(number),
+      title: (title ?? '').replace(/^'|'$/g, ''),
+      looks: looks !== undefined,
+    }),
+  );
+}
+
+const waitsForPerson = 3;
+const mostStops = 12;
+
+export async function runStepScript(stage: WholeStage, run: ScriptRun): Promise<void> {
+  const { outside, inside } = operatorFolder(stage.hosts, run.folder);
+  const start = (options: string): Promise<Ended> => {
+    const command = `sh ${run.script} --examples-are-right ${options}`;
+    stage.record(`$ ${command}\n`);
+    const words = ['sh', '-c', `cd "$0" && yes yes | ${command}`, inside];
+    return stage.follow(stage.hosts.start(operatorComputer.name, words));
+  };
+  const finish = async (options: string, first = ''): Promise<void> => {
+    let ended = await start(`${first} ${options}`);
+    for (let stops = 0; ended.status === waitsForPerson && stops < mostStops; stops += 1) {
+      const request = ended.output.slice(Math.max(0, ended.output.lastIndexOf('Your turn')));
+      stage.say(`  ${request.split('\n', 1)[0]}`);
+      await actAsPerson(stage, request, outside, run.target);
+      ended = await start(options);
+    }
+    if (ended.status === 0) return;
+    throw new PlayFailure(`${run.script} ended with ${ended.status}.\n${lastLines(ended.output)}`);
+  };
+  if (run.straight) return finish('');
+
+  // On kept hosts, a corrected script goes on at the step that has failed.
+  const mark = path.join(outside, '.lab-step');
+  const failed = existsSync(mark) ? Number(readFileSync(mark, 'utf8')) : -1;
+  const steps = stepsOfScript(readFileSync(path.join(outside, run.script), 'utf8'));
+  for (const { number, title, looks } of steps.filter((step) => step.number >= failed)) {
+    const name = `step ${number} of ${run.script} (${title})`;
+    stage.say(`Step ${number}: ${title}`);
+    if (!looks && number !== failed) {
+      const { status } = await start(`--check ${number}`);
+      if (status !== 1) stage.fault(`Before ${name}, its check ends with ${status}, not with 1.`);
+    }
+    writeFileSync(mark, String(number));
+    await finish(`--to ${number}`, number === failed ? `--from ${number}` : '');
+    const { status } = await start(`--check ${number}`);
+    if (status !== 0) stage.fault(`After ${name}, its check fails.`);
+  }
+  await finish('');
+}
