@@ -115,19 +115,26 @@ const COMMENT_WIDTH = 96;
  */
 export function commentLines(text: string, prefix: string): string[] {
   const lines: string[] = [];
-  let line: string[] = [];
+  let [line, width] = ['', 0];
+  const add = (part: string, length: number): void => {
+    line += part;
+    width += length;
+  };
   const flush = (): void => {
-    const body = line.join('').trim();
+    const body = line.trim();
     if (body !== '') lines.push(`${prefix} ${body.endsWith('\\') ? `${body}.` : body}`);
-    line = [];
+    [line, width] = ['', 0];
   };
   for (const word of plainText(text).split(' ')) {
-    const characters = [...word];
-    if (line.length > 0 && line.length + 1 + characters.length > COMMENT_WIDTH) flush();
-    if (line.length > 0) line.push(' ');
-    for (const character of characters) {
-      if (line.length >= COMMENT_WIDTH) flush();
-      line.push(character);
+    const length = /[^ -~]/.test(word) ? [...word].length : word.length;
+    if (width > 0 && width + 1 + length > COMMENT_WIDTH) flush();
+    if (width > 0) add(' ', 1);
+    if (length <= COMMENT_WIDTH) add(word, length);
+    else {
+      for (const character of word) {
+        if (width >= COMMENT_WIDTH) flush();
+        add(character, 1);
+      }
     }
   }
   flush();

@@ -50,10 +50,13 @@ export function printYaml(documents: readonly YamlDocument[]): string {
   return documents.map(printDocument).join('---\n');
 }
 
+const { schema } = new Document(undefined, { version: '1.2', compat: 'yaml-1.1' });
+
 function printDocument(document: YamlDocument): string {
-  const root = new Document(undefined, { version: '1.2', compat: 'yaml-1.1' });
+  const root = new Document(undefined, { schema });
   root.contents = toNode(document.value) as never;
   const text = root.toString({
+    directives: false,
     lineWidth: 0,
     blockQuote: 'literal',
     doubleQuotedAsJSON: true,
@@ -111,11 +114,7 @@ function stringNode(text: string, isKey: boolean): Scalar<string> {
  * Escapes the remaining unprintable characters. They are all in double quotes, where escapes work.
  */
 function escapeUnprintable(text: string): string {
-  let escaped = '';
-  for (const character of text) {
-    escaped += character === '\n' || isPrintable(character) ? character : yamlEscape(character);
-  }
-  return escaped;
+  return text.replace(/[^\n -~]/gu, (each) => (isPrintable(each) ? each : yamlEscape(each)));
 }
 
 function yamlEscape(character: string): string {
