@@ -60,7 +60,7 @@ test('the cluster of a bank takes at most 25 actions to a zip without examples',
   expect(text('kubeadm/init.yaml')).toContain('imageRepository: harbor.bank.example/k8s');
   expect(text('etc/http-proxy.env')).toContain('https_proxy=http://proxy.bank.example:3128');
   expect(text('tools/packages.sh')).toContain('https://nexus.bank.example/repository/k8s');
-  expect(text('RUNBOOK.md')).toContain('ops@10.20.1.11');
+  expect(files.find(([path]) => path === 'on')?.[1].text).toMatch(/^user=ops$.*=10\.20\.1\.11 /ms);
   expect(text('RUNBOOK.md')).toContain('kubernetes.csr');
 });
 

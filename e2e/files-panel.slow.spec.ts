@@ -59,7 +59,7 @@ test('a design without examples is ready, and its setup.sh asks nothing', async 
   await expectAccessible(designer, 'files');
   const zip = await files.downloadZip();
   expect(zip.suggestedFilename()).toBe('real.zip');
-  expect(readZip(await bytesOf(zip)).get('setup.sh')?.text).not.toContain('is a draft');
+  expect(readZip(await bytesOf(zip)).get('setup.sh')?.text).not.toContain('\nis_draft <<');
 });
 
 test('a design with an error is not to be installed, and a missing file says why', async ({
@@ -164,7 +164,7 @@ test('downloads a zip with all files and their permissions', async ({ designer }
   ];
   expect([...entries.keys()]).toEqual(expect.arrayContaining(paths));
   for (const [path, { mode, text }] of entries) {
-    expect(mode, path).toBe(path.endsWith('.sh') ? 0o755 : mode & 0o644);
+    expect(mode, path).toBe(/^on$|\.sh$/.test(path) ? 0o755 : mode & 0o644);
     expect(text.endsWith('\n') && !text.includes('\r'), `line ends of ${path}`).toBe(true);
     expect(path).not.toMatch(/^\/|\\|(^|\/)\.\.?(\/|$)/);
   }

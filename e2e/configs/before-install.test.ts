@@ -10,7 +10,7 @@ const operator = `
 mkdir -p /run/bin
 cat >/run/bin/ssh <<'END'
 #!/bin/sh
-while case $1 in -[oJp]) ;; *) false ;; esac do shift 2; done
+while case $1 in -[FJp]) ;; *) false ;; esac do shift 2; done
 export HOST=\${1##*.}
 shift
 [ "$HOST" != 13 ] || exit 255
@@ -33,6 +33,7 @@ END
 cat >/run/bin/sudo <<'END'
 #!/bin/sh
 [ "$HOST" != 12 ] || exit 1
+shift
 exec "$@"
 END
 chmod +x /run/bin/*
@@ -60,7 +61,7 @@ sh ${unpacked.folder}/checks/hosts.sh
       lines: [
         'master-1: port 2379 is in use',
         'master-2: the clock is not in sync; port 2379 is in use; the disk is too slow for etcd: 12.8 ms instead of less than 10 ms',
-        'master-3: no answer from root@10.0.0.13',
+        'master-3: cannot log in as root',
       ],
     });
   });
@@ -72,7 +73,7 @@ sh ${unpacked.folder}/checks/hosts.sh
     other.remove();
     expect(stdout.trim().split('\n')).toEqual([
       'master-1: ready, disk 3.1 ms',
-      'master-2: no answer from ops@10.0.0.12, or sudo asks for a password there',
+      'master-2: cannot log in as root',
     ]);
   });
 

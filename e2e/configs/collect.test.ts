@@ -10,21 +10,6 @@ import { unpackBundle } from './bundles.ts';
 import { withHosts } from './etcd-hosts.ts';
 import { describeWith } from './tools.ts';
 
-/** ssh to the simulated hosts. */
-const SSH = `
-mkdir /mnt/bin
-cat >/mnt/bin/ssh <<'END'
-#!/bin/sh
-while [ "$1" = -o ]; do shift 2; done
-name=$(echo "$HOSTS" | awk -v login="$1" '"root@" $3 == login { print $1 }')
-[ -n "$name" ] || exit 255
-shift
-exec nsenter --target "$(cat "/mnt/$name/pid")" --net --mount --uts -- "$@"
-END
-chmod +x /mnt/bin/ssh
-PATH="/mnt/bin:$PATH"
-`;
-
 describeWith(['namespaces', 'nsenter'], 'tools/collect.sh', () => {
   it('copies the files of running hosts without passwords, for a comparison', async () => {
     const design = addressed(
@@ -36,7 +21,7 @@ describeWith(['namespaces', 'nsenter'], 'tools/collect.sh', () => {
       const { stdout, stderr, status } = await withHosts(
         pair.map((at) => `${at.name} ${unpacked.root(at)} ${at.address}`).join('\n'),
         [],
-        `${SSH}
+        `
 on lb-2 sh -c 'echo "auth_pass topsecret" >>/etc/keepalived/keepalived.conf
   sed -i "s/priority .*/priority 77/" /etc/keepalived/keepalived.conf'
 cd ${sh(unpacked.folder)}

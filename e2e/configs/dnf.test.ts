@@ -39,7 +39,7 @@ printf '[system]\\nname=System\\nbaseurl=http://127.0.0.1:8080/system\\ngpgcheck
 (cd /run/www && exec python3 -m http.server --bind 127.0.0.1 8080 >/dev/null 2>&1) &
 until ss -Hltn | grep -q 8080; do sleep 0.1; done
 for name in systemctl swapoff containerd; do printf '#!/bin/sh\\n' >/run/bin/$name; done
-printf '#!/bin/sh\\nwhile [ "$1" = -o ]; do shift 2; done\\nshift\\nexec sh -c "$*"\\n' >/run/bin/ssh
+printf '#!/bin/sh\\nwhile [ "$1" = -F ]; do shift 2; done\\nshift\\nexec sh -c "$*"\\n' >/run/bin/ssh
 chmod +x /run/bin/*
 PATH=/run/bin:$PATH
 installed() { echo "installed: $(rpm -q --qf '%{name}-%{version} ' containerd.io kubelet kubeadm)"; }
@@ -63,7 +63,8 @@ describeWith(['namespaces', 'dnf', 'rpmbuild', 'createrepo_c', 'gpg'], 'a host w
     writeFileSync(path.join(overlay, 'etc/fstab'), '');
     const { stdout, stderr, status } = await inNetns(
       `${sources}
-sh -s <${unpacked.folder}/tools/packages.sh
+cd ${unpacked.folder}
+sh -s <tools/packages.sh
 dnf upgrade -y
 installed
 ${change}

@@ -180,7 +180,7 @@ describe('a bundle of any topology', () => {
     fc.assert(
       fc.property(bundles, ({ bundle }) => {
         const unlike = bundle.files.filter(({ path, content, mode, syntax }) => {
-          const isScript = path.endsWith('.sh') && !path.includes('profile.d');
+          const isScript = /^on$|\.sh$/.test(path) && !path.includes('profile.d');
           const head = content.split('\n').slice(0, 2).join(' ');
           return !(
             content.endsWith('\n') &&
@@ -235,7 +235,7 @@ describe('a bundle of any topology', () => {
     fc.assert(
       fc.property(bundles, ({ bundle }) => {
         for (const { path, content } of bundle.files) {
-          if (!path.endsWith('.sh')) continue;
+          if (!/^on$|\.sh$/.test(path)) continue;
           const { status, stderr } = spawnSync('sh', ['-n'], { input: content, encoding: 'utf8' });
           expect({ path, status, stderr }).toEqual({ path, status: 0, stderr: '' });
         }

@@ -84,10 +84,10 @@ describe('buildBundle', () => {
       buildBundle(document, { language: 'en' }).files.find(({ path }) => path === 'RUNBOOK.md')
         ?.content ?? '';
     const steps = runbook.split('## The API does not respond')[0] ?? '';
-    const copied = [...steps.matchAll(/^scp -pr hosts\/(\S+) /gm)].map(([, name]) => name);
+    const copied = [...steps.matchAll(/ --send hosts\/(\S+) /gm)].map(([, name]) => name);
     expect(copied).toEqual(['lb-1', 'lb-2', 'master-1', 'master-2', 'worker-1']);
     expect(runbook).toContain(
-      'ssh root@10.0.0.11 /etc/kubernetes/kubeadm/join-values.sh | ssh root@10.0.0.12 /etc/kubernetes/kubeadm/join.sh',
+      './on master-1 /etc/kubernetes/kubeadm/join-values.sh | ./on master-2 /etc/kubernetes/kubeadm/join.sh',
     );
   });
 

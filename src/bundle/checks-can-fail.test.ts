@@ -15,13 +15,11 @@ import { stepParts } from './shell/step-blocks.ts';
  * error if one of them does. Otherwise a person reads a failure as a success. For example, `curl -s
  * URL; echo` prints an empty line and ends with status 0 if nothing responds.
  */
-const asking = 'ssh scp curl kubectl etcdctl crictl openssl getent ip arping nc systemctl'.split(
-  ' ',
-);
+const asking = 'on curl kubectl etcdctl crictl openssl getent ip arping nc systemctl'.split(' ');
 
 /** Programs that pass on the answer of another one, or whose own failure cannot be missed. */
 const others =
-  'grep cut sed tail timeout sleep hostname ls find kubeadm terraform install.sh verify.sh'.split(
+  'grep cut paste sed tail timeout sleep hostname ls find kubeadm terraform install.sh verify.sh'.split(
     ' ',
   );
 
@@ -31,11 +29,10 @@ const program = `#!/bin/sh
 name=\${0##*/}
 [ "$name" != "$FAILS" ] || exit 7
 case $name in
-    ssh)
-        while [ "$1" = -o ]; do shift 2; done
-        [ "$1" != root@list-of-workers ] || exit 255
+    on)
+        [ "$1" != --each ] || shift
         shift
-        exec sh -c "$*"
+        [ "$1" = --send ] || exec sh -c "$*"
         ;;
     # Without a file, there is only something to find if the program before it has answered.
     grep)
@@ -92,6 +89,7 @@ function checksIn(page: string): string[] {
     })
     .map((line) =>
       line
+        .replaceAll('./on ', 'on ')
         .replaceAll('. /etc/profile.d/etcdctl.sh', ':')
         .replaceAll('/usr/local/bin/etcdctl', 'etcdctl')
         .replaceAll(/(?:\bsh )?[\w./-]+\/(install|verify)\.sh/g, '$1.sh'),

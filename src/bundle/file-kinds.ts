@@ -23,7 +23,7 @@ const patterns: readonly (readonly [FileKind, RegExp])[] = [
   ['cloud', /^cloud\//],
   ['dns', /^dns\//],
   ['pki', /^pki\/|^\.gitignore$/],
-  ['install', /^checks\/|\/install\.sh$/],
+  ['install', /^checks\/|^(?:on|ssh_config|setup\.sh)$|\/install\.sh$/],
   ['kube-vip', /\/kube-vip\.yaml$/],
   ['kubeadm', /\/etc\/kubernetes\/kubeadm\//],
   ['keepalived', /\/keepalived(?:\/|\.service\.d\/)/],

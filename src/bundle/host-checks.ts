@@ -1,7 +1,5 @@
 import { command, comments, hereDocument, script } from '../format/shell.ts';
-import { login, notForLong } from './shell/remote.ts';
 import type { SiteHost } from '../design/site/site.ts';
-import { isRoot, rootShell, sshTo } from './shell/ssh.ts';
 import type { ExportContext, Exporter } from './exporter.ts';
 import { nodeProxyHosts } from './load-balancer/node-proxy.ts';
 import { reachChecks } from './reach-checks.ts';
@@ -63,29 +61,20 @@ function hostChecks(context: ExportContext): string {
         'minute. Fails if something is wrong. Saves the ssh keys of hosts that this machine does not know yet.',
     ],
     [
+      'cd "$(dirname -- "$0")/.."',
       'failed=0',
       'ask() {',
-      hereDocument(
-        sshTo(site.access, { code: '"$@"' }, notForLong, {
-          code: '-o StrictHostKeyChecking=accept-new',
-        }),
-        onHost,
-      ),
+      hereDocument('./on "$1" "sh -s -- $*"', onHost),
       '}',
-      ...comments('check NAME LOGIN DISK [PORT...]'),
+      ...comments('check NAME DISK [PORT...]'),
       'check() {',
-      '    name=$1 login=$2 disk=$3',
-      '    shift 3',
-      `    said=$(ask "$login" ${rootShell(site.access)} -- "$name" "$disk" "$@") || failed=1`,
-      isRoot(site.access)
-        ? '    echo "$name: ${said:-no answer from $login}"'
-        : '    echo "$name: ${said:-no answer from $login, or sudo asks for a password there}"',
+      '    said=$(ask "$@") || failed=1',
+      '    echo "$1: ${said:-cannot log in as root}"',
       '}',
       ...site.hosts.map((at) =>
         command(
           'check',
           at.name,
-          login(at),
           at.etcd === undefined ? 'no' : 'yes',
           ...portsOf(at, index.topology.cluster.apiServerPort, proxied.includes(at)),
         ),

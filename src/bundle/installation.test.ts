@@ -26,12 +26,10 @@ it('names the image registry in every file that pulls images', () => {
     /image: registry\.example\.com:5000\/k8s\/kube-vip:v/,
   );
   expect(file('worker-1/install.sh')).toContain(`registry=${registry}\n`);
-  expect(file('checks/hosts.sh')).toContain(
-    'reach root@10.0.0.14 worker-1 https://registry.example.com:5000/v2/\n',
-  );
+  expect(file('checks/hosts.sh')).toContain('set -- https://registry.example.com:5000/v2/\n');
   const runbook = file('RUNBOOK.md');
   expect(runbook).toContain(`"docker://${registry}/\${image##*/}"`);
-  expect(runbook).toContain(`sed "s#image: .*/#image: ${registry}/#" | ssh root@10.0.0.11`);
+  expect(runbook).toContain(`sed "s#image: .*/#image: ${registry}/#" | ./on master-1`);
   expect(file('k8s-cluster.yml')).toContain(`\nkube_image_repo: ${registry}\n`);
   expect(file('kubekey/config.yaml')).toContain(`image_repository: ${registry}\n`);
   expect(file('tools/README.md')).toContain('not included: Image registry.');
@@ -78,9 +76,9 @@ no_proxy=${exceptions}
     expect(file(path)).toContain(`\nexport no_proxy=${exceptions}\n`);
   }
   expect(file('master-1/install.sh')).toContain('\n. ./etc/http-proxy.env\n');
-  expect(file('checks/hosts.sh')).toContain('worker-1 https://registry.k8s.io/v2/\n');
+  expect(file('checks/hosts.sh')).toContain('set -- https://registry.k8s.io/v2/\n');
   expect(file('RUNBOOK.md')).toContain('. /etc/http-proxy.env && set +a && if [ -e');
-  expect(file('RUNBOOK.md')).toMatch(/kube-flannel.yml \| ssh root@10\.0\.0\.11/);
+  expect(file('RUNBOOK.md')).toMatch(/kube-flannel.yml \| \.\/on master-1/);
   expect(file('all/all.yml')).toContain('additional_no_proxy: .example.com,192.168.0.0/16\n');
   expect(notes).toContainEqual(expect.stringContaining('skipped: a"; reboot #'));
 });
@@ -94,7 +92,7 @@ it.each([
   expect(script).toContain(`\nkubernetes=https://mirror.example.com/${folder}\n`);
   expect(script).not.toContain('docker.com');
   expect(file('checks/hosts.sh')).toContain(
-    `worker-1 https://mirror.example.com/${folder}deb/Release.key\n`,
+    `set -- https://mirror.example.com/${folder}deb/Release.key\n`,
   );
   expect(notes.join()).not.toContain('package source');
 });
@@ -151,7 +149,7 @@ it('encrypts Secrets with a key that only the masters have', () => {
 it.each([
   [
     'https://mirror.example.com/a.yaml?raw=1',
-    "curl -fsSL 'https://mirror.example.com/a.yaml?raw=1' | ssh root",
+    "curl -fsSL 'https://mirror.example.com/a.yaml?raw=1' | ./on",
   ],
   ['../calico $(reboot).yaml', "apply -f -' <'../calico $(reboot).yaml'"],
   ['none', 'The design leaves the network plugin to you.'],

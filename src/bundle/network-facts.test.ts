@@ -45,7 +45,7 @@ describe('masters that use their own address for the endpoint', () => {
     expect(fileOf(document, 'hosts/master-1/install.sh')).not.toContain('quorate-hosts-joined');
     const lines = fileOf(document, 'RUNBOOK.md').split('\n');
     const join = lines.findIndex((line) => line.includes('join.sh'));
-    expect(lines[join + 1]).toBe('ssh root@10.0.0.12 ./master-2/install.sh');
+    expect(lines[join + 1]).toBe('./on master-2 ./master-2/install.sh');
   });
 
   it('do not exist if /etc/hosts cannot help, and the runbook says why', () => {

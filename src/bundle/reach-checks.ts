@@ -4,20 +4,17 @@ import { packagesOf } from './shell/nodes.ts';
 import { packageFolder, mirrorUrl } from '../design/site/package-source.ts';
 import { proxyVariables } from '../design/site/proxy.ts';
 import { anyRegistry, mirrorsOf } from '../design/site/registry-mirrors.ts';
-import { login, notForLong } from './shell/remote.ts';
-import { rootShell, sshTo } from './shell/ssh.ts';
 import type { ExportContext } from './exporter.ts';
 
 /** Runs on a node. Prints one line for each URL that the node cannot reach. */
-const onNode = `name=$1 failed=0
-shift
+const onNode = `failed=0
 if ! command -v curl >/dev/null; then
-    echo "$name: curl is missing, so the access to $* was not checked"
+    echo "curl is missing, so the access to $* was not checked"
     exit 1
 fi
 for url; do
     said=$(curl -sS -o /dev/null --max-time 10 "$url" 2>&1) && continue
-    echo "$name: cannot reach $url: $(echo "$said" | head -n 1)"
+    echo "cannot reach $url: $(echo "$said" | head -n 1)"
     failed=1
 done
 exit "$failed"
@@ -41,16 +38,15 @@ export function reachChecks({ site, index }: ExportContext): string[] {
   ];
   const nodes = [...site.controlPlanes, ...site.workers];
   if (urls.length === 0 || nodes.length === 0) return [];
+  const names = nodes.map(({ name }) => name).join(',');
   return [
-    'ask_node() {',
-    hereDocument(sshTo(site.access, { code: '"$@"' }, notForLong), [...proxy, onNode].join('\n')),
-    '}',
-    ...comments('reach LOGIN NAME URL...: whether the host reaches what it downloads from.'),
+    ...comments('Whether the nodes reach what they download from.'),
     'reach() {',
-    '    login=$1',
-    '    shift',
-    `    ask_node "$login" ${rootShell(site.access)} -- "$@" || failed=1`,
+    hereDocument(
+      command('./on', '--each', '--together', names),
+      [...proxy, command('set', '--', ...urls), onNode].join('\n'),
+    ),
     '}',
-    ...nodes.map((at) => command('reach', login(at), at.name, ...urls)),
+    'reach || failed=1',
   ];
 }

@@ -64,7 +64,7 @@ describe('planChange', () => {
     expect(read.plan.start).toMatchObject({ spareMembers: 0, etcd: { voters: 3, up: 2 } });
     expect(etcdAfter(read)).toEqual(['3:0', '2:0', '2:0', '3:1']);
     expect(read.steps('add-master')[0]?.run).toContain(
-      'ssh root@10.0.0.22 /etc/kubernetes/kubeadm/join-values.sh',
+      './on master-2 /etc/kubernetes/kubeadm/join-values.sh',
     );
   });
 

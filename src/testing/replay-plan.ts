@@ -1,9 +1,15 @@
+import { addressesByName } from '../bundle/shell/on-script.ts';
+import { hostsOfPlan } from '../change/plan-bundle.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { ChangePlan, ChangeStep } from '../change/change-plan.ts';
-import { login } from '../bundle/shell/remote.ts';
 import { urlHost, type Site, type SiteHost } from '../design/site/site.ts';
-import { installed, RunningHosts, type Installed, type ReplayNeed } from './replay-hosts.ts';
-import { unrolled } from './unrolled.ts';
+import {
+  installed,
+  RunningHosts,
+  addressOf,
+  type Installed,
+  type ReplayNeed,
+} from './replay-hosts.ts';
 
 /** What the commands of a plan have made of a master or worker so far. */
 interface Node {
@@ -24,8 +30,9 @@ interface Node {
  * command has a rule with what it needs and what it brings about. Returns the needs not met, also
  * those of the target design: the plan may not say that it is done while a host lacks something.
  */
-export function replayPlan(from: Topology, { steps, files, goal }: ChangePlan): string[] {
-  const replay = new Replay(from, goal);
+export function replayPlan(from: Topology, plan: ChangePlan): string[] {
+  const { steps, files, goal } = plan;
+  const replay = new Replay(from, goal, addressesByName(hostsOfPlan(plan)));
   const folders = new Map(files.map(({ folder, topology }) => [folder, installed(topology)]));
   return [
     ...steps.flatMap((step, at) => {
@@ -65,7 +72,11 @@ class Replay {
   /** Where the names of both API endpoints lead. */
   readonly #dns: readonly Site['endpoint'][];
 
-  constructor(from: Topology, goal: Topology) {
+  /** As in the script `on` of the plan. */
+  readonly #addresses: ReadonlyMap<string, string>;
+
+  constructor(from: Topology, goal: Topology, addresses: ReadonlyMap<string, string>) {
+    this.#addresses = addresses;
     this.#start = installed(from);
     this.#kubeadm = this.#start;
     this.#programs = new RunningHosts(this.#kubeadm);
@@ -84,7 +95,7 @@ class Replay {
     const { topology } = step;
     const moment: Moment = { need, answering: this.#answers(before), folders, topology };
     const lines = step.run.flatMap((item) => ('commands' in item ? item.commands : []));
-    for (const line of unrolled(lines)) this.#type(line, moment);
+    for (const line of lines) this.#type(line, moment);
     const after = this.#answers(step.topology);
     for (const { name, own, servers, isListed } of this.#nodes.values()) {
       if (!isListed) continue;
@@ -104,13 +115,13 @@ class Replay {
     this.#programs.check(goal, need);
     const { controlPlanes, loadBalancers, workers } = goal.site;
     const mastersIn = ({ site }: Installed): string =>
-      site.controlPlanes.map(login).toSorted().join();
+      site.controlPlanes.map(addressOf).toSorted().join();
     for (const at of [...loadBalancers, ...controlPlanes]) {
-      const files = this.#files.get(login(at)) ?? this.#start;
+      const files = this.#files.get(addressOf(at)) ?? this.#start;
       need(mastersIn(files) === mastersIn(goal), `the files of ${at.name} have the final masters`);
     }
     for (const at of [...controlPlanes, ...workers]) {
-      const node = this.#nodes.get(login(at));
+      const node = this.#nodes.get(addressOf(at));
       const isMaster = at.controlPlane !== undefined;
       need(node?.isListed === true, `${at.name} is a node`);
       need(
@@ -118,7 +129,7 @@ class Replay {
         `${at.name} is a ${isMaster ? 'master' : 'worker'}`,
       );
     }
-    const wanted = new Set([...controlPlanes, ...workers].map(login));
+    const wanted = new Set([...controlPlanes, ...workers].map(addressOf));
     for (const [host, { name, isListed }] of this.#nodes) {
       need(wanted.has(host) || !isListed, `${name} is no longer a node`);
     }
@@ -139,21 +150,24 @@ class Replay {
 
   #type(line: string, moment: Moment): void {
     const { need, folders } = moment;
-    for (const [, folder = '', at = ''] of line.matchAll(
-      /scp -pr (files-\d+)\/\S+ '?(root@[^\s']+):/g,
-    )) {
+    const address = (name: string): string => {
+      need(name === everyWorker || this.#addresses.has(name), `the script on has ${name}`);
+      return this.#addresses.get(name) ?? name;
+    };
+    for (const [, at = '', folder = ''] of line.matchAll(/\.\/on (\S+) --send (files-\d+)\//g)) {
       const found = folders.get(folder);
       need(found !== undefined, `${folder} is written`);
-      if (found !== undefined) this.#copied.set(plain(at), found);
+      if (found !== undefined) this.#copied.set(address(at), found);
     }
     const [, through = '', role, next = ''] =
-      /ssh (\S+) '?\S+join-values\.sh( --worker)?'? \| ssh (\S+) \S+join\.sh/.exec(line) ?? [];
-    if (next !== '') this.#letJoin(through, next, role === undefined, moment);
+      /\.\/on (\S+) '?\S+join-values\.sh( --worker)?'? \| \.\/on (\S+) \S+join\.sh/.exec(line) ??
+      [];
+    if (next !== '') this.#letJoin(address(through), address(next), role === undefined, moment);
     this.#member = / grep -F (\S+)/.exec(line)?.[1] ?? this.#member;
-    for (const [, host = '', command = ''] of line.matchAll(
-      /ssh "?(root@[^\s"]+)"? ('(?:[^']|'\\'')*'|"(?:[^"\\]|\\.)*"|\S+)/g,
+    for (const [, names = '', command = ''] of line.matchAll(
+      /\.\/on (?:--\w+ )*([^\s-]\S*) ('(?:[^']|'\\'')*'|"(?:[^"\\]|\\.)*"|\S+)/g,
     )) {
-      this.#run(host, command, moment);
+      for (const name of names.split(',')) this.#run(address(name), command, moment);
     }
   }
 
@@ -163,13 +177,13 @@ class Replay {
     need(this.#nodes.get(through)?.runsApiServer === true, `${through} can let others join`);
     need(!this.#nodes.has(next), `${next} is not a node yet`);
     need(files !== undefined, `${next} has its files`);
-    const own = files?.site.hosts.find((each) => login(each) === next);
+    const own = files?.site.hosts.find((each) => addressOf(each) === next);
     need((own?.controlPlane !== undefined) === isMaster, `${next} has the files of its role`);
     for (const { site } of [files ?? this.#kubeadm, this.#kubeadm]) {
       need(answering(serverOf(site)), `the API answers at ${serverOf(site)}`);
       this.#certified(serverOf(site), need);
     }
-    const at = installed(topology).site.hosts.find((each) => login(each) === next);
+    const at = installed(topology).site.hosts.find((each) => addressOf(each) === next);
     if (at !== undefined) this.#join(topology, at, this.#kubeadm.sans, isMaster);
     this.#programs.join(next, this.#kubeadm, isMaster, need);
   }
@@ -238,7 +252,7 @@ class Replay {
     this.#certified(wanted, need);
     const workers = [...this.#nodes.values()].filter(({ own }) => own === undefined);
     const node = this.#nodes.get(host);
-    const changed = host === 'root@$host' ? workers : node === undefined ? [] : [node];
+    const changed = host === everyWorker ? workers : node === undefined ? [] : [node];
     for (const { name, own, servers } of changed) {
       for (const [file, server] of Object.entries(servers)) {
         const isMeant = confs.endsWith('/*.conf') || confs.includes(file);
@@ -253,7 +267,7 @@ class Replay {
   #join({ cluster }: Topology, at: SiteHost, sans: readonly string[], isMaster: boolean): void {
     const front = serverOf(this.#kubeadm.site);
     const own = `${urlHost(at.address ?? at.name)}:${cluster.apiServerPort}`;
-    this.#nodes.set(login(at), {
+    this.#nodes.set(addressOf(at), {
       name: at.name,
       own: isMaster ? own : undefined,
       runsApiServer: isMaster,
@@ -272,7 +286,7 @@ class Replay {
   }
 }
 
-const plain = (at: string): string => at.replaceAll(/[[\]]/g, '');
+const everyWorker = '"$workers"';
 
 /** Every `address:port` at which a design has the API. */
 function answeringAt(topology: Topology): ReadonlySet<string> {

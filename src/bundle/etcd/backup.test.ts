@@ -16,9 +16,7 @@ it('runs on every master with stacked etcd, by a timer from install.sh', () => {
       'ConditionPathExists=/etc/kubernetes/manifests/etcd.yaml',
     );
   }
-  expect(textOf('RUNBOOK.md')).toContain(
-    `root@10.0.0.13; do ssh "$host" 'systemctl start etcd-backup.service' || exit; done)`,
-  );
+  expect(textOf('RUNBOOK.md')).toContain("./on master-3 'systemctl start etcd-backup.service'");
 });
 
 it("saves the snapshot that kubeadm's container writes to the shared folder", () => {

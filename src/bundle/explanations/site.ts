@@ -52,6 +52,17 @@ export const siteExplanations: readonly Explanation[] = [
     lines: [],
   },
   {
+    path: /^on$/,
+    about:
+      'Runs a command as root on hosts of this design. It is the only file with the ssh login.',
+    lines: [],
+  },
+  {
+    path: /^ssh_config$/,
+    about: 'Keeps ssh from waiting for an answer or a dead host. Your own ssh settings come first.',
+    lines: [],
+  },
+  {
     path: /^checks\/verify\.sh$/,
     about: 'Runs the programs that use these files to check them, on any machine. Changes nothing.',
     lines: [],

@@ -1,6 +1,4 @@
 import { command, comments, hereDocument, script } from '../../format/shell.ts';
-import { login, notForLong } from '../shell/remote.ts';
-import { rootShell, sshTo } from '../shell/ssh.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
 
 /** `tools/collect.sh`: copies the files of the running hosts, for a comparison with the design. */
@@ -65,13 +63,13 @@ function collectScript(context: ExportContext): string {
       'folder=${1:-running}',
       'failed=0',
       'ask() {',
-      hereDocument(sshTo(site.access, { code: '"$@"' }, notForLong), onHost(filesOf(context))),
+      hereDocument('"$(dirname -- "$0")/../on" "$1"', onHost(filesOf(context))),
       '}',
-      ...comments('collect NAME LOGIN'),
+      ...comments('collect NAME'),
       'collect() {',
       '    name=$1 target=',
-      `    if ! said=$(ask "$2" ${rootShell(site.access)}); then`,
-      '        echo "$name: no answer from $2" >&2',
+      '    if ! said=$(ask "$name"); then',
+      '        echo "$name: not collected" >&2',
       '        failed=1',
       '        return 0',
       '    fi',
@@ -90,7 +88,7 @@ function collectScript(context: ExportContext): string {
       'END',
       '    echo "$name: collected"',
       '}',
-      ...site.hosts.map((at) => command('collect', at.folder.replace(/^hosts\//, ''), login(at))),
+      ...site.hosts.map((at) => command('collect', at.name)),
       'exit "$failed"',
     ],
   );

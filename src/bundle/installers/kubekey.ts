@@ -11,7 +11,7 @@ import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { addressInFamily } from '../../design/site/site.ts';
-import { isRoot } from '../shell/ssh.ts';
+import { isRoot } from '../../design/site/access.ts';
 import {
   nodeGroups,
   releaseComment,

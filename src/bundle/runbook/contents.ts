@@ -7,6 +7,8 @@ export const bundleContents: readonly (readonly [path: string, about: Localized]
     'setup.sh',
     { en: 'Runs the installation steps of the runbook, and stops at the first failure' },
   ],
+  ['on', { en: 'Runs a command as root on a host. It has the ssh login and the addresses' }],
+  ['ssh_config', { en: 'Time limits and host keys for ssh' }],
   ['hosts/', { en: 'Config files under their absolute paths, and install.sh' }],
   ['cloud/', { en: 'Terraform files for the cloud load balancer. See its README.md' }],
   [

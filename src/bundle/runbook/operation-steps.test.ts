@@ -10,7 +10,7 @@ const runbook = files.find(({ path }) => path === 'RUNBOOK.md')?.content ?? '';
 function type(word: string, programs: string): string {
   const line = runbook.split('\n').find((each) => each.includes(word)) ?? '';
   const { stdout, stderr } = spawnSync('bash', ['-s'], {
-    input: `ssh() { eval "$2"; }\nhostname() { echo master-1; }\n${programs}\n${line.replace(/ &&$/, '')}\n`,
+    input: `./on() { eval "$2"; }\nhostname() { echo master-1; }\n${programs}\n${line.replace(/ &&$/, '')}\n`,
     encoding: 'utf8',
   });
   expect(stderr).toBe('');

@@ -64,8 +64,8 @@ it('resets only one master with each step, because the others may have joined', 
     each.includes(': Add master'),
   );
   expect(steps.map((step) => step.match(/\S+ 'kubeadm reset -f'/g))).toEqual([
-    ["root@10.0.0.12 'kubeadm reset -f'"],
-    ["root@10.0.0.13 'kubeadm reset -f'"],
+    ["master-2 'kubeadm reset -f'"],
+    ["master-3 'kubeadm reset -f'"],
   ]);
 });
 
@@ -83,16 +83,16 @@ it('stops a restore if it fails on one of the hosts', () => {
   const step = stepsOf(topology().stacked(3).build(), 'en').find((each) =>
     each.includes('Rehearse the restore'),
   );
-  const loops = Array.from(step?.matchAll(/for host in .*/g) ?? [], ([line]) => line);
-  expect(loops.length).toBeGreaterThan(8);
-  for (const line of loops) expect(line).toMatch(/ \|\| exit; done\)(?: &&)?$/);
+  const lines = step?.match(/^\.\/on .*master-1,.*/gm) ?? [];
+  expect(lines.length).toBeGreaterThan(8);
+  for (const line of lines) expect(line).not.toContain('--each');
 });
 
 it('rolls back a restore with the data that the script keeps', () => {
   const design = topology().controlPlanes(2).externalEtcd(3).build();
   const step = stepsOf(design, 'en').find((each) => each.includes('Rehearse the restore')) ?? '';
   const undo = step.split('### Roll back')[1] ?? '';
-  const lines = undo.split('\n').filter((line) => line.startsWith('(for host in '));
+  const lines = undo.split('\n').filter((line) => line.startsWith('./on '));
   const parts = [
     'member\\.before-.*restore\\.db',
     'etcd-restore\\.sh .*restore\\.db \\$time --dry-run',
@@ -119,8 +119,8 @@ it('restores the etcd of the masters only, because another one has other data', 
   const members = [{ component: 'events-1', learner: false }];
   design.etcdClusters.unshift({ ...cluster, id: 'events', name: 'events', members });
   const steps = stepsOf(design, 'en');
-  expect(steps.find((each) => each.includes('External etcd'))).toContain('10.0.9.9');
-  expect(steps.find((each) => each.includes('Rehearse the restore'))).not.toContain('10.0.9.9');
+  expect(steps.find((each) => each.includes('External etcd'))).toContain('hosts/events');
+  expect(steps.find((each) => each.includes('Rehearse the restore'))).not.toMatch(/[ ,]events\b/);
 });
 
 describe('runbook for a running cluster', () => {
@@ -158,11 +158,11 @@ describe('runbook for a running cluster', () => {
     expect(step.split('### Verify')[0]).not.toContain('member remove');
   });
 
-  it('does not wait long for a host that is down while the API does not respond', () => {
+  it('goes on after a host that is down while the API does not respond', () => {
     const step = later(topology().stacked(3).build()).get('The API does not respond') ?? '';
-    const asking = step.match(/ssh -.*/g) ?? [];
+    const asking = step.match(/\.\/on .*master-1,.*/g) ?? [];
     expect(asking.length).toBeGreaterThan(1);
-    for (const line of asking) expect(line).toContain('ssh -o ConnectTimeout=5 "$host" ');
+    for (const line of asking) expect(line).toContain('./on --each ');
   });
 
   it('looks for another device with the VIP, in IPv4 and IPv6', () => {
@@ -173,9 +173,9 @@ describe('runbook for a running cluster', () => {
         .split('\n')
         .filter((line) => line.includes(`${vip} eth0`) || line.includes('-I eth0'));
     };
-    expect(lines('10.0.0.100')).toEqual(["ssh root@10.0.0.14 'arping -D -c 3 -I eth0 10.0.0.100'"]);
+    expect(lines('10.0.0.100')).toEqual(["./on lb-1 'arping -D -c 3 -I eth0 10.0.0.100'"]);
     // Without a reply, ndisc6 ends with 2. A missing program must not count as one.
-    expect(lines('fd00::9')).toEqual(["ssh root@10.0.0.14 'ndisc6 -1 fd00::9 eth0; [ $? -eq 2 ]'"]);
+    expect(lines('fd00::9')).toEqual(["./on lb-1 'ndisc6 -1 fd00::9 eth0; [ $? -eq 2 ]'"]);
   });
 
   it('does not query etcd on unreachable hosts', () => {
@@ -218,25 +218,25 @@ describe('runbook for a running cluster', () => {
     const design = addressed(topology().stacked(2).workers(1).build());
     const step = later(design).get('Upgrade') ?? '';
     const lines = Array.from(
-      step.matchAll(/^ssh root@\S+\.(\d+) .*?(kubeadm upgrade \w+|drain|uncordon|\w+=VERSION)/gm),
+      step.matchAll(/^\.\/on (\S+) .*?(kubeadm upgrade \w+|drain|uncordon|\w+=VERSION)/gm),
       ([, host, what]) => `${host} ${what}`,
     );
     expect(lines).toEqual([
-      '21 kubeadm=VERSION',
-      '21 kubeadm upgrade apply',
-      '22 kubeadm=VERSION',
-      '22 kubeadm upgrade node',
-      '21 drain',
-      '21 kubelet=VERSION',
-      '21 uncordon',
-      '21 drain',
-      '22 kubelet=VERSION',
-      '21 uncordon',
-      '21 drain',
-      '41 kubeadm=VERSION',
-      '41 kubeadm upgrade node',
-      '41 kubelet=VERSION',
-      '21 uncordon',
+      'master-1 kubeadm=VERSION',
+      'master-1 kubeadm upgrade apply',
+      'master-2 kubeadm=VERSION',
+      'master-2 kubeadm upgrade node',
+      'master-1 drain',
+      'master-1 kubelet=VERSION',
+      'master-1 uncordon',
+      'master-1 drain',
+      'master-2 kubelet=VERSION',
+      'master-1 uncordon',
+      'master-1 drain',
+      'worker-1 kubeadm=VERSION',
+      'worker-1 kubeadm upgrade node',
+      'worker-1 kubelet=VERSION',
+      'master-1 uncordon',
     ]);
   });
 
@@ -254,9 +254,9 @@ describe('runbook for a running cluster', () => {
     expect(recovery).toContain('proposals_applied');
     expect(recovery.indexOf('curl -fsSL')).toBeLessThan(recovery.indexOf('--dry-run'));
     expect(recovery).toContain('$time master-1 master-2 --dry-run');
-    expect(recovery).toContain('10.0.0.21 root@10.0.0.22;');
-    for (const lost of ['10.0.0.23', '10.0.0.24', '10.0.0.25']) {
-      expect(recovery).not.toContain(lost);
+    expect(recovery).toContain('./on master-1,master-2 ');
+    for (const lost of ['master-3', 'master-4', 'master-5']) {
+      expect(recovery.match(/^\.\/on .*/gm)?.join()).not.toContain(lost);
     }
   });
 
@@ -281,7 +281,7 @@ describe('runbook for a running cluster', () => {
       for (const block of blocks) {
         const [, ask = '', ...stop] = block.split('\n');
         expect(ask).toContain('--dry-run');
-        for (const host of stop.join('\n').match(/root@[\d.]+/g) ?? []) {
+        for (const host of stop.join('\n').match(/(?<=[ ,])(?:master|etcd)-\d\b/g) ?? []) {
           expect(stop.filter((line) => /stopped|stop etcd/.test(line))[0]).toBeDefined();
           expect(`${ask}${stop[0]}`).toContain(host);
         }
@@ -294,10 +294,10 @@ describe('runbook for a running cluster', () => {
     const steps = later(design);
     for (const title of ['Replace a master', 'Replace an etcd member', 'Replace a load balancer']) {
       const step = steps.get(title) ?? '';
-      const [, address = ''] = /^scp .* root@(\S+):/m.exec(step) ?? [];
-      const forget = step.indexOf(`ssh-keygen -R ${address}; ssh-keygen -R `);
+      const [, name = ''] = /^\.\/on (\S+) --send /m.exec(step) ?? [];
+      const forget = step.indexOf(`./on ${name} --forget`);
       expect(forget).toBeGreaterThan(0);
-      expect(forget).toBeLessThan(step.indexOf(`root@${address}`));
+      expect(forget).toBe(step.indexOf(`./on ${name} `));
     }
   });
 });
@@ -310,14 +310,14 @@ describe('load balancer drill', () => {
 
   it('stops the first holder, because without preemption the VIP does not return', () => {
     const step = stepOf({});
-    expect([...step.matchAll(/^scp -pr hosts\/(\S+)/gm)].map(([, name]) => name)).toEqual([
+    expect([...step.matchAll(/ --send hosts\/(\S+)/gm)].map(([, name]) => name)).toEqual([
       'lb-1',
       'lb-2',
       'lb-3',
     ]);
-    expect(step).toContain("ssh root@10.0.0.14 'systemctl stop haproxy'");
+    expect(step).toContain("./on lb-1 'systemctl stop haproxy'");
     expect(step).toContain('The VIP stays on lb-2 (nopreempt). Move it back');
-    expect(step).toContain("ssh root@10.0.0.15 'systemctl restart keepalived'");
+    expect(step).toContain("./on lb-2 'systemctl restart keepalived'");
   });
 
   it('needs no manual return if the first host preempts', () => {

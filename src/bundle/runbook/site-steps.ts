@@ -15,7 +15,7 @@ import { fileAt, pathsOn } from '../files.ts';
 import { hostChecksPath } from '../host-checks.ts';
 import { addressProgram, checkAddressIsFree } from './free-address.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { isRoot } from '../shell/ssh.ts';
+import { isRoot } from '../../design/site/access.ts';
 
 export const preflightStep: MakeStep = (context) => {
   const { site, index } = context;

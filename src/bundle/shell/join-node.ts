@@ -1,13 +1,14 @@
 import { resetNode, untilNodesReady } from './nodes.ts';
 import { learnerWarnings } from './programs.ts';
 import {
-  installOn,
   joinThrough,
   kubectl,
   findMemberId,
   onHost,
   retry,
   stackedEtcdctl,
+  installTogether,
+  together,
 } from './remote.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { commands, type StepCommands, type StepText } from './step.ts';
@@ -39,12 +40,7 @@ export function joinNode({
   return {
     run: [
       ...(etcd === 'pod' ? [{ text: learnerWarnings }] : []),
-      // install.sh detects whether anything changes after the join.
-      commands(
-        ...installOn(at, folder),
-        joinThrough(through, at, role),
-        onHost(at, `./${at.name}/install.sh`),
-      ),
+      joinCommands([at], through, folder),
     ],
     check: [
       commands(
@@ -61,4 +57,24 @@ export function joinNode({
       ),
     ],
   };
+}
+
+/**
+ * Installs the files of hosts, and joins them at once. etcd takes one new member at a time, so only
+ * workers may be several.
+ */
+export function joinCommands(
+  hosts: readonly SiteHost[],
+  through: SiteHost,
+  folder?: string,
+): StepCommands {
+  const role = hosts.some((at) => at.controlPlane !== undefined) ? 'master' : 'worker';
+  const [only, ...more] = hosts;
+  const name = only !== undefined && more.length === 0 ? only.name : '$host';
+  return commands(
+    ...installTogether(hosts, folder),
+    joinThrough(through, hosts, role),
+    // install.sh detects whether anything changes after the join.
+    together(hosts, `./${name}/install.sh`),
+  );
 }

@@ -5,7 +5,6 @@ import { downloading } from './downloading.ts';
 import { dnfInstall, withEditedSource } from './package-source.ts';
 import { kubectl, onHost, retry } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
-import { loginIn, ssh } from './ssh.ts';
 
 /** Commands for the nodes of a cluster, which the runbook and the plan of a change share. */
 
@@ -44,17 +43,13 @@ export function untilAllReady(master: SiteHost): string {
 
 /**
  * One line that runs a command on every worker that the cluster lists, because a design need not
- * have all workers. Names the hosts on which it fails, and then fails, too. The list stays inside the
- * loop, because zsh does not split a variable into words.
+ * have all workers. Names the hosts on which it fails, and then fails, too.
  */
 export function onEveryWorker(master: SiteHost, remote: string): string {
-  const workers = onHost(
-    master,
-    `${kubectl} get nodes -l "!node-role.kubernetes.io/control-plane" -o jsonpath="{.items[*].status.addresses[?(@.type==\\"InternalIP\\")].address}"`,
-  );
-  const line = ssh(master.access, loginIn(master.access, 'host'), remote);
-  const all = `$(${workers} || echo list-of-workers)`;
-  return `(failed=; for host in ${all}; do ${line} || { echo "failed on $host"; failed=yes; }; done; [ -z "$failed" ])`;
+  // The first address only, because a host with IPv4 and IPv6 has two.
+  const addresses = `{range .items[*]}{.status.addresses[?(@.type==\\"InternalIP\\")].address}{\\"\\\\n\\"}{end}`;
+  const list = `all=$(${kubectl} get nodes -l "!node-role.kubernetes.io/control-plane" -o jsonpath="${addresses}") && echo "$all" | cut -d" " -f1 | paste -sd, -`;
+  return `workers=$(${onHost(master, list)}) && { [ -z "$workers" ] || ./on --each "$workers" ${sh(remote)}; }`;
 }
 
 /** A Kubernetes version as the package repositories name it. */

@@ -34,7 +34,7 @@ function blocks(): string[] {
 }
 
 it('defines in each block what the block uses, and waits for a limited time', () => {
-  const waiting = blocks().filter((block) => /(?:^|[&|] )retry ssh /m.test(block));
+  const waiting = blocks().filter((block) => /(?:^|[&|] )retry \.\/on /m.test(block));
   expect(waiting.length).toBeGreaterThan(10);
   for (const block of waiting) expect(block).toMatch(/^(?:\S+='.*' &&\n)?retry\(\) \{/);
   const asking = blocks().flatMap((block) => block.match(/.{19}until curl/g) ?? []);
@@ -55,7 +55,7 @@ it('gives up after 60 attempts, and stops what follows', () => {
 });
 
 it('asks the API server of a master itself, not the endpoint', () => {
-  const readyz = blocks().flatMap((block) => block.match(/^ssh .*\/readyz\b.*/gm) ?? []);
+  const readyz = blocks().flatMap((block) => block.match(/^\.\/on .*\/readyz\b.*/gm) ?? []);
   expect(readyz.length).toBeGreaterThan(5);
   for (const line of readyz) expect(line).not.toContain('admin.conf kubectl get --raw');
 });

@@ -3,9 +3,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { verbatim } from '../../design/model/message.ts';
-import { stepScript } from './step-script.ts';
-import { asking, byHand, commands, say, type Step } from './step.ts';
+import { verbatim, type Message } from '../../design/model/message.ts';
+import { retry } from './remote.ts';
+import { stepScript, type StepScript } from './step-script.ts';
+import { asking, byHand, commands, say, ifItFails, reminder, showing, type Step } from './step.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -16,13 +17,19 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const at = (name: string): string => path.join(folder, name);
 const does = (word: string) => commands(`echo ${word} >>did`);
 
+type Part = Partial<Step> & { readonly confirm?: Message };
+
 /** Writes the script of some steps. Returns a function that runs it and reports its calls. */
-function scriptOf(...parts: readonly Partial<Step>[]) {
-  const steps = parts.map((part, number) => ({
+function scriptWith(more: Partial<StepScript>, ...parts: readonly Part[]) {
+  const steps = parts.map(({ confirm, ...part }, number) => ({
     number,
+    confirm,
     step: { title: verbatim(`part ${number}`), run: [], check: [], undo: [does('undo')], ...part },
   }));
-  writeFileSync(at('setup.sh'), stepScript('test', 'RUNBOOK.md', steps, 'en'));
+  writeFileSync(
+    at('setup.sh'),
+    stepScript({ header: 'test', page: 'RUNBOOK.md', steps, language: 'en', ...more }),
+  );
   return (args: readonly string[] = [], input = '') => {
     writeFileSync(at('did'), '');
     const ran = spawnSync('sh', [at('setup.sh'), ...args], { encoding: 'utf8', input });
@@ -30,6 +37,8 @@ function scriptOf(...parts: readonly Partial<Step>[]) {
     return { status: ran.status, did, said: ran.stdout + ran.stderr };
   };
 }
+
+const scriptOf = (...parts: readonly Part[]) => scriptWith({}, ...parts);
 
 it('runs the commands and checks of each step once, and no roll back', () => {
   const run = scriptOf(
@@ -55,7 +64,7 @@ it('waits for a person once, and shows user text as it is', () => {
   const run = scriptOf({ run: [does('a'), byHand({ en: 'Sign {name}' }, { name }), does('b')] });
   const first = run();
   expect(first).toMatchObject({ status: 3, did: ['a'] });
-  expect(first.said).toContain(`Your turn: Sign ${name}`);
+  expect(first.said).toContain(`Your turn:\n    Sign ${name}`);
   const second = run();
   expect(second).toMatchObject({ status: 0, did: ['b'] });
   expect(second.said).not.toContain('Your turn');
@@ -87,28 +96,86 @@ it('repeats from a step, and never returns to the steps before it', () => {
   expect(run(['--from', '1']).did).toEqual(['b', 'c']);
 });
 
-it.each([['--from'], ['--from', '7'], ['--from', '.'], ['--force']])('refuses %s %s', (...args) => {
+it.each([
+  ['--from'],
+  ['--from', '7'],
+  ['--from', '.'],
+  ['--force'],
+  ['--to', '1'],
+  ['--check', '0', '--from', '0'],
+])('refuses %s %s', (...args) => {
   expect(scriptOf({ run: [does('a')] })(args)).toMatchObject({ status: 2, did: [] });
 });
 
 it('does not start for a draft unless it is told that the examples are right', () => {
   const example = `Address of $(touch hacked): 192.0.2.10`;
-  const step = {
-    title: verbatim('part'),
-    run: [does('a'), commands('false')],
-    check: [],
-    undo: [],
-  };
-  const script = stepScript('test', 'RUNBOOK.md', [{ number: 0, step }], 'en', [verbatim(example)]);
-  writeFileSync(at('setup.sh'), script);
-  const run = (...args: string[]) =>
-    spawnSync('sh', [at('setup.sh'), ...args], { encoding: 'utf8' });
-  for (const refused of [run(), run('--from', '0')]) {
-    expect(refused.status).toBe(2);
-    expect(refused.stderr).toContain(example);
+  const run = scriptWith(
+    { examples: [verbatim(example)] },
+    { run: [does('a'), commands('false')] },
+  );
+  for (const refused of [run(), run(['--from', '0'])]) {
+    expect(refused).toMatchObject({ status: 2, did: [] });
+    expect(refused.said).toContain(example);
   }
-  expect(run('--dry-run').stdout).toContain('echo a');
-  expect(['did', 'logs', 'hacked'].filter((name) => existsSync(at(name)))).toEqual([]);
-  expect(run('--examples-are-right').stderr).toContain('sh setup.sh --examples-are-right');
-  expect(readFileSync(at('did'), 'utf8')).toBe('a\n');
+  expect(run(['--dry-run']).said).toContain('echo a');
+  expect(['logs', 'hacked'].filter((name) => existsSync(at(name)))).toEqual([]);
+  const ran = run(['--examples-are-right']);
+  expect(ran.said).toContain('sh setup.sh --examples-are-right');
+  expect(ran.did).toEqual(['a']);
+});
+
+it('does not start for a design with errors', () => {
+  const run = scriptWith({ errors: [verbatim('No quorum')] }, { run: [does('a')] });
+  const refused = run(['--examples-are-right']);
+  expect(refused).toMatchObject({ status: 2, did: [] });
+  expect(refused.said).toContain('The design has errors:\n  - No quorum');
+});
+
+it('waits until a person has done it, and not at all if it is done already', () => {
+  const signed = commands('echo no signature', '[ -e signed ]');
+  const run = scriptOf({ run: [byHand({ en: 'Sign' }, {}, signed)] }, { run: [does('a')] });
+  expect(run().status).toBe(3);
+  const second = run();
+  expect(second).toMatchObject({ status: 3, did: [] });
+  expect(second.said).toMatch(/no signature\n.*sh setup\.sh --from 1\n/);
+  writeFileSync(at('signed'), '');
+  expect(run()).toMatchObject({ status: 0, did: ['a'] });
+  expect(run(['--from', '0'])).toMatchObject({ status: 0, did: ['a'] });
+});
+
+it('asks before a step, and goes on only at “yes”', () => {
+  const confirm = verbatim('The API stops.');
+  const run = scriptOf({ confirm, run: [does('a')] }, { confirm, run: [does('b')] });
+  for (const answer of ['', 'y\n']) expect(run([], answer)).toMatchObject({ status: 3, did: [] });
+  const ran = run([], 'yes\nno\n');
+  expect(ran).toMatchObject({ status: 3, did: ['a'] });
+  expect(ran.said).toContain('The API stops.');
+  expect(run([], 'yes\n')).toMatchObject({ status: 0, did: ['b'] });
+});
+
+it('stops after a step, and runs a single check once', () => {
+  const check = commands(retry('[ -e ready ]'), 'echo checked >>did');
+  const run = scriptOf({ run: [commands('touch ready')], check: [check] }, { run: [does('b')] });
+  expect(run(['--check', '0'])).toMatchObject({ status: 1, did: [] });
+  expect(run(['--to', '0'])).toMatchObject({ status: 0, did: ['checked'] });
+  expect(run(['--check', '0'])).toMatchObject({ status: 0, did: ['checked'] });
+  expect(run()).toMatchObject({ status: 0, did: ['b'] });
+});
+
+it('gives advice at a failure, and shows results and reminders at the end', () => {
+  const texts = [ifItFails({ en: 'Look at the disk.' }), reminder({ en: 'Store the key.' })];
+  const run = scriptOf({ run: [...texts, commands('[ -e ready ]'), showing('echo 3 nodes')] });
+  expect(run().said).toMatch(/has failed\.\nLook at the disk\.\n(?!.*Store)/s);
+  writeFileSync(at('ready'), '');
+  expect(run().said).toMatch(/^Step 0: part 0\n3 nodes\nDone, after .*\n {2}- Store the key\.\n$/s);
+});
+
+it('does not run twice at the same time', () => {
+  const run = scriptOf({ run: [showing('{ sh setup.sh; echo "status $?"; }')] });
+  expect(run().said).toMatch(/Another setup\.sh is running .*\nstatus 2\n/);
+});
+
+it('speaks the language of the bundle', () => {
+  const { said } = scriptWith({ language: 'zh' }, { run: [commands('false')] })();
+  expect(said).toMatch(/^步骤 0：part 0\n步骤 0 失败/);
 });

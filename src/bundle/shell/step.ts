@@ -4,7 +4,7 @@ import {
   type Message,
   type MessageData,
 } from '../../design/model/message.ts';
-import { chained, looped } from './remote.ts';
+import { chained } from './remote.ts';
 
 /** One kind of step for the runbook, the plan of a change, and the scripts that carry them out. */
 export interface Step {
@@ -13,36 +13,58 @@ export interface Step {
   /** Its commands fail unless the step has reached its goal. */
   readonly check: readonly StepItem[];
   readonly undo: readonly StepItem[];
+  /** It changes nothing on the hosts, so its check may pass before it. */
+  readonly looks?: true;
 }
 
 export type StepItem = StepText | StepCommands | { readonly list: readonly Message[] };
 
 export interface StepText {
   readonly text: Message;
-  /** Only a person can do this. A script stops here, and goes on when it is started again. */
-  readonly byHand?: true;
+  /**
+   * Only a person can do this. A script stops here until the commands `isDone` pass. Without them, it
+   * stops once.
+   */
+  readonly byHand?: { readonly isDone?: readonly string[] };
+  /** When a script prints the text. It prints no other texts. */
+  readonly shown?: 'on-failure' | 'at-end';
 }
 
 /** Never optional: a condition belongs in the commands, not in the sentence before them. */
 export interface StepCommands {
   readonly commands: readonly string[];
-  /** They ask a question, so a script leaves the terminal to them. */
-  readonly asks?: true;
+  /** A script writes their output to a log, unless they ask a question or show a result. */
+  readonly terminal?: 'asks' | 'shows';
 }
 
 export const say = (said: Localized, data?: MessageData): StepText => ({
   text: message(said, data),
 });
-export const byHand = (said: Localized, data?: MessageData): StepText => ({
+/** @param isDone commands that pass only if the person has done it */
+export const byHand = (said: Localized, data?: MessageData, isDone?: StepCommands): StepText => ({
   ...say(said, data),
-  byHand: true,
+  byHand: isDone === undefined ? {} : { isDone: isDone.commands },
+});
+/** What to do if the step fails. */
+export const ifItFails = (said: Localized, data?: MessageData): StepText => ({
+  ...say(said, data),
+  shown: 'on-failure',
+});
+/** What a person must do later. A script does not wait for it. */
+export const reminder = (said: Localized, data?: MessageData): StepText => ({
+  ...say(said, data),
+  shown: 'at-end',
 });
 
 /** Commands of which each runs only if the previous one was successful. */
 export const commands = (...lines: readonly string[]): StepCommands => ({
-  commands: chained(looped(lines)),
+  commands: chained(lines),
 });
 export const asking = (...lines: readonly string[]): StepCommands => ({
   ...commands(...lines),
-  asks: true,
+  terminal: 'asks',
+});
+export const showing = (...lines: readonly string[]): StepCommands => ({
+  ...commands(...lines),
+  terminal: 'shows',
 });

@@ -32,6 +32,6 @@ it('adds the member only after its host has all programs and files', () => {
   const found = order.map((words) => step?.run.indexOf(words) ?? -1);
   expect(found).toEqual(found.toSorted((a, b) => a - b));
   // Pasted again, the block goes on with the member that is there.
-  expect(step?.run).toContain('{ [ -n "$id" ] || retry ssh');
-  expect(step?.undo).toContain('{ [ -z "$id" ] || ssh');
+  expect(step?.run).toContain('{ [ -n "$id" ] || retry ./on');
+  expect(step?.undo).toContain('{ [ -z "$id" ] || ./on');
 });

@@ -5,9 +5,7 @@ import { topology } from '../../testing/topology-builder.ts';
 
 it('joins through a running master, with a local etcd member', () => {
   const [step] = planned(stackedDesign(1), stackedDesign(3)).steps('add-master');
-  expect(step?.run).toContain(
-    'join-values.sh | ssh root@10.0.0.22 /etc/kubernetes/kubeadm/join.sh',
-  );
+  expect(step?.run).toContain('join-values.sh | ./on master-2 /etc/kubernetes/kubeadm/join.sh');
   expect(step?.run).toContain('until the new etcd member has caught up');
   expect(step?.undo).toMatch(
     /kubeadm reset -f[^]*grep -F ", https:\/\/10\.0\.0\.22:2380, "[^]*member remove/,

@@ -1,7 +1,6 @@
 import { commands, say } from '../../bundle/shell/step.ts';
-import { command } from '../../format/shell.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { knownAs } from '../../bundle/shell/ssh.ts';
+import { forgetKey } from '../../bundle/shell/remote.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 
@@ -19,6 +18,6 @@ export function forgetKeyItems(draft: PlanDraft, at: SiteHost): PlanItem[] {
       },
       { host: at.name },
     ),
-    commands(command('ssh-keygen', '-R', knownAs(at.access, address))),
+    commands(forgetKey(at)),
   ];
 }

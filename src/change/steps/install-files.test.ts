@@ -21,7 +21,7 @@ it('only copies the certificate authority of an external etcd first', () => {
   expect(step?.run).toContain('`pki/out/etcd`');
   expect(step?.run).toContain('cp -a pki/out files-1/pki/');
   const [moved] = planned(stackedDesign(3), externalDesign(3)).steps('install-files');
-  expect(moved?.run).toContain('scp root@10.0.0.21:/etc/kubernetes/pki/etcd/ca.crt');
+  expect(moved?.run).toContain("./on master-1 'cat /etc/kubernetes/pki/etcd/ca.crt'");
 });
 
 it('also updates workers if the HTTP proxy changes', () => {

@@ -125,7 +125,7 @@ export function installFiles(
 }
 
 export function installLine(at: SiteHost, folder: string): string {
-  return `${sendTo(at, `${folder}${at.folder}`, '-pr')} && ${onHost(at, `./${at.name}/install.sh`)}`;
+  return `${sendTo(at, `${folder}${at.folder}`)} && ${onHost(at, `./${at.name}/install.sh`)}`;
 }
 
 /** Whether the proxies on the nodes get other settings or masters. */

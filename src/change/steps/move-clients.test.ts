@@ -93,18 +93,16 @@ it('lets masters join through the only one until clients move, and keeps its own
 it('also moves workers that are not in the design, and continues only when all have moved', () => {
   const { steps } = planned(called('10.0.0.100'), called('10.0.0.101', '10.0.0.101'));
   const [step] = steps('move-clients');
-  const change = step?.run.split('\n').find((line) => line.includes('for host in $(ssh'));
+  const change = step?.run.split('\n').find((line) => line.includes('--each "$workers"'));
   expect(change).toMatch(
     /get nodes -l "!\S+control-plane".*--server https:\/\/10\.0\.0\.101:6443 .*sed -i/,
   );
   expect(step?.check).toMatch(/no worker uses 10\.0\.0\.100:6443\. .*Continue only then/);
-  expect(step?.check).toMatch(
-    /for host in \$\(ssh .*grep server: \/etc\/kubernetes\/kubelet\.conf/,
-  );
+  expect(step?.check).toMatch(/--each "\$workers" .*grep server: \/etc\/kubernetes\/kubelet\.conf/);
   const [named] = planned(called('api.example'), called('api.example', '10.0.0.101')).steps(
     'move-clients',
   );
-  expect(named?.check).toMatch(/for host in \$\(ssh .*getent hosts api\.example/);
+  expect(named?.check).toMatch(/--each "\$workers" .*getent hosts api\.example/);
 });
 
 it('replaces an IPv6 address, whose brackets mean something else to sed', () => {

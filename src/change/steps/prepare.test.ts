@@ -3,10 +3,10 @@ import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts
 
 it('saves a snapshot through a running member and checks all members', () => {
   const [step] = planned(stackedDesign(3), stackedDesign(5), ['host-m1']).steps('prepare');
-  expect(step?.run).toContain('ssh root@10.0.0.22 "$etcdctl snapshot save ');
+  expect(step?.run).toContain('./on master-2 "$etcdctl snapshot save ');
   expect(step?.check).toMatch(/^All members except the failed one/);
   const [other] = planned(externalDesign(3), externalDesign(5)).steps('prepare');
-  expect(other?.run).toContain('ssh root@10.0.0.31 "$etcdctl snapshot save ');
+  expect(other?.run).toContain('./on etcd-1 "$etcdctl snapshot save ');
   expect(other?.run).toContain('export `ETCDCTL_CACERT`');
   expect(step?.run).not.toContain('ETCDCTL_CACERT');
   expect(other?.run).toContain('ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 /usr/local/bin/etcdctl');
@@ -26,7 +26,7 @@ it('shows what would be replaced before anything changes', () => {
   const [step] = planned(stackedDesign(3), to).steps('prepare');
   expect(step?.check).toContain('services in 10.96.0.0/16');
   expect(step?.check).toContain(
-    '$ scp -pr files-1/hosts/lb-1 root@10.0.0.11: && ssh root@10.0.0.11 ./lb-1/install.sh --dry-run',
+    '$ ./on lb-1 --send files-1/hosts/lb-1 && ./on lb-1 ./lb-1/install.sh --dry-run',
   );
   expect(step?.check).not.toContain('master-4');
   to.cluster.kubernetesVersion = '1.35';

@@ -4,7 +4,7 @@ import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts
 it('moves the leader, removes the member, then stops it', () => {
   const { plan, steps } = planned(externalDesign(5), externalDesign(3));
   const [step] = steps('remove-etcd-member');
-  const run = step?.run.split('\n').filter((line) => /^\$ (?:retry )?ssh/.test(line)) ?? [];
+  const run = step?.run.split('\n').filter((line) => /^\$ (?:retry )?\.\/on/.test(line)) ?? [];
   expect(run.map((line) => /move-leader|member remove|disable --now etcd/.exec(line)?.[0])).toEqual(
     ['move-leader', 'member remove', 'disable --now etcd'],
   );

@@ -6,9 +6,9 @@ it('removes member and node through running hosts', () => {
   const [step] = planned(stackedDesign(3), stackedDesign(3), ['host-m1']).steps('remove-dead-host');
   expect(step?.run).toContain('grep -F https://10.0.0.21:2380');
   expect(step?.run).toContain('kubectl delete node --ignore-not-found master-1');
-  expect(step?.run).not.toContain('ssh root@10.0.0.21');
+  expect(step?.run).not.toContain('./on master-1');
   // A restore on the remaining masters has removed the member already.
-  expect(step?.run).toContain('{ [ -z "$id" ] || retry ssh');
+  expect(step?.run).toContain('{ [ -z "$id" ] || retry ./on');
 });
 
 it.each([
@@ -54,11 +54,11 @@ it('lets ssh forget the key of a lost host whose address a new one gets', () => 
     added('host-lb2', 'add-load-balancer'),
     added('host-e2', 'add-etcd-member'),
   ]) {
-    expect(run).toMatch(/^\$ ssh-keygen -R 10\.0\.0\.\d2$/m);
-    expect(run.indexOf('ssh-keygen')).toBeLessThan(run.indexOf('$ scp'));
+    expect(run).toMatch(/^\$ \.\/on \S+ --forget$/m);
+    expect(run.indexOf('--forget')).toBeLessThan(run.indexOf('--send'));
   }
   const [other] = planned(stackedDesign(3), stackedDesign(5), ['host-m2'])
     .steps('add-master')
     .slice(1);
-  expect(other?.run).not.toContain('ssh-keygen');
+  expect(other?.run).not.toContain('--forget');
 });

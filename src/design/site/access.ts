@@ -16,3 +16,7 @@ export function accessOf({ sshUser, sshPort, sshJumpHost }: Cluster): Access {
     jumpHost: sshJumpHost,
   };
 }
+
+export function isRoot({ user }: Access): boolean {
+  return user === usualAccess.sshUser;
+}
