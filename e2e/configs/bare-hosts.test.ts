@@ -217,7 +217,7 @@ touch ca.crt server.crt server.key peer.crt peer.key healthcheck-client.crt heal
 cd /usr/local/bin
 for name in etcd etcdctl etcdutl; do printf '#!/bin/sh\\n' >"$name"; chmod +x "$name"; done`;
       const { installed } = await install(designs.nginx, 'etcd-1', all, files);
-      expect(installed).toEqual(['diffutils iproute2 procps passwd nftables']);
+      expect(installed).toEqual(['diffutils iproute2 procps passwd nftables curl']);
     });
 
     it('installs only what is missing, whatever dpkg says about its package', async () => {

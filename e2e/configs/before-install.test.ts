@@ -36,6 +36,7 @@ cat >/run/bin/sudo <<'END'
 shift
 exec "$@"
 END
+printf '#!/bin/sh\\n' | tee /run/bin/curl /run/bin/apt-get >/run/bin/apt-cache
 chmod +x /run/bin/*
 export PATH=/run/bin:$PATH
 `;
@@ -87,6 +88,10 @@ sh ${unpacked.folder}/checks/hosts.sh
       topology().cluster({ imageRegistry: 'localhost:5000/k8s' }).stacked(2).build(),
     );
     const { stdout } = await inNetns(`${operator}
+cat >/run/bin/curl <<'END'
+#!/bin/sh
+case $* in *localhost*) exec /usr/bin/curl "$@" ;; esac
+END
 cd /run
 openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -subj /CN=localhost \\
   -addext subjectAltName=DNS:localhost 2>/dev/null
@@ -116,6 +121,7 @@ for name in apt-get apt-mark curl gpg swapoff; do
   printf '#!/bin/sh\\ncat >/dev/null\\necho "%s $*" >>/run/calls\\n' "$name" >"/run/bin/$name"
 done
 printf '#!/bin/sh\\necho "containerd github.com/containerd/containerd 1.7.24~ds1 1.7.24"\\n' >/run/bin/containerd
+printf '#!/bin/sh\\ngrep -qs docker /etc/apt/sources.list.d/docker.list && echo "Candidate: 2.3.1-1" || echo "Candidate: 1.7.24"\\n' >/run/bin/apt-cache
 chmod +x /run/bin/*
 sh -s <${unpacked.folder}/tools/packages.sh
 cat /run/calls /etc/fstab /etc/apt/sources.list.d/kubernetes.list

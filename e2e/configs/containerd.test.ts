@@ -20,6 +20,7 @@ END
 chmod +x /run/bin/kubeadm
 PATH=/run/bin:$PATH
 say() { echo "$*"; }
+die() { echo "$*" >&2; exit 1; }
 systemctl() { echo "systemctl $*"; }
 dry_run=no stamp=1 release=v1.34.9
 `;
@@ -44,6 +45,21 @@ describeWith(['namespaces', 'containerd'], 'containerd', () => {
     );
     expect(stdout).toContain('SystemdCgroup = true');
     expect(stdout).not.toContain('registry.k8s.io');
+  });
+
+  it('finds the network plugins, also if the default config has no line for cgroups', async () => {
+    const lines = configureContainerd({}).join('\n');
+    const { status, stdout, stderr } = await inNetns(
+      `${before}containerd() {
+  if [ "$2" != default ]; then command containerd "$@"; return; fi
+  command containerd "$@" | sed -e /SystemdCgroup/d -e 's#bin_dir = .*#bin_dir = "/usr/lib/cni"#'
+}
+${lines}\ncontainerd config dump`,
+      { overlay: folder },
+    );
+    expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+    expect(stdout).toContain('bin_dir = "/opt/cni/bin"');
+    expect(stdout).toContain('SystemdCgroup = true');
   });
 
   it('asks the mirrors of a registry, in order', async () => {

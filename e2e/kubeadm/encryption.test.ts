@@ -22,6 +22,7 @@ const isBuilt = ['kubeadm', 'kube-apiserver', 'etcd'].every((name) =>
  */
 const script = `
 set -eu
+unset http_proxy https_proxy
 config=/etc/kubernetes/kubeadm/init.yaml
 keys=${encryptionScript}
 pki=/etc/kubernetes/pki

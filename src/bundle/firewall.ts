@@ -9,6 +9,9 @@ import { absentWith } from './notes.ts';
 import { clusterEtcd } from './kubernetes/etcd-access.ts';
 import type { ExternalCluster, SiteHost } from '../design/site/site.ts';
 
+/** As a number, because a minimal host has no /etc/protocols. */
+const vrrpProtocol = '112';
+
 const folder = '/etc/nftables.d';
 export const firewallUnit = 'k8s-ha-firewall.service';
 
@@ -156,12 +159,12 @@ function loadBalancerFile(context: ExportContext, at: SiteHost): BundleFile {
     ({ unicast, address }) => !unicast && ipFamily(address) === 'IPv6',
   );
   return nftFile(context, at, 'lb', addressSets('lb_peers', peers), [
-    ...fromSet('lb_peers', ['meta', 'l4proto', 'vrrp']),
+    ...fromSet('lb_peers', ['meta', 'l4proto', vrrpProtocol]),
     ...(multicastIpv6
-      ? [{ words: ['meta', 'l4proto', 'vrrp', 'ip6', 'saddr', 'fe80::/10', 'accept'] }]
+      ? [{ words: ['meta', 'l4proto', vrrpProtocol, 'ip6', 'saddr', 'fe80::/10', 'accept'] }]
       : []),
     {
-      words: ['meta', 'l4proto', 'vrrp', 'drop'],
+      words: ['meta', 'l4proto', vrrpProtocol, 'drop'],
       comment: 'Anyone who can send VRRP could take over the VIP',
     },
   ]);

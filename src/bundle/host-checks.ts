@@ -1,8 +1,9 @@
+import { groupBy } from '../design/model/group-by.ts';
 import { command, comments, hereDocument, script } from '../format/shell.ts';
 import type { SiteHost } from '../design/site/site.ts';
 import type { ExportContext, Exporter } from './exporter.ts';
 import { nodeProxyHosts } from './load-balancer/node-proxy.ts';
-import { reachChecks } from './reach-checks.ts';
+import { downloadCheckPath, downloadersOn } from './downloads/check-script.ts';
 
 export const hostChecksPath = 'checks/hosts.sh';
 
@@ -30,18 +31,25 @@ wrong() { problems="$problems\${problems:+; }$*"; }
 for port; do
     [ -z "$(ss -Hltn "sport = :$port")" ] || wrong "port $port is in use"
 done
+folder=/var/lib
+[ ! -d /var/lib/etcd ] || folder=/var/lib/etcd
 if [ "$disk" = yes ] && ! command -v fio >/dev/null; then
-    wrong "fio is missing, so the disk was not tested"
+    file=$(mktemp "$folder/etcd-disk-test.XXXXXX")
+    # The seconds for 1,000 writes are the milliseconds for one.
+    time=$(LC_ALL=C dd if=/dev/zero of="$file" bs=2300 count=1000 oflag=dsync 2>&1 |
+        awk '/ copied, / { printf "%.1f", $(NF - 3) }')
+    rm -f "$file"
+    note=", disk $time ms on average (install fio to measure the slowest writes)"
 elif [ "$disk" = yes ]; then
-    folder=/var/lib
-    [ ! -d /var/lib/etcd ] || folder=/var/lib/etcd
     # The 99th percentile of fdatasync, in milliseconds.
     time=$(fio --output-format=json --name=etcd --directory="$folder" --rw=write --ioengine=sync \\
         --fdatasync=1 --size=22m --bs=2300 --unlink=1 </dev/null |
         awk -F" : " '/"sync" :/ { sync = 1 } sync && /"99.000000"/ { printf "%.1f", $2 / 1000000; exit }')
     note=", disk $time ms"
+fi
+if [ "$disk" = yes ]; then
     if [ -z "$time" ]; then
-        wrong "fio did not measure the disk"
+        wrong "the disk could not be measured"
     elif [ "\${time%.*}" -ge 10 ]; then
         wrong "the disk is too slow for etcd: $time ms instead of less than 10 ms"
     fi
@@ -58,7 +66,7 @@ function hostChecks(context: ExportContext): string {
       header,
       'hosts.sh: checks over ssh whether every host is ready for the installation, and prints one line ' +
         'for each: its name, clock and free ports, and the speed of the disk for etcd, which takes up to a ' +
-        'minute. Fails if something is wrong. Saves the ssh keys of hosts that this machine does not know yet.',
+        'minute. Then it names the downloads that a host cannot reach. Fails if something is wrong. Saves the ssh keys of hosts that this machine does not know yet.',
     ],
     [
       'cd "$(dirname -- "$0")/.."',
@@ -79,10 +87,27 @@ function hostChecks(context: ExportContext): string {
           ...portsOf(at, index.topology.cluster.apiServerPort, proxied.includes(at)),
         ),
       ),
-      ...reachChecks(context),
+      ...downloadChecks(context),
       'exit "$failed"',
     ],
   );
+}
+
+/** One line for all hosts with the same roles. */
+function downloadChecks(context: ExportContext): string[] {
+  const byRoles = groupBy(context.site.hosts, (at) => downloadersOn(context, at).join(' '));
+  return Array.from(byRoles, ([roles, hosts]) => {
+    const names = hosts.map(({ name }) => name).join(',');
+    const ask = command(
+      './on',
+      '--each',
+      '--together',
+      '--input',
+      names,
+      `sh -s -- ${roles}`.trim(),
+    );
+    return `${ask} <${downloadCheckPath} || failed=1`;
+  });
 }
 
 /** The ports on which the programs of a host are going to listen. */

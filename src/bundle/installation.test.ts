@@ -26,12 +26,14 @@ it('names the image registry in every file that pulls images', () => {
     /image: registry\.example\.com:5000\/k8s\/kube-vip:v/,
   );
   expect(file('worker-1/install.sh')).toContain(`registry=${registry}\n`);
-  expect(file('checks/hosts.sh')).toContain('set -- https://registry.example.com:5000/v2/\n');
+  expect(file('checks/downloads.sh')).toContain(
+    'reach_registry https://registry.example.com:5000/v2/ ',
+  );
   const runbook = file('RUNBOOK.md');
-  expect(runbook).toContain(`"docker://${registry}/\${image##*/}"`);
+  expect(file('what-to-mirror.md')).toContain(`"docker://${registry}/\${image##*/}"`);
   expect(runbook).toContain(`sed "s#image: .*/#image: ${registry}/#" | ./on master-1`);
-  expect(file('k8s-cluster.yml')).toContain(`\nkube_image_repo: ${registry}\n`);
-  expect(file('kubekey/config.yaml')).toContain(`image_repository: ${registry}\n`);
+  // Their own settings would move only some of their images.
+  expect(file('k8s-cluster.yml') + file('kubekey/config.yaml')).not.toContain(registry);
   expect(file('tools/README.md')).toContain('not included: Image registry.');
   expect(notes.join()).not.toContain('registry');
 });
@@ -41,7 +43,7 @@ it('pulls other images from their own registries if a mirror has only those of K
   const { file } = bundle(design({ imageRegistry: mirror }));
   expect(file('kubeadm/init.yaml')).toContain(`\nimageRepository: ${mirror}\n`);
   expect(file('kubeadm/kube-vip.yaml')).toContain('image: ghcr.io/kube-vip/kube-vip:v');
-  expect(file('RUNBOOK.md')).not.toContain('skopeo');
+  expect(file('what-to-mirror.md')).not.toContain('skopeo');
 });
 
 it('writes the same files as before without a registry, or with the usual one', () => {
@@ -72,11 +74,11 @@ no_proxy=${exceptions}
   expect(file('containerd.service.d/http-proxy.conf')).toContain(
     '\nEnvironmentFile=/etc/http-proxy.env\n',
   );
-  for (const path of ['tools/packages.sh', 'checks/hosts.sh']) {
+  for (const path of ['tools/packages.sh', 'checks/downloads.sh']) {
     expect(file(path)).toContain(`\nexport no_proxy=${exceptions}\n`);
   }
-  expect(file('master-1/install.sh')).toContain('\n. ./etc/http-proxy.env\n');
-  expect(file('checks/hosts.sh')).toContain('set -- https://registry.k8s.io/v2/\n');
+  expect(file('master-1/install.sh')).toContain('then . ./etc/http-proxy.env; fi\n');
+  expect(file('checks/downloads.sh')).toContain('reach_registry https://registry.k8s.io/v2/ ');
   expect(file('RUNBOOK.md')).toContain('. /etc/http-proxy.env && set +a && if [ -e');
   expect(file('RUNBOOK.md')).toMatch(/kube-flannel.yml \| \.\/on master-1/);
   expect(file('all/all.yml')).toContain('additional_no_proxy: .example.com,192.168.0.0/16\n');
@@ -91,8 +93,8 @@ it.each([
   const script = file('tools/packages.sh');
   expect(script).toContain(`\nkubernetes=https://mirror.example.com/${folder}\n`);
   expect(script).not.toContain('docker.com');
-  expect(file('checks/hosts.sh')).toContain(
-    `set -- https://mirror.example.com/${folder}deb/Release.key\n`,
+  expect(file('checks/downloads.sh')).toContain(
+    `reach_packages https://mirror.example.com/${folder} `,
   );
   expect(notes.join()).not.toContain('package source');
 });
@@ -123,7 +125,7 @@ it('turns on the audit log with a policy, but not in place of the user’s flags
 
 it('lets the company sign the authorities before kubeadm looks for them', () => {
   const runbook = bundle(design({ companyCa: true })).file('RUNBOOK.md');
-  const placed = 'kubernetes:ca front-proxy:front-proxy-ca etcd:etcd/ca';
+  const placed = 'kubernetes:ca front-proxy:front-proxy-ca etcd:etcd/ca; do ca=${pair%%:*}; to=';
   // Again before each attempt, because `kubeadm reset` deletes them.
   expect(runbook.split('kubeadm init --config')[0]?.split(placed)).toHaveLength(3);
   expect(runbook).toContain('kubeadm does not renew the authorities');
@@ -172,9 +174,11 @@ it('lists the settings that an installer does not get', () => {
   );
   const limits = file('tools/README.md');
   expect(limits).toContain(
-    'kubespray: these settings of the design are not included: Pod network.',
+    'kubespray: these settings of the design are not included: Pod network, Image registry.',
   );
-  expect(limits).toMatch(/kubekey: these settings .* not included: Pod network, ssh jump host\./);
+  expect(limits).toMatch(
+    /kubekey: these settings .* not included: Pod network, Image registry, ssh jump host\./,
+  );
 });
 
 it('says that a registry is not valid', () => {

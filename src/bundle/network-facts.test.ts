@@ -28,9 +28,11 @@ const names = (document: Topology, host: string, file = 'quorate-hosts'): string
 describe('masters that use their own address for the endpoint', () => {
   const document = cloud({ selfAccess: 'hosts-file', address: '10.0.0.99' });
 
-  it('do so immediately on the first master, and after the join on others', () => {
-    expect(names(document, 'master-1')).toEqual(['10.0.0.11 api.example.internal']);
-    expect(names(document, 'master-1', 'quorate-hosts-joined')).toEqual([]);
+  it('do so after the join, also the first master', () => {
+    expect(names(document, 'master-1')).toEqual(['10.0.0.99 api.example.internal']);
+    expect(names(document, 'master-1', 'quorate-hosts-joined')).toEqual([
+      '10.0.0.11 api.example.internal',
+    ]);
     expect(names(document, 'master-2')).toEqual(['10.0.0.99 api.example.internal']);
     expect(names(document, 'master-2', 'quorate-hosts-joined')).toEqual([
       '10.0.0.12 api.example.internal',
@@ -40,9 +42,8 @@ describe('masters that use their own address for the endpoint', () => {
 
   it('are configured by install.sh, which runs again after the join', () => {
     expect(fileOf(document, 'hosts/master-2/install.sh')).toContain(
-      'if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then names=/etc/kubernetes/quorate-hosts-joined; fi',
+      'if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then\n    use_names /etc/kubernetes/quorate-hosts-joined\n',
     );
-    expect(fileOf(document, 'hosts/master-1/install.sh')).not.toContain('quorate-hosts-joined');
     const lines = fileOf(document, 'RUNBOOK.md').split('\n');
     const join = lines.findIndex((line) => line.includes('join.sh'));
     expect(lines[join + 1]).toBe('./on master-2 ./master-2/install.sh');

@@ -1,6 +1,7 @@
 import { findSecrets, withoutSecrets } from '../design/model/secrets.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { writeDocument } from '../design/persistence/write-document.ts';
+import { sourceSettings } from '../design/site/package-source.ts';
 import type { Exporter } from './exporter.ts';
 
 /**
@@ -24,7 +25,7 @@ export const topologyJsonExporter: Exporter = {
 
 /** No config file has a URL with a password, so this file must not have one either. */
 function withoutPasswords(topology: Topology): Topology {
-  const cleaned = (['httpProxy', 'packageSource', 'registryMirrors'] as const).flatMap((key) => {
+  const cleaned = (['httpProxy', ...sourceSettings, 'registryMirrors'] as const).flatMap((key) => {
     const value = topology.cluster[key];
     return findSecrets(value).length === 0
       ? []

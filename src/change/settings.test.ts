@@ -23,6 +23,8 @@ const others: Required<Pick<Cluster, Exclude<keyof typeof treatments, SettingWit
     auditLog: true,
     encryptSecrets: true,
     packageSource: 'https://mirror.example.com/kubernetes',
+    containerdSource: 'https://mirror.example.com/docker/linux',
+    etcdSource: 'https://mirror.example.com/etcd',
     podSubnets: ['172.20.0.0/16'],
     serviceSubnets: ['172.21.0.0/16'],
     dnsDomain: 'other.local',

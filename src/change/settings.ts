@@ -28,6 +28,8 @@ export const treatments = {
   auditLog: 'running',
   encryptSecrets: 'running',
   packageSource: 'own-step',
+  containerdSource: 'noted',
+  etcdSource: 'noted',
   podSubnets: 'lasting',
   serviceSubnets: 'lasting',
   dnsDomain: 'lasting',
@@ -64,6 +66,8 @@ export function hasChanged(key: Setting, from: Cluster, to: Cluster): boolean {
 const texts = localizedTexts({
   login:
     'All commands use the ssh login of the target design. The plan does not set it up, so make it work on every host first.',
+  source:
+    'The new source of containerd or etcd applies only to later downloads. The plan does not install the programs again because of it.',
   podNetwork:
     'The plan does not replace the plug-in of the pod network, because all pods would lose their connections. Follow the migration guide of the new plug-in.',
   clusterName:
@@ -71,6 +75,8 @@ const texts = localizedTexts({
 });
 
 const notes = {
+  containerdSource: texts.source,
+  etcdSource: texts.source,
   podNetwork: texts.podNetwork,
   clusterName: texts.clusterName,
   sshUser: texts.login,

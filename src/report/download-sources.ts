@@ -3,7 +3,7 @@ import { localizedTexts, inLanguage, type Language } from '../design/model/messa
 import { properties, valueText, inWords } from '../design/model/properties.ts';
 import type { Property } from '../design/model/properties/property.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { mirrorUrl } from '../design/site/package-source.ts';
+import { sourceSettings, mirrorIn } from '../design/site/package-source.ts';
 import { proxyUrl, proxyException } from '../design/site/proxy.ts';
 import { mirrorsOf } from '../design/site/registry-mirrors.ts';
 import { imagePrefix } from '../format/image-name.ts';
@@ -36,9 +36,11 @@ export function downloadServers({ cluster, network }: Topology): readonly Downlo
   const sources = [
     ...serverAt('images', registry && `https://${registry}`),
     ...[...mirrorsOf(cluster).values()].flat().flatMap((url) => serverAt('images', url)),
-    ...serverAt('packages', mirrorUrl(cluster.packageSource ?? '')),
+    ...sourceSettings.flatMap((setting) => serverAt('packages', mirrorIn(cluster, setting))),
   ];
-  return [...proxy, ...sources.filter(isDirect)];
+  // One mirror often has all kinds of packages.
+  const distinct = new Map(sources.map((each) => [JSON.stringify(each), each]));
+  return [...proxy, ...[...distinct.values()].filter(isDirect)];
 }
 
 function serverAt(purpose: DownloadServer['purpose'], url = ''): DownloadServer[] {
@@ -55,7 +57,7 @@ const texts = localizedTexts({ setting: 'Setting', value: 'Value' });
 const told = [
   'imageRegistry',
   'registryMirrors',
-  'packageSource',
+  ...sourceSettings,
   'httpProxy',
   'noProxy',
   'companyCa',

@@ -30,6 +30,7 @@ export const PROGRAMS = {
   rpmbuild: { apt: ['rpm'] },
   createrepo_c: { apt: ['createrepo-c'] },
   gpg: { apt: ['gpg', 'gpg-agent'] },
+  python3: { apt: ['python3'] },
   shellcheck: { apt: ['shellcheck'] },
   nft: { apt: ['nftables'] },
   'systemd-analyze': { apt: ['systemd'] },

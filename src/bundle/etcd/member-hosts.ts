@@ -31,5 +31,5 @@ export function absentOnMembers(
 
 function stackedMasterFile(context: ExportContext): `/${string}` | undefined {
   if (clusterEtcd(context).placement === 'external') return undefined;
-  return `${kubeadmFolder}/${context.site.controlPlanes.length === 1 ? 'init' : 'join'}.yaml`;
+  return `${kubeadmFolder}/join.yaml`;
 }

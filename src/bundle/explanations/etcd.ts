@@ -2,6 +2,19 @@ import type { Explanation } from './explanation.ts';
 
 export const etcdExplanations: readonly Explanation[] = [
   {
+    path: /\/etcd-install\.sh$/,
+    about:
+      'Installs the programs of an external etcd member from their release archive. On a master with stacked etcd, it installs etcdutl for a restore.',
+    lines: [
+      {
+        line: /sha256sum -c/,
+        reason:
+          'A damaged archive is not installed. The checksums come from the same source, so you must trust that source.',
+        source: 'etcd-io/etcd, scripts/release.sh',
+      },
+    ],
+  },
+  {
     path: /\/etc\/etcd\/etcd\.env$/,
     about:
       'All settings of this etcd member, read by etcd.service. They are environment variables, because etcd exits on an unknown flag but only warns about an unknown variable.',

@@ -4,7 +4,7 @@ export const nodeExplanations: readonly Explanation[] = [
   {
     path: /\/kubeadm\/init\.yaml$/,
     about:
-      'kubeadm init reads this on the first master. It describes the whole cluster and this node.',
+      'Describes the whole cluster and this node. Every master has this file, and init.sh creates the cluster with it on one of them.',
     lines: [
       {
         line: /^controlPlaneEndpoint:/,
@@ -39,6 +39,12 @@ export const nodeExplanations: readonly Explanation[] = [
     ],
   },
   {
+    path: /\/kubeadm\/init\.sh$/,
+    about:
+      'Creates the cluster with kubeadm init. Run it on one master only. It goes on if the connection breaks, and a second run does nothing.',
+    lines: [],
+  },
+  {
     path: /\/kubeadm\/join(?:-worker)?\.yaml$/,
     about:
       'kubeadm join reads this on the host. join.sh fills in the token and key. The placeholders here grant no access.',
@@ -53,7 +59,7 @@ export const nodeExplanations: readonly Explanation[] = [
   {
     path: /\/kubeadm\/join(?:-values)?\.sh$/,
     about:
-      'Passes the join secrets from the first master to the next host without saving a file. They expire after two hours.',
+      'Passes the join secrets from a master to the next host without saving a file. They expire after two hours.',
     lines: [
       {
         line: /^token=\$\(kubeadm token create|^config=\$\(mktemp \/run/,
@@ -128,7 +134,7 @@ export const nodeExplanations: readonly Explanation[] = [
       'Rules only for the ports of this role, in their own table. An accept here does not override a drop in firewalld or ufw.',
     lines: [
       {
-        line: /^meta l4proto vrrp drop/,
+        line: /^meta l4proto 112 drop/,
         reason: 'Anyone who can send VRRP on this segment could take over the VIP.',
         source: 'RFC 9568, security considerations',
       },

@@ -73,8 +73,20 @@ export const siteExplanations: readonly Explanation[] = [
     lines: [],
   },
   {
+    path: /^checks\/downloads\.sh$/,
+    about: 'Runs on each host, and checks whether the host reaches the sources of its downloads.',
+    lines: [],
+  },
+  {
+    path: /^what-to-mirror\.md$/,
+    about:
+      'Everything that the installation downloads, from where and by which hosts, and the setting for each mirror.',
+    lines: [],
+  },
+  {
     path: /^tools\/README\.md$/,
-    about: 'The parts of this design that kubespray, kubekey and kubeasz do not support.',
+    about:
+      'The parts of this design that the files for kubespray, kubekey and kubeasz do not contain.',
     lines: [],
   },
   {

@@ -11,14 +11,22 @@ interface Wanted {
   /** A pattern of the shell that the config matches if it has the setting. */
   readonly pattern: string;
   readonly inWords: string;
-  /** An expression of sed, in double quotes, that puts the setting into the default config. */
-  readonly edit: string;
+  /** Expressions of sed, in double quotes, that put the setting into the default config. */
+  readonly edits: readonly string[];
 }
 
+/** The default config of some releases of containerd 2.0 and 2.1 has no such line. */
 const driver: Wanted = {
   pattern: '*"SystemdCgroup = true"*',
   inWords: 'SystemdCgroup = true',
-  edit: 's/SystemdCgroup = false/SystemdCgroup = true/',
+  edits: ['/SystemdCgroup/d', '/runtimes[.]runc[.]options]/a SystemdCgroup = true'],
+};
+
+/** Debian's build looks in /usr/lib/cni, so nodes would be Ready, but no pod would start. */
+const networkPlugins: Wanted = {
+  pattern: '*/opt/cni/bin*',
+  inWords: 'bin_dir = /opt/cni/bin',
+  edits: [`/^ *bin_dirs* = /s#/[^\\"']*#/opt/cni/bin#`],
 };
 
 /**
@@ -34,14 +42,14 @@ const pauseImage = (registry: string): Wanted => ({
   ],
   pattern: '*"$pause"*',
   inWords: 'the image $pause',
-  edit: `s#[^\\"' ]*/pause:[^\\"' ]*#$pause#`,
+  edits: [`s#[^\\"' ]*/pause:[^\\"' ]*#$pause#`],
 });
 
 /** Other plug-ins have a `config_path`, too. */
 const mirrors: Wanted = {
   pattern: `*${mirrorsFolder}*`,
   inWords: `config_path = ${mirrorsFolder}`,
-  edit: `/[.]registry]/,/config_path/s#config_path = .*#config_path = '${mirrorsFolder}'#`,
+  edits: [`/[.]registry]/,/config_path/s#config_path = .*#config_path = '${mirrorsFolder}'#`],
 };
 
 /** containerd reads the proxy when it starts. Containers keep running during a restart. */
@@ -61,13 +69,16 @@ export function configureContainerd(
   const registry = imageRegistry(cluster);
   const wanted = [
     driver,
+    networkPlugins,
     ...(registry === undefined ? [] : [pauseImage(registry)]),
     ...(mirrorsOf(cluster).size === 0 ? [] : [mirrors]),
   ];
   const inWords = wanted.map((each) => each.inWords).join(' and ');
-  const edits = wanted.map(({ edit }) => `-e "${edit}"`).join(' ');
+  const edits = wanted.flatMap((each) => each.edits.map((edit) => `-e "${edit}"`)).join(' ');
   return [
-    ...comments('containerd must manage cgroups with systemd, as the kubelet does.'),
+    ...comments(
+      'containerd must manage cgroups with systemd, as the kubelet does, and find the network plugins.',
+    ),
     ...wanted.flatMap(({ define = [] }) => define),
     'has_settings() {',
     ...(registry === undefined
@@ -92,6 +103,7 @@ export function configureContainerd(
     '        say "replaced the config of containerd: add your own settings again"',
     '    fi',
     `    containerd config default | sed ${edits} >/etc/containerd/config.toml`,
+    `    has_settings || die "could not set ${inWords} in /etc/containerd/config.toml: edit it, then run this script again"`,
     '    systemctl restart containerd',
     'fi',
     ...comments('Without this file, crictl tries several addresses and prints warnings.'),

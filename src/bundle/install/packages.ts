@@ -1,3 +1,4 @@
+import { proxyFile } from '../../design/site/proxy.ts';
 import { command, comments } from '../../format/shell.ts';
 
 interface Program {
@@ -35,6 +36,7 @@ const programs = {
   sysctl: onPath('sysctl', 'procps', 'procps-ng'),
   modprobe: onPath('modprobe', 'kmod'),
   useradd: onPath('useradd', 'passwd', 'shadow-utils'),
+  tar: onPath('tar', 'tar'),
   curl: onPath('curl', 'curl', '/usr/bin/curl'),
   semanage: onPath('semanage', 'policycoreutils-python-utils'),
   // The firewall unit starts nft by this path.
@@ -53,16 +55,18 @@ export type ProgramName = keyof typeof programs;
 
 /** Functions for {@link installMissing}. */
 export const packageFunctions: readonly string[] = [
-  ...comments('Root can lack these folders after "su", and programs would seem to be missing.'),
-  'PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin',
   'manager=',
   'for name in dnf apt-get; do',
   '    if command -v "$name" >/dev/null; then manager=$name; fi',
   'done',
   ...comments('package DEB RPM: the name of a package on this system.'),
   'package() { if [ "$manager" = dnf ]; then echo "$2"; else echo "$1"; fi; }',
-  'install_packages() {',
-  '    if [ "$#" -eq 0 ]; then return 0; fi',
+  'install_packages() (',
+  '    if [ "$#" -eq 0 ]; then exit 0; fi',
+  '    # Only downloads use the proxy.',
+  '    set -a',
+  '    # shellcheck source=/dev/null',
+  `    if [ -e .${proxyFile} ]; then . .${proxyFile}; fi`,
   '    case $manager in',
   '        apt-get)',
   '            export DEBIAN_FRONTEND=noninteractive',
@@ -76,7 +80,7 @@ export const packageFunctions: readonly string[] = [
   '            [ "$dry_run" = yes ] || exit 1',
   '            ;;',
   '    esac',
-  '}',
+  ')',
 ];
 
 const hasService: readonly string[] = [

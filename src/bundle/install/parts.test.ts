@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { checkHost, stage } from './parts.ts';
+import { checkHost, compareFiles, stage } from './parts.ts';
 import { configureContainerd } from './containerd.ts';
 import { checkKubernetes } from './program-parts.ts';
 
@@ -49,6 +49,7 @@ it('shows in a dry run what it would replace, but no secrets', () => {
   const { stdout, status } = sh([
     'dry_run=yes',
     ...stage,
+    ...compareFiles,
     `stage ${today}/haproxy.cfg 0644 root root`,
     `stage ${today}/server.key 0640 root etcd`,
   ]);
@@ -59,14 +60,14 @@ it('shows in a dry run what it would replace, but no secrets', () => {
 });
 
 it.each([
-  ['a new host', '', 'SystemdCgroup = true\n'],
-  ['a host that uses systemd already', 'SystemdCgroup = true', ''],
+  ['a new host', '', 'bin_dir = /opt/cni/bin\n[runtimes.runc.options]\nSystemdCgroup = true\n'],
+  ['a host that uses systemd already', 'SystemdCgroup = true /opt/cni/bin', ''],
   ['a node that runs already', '', ''],
 ])('lets containerd manage cgroups with systemd: %s', (host, today, wanted) => {
   mkdirSync(path.join(folder, 'kubernetes'));
   if (host.startsWith('a node')) writeFileSync(path.join(folder, 'kubernetes/kubelet.conf'), '');
   const programs = [
-    `containerd() { if [ "$2" = dump ]; then echo '${today}'; else echo 'SystemdCgroup = false'; fi; }`,
+    `containerd() { if [ "$2" = dump ]; then cat containerd/config.toml || echo '${today}'; else printf '%s\\n' 'bin_dir = /usr/lib/cni' '[runtimes.runc.options]' 'SystemdCgroup = false'; fi; }`,
     'systemctl() { echo "$*"; }',
     'dry_run=no stamp=1',
   ];

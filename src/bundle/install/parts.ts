@@ -4,16 +4,13 @@ import { assignment, comments } from '../../format/shell.ts';
 
 export const scriptStart: readonly string[] = [
   'cd "$(dirname -- "$0")"',
-  ...comments(
-    'Hardened hosts have 027 or 077. Then etcd and the proxy could not enter new folders.',
-  ),
-  'umask 022',
-  'dry_run=no',
+  'dry_run=no only_check=no differs=no',
   'case ${1:-} in',
   '    "") ;;',
   '    --dry-run) dry_run=yes ;;',
+  '    --check) dry_run=yes only_check=yes ;;',
   '    *)',
-  '        echo "usage: install.sh [--dry-run]" >&2',
+  '        echo "usage: install.sh [--dry-run | --check]" >&2',
   '        exit 2',
   '        ;;',
   'esac',
@@ -66,7 +63,7 @@ export function checkAddress(address: string | undefined, device: string | undef
  * running services.
  */
 export const stage: readonly string[] = [
-  'staged=',
+  "staged='' pending=/run/quorate-install.pending",
   'stamp=$(date +%Y%m%d%H%M%S)',
   'forget() { for path in $staged; do rm -f "$path.new"; done; }',
   'trap forget EXIT',
@@ -86,7 +83,8 @@ export const stage: readonly string[] = [
   'stage() {',
   '    [ -f ".$1" ] || die "the bundle has no .$1"',
   '    if [ "$dry_run" = yes ]; then',
-  '        if same_settings ".$1" "$1"; then return 0; fi',
+  '        if is_installed "$1"; then return 0; fi',
+  '        differs=yes',
   '        say "would install $1"',
   '        if [ -e "$1" ]; then',
   '            # Do not print secrets.',
@@ -102,6 +100,19 @@ export const stage: readonly string[] = [
   '}',
   ...comments('new PATH: the copy to check, or the bundle file in a dry run.'),
   'new() { if [ "$dry_run" = yes ]; then echo "$PWD$1"; else echo "$1.new"; fi; }',
+];
+
+/** How `stage` compares in a dry run. */
+export const compareFiles: readonly string[] = ['is_installed() { same_settings ".$1" "$1"; }'];
+
+/** The end of a run with `--check`, after all files are compared. */
+export const endOfCheck: readonly string[] = [
+  'if [ "$only_check" = yes ]; then',
+  '    [ "$differs" = no ] || die "this host does not have the files of this folder"',
+  '    [ ! -e "$pending" ] || die "the last run did not finish: run this script again"',
+  '    say "this host has the files of this folder"',
+  '    exit 0',
+  'fi',
 ];
 
 export const validateHead: readonly string[] = [
@@ -122,7 +133,6 @@ export const commit: readonly string[] = [
       'with other settings is kept if a run fails halfway, so that the next run still reloads these ' +
       'programs.',
   ),
-  'pending=/run/quorate-install.pending',
   'for path in $staged; do',
   '    if cmp -s "$path.new" "$path"; then',
   '        cp -p "$path.new" "$path"',
@@ -140,45 +150,6 @@ export const commit: readonly string[] = [
   'done',
   'has_changed() { [ -e "$pending" ] && grep -q "^$1" "$pending"; }',
 ];
-
-/**
- * Puts the lines between two markers and leaves all others as they are.
- *
- * @param joined the lines to take once this host has joined, which a manifest shows
- */
-export function mergeHosts(
-  fragment: string,
-  joined: { readonly lines: string; readonly manifest: string } | undefined,
-): string[] {
-  return [
-    ...comments('The names, between two markers in /etc/hosts; all other lines stay.'),
-    assignment('names', fragment),
-    ...(joined === undefined
-      ? []
-      : [
-          ...comments(
-            'After this host has joined, it resolves the API endpoint to its own address.',
-          ),
-          `if [ -e ${joined.manifest} ]; then names=${joined.lines}; fi`,
-        ]),
-    ...comments('cloud-init can write /etc/hosts again from its template at every boot.'),
-    'for file in /etc/hosts /etc/cloud/templates/hosts.*.tmpl; do',
-    '    if [ "$dry_run" = yes ] || [ ! -e "$file" ]; then continue; fi',
-    '    {',
-    '        sed -e \'/^# BEGIN quorate$/,/^# END quorate$/d\' "$file"',
-    "        echo '# BEGIN quorate'",
-    '        cat "$names"',
-    "        echo '# END quorate'",
-    '    } >"$file.new"',
-    '    if ! cmp -s "$file.new" "$file"; then',
-    '        cp -p "$file" "$file.bak-$stamp"',
-    '        cat "$file.new" >"$file"',
-    '        say "updated $file"',
-    '    fi',
-    '    rm "$file.new"',
-    'done',
-  ];
-}
 
 /** What install.sh says if there was nothing to do. */
 export const upToDate = 'all files are already up to date';

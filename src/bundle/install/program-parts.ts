@@ -1,5 +1,6 @@
 import { assignment, command, comments, sh } from '../../format/shell.ts';
 import { firstMinorWithoutCgroupV1 } from '../../design/model/releases/kubernetes.ts';
+import { etcdInstallScript } from '../etcd/programs.ts';
 import { activeNodeProxyManifest, nodeProxyManifest } from '../shell/remote.ts';
 import { etcdPrograms, etcdRelease } from '../etcd/settings.ts';
 
@@ -9,21 +10,21 @@ import { etcdPrograms, etcdRelease } from '../etcd/settings.ts';
 export function checkEtcd(version: string | undefined): string[] {
   const release = etcdRelease(version ?? '');
   return [
-    ...comments(
-      'Install etcd from its release archive, because system packages are often outdated.',
-    ),
-    `for program in ${etcdPrograms(version).join(' ')}; do`,
-    '    [ -x "/usr/local/bin/$program" ] || die "put $program into /usr/local/bin first (see RUNBOOK.md)"',
-    'done',
     'if systemctl is-active --quiet etcd 2>/dev/null && [ ! -d /var/lib/etcd/member ]; then',
     '    die "the etcd that runs here has its data elsewhere than in /var/lib/etcd, and would start empty: move them there first"',
     'fi',
+    ...comments(
+      'Only missing programs are installed. An upgrade needs one member after the other.',
+    ),
+    `for program in ${etcdPrograms(version).join(' ')}; do`,
+    `    if [ ! -x "/usr/local/bin/$program" ]; then run .${etcdInstallScript} --missing; break; fi`,
+    'done',
     ...(release === undefined
       ? []
       : [
           assignment('etcd_release', release),
-          'found=$(/usr/local/bin/etcd --version | sed -n "s/^etcd Version: //p")',
-          '[ "$found" = "$etcd_release" ] || say "note: this host needs etcd $etcd_release but has $found"',
+          'found=$(/usr/local/bin/etcd --version 2>/dev/null | sed -n "s/^etcd Version: //p")',
+          '[ "${found:-$etcd_release}" = "$etcd_release" ] || say "note: this host needs etcd $etcd_release but has $found"',
         ]),
   ];
 }

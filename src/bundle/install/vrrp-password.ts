@@ -1,6 +1,15 @@
 import { assignment, comments, sh } from '../../format/shell.ts';
 import { vrrpPasswordFile } from '../shell/remote.ts';
 
+/** Lets a dry run expect the password in the installed keepalived.conf, which the bundle's lacks. */
+export const comparePassword: readonly string[] = [
+  'is_installed() {',
+  '    if [ "$1" != /etc/keepalived/keepalived.conf ]; then same_settings ".$1" "$1"; return; fi',
+  '    grep -qs auth_pass "$1" &&',
+  '        [ "$(settings ".$1")" = "$(settings "$1" | sed "/^    authentication {/,/}/d")" ]',
+  '}',
+];
+
 /**
  * Returns lines of install.sh that add the VRRP password to the staged keepalived.conf. It is read
  * from a file that only root can read, and never appears on a command line.

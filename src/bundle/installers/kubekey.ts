@@ -9,7 +9,6 @@ import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
 import { apiServerSans } from '../../design/site/cert-sans.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { imageRegistry } from '../../design/site/images.ts';
 import { addressInFamily } from '../../design/site/site.ts';
 import { isRoot } from '../../design/site/access.ts';
 import {
@@ -139,7 +138,6 @@ function config(context: ExportContext, groups: NodeGroups): YamlValue {
     kubernetes: {
       kube_version: kubernetesRelease(cluster).tag,
       cluster_name: clusterName(context),
-      image_repository: imageRegistry(cluster),
       apiserver: { port: cluster.apiServerPort, certSANs: apiServerSans(context) },
       control_plane_endpoint: controlPlaneEndpoint(context),
     },
@@ -216,7 +214,7 @@ function limits(context: ExportContext, { placement, cluster }: NodeGroups): Mes
   const isBare = hasNothingInFront(context);
   const { endpoint, addresses } = context.site.endpoint;
   return [
-    ...settingLimits('kubekey', context, ['imageRegistry', 'sshUser', 'sshPort']),
+    ...settingLimits('kubekey', context, ['sshUser', 'sshPort']),
     ...(endpoint?.kind === 'kube-vip' && ipFamily(addresses[0] ?? '') === 'IPv6'
       ? [message(texts.family)]
       : []),

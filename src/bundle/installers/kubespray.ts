@@ -11,7 +11,6 @@ import { apiServerSans } from '../../design/site/cert-sans.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { interfaceOf } from '../load-balancer/keepalived.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { imageRegistry } from '../../design/site/images.ts';
 import { proxyException, proxyUrl } from '../../design/site/proxy.ts';
 import { addressInFamily, urlHost } from '../../design/site/site.ts';
 import {
@@ -27,7 +26,7 @@ import {
 const folder = 'tools/kubespray/inventory';
 
 /** Settings of the installation that the inventory has. */
-const covered = ['imageRegistry', 'httpProxy', 'noProxy', 'sshUser', 'sshPort', 'sshJumpHost'];
+const covered = ['httpProxy', 'noProxy', 'sshUser', 'sshPort', 'sshJumpHost'];
 
 /**
  * An inventory of kubespray and its group variables. Names and meanings: kubespray's
@@ -245,23 +244,7 @@ function forCluster(context: ExportContext): YamlEntry[] {
     { key: 'kube_pods_subnet_ipv6', value: pods('IPv6')?.text },
     { key: 'kube_network_node_prefix_ipv6', value: nodePrefix(pods('IPv6')) },
     { key: 'supplementary_addresses_in_ssl_keys', value: apiServerSans(context) },
-    ...images(cluster),
     ...kubeVip(context),
-  ];
-}
-
-/** By default, kubespray looks for CoreDNS in another folder than kubeadm. */
-function images(cluster: Cluster): YamlEntry[] {
-  const registry = imageRegistry(cluster);
-  if (registry === undefined) return [];
-  return [
-    {
-      key: 'kube_image_repo',
-      value: registry,
-      comment:
-        'The images of Kubernetes. For all others, see docs/operations/offline-environment.md of kubespray.',
-    },
-    { key: 'coredns_image_repo', value: `${registry}/coredns` },
   ];
 }
 

@@ -355,7 +355,7 @@ describe('kube-vip', () => {
     expect(pod).toMatchObject({ kind: 'Pod', metadata: { name: 'kube-vip' } });
     expect(JSON.stringify(pod)).toContain('{"name":"address","value":"10.0.0.100"}');
     const script = fileOf(document, 'hosts/master-2/etc/kubernetes/kubeadm/join.sh') ?? '';
-    expect(script.slice(script.indexOf('wait "$joining"'))).toContain(
+    expect(script.slice(script.indexOf('wait "$running"'))).toContain(
       'cp /etc/kubernetes/kubeadm/kube-vip.yaml /etc/kubernetes/manifests/kube-vip.yaml',
     );
   });

@@ -5,6 +5,7 @@ import type { LoadBalancer } from '../../design/model/topology.ts';
 import { urlHost } from '../../design/site/site.ts';
 import type { ApiServer } from './backends.ts';
 import { duration } from './duration.ts';
+import { requirementsFor, type Requirements } from './requirements.ts';
 
 /** What a proxy on a node does in its own way. */
 export interface ForwardingChoices {
@@ -21,13 +22,14 @@ export function haproxyForwarding(
   { connect = haproxyTimers.connect, checks = true }: ForwardingChoices = {},
 ): HaproxySection[] {
   const { idleTimeout } = loadBalancerSettings(loadBalancer);
+  const must = requirementsFor({ ...haproxyPace(loadBalancer), idle: idleTimeout, connect });
   const beforeData = duration(Math.min(3_600, idleTimeout));
   return [
     {
       kind: 'defaults',
       directives: [
         {
-          words: ['mode', 'tcp'],
+          words: must.mode.haproxy,
           comment: 'TLS and client certificates must reach kube-apiserver unchanged.',
         },
         { words: ['log', 'global'] },
@@ -43,20 +45,20 @@ export function haproxyForwarding(
           comment: 'Keepalives detect dead peers long before the timeouts below.',
         },
         { words: ['option', 'srvtcpka'] },
-        { words: ['timeout', 'connect', duration(connect)] },
+        { words: must.connect.haproxy },
         {
           words: ['timeout', 'client', beforeData],
           comment: 'Watches, exec and logs are often idle. Short timeouts break them.',
         },
         { words: ['timeout', 'server', beforeData] },
         {
-          words: ['timeout', 'tunnel', duration(idleTimeout)],
+          words: must.idle.haproxy,
           comment:
             'As soon as data flows, this applies instead of the two timeouts above. kubelet streams can be idle for up to 4 h.',
         },
         { words: ['timeout', 'client-fin', '30s'] },
         { words: ['timeout', 'queue', '30s'] },
-        { words: ['timeout', 'check', duration(haproxyTimers.check)] },
+        { words: must.timeout.haproxy },
       ],
     },
     {
@@ -69,32 +71,29 @@ export function haproxyForwarding(
       name: 'kube-apiservers',
       directives: [
         {
-          words: ['balance', 'leastconn'],
+          words: must.balance.haproxy,
           comment:
             'Connections stay open for hours. With round robin, a restarted master would stay idle.',
         },
-        ...(checks ? healthCheck(loadBalancer) : []),
+        ...(checks ? healthCheck(loadBalancer, must) : []),
         ...servers.map(serverLine),
       ],
     },
   ];
 }
 
-function healthCheck(loadBalancer: LoadBalancer): HaproxyDirective[] {
-  const { interval, fast, whileDown, rise, fall } = haproxyPace(loadBalancer);
+function healthCheck(loadBalancer: LoadBalancer, must: Requirements): HaproxyDirective[] {
+  const { fast, whileDown } = haproxyPace(loadBalancer);
   const pace = [
-    'inter',
-    duration(interval),
+    ...must.interval.haproxy,
     'fastinter',
     duration(fast),
     'downinter',
     duration(whileDown),
-    'rise',
-    rise,
-    'fall',
-    fall,
+    ...must.rise.haproxy,
+    ...must.fall.haproxy,
   ];
-  const cut = ['on-marked-down', 'shutdown-sessions'] as const;
+  const cut = must.down.haproxy;
   if (loadBalancer.healthCheck === 'tcp') {
     return [
       {
@@ -106,26 +105,14 @@ function healthCheck(loadBalancer: LoadBalancer): HaproxyDirective[] {
   return [
     { words: ['option', 'httpchk'] },
     {
-      words: [
-        'http-check',
-        'send',
-        'meth',
-        'GET',
-        'uri',
-        '/readyz',
-        'ver',
-        'HTTP/1.1',
-        'hdr',
-        'Host',
-        'kubernetes',
-      ],
+      words: must.request.haproxy,
       comment:
         '/readyz fails first, both during a graceful shutdown and while this API server has lost etcd. It ' +
         'must be readable without authentication (--anonymous-auth is on by default).',
     },
-    { words: ['http-check', 'expect', 'status', '200'] },
+    { words: must.status.haproxy },
     {
-      words: ['default-server', 'check', 'check-ssl', 'verify', 'none', ...pace, ...cut],
+      words: ['default-server', 'check', ...must.login.haproxy, ...pace, ...cut],
       comment:
         'Only the probe skips verification, because the CA does not exist before kubeadm init. Sessions to a ' +
         'master that is down are closed, so that watches do not stay on it.',

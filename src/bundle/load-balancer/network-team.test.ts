@@ -29,7 +29,7 @@ describe('network-team.md', () => {
       '| f5-2 | zone-b |',
       '| `master-1` | `10.0.0.11` | `tcp/6443` | zone-a |',
       '| `master-3` | `10.0.0.13` | `tcp/6443` | zone-c |',
-      '| Request | `HTTPS GET /readyz` |',
+      '| Request | `HTTPS GET /readyz`, as text:',
       '| Expected status | `200` |',
       '| 10.0.9.0/28 | 10.0.0.11 | `tcp/6443` |',
       'curl -fsSk -m 3 https://api.example.internal:6443/readyz',

@@ -3,7 +3,6 @@ import { backendsOf } from '../../design/graph/topology-index.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
 import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
 import { reachesItself } from '../../design/model/self-access.ts';
-import { haproxyTimers } from '../../design/model/timers.ts';
 import type { ExternalLoadBalancer } from '../../design/model/topology.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { urlHost } from '../../design/site/site.ts';
@@ -19,11 +18,14 @@ import {
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import type { ExportContext, Exporter, Note } from '../exporter.ts';
+import { requirementsFor, usualTimes, type Requirement } from './requirements.ts';
 
 export const networkTeamPage = 'network-team.md';
 
-/** Hours. The kubelet’s streams can be idle for that long. */
-const idleHours = 4;
+const requiredOf = (part: Requirement['part']): (readonly [Localized, Inline])[] =>
+  Object.values(requirementsFor(usualTimes))
+    .filter((each) => each.part === part)
+    .map(({ label, value }) => [label, value]);
 
 /** `network-team.md`: what the team that runs an external load balancer has to configure. */
 export const networkTeamExporter: Exporter = {
@@ -116,14 +118,7 @@ class Page {
       heading(2, texts.pool),
       this.#pool(),
       heading(2, texts.check),
-      this.#settings([
-        [texts.request, inlineCode('HTTPS GET /readyz')],
-        [texts.expected, inlineCode('200')],
-        [texts.login, texts.noLogin],
-        [texts.interval, `${haproxyTimers.interval} s`],
-        [texts.fall, String(haproxyTimers.fall)],
-        [texts.rise, String(haproxyTimers.rise)],
-      ]),
+      this.#settings(requiredOf('check')),
       texts.whyReadyz,
       heading(2, texts.firewalls),
       this.#firewalls(),
@@ -144,10 +139,7 @@ class Page {
         ? []
         : [[texts.record, inlineCode(name)] as const]),
       [texts.port, inlineCode(`tcp/${port}`)],
-      [texts.mode, texts.passThrough],
-      [texts.balancing, texts.leastConnections],
-      [texts.idle, `${idleHours} h`],
-      [texts.connect, `${haproxyTimers.connect} s`],
+      ...requiredOf('server'),
     ];
   }
 
@@ -230,13 +222,6 @@ const texts = localizedTexts({
   toChoose: 'a free address of your choice. Tell the Kubernetes team.',
   record: 'DNS record for this address',
   port: 'Port',
-  mode: 'Type',
-  passThrough:
-    'TCP (layer 4). TLS passes through unchanged, because clients log in with certificates.',
-  balancing: 'Balancing',
-  leastConnections: 'least connections, without persistence',
-  idle: 'Idle timeout',
-  connect: 'Connect timeout',
   devices: 'Devices',
   device: 'Device',
   location: 'Location',
@@ -248,13 +233,6 @@ const texts = localizedTexts({
   standby: 'standby, only if no active member works',
   unknown: 'unknown',
   check: 'Health check',
-  request: 'Request',
-  expected: 'Expected status',
-  login: 'Credentials',
-  noLogin: 'none. Do not verify the certificate, which the cluster’s own CA has signed.',
-  interval: 'Interval',
-  fall: 'Failed checks until a member is down',
-  rise: 'Successful checks until it is up again',
   whyReadyz:
     'A check of the port alone is not enough: a master without etcd still accepts connections. Before a master stops, `/readyz` fails for 15 s, while it still serves requests.',
   firewalls: 'Firewalls',
@@ -272,5 +250,6 @@ const texts = localizedTexts({
   testPool: 'The pool shows every master as healthy.',
   testFailover:
     'Fail over to the other device while the loop below runs. Only a few requests may fail.',
-  testIdle: '{command} stays open for an hour, although it is mostly idle.',
+  testIdle:
+    '{command} stays open for 25 minutes, although it is mostly idle. After 30 to 60 minutes, the API server itself ends it.',
 });

@@ -51,7 +51,7 @@ describe('the proxy on each node', () => {
   it('is found under the same name as the API server of a master', () => {
     const { addressesOf, read } = exported(cluster().build());
     const hosts = (host: string): string => `hosts/${host}/etc/kubernetes/quorate-hosts`;
-    expect(addressesOf(hosts('master-1'))).toEqual(['10.0.0.11']);
+    expect(addressesOf(hosts('master-1'))).toEqual(['10.0.0.12', '10.0.0.13']);
     expect(addressesOf(hosts('master-2'))).toEqual(['10.0.0.11', '10.0.0.13']);
     expect(addressesOf(`${hosts('master-2')}-joined`)).toEqual(['10.0.0.12']);
     expect(addressesOf(hosts('worker-1'))).toEqual([

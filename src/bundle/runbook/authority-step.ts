@@ -1,8 +1,10 @@
+import { caChainFile } from '../../design/site/api-server-settings.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
 import { fetchFrom, onHost } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
-import { byHand, commands, say } from '../shell/step.ts';
+import { byHand, commands, say, reminder } from '../shell/step.ts';
 import { firstMaster, type MakeStep } from './step.ts';
 
 /** Keys and requests stay here, because `kubeadm reset` empties its own folder. */
@@ -10,6 +12,9 @@ const folder = '/root/kubernetes-ca';
 
 /** Names here, and the files that kubeadm looks for before it makes its own authorities. */
 const authorities = { kubernetes: 'ca', 'front-proxy': 'front-proxy-ca', etcd: 'etcd/ca' } as const;
+
+/** The company's root, and the authorities between it and those of the cluster. */
+const chain = 'company-chain.crt';
 
 function authoritiesOf(context: ExportContext) {
   return Object.entries(authorities).filter(
@@ -27,10 +32,21 @@ export function placeAuthorities(context: ExportContext, first: SiteHost): reado
   return [
     onHost(
       first,
-      `cd ${folder} && for pair in ${pairs.join(' ')}; do ca=\${pair%%:*}; to=/etc/kubernetes/pki/\${pair##*:}; ` +
-        '[ "$(openssl x509 -in $ca.crt -noout -pubkey)" = "$(openssl pkey -in $ca.key -pubout)" ] || { echo "$ca.crt does not belong to $ca.key"; exit 1; }; ' +
-        'openssl x509 -in $ca.crt -noout -text | grep -q CA:TRUE || { echo "$ca.crt is no authority"; exit 1; }; ' +
-        'mkdir -p ${to%/*} && cp $ca.crt $to.crt && cp $ca.key $to.key || exit; done',
+      [
+        `cd ${folder} || exit`,
+        'die() { echo "$*"; exit 1; }',
+        `for pair in ${pairs.join(' ')}; do ca=\${pair%%:*}`,
+        // With more, the API would accept logins with every certificate of the company.
+        '[ "$(grep -c "BEGIN CERTIFICATE" $ca.crt)" = 1 ] || die "$ca.crt must have exactly one certificate, in PEM format"',
+        '[ "$(openssl x509 -in $ca.crt -noout -pubkey)" = "$(openssl pkey -in $ca.key -pubout)" ] || die "$ca.crt does not belong to $ca.key"',
+        'openssl x509 -in $ca.crt -noout -text | grep -q CA:TRUE || die "$ca.crt is not an authority"',
+        'done',
+        `openssl verify -trusted ${chain} kubernetes.crt || die "${chain} does not lead from kubernetes.crt to a root"`,
+        `for pair in ${pairs.join(' ')}; do ca=\${pair%%:*}; to=/etc/kubernetes/pki/\${pair##*:}`,
+        'mkdir -p ${to%/*} && cp $ca.crt $to.crt && cp $ca.key $to.key || exit',
+        'done',
+        `awk 1 kubernetes.crt ${chain} >${caChainFile}`,
+      ].join('; '),
     ),
   ];
 }
@@ -43,6 +59,7 @@ export const authorityStep: MakeStep = (context, written) => {
   const first = firstMaster(context, written);
   if (first === undefined || context.index.topology.cluster.companyCa !== true) return undefined;
   const names = authoritiesOf(context);
+  const answers = [...names.map(([name]) => `${name}.crt`), chain];
   const all = names.map(([name]) => name).join(' ');
   return {
     title: { en: 'Certificate authorities' },
@@ -61,19 +78,38 @@ export const authorityStep: MakeStep = (context, written) => {
           '.',
         ),
       ),
-      byHand({
-        en: 'Let your company sign them as intermediate authorities (`CA:TRUE`, key usage “certificate signing”). Save each answer here as `NAME.crt`, without the certificates of other authorities: the API trusts every authority in the file.',
-      }),
+      byHand(
+        {
+          en: 'Let your company sign them as intermediate authorities (`CA:TRUE`, key usage “certificate signing”). Save each answer here as `NAME.crt` in PEM format, without the certificates of other authorities: the API trusts every authority in the file. Save the company’s root, and all authorities between it and yours, as {chain}.',
+        },
+        { chain: inlineCode(chain) },
+        commands(...answers.map((file) => `[ -s ${file} ]`)),
+      ),
       commands(
-        ...names.map(([name]) => `${onHost(first, `cat >${folder}/${name}.crt`)} <${name}.crt`),
+        ...answers.map((file) => `${onHost(first, `cat >${folder}/${file}`)} <${file}`),
         ...placeAuthorities(context, first),
       ),
-      say({ en: 'kubeadm uses these authorities instead of making its own.' }),
+      reminder(
+        {
+          en: 'Clients in Python and Node.js need the whole chain of authorities, which every master has in {file}. Pods get it automatically. Put it into every kubeconfig that you make later.',
+        },
+        { file: inlineCode(caChainFile) },
+      ),
+      ...(names.some(([name]) => name === 'etcd')
+        ? []
+        : [
+            say({
+              en: 'The company does not sign the authority of the external etcd. `pki/gen-certs.sh` makes a self-signed one.',
+            }),
+          ]),
     ],
     check: [
-      say({ en: 'The issuer is your company.' }),
+      say({ en: 'The cluster’s authority leads to the root of your company.' }),
       commands(
-        onHost(first, 'openssl x509 -in /etc/kubernetes/pki/ca.crt -noout -issuer -enddate'),
+        onHost(
+          first,
+          `openssl verify -trusted ${folder}/${chain} /etc/kubernetes/pki/ca.crt && test -s ${caChainFile}`,
+        ),
       ),
     ],
     undo: [

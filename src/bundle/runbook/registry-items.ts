@@ -1,29 +1,46 @@
-import { endpointImages, fullRegistry } from '../../design/site/images.ts';
+import { fullRegistry } from '../../design/site/images.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
+import { otherImages } from '../downloads/list.ts';
+import { mirrorPage } from '../downloads/mirror-page.ts';
 import type { ExportContext } from '../exporter.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
-import { copyImages } from '../shell/copy-images.ts';
-import { commands, say, type StepItem } from '../shell/step.ts';
-import { installsFlannel, networkImages } from './network-step.ts';
+import { onHost } from '../shell/remote.ts';
+import { commands, byHand, type StepItem } from '../shell/step.ts';
 
-/** How the images get into the registry of the design. */
+/** Waits until the images are in the registry of the design. The operator may not reach the Internet. */
 export function registryItems({ index, site }: ExportContext): StepItem[] {
-  const { cluster, endpoints } = index.topology;
-  const registry = fullRegistry(cluster);
-  if (registry === undefined || site.controlPlanes.length === 0) return [];
-  const { tag } = kubernetesRelease(cluster);
+  const { topology } = index;
+  const registry = fullRegistry(topology.cluster);
+  const [first] = site.controlPlanes;
+  if (registry === undefined || first === undefined) return [];
+  const [server, ...folders] = registry.split('/');
+  const { tag } = kubernetesRelease(topology.cluster);
+  const manifests = [`kube-apiserver:${tag}`, ...otherImages(topology)].map((image) =>
+    image.replace(/^.*\//, '').replace(':', '/manifests/'),
+  );
+  const url = `https://${[server, 'v2', ...folders].join('/')}/$image`;
+  const status = `curl -sI -m 15 -o /dev/null -w "%{http_code}" -H "Accept: ${manifestTypes.join(', ')}" "${url}"`;
   return [
-    say(
+    byHand(
       {
-        en: 'Copy the images to {registry}, unless it has them already. This needs Internet access, kubeadm {version} and `skopeo`. If the registry requires it, log in first with `skopeo login`.',
+        en: 'Copy the images to {registry}, unless it has them already. {page} lists them, and has the command.',
       },
-      { registry: inlineCode(registry), version: tag.slice(1) },
-    ),
-    commands(
-      copyImages(registry, tag, [
-        ...endpointImages(endpoints),
-        ...(installsFlannel(cluster) ? [networkImages] : []),
-      ]),
+      { registry: inlineCode(registry), page: inlineCode(mirrorPage) },
+      // A registry that asks for a token does not say what it has. kubeadm then names a missing image.
+      commands(
+        onHost(
+          first,
+          `for image in ${manifests.join(' ')}; do [ "$(${status})" != 404 ] || { echo "${url} is missing"; exit 1; }; done`,
+        ),
+      ),
     ),
   ];
 }
+
+/** A registry answers 404 for an image whose type the client does not accept. */
+const manifestTypes = [
+  'application/vnd.oci.image.index.v1+json',
+  'application/vnd.oci.image.manifest.v1+json',
+  'application/vnd.docker.distribution.manifest.list.v2+json',
+  'application/vnd.docker.distribution.manifest.v2+json',
+];

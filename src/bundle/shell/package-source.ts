@@ -1,5 +1,5 @@
 import { stableFolder } from '../../design/site/package-source.ts';
-import { command } from '../../format/shell.ts';
+import { command, type ShellWord } from '../../format/shell.ts';
 
 /** The files in which a node has the source. */
 export const sourceFiles = {
@@ -15,7 +15,7 @@ export const dnfInstall = 'dnf install -y --setopt=disable_excludes=kubernetes';
  * @param edit an expression of sed
  */
 export function withEditedSource(
-  edit: string,
+  edit: ShellWord,
   then: Readonly<Record<keyof typeof sourceFiles, string>>,
 ): string {
   const sed = command('sed', '-i', '-E', edit);

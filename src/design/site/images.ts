@@ -9,7 +9,21 @@ export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.2.3';
 /** Images of the proxy on each node, by program. */
 export const nodeProxyImages = {
   haproxy: 'docker.io/library/haproxy:3.2-alpine',
-  nginx: 'docker.io/library/nginx:1.28-alpine',
+  nginx: 'docker.io/library/nginx:1.30-alpine',
+} as const;
+
+const flannelVersion = 'v0.28.9';
+
+/**
+ * The network plugin for designs that name none.
+ * Source: flannel-io/flannel, Documentation/kustomization/kube-flannel, of v0.28.9 (2026-08-07).
+ */
+export const flannelRelease = {
+  manifest: `https://github.com/flannel-io/flannel/releases/download/${flannelVersion}/kube-flannel.yml`,
+  images: [
+    `ghcr.io/flannel-io/flannel:${flannelVersion}`,
+    'ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3',
+  ],
 } as const;
 
 /** Images that a cluster with these endpoints needs besides those of Kubernetes. */
@@ -47,5 +61,6 @@ export function imageName(cluster: Registry, image: string): string {
 
 /** A URL at which every registry answers. */
 export function registryUrl(registry: string): string {
-  return `https://${registry.split('/', 1)[0]}/v2/`;
+  const [host] = registry.split('/', 1);
+  return `https://${host === 'docker.io' ? 'registry-1.docker.io' : host}/v2/`;
 }

@@ -1,7 +1,28 @@
+import type { Cluster } from '../model/topology.ts';
 import { urlHost } from './site.ts';
 import { dnsNameOrIp } from './api-endpoint.ts';
 
 export const publicSource = 'https://pkgs.k8s.io';
+
+/** The settings that name the mirror of a web server, and the server that each replaces. */
+export const publicSources = {
+  packageSource: publicSource,
+  containerdSource: 'https://download.docker.com/linux',
+  etcdSource: 'https://github.com/etcd-io/etcd/releases/download',
+} as const satisfies Partial<Record<keyof Cluster, string>>;
+
+export type SourceSetting = keyof typeof publicSources;
+export const sourceSettings = Object.keys(publicSources) as SourceSetting[];
+
+/** The mirror that a setting names. Undefined if there is none, or no valid one. */
+export function mirrorIn(cluster: Cluster, setting: SourceSetting): string | undefined {
+  return mirrorUrl(cluster[setting] ?? '');
+}
+
+/** The URL that the hosts download from: the mirror, or else the public server. */
+export function sourceIn(cluster: Cluster, setting: SourceSetting): string {
+  return mirrorIn(cluster, setting) ?? publicSources[setting];
+}
 
 /** A URL with an ordinary path, without a password or query. */
 const url = /^(https?):\/\/(?:\[([^\]]*)\]|([^:/@]*))(:\d{1,5})?((?:\/[\w.~:%+-]+)*)\/?$/i;

@@ -17,14 +17,12 @@ const settings = {
   noProxy: ['.example.com', '192.168.0.0/16'],
 };
 const { imageRegistry, ...proxy } = settings;
-const flags = { auditLog: true, encryptSecrets: true };
-const ofKubeadm = { imageRegistry, ...flags, apiServerOptions: [] };
+const flags = { auditLog: true, encryptSecrets: true, companyCa: true };
+const ofKubeadm = { imageRegistry, ...flags, apiServerOptions: [], controllerManagerOptions: [] };
 
 it.each([
   ['kubeadm', /kubeadm\/init\.yaml$/, ofKubeadm],
-  ['kubespray', /k8s-cluster\.yml$/, { imageRegistry }],
   ['kubespray, for all hosts', /all\/all\.yml$/, proxy],
-  ['kubekey', /kubekey\/config\.yaml$/, { imageRegistry }],
   ['containerd', /http-proxy\.env$/, { httpProxy: proxy.httpProxy }],
 ])('reads the settings of the installation from the files for %s', async (_name, path, found) => {
   const design = topology()
@@ -33,6 +31,19 @@ it.each([
     .build();
   const file = buildBundle(design, { language: 'en' }).files.find((each) => path.test(each.path));
   expect(await clusterOf(file?.path ?? '', file?.content ?? '')).toMatchObject(found);
+});
+
+it.each([
+  ['kubespray', /k8s-cluster\.yml$/, 'kube_image_repo'],
+  ['kubekey', /kubekey\/config\.yaml$/, 'image_repository'],
+])('reads the image registry of %s', async (_name, path, key) => {
+  const { files } = buildBundle(topology().stacked(3).build(), { language: 'en' });
+  const file = files.find((each) => path.test(each.path));
+  const lines = (file?.content ?? '').split('\n').flatMap((line) => {
+    const [indent = '', rest] = line.split('kube_version:');
+    return rest === undefined ? [line] : [`${indent}${key}: ${imageRegistry}`, line];
+  });
+  expect(await clusterOf(file?.path ?? '', lines.join('\n'))).toMatchObject({ imageRegistry });
 });
 
 const login = { sshUser: 'ops', sshPort: 2222 };

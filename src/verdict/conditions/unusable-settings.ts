@@ -6,10 +6,11 @@ import { groupBy } from '../../design/model/group-by.ts';
 import { ipFamily } from '../../design/model/ip.ts';
 import { loadBalancerSettings } from '../../design/model/load-balancer-settings.ts';
 import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
+import { propertyLabels } from '../../design/model/properties.ts';
 import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import { dnsNameOrIp } from '../../design/site/api-endpoint.ts';
 import { controlPlanePrograms } from '../../design/site/extra-volumes.ts';
-import { mirrorUrl } from '../../design/site/package-source.ts';
+import { sourceSettings, mirrorIn } from '../../design/site/package-source.ts';
 import { proxyUrl, proxyException } from '../../design/site/proxy.ts';
 import { registryMirror } from '../../design/site/registry-mirrors.ts';
 import {
@@ -28,6 +29,7 @@ import { invalidInterfaces } from './vips.ts';
 
 type ClusterText =
   | 'packageSource'
+  | 'source'
   | 'proxy'
   | 'exception'
   | 'mirror'
@@ -56,16 +58,13 @@ const isSet = (text: string): boolean => text.trim() !== '';
 
 /** No text has the value of a URL, because a URL can contain a password. */
 function ofDownloads({ topology: { cluster } }: TopologyIndex): Problem<ClusterText>[] {
-  const {
-    packageSource = '',
-    httpProxy = '',
-    noProxy = [],
-    registryMirrors = [],
-    imageRegistry = '',
-  } = cluster;
+  const { httpProxy = '', noProxy = [], registryMirrors = [], imageRegistry = '' } = cluster;
   const problems: Problem<ClusterText>[] = [];
-  if (isSet(packageSource) && mirrorUrl(packageSource) === undefined)
-    problems.push({ says: 'packageSource' });
+  for (const key of sourceSettings) {
+    if (!isSet(cluster[key] ?? '') || mirrorIn(cluster, key) !== undefined) continue;
+    const setting = propertyLabels('cluster', [key]);
+    problems.push(key === 'packageSource' ? { says: key } : { says: 'source', data: { setting } });
+  }
   if (isSet(httpProxy) && proxyUrl(httpProxy) === undefined) problems.push({ says: 'proxy' });
   const exceptions = isSet(httpProxy)
     ? noProxy.filter((each) => proxyException(each) === undefined)

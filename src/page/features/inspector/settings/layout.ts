@@ -26,6 +26,8 @@ export const settingFolds = {
     'cluster.noProxy',
     'cluster.imageRegistry',
     'cluster.registryMirrors',
+    'cluster.containerdSource',
+    'cluster.etcdSource',
   ],
   ssh: ['cluster.sshPort', 'cluster.sshJumpHost'],
   network: [

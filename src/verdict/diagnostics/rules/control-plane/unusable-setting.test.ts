@@ -16,6 +16,7 @@ const ofEtcd = (patch: Partial<EtcdCluster>) =>
 
 const cases: Readonly<Record<string, TopologyBuilder>> = {
   packageSource: sound().cluster({ packageSource: 'nexus.bank.example/repository/k8s' }),
+  source: sound().cluster({ etcdSource: 'ftp://nexus.bank.example/etcd' }),
   proxy: sound().cluster({ httpProxy: 'ftp://proxy.bank.example' }),
   exception: sound().cluster({ httpProxy: 'proxy.bank.example:3128', noProxy: ['a b'] }),
   mirror: sound().cluster({ registryMirrors: ['https://mirror.bank.example'] }),

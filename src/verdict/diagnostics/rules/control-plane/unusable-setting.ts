@@ -10,6 +10,8 @@ export const rule = ruleOnDesign({
   says: {
     packageSource:
       'The package source is not a URL such as https://mirror.example.com/kubernetes, or it has a password. The hosts would use pkgs.k8s.io.',
+    source:
+      'The setting {setting} is not a URL such as https://mirror.example.com/folder, or it has a password. The hosts would not use it.',
     proxy:
       'The HTTP proxy is not a URL such as http://proxy.example.com:3128, or it has a password. The hosts would use no proxy.',
     exception:
@@ -50,6 +52,7 @@ export const rule = ruleOnDesign({
   apiWorks: Object.fromEntries(
     [
       'packageSource',
+      'source',
       'proxy',
       'mirror',
       'registry',

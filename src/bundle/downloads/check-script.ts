@@ -1,0 +1,109 @@
+import { proxyVariables } from '../../design/site/proxy.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { comments, exported } from '../../format/shell.ts';
+import type { ExportContext, Exporter } from '../exporter.ts';
+import { hostScript } from '../install/host-script.ts';
+import { findContainerd } from './containerd-source.ts';
+import { downloadsOf, type Downloader } from './list.ts';
+import { mirrorPage } from './mirror-page.ts';
+
+export const downloadCheckPath = 'checks/downloads.sh';
+
+/** The arguments of `checks/downloads.sh` for a host. */
+export function downloadersOn({ site }: ExportContext, at: SiteHost): Downloader[] {
+  const isMember =
+    at.etcd !== undefined &&
+    site.externalClusters.some(({ members }) => members.some((each) => each.at.host === at.host));
+  return [
+    ...((at.controlPlane ?? at.worker) === undefined ? [] : ['nodes' as const]),
+    ...(isMember ? ['etcd' as const] : []),
+  ];
+}
+
+/** `checks/downloads.sh`: runs on a host, and asks every source that the host is going to need. */
+export const downloadCheckExporter: Exporter = {
+  id: 'download-check',
+  title: { en: 'Download check' },
+  export: (context) => {
+    if (context.site.hosts.length === 0) return { files: [], notes: [] };
+    const content = downloadCheck(context);
+    return {
+      files: [{ path: downloadCheckPath, content, mode: 0o755, syntax: 'shell' }],
+      notes: [],
+    };
+  },
+};
+
+/** The functions that the checks of the list call. */
+const reaching: Readonly<Record<string, readonly string[]>> = {
+  reach_own_sources: [
+    'if [ "$manager" = apt ]; then',
+    '    # Into a temporary folder, so that the host stays as it is.',
+    '    mkdir -p "$work/lists/partial" "$work/cache/archives/partial"',
+    '    printf \'Dir::State::Lists "%s/lists";\\nDir::Cache "%s/cache";\\n\' "$work" "$work" >"$work/apt.conf"',
+    '    export APT_CONFIG="$work/apt.conf"',
+    '    set -- apt-get update -qq -o APT::Update::Error-Mode=any -o Acquire::http::Timeout=15 -o Acquire::Retries=0',
+    'elif [ "$manager" = dnf ]; then',
+    '    set -- dnf makecache -q -y',
+    'else',
+    '    return 0',
+    'fi',
+    'said=$("$@" 2>&1) || wrong "cannot read its own $manager sources: $(echo "$said" | head -n 1)"',
+  ],
+  reach_packages: [
+    'case $manager in',
+    '    apt) reach -fL "${1}deb/Release.key" ;;',
+    '    dnf) reach -fL "${1}rpm/repodata/repomd.xml.key" ;;',
+    'esac',
+  ],
+  reach_containerd: [
+    'if has_containerd || [ -z "$manager" ] || offered_containerd >/dev/null; then return 0; fi',
+    'if [ -n "$docker" ]; then reach -fL "$docker/gpg"; else wrong "$no_containerd"; fi',
+  ],
+  reach_registry: [
+    '# Every answer counts, because most registries ask for a token first.',
+    'for url; do reach -L "$url"; done',
+  ],
+  reach_etcd: ['[ -x /usr/local/bin/etcd ] || reach -fL "$1"'],
+};
+
+function downloadCheck(context: ExportContext): string {
+  const { index, site, header } = context;
+  const checks = downloadsOf(context).flatMap(({ by, check }) => {
+    if (check === undefined) return [];
+    return by === 'hosts' ? check : `case " $* " in *" ${by} "*) ${check} ;; esac`;
+  });
+  return hostScript(
+    [
+      header,
+      `downloads.sh [nodes] [etcd]: runs on a host, and asks the sources in ${mirrorPage} that a host with ` +
+        'these roles needs. Prints a line for each problem. Installs nothing. hosts.sh runs it on every host.',
+    ],
+    [
+      ...exported(proxyVariables(index, site)),
+      'failed=0',
+      'wrong() { echo "$*"; failed=1; }',
+      'work=$(mktemp -d)',
+      'trap \'rm -rf "$work"\' EXIT',
+      'chmod 755 "$work"',
+      ...findContainerd(index.topology.cluster),
+      ...comments('reach OPTIONS URL'),
+      'reach() {',
+      '    if ! command -v curl >/dev/null; then',
+      '        echo "note: curl is not installed yet, so $2 was not checked"',
+      '    elif ! said=$(curl -sS -o /dev/null --max-time 15 "$@" 2>&1); then',
+      '        wrong "cannot reach $2: $(echo "$said" | head -n 1)"',
+      '    fi',
+      '}',
+      ...Object.entries(reaching)
+        .filter(([name]) => checks.some((line) => line.includes(name)))
+        .flatMap(([name, lines]) => [`${name}() {`, ...lines.map((line) => `    ${line}`), '}']),
+      ...comments('The programs must not read this script as their input.'),
+      '{',
+      ...[...new Set(checks)].map((line) => `    ${line}`),
+      '} </dev/null',
+      `[ "$failed" = 0 ] || echo "${mirrorPage} lists the settings for mirrors and a proxy"`,
+      'exit "$failed"',
+    ],
+  );
+}

@@ -1,0 +1,74 @@
+import { assignment, comments } from '../../format/shell.ts';
+import { containerdFor } from '../../design/model/releases/kubernetes.ts';
+import { parseRelease } from '../../design/model/releases/release.ts';
+import type { Cluster } from '../../design/model/topology.ts';
+import { mirrorIn, publicSources } from '../../design/site/package-source.ts';
+
+/** The oldest containerd for the Kubernetes of a design. */
+export function oldestContainerd({ kubernetesVersion }: Cluster): string {
+  const release = parseRelease(kubernetesVersion);
+  return release === undefined ? '' : containerdFor(release).least;
+}
+
+/**
+ * Where a host gets Docker's package of containerd if its own is too old. Undefined if the hosts use
+ * a mirror for Kubernetes but have none for Docker, because they are not meant to use the Internet.
+ */
+export function dockerSource(cluster: Cluster): string | undefined {
+  const isOffline = mirrorIn(cluster, 'packageSource') !== undefined;
+  const otherwise = isOffline ? undefined : publicSources.containerdSource;
+  return mirrorIn(cluster, 'containerdSource') ?? otherwise;
+}
+
+/**
+ * Shell code that the installation and its check share. It sets `manager` (apt, dnf or nothing),
+ * `docker` (the folder of this system in Docker's source, or nothing) and `no_containerd` (what to
+ * say), and defines `has_containerd` and `offered_containerd`.
+ */
+export function findContainerd(cluster: Cluster): string[] {
+  const source = dockerSource(cluster);
+  const advice =
+    source === undefined
+      ? 'enter a containerd source in the design, or add a source that has it'
+      : 'add a source that has it';
+  return [
+    assignment('oldest_containerd', oldestContainerd(cluster)),
+    "ID='' manager='' docker=''",
+    ...comments('shellcheck source=/dev/null'),
+    '. /etc/os-release',
+    'if [ "$ID" = debian ] || [ "$ID" = ubuntu ]; then',
+    '    manager=apt',
+    'elif command -v dnf >/dev/null; then',
+    '    manager=dnf',
+    'fi',
+    ...(source === undefined
+      ? []
+      : [
+          ...comments(
+            'Docker has no packages for the systems of the clouds, such as Amazon Linux.',
+          ),
+          assignment('docker_source', source),
+          'case $ID in',
+          '    debian | ubuntu | rhel | fedora) docker=$docker_source/$ID ;;',
+          '    centos | rocky | almalinux | ol) docker=$docker_source/centos ;;',
+          'esac',
+        ]),
+    `no_containerd="the $manager sources of this host have no containerd $oldest_containerd or later: ${advice}"`,
+    ...comments('Whether the first version in the input is new enough for containerd.'),
+    'is_new() {',
+    '    found=$(grep -Eo "[0-9]+[.][0-9]+[.][0-9]+" | head -n 1)',
+    '    [ -n "$found" ] && printf \'%s\\n\' "$oldest_containerd" "$found" | sort -C -V',
+    '}',
+    'has_containerd() { containerd --version 2>/dev/null | is_new; }',
+    ...comments('Prints the name of a package in the sources of this host that is new enough.'),
+    'offered_containerd() {',
+    '    for name in containerd.io containerd; do',
+    '        if case $manager in',
+    '            apt) LC_ALL=C apt-cache policy "$name" | sed -n "s/^ *Candidate: //p" ;;',
+    '            dnf) dnf repoquery -q -y --latest-limit 1 --queryformat "%{version} " "$name" ;;',
+    '        esac | is_new; then echo "$name"; return 0; fi',
+    '    done',
+    '    return 1',
+    '}',
+  ];
+}

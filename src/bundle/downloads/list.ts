@@ -1,0 +1,192 @@
+import { groupBy } from '../../design/model/group-by.ts';
+import {
+  localizedTexts,
+  message,
+  type Localized,
+  type Message,
+} from '../../design/model/message.ts';
+import { stackedEtcd, firstImageWithEtcdutl } from '../../design/model/releases/etcd.ts';
+import { isOlder, releaseText } from '../../design/model/releases/release.ts';
+import type { Cluster, Topology } from '../../design/model/topology.ts';
+import {
+  endpointImages,
+  flannelRelease,
+  registryUrl,
+  fullRegistry,
+  imageRegistry,
+  usualRegistry,
+} from '../../design/site/images.ts';
+import { packageFolder, mirrorIn, sourceIn } from '../../design/site/package-source.ts';
+import { mirrorsOf, anyRegistry } from '../../design/site/registry-mirrors.ts';
+import { command } from '../../format/shell.ts';
+import { plainText } from '../../format/text.ts';
+import { etcdPatch } from '../etcd/programs.ts';
+import type { ExportContext } from '../exporter.ts';
+import { clusterEtcd } from '../kubernetes/etcd-access.ts';
+import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { listImages } from '../shell/copy-images.ts';
+import { packagesOf } from '../shell/nodes.ts';
+import { dockerSource, oldestContainerd } from './containerd-source.ts';
+import { installsFlannel } from './flannel.ts';
+
+/** Who downloads. `operator` is the machine with the bundle. */
+export type Downloader = 'hosts' | 'nodes' | 'etcd' | 'masters' | 'operator';
+
+export interface Download {
+  readonly what: Localized | Message;
+  /** Exact names, with their versions. */
+  readonly names: readonly string[];
+  readonly by: Downloader;
+  /** The servers that are asked, in order. Empty for the sources that a host has already. */
+  readonly from: readonly string[];
+  /** The settings that name another server. */
+  readonly settings: readonly (keyof Cluster)[];
+  /** What shows that the download is genuine. */
+  readonly proof: Localized;
+  /** A line of `checks/downloads.sh`. Undefined if no host needs this during the installation. */
+  readonly check?: string;
+}
+
+const texts = localizedTexts({
+  system: 'Packages of the distribution, if a host lacks them',
+  kubernetes: 'Kubernetes packages',
+  containerd: 'containerd {version} or later, if neither the host nor its own sources have it',
+  kubernetesImages: 'Kubernetes images, which this command lists',
+  otherImages: 'Images for the API endpoint and the pod network',
+  etcd: 'etcd programs',
+  etcdutl: 'etcdutl for a restore, if the image of etcd lacks it',
+  manifest: 'Manifest of the pod network',
+  ownManifest: 'Manifest of the pod network. The nodes also pull the images that it names.',
+  signed: 'signature of the source',
+  digest: 'digests from the registry',
+  sums: 'SHA256SUMS of the release, from the same source',
+  none: 'none',
+});
+
+/** Everything that the scripts and the runbook of a design download. */
+export function downloadsOf(context: ExportContext): readonly Download[] {
+  const { site, index } = context;
+  const { cluster } = index.topology;
+  const hasNodes = site.controlPlanes.length + site.workers.length > 0;
+  return [
+    {
+      what: texts.system,
+      names: [],
+      by: 'hosts',
+      from: [],
+      settings: [],
+      proof: texts.signed,
+      check: 'reach_own_sources',
+    },
+    ...(hasNodes ? [...packages(cluster), ...images(context)] : []),
+    ...etcdArchives(context),
+    ...(site.controlPlanes.length === 0 ? [] : manifests(cluster)),
+  ];
+}
+
+function packages(cluster: Cluster): Download[] {
+  const version = kubernetesRelease(cluster).tag.slice(1);
+  const folder = packageFolder(mirrorIn(cluster, 'packageSource'), packagesOf(version).minor);
+  const docker = dockerSource(cluster);
+  return [
+    {
+      what: texts.kubernetes,
+      names: [
+        ...['kubelet', 'kubeadm', 'kubectl'].map((name) => `${name} ${version}`),
+        'cri-tools',
+        'kubernetes-cni',
+      ],
+      by: 'nodes',
+      from: [folder],
+      settings: ['packageSource'],
+      proof: texts.signed,
+      check: command('reach_packages', folder),
+    },
+    {
+      what: message(texts.containerd, { version: oldestContainerd(cluster) }),
+      names: ['containerd.io'],
+      by: 'nodes',
+      from: docker === undefined ? [] : [docker],
+      settings: ['containerdSource'],
+      proof: texts.signed,
+      check: 'reach_containerd',
+    },
+  ];
+}
+
+/** The images that the nodes need besides those of Kubernetes, by their public names. */
+export function otherImages({ cluster, endpoints }: Topology): readonly string[] {
+  return [...endpointImages(endpoints), ...(installsFlannel(cluster) ? flannelRelease.images : [])];
+}
+
+function images({ index: { topology } }: ExportContext): Download[] {
+  const { cluster } = topology;
+  const mirrors = mirrorsOf(cluster);
+  const from = (registry: string, what: Localized, names: readonly string[]): Download => {
+    const own = mirrors.get(registry.split('/', 1)[0] ?? '') ?? mirrors.get(anyRegistry) ?? [];
+    // A host with a mirror need not reach the registry itself.
+    const asked = own.length === 0 ? [registryUrl(registry)] : own;
+    return {
+      what,
+      names,
+      by: 'nodes',
+      from: [...own, registry],
+      settings: ['imageRegistry', 'registryMirrors'],
+      proof: texts.digest,
+      check: command('reach_registry', ...asked),
+    };
+  };
+  const { tag } = kubernetesRelease(cluster);
+  const others = groupBy(
+    otherImages(topology),
+    (image) => fullRegistry(cluster) ?? image.slice(0, image.indexOf('/')),
+  );
+  return [
+    from(imageRegistry(cluster) ?? usualRegistry, texts.kubernetesImages, [listImages(tag)]),
+    ...Array.from(others, ([registry, names]) => from(registry, texts.otherImages, names)),
+  ];
+}
+
+function etcdArchives(context: ExportContext): Download[] {
+  const { cluster } = context.index.topology;
+  const source = sourceIn(cluster, 'etcdSource');
+  const archive = (version: string, what: Localized, by: Downloader): Download => ({
+    what,
+    names: [`v${version}/etcd-v${version}-linux-ARCH.tar.gz`, `v${version}/SHA256SUMS`],
+    by,
+    from: [source],
+    settings: ['etcdSource'],
+    proof: texts.sums,
+  });
+  const external = new Set(
+    context.site.externalClusters.flatMap((each) => etcdPatch(each.cluster.version) ?? []),
+  );
+  const isStacked =
+    context.site.controlPlanes.length > 0 && clusterEtcd(context).placement === 'stacked';
+  const stacked = isStacked ? stackedEtcd(cluster.kubernetesVersion) : undefined;
+  return [
+    ...Array.from(external, (version) => ({
+      ...archive(version, texts.etcd, 'etcd'),
+      check: command('reach_etcd', `${source}/v${version}/SHA256SUMS`),
+    })),
+    ...(stacked !== undefined && isOlder(stacked, firstImageWithEtcdutl)
+      ? [archive(releaseText(stacked), texts.etcdutl, 'masters')]
+      : []),
+  ];
+}
+
+function manifests(cluster: Cluster): Download[] {
+  const own = plainText(cluster.podNetwork ?? '');
+  const isFlannel = installsFlannel(cluster);
+  if (!isFlannel && (own === '' || own === 'none')) return [];
+  return [
+    {
+      what: isFlannel ? texts.manifest : texts.ownManifest,
+      names: [],
+      by: 'operator',
+      from: [isFlannel ? flannelRelease.manifest : own],
+      settings: ['podNetwork'],
+      proof: texts.none,
+    },
+  ];
+}

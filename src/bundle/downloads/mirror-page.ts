@@ -1,0 +1,93 @@
+import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
+import { propertyLabels } from '../../design/model/properties.ts';
+import { fullRegistry } from '../../design/site/images.ts';
+import { proxyUrl } from '../../design/site/proxy.ts';
+import {
+  hiddenComment,
+  heading,
+  tableBlock,
+  shellBlock,
+  type BlockPart,
+} from '../../report/blocks/block.ts';
+import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
+import { printMarkdown } from '../../report/blocks/print-markdown.ts';
+import type { ExportContext, Exporter } from '../exporter.ts';
+import { hostChecksPath } from '../host-checks.ts';
+import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { copyImages } from '../shell/copy-images.ts';
+import { downloadsOf, otherImages, type Download, type Downloader } from './list.ts';
+
+export const mirrorPage = 'what-to-mirror.md';
+
+const texts = localizedTexts({
+  title: 'What to mirror',
+  intro:
+    'The installation downloads the following. If the hosts cannot reach a source, mirror it, enter the mirror in the settings of the design, and export again. {check} tests the sources from every host.',
+  proxy:
+    'The hosts use the HTTP proxy {proxy}, except for the proxy exceptions of the design. They ignore a proxy in their own environment.',
+  noProxy:
+    'The design has no HTTP proxy, so the hosts connect directly. They ignore a proxy in their own environment.',
+  names: 'Names',
+  by: 'Downloaded by',
+  from: 'From',
+  setting: 'Setting for a mirror',
+  proof: 'Verified with',
+  what: 'Download',
+  ownSources: 'the host’s own apt or dnf sources',
+  architecture: '{arch} is `amd64` or `arm64`, as the host requires.',
+  copy: 'This command copies all images to {registry}. It needs Internet access, kubeadm {version} and `skopeo`. If the registry requires it, log in first with `skopeo login`.',
+});
+
+const downloaders: Readonly<Record<Downloader, Localized>> = {
+  hosts: { en: 'all hosts' },
+  nodes: { en: 'masters and workers' },
+  etcd: { en: 'hosts of external etcd' },
+  masters: { en: 'masters' },
+  operator: { en: 'your own machine' },
+};
+
+/** `what-to-mirror.md`: every download, for those who run the company's mirrors and firewalls. */
+export const mirrorPageExporter: Exporter = {
+  id: 'what-to-mirror',
+  title: texts.title,
+  export: (context) => {
+    if (context.site.hosts.length === 0) return { files: [], notes: [] };
+    const content = printMarkdown(mirrorBlocks(context), context.language);
+    return { files: [{ path: mirrorPage, content, mode: 0o644, syntax: 'markdown' }], notes: [] };
+  },
+};
+
+function mirrorBlocks(context: ExportContext): BlockPart {
+  const { topology } = context.index;
+  const downloads = downloadsOf(context);
+  const proxy = proxyUrl(topology.cluster.httpProxy ?? '');
+  const registry = fullRegistry(topology.cluster);
+  const { tag } = kubernetesRelease(topology.cluster);
+  return [
+    hiddenComment(context.header),
+    heading(1, texts.title),
+    message(texts.intro, { check: inlineCode(`sh ${hostChecksPath}`) }),
+    proxy === undefined ? texts.noProxy : message(texts.proxy, { proxy: inlineCode(proxy) }),
+    tableBlock(
+      [texts.what, texts.names, texts.by, texts.from, texts.setting, texts.proof],
+      downloads.map(rowOf),
+    ),
+    downloads.some(({ settings }) => settings.includes('etcdSource')) &&
+      message(texts.architecture, { arch: inlineCode('ARCH') }),
+    registry !== undefined && [
+      message(texts.copy, { registry: inlineCode(registry), version: tag.slice(1) }),
+      shellBlock([copyImages(registry, tag, otherImages(topology))]),
+    ],
+  ];
+}
+
+function rowOf({ what, names, by, from, settings, proof }: Download): Inline[] {
+  return [
+    what,
+    names.map(inlineCode),
+    downloaders[by],
+    from.length === 0 ? texts.ownSources : from.map(inlineCode),
+    propertyLabels('cluster', settings),
+    proof,
+  ];
+}

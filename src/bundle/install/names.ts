@@ -1,0 +1,82 @@
+import { comments } from '../../format/shell.ts';
+import { nodeProxyAddress } from '../../design/model/node-proxy.ts';
+import { hostsFragment, joinedHostsFragment } from '../kubernetes/node-settings.ts';
+import { activeNodeProxyManifest } from '../shell/remote.ts';
+
+/** Defines `use_names FILE`, which puts its lines between two markers and leaves all others. */
+export const useNames: readonly string[] = [
+  ...comments(
+    'use_names FILE: puts the names between two markers in /etc/hosts. cloud-init can write that file ' +
+      'again from its template at every boot.',
+  ),
+  'use_names() {',
+  '    for file in /etc/hosts /etc/cloud/templates/hosts.*.tmpl; do',
+  '        if [ ! -e "$file" ]; then continue; fi',
+  '        {',
+  '            sed -e \'/^# BEGIN quorate$/,/^# END quorate$/d\' "$file" | awk 1',
+  "            echo '# BEGIN quorate'",
+  '            cat "$1"',
+  "            echo '# END quorate'",
+  '        } >"$file.new"',
+  '        if ! cmp -s "$file.new" "$file"; then',
+  '            cp -p "$file" "$file.bak-$(date +%Y%m%d%H%M%S)"',
+  '            cat "$file.new" >"$file"',
+  '            say "updated $file"',
+  '        fi',
+  '        rm "$file.new"',
+  '    done',
+  '}',
+];
+
+/** Prints the connections of the kubelet to API servers, one for each line. */
+const kubeletConnections = (port: number): string =>
+  `ss -Htnp state established "dport = :${port}" | grep -F '"kubelet"'`;
+
+/** Fails unless the kubelet of a worker is connected to the proxy on its node. */
+export function kubeletUsesProxy(port: number): string {
+  return `${kubeletConnections(port)} | grep -qF " ${nodeProxyAddress}:${port} "`;
+}
+
+/** How a node comes to resolve the API's name to itself, after it has joined. */
+export type OwnEndpoint = 'api-server' | { readonly proxyPort: number };
+
+/** The lines of install.sh that let a node find the API and the other hosts. */
+export function installNames(own: OwnEndpoint | undefined): string[] {
+  const before = `use_names ${hostsFragment}`;
+  if (own === undefined) return [...useNames, `if [ "$dry_run" = no ]; then ${before}; fi`];
+  const joined = `use_names ${joinedHostsFragment}`;
+  const [manifest, lines] =
+    own === 'api-server'
+      ? ['/etc/kubernetes/manifests/kube-apiserver.yaml', [joined]]
+      : [activeNodeProxyManifest, switchToProxy(own.proxyPort, joined)];
+  return [
+    ...useNames,
+    ...comments('After this host has joined, it resolves the API endpoint to its own address.'),
+    'if [ "$dry_run" = yes ]; then',
+    '    :',
+    `elif [ -e ${manifest} ]; then`,
+    ...lines.map((line) => `    ${line}`),
+    'else',
+    `    ${before}`,
+    'fi',
+  ];
+}
+
+function switchToProxy(port: number, switchNames: string): string[] {
+  const proxy = `${nodeProxyAddress}:${port}`;
+  return [
+    'tries=0',
+    `until [ -n "$(ss -Hltn "src ${proxy}")" ]; do`,
+    '    tries=$((tries + 1))',
+    `    [ "$tries" -lt 300 ] || die "the proxy does not listen on ${proxy}: see crictl ps -a and journalctl -u kubelet"`,
+    '    sleep 1',
+    'done',
+    switchNames,
+    ...comments(
+      'The kubelet connected to a master before the proxy ran, and would stay with that one. Pods keep running.',
+    ),
+    `if ${kubeletConnections(port)} | grep -qvF " ${proxy} "; then`,
+    '    systemctl restart kubelet',
+    'fi',
+  ];
+}

@@ -1,0 +1,22 @@
+import { comments } from '../../format/shell.ts';
+import { caChainFile } from '../../design/site/api-server-settings.ts';
+import type { ExportContext } from '../exporter.ts';
+
+/** Lines of install.sh for a master whose kube-controller-manager reads the chain. */
+export const keepChain: readonly string[] = [
+  ...comments(
+    'kube-controller-manager does not start without the chain. A cluster that was created without one ' +
+      'keeps giving its pods the authority alone.',
+  ),
+  `if [ -e /etc/kubernetes/kubelet.conf ] && [ -e /etc/kubernetes/pki/ca.crt ] && [ ! -e ${caChainFile} ]; then`,
+  `    run cp /etc/kubernetes/pki/ca.crt ${caChainFile}`,
+  'fi',
+];
+
+/** A command for a master that prints the administrator's kubeconfig, so that every client accepts it. */
+export function printKubeconfig({ index }: ExportContext): string {
+  const file = '/etc/kubernetes/admin.conf';
+  return index.topology.cluster.companyCa === true
+    ? `chain=$(base64 -w 0 ${caChainFile}) && sed "s#certificate-authority-data: .*#certificate-authority-data: $chain#" ${file}`
+    : `cat ${file}`;
+}

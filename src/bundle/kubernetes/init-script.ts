@@ -1,0 +1,67 @@
+import { assignment, comments } from '../../format/shell.ts';
+import type { Exporter } from '../exporter.ts';
+import { hostFile, pathsOn } from '../files.ts';
+import { hostScript } from '../install/host-script.ts';
+import { useNames } from '../install/names.ts';
+import { absentWith } from '../notes.ts';
+import { kubeadmFolder } from '../shell/remote.ts';
+import { kubeVipFile, kubeVipManifest } from './kube-vip.ts';
+import { joinedHostsFragment } from './node-settings.ts';
+import { kubeadmOnlyOnce, runKubeadm } from './run-kubeadm.ts';
+
+/** Creates the cluster on the master where it runs. */
+export const initScript = `${kubeadmFolder}/init.sh` as const;
+
+const config = `${kubeadmFolder}/init.yaml` as const;
+
+/** `init.sh` of every master. It has all that makes a master the first one. */
+export const initScriptExporter: Exporter = {
+  id: 'kubeadm-init',
+  title: { en: 'kubeadm init' },
+  export: ({ site, header }, written, remarks) => ({
+    files: site.controlPlanes.flatMap((at) => {
+      const paths = pathsOn(at, written);
+      if (!paths.has(config)) return [];
+      return hostFile(at, initScript, 'shell', createCluster(header, paths), 0o755);
+    }),
+    notes: site.controlPlanes.flatMap((at) => absentWith(at, config, [initScript], remarks)),
+  }),
+};
+
+function createCluster(header: string, paths: ReadonlyMap<string, unknown>): string {
+  const hasKubeVip = paths.has(kubeVipFile);
+  return hostScript(
+    [
+      header,
+      'Creates the cluster. Run it on one master only, and join.sh on the others. Passes its arguments to ' +
+        'kubeadm init. Can be run again: it waits for a run that is under way, and does nothing after a ' +
+        'successful one.',
+    ],
+    [
+      'say() { echo "init.sh: $*"; }',
+      assignment('config', config),
+      ...kubeadmOnlyOnce('init'),
+      'if [ -e /etc/kubernetes/kubelet.conf ]; then',
+      '    say "this host has joined a cluster, or kubeadm init has failed here (see $log). After a failure, roll this step back first, as RUNBOOK.md describes." >&2',
+      '    exit 1',
+      'fi',
+      ...(paths.has(joinedHostsFragment)
+        ? [
+            ...useNames,
+            ...comments('No other master runs yet, so the API endpoint is this host itself.'),
+            `use_names ${joinedHostsFragment}`,
+          ]
+        : []),
+      ...(hasKubeVip
+        ? [
+            ...comments(
+              'Until kubeadm init has finished, only super-admin.conf may take the lease of kube-vip.',
+            ),
+            'mkdir -p /etc/kubernetes/manifests',
+            `sed 's#path: /etc/kubernetes/admin.conf#path: /etc/kubernetes/super-admin.conf#' ${kubeVipFile} >${kubeVipManifest}`,
+          ]
+        : []),
+      ...runKubeadm('init', hasKubeVip ? [[kubeVipFile, kubeVipManifest]] : []),
+    ],
+  );
+}

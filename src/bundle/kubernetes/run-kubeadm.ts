@@ -1,0 +1,60 @@
+import { assignment, command, comments } from '../../format/shell.ts';
+
+/** The lines that init.sh and join.sh share: kubeadm runs once, and outlives the connection. */
+
+type Action = 'init' | 'join';
+
+const endings = {
+  init: {
+    printed: 'control-plane has initialized successfully',
+    done: 'this host has created the cluster already',
+  },
+  join: {
+    printed: 'This node has joined the cluster',
+    done: 'this host has joined the cluster already',
+  },
+} as const;
+
+/** Waits for a run that is under way, and ends the script if one has been successful. */
+export function kubeadmOnlyOnce(action: Action): string[] {
+  const { printed, done } = endings[action];
+  return [
+    assignment('log', `/var/log/kubeadm-${action}.log`),
+    `exec 9>/run/kubeadm-${action}.lock`,
+    `flock -n 9 || { echo "${action}.sh: another ${action} is under way, waiting for it"; flock 9; }`,
+    `if [ -e /etc/kubernetes/kubelet.conf ] && grep -q "${printed}" "$log" 2>/dev/null; then`,
+    `    echo "${action}.sh: ${done}"`,
+    '    exit 0',
+    'fi',
+  ];
+}
+
+/**
+ * Runs kubeadm with `$config`, shows its output, and ends the script with its status.
+ * @param pods static pods to start after a success: their files and their manifests
+ */
+export function runKubeadm(
+  action: Action,
+  pods: readonly (readonly [file: string, manifest: string])[],
+): string[] {
+  const flags = action === 'init' ? ' --skip-token-print' : '';
+  return [
+    ...comments(
+      'kubeadm writes to a file, so that it goes on if the connection to this host breaks. Half a master ' +
+        'would have an etcd member, but no role and no taint.',
+    ),
+    '(umask 077 && : >"$log")',
+    "trap '' HUP PIPE",
+    `kubeadm ${action} --config "$config"${flags} "$@" >"$log" 2>&1 9>&- &`,
+    'running=$!',
+    'trap \'kill "$running" 2>/dev/null; exit 1\' INT TERM',
+    '(trap - HUP PIPE; exec tail -f -n +1 -s 0.2 --pid="$running" "$log") 9>&- &',
+    'status=0',
+    'wait "$running" || status=$?',
+    ...pods.map((pod) => `if [ "$status" = 0 ]; then ${command('cp', ...pod)}; fi`),
+    ...comments('Frees the lock, and waits until tail has shown the last lines.'),
+    'exec 9>&-',
+    'wait',
+    'exit "$status"',
+  ];
+}

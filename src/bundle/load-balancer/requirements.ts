@@ -1,0 +1,96 @@
+import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
+import { haproxyTimers } from '../../design/model/timers.ts';
+import type { HaproxyDirective } from '../../format/haproxy-cfg.ts';
+import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
+import { duration } from './duration.ts';
+
+/** What every load balancer of the API must do, in words and in the syntax of HAProxy. */
+export interface Requirement {
+  readonly part: 'server' | 'check';
+  readonly label: Localized;
+  readonly value: Inline;
+  readonly haproxy: HaproxyDirective['words'];
+}
+
+/** The values that a design can choose for its own load balancers. Times are in seconds. */
+export interface RequiredTimes {
+  readonly idle: number;
+  readonly connect: number;
+  readonly interval: number;
+  readonly rise: number;
+  readonly fall: number;
+}
+
+/** For a load balancer that others run. The kubelet's streams can be idle for four hours. */
+export const usualTimes: RequiredTimes = { ...haproxyTimers, idle: 4 * 3_600 };
+
+const probe = { method: 'GET', path: '/readyz', version: 'HTTP/1.1', host: 'kubernetes' } as const;
+
+/** kube-apiserver answers 400 to a request without a version or without `Host`. */
+const probeText = [
+  `${probe.method} ${probe.path} ${probe.version}`,
+  `Host: ${probe.host}`,
+  'Connection: close',
+  '',
+  '',
+].join(String.raw`\r\n`);
+
+const texts = localizedTexts({
+  mode: 'Type',
+  passThrough:
+    'TCP (layer 4). TLS passes through unchanged, because clients log in with certificates.',
+  balancing: 'Balancing',
+  leastConnections: 'least connections, without persistence',
+  idle: 'Idle timeout',
+  connect: 'Connect timeout',
+  down: 'When a member is down',
+  close:
+    'close its connections, so that clients move to another master. On F5, set “Action On Service Down” to “Reject”.',
+  request: 'Request',
+  asText: '{request}, as text: {text}',
+  expected: 'Expected status',
+  login: 'Credentials',
+  noLogin: 'none. Do not verify the certificate, which the cluster’s own CA has signed.',
+  interval: 'Interval',
+  timeout: 'Timeout of one check',
+  fall: 'Failed checks until a member is down',
+  rise: 'Successful checks until it is up again',
+});
+
+const timeInWords = (seconds: number): string => duration(seconds).replace(/(?=[a-z])/, ' ');
+
+/** The one list from which `haproxy.cfg` and the page for the network team are printed. */
+export function requirementsFor({ idle, connect, interval, rise, fall }: RequiredTimes) {
+  const of =
+    (part: Requirement['part']) =>
+    (label: Localized, value: Inline, ...haproxy: Requirement['haproxy']): Requirement => ({
+      part,
+      label,
+      value,
+      haproxy,
+    });
+  const [server, check] = [of('server'), of('check')];
+  const { method, path, version, host } = probe;
+  const request = message(texts.asText, {
+    request: inlineCode(`HTTPS ${method} ${path}`),
+    text: inlineCode(probeText),
+  });
+  const send = ['send', 'meth', method, 'uri', path, 'ver', version, 'hdr', 'Host', host];
+  const timeout = haproxyTimers.check;
+  return {
+    mode: server(texts.mode, texts.passThrough, 'mode', 'tcp'),
+    balance: server(texts.balancing, texts.leastConnections, 'balance', 'leastconn'),
+    idle: server(texts.idle, timeInWords(idle), 'timeout', 'tunnel', duration(idle)),
+    connect: server(texts.connect, timeInWords(connect), 'timeout', 'connect', duration(connect)),
+    down: server(texts.down, texts.close, 'on-marked-down', 'shutdown-sessions'),
+    request: check(texts.request, request, 'http-check', ...send),
+    status: check(texts.expected, inlineCode('200'), 'http-check', 'expect', 'status', '200'),
+    login: check(texts.login, texts.noLogin, 'check-ssl', 'verify', 'none'),
+    interval: check(texts.interval, timeInWords(interval), 'inter', duration(interval)),
+    timeout: check(texts.timeout, timeInWords(timeout), 'timeout', 'check', duration(timeout)),
+    fall: check(texts.fall, String(fall), 'fall', fall),
+    rise: check(texts.rise, String(rise), 'rise', rise),
+  } as const;
+}
+
+export type Requirements = ReturnType<typeof requirementsFor>;
