@@ -73,7 +73,7 @@ describe('buildBundle', () => {
     const text = (language: 'en' | 'zh', path: string) =>
       buildBundle(document, { language }).files.find((file) => file.path === path)?.content;
     expect(text('zh', 'RUNBOOK.md')).toContain('## 步骤 1：');
-    expect(text('en', 'RUNBOOK.md')).toContain('## Step 1: Load balancers');
+    expect(text('en', 'RUNBOOK.md')).toContain('## Step 2: Load balancers');
     const config = 'hosts/lb-1/etc/haproxy/haproxy.cfg';
     expect(text('zh', config)).toBe(text('en', config));
   });

@@ -30,7 +30,7 @@ name=\${0##*/}
 [ "$name" != "$FAILS" ] || exit 7
 case $name in
     on)
-        [ "$1" != --each ] || shift
+        while case $1 in --*) ;; *) false ;; esac do shift; done
         shift
         [ "$1" = --send ] || exec sh -c "$*"
         ;;
@@ -81,7 +81,7 @@ function checksIn(page: string): string[] {
     )
     .flatMap((block) => {
       const lines = block.split(' &&\n');
-      const isDefinition = (line: string): boolean => /^(?:retry\(\)|etcdctl=)/.test(line);
+      const isDefinition = (line: string): boolean => /^(?:\w+\(\) \{.*\}$|etcdctl=)/.test(line);
       const definitions = lines.filter(isDefinition);
       return lines
         .filter((line) => !isDefinition(line))
@@ -133,7 +133,11 @@ it('ends every check of runbooks and plans with an error if one of its programs 
   );
   expect(lines.size).toBeGreaterThan(30);
   const all = [...lines.values()];
-  expect(all.filter((line) => !passes(line, 'none'))).toEqual([]);
+  // These programs give no real answers. setup.property.test.ts proves that the installation passes.
+  const installing = new Set(
+    runbooks.flatMap((page) => checksIn(page.split(/^## Step \d+: (?:Rehearse|Drill)/m)[0] ?? '')),
+  );
+  expect(all.filter((line) => !installing.has(line) && !passes(line, 'none'))).toEqual([]);
   expect(
     all.flatMap((line) => hiddenFailures(line).map((name) => `${name} can fail in: ${line}`)),
   ).toEqual([]);

@@ -143,7 +143,7 @@ it('encrypts Secrets with a key that only the masters have', () => {
   const runbook = file('RUNBOOK.md');
   const makesKey = runbook.indexOf('encryption.sh encrypt');
   expect(makesKey).toBeGreaterThan(0);
-  expect(makesKey).toBeLessThan(runbook.indexOf('kubeadm init --config'));
+  expect(makesKey).toBeLessThan(runbook.indexOf('kubeadm/init.sh'));
   expect(runbook).toContain('## Change the key for Secrets');
   expect(bundle(design({})).file('RUNBOOK.md')).not.toContain('encryption.sh');
 });

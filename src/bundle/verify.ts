@@ -5,15 +5,41 @@ import type { Exporter } from './exporter.ts';
 export const verifyExporter: Exporter = {
   id: 'verify',
   title: { en: 'Checks' },
-  export: ({ header }) => ({
-    files: [
-      { path: 'checks/verify.sh', content: verifyScript(header), mode: 0o755, syntax: 'shell' },
-    ],
-    notes: [],
-  }),
+  export: ({ header }, written) => {
+    const hasKeepalived = written.some(({ path }) => path.endsWith('/keepalived.conf'));
+    const content = verifyScript(header, hasKeepalived);
+    return {
+      files: [{ path: 'checks/verify.sh', content, mode: 0o755, syntax: 'shell' }],
+      notes: [],
+    };
+  },
 };
 
-function verifyScript(header: string): string {
+const testKeepalived = [
+  ...comments(
+    'keepalived needs the interface and the check scripts of the host. It gets a copy with those of this machine.',
+  ),
+  '# shellcheck disable=SC2317',
+  'test_keepalived() {',
+  '    device=$(ip -o link show | awk -F"[:@] *" \'$2 != "lo" { print $2; exit }\')',
+  '    copy=$(mktemp) status=0',
+  '    sed -E -e "s/(^ *interface| dev) [^ ]+/\\1 ${device:-lo}/" -e \'s#^( *script) .*#\\1 /bin/true#\' \\',
+  '        -e \'/^ *user /d\' "$1" >"$copy"',
+  '    keepalived -t -f "$copy" || status=$?',
+  '    rm -f "$copy"',
+  '    return "$status"',
+  '}',
+];
+
+const checkKeepalived = [
+  '    path=$folder/etc/keepalived/keepalived.conf',
+  '    if [ -f "$path" ]; then',
+  '        command -v keepalived >/dev/null && program=test_keepalived || program=keepalived',
+  '        check "$host" "$program" "$path"',
+  '    fi',
+];
+
+function verifyScript(header: string, hasKeepalived: boolean): string {
   return script(
     [
       header,
@@ -38,6 +64,7 @@ function verifyScript(header: string): string {
       '        printf \'FAILED %s: %s\\n%s\\n\' "$name" "$*" "$output"',
       '    fi',
       '}',
+      ...(hasKeepalived ? testKeepalived : []),
       'if [ "$#" -eq 0 ]; then set -- hosts/*/; fi',
       'for folder in "$@"; do',
       '    folder=hosts/$(basename -- "$folder")',
@@ -57,6 +84,7 @@ function verifyScript(header: string): string {
       '    for path in "$folder"/etc/haproxy/haproxy.cfg "$folder"/etc/kubernetes/node-proxy/haproxy.cfg; do',
       '        if [ -f "$path" ]; then check "$host" haproxy -c -dW -f "$path"; fi',
       '    done',
+      ...(hasKeepalived ? checkKeepalived : []),
       ...comments('nginx opens its logs and nft talks to the kernel, so both need root.'),
       '    if [ "$(id -u)" -eq 0 ]; then',
       '        for path in "$here"/etc/nginx/nginx.conf "$here"/etc/kubernetes/node-proxy/nginx.conf; do',

@@ -16,7 +16,9 @@ it('runs on every master with stacked etcd, by a timer from install.sh', () => {
       'ConditionPathExists=/etc/kubernetes/manifests/etcd.yaml',
     );
   }
-  expect(textOf('RUNBOOK.md')).toContain("./on master-3 'systemctl start etcd-backup.service'");
+  expect(textOf('RUNBOOK.md')).toContain(
+    "./on --together master-1,master-2,master-3 'systemctl start etcd-backup.service'",
+  );
 });
 
 it("saves the snapshot that kubeadm's container writes to the shared folder", () => {

@@ -59,7 +59,13 @@ export const siteExplanations: readonly Explanation[] = [
   },
   {
     path: /^ssh_config$/,
-    about: 'Keeps ssh from waiting for an answer or a dead host. Your own ssh settings come first.',
+    about: 'Keeps ssh from waiting for an answer or a failed host. Your own ssh settings come first.',
+    lines: [],
+  },
+  {
+    path: /^checks\/(?:start-pods|resolve-in-pod)\.sh$/,
+    about:
+      'Start a pod on each node at the end of the installation, and check that it resolves a name.',
     lines: [],
   },
   {

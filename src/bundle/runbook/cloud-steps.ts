@@ -5,7 +5,7 @@ import type { CloudLoadBalancer, Cluster } from '../../design/model/topology.ts'
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { byHand, say, type StepItem } from '../shell/step.ts';
-import { nameChecks } from './network-items.ts';
+import { balancerChecks, balancerAccepts } from './network-items.ts';
 import type { MakeStep } from './step.ts';
 
 /** Where the design does not name the provider, the load balancer is made by hand. */
@@ -20,7 +20,7 @@ export const cloudLoadBalancerStep: MakeStep = (context) => {
   return {
     title: { en: 'Cloud load balancer' },
     run: items,
-    check: nameChecks(context),
+    check: balancerChecks(context),
     undo: [
       say({
         en: 'Only if no cluster uses it: delete the load balancer at the provider, and its DNS record.',
@@ -39,7 +39,8 @@ export function selfAccessItems({ index }: ExportContext): StepItem[] {
 
 const readyz = inlineCode('HTTPS /readyz');
 
-function describe({ index }: ExportContext, endpoint: CloudLoadBalancer): StepItem[] {
+function describe(context: ExportContext, endpoint: CloudLoadBalancer): StepItem[] {
+  const { index } = context;
   const { cluster } = index.topology;
   const behind = controlPlaneBackendsOf(index, endpoint.id);
   const name = endpoint.name;
@@ -53,6 +54,7 @@ function describe({ index }: ExportContext, endpoint: CloudLoadBalancer): StepIt
           byHand(
             { en: 'Create “{name}” at the provider, on {listener}.' },
             { name, listener: listener ?? '' },
+            balancerAccepts(context),
           ),
         ]
       : [
@@ -61,6 +63,7 @@ function describe({ index }: ExportContext, endpoint: CloudLoadBalancer): StepIt
               en: 'Create “{name}” at the provider: forward {listener} to {target} on each master, with health check {readyz}.',
             },
             { name, listener: listener ?? '', target: target ?? '', readyz },
+            balancerAccepts(context),
           ),
         ]),
     ...(zones.length === 0

@@ -1,11 +1,13 @@
 import type { Localized } from '../../design/model/message.ts';
+import { mirrorPage } from '../downloads/mirror-page.ts';
+import { testPods } from '../test-pods.ts';
 
 /** What is in the bundle: files, and folders with a slash at the end. */
 export const bundleContents: readonly (readonly [path: string, about: Localized])[] = [
-  ['RUNBOOK.md', { en: 'All steps in order, each with its checks and rollback. Start here.' }],
+  ['setup.sh', { en: 'Installs the cluster. Start here' }],
   [
-    'setup.sh',
-    { en: 'Runs the installation steps of the runbook, and stops at the first failure' },
+    'RUNBOOK.md',
+    { en: 'Installation by hand, emergencies and upkeep, each step with its checks and rollback' },
   ],
   ['on', { en: 'Runs a command as root on a host. It has the ssh login and the addresses' }],
   ['ssh_config', { en: 'Time limits and host keys for ssh' }],
@@ -15,11 +17,17 @@ export const bundleContents: readonly (readonly [path: string, about: Localized]
     'network-team.md',
     { en: 'For the network team: pool, health check and timeouts of the external load balancer' },
   ],
+  [
+    mirrorPage,
+    { en: 'What the hosts download, and from where. Read it if they have no Internet access' },
+  ],
   ['dns/', { en: 'Records for your DNS servers' }],
   ['docs/', { en: 'Diagrams (Mermaid), and what the design survives' }],
   ['pki/', { en: 'Creates the certificates for the external etcd' }],
   ['checks/verify.sh', { en: 'Checks all files with the real programs' }],
   ['checks/hosts.sh', { en: 'Checks over ssh whether the hosts are ready' }],
+  [testPods.start, { en: 'Starts a test pod on each node' }],
+  [testPods.ask, { en: 'Checks that the test pod of a node can resolve a name' }],
   ['inventory.txt', { en: 'Hosts, addresses, roles' }],
   [
     'tools/',

@@ -1,17 +1,17 @@
-import { command } from '../../format/shell.ts';
 import { crossingOf, declaredFirewalls, requiredFlows } from '../../design/graph/flows.ts';
 import { vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { rangeContains } from '../../design/model/address-range.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
+import { urlHost } from '../../design/site/site.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { onAll } from '../shell/remote.ts';
-import { commands, say, type StepItem } from '../shell/step.ts';
+import { commands, say, reminder, type StepItem, type StepCommands } from '../shell/step.ts';
 
-/** Lists necessary settings outside the bundle: firewalls between locations, DHCP, DNS. */
+/** Lists necessary settings outside the bundle: firewalls between locations, DHCP. */
 export function networkItems(context: ExportContext): StepItem[] {
-  return [...firewallItems(context.index), ...dhcpItems(context.index), ...dnsItems(context)];
+  return [...firewallItems(context.index), ...dhcpItems(context.index)];
 }
 
 function firewallItems(index: TopologyIndex): StepItem[] {
@@ -49,29 +49,41 @@ function dhcpItems({ topology }: TopologyIndex): StepItem[] {
     const range = dhcpRanges.find((each) => rangeContains(each, address));
     if (range === undefined) return [];
     const [vip, pool] = [inlineCode(address), inlineCode(range)];
-    return [say({ en: 'Exclude {vip} from the DHCP range {pool}.' }, { vip, pool })];
+    return [reminder({ en: 'Exclude {vip} from the DHCP range {pool}.' }, { vip, pool })];
   });
 }
 
-function dnsItems({ site, index }: ExportContext): StepItem[] {
-  const name = site.endpoint.host === undefined ? undefined : dnsName(site.endpoint.host);
-  const servers = index.topology.network.dnsServers.flatMap((each) => canonicalIp(each) ?? []);
-  if (name === undefined || servers.length === 0) return [];
-  return [
-    say({ en: 'Every DNS server resolves the API endpoint’s name.' }),
-    commands(...new Set(servers.map((server) => command('nslookup', name, server)))),
-  ];
+/** Asks the masters for the API endpoint's name. The operator's machine can have another DNS. */
+export function nameResolves({ site }: ExportContext): string[] {
+  const { host, addresses } = site.endpoint;
+  if (host === undefined || dnsName(host) === undefined || site.controlPlanes.length === 0)
+    return [];
+  const look = `found=$(getent ahosts ${host}) || { echo "${host} is unknown"; exit 1; }`;
+  const has = `echo "$found" | grep -q "^$address " || { echo "${host} does not resolve to $address"; exit 1; }`;
+  const compare =
+    addresses.length === 0 ? '' : `; for address in ${addresses.join(' ')}; do ${has}; done`;
+  return [onAll(site.controlPlanes, `${look}${compare}`)];
 }
 
-/** Asks the masters for the API endpoint's name. The operator's machine can have another DNS. */
-export function nameChecks({ site }: ExportContext): StepItem[] {
-  const { host } = site.endpoint;
+/**
+ * Whether a load balancer that has no healthy member yet accepts a connection. curl ends with 35, 52,
+ * 55 or 56 if the connection is closed again.
+ */
+export function balancerAccepts(context: ExportContext): StepCommands | undefined {
+  const { controlPlanes, endpoint } = context.site;
+  if (endpoint.host === undefined || controlPlanes.length === 0) return undefined;
+  const url = `https://${urlHost(endpoint.host)}:${endpoint.port}/readyz`;
+  const ask = `curl -gksS -m 10 -o /dev/null "${url}"; case $? in 0 | 35 | 52 | 55 | 56) ;; *) exit 1 ;; esac`;
+  return commands(...nameResolves(context), onAll(controlPlanes, ask));
+}
+
+/** The check of a step in which others set up a load balancer. */
+export function balancerChecks(context: ExportContext): StepItem[] {
+  const accepts = balancerAccepts(context);
   return [
     say({
-      en: 'The masters can resolve the name. The load balancer has no healthy member until the first master runs.',
+      en: 'The masters can connect to the load balancer. It has no healthy member until the first master runs. If yours refuses connections until then, go on without this check.',
     }),
-    ...(host === undefined || site.controlPlanes.length === 0
-      ? []
-      : [commands(onAll(site.controlPlanes, command('getent', 'ahosts', host)))]),
+    ...(accepts === undefined ? [] : [accepts]),
   ];
 }

@@ -47,5 +47,5 @@ it('mentions private keys on this machine only if the bundle creates some', () =
   const page = buildBundle(external, { language: 'en' }).files.find(
     ({ path }) => path === 'RUNBOOK.md',
   );
-  expect(page?.content).toContain("find . -name '*.key'");
+  expect(page?.content).toContain('then delete `pki/out` and the private keys');
 });

@@ -5,8 +5,8 @@ import { addressedMembers } from '../etcd/etcd.ts';
 import type { ExportContext } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
 import { untilAllReady } from '../shell/nodes.ts';
-import { kubectl, onHost, untilReady } from '../shell/remote.ts';
-import { commands, say, type StepItem } from '../shell/step.ts';
+import { onHost, untilReady, together, onAll } from '../shell/remote.ts';
+import { commands, say, reminder, type StepItem } from '../shell/step.ts';
 import { isInstalled, type MakeStep } from './step.ts';
 
 export const backupStep: MakeStep = (context, written) => {
@@ -15,16 +15,21 @@ export const backupStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Backup' },
     run: [
-      say({
+      reminder({
         en: 'Every day, a timer saves a snapshot to `/var/backups/etcd` on each member’s host. To copy it off the host, write the executable script `/etc/etcd/backup-copy` there. It gets the path of the snapshot as `$1`. Also back up `/etc/kubernetes/pki` of one master.',
       }),
       ...backupTargetItems(context),
-      commands(...hosts.map((at) => onHost(at, 'systemctl start etcd-backup.service'))),
+      commands(together(hosts, 'systemctl start etcd-backup.service')),
     ],
-    check: [commands(...hosts.map((at) => onHost(at, 'ls -l /var/backups/etcd')))],
+    check: [
+      say({ en: 'Each host has a snapshot, and its timer runs.' }),
+      commands(
+        onAll(hosts, 'ls -l /var/backups/etcd/etcd-*.db && systemctl is-active etcd-backup.timer'),
+      ),
+    ],
     undo: [
       say({ en: 'Stops the timer. Existing snapshots are kept.' }),
-      commands(...hosts.map((at) => onHost(at, 'systemctl disable --now etcd-backup.timer'))),
+      commands(onAll(hosts, 'systemctl disable --now etcd-backup.timer')),
     ],
   };
 };
@@ -34,7 +39,7 @@ function backupTargetItems({ index }: ExportContext): StepItem[] {
   return index.topology.etcdClusters.flatMap(({ name, backupTarget = '' }) => {
     if (backupTarget.trim() === '') return [];
     return [
-      say(
+      reminder(
         {
           en: 'Backup target of “{cluster}” in the design: {target}. The script must copy the snapshots there.',
         },
@@ -108,50 +113,6 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
         ),
         ...(member === undefined ? [] : [onHost(member.at, 'systemctl start etcd')]),
       ),
-    ],
-  };
-};
-
-export const cleanUpStep: MakeStep = ({ site }, written) => {
-  const first = site.controlPlanes[0];
-  if (first === undefined) return undefined;
-  const hasKeys = written.some(({ path }) => path === 'pki/gen-certs.sh');
-  return {
-    title: { en: 'Clean up' },
-    run: [
-      say({
-        en: 'Tokens and uploaded certificates expire after two hours. This removes them now.',
-      }),
-      commands(
-        onHost(
-          first,
-          'kubeadm token list | grep -v "<forever>" | grep -Eo "^[a-z0-9]{6}[.][a-z0-9]{16}" | xargs -r kubeadm token delete',
-        ),
-        onHost(first, `${kubectl} -n kube-system delete secret --ignore-not-found kubeadm-certs`),
-      ),
-      ...(hasKeys
-        ? [
-            say({
-              en: 'Store the CA keys offline, then delete `pki/out` and the private keys under `hosts/` on this machine.',
-            }),
-          ]
-        : []),
-    ],
-    check: [
-      say(
-        hasKeys
-          ? { en: 'The secret is gone, and no private key is left on this machine.' }
-          : { en: 'The secret is gone.' },
-      ),
-      commands(
-        onHost(first, `${kubectl} -n kube-system get secret --ignore-not-found kubeadm-certs`),
-        ...(hasKeys ? ["find . -name '*.key'"] : []),
-      ),
-    ],
-    undo: [
-      say({
-        en: 'Not needed. `join-values.sh` creates new tokens and a new certificate key whenever a host joins.',
-      }),
     ],
   };
 };

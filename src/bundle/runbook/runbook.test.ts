@@ -119,7 +119,7 @@ it('restores the etcd of the masters only, because another one has other data', 
   const members = [{ component: 'events-1', learner: false }];
   design.etcdClusters.unshift({ ...cluster, id: 'events', name: 'events', members });
   const steps = stepsOf(design, 'en');
-  expect(steps.find((each) => each.includes('External etcd'))).toContain('hosts/events');
+  expect(steps.find((each) => each.includes('External etcd'))).toMatch(/[ ,]events\b/);
   expect(steps.find((each) => each.includes('Rehearse the restore'))).not.toMatch(/[ ,]events\b/);
 });
 
@@ -305,16 +305,14 @@ describe('runbook for a running cluster', () => {
 describe('load balancer drill', () => {
   const stepOf = (patch: Partial<VipEndpoint>): string => {
     const design = topology().stacked(3).loadBalancers(3).vip('10.0.0.100', patch).build();
-    return stepsOf(design, 'en').find((each) => each.includes(': Load balancers')) ?? '';
+    return stepsOf(design, 'en')
+      .filter((each) => /: Load balancers|: Rehearse the failover/.test(each))
+      .join('');
   };
 
   it('stops the first holder, because without preemption the VIP does not return', () => {
     const step = stepOf({});
-    expect([...step.matchAll(/ --send hosts\/(\S+)/gm)].map(([, name]) => name)).toEqual([
-      'lb-1',
-      'lb-2',
-      'lb-3',
-    ]);
+    expect(step.match(/\S+(?= --send )/g)).toEqual(['lb-1', 'lb-2,lb-3']);
     expect(step).toContain("./on lb-1 'systemctl stop haproxy'");
     expect(step).toContain('The VIP stays on lb-2 (nopreempt). Move it back');
     expect(step).toContain("./on lb-2 'systemctl restart keepalived'");

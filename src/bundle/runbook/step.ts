@@ -36,3 +36,12 @@ export function firstMaster(
 export function isInstalled(at: SiteHost, written: readonly BundleFile[]): boolean {
   return fileAt(`${at.folder}/install.sh`, written) !== undefined;
 }
+
+/** One command gets at most this many hosts. The length of its words is limited, and tokens expire. */
+const mostInGroup = 100;
+
+export function inGroups(hosts: readonly SiteHost[]): SiteHost[][] {
+  return Array.from({ length: Math.ceil(hosts.length / mostInGroup) }, (_, group) =>
+    hosts.slice(group * mostInGroup, (group + 1) * mostInGroup),
+  );
+}

@@ -13,7 +13,7 @@ const texts = localizedTexts({
     'Usage: sh {self} [--dry-run] [--from STEP] [--to STEP] [--check STEP] [--examples-are-right]',
   steps: 'The steps are: {numbers}',
   errors: 'The design has errors:',
-  correct: 'Nothing was changed. Correct the design, and export again.',
+  correct: 'Nothing was changed. Fix or waive these errors in the design, and export again.',
   draft: 'This bundle is a draft. Nobody has stated the following, so Quorate chose it:',
   enter: 'Nothing was changed. Enter the real values in the design, and export again.',
   confirmExamples: 'If all of these are right, start with: sh {self} --examples-are-right',

@@ -42,7 +42,12 @@ export function stepScript({
   const withLines = (name: string, texts: readonly Message[], bullet = ''): string[] =>
     texts.length === 0
       ? []
-      : [hereDocument(name, texts.map((text) => `${bullet}${said(text)}\n`).join(''))];
+      : [
+          hereDocument(
+            name,
+            [...new Set(texts.map((text) => `${bullet}${said(text)}\n`))].join(''),
+          ),
+        ];
   const withCommands = (name: string, lines: readonly string[]): string =>
     hereDocument(name, `${lines.join('\n')}\n`);
   const printItem = (item: StepItem, part: 'run' | 'check'): string[] => {

@@ -1,0 +1,184 @@
+import { vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { canonicalIp } from '../../design/model/ip.ts';
+import type { VipEndpoint } from '../../design/model/topology.ts';
+import { preempts, vrrpSettings } from '../../design/model/vrrp-settings.ts';
+import { checkTakeover } from '../../design/model/vrrp-times.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { sh } from '../../format/shell.ts';
+import type { BundleFile, ExportContext } from '../exporter.ts';
+import { fileAt, pathsOn } from '../files.ts';
+import {
+  installOn,
+  installTogether,
+  onAll,
+  onHost,
+  retry,
+  sendToEach,
+  vrrpPasswordFile,
+} from '../shell/remote.ts';
+import { commands, ifItFails, say, type StepItem } from '../shell/step.ts';
+import { isInstalled, type MakeStep } from './step.ts';
+
+/** Highest priority first. The first that starts takes the VIP, and keeps it without preemption. */
+function balancersOf({ site }: ExportContext, written: readonly BundleFile[]) {
+  const hosts = site.loadBalancers
+    .filter((at) => isInstalled(at, written))
+    .toSorted((a, b) => (b.loadBalancer?.priority ?? 0) - (a.loadBalancer?.priority ?? 0));
+  const guarded = hosts.filter((at) => pathsOn(at, written).has('/etc/keepalived/keepalived.conf'));
+  return { hosts, guarded };
+}
+
+const softwareOf = ({ loadBalancer }: SiteHost): string => loadBalancer?.software ?? 'haproxy';
+
+export const loadBalancerStep: MakeStep = (context, written) => {
+  const { hosts, guarded } = balancersOf(context, written);
+  if (hosts.length === 0) return undefined;
+  const [holder] = guarded;
+  const waitsForApi = guarded
+    .flatMap((at) => vipsOn(context.index, at))
+    .some((vip) => !['load-balancer', 'none'].includes(vrrpSettings(vip).check));
+  const others = hosts.filter((at) => at !== holder);
+  const stop = (at: SiteHost): string =>
+    `systemctl disable --now ${guarded.includes(at) ? 'keepalived ' : ''}${softwareOf(at)}`;
+  return {
+    title: { en: 'Load balancers' },
+    run: [
+      ...passwordItems(hosts.filter((at) => usesPassword(at, written))),
+      ...(holder === undefined
+        ? [commands(...installTogether(hosts))]
+        : [
+            say({
+              en: 'Install the host with the highest priority first, because it takes the VIP. Then wait until the others could have taken the VIP, too.',
+            }),
+            commands(...installOn(holder), ...installTogether(others), 'sleep 10'),
+          ]),
+    ],
+    check: [
+      commands(retry(onAll(hosts, 'curl -fsS http://127.0.0.1:8404/alive'))),
+      ...(holder === undefined
+        ? []
+        : [
+            waitsForApi
+              ? say({
+                  en: 'At most one host has the VIP. The check of keepalived fails until a master runs.',
+                })
+              : say({ en: 'Exactly one host has the VIP.' }),
+            ifItFails({
+              en: 'If several hosts have the VIP, allow VRRP (IP protocol 112) between them. If none has it, see `journalctl -u keepalived`.',
+            }),
+            commands(...oneHolder(context.index, guarded, waitsForApi)),
+          ]),
+    ],
+    undo: [
+      ...(holder === undefined
+        ? []
+        : [
+            say({
+              en: 'Stop the standby first, then the VIP holder. After that, no host holds the VIP.',
+            }),
+          ]),
+      commands(...hosts.toReversed().map((at) => onHost(at, stop(at)))),
+    ],
+  };
+};
+
+function vipsOn(index: TopologyIndex, { loadBalancer }: SiteHost): readonly VipEndpoint[] {
+  return index.vipsOf.get(loadBalancer?.id ?? '') ?? [];
+}
+
+/** Waits until each VIP of some hosts is on exactly one of them. */
+function oneHolder(index: TopologyIndex, hosts: readonly SiteHost[], orNone = false): string[] {
+  const vips = new Set(hosts.flatMap((at) => vipsOn(index, at)));
+  const count = 'count=$(echo "$all" | grep -cF " $1/"); echo "$1 is on $count hosts"';
+  return [
+    `one_holder() { all=$(${onAll(hosts, 'ip -o address')}) || return; ${count}; [ "$count" ${orNone ? '-le' : '='} 1 ]; }`,
+    ...[...vips]
+      .flatMap(({ address }) => canonicalIp(address) ?? [])
+      .map((address) => retry(`one_holder ${sh(address)}`)),
+  ];
+}
+
+/** Whether install.sh of a host reads the password of its VIPs. */
+function usesPassword(at: SiteHost, written: readonly BundleFile[]): boolean {
+  return fileAt(`${at.folder}/install.sh`, written)?.content.includes(vrrpPasswordFile) === true;
+}
+
+function passwordItems([first, ...others]: readonly SiteHost[]): StepItem[] {
+  if (first === undefined) return [];
+  const file = vrrpPasswordFile;
+  const prepare = 'mkdir -p /etc/keepalived && umask 077';
+  const random = 'head -c 48 /dev/urandom | base64 | tr -d +/ | cut -c 1-8';
+  return [
+    say(
+      {
+        en: 'These commands make a VRRP password in `{file}` on {name}, and copy it to the other load balancers. To choose your own, save 1 to 8 letters or digits in that file first. The bundle contains no password.',
+      },
+      { file, name: first.name },
+    ),
+    commands(
+      onHost(first, `${prepare} && { [ -s ${file} ] || ${random} >${file}; }`),
+      ...(others.length === 0
+        ? []
+        : [sendToEach(first, `cat ${file}`, others, `${prepare} && cat >${file}`)]),
+    ),
+  ];
+}
+
+export const failoverStep: MakeStep = (context, written) => {
+  const { index } = context;
+  const { guarded } = balancersOf(context, written);
+  const [holder, next] = guarded;
+  const [vip] = holder === undefined ? [] : vipsOn(index, holder);
+  const seconds = vip === undefined ? undefined : failoverSeconds(index, vip);
+  if (holder === undefined || next === undefined) return undefined;
+  if (vip === undefined || seconds === undefined) return undefined;
+  const returns = preempts(vrrpSettings(vip));
+  const start = onHost(holder, `systemctl start ${softwareOf(holder)}`);
+  return {
+    title: { en: 'Rehearse the failover' },
+    rehearsal: true,
+    run: [
+      say(
+        returns
+          ? {
+              en: 'Test a failover now, before the cluster is in use. The VIP leaves {holder} within {seconds} s. It returns when the load balancer is back.',
+            }
+          : {
+              en: 'Test a failover now, before the cluster is in use. The VIP leaves {holder} within {seconds} s.',
+            },
+        { holder: holder.name, seconds },
+      ),
+      commands(
+        onHost(holder, `systemctl stop ${softwareOf(holder)}`),
+        `sleep ${seconds + 1}`,
+        ...oneHolder(index, guarded.slice(1)),
+        start,
+      ),
+      ...(returns
+        ? []
+        : [
+            say(
+              {
+                en: 'The VIP stays on {next} (nopreempt). Move it back, because later drills expect {holder} to hold it.',
+              },
+              { next: next.name, holder: holder.name },
+            ),
+            commands('sleep 10', onHost(next, 'systemctl restart keepalived')),
+          ]),
+    ],
+    check: [say({ en: 'Exactly one host has the VIP.' }), commands(...oneHolder(index, guarded))],
+    undo: [commands(start)],
+  };
+};
+
+/**
+ * Seconds, rounded up, until the VIP has left a failed load balancer. Undefined if it never does.
+ */
+function failoverSeconds(index: TopologyIndex, vip: VipEndpoint): number | undefined {
+  const [first, second] = vipMembers(index, vip)
+    .map(({ priority }) => priority)
+    .toSorted((a, b) => b - a);
+  if (first === undefined || second === undefined) return undefined;
+  const takes = checkTakeover(vrrpSettings(vip), first, second);
+  return takes === undefined ? undefined : Math.ceil(takes.max);
+}

@@ -1,0 +1,106 @@
+import { sh } from '../../format/shell.ts';
+import { fileAt } from '../files.ts';
+import { printKubeconfig } from '../kubernetes/company-ca.ts';
+import { kubectl, onHost, retry, runOnAll } from '../shell/remote.ts';
+import { commands, ifItFails, reminder, say, showing } from '../shell/step.ts';
+import { testPods } from '../test-pods.ts';
+import { firstMaster, inGroups, isInstalled, type MakeStep } from './step.ts';
+
+const inSystem = `${kubectl} -n kube-system`;
+const daemonSet = `daemonset/${testPods.name}`;
+const deletePods = `${inSystem} delete --ignore-not-found ${daemonSet}`;
+
+/** A node can be Ready although no pod starts on it, or reaches another one. */
+export const testPodsStep: MakeStep = (context, written) => {
+  const first = firstMaster(context, written);
+  if (first === undefined) return undefined;
+  const { controlPlanes, workers } = context.site;
+  const nodes = [...controlPlanes, ...workers].filter((at) => isInstalled(at, written));
+  return {
+    title: { en: 'Test pods' },
+    run: [say({ en: 'Start a pod on each node.' }), commands(runOnAll([first], testPods.start))],
+    check: [
+      say({ en: 'Each pod runs, and resolves the name of a Service.' }),
+      ifItFails(
+        {
+          en: 'If a pod does not start, `kubectl -n kube-system describe pods -l app={name}` shows why. If it cannot resolve the name, allow the traffic of the network plugin between the nodes.',
+        },
+        { name: testPods.name },
+      ),
+      commands(
+        retry(onHost(first, `${inSystem} rollout status --timeout=10s ${daemonSet}`)),
+        ...inGroups(nodes).map((hosts) => runOnAll(hosts, testPods.ask)),
+      ),
+    ],
+    undo: [commands(onHost(first, deletePods))],
+  };
+};
+
+export const cleanUpStep: MakeStep = (context, written) => {
+  const first = firstMaster(context, written);
+  if (first === undefined) return undefined;
+  const expiring = 'grep -v "<forever>" | grep -Eo "^[a-z0-9]{6}[.][a-z0-9]{16}"';
+  const objects = `--ignore-not-found secret/kubeadm-certs ${daemonSet}`;
+  return {
+    title: { en: 'Clean up' },
+    run: [
+      say({
+        en: 'Remove the test pods, the tokens for joining and the uploaded certificates.',
+      }),
+      commands(
+        onHost(first, `kubeadm token list | ${expiring} | xargs -r kubeadm token delete`),
+        onHost(first, `${inSystem} delete ${objects}`),
+      ),
+      ...(fileAt('pki/gen-certs.sh', written) === undefined
+        ? []
+        : [
+            reminder({
+              en: 'Store the CA keys offline, then delete `pki/out` and the private keys under `hosts/` on this machine.',
+            }),
+          ]),
+    ],
+    check: [
+      commands(
+        onHost(
+          first,
+          `left=$(${inSystem} get -o name ${objects}) && echo "$left" && [ -z "$left" ]`,
+        ),
+        onHost(first, `tokens=$(kubeadm token list) && ! echo "$tokens" | ${expiring} >/dev/null`),
+      ),
+    ],
+    undo: [
+      say({
+        en: 'Not needed. `join-values.sh` creates new tokens and a new certificate key whenever a host joins.',
+      }),
+    ],
+  };
+};
+
+const kubeconfig = 'kubeconfig';
+
+export const kubeconfigStep: MakeStep = (context, written) => {
+  const first = firstMaster(context, written);
+  const { host } = context.site.endpoint;
+  if (first === undefined || host === undefined) return undefined;
+  const fetch = onHost(first, printKubeconfig(context));
+  return {
+    title: { en: 'Get the kubeconfig' },
+    run: [
+      commands(`(umask 077; ${fetch} >${kubeconfig}.new)`, `mv ${kubeconfig}.new ${kubeconfig}`),
+      reminder(
+        {
+          en: 'Keep the file `kubeconfig` secret, because it gives full access to the cluster. Use it on a machine that reaches {host}: `kubectl --kubeconfig kubeconfig get nodes`.',
+        },
+        { host },
+      ),
+    ],
+    check: [
+      say({ en: 'The API accepts the file, and lists the nodes.' }),
+      showing(`${onHost(first, withInput)} <${sh(kubeconfig)}`),
+    ],
+    undo: [commands(`rm -f ${kubeconfig}`)],
+  };
+};
+
+/** On a master, because this machine may have no kubectl, or no way to the API. */
+const withInput = `file=$(mktemp) && trap "rm -f $file" EXIT && cat >"$file" && kubectl --kubeconfig "$file" get nodes`;
