@@ -36,7 +36,7 @@ cat >/run/bin/sudo <<'END'
 shift
 exec "$@"
 END
-printf '#!/bin/sh\\n' | tee /run/bin/curl /run/bin/apt-get >/run/bin/apt-cache
+printf '#!/bin/sh\\n' | tee /run/bin/containerd /run/bin/curl /run/bin/apt-get >/run/bin/apt-cache
 chmod +x /run/bin/*
 export PATH=/run/bin:$PATH
 `;
@@ -51,7 +51,7 @@ describeWith(['namespaces', 'etcd', 'openssl', 'curl'], 'scripts for bare hosts'
   });
 
   it('print one line for each host, and fail if one is not ready', async () => {
-    const { stdout, status } = await inNetns(`${operator}
+    const { stdout, stderr, status } = await inNetns(`${operator}
 etcd --data-dir /run/etcd --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379 \\
   --listen-peer-urls http://127.0.0.1:12380 2>/dev/null &
 until ss -Hltn | grep -q 2379; do sleep 0.1; done
@@ -62,25 +62,48 @@ sh ${unpacked.folder}/checks/hosts.sh
       lines: [
         'master-1: port 2379 is in use',
         'master-2: the clock is not in sync; port 2379 is in use; the disk is too slow for etcd: 12.8 ms instead of less than 10 ms',
-        'master-3: cannot log in as root',
       ],
     });
+    expect(stderr).toContain('master-3: no answer from root@10.0.0.13');
   });
 
   it('use sudo if the design has another user than root', async () => {
     const login = { sshUser: 'ops', sshPort: 2222, sshJumpHost: 'me@bastion' };
     const other = unpackBundle(topology().cluster(login).stacked(2).build());
-    const { stdout } = await inNetns(`${operator}sh ${other.folder}/checks/hosts.sh`);
+    const { stdout, stderr } = await inNetns(`${operator}sh ${other.folder}/checks/hosts.sh`);
     other.remove();
-    expect(stdout.trim().split('\n')).toEqual([
-      'master-1: ready, disk 3.1 ms',
-      'master-2: cannot log in as root',
-    ]);
+    expect(stdout).toBe('master-1: ready, disk 3.1 ms\n');
+    expect(stderr).toContain('master-2: failed');
   });
 
   it('print the speed of the disk if a host is ready', async () => {
     const { stdout } = await inNetns(`${operator}sh ${unpacked.folder}/checks/hosts.sh`);
     expect(stdout).toContain('master-1: ready, disk 3.1 ms\n');
+  });
+
+  it('measure the disk without fio, and say how', async () => {
+    const overlay = path.join(unpacked.folder, '../without-fio');
+    for (const top of ['usr', 'var']) mkdirSync(path.join(overlay, top), { recursive: true });
+    const { stdout } = await inNetns(
+      `${operator}rm -f /run/bin/fio /usr/bin/fio; sh ${unpacked.folder}/checks/hosts.sh`,
+      { overlay },
+    );
+    expect(stdout).toMatch(/^master-1: ready, disk \d+\.\d ms on average /);
+  });
+
+  it('say before the installation that a host with a mirror can get no containerd', async () => {
+    const packageSource = 'https://mirror.example.com/kubernetes';
+    const said = [];
+    for (const containerdSource of ['', 'https://mirror.example.com/docker']) {
+      const design = topology()
+        .cluster({ kubernetesVersion: '1.36.2', packageSource, containerdSource })
+        .stacked(1);
+      const other = unpackBundle(design.build());
+      const { stdout } = await inNetns(`${operator}sh ${other.folder}/checks/hosts.sh`);
+      other.remove();
+      said.push(/have no containerd 2\.2\.0 or later: enter a containerd source/.test(stdout));
+    }
+    expect(said).toEqual([true, false]);
   });
 
   it('say which hosts do not reach the image registry', async () => {

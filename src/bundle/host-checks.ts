@@ -1,5 +1,5 @@
 import { groupBy } from '../design/model/group-by.ts';
-import { command, comments, hereDocument, script } from '../format/shell.ts';
+import { sh, command, comments, hereDocument, script } from '../format/shell.ts';
 import type { SiteHost } from '../design/site/site.ts';
 import type { ExportContext, Exporter } from './exporter.ts';
 import { nodeProxyHosts } from './load-balancer/node-proxy.ts';
@@ -22,8 +22,8 @@ export const hostChecksExporter: Exporter = {
 };
 
 /** Runs on the host. Prints one line, and fails if something is wrong. */
-const onHost = `name=$1 disk=$2
-shift 2
+const onHost = `name=$host disk=$1
+shift
 problems= note=
 wrong() { problems="$problems\${problems:+; }$*"; }
 [ "$(uname -n | cut -d. -f1)" = "\${name%%.*}" ] || wrong "the name of this host is $(uname -n)"
@@ -58,9 +58,20 @@ echo "\${problems:-ready$note}"
 [ -z "$problems" ]
 `;
 
+/** Several hosts at once, and all of them also after a failure. */
+const askAll = './on --each --together --input';
+
+const namesOf = (hosts: readonly SiteHost[]): string => hosts.map(({ name }) => name).join(',');
+
 function hostChecks(context: ExportContext): string {
   const { site, index, header } = context;
-  const proxied = nodeProxyHosts(context);
+  const proxied = new Set(nodeProxyHosts(context));
+  const groups = groupBy(site.hosts, (at) =>
+    [
+      at.etcd === undefined ? 'no' : 'yes',
+      ...portsOf(at, index.topology.cluster.apiServerPort, proxied.has(at)),
+    ].join(' '),
+  );
   return script(
     [
       header,
@@ -71,21 +82,15 @@ function hostChecks(context: ExportContext): string {
     [
       'cd "$(dirname -- "$0")/.."',
       'failed=0',
-      'ask() {',
-      hereDocument('./on "$1" "sh -s -- $*"', onHost),
-      '}',
-      ...comments('check NAME DISK [PORT...]'),
+      ...comments('check HOSTS DISK [PORT...]'),
       'check() {',
-      '    said=$(ask "$@") || failed=1',
-      '    echo "$1: ${said:-cannot log in as root}"',
+      '    hosts=$1',
+      '    shift',
+      hereDocument(`${askAll} "$hosts" "export host; sh -s -- $*"`, onHost),
       '}',
-      ...site.hosts.map((at) =>
-        command(
-          'check',
-          at.name,
-          at.etcd === undefined ? 'no' : 'yes',
-          ...portsOf(at, index.topology.cluster.apiServerPort, proxied.includes(at)),
-        ),
+      ...Array.from(
+        groups,
+        ([needs, hosts]) => `${command('check', namesOf(hosts))} ${needs} || failed=1`,
       ),
       ...downloadChecks(context),
       'exit "$failed"',
@@ -97,16 +102,8 @@ function hostChecks(context: ExportContext): string {
 function downloadChecks(context: ExportContext): string[] {
   const byRoles = groupBy(context.site.hosts, (at) => downloadersOn(context, at).join(' '));
   return Array.from(byRoles, ([roles, hosts]) => {
-    const names = hosts.map(({ name }) => name).join(',');
-    const ask = command(
-      './on',
-      '--each',
-      '--together',
-      '--input',
-      names,
-      `sh -s -- ${roles}`.trim(),
-    );
-    return `${ask} <${downloadCheckPath} || failed=1`;
+    const remote = sh(`sh -s -- ${roles}`.trim());
+    return `${askAll} ${sh(namesOf(hosts))} ${remote} <${downloadCheckPath} || failed=1`;
   });
 }
 
