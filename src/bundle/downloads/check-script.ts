@@ -5,7 +5,6 @@ import type { ExportContext, Exporter } from '../exporter.ts';
 import { hostScript } from '../install/host-script.ts';
 import { findContainerd } from './containerd-source.ts';
 import { downloadsOf, type Downloader } from './list.ts';
-import { mirrorPage } from './mirror-page.ts';
 
 export const downloadCheckPath = 'checks/downloads.sh';
 
@@ -76,7 +75,7 @@ function downloadCheck(context: ExportContext): string {
   return hostScript(
     [
       header,
-      `downloads.sh [nodes] [etcd]: runs on a host, and asks the sources in ${mirrorPage} that a host with ` +
+      'downloads.sh [nodes] [etcd]: runs on a host, and asks the sources that a host with ' +
         'these roles needs. Prints a line for each problem. Installs nothing. hosts.sh runs it on every host.',
     ],
     [
@@ -102,7 +101,7 @@ function downloadCheck(context: ExportContext): string {
       '{',
       ...[...new Set(checks)].map((line) => `    ${line}`),
       '} </dev/null',
-      `[ "$failed" = 0 ] || echo "${mirrorPage} lists the settings for mirrors and a proxy"`,
+      '[ "$failed" = 0 ] || echo "if this host has no way to the Internet, enter mirrors or an HTTP proxy in the design"',
       'exit "$failed"',
     ],
   );

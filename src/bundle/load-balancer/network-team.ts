@@ -18,11 +18,11 @@ import {
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import type { ExportContext, Exporter, Note } from '../exporter.ts';
-import { requirementsFor, usualTimes, type Requirement } from './requirements.ts';
+import { requirementsFor, usualTimes, type BalancerRequirement } from './requirements.ts';
 
 export const networkTeamPage = 'network-team.md';
 
-const requiredOf = (part: Requirement['part']): (readonly [Localized, Inline])[] =>
+const requiredOf = (part: BalancerRequirement['part']): (readonly [Localized, Inline])[] =>
   Object.values(requirementsFor(usualTimes))
     .filter((each) => each.part === part)
     .map(({ label, value }) => [label, value]);

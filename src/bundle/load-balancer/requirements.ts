@@ -5,7 +5,7 @@ import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import { duration } from './duration.ts';
 
 /** What every load balancer of the API must do, in words and in the syntax of HAProxy. */
-export interface Requirement {
+export interface BalancerRequirement {
   readonly part: 'server' | 'check';
   readonly label: Localized;
   readonly value: Inline;
@@ -62,8 +62,12 @@ const timeInWords = (seconds: number): string => duration(seconds).replace(/(?=[
 /** The one list from which `haproxy.cfg` and the page for the network team are printed. */
 export function requirementsFor({ idle, connect, interval, rise, fall }: RequiredTimes) {
   const of =
-    (part: Requirement['part']) =>
-    (label: Localized, value: Inline, ...haproxy: Requirement['haproxy']): Requirement => ({
+    (part: BalancerRequirement['part']) =>
+    (
+      label: Localized,
+      value: Inline,
+      ...haproxy: BalancerRequirement['haproxy']
+    ): BalancerRequirement => ({
       part,
       label,
       value,
