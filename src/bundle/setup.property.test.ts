@@ -3,9 +3,11 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Topology } from '../design/model/topology.ts';
+import { arbitraryDesign } from '../testing/arbitrary-design.ts';
 import { addressed } from '../testing/planned.ts';
 import { simulatedHosts } from '../testing/simulated-hosts.ts';
 import { topology, type TopologyBuilder } from '../testing/topology-builder.ts';
+import { buildBundle } from './bundle.ts';
 import { buildDesignBundle } from './design-bundle.ts';
 
 type Hosts = ReturnType<typeof simulatedHosts>;
@@ -156,7 +158,31 @@ it('refuses a design with errors', () => {
   };
   const design = addressed(topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build());
   expect(errorsOf(design)).toBeUndefined();
+  const apart = structuredClone(design);
+  apart.hosts.push(
+    ...topology()
+      .host('alone')
+      .build()
+      .hosts.map((host) => ({ ...host, id: 'alone', addresses: ['10.0.0.77'] })),
+  );
+  const member = apart.components.find(({ kind }) => kind === 'etcd');
+  if (member !== undefined) member.host = 'alone';
+  // kubeadm runs stacked members only on masters, so this one would never start.
+  expect(errorsOf(apart)).toContain('on a host without a master');
   const twice = structuredClone(design);
   for (const host of twice.hosts.slice(0, 2)) host.addresses = ['10.0.0.21'];
   expect(errorsOf(twice)).toContain('10.0.0.21');
+});
+
+it('has commands that check each step, in any design', () => {
+  fc.assert(
+    fc.property(arbitraryDesign, (design) => {
+      const { files } = buildBundle(design, { language: 'en' });
+      const script = files.find((file) => file.path === 'setup.sh')?.content ?? '';
+      const steps = script.split(/^(?=step \d+ )/m).slice(1);
+      const unchecked = steps.filter((step) => !/^check_block /m.test(step));
+      expect(/^has_errors <</m.test(script) ? [] : unchecked).toEqual([]);
+    }),
+    { numRuns: 30 },
+  );
 });

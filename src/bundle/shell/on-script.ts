@@ -105,7 +105,7 @@ while [ $# -gt 1 ]; do
     variables="$variables@{1%%=*}='$(quote "@{1#*=}")'; "
     shift
 done
-action=@{1:-} path=@{2:-} command=$* what=$*
+action=@{1:-} path=@{2:-} command=@{*:-} what=@{*:-}
 case $action in
     --send) [ -n "$path" ] || fail "--send needs a path" ;;
     '') command='sh -s' shared=yes ;;

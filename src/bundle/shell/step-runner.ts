@@ -107,7 +107,7 @@ begin() {
 clock() { seconds=$(($(date +%s) - began)); elapsed=$(printf '%d:%02d' $((seconds / 60)) $((seconds % 60))); }
 step() {
     end_step
-    number=$1 title=$2 part=0 advice='' is_done='' idle=yes active=yes
+    number=$1 title=$2 looks=@{3:-} part=0 advice='' is_done='' idle=yes active=yes
     if [ -n "$only" ]; then
         [ "$only" = "$number" ] || active=no
     elif [ -n "$from" ]; then
@@ -123,6 +123,7 @@ end_step() {
         if [ "$checked" = yes ]; then ${say('passes')}; else ${say('noCheck')}; fi
         exit 0
     fi
+    [ "$active$dry_run$only" != yesno ] || : >"$logs/$number-all.done"
     [ "$active$idle$part" = yesyes0 ] || [ "$active$idle" != yesyes ] || ${say('doneBefore')} | indent
     [ "$number" = "$to" ] && [ "$to" != "@{numbers##* }" ] || return 0
     [ "$dry_run" = yes ] || ${say('stopped')}
@@ -165,7 +166,7 @@ fail() {
     [ -z "$only" ] || exit 1
     [ -z "$advice" ] || say "$advice"
     ${say('goOn')}
-    ${say('rollBack')}
+    [ -n "$looks" ] || ${say('rollBack')}
     exit 1
 } >&2
 run_block() {
@@ -176,7 +177,12 @@ run_block() {
     : >"$mark.done"
 }
 check_block() {
-    if [ "$number" != "$only" ]; then run_block "$1"; return; fi
+    if [ "$number" != "$only" ]; then
+        # The hosts may have changed since the last run, so a result is never taken from the notes.
+        [ "$1$dry_run" != showsno ] || rm -f "$logs/$number-$((part + 1)).done"
+        run_block "$1"
+        return
+    fi
     log=$logs/check.log checked=yes
     carry_out "$1" "ATTEMPTS=1; $(cat)" || fail
 }
@@ -203,14 +209,15 @@ by_hand() {
     ${say('seeStep')}
     exit 3
 }
+# Asks again in each run, until the whole step is done.
 confirm() {
-    is_due || return 0
+    [ "$active" = yes ] && [ -z "$only" ] || return 0
+    [ ! -e "$logs/$number-all.done" ] || [ "$dry_run@{from:+ from}" = 'yes from' ] || return 0
     indent
     [ "$dry_run" = no ] || return 0
     ${say('question')}
     read -r answer <&3 || :
     [ "$answer" = yes ] || { ${say('declined')}; exit 3; }
-    : >"$mark.done"
 }
 finish() {
     end_step

@@ -153,6 +153,23 @@ it('asks before a step, and goes on only at “yes”', () => {
   expect(run([], 'yes\n')).toMatchObject({ status: 0, did: ['b'] });
 });
 
+it('asks again before it goes on with a step that has failed', () => {
+  const confirm = verbatim('The API stops.');
+  const run = scriptOf({ confirm, run: [commands('[ -e ready ]'), does('a')] });
+  expect(run([], 'yes\n').status).toBe(1);
+  writeFileSync(at('ready'), '');
+  expect(run()).toMatchObject({ status: 3, did: [] });
+  expect(run([], 'yes\n')).toMatchObject({ status: 0, did: ['a'] });
+  expect(run()).toMatchObject({ status: 0, did: [] });
+});
+
+it('does not say “Done” from its notes alone if a check shows the result', () => {
+  const run = scriptOf({ run: [commands('touch ready')], check: [showing('ls ready')] });
+  expect(run().status).toBe(0);
+  rmSync(at('ready'));
+  expect(run().status).toBe(1);
+});
+
 it('stops after a step, and runs a single check once', () => {
   const check = commands(retry('[ -e ready ]'), 'echo checked >>did');
   const run = scriptOf({ run: [commands('touch ready')], check: [check] }, { run: [does('b')] });
