@@ -19,7 +19,7 @@ const asking = 'on curl kubectl etcdctl crictl openssl getent ip arping nc syste
 
 /** Programs that pass on the answer of another one, or whose own failure cannot be missed. */
 const others =
-  'grep cut paste sed tail timeout sleep hostname ls find kubeadm terraform install.sh verify.sh'.split(
+  'cat cmp date stat grep cut paste sed tail timeout sleep hostname ls find kubeadm terraform install.sh verify.sh'.split(
     ' ',
   );
 
@@ -32,13 +32,18 @@ case $name in
     on)
         while case $1 in --*) ;; *) false ;; esac do shift; done
         shift
+        while [ $# -gt 1 ] && [ "$1" != --send ]; do export "$1" && shift; done
         [ "$1" = --send ] || exec sh -c "$*"
         ;;
     # Without a file, there is only something to find if the program before it has answered.
     grep)
-        for word; do case $word in -*) shift ;; *) break ;; esac; done
+        [ "$1" != -c ] || [ "$2" != ' inet' ] || { read -r line; echo $((\${#line} > 0)); exit; }
+        [ -n "$ANSWER" ] || exit 1
+        for word; do case $word in -e) shift && break ;; -*) shift ;; *) break ;; esac; done
         [ "$#" -gt 1 ] || read -r line || exit 1
         ;;
+    cmp) [ "$1" != -s ] && read -r line || exit 1 ;;
+    date | stat) echo 1 && exit ;;
     timeout) shift && exec "$@" ;;
     crictl) [ "$1" != exec ] || { shift 2 && exec "$@"; } ;;
     # The pause before another attempt. In the end, the line gives up.
@@ -46,7 +51,7 @@ case $name in
     # Without -f, an answer such as "500 Internal Server Error" counts as a success.
     curl) case "$FAILS $1" in error\\ -*f*) exit 22 ;; esac ;;
 esac
-echo answer
+[ -z "$ANSWER" ] || echo "$ANSWER"
 `;
 symlinkSync('/bin/sh', path.join(folder, 'sh'));
 for (const name of [...asking, ...others]) {
@@ -54,13 +59,15 @@ for (const name of [...asking, ...others]) {
   chmodSync(path.join(folder, name), 0o755);
 }
 
-/** Whether a line ends with status 0. */
+/** Whether a line ends with status 0, if programs answer, or if they find nothing. */
 function passes(line: string, failing: string): boolean {
-  const { status } = spawnSync('/bin/sh', ['-c', line], {
-    env: { PATH: folder, FAILS: failing },
-    timeout: 540_000,
+  return ['answer', ''].some((answer) => {
+    const { status } = spawnSync('/bin/sh', ['-c', line], {
+      env: { PATH: folder, FAILS: failing, ANSWER: answer },
+      timeout: 540_000,
+    });
+    return status === 0;
   });
-  return status === 0;
 }
 
 /** The names of the programs that can fail without an effect on the status of the line. */
@@ -81,11 +88,12 @@ function checksIn(page: string): string[] {
     )
     .flatMap((block) => {
       const lines = block.split(' &&\n');
-      const isDefinition = (line: string): boolean => /^(?:\w+\(\) \{.*\}$|etcdctl=)/.test(line);
-      const definitions = lines.filter(isDefinition);
+      const isDefinition = (line: string): boolean => /^\w+\(\) \{.*\}$/.test(line);
+      const definitions = (line: string): string[] =>
+        lines.filter((each) => isDefinition(each) && line.includes(`${each.split('(')[0]} `));
       return lines
         .filter((line) => !isDefinition(line))
-        .map((line) => [...definitions, line].join(' &&\n'));
+        .map((line) => [...definitions(line), line].join(' &&\n'));
     })
     .map((line) =>
       line

@@ -9,7 +9,13 @@ import { planAddWorkers } from './steps/add-workers.ts';
 import { installFiles } from './steps/install-files.ts';
 import { switchEtcd } from './steps/switch-etcd.ts';
 import type { PlanDraft } from './draft.ts';
-import { holderComponents, withArrivals, withoutElements, withLinks } from './evolve.ts';
+import {
+  holderComponents,
+  withArrivals,
+  withoutElements,
+  withLinks,
+  predecessorOf,
+} from './evolve.ts';
 import { filesDesign } from './files-design.ts';
 import { canTakeTargetRoles, leaveAsWorker, workersInTheWay } from './host-roles.ts';
 import { missing } from './hosts.ts';
@@ -29,9 +35,13 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
     components.filter(({ host }) => free.has(host));
   const arriving = meant(draft.goal.components.filter(({ id }) => !draft.index.components.has(id)));
   const coming = arriving.map(({ id }) => id);
-  // Nodes would use new proxies at once. They get them when the clients move.
+  // Nodes would use new proxies at once. They get them when the clients move. That is also the time
+  // to hand an address over.
   const waysIn = draft.goal.endpoints.filter(
-    ({ id, kind }) => !draft.index.endpoints.has(id) && kind !== 'node-proxy',
+    (endpoint) =>
+      !draft.index.endpoints.has(endpoint.id) &&
+      endpoint.kind !== 'node-proxy' &&
+      predecessorOf(draft.now, draft.goal, endpoint) === undefined,
   );
   if (coming.length === 0 && waysIn.length === 0) return;
   const all = [...coming, ...waysIn.map(({ id }) => id)];
@@ -63,9 +73,12 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
     workersOnly ? ({ controlPlane }) => controlPlane !== undefined : undefined,
   );
   const masters = meant(missing(draft, 'control-plane'));
-  const withMaster = new Set(masters.map(({ host }) => host));
+  // The step that adds a master or an etcd member also starts the load balancer of its host.
+  const withOthers = new Set(
+    [...masters, ...meant(missing(draft, 'etcd'))].map(({ host }) => host),
+  );
   for (const balancer of meant(missing(draft, 'load-balancer'))) {
-    if (!withMaster.has(balancer.host)) planAddLoadBalancer(draft, balancer, files);
+    if (!withOthers.has(balancer.host)) planAddLoadBalancer(draft, balancer, files);
   }
   for (const member of meant(missing(draft, 'etcd'))) {
     if (!draft.pods.has(member.id)) planAddEtcdMember(draft, member, files);

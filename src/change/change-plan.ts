@@ -31,6 +31,7 @@ export type PlanStepKind =
   | 'add-master'
   | 'switch-etcd'
   | 'move-clients'
+  | 'hand-over-vip'
   | 'carry-host'
   | 'add-workers'
   | 'upgrade-etcd'

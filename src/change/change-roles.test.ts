@@ -37,7 +37,9 @@ it('drains and resets a worker right before it joins as a master', () => {
     'Remove 1 worker',
     'Add master host-3',
   ]);
-  expect(steps('remove-workers')[0]?.run).toMatch(/drain .*host-2 && .*delete node.*kubeadm reset/);
+  expect(steps('remove-workers')[0]?.run).toMatch(
+    /drain .*host-2; .* && .*delete node.*kubeadm reset/,
+  );
 });
 
 it('lets a former master join again as a worker', () => {

@@ -1,4 +1,8 @@
+import { message } from '../design/model/message.ts';
 import { isOutsideBalancer } from '../design/model/outside-balancer.ts';
+import { withLinks } from './evolve.ts';
+import { filesDesign } from './files-design.ts';
+import { installFiles } from './steps/install-files.ts';
 import { removeEndpoint } from './steps/remove-endpoint.ts';
 import { removeEtcdMember } from './steps/remove-etcd-member.ts';
 import { removeLoadBalancer } from './steps/remove-load-balancer.ts';
@@ -32,4 +36,20 @@ export function removeWaysIn(draft: PlanDraft): void {
       removeEndpoint(draft, endpoint);
     }
   }
+}
+
+/** Lets the load balancers that stay forward to the masters that stay, before others leave. */
+export function addRoutes(draft: PlanDraft): void {
+  const { now, goal } = draft;
+  const known = new Set(now.links.map(({ id }) => id));
+  const after = withLinks(now, goal, ({ id, kind }) => kind === 'forwards' && !known.has(id));
+  if (after.links.length === now.links.length || surplus(draft, 'control-plane').length === 0)
+    return;
+  installFiles(
+    draft,
+    message({ en: 'Let the load balancers forward to all masters that stay' }),
+    filesDesign(draft, after),
+    after,
+    ({ loadBalancer }) => loadBalancer !== undefined,
+  );
 }

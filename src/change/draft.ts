@@ -2,15 +2,17 @@ import { indexTopology, type TopologyIndex } from '../design/graph/topology-inde
 import type { Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
+import { withoutStops, stopsOf, type Stop } from '../verdict/conditions/stops.ts';
 import type { ChangeStep, PlanFiles, ClusterHealth } from './change-plan.ts';
 import { withoutEmptyPlaces } from './evolve.ts';
 import { Assessor } from './cluster-health.ts';
+import { withLogins } from './logins.ts';
 import { takesApiAway, warningsOf } from './warnings.ts';
 
 /** A step without the states of the cluster, which the analysis adds. */
 export interface StepDraft extends Pick<
   ChangeStep,
-  'kind' | 'title' | 'hosts' | 'run' | 'check' | 'undo'
+  'kind' | 'title' | 'hosts' | 'run' | 'check' | 'undo' | 'looks'
 > {
   /** The design after the step. Absent if it does not change. */
   readonly after?: Topology;
@@ -21,6 +23,16 @@ export interface StepDraft extends Pick<
   /** Whether clients lose the API although the design would still be available. */
   readonly losesApi?: boolean;
 }
+
+/**
+ * Rules that can report a mix of two designs although its hosts work. A VIP does not stop because its
+ * successor is in a cloud, and the files give servers and members unique names.
+ */
+const onlyOnPaper: ReadonlySet<string> = new Set([
+  'lb/vrrp-public-cloud',
+  'naming/etcd-name',
+  'naming/haproxy-server',
+]);
 
 /** Collects the steps of a plan, and the running design after them. */
 export class PlanDraft {
@@ -36,17 +48,23 @@ export class PlanDraft {
   readonly pods: ReadonlySet<string>;
   readonly #end: ClusterHealth;
   readonly #dead: ReadonlySet<string>;
+  /** What never works in the two designs. */
+  readonly #stated: readonly Stop[];
+  readonly #goalHosts: readonly SiteHost[];
   #index: TopologyIndex;
   #assessor: Assessor;
   #site: Site;
 
-  constructor(from: Topology, goal: Topology, dead: ReadonlySet<string>) {
+  /** @param running `from` as it is stated, without the descriptions of the target design */
+  constructor(from: Topology, goal: Topology, dead: ReadonlySet<string>, running = from) {
+    this.#stated = [running, goal].flatMap((design) => stopsOf(indexTopology(design)));
     this.goal = goal;
+    this.#goalHosts = buildSite(indexTopology(goal)).hosts;
     this.filesOnHosts = from;
     this.#dead = dead;
     this.#index = indexTopology(from);
-    this.#assessor = new Assessor(this.#index);
-    this.#site = buildSite(this.#index);
+    this.#assessor = this.#assess(this.#index);
+    this.#site = this.siteOf(this.#index.topology);
     this.lostAddresses = new Set(
       this.dead.flatMap((id) => this.at(id) ?? []).map(({ address, name }) => address ?? name),
     );
@@ -67,7 +85,7 @@ export class PlanDraft {
 
   /** Whether the API would be available in another design. */
   wouldServe(topology: Topology): boolean {
-    return new Assessor(indexTopology(topology)).state(this.dead).api !== 'unavailable';
+    return this.#assess(indexTopology(topology)).state(this.dead).api !== 'unavailable';
   }
 
   get index(): TopologyIndex {
@@ -86,6 +104,11 @@ export class PlanDraft {
   /** Returns a host in the form that commands need, from the current design. */
   at(host: string): SiteHost | undefined {
     return this.#site.hostById.get(host);
+  }
+
+  /** The hosts of another design of this plan, in the form that commands need. */
+  siteOf(design: Topology): Site {
+    return withLogins(buildSite(indexTopology(design)), this.#goalHosts);
   }
 
   get site(): Site {
@@ -142,10 +165,17 @@ export class PlanDraft {
     return `${folder}/`;
   }
 
+  #assess(index: TopologyIndex): Assessor {
+    const works = ({ rule, about }: Stop): boolean =>
+      onlyOnPaper.has(rule) &&
+      !this.#stated.some((each) => each.rule === rule && each.about === about);
+    return new Assessor(withoutStops(index, works));
+  }
+
   #become(topology: Topology): void {
     this.#index = indexTopology(withoutEmptyPlaces(topology, this.goal));
-    this.#assessor = new Assessor(this.#index);
-    this.#site = buildSite(this.#index);
+    this.#assessor = this.#assess(this.#index);
+    this.#site = this.siteOf(this.#index.topology);
   }
 }
 

@@ -1,6 +1,12 @@
 import { remove } from '../design/commands/remove.ts';
 import { domainChain, indexTopology } from '../design/graph/topology-index.ts';
-import { locationsOf } from '../design/model/outside-balancer.ts';
+import type { VirtualIp } from '../design/graph/virtual-ips.ts';
+import { canonicalIp } from '../design/model/ip.ts';
+import {
+  locationsOf,
+  isOutsideBalancer,
+  type OutsideBalancer,
+} from '../design/model/outside-balancer.ts';
 import type { Component, Endpoint, EtcdCluster, Link, Topology } from '../design/model/topology.ts';
 
 /**
@@ -15,14 +21,42 @@ export function holderComponents(endpoint: Endpoint | undefined): readonly strin
   return endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip' ? endpoint.members : [];
 }
 
+export type AddressedEndpoint = VirtualIp | OutsideBalancer;
+
+export function hasOwnAddress(endpoint: Endpoint): endpoint is AddressedEndpoint {
+  return endpoint.kind === 'vip' || endpoint.kind === 'kube-vip' || isOutsideBalancer(endpoint);
+}
+
+/**
+ * Returns the running endpoint next to which one of the target design cannot run: it has the same
+ * address, or both are kube-vip, of which a master runs only one.
+ */
+export function predecessorOf(
+  now: Topology,
+  goal: Topology,
+  endpoint: Endpoint,
+): AddressedEndpoint | undefined {
+  const address = hasOwnAddress(endpoint) ? canonicalIp(endpoint.address) : undefined;
+  if (address === undefined || now.endpoints.some(({ id }) => id === endpoint.id)) return undefined;
+  return now.endpoints
+    .filter(hasOwnAddress)
+    .filter(
+      (old) =>
+        canonicalIp(old.address) === address ||
+        (old.kind === 'kube-vip' && endpoint.kind === old.kind),
+    )
+    .find((old) => goal.endpoints.every(({ id }) => id !== old.id));
+}
+
 /**
  * Adds components and endpoints of the target design, with their hosts, memberships and links to
- * existing elements. A VIP is added with its first load balancer.
+ * existing elements. A VIP is added with its first load balancer, unless its address is still taken.
  */
 export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<string>): Topology {
   const ids = new Set(arriving);
   for (const endpoint of goal.endpoints) {
-    if (endpoint.kind === 'vip' && endpoint.members.some((id) => ids.has(id))) ids.add(endpoint.id);
+    if (endpoint.kind !== 'vip' || predecessorOf(now, goal, endpoint) !== undefined) continue;
+    if (endpoint.members.some((id) => ids.has(id))) ids.add(endpoint.id);
   }
   const components = join(now.components, goal.components, ids);
   const there = new Set(components.map(({ id }) => id));

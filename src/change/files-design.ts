@@ -1,7 +1,7 @@
 import type { Topology } from '../design/model/topology.ts';
 import type { PlanDraft } from './draft.ts';
 import { mainCluster } from './same-things.ts';
-import { withRunningVersions } from './upgrades.ts';
+import { withRunningVersions } from './versions.ts';
 
 /**
  * Returns the design for generating the current config files, with the versions that run now.

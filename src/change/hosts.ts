@@ -18,6 +18,12 @@ export function livingMasters(draft: PlanDraft): readonly SiteHost[] {
   return draft.site.controlPlanes.filter(({ host }) => !draft.isDead(host.id));
 }
 
+/** The masters, and then the workers, on hosts that are not lost. */
+export function livingNodes(draft: PlanDraft): readonly SiteHost[] {
+  const { controlPlanes, workers } = draft.site;
+  return [...new Set([...controlPlanes, ...workers])].filter(({ host }) => !draft.isDead(host.id));
+}
+
 /** Whether a host has an etcd member that systemd runs, now or after the step. */
 export function hasEtcdService({ pods }: PlanDraft, { etcd }: SiteHost): boolean {
   return etcd !== undefined && !pods.has(etcd.id);

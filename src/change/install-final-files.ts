@@ -10,7 +10,7 @@ import { switchEtcd } from './steps/switch-etcd.ts';
 import { filesDiffer } from './difference.ts';
 import type { PlanDraft } from './draft.ts';
 import { mainCluster } from './same-things.ts';
-import { withRunningVersions } from './upgrades.ts';
+import { withRunningVersions } from './versions.ts';
 
 /**
  * Installs the final files, without references to removed hosts, and restarts programs whose
@@ -57,7 +57,8 @@ export function installFinalFiles(draft: PlanDraft): void {
     etcdDialect(mainCluster(known)?.version ?? '') !== etcdDialect(now?.version ?? '');
   if ((etcdChanged || renamed) && now?.placement === 'external') restartEtcd(draft, wanted);
   if (keys !== undefined) prepareKeys(draft, keys);
-  if (options || (etcdChanged && now.placement === 'stacked')) restartMasters(draft, wanted);
+  if (options || (etcdChanged && now.placement === 'stacked'))
+    restartMasters(draft, before, wanted);
   if (keys !== undefined) encryptSecrets(draft, keys);
 }
 

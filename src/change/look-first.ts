@@ -1,30 +1,37 @@
-import { commands, say } from '../bundle/shell/step.ts';
-import { indexTopology } from '../design/graph/topology-index.ts';
+import { commands, say, showing } from '../bundle/shell/step.ts';
+import { parseCidr } from '../design/model/ip.ts';
 import { fieldLines } from '../design/model/kubeadm-fields.ts';
 import { message } from '../design/model/message.ts';
-import { kubectl, onHost } from '../bundle/shell/remote.ts';
-import { buildSite } from '../design/site/site.ts';
-import { installLine } from './steps/install-files.ts';
+import { onHost } from '../bundle/shell/remote.ts';
+import { parseRelease } from '../design/model/releases/release.ts';
+import { dnsName } from '../design/site/api-endpoint.ts';
+import { command } from '../format/shell.ts';
 import type { PlanDraft } from './draft.ts';
 import { livingMaster } from './hosts.ts';
+import { livingMember } from './members.ts';
+import { certificates } from './steps/certificates.ts';
+import { kubeadmSettings, askInstaller } from './steps/install-files.ts';
 
 /**
  * Adds a check to the first step that shows where the existing hosts differ from the design. The
  * design may have been imported or drawn by hand, so it can be incomplete.
  * @param draft the finished plan for a running cluster
- * @param master a master that works before the first step
+ * @param start the same before its first step
  */
-export function lookFirst(draft: PlanDraft, master: ReturnType<typeof livingMaster>): void {
+export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
+  const master = livingMaster(start);
   const [first, ...more] = draft.steps;
   const [files] = draft.files;
   if (first === undefined || files === undefined || master === undefined) return;
   const touched = new Set(
-    more.flatMap(({ kind, hosts }) => (kind === 'install-files' ? hosts : [])),
+    more.flatMap(({ kind, hosts }) =>
+      kind === 'install-files' || kind === 'hand-over-vip' ? hosts : [],
+    ),
   );
   const today = new Set(first.topology.hosts.map(({ id }) => id));
-  const hosts = buildSite(indexTopology(files.topology)).hosts.filter(
-    ({ host }) => touched.has(host.id) && today.has(host.id),
-  );
+  const site = draft.siteOf(files.topology);
+  const folder = `${files.folder}/`;
+  const hosts = site.hosts.filter(({ host }) => touched.has(host.id) && today.has(host.id));
   if (hosts.length === 0) return;
   const { kubernetesVersion, podSubnets, serviceSubnets, dnsDomain } = first.topology.cluster;
   const { kubeadm, imageRegistry: imageRepository } = files.topology.cluster;
@@ -35,6 +42,12 @@ export function lookFirst(draft: PlanDraft, master: ReturnType<typeof livingMast
   const settings = fieldLines({ ClusterConfiguration }).map(
     ({ name, value }) => `${name}: ${value}`,
   );
+  const release = parseRelease(kubernetesVersion);
+  const stated = [
+    ...(release ? [`kubernetesVersion: v${release.major}.${release.minor}.`] : []),
+    ...[...podSubnets, ...serviceSubnets].flatMap((subnet) => parseCidr(subnet)?.text ?? []),
+    `dnsDomain: ${dnsName(dnsDomain) ?? 'cluster.local'}`,
+  ];
   draft.steps[0] = {
     ...first,
     check: [
@@ -50,22 +63,28 @@ export function lookFirst(draft: PlanDraft, master: ReturnType<typeof livingMast
           domain: dnsDomain,
         },
       ),
+      commands(`settings=$(${onHost(master, kubeadmSettings)})`, ...stated.map(has)),
+    ],
+    run: [
+      ...first.run,
       say(
         {
-          en: 'The output also shows kubeadm’s other settings. The plan replaces them with those in the design: {settings}. If one is missing there, import this output and plan again.',
+          en: 'This shows kubeadm’s settings. The plan replaces them with those in the design: {settings}. If one is missing there, import this output and plan again.',
         },
         { settings: settings.length === 0 ? message({ en: 'none' }) : settings },
       ),
-      commands(
-        onHost(
-          master,
-          `${kubectl} -n kube-system get configmap kubeadm-config -o jsonpath={.data.ClusterConfiguration}`,
-        ),
-      ),
+      showing(onHost(master, kubeadmSettings)),
+      // install.sh does not run without the certificates of its folder.
+      ...(livingMember(start)?.runs === 'service' ? certificates(start, site, folder) : []),
       say({
         en: 'install.sh replaces whole files. This command shows the differences and changes nothing. If the hosts have settings that you still need, such as other services behind the same load balancer, first add them to the files in every `files-…` folder.',
       }),
-      commands(...hosts.map((at) => `${installLine(at, files.folder + '/')} --dry-run`)),
+      showing(...hosts.flatMap((at) => askInstaller(at, folder, '--dry-run'))),
     ],
   };
+}
+
+/** Fails, and says what it expected, unless `$settings` has a text. */
+function has(text: string): string {
+  return `{ echo "$settings" | ${command('grep', '-F', '-e', text)} || { ${command('echo', `expected ${text}`)}; false; }; }`;
 }

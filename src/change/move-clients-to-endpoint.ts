@@ -4,40 +4,86 @@ import { freeId, usedIds } from '../design/model/ids.ts';
 import { message } from '../design/model/message.ts';
 import { nodeProxyOf } from '../design/model/node-proxy.ts';
 import type { Endpoint, Topology } from '../design/model/topology.ts';
+import type { ApiEndpoint } from '../design/site/api-endpoint.ts';
 import { apiServerSans } from '../design/site/cert-sans.ts';
 import { buildSite } from '../design/site/site.ts';
+import { handOverVip } from './steps/hand-over-vip.ts';
 import { installFiles } from './steps/install-files.ts';
-import { moveClients, type SiteEndpoint } from './steps/move-clients.ts';
+import { moveClients } from './steps/move-clients.ts';
 import { renewNames } from './steps/renew-names.ts';
 import type { PlanDraft } from './draft.ts';
 import { startNodeProxies, stopNodeProxies } from './steps/node-proxies.ts';
-import { withoutElements, withArrivals } from './evolve.ts';
+import {
+  withoutElements,
+  withArrivals,
+  predecessorOf,
+  withLinks,
+  hasOwnAddress,
+} from './evolve.ts';
 import { filesDesign } from './files-design.ts';
-import { withRunningVersions } from './upgrades.ts';
+import { withRunningVersions } from './versions.ts';
 
-/**
- * Moves clients to the new endpoint while the old one still works. First its name is added to the
- * certificates, then the hosts of the cluster switch, then all other clients.
- * @param today the endpoint before the first step
- * @param certified names in the masters' certificates before the first step
- */
-export function moveClientsToEndpoint(
-  draft: PlanDraft,
-  today: SiteEndpoint,
-  certified: readonly string[],
-): void {
-  const index = indexTopology(draft.goal);
-  const wanted = { index, site: buildSite(index) };
-  const front = wanted.site.endpoint;
-  if (front.host === undefined || !mustMove(today, front)) return;
-  // No design says for certain which names a certificate has, so the step asks each master.
-  if (front.host !== today.host) {
-    const names = [certified, apiServerSans(draft), apiServerSans(wanted)].flat();
-    renewNames(draft, front, [...new Set(names)]);
+/** Takes the clients of a plan from the endpoint that they use to that of the target design. */
+export class Clients {
+  readonly #draft: PlanDraft;
+  /** The endpoint that they use. */
+  #today: ApiEndpoint;
+  /** Names in the masters' certificates before the first step. */
+  readonly #certified: readonly string[];
+
+  constructor(draft: PlanDraft) {
+    this.#draft = draft;
+    this.#today = draft.site.endpoint;
+    this.#certified = apiServerSans(draft);
   }
+
+  /**
+   * Moves them while the old endpoint still works. First the new name is added to the certificates,
+   * then the hosts of the cluster switch, then all other clients.
+   */
+  move(): void {
+    this.#handOver(() => true);
+    const front = buildSite(indexTopology(this.#draft.goal)).endpoint;
+    if (!mustMove(this.#today, front)) return;
+    this.#certify();
+    moveToOtherAddress(this.#draft, this.#today, front);
+  }
+
+  /** Hands an address over before its old holders leave, if new ones are there. */
+  handOverEarly(): void {
+    this.#handOver((after) => this.#draft.wouldServe(after));
+  }
+
+  #handOver(isPossible: (after: Topology) => boolean): void {
+    const draft = this.#draft;
+    for (const next of draft.goal.endpoints) {
+      const { now, goal } = draft;
+      const old = predecessorOf(now, goal, next);
+      if (old === undefined || !hasOwnAddress(next)) continue;
+      const swapped = withArrivals(withoutElements(now, goal, [old.id]), goal, [next.id]);
+      const after = withNewFront(swapped, goal);
+      if (!isPossible(after)) continue;
+      this.#certify();
+      handOverVip(draft, { old, next }, this.#today, after);
+      this.#today = draft.site.endpoint;
+    }
+  }
+
+  #certify(): void {
+    const index = indexTopology(this.#draft.goal);
+    const wanted = { index, site: buildSite(index) };
+    const front = wanted.site.endpoint;
+    if (front.host === this.#today.host) return;
+    // No design says for certain which names a certificate has, so the step asks each master.
+    const names = [this.#certified, apiServerSans(this.#draft), apiServerSans(wanted)].flat();
+    renewNames(this.#draft, front, [...new Set(names)], this.#certified.includes(front.host ?? ''));
+  }
+}
+
+function moveToOtherAddress(draft: PlanDraft, today: ApiEndpoint, front: ApiEndpoint): void {
   const old = nodeProxyOf(draft.now.endpoints);
   const proxy = nodeProxyOf(draft.goal.endpoints);
-  const after = withNewFront(draft);
+  const after = withNewFront(draft.now, draft.goal);
   installFiles(
     draft,
     message({ en: 'Point the cluster’s hosts to the new endpoint' }),
@@ -49,7 +95,7 @@ export function moveClientsToEndpoint(
   if (old !== undefined && proxy === undefined) stopNodeProxies(draft, old);
 }
 
-function mustMove(today: SiteEndpoint, front: SiteEndpoint): boolean {
+function mustMove(today: ApiEndpoint, front: ApiEndpoint): boolean {
   // The files of the nodes tell their proxies which masters there are.
   const hasProxies = [today, front].every(({ endpoint }) => endpoint?.kind === 'node-proxy');
   if (hasProxies && today.host === front.host && today.port === front.port) return false;
@@ -85,10 +131,9 @@ export function keepWayIn(draft: PlanDraft): void {
  * Returns the running design with the endpoints of the target design first, because the first
  * endpoint is the one that clients use.
  */
-function withNewFront(draft: PlanDraft): Topology {
-  const { goal } = draft;
+function withNewFront(running: Topology, goal: Topology): Topology {
   const proxy = nodeProxyOf(goal.endpoints);
-  const now = proxy === undefined ? draft.now : withArrivals(draft.now, goal, [proxy.id]);
+  const now = proxy === undefined ? running : withArrivals(running, goal, [proxy.id]);
   const components = new Set(goal.components.map(({ id }) => id));
   const places = new Map(goal.endpoints.map(({ id }, at) => [id, at]));
   const rank = (id: string): number => places.get(id) ?? places.size;
@@ -98,17 +143,26 @@ function withNewFront(draft: PlanDraft): Topology {
     !places.has(id) && (kind === 'direct' || kind === 'dns' || kind === 'node-proxy');
   const over = now.endpoints.filter(isOver);
   const nothingGoes =
+    now.components.length === components.size &&
     now.components.every(({ id }) => components.has(id)) &&
     now.endpoints.every((endpoint) => places.has(endpoint.id) || isOver(endpoint));
-  if (nothingGoes) return withRunningVersions(goal, now);
+  // Other settings come with the final files, after which the programs restart.
+  const cluster = { ...now.cluster, endpoint: goal.cluster.endpoint };
+  if (nothingGoes)
+    return { ...withRunningVersions(goal, now), cluster, etcdClusters: now.etcdClusters };
   const rest = withoutElements(
     now,
     goal,
     over.map(({ id }) => id),
   );
+  // A name leads where its record says, also while the old load balancers are still there.
+  const names = new Set(
+    goal.endpoints.flatMap(({ id, kind }) => (kind === 'dns' || kind === 'direct' ? [id] : [])),
+  );
+  const others = rest.links.filter(({ from }) => !names.has(from));
   return {
-    ...rest,
-    cluster: { ...now.cluster, endpoint: goal.cluster.endpoint },
+    ...withLinks({ ...rest, links: others }, goal, ({ from }) => names.has(from)),
+    cluster,
     endpoints: rest.endpoints.toSorted((a, b) => rank(a.id) - rank(b.id)),
   };
 }

@@ -3,7 +3,9 @@ import { addAll } from './arrivals.ts';
 import { removeAll } from './departures.ts';
 import type { PlanDraft } from './draft.ts';
 import { changeRoles } from './change-roles.ts';
+import { withoutElements } from './evolve.ts';
 import { oneByOne } from './hosts.ts';
+import { Clients } from './move-clients-to-endpoint.ts';
 import { nodeName } from './same-things.ts';
 
 /**
@@ -11,7 +13,7 @@ import { nodeName } from './same-things.ts';
  * so a new host with the name of an old one must wait until that is gone. These hosts are replaced
  * last, one after the other, and workers together.
  */
-export function addNewHosts(draft: PlanDraft): void {
+export function addNewHosts(draft: PlanDraft, clients: Clients): void {
   const staying = new Set(draft.goal.hosts.map(({ id }) => id));
   const leaving = new Map(
     draft.now.hosts.flatMap((host) => (staying.has(host.id) ? [] : [[nodeName(host), host.id]])),
@@ -24,6 +26,8 @@ export function addNewHosts(draft: PlanDraft): void {
   addAll(draft, (host) => !later.has(host));
   for (const group of oneByOne(draft, pairs)) {
     const [olds, news] = [new Set(group.map(({ old }) => old)), new Set(group.map(({ id }) => id))];
+    const going = draft.now.components.flatMap(({ id, host }) => (olds.has(host) ? [id] : []));
+    if (!draft.wouldServe(withoutElements(draft.now, draft.goal, going))) clients.handOverEarly();
     removeAll(draft, (host) => olds.has(host));
     addAll(draft, (host) => news.has(host));
   }

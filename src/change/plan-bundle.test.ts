@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { addressed, stackedDesign } from '../testing/planned.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { addressed, stackedDesign, externalDesign } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { checkedPlan } from './checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';
@@ -21,4 +22,32 @@ it('shows the image registry as code, not with backquotes', () => {
   to.cluster.imageRegistry = 'registry.example.com/k8s';
   const [page] = planBundle(checkedPlan(from, to), { from: 'a', to: 'b' }, 'en');
   expect(page?.content).toContain('to `registry.example.com/k8s`');
+});
+
+const scriptOf = (from: Topology, to: Topology, path = 'change.sh'): string | undefined =>
+  planBundle(checkedPlan(from, to), { from: 'a', to: 'b' }, 'en').find((file) => file.path === path)
+    ?.content;
+
+it('has a script that asks only before an outage or a step without a way back', () => {
+  const asked = (from: Topology, to: Topology): string[] =>
+    Array.from(
+      (scriptOf(from, to) ?? '').matchAll(/^step \d+ '(.*)'\nconfirm /gm),
+      ([, title = '']) => title,
+    );
+  expect(asked(stackedDesign(1), stackedDesign(3))).toEqual([]);
+  expect(asked(stackedDesign(3), externalDesign(3))).toEqual(['Remove etcd member master-1']);
+  const kubeVip = addressed(topology().stacked(3).kubeVip('10.0.0.100').build());
+  expect(asked(stackedDesign(3), kubeVip)).toEqual(['Hand 10.0.0.100 over to kube-vip']);
+  expect(scriptOf(stackedDesign(3), stackedDesign(3))).toBeUndefined();
+});
+
+it('tells an old host from the new one that takes its name', () => {
+  const to = stackedDesign(3);
+  Object.assign(to.hosts.find(({ name }) => name === 'master-3') ?? {}, {
+    addresses: ['10.0.0.29'],
+  });
+  const script = scriptOf(stackedDesign(3), to);
+  expect(script).toContain("./on 10.0.0.23 'kubeadm reset -f'");
+  expect(script).toContain('./on master-3 --send');
+  expect(scriptOf(stackedDesign(3), to, 'on')).toContain('master-3) address=10.0.0.29 ');
 });

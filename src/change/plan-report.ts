@@ -21,6 +21,9 @@ export const planTexts = {
   files: {
     en: 'Run the commands in the folder that contains {folders}. These hold the files for each host.',
   },
+  script: {
+    en: '`sh change.sh`, which comes with the files of this plan, runs these steps. It asks before each one that stops the API or has no way back. With `--to 1`, it only saves a snapshot and shows what would change.',
+  },
   obstacles: { en: 'Cannot be changed in place' },
   problems: { en: 'Errors to correct first' },
   inFiles: { en: '{message} This concerns the files in {folder}.' },
@@ -63,6 +66,7 @@ export function planBlocks(plan: CheckedPlan, names: PlanNames): BlockPart {
     section(planTexts.problems, problems.map(problemText)),
     notes,
     steps.length > 0 && [
+      planTexts.script,
       howToFollowSteps,
       folders.length > 0 && message(planTexts.files, { folders }),
     ],

@@ -5,6 +5,7 @@ import { arbitraryCast, castDesign } from '../testing/cast-design.ts';
 import { addressed } from '../testing/planned.ts';
 import { replayPlan } from '../testing/replay-plan.ts';
 import type { Topology } from '../design/model/topology.ts';
+import { PlanDraft } from './draft.ts';
 import { planChange } from './make-plan.ts';
 
 /** Designs whose hosts and endpoints have addresses, as those of running clusters have. */
@@ -13,11 +14,13 @@ const running: fc.Arbitrary<Topology> = fc
     design: arbitrarySoundDesign,
     vip: fc.constantFrom('10.0.0.100', '10.0.0.101'),
     name: fc.constantFrom('', 'api.example', 'new.example'),
+    version: fc.constantFrom('1.35.2', '1.35.2', '1.35.2', '1.36.2'),
   })
-  .map(({ design, vip, name }) => {
+  .map(({ design, vip, name, version }) => {
     const { endpoints, cluster } = addressed(design);
     for (const endpoint of endpoints) if ('address' in endpoint) endpoint.address = vip;
     cluster.endpoint = name;
+    cluster.kubernetesVersion = version;
     return design;
   });
 
@@ -31,13 +34,14 @@ function carryOut(from: Topology, to: Topology): number {
   const [first, last] = [plan.start, plan.steps.at(-1)?.after];
   // If the API is away for a while anyway, commands may have to wait for it.
   if (first.api === 'unavailable' || last?.api === 'unavailable') return 0;
-  if (plan.steps.some(({ losesApi }) => losesApi)) return 0;
+  const outages = plan.steps.filter(({ losesApi }) => losesApi);
+  if (outages.some(({ kind }) => kind !== 'hand-over-vip')) return 0;
   expect(replayPlan(from, plan)).toEqual([]);
   // The target design is reached, or the plan says what is not.
   return plan.steps.length;
 }
 
-it('every command of a plan finds what it needs', () => {
+it('every command of a plan finds what it needs, and every check decides', () => {
   let carriedOut = 0;
   fc.assert(
     fc.property(running, running, fc.boolean(), (one, other, ipv6) => {
@@ -66,4 +70,25 @@ it('every host can get every other role', () => {
     { numRuns: 200 },
   );
   expect(carriedOut).toBeGreaterThan(500);
+});
+
+it('has no step that ends without the API, if the API works before and after the plan', () => {
+  let handedOver = 0;
+  const works = (design: Topology): boolean => {
+    const { start, usableMasters, index } = new PlanDraft(design, design, new Set());
+    return start.api !== 'unavailable' && usableMasters === index.controlPlanes.length;
+  };
+  fc.assert(
+    fc.property(running, running, (from, to) => {
+      const { steps, goal } = planChange(from, to);
+      if (!works(from) || !works(goal)) return;
+      expect(steps.filter(({ after }) => after.api === 'unavailable')).toEqual([]);
+      // What is joined into one outage could not run if it needed the API.
+      const joined = steps.filter(({ title }) => title.data?.['steps'] !== undefined);
+      expect(JSON.stringify(joined.map(({ run }) => run))).not.toMatch(/kubectl|join\.sh/);
+      handedOver += steps.filter(({ kind }) => kind === 'hand-over-vip').length;
+    }),
+    { numRuns: 200 },
+  );
+  expect(handedOver).toBeGreaterThan(10);
 });

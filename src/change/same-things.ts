@@ -1,9 +1,11 @@
+import { endpointPort } from '../design/graph/endpoint-target.ts';
 import {
   etcdAccessOf,
   indexTopology,
   nodeAddress,
   votersOf,
 } from '../design/graph/topology-index.ts';
+import { virtualAddress } from '../design/graph/virtual-ips.ts';
 import { groupBy } from '../design/model/group-by.ts';
 import { freeId, usedIds } from '../design/model/ids.ts';
 import { canonicalIp } from '../design/model/ip.ts';
@@ -72,7 +74,17 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
       nameOf(clusterOf(from, old.id)) === clusterOf(to, now.id) &&
       runsAs(from, old) === runsAs(to, now),
   );
-  match<Endpoint>(from.endpoints, to.endpoints, [byId, ({ kind }) => kind], isSameEndpoint);
+  // The holder of a VIP listens on only one port, so a VIP with another port replaces the old one.
+  const keepsPort = (old: Endpoint, now: Endpoint): boolean =>
+    old.kind !== 'vip' ||
+    virtualAddress(old) === undefined ||
+    endpointPort(indexTopology(from), old) === endpointPort(indexTopology(to), now);
+  match<Endpoint>(
+    from.endpoints,
+    to.endpoints,
+    [byId, ({ kind }) => kind],
+    (old, now) => isSameEndpoint(old, now) && keepsPort(old, now),
+  );
   const linkKey = ({ kind, from: a, to: b }: Topology['links'][number], isOld: boolean): string =>
     isOld ? `${kind} ${nameOf(a)} ${nameOf(b)}` : `${kind} ${a} ${b}`;
   // Links need the new ids of all other elements, including those that are not in the second

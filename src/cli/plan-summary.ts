@@ -22,7 +22,8 @@ export function planSummary(plan: CheckedPlan, { say, tell }: Voice): string[] {
     ...steps.flatMap((step, at) => [
       `${at + 1}. ${tell(step.title)}`,
       ...[
-        ...(step.losesApi ? [say(texts.down)] : []),
+        // If the analysis sees the outage, a warning says it.
+        ...(step.losesApi && step.during.api !== 'unavailable' ? [say(texts.down)] : []),
         ...(hasWorseMoment(step)
           ? [say(texts.state, { label: planTexts.during, state: describeStanding(step.during) })]
           : []),

@@ -1,8 +1,18 @@
+import { stopApiServer, startMaster } from '../bundle/procedures/restart.ts';
 import { addressesByName } from '../bundle/shell/on-script.ts';
 import { hostsOfPlan } from '../change/plan-bundle.ts';
+import { canonicalIp } from '../design/model/ip.ts';
 import type { Topology } from '../design/model/topology.ts';
-import type { ChangePlan, ChangeStep } from '../change/change-plan.ts';
+import type { ChangePlan, ChangeStep, PlanItem } from '../change/change-plan.ts';
 import { urlHost, type Site, type SiteHost } from '../design/site/site.ts';
+import {
+  Settings,
+  failingLines,
+  everyWorker,
+  remoteCommands,
+  type ReplayNode,
+  type ReplayState,
+} from './replay-checks.ts';
 import {
   installed,
   RunningHosts,
@@ -11,24 +21,11 @@ import {
   type ReplayNeed,
 } from './replay-hosts.ts';
 
-/** What the commands of a plan have made of a master or worker so far. */
-interface Node {
-  readonly name: string;
-  /** The API server on this host, as `host:port`. Undefined on a worker. */
-  readonly own: string | undefined;
-  runsApiServer: boolean;
-  /** Names in the certificate of its API server. */
-  names: ReadonlySet<string>;
-  /** The API server that each kubeconfig names, by file. */
-  readonly servers: Record<string, string>;
-  isDrained: boolean;
-  isListed: boolean;
-}
-
 /**
  * Carries out the commands of a plan on a model of the cluster, one after the other. Each kind of
  * command has a rule with what it needs and what it brings about. Returns the needs not met, also
- * those of the target design: the plan may not say that it is done while a host lacks something.
+ * those of the target design: the plan may not say that it is done while a host lacks something. The
+ * check of each step must fail before it, and pass after it.
  */
 export function replayPlan(from: Topology, plan: ChangePlan): string[] {
   const { steps, files, goal } = plan;
@@ -56,8 +53,9 @@ interface Moment {
 }
 
 class Replay {
-  readonly #nodes = new Map<string, Node>();
+  readonly #nodes = new Map<string, ReplayNode>();
   readonly #programs: RunningHosts;
+  readonly #settings = new Settings();
   /** The folder that was last copied to each host. */
   readonly #copied = new Map<string, Installed>();
   /** The files that each host has installed. */
@@ -93,9 +91,15 @@ class Replay {
       if (!isMet) unmet.push(what);
     };
     const { topology } = step;
-    const moment: Moment = { need, answering: this.#answers(before), folders, topology };
-    const lines = step.run.flatMap((item) => ('commands' in item ? item.commands : []));
-    for (const line of lines) this.#type(line, moment);
+    // The commands of a handover first start the new endpoint.
+    const answering = this.#answers(step.kind === 'hand-over-vip' ? topology : before);
+    const moment: Moment = { need, answering, folders, topology };
+    const failing = (): string[] => failingLines(linesOf(step.check), this.#state(folders));
+    need(linesOf(step.check).length > 0, 'its check has commands');
+    need(step.looks === true || failing().length > 0, 'its check fails before it');
+    for (const line of linesOf(step.run)) this.#type(line, moment);
+    for (const line of failing()) need(false, `its check passes: ${line}`);
+    this.#programs.checkVips(need);
     const after = this.#answers(step.topology);
     for (const { name, own, servers, isListed } of this.#nodes.values()) {
       if (!isListed) continue;
@@ -136,6 +140,16 @@ class Replay {
     return unmet;
   }
 
+  #state(folders: ReadonlyMap<string, Installed>): ReplayState {
+    return {
+      address: (name) => this.#addresses.get(name) ?? name,
+      nodes: this.#nodes,
+      programs: this.#programs,
+      settings: this.#settings,
+      hasFiles: (host, folder) => this.#files.get(host) === folders.get(folder),
+    };
+  }
+
   /** Whether the API of a design answers at `host:port`. */
   #answers(topology: Topology): (server: string) => boolean {
     const open = answeringAt(topology);
@@ -151,7 +165,10 @@ class Replay {
   #type(line: string, moment: Moment): void {
     const { need, folders } = moment;
     const address = (name: string): string => {
-      need(name === everyWorker || this.#addresses.has(name), `the script on has ${name}`);
+      need(
+        name === everyWorker || this.#addresses.has(name) || canonicalIp(name) !== undefined,
+        `the script on has ${name}`,
+      );
       return this.#addresses.get(name) ?? name;
     };
     for (const [, at = '', folder = ''] of line.matchAll(/\.\/on (\S+) --send (files-\d+)\//g)) {
@@ -160,15 +177,14 @@ class Replay {
       if (found !== undefined) this.#copied.set(address(at), found);
     }
     const [, through = '', role, next = ''] =
-      /\.\/on (\S+) '?\S+join-values\.sh( --worker)?'? \| \.\/on (\S+) \S+join\.sh/.exec(line) ??
-      [];
-    if (next !== '') this.#letJoin(address(through), address(next), role === undefined, moment);
-    this.#member = / grep -F (\S+)/.exec(line)?.[1] ?? this.#member;
-    for (const [, names = '', command = ''] of line.matchAll(
-      /\.\/on (?:--\w+ )*([^\s-]\S*) ('(?:[^']|'\\'')*'|"(?:[^"\\]|\\.)*"|\S+)/g,
-    )) {
-      for (const name of names.split(',')) this.#run(address(name), command, moment);
+      /\.\/on (\S+) '?\S+join-values\.sh( --worker)?'? \| \.\/on (?:--\w+ )*(\S+) \S+join\.sh/.exec(
+        line,
+      ) ?? [];
+    for (const name of next === '' ? [] : next.split(',')) {
+      this.#letJoin(address(through), address(name), role === undefined, moment);
     }
+    this.#changeMembers(line, need);
+    for (const { name, command } of remoteCommands(line)) this.#run(address(name), command, moment);
   }
 
   #letJoin(through: string, next: string, isMaster: boolean, moment: Moment): void {
@@ -186,6 +202,7 @@ class Replay {
     const at = installed(topology).site.hosts.find((each) => addressOf(each) === next);
     if (at !== undefined) this.#join(topology, at, this.#kubeadm.sans, isMaster);
     this.#programs.join(next, this.#kubeadm, isMaster, need);
+    if (isMaster) this.#programs.startKubeVip(next);
   }
 
   #certified(server: string, need: ReplayNeed): void {
@@ -215,17 +232,17 @@ class Replay {
       node.names = new Set([...node.names, ...names.split(',')]);
     }
     this.#changeServers(host, command, moment);
-    this.#changeMembers(command, need);
-    const named = (name: string | undefined): Node | undefined =>
+    this.#settings.run(host, command);
+    const named = (name: string | undefined): ReplayNode | undefined =>
       [...this.#nodes.values()].find((each) => each.name === name);
-    const drained = named(/ drain .* ([^\s']+)(?: &&|')/.exec(command)?.[1]);
+    const drained = named(/ drain .*=10m ([^\s';]+)/.exec(command)?.[1]);
     if (drained !== undefined) {
       need(drained.own === undefined || drained.runsApiServer, `${drained.name} follows its drain`);
       drained.isDrained = true;
     }
     const deleted = named(/ delete node (?:--ignore-not-found )?([^\s']+)/.exec(command)?.[1]);
     if (deleted !== undefined) deleted.isListed = false;
-    if (node !== undefined && /mv \S+kube-apiserver\.yaml \/root\/; sleep 30'/.test(command)) {
+    if (node !== undefined && command.includes(stopApiServer) && !command.includes(startMaster)) {
       node.runsApiServer = false;
     }
     if (command.includes('kubeadm reset')) {
@@ -237,10 +254,11 @@ class Replay {
     this.#programs.run(host, command, need);
   }
 
-  #changeMembers(command: string, need: ReplayNeed): void {
-    const [, added] = / member add .* --peer-urls (\S+?)"/.exec(command) ?? [];
+  #changeMembers(line: string, need: ReplayNeed): void {
+    this.#member = / grep -F "(https:\S+)"/.exec(line)?.[1] ?? this.#member;
+    const [, added] = / member add .* --peer-urls "(\S+)"/.exec(line) ?? [];
     if (added !== undefined) this.#programs.addMember(added, need);
-    if (command.includes(' member remove $id')) this.#programs.removeMember(this.#member);
+    if (line.includes(' member remove "$id"')) this.#programs.removeMember(this.#member);
   }
 
   /** Changes the API server in kubeconfigs. */
@@ -286,8 +304,6 @@ class Replay {
   }
 }
 
-const everyWorker = '"$workers"';
-
 /** Every `address:port` at which a design has the API. */
 function answeringAt(topology: Topology): ReadonlySet<string> {
   const { site } = installed(topology);
@@ -306,3 +322,6 @@ function answeringAt(topology: Topology): ReadonlySet<string> {
     ),
   ]);
 }
+
+const linesOf = (items: readonly PlanItem[]): string[] =>
+  items.flatMap((item) => ('commands' in item ? item.commands : []));

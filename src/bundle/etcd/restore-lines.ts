@@ -26,7 +26,6 @@ export const checkSnapshot: readonly string[] = [
  */
 export function restoreSnapshot(program: 'etcdctl' | 'etcdutl'): string[] {
   return [
-    'export PATH="$PATH:/usr/local/bin"',
     ...(program === 'etcdutl'
       ? comments('etcdctl 3.6 can no longer restore. It prints its help and reports success.')
       : []),

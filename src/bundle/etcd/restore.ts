@@ -1,6 +1,7 @@
-import { comments, script } from '../../format/shell.ts';
+import { comments } from '../../format/shell.ts';
 import type { Exporter } from '../exporter.ts';
 import { hostFile, pathsOn } from '../files.ts';
+import { hostScript } from '../install/host-script.ts';
 import { etcdEnvPath } from './etcd.ts';
 import { absentOnMembers, stackedMasters } from './member-hosts.ts';
 import { checkSnapshot, checkTime, restoreSnapshot, takeRestored } from './restore-lines.ts';
@@ -42,7 +43,7 @@ export const etcdRestoreExporter: Exporter = {
  * then start together.
  */
 function externalRestoreScript(header: string, program: 'etcdctl' | 'etcdutl'): string {
-  return script(
+  return hostScript(
     [
       header,
       'etcd-restore.sh SNAPSHOT TIME [--dry-run]: replaces this member’s data with a snapshot. Use it only ' +

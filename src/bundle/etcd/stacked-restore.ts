@@ -1,20 +1,10 @@
-import { assignment, comments, script } from '../../format/shell.ts';
+import { assignment, comments } from '../../format/shell.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
+import { hostScript } from '../install/host-script.ts';
+import { startMaster, stoppedManifests } from '../procedures/restart.ts';
 import { checkSnapshot, checkTime, restoreSnapshot, takeRestored } from './restore-lines.ts';
 
 const manifests = '/etc/kubernetes/manifests';
-const stopped = '/etc/kubernetes/stopped';
-
-/** Restarts etcd and kube-apiserver on a master after a restore. */
-export const startMaster = `mv ${stopped}/*.yaml ${manifests}/`;
-
-/** Stops kube-apiserver on a master. Does nothing if it is stopped. */
-export const stopApiServer = `mkdir -p ${stopped}; [ ! -e ${manifests}/kube-apiserver.yaml ] || mv ${manifests}/kube-apiserver.yaml ${stopped}/`;
-
-/** Waits up to two minutes until the stopped kube-apiserver of a master has ended. */
-export const apiServerHasEnded =
-  'n=0; until running=$(crictl ps --quiet --name "^kube-apiserver$") && [ -z "$running" ]; ' +
-  'do n=$((n + 1)); [ "$n" -lt 120 ] || exit 1; sleep 1; done';
 
 /** Lists running etcd and kube-apiserver containers. On a stopped master, the output is empty. */
 const stillRunning = 'crictl ps --quiet --name "^(etcd|kube-apiserver)$"';
@@ -27,7 +17,7 @@ export function stackedRestoreScript(header: string, masters: readonly SiteHost[
   const members = masters.flatMap(({ name, address }) =>
     address === undefined ? [] : `${name}=https://${urlHost(address)}:2380`,
   );
-  return script(
+  return hostScript(
     [
       header,
       'etcd-restore.sh SNAPSHOT TIME [--dry-run] [MASTER...]: stops etcd and kube-apiserver on this ' +
@@ -58,7 +48,7 @@ export function stackedRestoreScript(header: string, masters: readonly SiteHost[
       '    esac',
       'done',
       ...checkSnapshot,
-      `manifests=${manifests} stopped=${stopped} data=/var/lib/etcd`,
+      `manifests=${manifests} stopped=${stoppedManifests} data=/var/lib/etcd`,
       ...comments('Already moved if this is not the first attempt.'),
       'manifest=$manifests/etcd.yaml',
       '[ -e "$manifest" ] || manifest=$stopped/etcd.yaml',

@@ -1,17 +1,11 @@
 import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
-import {
-  changeKeys,
-  countSecrets,
-  restartApiServers,
-  rewriteSecrets,
-} from '../shell/encryption.ts';
-import { externalEtcdctl, onHost, stackedEtcdctl } from '../shell/remote.ts';
+import { restartApiServers } from '../procedures/restart.ts';
+import { changeKeys, rewriteSecrets, haveSameKeys } from '../shell/encryption.ts';
+import { onHost, retry, kubectl } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
-import { clusterEtcd } from '../kubernetes/etcd-access.ts';
-import { commands, say, type StepItem } from '../shell/step.ts';
+import { commands, say, reminder, type StepItem } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
-import { externalHosts } from './restore-step.ts';
 import type { MakeStep } from './step.ts';
 
 const usesKeys = ({ index }: ExportContext): boolean =>
@@ -26,9 +20,9 @@ export function firstKey(context: ExportContext, at: SiteHost): readonly string[
 export function keyItems(context: ExportContext): readonly StepItem[] {
   return usesKeys(context)
     ? [
-        say(
+        reminder(
           {
-            en: 'The commands also make the key that encrypts Secrets in etcd, in `{encryptionFile}`. Store a copy in a safe place, apart from the snapshots. Without the key, nobody can read the Secrets of a snapshot.',
+            en: 'The key that encrypts Secrets in etcd is in `{encryptionFile}` on the masters. Store a copy in a safe place, apart from the snapshots. Without the key, nobody can read the Secrets of a snapshot.',
           },
           { encryptionFile },
         ),
@@ -36,15 +30,8 @@ export function keyItems(context: ExportContext): readonly StepItem[] {
     : [];
 }
 
-/** Lists how many Secrets are stored with which encryption. */
-export function howSecretsAreStored(context: ExportContext): string {
-  const [first] = context.site.controlPlanes;
-  if (first === undefined) return '';
-  const [member] = clusterEtcd(context).placement === 'external' ? externalHosts(context) : [];
-  return member === undefined
-    ? onHost(first, `${stackedEtcdctl(first)} ${countSecrets}`)
-    : onHost(member, `${externalEtcdctl} ${countSecrets}`);
-}
+/** The keys before the change, for older snapshots. */
+const oldKeys = `${encryptionFile}.old`;
 
 export const changeKeyStep: MakeStep = (context) => {
   const masters = context.site.controlPlanes;
@@ -58,17 +45,29 @@ export const changeKeyStep: MakeStep = (context) => {
       say({
         en: 'The order matters: an API server that lacks a key cannot read the Secrets of the others. If a command fails, repair the cause, and run the block again before you go on. First, all masters learn to read with a new key:',
       }),
-      commands(...changeKeys(masters, 'add-key'), restart),
+      commands(
+        // Not in a second attempt, when the file has both keys.
+        onHost(first, `! { ${hasOneKey}; } || cp -p ${encryptionFile} ${oldKeys}`),
+        ...changeKeys(masters, 'add-key'),
+        restart,
+      ),
       say({ en: 'Then they write with the new key, and every Secret is written again:' }),
       commands(...changeKeys(masters, 'use-new-key'), restart, rewriteSecrets(first)),
-      say({
-        en: 'Remove the old key last. Older snapshots still need it, so keep the copy of the old file as long as you keep them.',
-      }),
+      say(
+        {
+          en: 'Remove the old key last. Older snapshots still need it, so copy `{oldKeys}` from {host} to a safe place, and keep it as long as you keep them.',
+        },
+        { oldKeys, host: first.name },
+      ),
       commands(...changeKeys(masters, 'remove-old-keys'), restart),
     ],
     check: [
-      say({ en: 'This number of Secrets can be read, so none needs the old key.' }),
-      commands(onHost(first, secretsReadable), howSecretsAreStored(context)),
+      say({ en: 'All masters have only the new key, and every Secret can be read with it.' }),
+      commands(
+        onHost(first, `ls ${oldKeys} && ! cmp -s ${oldKeys} ${encryptionFile} && ${hasOneKey}`),
+        haveSameKeys(masters),
+        retry(onHost(first, `${kubectl} get secrets --all-namespaces >/dev/null`)),
+      ),
     ],
     undo: [
       say(
@@ -81,6 +80,4 @@ export const changeKeyStep: MakeStep = (context) => {
   };
 };
 
-/** Fails if the API server cannot decrypt one of them. */
-const secretsReadable =
-  'KUBECONFIG=/etc/kubernetes/admin.conf kubectl get secrets --all-namespaces --no-headers | wc -l';
+const hasOneKey = `grep -c "name: key-" ${encryptionFile} | grep -x 1`;

@@ -1,25 +1,30 @@
-import { command } from '../../format/shell.ts';
 import { votersOf } from '../../design/graph/topology-index.ts';
+import type { VipEndpoint } from '../../design/model/topology.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
+import type { ExportContext } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
-import { urlHost, type SiteHost } from '../../design/site/site.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { loadBalancerSysctl } from '../load-balancer/listening.ts';
+import { copyVrrpPassword, addBalancer, heldAddresses } from '../procedures/balancers.ts';
+import { lostHost } from '../procedures/lost-host.ts';
+import { allApiServersReady } from '../procedures/restart.ts';
 import {
-  askLocalEtcd,
-  externalEtcdctl,
-  forgetKey,
-  installOn,
-  kubeadmFolder,
-  kubectl,
-  findMemberId,
-  onHost,
-  retry,
-  stackedEtcdctl,
-} from '../shell/remote.ts';
+  authorityFolder,
+  bringBackAuthority,
+  hasAuthority,
+  removeMember,
+  addMember,
+  etcdctlOf,
+  type RunningMember,
+} from '../shell/etcd-members.ts';
+import { deleteNode } from '../shell/nodes.ts';
+import { forgetKey, kubeadmFolder, onHost, retry } from '../shell/remote.ts';
 import { joinNode } from '../shell/join-node.ts';
 import { commands, say, type StepItem } from '../shell/step.ts';
 import { etcdOn } from './cluster-steps.ts';
 import { programItems } from './program-items.ts';
+import { mainExternal } from './restore-step.ts';
 import { isInstalled, type MakeStep } from './step.ts';
 import { chapters } from './chapters.ts';
 
@@ -33,68 +38,76 @@ function newHost(at: SiteHost): StepItem[] {
   ];
 }
 
-/**
- * After the installation, the keys are moved off the operator's computer, so they must be brought
- * back or created first.
- */
-export const bringBackKeys = say({
-  en: 'Copy `pki/out` back from where you stored it. It contains the etcd CA.',
-});
+/** Makes the certificates for an external etcd again, from the authority that it has. */
+export function certificateItems(context: ExportContext, member: SiteHost): StepItem[] {
+  const cluster = mainExternal(context)?.cluster;
+  if (cluster === undefined) return [];
+  const authority = authorityFolder(cluster);
+  return [
+    bringBackAuthority(authority),
+    commands(...hasAuthority(member, authority), 'sh pki/gen-certs.sh'),
+  ];
+}
+
+const vipsOn = ({ index }: ExportContext, { loadBalancer }: SiteHost): readonly VipEndpoint[] =>
+  index.vipsOf.get(loadBalancer?.id ?? '') ?? [];
 
 export const replaceMasterStep: MakeStep = (context, written) => {
   const masters = context.site.controlPlanes.filter((at) =>
     pathsOn(at, written).has(`${kubeadmFolder}/join.yaml`),
   );
-  const dead = masters.at(-1);
-  const other = masters[0];
-  if (dead === undefined || other === undefined || dead === other) return undefined;
+  const { items = [], lost, through } = lostHost(masters, '/etc/kubernetes/kubelet.conf') ?? {};
+  if (lost === undefined || through === undefined) return undefined;
   const { placement, cluster } = clusterEtcd(context);
   const stacked = placement === 'stacked';
   const tookQuorum =
     stacked && cluster !== undefined && votersOf(context.index, cluster).length === 2;
-  const etcdctl = stackedEtcdctl(other);
-  const join = joinNode({ at: dead, through: other, etcd: etcdOn(context, dead) });
+  // One master with a service is enough, because a roll back must not empty its data.
+  const hasService = masters.some((at) => etcdOn(context, at) === 'service');
+  const join = joinNode({
+    at: lost,
+    through,
+    etcd: hasService ? 'service' : stacked ? 'pod' : 'none',
+  });
+  const pod = (at: SiteHost): RunningMember => ({ at, name: at.name, runs: 'pod' });
+  const port = context.index.topology.cluster.apiServerPort;
   return {
     title: chapters.replaceMaster,
     when: { en: 'a master is lost' },
     run: [
+      ...(tookQuorum
+        ? [
+            say(
+              { en: 'With two etcd members, none can fail. First follow {quorumLost}.' },
+              { quorumLost: chapters.quorumLost },
+            ),
+          ]
+        : []),
+      ...(hasService && replaceMemberStep(context, written) !== undefined
+        ? [
+            say(
+              { en: 'If the host also had an etcd member, first follow {replaceMember}.' },
+              { replaceMember: chapters.replaceMember },
+            ),
+          ]
+        : []),
+      ...items,
       say(
-        {
-          en: 'In this example, {dead} has failed and {other} is running. Use the same steps for any other pair.',
-        },
-        { dead: dead.name, other: other.name },
+        stacked
+          ? {
+              en: 'First remove the failed master from the cluster. Until its etcd member is removed, no other member may fail. If you restored etcd without this member, it is already gone.',
+            }
+          : { en: 'First remove the failed master from the cluster:' },
       ),
-      tookQuorum
-        ? say(
-            {
-              en: 'With two etcd members, none can fail. First follow {quorumLost}. Then remove the failed node.',
-            },
-            { quorumLost: chapters.quorumLost },
-          )
-        : say(
-            stacked
-              ? {
-                  en: 'First remove the failed master from the cluster. Until its etcd member is removed, no other member may fail. If you restored etcd without this member, it is already gone.',
-                }
-              : { en: 'First remove the failed master from the cluster:' },
-          ),
-      commands(
-        onHost(other, `${kubectl} delete node --ignore-not-found ${dead.name}`),
-        ...(stacked && !tookQuorum
-          ? [
-              onHost(
-                other,
-                `${findMemberId(etcdctl, dead.name)} && { [ -z "$id" ] || ${etcdctl} member remove "$id"; }`,
-              ),
-            ]
-          : []),
-      ),
-      ...(stacked ? [] : [bringBackKeys, commands('sh pki/gen-certs.sh')]),
-      ...newHost(dead),
-      ...programItems(context, [dead]),
+      ...(stacked ? [removeMember(pod(through), pod(lost))] : []),
+      commands(retry(deleteNode(through, lost))),
+      ...(stacked ? [] : certificateItems(context, through)),
+      ...newHost(lost),
+      ...programItems(context, [lost]),
+      ...copyVrrpPassword(vipsOn(context, lost), lost, through),
       ...join.run,
     ],
-    check: join.check,
+    check: [commands(allApiServersReady([lost], port)), ...join.check],
     undo: join.undo,
   };
 };
@@ -103,92 +116,61 @@ export const replaceMasterStep: MakeStep = (context, written) => {
  * The member is removed before its successor is added (etcd FAQ). In the other order, the cluster
  * could not recover from a second failure.
  */
-export const replaceMemberStep: MakeStep = ({ site }) => {
-  const members = site.externalClusters
-    .map((each) => addressedMembers(each).filter(({ learner }) => !learner))
-    .find(({ length }) => length > 2);
-  const dead = members?.at(-1);
-  const other = members?.[0];
-  if (dead === undefined || other === undefined) return undefined;
-  const etcdctl = '/usr/local/bin/etcdctl';
-  const idOf = findMemberId(etcdctl, dead.name);
-  const peer = `https://${urlHost(dead.address)}:2380`;
+export const replaceMemberStep: MakeStep = (context) => {
+  const external = mainExternal(context);
+  const voters = external ? addressedMembers(external).filter(({ learner }) => !learner) : [];
+  const names = new Map(voters.map(({ at, name }) => [at, name]));
+  const facts = (at: SiteHost) => ({ member: names.get(at) ?? at.name });
+  const start = lostHost([...names.keys()], '/var/lib/etcd/member', facts);
+  if (start?.through === undefined || voters.length < 3) return undefined;
+  const member: RunningMember = { at: start.lost, name: { code: '"$member"' }, runs: 'service' };
+  const through: RunningMember = { at: start.through, name: '', runs: 'service' };
+  const { run, check, undo } = addMember({ member, through });
   return {
     title: chapters.replaceMember,
     when: { en: 'an etcd member is lost' },
     run: [
-      say(
-        {
-          en: 'In this example, {dead} has failed and {other} is running. Use the same steps for any other pair. Remove the failed member first, then add its replacement as a learner, which does not vote yet.',
-        },
-        { dead: dead.name, other: other.name },
-      ),
-      commands(
-        onHost(
-          other.at,
-          `${askLocalEtcd}; ${idOf} && { [ -z "$id" ] || ${etcdctl} member remove "$id"; }`,
-        ),
-        onHost(
-          other.at,
-          `${askLocalEtcd}; ${etcdctl} ${command('member', 'add', dead.name, '--learner', '--peer-urls', peer)}`,
-        ),
-      ),
-      bringBackKeys,
-      ...newHost(dead.at),
-      say(
-        {
-          en: 'Put the etcd programs on it, as in {externalEtcd}. `/var/lib/etcd` must be empty. It joins the existing cluster:',
-        },
-        { externalEtcd: chapters.externalEtcd },
-      ),
-      commands(
-        'sh pki/gen-certs.sh',
-        `sed -i 's/^ETCD_INITIAL_CLUSTER_STATE=new/ETCD_INITIAL_CLUSTER_STATE=existing/' ${dead.at.folder}/etc/etcd/etcd.env`,
-        ...installOn(dead.at),
-      ),
-      say({ en: 'When it has caught up, promote it:' }),
-      commands(
-        retry(onHost(other.at, `${askLocalEtcd}; ${idOf} && ${etcdctl} member promote "$id"`)),
-      ),
+      ...start.items,
+      say({ en: 'Remove the failed member first, so that the quorum does not count it:' }),
+      removeMember(through, member),
+      ...certificateItems(context, through.at),
+      ...newHost(member.at),
+      ...copyVrrpPassword(vipsOn(context, member.at), member.at, through.at),
+      ...run,
     ],
     check: [
-      commands(
-        onHost(other.at, `${externalEtcdctl} endpoint health --cluster`),
-        onHost(other.at, `${externalEtcdctl} member list -w table`),
-      ),
+      say({ en: 'The new member has started, and etcd is healthy.' }),
+      commands(onHost(member.at, `${etcdctlOf(member)} endpoint health`)),
+      ...check,
     ],
-    undo: [
-      say({
-        en: 'Remove the new member in the same way as the old one. Never restart a removed member with its old data.',
-      }),
-    ],
+    undo,
   };
 };
 
 /** Those on masters are replaced with them. */
-export const replaceLoadBalancerStep: MakeStep = ({ site }, written) => {
+export const replaceLoadBalancerStep: MakeStep = (context, written) => {
+  const { site, index } = context;
   const alone = site.loadBalancers.filter(
     (at) => isInstalled(at, written) && at.controlPlane === undefined,
   );
-  const dead = alone.at(-1);
-  if (dead === undefined) return undefined;
+  const start = lostHost(alone, loadBalancerSysctl);
+  const balancer = start?.lost.loadBalancer;
+  if (start === undefined || balancer === undefined) return undefined;
+  const { items, lost, through } = start;
+  const { run, check, undo } = addBalancer({
+    at: lost,
+    balancer,
+    vips: vipsOn(context, lost),
+    held: heldAddresses(index, site).filter(({ holders }) =>
+      holders.some((at) => alone.includes(at)),
+    ),
+    partner: through,
+  });
   return {
     title: chapters.replaceLoadBalancer,
     when: { en: 'a load balancer is lost' },
-    run: [
-      say({ en: 'In this example, {dead} has failed.' }, { dead: dead.name }),
-      ...newHost(dead),
-      say({ en: 'It needs only its files:' }),
-      commands(...installOn(dead)),
-    ],
-    check: [commands(onHost(dead, 'curl -fsS http://127.0.0.1:8404/alive && ip -br address'))],
-    undo: [
-      commands(
-        onHost(
-          dead,
-          `systemctl disable --now ${pathsOn(dead, written).has('/etc/keepalived/keepalived.conf') ? 'keepalived ' : ''}${dead.loadBalancer?.software ?? 'haproxy'}`,
-        ),
-      ),
-    ],
+    run: [...items, ...newHost(lost), say({ en: 'It needs only its files:' }), ...run],
+    check,
+    undo,
   };
 };

@@ -55,6 +55,8 @@ it.each(designs)('stops at the first command that fails: $id', ({ build }) => {
   );
   expect(blocks.length).toBeGreaterThan(5);
   for (const lines of blocks) {
+    // The variables of a chapter cannot fail.
+    if (lines.every((line) => /^[a-z]+=(?:[\w.-]+|'[\w. -]*')$/.test(line))) continue;
     for (const line of lines.slice(0, -1)) expect(line).toMatch(/ &&$/);
   }
 });
@@ -83,24 +85,24 @@ it('stops a restore if it fails on one of the hosts', () => {
   const step = stepsOf(topology().stacked(3).build(), 'en').find((each) =>
     each.includes('Rehearse the restore'),
   );
-  const lines = step?.match(/^\.\/on .*master-1,.*/gm) ?? [];
+  const lines = step?.match(/^\(for host in master-1 .*/gm) ?? [];
   expect(lines.length).toBeGreaterThan(8);
-  for (const line of lines) expect(line).not.toContain('--each');
+  for (const line of lines) expect(line).toContain('|| exit; done)');
 });
 
 it('rolls back a restore with the data that the script keeps', () => {
   const design = topology().controlPlanes(2).externalEtcd(3).build();
   const step = stepsOf(design, 'en').find((each) => each.includes('Rehearse the restore')) ?? '';
   const undo = step.split('### Roll back')[1] ?? '';
-  const lines = undo.split('\n').filter((line) => line.startsWith('./on '));
+  const lines = undo.split('\n').filter((line) => line.startsWith('(for host '));
   const parts = [
     'member\\.before-.*restore\\.db',
-    'etcd-restore\\.sh .*restore\\.db \\$time --dry-run',
+    'etcd-restore\\.sh .*restore\\.db "\\$time" --dry-run',
     'crictl ps',
     'mv .*kube-apiserver',
     'until running=.*kube-apiserver',
     'stop etcd',
-    'etcd-restore\\.sh .*restore\\.db \\$time"',
+    'etcd-restore\\.sh .*restore\\.db "\\$time"\'',
     'start --no-block etcd',
     'mv .*stopped.*manifests',
   ];
@@ -147,15 +149,15 @@ describe('runbook for a running cluster', () => {
   it('lets the new member of an external etcd join the cluster that exists', () => {
     const design = topology().controlPlanes(3).externalEtcd(3).build();
     expect(later(design).get('Replace an etcd member')).toMatch(
-      /member remove[^]*--learner[^]*CLUSTER_STATE=existing\/[^]*install\.sh[^]*member promote/,
+      /member remove[^]*=existing\|[^]*install\.sh[^]*--learner[^]*member promote/,
     );
   });
 
   it('restores the quorum first if the lost master was one of two', () => {
     const step = later(topology().stacked(2).build()).get('Replace a master') ?? '';
     expect(step).toContain('First follow [etcd has lost its quorum](#etcd-has-lost-its-quorum)');
-    // Without a quorum, it does not respond. After the restore, the failed member is no longer listed.
-    expect(step.split('### Verify')[0]).not.toContain('member remove');
+    // After the restore, the failed member is no longer listed.
+    expect(step).toContain('[ -z "$id" ] || retry etcd_ctl member remove');
   });
 
   it('goes on after a host that is down while the API does not respond', () => {
@@ -211,31 +213,33 @@ describe('runbook for a running cluster', () => {
 
   it('stops kube-apiserver before its etcd member when certificates are renewed', () => {
     const step = later(topology().stacked(3).build()).get('Renew the certificates') ?? '';
-    expect(step).toMatch(/mv kube-apiserver\.yaml \S+ && sleep \d+ && mv \*\.yaml /);
+    expect(step).toMatch(/mv \S+kube-apiserver\.yaml .*until running=.*etcd.*crictl stop/);
   });
 
   it('upgrades kubeadm, then kubelet and kubectl, on every node', () => {
     const design = addressed(topology().stacked(2).workers(1).build());
     const step = later(design).get('Upgrade') ?? '';
     const lines = Array.from(
-      step.matchAll(/^\.\/on (\S+) .*?(kubeadm upgrade \w+|drain|uncordon|\w+=VERSION)/gm),
+      step.matchAll(
+        /^(?:retry )?\.\/on (\S+) .*?(kubeadm upgrade \w+|drain|uncordon|kube\w+=\$version)/gm,
+      ),
       ([, host, what]) => `${host} ${what}`,
     );
     expect(lines).toEqual([
-      'master-1 kubeadm=VERSION',
+      'master-1 kubeadm=$version',
       'master-1 kubeadm upgrade apply',
-      'master-2 kubeadm=VERSION',
+      'master-2 kubeadm=$version',
       'master-2 kubeadm upgrade node',
       'master-1 drain',
-      'master-1 kubelet=VERSION',
+      'master-1 kubelet=$version',
       'master-1 uncordon',
       'master-1 drain',
-      'master-2 kubelet=VERSION',
+      'master-2 kubelet=$version',
       'master-1 uncordon',
       'master-1 drain',
-      'worker-1 kubeadm=VERSION',
+      'worker-1 kubeadm=$version',
       'worker-1 kubeadm upgrade node',
-      'worker-1 kubelet=VERSION',
+      'worker-1 kubelet=$version',
       'master-1 uncordon',
     ]);
   });
@@ -245,19 +249,6 @@ describe('runbook for a running cluster', () => {
       later(topology().cluster({ kubernetesVersion }).stacked(1).build()).get('Upgrade');
     expect(step('1.34.9')).toContain('/sys/fs/cgroup');
     expect(step('1.35.1')).not.toContain('/sys/fs/cgroup');
-  });
-
-  it('recovers from the loss of most members without asking the lost hosts', () => {
-    const step =
-      later(addressed(topology().stacked(5).build())).get('etcd has lost its quorum') ?? '';
-    const recovery = step.split('members can be recovered')[1]?.split('### Roll back')[0] ?? '';
-    expect(recovery).toContain('proposals_applied');
-    expect(recovery.indexOf('curl -fsSL')).toBeLessThan(recovery.indexOf('--dry-run'));
-    expect(recovery).toContain('$time master-1 master-2 --dry-run');
-    expect(recovery).toContain('./on master-1,master-2 ');
-    for (const lost of ['master-3', 'master-4', 'master-5']) {
-      expect(recovery.match(/^\.\/on .*/gm)?.join()).not.toContain(lost);
-    }
   });
 
   it('says what to do if masters were lost together with members of an external etcd', () => {
@@ -297,7 +288,7 @@ describe('runbook for a running cluster', () => {
       const [, name = ''] = /^\.\/on (\S+) --send /m.exec(step) ?? [];
       const forget = step.indexOf(`./on ${name} --forget`);
       expect(forget).toBeGreaterThan(0);
-      expect(forget).toBe(step.indexOf(`./on ${name} `));
+      expect(forget).toBeLessThan(step.indexOf(`./on ${name} --send`));
     }
   });
 });

@@ -1,5 +1,5 @@
 import { encryptionFile } from '../../design/site/api-server-settings.ts';
-import { kubeadmFolder, kubectl, onAll, onHost, retry, sendToEach, untilReady } from './remote.ts';
+import { kubeadmFolder, kubectl, onAll, onHost, retry, sendToEach } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
 /** Makes and changes {@link encryptionFile} on a master. */
@@ -30,10 +30,10 @@ export function changeKeys(
   ];
 }
 
-/** Restarts one kube-apiserver after the other. Each finishes its requests first. */
-export function restartApiServers(masters: readonly SiteHost[], port: number): string {
-  const stop = 'crictl stop --timeout 90 $(crictl ps --quiet --name "^kube-apiserver$")';
-  return onAll(masters, `${stop} && ${untilReady(port)}`);
+/** Fails unless all masters have the same file with keys. */
+export function haveSameKeys(masters: readonly SiteHost[]): string {
+  const sums = `sums=$(${onAll(masters, `sha256sum ${encryptionFile}`)})`;
+  return `${sums} && [ "$(echo "$sums" | grep -Eo '[0-9a-f]{64}' | sort -u | wc -l)" -eq 1 ]`;
 }
 
 /**
@@ -52,3 +52,6 @@ export const countSecrets =
 
 /** Like {@link countSecrets}, but fails if one is encrypted. */
 export const noneEncrypted = `${countSecrets} | awk "{ print } /enc/ { found = 1 } END { exit found }"`;
+
+/** Like {@link countSecrets}, but fails if one is not encrypted. */
+export const allEncrypted = `${countSecrets} | awk "{ print } !/enc/ { found = 1 } END { exit found }"`;

@@ -1,16 +1,8 @@
-import { resetNode, untilNodesReady } from './nodes.ts';
+import { withEtcd, untilStarted, removeMember, type RunningMember } from './etcd-members.ts';
+import { resetNode, untilNodesReady, deleteNode } from './nodes.ts';
 import { learnerWarnings } from './programs.ts';
-import {
-  joinThrough,
-  kubectl,
-  findMemberId,
-  onHost,
-  retry,
-  stackedEtcdctl,
-  installTogether,
-  together,
-} from './remote.ts';
-import { urlHost, type SiteHost } from '../../design/site/site.ts';
+import { joinThrough, kubectl, onHost, installTogether, together } from './remote.ts';
+import type { SiteHost } from '../../design/site/site.ts';
 import { commands, type StepCommands, type StepText } from './step.ts';
 
 export interface Join {
@@ -31,12 +23,8 @@ export function joinNode({
   folder,
 }: Join): Record<'run' | 'check' | 'undo', (StepText | StepCommands)[]> {
   const role = at.controlPlane === undefined ? 'worker' : 'master';
-  const etcdctl = stackedEtcdctl(through);
   const masters = `${kubectl} get nodes -l node-role.kubernetes.io/control-plane -o name`;
-  const votes = `${etcdctl} member list | grep ", started, ${at.name}, .*, false$"`;
-  // A member that never started has no name yet.
-  const peerUrl = `https://${urlHost(at.address ?? at.name)}:2380`;
-  const leaves = `${findMemberId(etcdctl, peerUrl)} && { [ -z "$id" ] || ${etcdctl} member remove "$id"; }`;
+  const pod = (host: SiteHost): RunningMember => ({ at: host, name: host.name, runs: 'pod' });
   return {
     run: [
       ...(etcd === 'pod' ? [{ text: learnerWarnings }] : []),
@@ -46,15 +34,12 @@ export function joinNode({
       commands(
         untilNodesReady(through, [at]),
         ...(role === 'master' ? [onHost(through, `${masters} | grep -x node/${at.name}`)] : []),
-        ...(etcd === 'pod' ? [retry(onHost(through, votes))] : []),
       ),
+      ...(etcd === 'pod' ? [withEtcd(pod(through), untilStarted(pod(at)))] : []),
     ],
     undo: [
-      commands(
-        resetNode(at, etcd === 'service'),
-        onHost(through, `${kubectl} delete node --ignore-not-found ${at.name}`),
-        ...(etcd === 'pod' ? [onHost(through, leaves)] : []),
-      ),
+      commands(resetNode(at, etcd === 'service'), deleteNode(through, at)),
+      ...(etcd === 'pod' ? [removeMember(pod(through), pod(at))] : []),
     ],
   };
 }

@@ -1,8 +1,4 @@
-import { command, sh } from '../../format/shell.ts';
-import { isTree } from '../../design/model/kubeadm-fields.ts';
-import { plainPath } from '../../design/site/extra-volumes.ts';
-import { downloading } from './downloading.ts';
-import { dnfInstall, withEditedSource } from './package-source.ts';
+import { sh } from '../../format/shell.ts';
 import { kubectl, onHost, retry } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
@@ -16,10 +12,28 @@ export function drain(node: string): string {
   return `${kubectl} drain --ignore-daemonsets --delete-emptydir-data --timeout=10m ${node}`;
 }
 
+/** Takes a node off the list of the cluster, unless it is gone already. */
+export function deleteNode(master: SiteHost, { name }: SiteHost): string {
+  return onHost(master, `${kubectl} delete node --ignore-not-found ${name}`);
+}
+
+const listed = (nodes: readonly SiteHost[]): string =>
+  `nodes=$(${kubectl} get nodes --ignore-not-found -o name ${nodes.map(({ name }) => name).join(' ')})`;
+
+/** Like {@link deleteNode}, but only after the pods of the node run elsewhere. */
+export function drainAndDelete(master: SiteHost, at: SiteHost): string {
+  const empty = onHost(master, `${listed([at])} && { [ -z "$nodes" ] || ${drain(at.name)}; }`);
+  return `${empty} && ${deleteNode(master, at)}`;
+}
+
+/** Fails while the cluster lists one of the nodes. */
+export function areNoNodes(master: SiteHost, nodes: readonly SiteHost[]): string {
+  return retry(onHost(master, `${listed(nodes)} && echo "$nodes" && [ -z "$nodes" ]`));
+}
+
 /** Removes a worker only after its pods run elsewhere. */
 export function removeWorker(master: SiteHost, at: SiteHost): string {
-  const leave = onHost(master, `${drain(at.name)} && ${kubectl} delete node ${at.name}`);
-  return `${leave} && ${resetNode(at, at.etcd !== undefined)}`;
+  return `${drainAndDelete(master, at)} && ${resetNode(at, at.etcd !== undefined)}`;
 }
 
 /**
@@ -53,77 +67,13 @@ export function onEveryWorker(master: SiteHost, remote: string): string {
 }
 
 /** A Kubernetes version as the package repositories name it. */
-export interface KubernetesPackages {
+export function packagesOf(release: string): {
   /** The part of the repository's address: major and minor version. */
   readonly minor: string;
   /** The packages of this version, as a pattern. */
   readonly version: string;
-  /** Whether the hosts download them through a proxy. */
-  readonly proxied?: boolean;
-}
-
-export function packagesOf(release: string): KubernetesPackages {
+} {
   const [major, middle, patch] = release.split('.');
   const minor = `${major}.${middle}`;
   return { minor, version: patch === undefined ? `${minor}.*` : `${release}-*` };
-}
-
-function install(
-  at: SiteHost,
-  { minor, version, proxied = false }: KubernetesPackages,
-  ...programs: readonly string[]
-): string {
-  const named = (joint: string): string[] => programs.map((name) => `${name}${joint}${version}`);
-  const get = withEditedSource(`s#/v1\\.[0-9]+/#/v${minor}/#`, {
-    apt: `apt-get update && ${command('apt-get', 'install', '-y', '--allow-change-held-packages', ...named('='))}`,
-    dnf: `${dnfInstall} --refresh ${named('-').map(sh).join(' ')}`,
-  });
-  return onHost(at, downloading(get, proxied));
-}
-
-/**
- * Returns `--patches` with the folder that an import kept. Without it, kubeadm writes manifests that
- * lack the patches.
- */
-export function patchesFlag({ host }: SiteHost): string {
-  const folder = Object.values(host.kubeadm ?? {})
-    .map(({ patches }) => (isTree(patches) ? patches['directory'] : undefined))
-    .find((each) => typeof each === 'string' && plainPath.test(each));
-  return folder === undefined ? '' : ` --patches ${String(folder)}`;
-}
-
-/** Upgrades the control plane, one master after the other. */
-export function upgradeMasters(
-  masters: readonly SiteHost[],
-  packages: KubernetesPackages,
-): readonly string[] {
-  return masters.flatMap((at, place) => [
-    install(at, packages, 'kubeadm'),
-    onHost(
-      at,
-      place === 0
-        ? `kubeadm upgrade apply --yes${patchesFlag(at)} "$(kubeadm version -o short)"`
-        : `kubeadm upgrade node${patchesFlag(at)}`,
-    ),
-  ]);
-}
-
-/** Upgrades the kubelets of nodes whose control plane is upgraded already, one after the other. */
-export function upgradeKubelets(
-  master: SiteHost,
-  nodes: readonly SiteHost[],
-  packages: KubernetesPackages,
-): readonly string[] {
-  return nodes.flatMap((at) => [
-    onHost(master, drain(at.name)),
-    ...(at.controlPlane === undefined
-      ? [install(at, packages, 'kubeadm'), onHost(at, `kubeadm upgrade node${patchesFlag(at)}`)]
-      : []),
-    install(at, packages, 'kubelet', 'kubectl'),
-    onHost(at, 'systemctl daemon-reload && systemctl restart kubelet'),
-    onHost(
-      master,
-      `${kubectl} wait --for=condition=Ready --timeout=10m node/${at.name} && ${kubectl} uncordon ${at.name}`,
-    ),
-  ]);
 }

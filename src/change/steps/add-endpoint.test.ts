@@ -20,7 +20,9 @@ it('has the new endpoint working before the old one is removed', () => {
   );
   expect(places).not.toContain(-1);
   expect(places.toSorted((a, b) => a - b)).toEqual(places);
-  expect(steps('add-endpoint')[0]?.run.match(/kube-vip\.yaml \S+manifests/g)).toHaveLength(3);
+  expect(steps('add-endpoint')[0]?.run).toMatch(
+    /master-1,master-2,master-3 'cp \S+kube-vip\.yaml \S+manifests/,
+  );
   expect(plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
 });
 
@@ -42,7 +44,7 @@ it('gives the page about an external load balancer to the network team, and leav
   expect(there.steps('add-endpoint')[0]?.run).toContain('`files-1/network-team.md`');
   expect(there.plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
   const back = planned(behind('external'), behind('vip'));
-  expect(back.steps('remove-endpoint')[0]?.run).toContain('ask the network team to remove');
+  expect(back.steps('remove-endpoint')[0]?.run).toContain('Ask the network team to remove');
   expect(back.plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
 });
 

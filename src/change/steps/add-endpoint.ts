@@ -1,15 +1,20 @@
-import { commands, say } from '../../bundle/shell/step.ts';
-import { command } from '../../format/shell.ts';
+import { kubeVipManifest } from '../../bundle/kubernetes/kube-vip.ts';
+import { untilHeldBy } from '../../bundle/procedures/balancers.ts';
+import { onAll } from '../../bundle/shell/remote.ts';
+import { say, commands } from '../../bundle/shell/step.ts';
+import { endpointPort } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import { canonicalIp } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
 import type { OutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { KubeVipEndpoint, Topology } from '../../design/model/topology.ts';
-import { kubeadmFolder, onHost, retry } from '../../bundle/shell/remote.ts';
-import { buildSite, urlHost } from '../../design/site/site.ts';
-import type { PlanDraft } from '../draft.ts';
+import { dnsNameOrIp } from '../../design/site/api-endpoint.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { PlanDraft } from '../draft.ts';
 import { withArrivals } from '../evolve.ts';
-
-export const kubeVipManifest = '/etc/kubernetes/manifests/kube-vip.yaml';
+import { livingMaster } from '../hosts.ts';
+import { apiStillResponds, untilResponds, serverOf } from './api-responds.ts';
+import { holderHosts, startEndpoint, stopEndpoint } from './endpoint-programs.ts';
 
 /**
  * Adds an API endpoint next to the existing one. VIPs of keepalived need no step, because the
@@ -22,91 +27,36 @@ export function planAddEndpoint(
 ): void {
   const after = withArrivals(draft.now, draft.goal, [endpoint.id]);
   const title = message({ en: 'Add {name} next to the current endpoint' }, { name: endpoint.name });
-  if (endpoint.kind === 'external-lb') {
-    draft.add({
-      kind: 'add-endpoint',
-      title,
-      hosts: [],
-      after,
-      run: [
-        say(
-          {
-            en: 'Give `{folder}network-team.md` to the network team. It has the settings of the load balancer. No client uses it yet.',
-          },
-          { folder: draft.folderOf(files) },
-        ),
-      ],
-      check: [say({ en: 'Every master is a healthy pool member.' })],
-      undo: [say({ en: 'Ask the network team to remove the virtual server and its pool.' })],
-    });
-    return;
-  }
-  if (endpoint.kind === 'cloud-lb' && endpoint.provider === 'other') {
-    draft.add({
-      kind: 'add-endpoint',
-      title,
-      hosts: [],
-      after,
-      run: [
-        say(
-          {
-            en: 'The bundle has no files for this load balancer. Configure it to forward TCP {port} to port {target} on every master, with the health check HTTPS /readyz. No client uses it yet.',
-          },
-          { port: endpoint.port, target: after.cluster.apiServerPort },
-        ),
-      ],
-      check: [say({ en: 'Every master is a healthy target.' })],
-      undo: [say({ en: 'Remove the masters from the load balancer.' })],
-    });
-    return;
-  }
-  if (endpoint.kind === 'cloud-lb') {
-    draft.add({
-      kind: 'add-endpoint',
-      title,
-      hosts: [],
-      after,
-      run: [
-        say(
-          {
-            en: '`{folder}cloud/` contains the load balancer’s Terraform files and a README that explains the values Terraform asks for. No client uses the load balancer yet.',
-          },
-          { folder: draft.folderOf(files) },
-        ),
-      ],
-      check: [say({ en: 'Every master is a healthy target.' })],
-      undo: [say({ en: '`terraform destroy` in the same folder.' })],
-    });
-    return;
-  }
-  const site = buildSite(indexTopology(after));
-  const ready = `https://${urlHost(endpoint.address)}:${after.cluster.apiServerPort}/readyz`;
-  const ask = command('curl', '-fks', ready);
-  const members = new Set(endpoint.members);
-  const masters = site.controlPlanes.filter(({ controlPlane }) =>
-    members.has(controlPlane?.id ?? ''),
-  );
-  if (masters.length === 0) {
+  const holders = holderHosts(draft, after, endpoint.id);
+  if (endpoint.kind === 'kube-vip' && holders.length === 0) {
     draft.adoptUnplannedChanges(after);
     return;
   }
+  const master = livingMaster(draft);
+  const host = dnsNameOrIp(endpoint.address);
+  const port = endpointPort(indexTopology(after), endpoint);
+  const address = canonicalIp(endpoint.address);
+  // join.sh has started kube-vip there.
+  const hasJoined = (at: SiteHost): boolean =>
+    draft.steps.some(({ kind, hosts }) => kind === 'add-master' && hosts.includes(at.host.id));
   draft.add({
     kind: 'add-endpoint',
     title,
-    hosts: masters.map(({ host }) => host.id),
+    hosts: holders.map((at) => at.host.id),
     after,
-    run: [
-      commands(
-        ...masters.map((at) => onHost(at, `cp ${kubeadmFolder}/kube-vip.yaml ${kubeVipManifest}`)),
-      ),
-    ],
-    check: [
-      say({ en: 'Only one master shows the VIP.' }),
-      commands(
-        ...masters.slice(0, 1).map((at) => retry(onHost(at, `${ask} && echo`))),
-        ...masters.map((at) => onHost(at, 'ip -br address')),
-      ),
-    ],
-    undo: [commands(...masters.map((at) => onHost(at, `rm ${kubeVipManifest}`)))],
+    ...(holders.every(hasJoined) && { looks: true }),
+    run: startEndpoint(draft, after, endpoint, draft.folderOf(files)),
+    check:
+      master === undefined || host === undefined
+        ? apiStillResponds(draft)
+        : [
+            say({ en: 'The API responds at the new endpoint.' }),
+            commands(
+              ...(holders.length > 0 ? [onAll(holders, `ls ${kubeVipManifest}`)] : []),
+              ...(address && holders.length > 0 ? [untilHeldBy(1, { address, holders })] : []),
+              untilResponds(master, serverOf({ host, port })),
+            ),
+          ],
+    undo: stopEndpoint(draft, after, endpoint),
   });
 }

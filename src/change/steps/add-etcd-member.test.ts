@@ -8,13 +8,14 @@ it('joins the existing cluster as a learner that is promoted later', () => {
     'Add etcd member etcd-5',
   ]);
   const run = steps[0]?.run ?? '';
-  const order = ['STATE=existing', 'install.sh', 'member add etcd-4 --learner', 'member promote'];
+  const order = ['=existing', 'install.sh', 'member add etcd-4 --learner', 'member promote'];
   expect(order.map((word) => run.indexOf(word)).toSorted((a, b) => a - b)).toEqual(
     order.map((word) => run.indexOf(word)),
   );
   // The member list of that moment: etcd compares it with its own.
-  expect(run).toContain('etcd-4=https://10.0.0.34:2380|');
-  expect(steps[1]?.run).toContain('etcd-4=https://10.0.0.34:2380,etcd-5=https://10.0.0.35:2380|');
+  expect(run).toMatch(/member list[^]*name=etcd-4 && peers=.*\$name=https:\/\/10\.0\.0\.34:2380"/);
+  // A restore builds the new cluster from this file, so it must have all members again.
+  expect(run).toMatch(/member promote[^]*mv \S+etcd\.env\.final[^]*cat >\/etc\/etcd\/etcd\.env/);
 });
 
 it('opens the firewalls between members on masters and on separate hosts', () => {
@@ -32,6 +33,6 @@ it('adds the member only after its host has all programs and files', () => {
   const found = order.map((words) => step?.run.indexOf(words) ?? -1);
   expect(found).toEqual(found.toSorted((a, b) => a - b));
   // Pasted again, the block goes on with the member that is there.
-  expect(step?.run).toContain('{ [ -n "$id" ] || retry ./on');
-  expect(step?.undo).toContain('{ [ -z "$id" ] || ./on');
+  expect(step?.run).toContain('{ [ -n "$id" ] || retry etcd_ctl member add');
+  expect(step?.undo).toContain('{ [ -z "$id" ] || retry etcd_ctl member remove');
 });

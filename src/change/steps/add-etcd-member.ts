@@ -1,18 +1,19 @@
+import { copyVrrpPassword } from '../../bundle/procedures/balancers.ts';
+import { addMember, withEtcd } from '../../bundle/shell/etcd-members.ts';
 import { commands, say } from '../../bundle/shell/step.ts';
-import { command } from '../../format/shell.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
 import type { EtcdMember, Topology } from '../../design/model/topology.ts';
-import { onHost } from '../../bundle/shell/remote.ts';
-import { buildSite, type SiteHost } from '../../design/site/site.ts';
+import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
-import { etcdTalk, healthOf, membersNow, peerOf } from '../etcd-session.ts';
 import { withArrivals } from '../evolve.ts';
-import { mainCluster } from '../same-things.ts';
+import { missing } from '../hosts.ts';
+import { livingMember, runningMember, untilHealthyIn } from '../members.ts';
+import { partnerIn } from './add-load-balancer.ts';
 import { admit, areFiltered } from './firewall-rules.ts';
-import { installLine } from './install-files.ts';
 import { forgetKeyItems } from './forget-key.ts';
+import { withPreparation } from './install-files.ts';
 
 /**
  * Adds an etcd member on its own host. It first joins as a learner and copies the data, so the
@@ -20,76 +21,48 @@ import { forgetKeyItems } from './forget-key.ts';
  * @param files the design whose files the host gets
  */
 export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: Topology): void {
-  const after = withArrivals(draft.now, draft.goal, [member.id]);
-  const talk = etcdTalk(draft);
-  const cluster = mainCluster(draft.now);
+  // install.sh also starts the load balancer of the host.
+  const balancers = missing(draft, 'load-balancer').filter(({ host }) => host === member.host);
+  const after = withArrivals(
+    draft.now,
+    draft.goal,
+    [member, ...balancers].map(({ id }) => id),
+  );
+  const vips = balancers.flatMap(({ id }) => indexTopology(after).vipsOf.get(id) ?? []);
+  const through = livingMember(draft);
   const isLearner =
     draft.goal.etcdClusters
       .flatMap(({ members }) => members)
       .find(({ component }) => component === member.id)?.learner === true;
-  const site = buildSite(indexTopology(after));
-  const at = site.hostById.get(member.host);
-  if (talk === undefined || cluster === undefined || at === undefined) {
+  const coming = runningMember(draft, member, draft.siteOf(after));
+  if (through === undefined || coming === undefined) {
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const peer = peerOf(draft, member, site);
-  const peers = [...membersNow(draft, cluster).map((each) => peerOf(draft, each)), peer];
-  const folder = draft.folderOf(files);
-  const environment = `${folder}${at.folder}/etc/etcd/etcd.env`;
-  const initial = peers.map(({ name, url }) => `${name}=${url}`).join(',');
+  const { at, name } = coming;
+  const { run, check, undo } = addMember({
+    member: coming,
+    through,
+    isLearner,
+    folder: draft.folderOf(files),
+    whenInstalled: [...openTo(draft, at), ...openFrom(draft, at)],
+  });
   draft.add({
     kind: 'add-etcd-member',
-    title: message({ en: 'Add etcd member {name}' }, { name: peer.name }),
+    title: message({ en: 'Add etcd member {name}' }, { name }),
     hosts: [member.host],
     after,
     run: [
-      say(
-        {
-          en: '{host} needs the etcd programs in `/usr/local/bin`, in the same minor version as on the other members. `/var/lib/etcd` must be empty.',
-        },
-        { host: at.name },
-      ),
       ...forgetKeyItems(draft, at),
-      // If the installation stops, etcd does not have the member yet. Until then, it does not start.
-      commands(
-        command(
-          'sed',
-          '-i',
-          '-e',
-          `s|^ETCD_INITIAL_CLUSTER=.*|ETCD_INITIAL_CLUSTER=${initial}|`,
-          '-e',
-          's|^ETCD_INITIAL_CLUSTER_STATE=.*|ETCD_INITIAL_CLUSTER_STATE=existing|',
-          environment,
-        ),
-        installLine(at, folder),
-      ),
-      ...openTo(draft, at),
-      ...openFrom(draft, at),
-      say({ en: 'It joins as a learner, which copies the data but does not vote yet:' }),
-      talk.block(
-        talk.find(peer),
-        `{ [ -n "$id" ] || ${talk.insist(command('member', 'add', peer.name, '--learner', '--peer-urls', peer.url))}; }`,
-        onHost(at, 'systemctl start --no-block etcd'),
-      ),
-      ...(isLearner
-        ? []
-        : [
-            say({ en: 'Promote it when it has caught up:' }),
-            talk.block(talk.find(peer), talk.insist('member promote $id')),
-          ]),
+      ...copyVrrpPassword(vips, at, partnerIn(draft, vips)),
+      ...withPreparation(draft, at, files, run),
     ],
     check: [
-      say({ en: 'All members are healthy and started, and the new one is no longer a learner.' }),
-      healthOf(talk, 'member list -w table'),
+      say({ en: 'The new member has started, and etcd is healthy.' }),
+      ...check,
+      withEtcd(through, untilHealthyIn(draft, after)),
     ],
-    undo: [
-      talk.block(
-        talk.find(peer),
-        `{ [ -z "$id" ] || ${talk.ask('member remove $id')}; }`,
-        onHost(at, 'systemctl disable --now etcd etcd-backup.timer; rm -rf /var/lib/etcd/member'),
-      ),
-    ],
+    undo,
   });
 }
 

@@ -8,7 +8,7 @@ it('joins through a running master, with a local etcd member', () => {
   expect(step?.run).toContain('join-values.sh | ./on master-2 /etc/kubernetes/kubeadm/join.sh');
   expect(step?.run).toContain('until the new etcd member has caught up');
   expect(step?.undo).toMatch(
-    /kubeadm reset -f[^]*grep -F ", https:\/\/10\.0\.0\.22:2380, "[^]*member remove/,
+    /kubeadm reset -f[^]*grep -F "https:\/\/10\.0\.0\.22:2380"[^]*member remove/,
   );
 });
 

@@ -1,11 +1,9 @@
 import { commands, say } from '../../bundle/shell/step.ts';
-import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology, Worker } from '../../design/model/topology.ts';
 import { untilNodesReady } from '../../bundle/shell/nodes.ts';
 import { joinNode } from '../../bundle/shell/join-node.ts';
 import { installPrograms } from '../../bundle/shell/programs.ts';
-import { buildSite } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withArrivals } from '../evolve.ts';
 import { hasEtcdService, livingMaster } from '../hosts.ts';
@@ -19,7 +17,7 @@ export function planAddWorkers(
 ): void {
   const ids = workers.map(({ id }) => id);
   const after = withArrivals(draft.now, draft.goal, ids);
-  const site = buildSite(indexTopology(after));
+  const site = draft.siteOf(after);
   const through = livingMaster(draft);
   const hosts = [...new Set(workers.map(({ host }) => host))].flatMap((host) => {
     const at = site.hostById.get(host);

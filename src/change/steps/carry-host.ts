@@ -1,12 +1,17 @@
-import { commands, say } from '../../bundle/shell/step.ts';
+import { withEtcd } from '../../bundle/shell/etcd-members.ts';
+import { commands, say, byHand } from '../../bundle/shell/step.ts';
 import { message, type Message } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { drain, untilNodesReady } from '../../bundle/shell/nodes.ts';
-import { kubectl, onHost } from '../../bundle/shell/remote.ts';
+import { kubectl, onHost, retry, onAll } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMaster } from '../hosts.ts';
-import { etcdTalk } from '../etcd-session.ts';
+import { livingMember, untilHealthyIn } from '../members.ts';
+
+const bootId = '/proc/sys/kernel/random/boot_id';
+const bootBefore = '/root/boot-before-move';
+const hasRestarted = `ls ${bootBefore} && ! grep -F "$(cat ${bootId})" ${bootBefore}`;
 
 /**
  * Moves hosts to other racks or zones. Name, address and disks stay the same. The step has either
@@ -28,7 +33,7 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
   }
   const isNode = components.some(({ kind }) => kind === 'control-plane' || kind === 'worker');
   const node = isNode ? livingMaster(draft, ids) : undefined;
-  const talk = etcdTalk(draft, ids);
+  const member = livingMember(draft, ids);
   draft.add({
     kind: 'carry-host',
     title: titleOf(draft, hosts, first),
@@ -37,20 +42,29 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
     away: hosts.map(({ id }) => [id]),
     run: [
       say({
-        en: 'The host keeps its name, address and disks, so this is the same host. It shuts down, you move it and start it again, and the commands continue when it responds. If you use new hardware instead, give it another name and address in the design. It is then added before this one is removed.',
+        en: 'The host keeps its name, address and disks, so this is the same host. If you use new hardware instead, give it another name and address in the design. It is then added before this one is removed.',
       }),
-      commands(
-        ...machines.flatMap((at) => [
+      ...machines.flatMap((at) => [
+        commands(
           ...(node === undefined ? [] : [onHost(node, drain(at.name))]),
-          onHost(at, 'systemctl poweroff'),
-          `sleep 60; until ${onHost(at, 'uptime')}; do sleep 10; done`,
-          ...(node === undefined ? [] : [onHost(node, `${kubectl} uncordon ${at.name}`)]),
-        ]),
-      ),
+          // With a delay, so that the connection ends in order.
+          onHost(
+            at,
+            `cat ${bootId} >${bootBefore} && systemd-run --on-active=3 systemctl poweroff`,
+          ),
+        ),
+        byHand(
+          { en: 'When {host} is off, move it, and start it again.' },
+          { host: at.name },
+          commands(onHost(at, hasRestarted)),
+        ),
+        ...(node ? [commands(retry(onHost(node, `${kubectl} uncordon ${at.name}`)))] : []),
+      ]),
     ],
     check: [
       say({ en: 'It is back, and everything on it is healthy. Then move the next host.' }),
-      ...(talk === undefined ? [] : [talk.block(talk.insist('endpoint health --cluster'))]),
+      commands(onAll(machines, hasRestarted)),
+      ...(member === undefined ? [] : [withEtcd(member, untilHealthyIn(draft))]),
       ...(node === undefined ? [] : [commands(untilNodesReady(node, machines))]),
     ],
     undo: [say({ en: 'Move it back to where it was.' })],

@@ -22,7 +22,7 @@ it('gives every API server the key before one encrypts with it', () => {
   ]);
   expect(steps('prepare-keys')[0]?.run).toContain('encryption.sh prepare');
   const run = steps('encrypt-secrets')[0]?.run ?? '';
-  const order = ['encryption.sh encrypt', 'crictl stop', 'kubectl replace'].map((each) =>
+  const order = ['encryption.sh encrypt', 'kubernetes/stopped', 'kubectl replace'].map((each) =>
     run.indexOf(each),
   );
   expect(order).toEqual(order.toSorted((a, b) => a - b));
@@ -34,7 +34,7 @@ it('writes Secrets in plain text before the API servers lose the key', () => {
   expect(titles.slice(1)).toEqual(['Store Secrets without encryption', install, restart]);
   const run = steps('decrypt-secrets')[0]?.run ?? '';
   expect(run.indexOf('encryption.sh decrypt')).toBeLessThan(run.indexOf('kubectl replace'));
-  expect(run).toContain('exit found');
+  expect(steps('decrypt-secrets')[0]?.check).toContain('exit found');
 });
 
 it('keeps Secrets readable when the key moves to another file', () => {

@@ -1,20 +1,22 @@
-import { commands, say } from '../../bundle/shell/step.ts';
+import { restartApiServers } from '../../bundle/procedures/restart.ts';
+import { withEtcd, etcdctlOf } from '../../bundle/shell/etcd-members.ts';
+import { commands, say, byHand, reminder } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
 import {
   changeKeys,
-  countSecrets,
   noneEncrypted,
-  restartApiServers,
   rewriteSecrets,
+  haveSameKeys,
+  allEncrypted,
 } from '../../bundle/shell/encryption.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
-import { etcdTalk } from '../etcd-session.ts';
 import { livingMasters } from '../hosts.ts';
+import { livingMember } from '../members.ts';
 
 /** The file with the keys before and after a change. Undefined if Secrets are not encrypted. */
 export interface KeyChange {
@@ -46,7 +48,7 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
       ...(isOwn
         ? []
         : [
-            say(
+            byHand(
               {
                 en: 'In `{from}` on every master, make `identity: {}` the first provider, and keep the others below. Then run this:',
               },
@@ -58,12 +60,11 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
         restartApiServers(masters, port),
         rewriteSecrets(first),
       ),
-      say({
-        en: 'This must find no encrypted Secret. Otherwise it fails: do not go on, but run the commands above again.',
-      }),
+    ],
+    check: [
+      say({ en: 'No Secret is encrypted. Otherwise do not go on, but run the step again.' }),
       ...asked(draft, noneEncrypted),
     ],
-    check: [say({ en: 'Every Secret is listed as `k8s`.' }), ...asked(draft, countSecrets)],
     undo: [
       say({ en: 'Make the encryption provider the first one again, and write all Secrets again.' }),
       commands(
@@ -89,10 +90,7 @@ export function prepareKeys(draft: PlanDraft, { to }: KeyChange): void {
       }),
       commands(...changeKeys(masters, 'prepare')),
     ],
-    check: [
-      say({ en: 'The file is the same on every master.' }),
-      commands(...masters.map((at) => onHost(at, `sha256sum ${encryptionFile}`))),
-    ],
+    check: [say({ en: 'The file is the same on every master.' }), commands(haveSameKeys(masters))],
     undo: [say({ en: 'Nothing uses the key yet, so it can stay.' })],
   });
 }
@@ -117,14 +115,14 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
         ...(isOwn ? [...changeKeys(masters, 'encrypt'), restartApiServers(masters, port)] : []),
         rewriteSecrets(first),
       ),
-      say(
+      reminder(
         {
           en: 'Store a copy of `{to}` in a safe place, apart from the snapshots. Without the key, nobody can read the Secrets of a snapshot.',
         },
         { to },
       ),
     ],
-    check: [say({ en: 'Every Secret is listed as `k8s:enc`.' }), ...asked(draft, countSecrets)],
+    check: [say({ en: 'Every Secret is listed as `k8s:enc`.' }), ...asked(draft, allEncrypted)],
     undo: [
       say({ en: 'Write all Secrets in plain text again.' }),
       commands(
@@ -137,10 +135,15 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
 
 /** Asks etcd how it stores Secrets. */
 function asked(draft: PlanDraft, words: string): PlanItem[] {
-  const talk = etcdTalk(draft);
-  if (talk === undefined) return [];
-  const ask = (each: string): string => onHost(talk.at, `${talk.etcdctl} ${each}`);
-  return [commands(ask('endpoint health'), ask(words))];
+  const member = livingMember(draft);
+  if (member === undefined) return [];
+  return [
+    withEtcd(
+      member,
+      'etcd_ctl endpoint health',
+      onHost(member.at, `${etcdctlOf(member)} ${words}`),
+    ),
+  ];
 }
 
 function oneApiServerAfterTheOther(masters: readonly SiteHost[]): string[][] {

@@ -1,4 +1,4 @@
-import { commands, say } from '../../bundle/shell/step.ts';
+import { commands, say, byHand } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { onAll, onHost } from '../../bundle/shell/remote.ts';
@@ -59,7 +59,7 @@ export function removeFirewall(draft: PlanDraft): void {
     title: message({ en: 'Remove the firewall rules' }),
     hosts: hosts.map(({ host }) => host.id),
     run: [
-      say({ en: 'Protect etcd (ports 2379 and 2380) in another way first.' }),
+      byHand({ en: 'Protect etcd (ports 2379 and 2380) in another way first.' }),
       withRules(`systemctl disable --now ${unit} && nft "${tables}"`),
     ],
     check: [

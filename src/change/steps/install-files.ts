@@ -1,6 +1,7 @@
+import { heldAddresses, untilHeldBy, balancersRespond } from '../../bundle/procedures/balancers.ts';
+import { uploadSettings } from '../../bundle/procedures/upgrade.ts';
 import { commands, say } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
-import { hostnameSlug } from '../../format/slug.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 import {
   controlPlaneBackendsOf,
@@ -12,20 +13,12 @@ import { nodeProxyOf } from '../../design/model/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { usesProxy } from '../../design/site/proxy.ts';
 import { mirrorsFile, mirrorsFolder, mirrorsOf } from '../../design/site/registry-mirrors.ts';
-import {
-  fetchFrom,
-  kubeadmFolder,
-  kubectl,
-  onAll,
-  onHost,
-  sendTo,
-} from '../../bundle/shell/remote.ts';
-import { buildSite, type Site, type SiteHost } from '../../design/site/site.ts';
+import { kubectl, onAll, onHost, sendTo, installOn, retry } from '../../bundle/shell/remote.ts';
+import type { Site, SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { networkFilesDiffer } from '../difference.ts';
-import { etcdTalk } from '../etcd-session.ts';
-import { mainCluster } from '../same-things.ts';
+import { certificates } from './certificates.ts';
 
 /**
  * Installs the files of a design on the existing hosts. Firewalls, load balancers and the kubeadm
@@ -41,80 +34,28 @@ export function installFiles(
   after: Topology,
   isMeant?: (at: SiteHost) => boolean,
 ): void {
-  const proxies = proxiesChange(draft.filesOnHosts, files);
-  const downloads = downloadsChange(draft.filesOnHosts, files);
-  const mirrors = mirrorItems(draft.filesOnHosts, files);
+  const { hosts, run, record, check } = installationOf(draft, files, isMeant);
   if (isMeant === undefined) draft.filesOnHosts = files;
-  const folder = draft.folderOf(files);
-  const site = buildSite(indexTopology(files));
-  const names = namesChange(draft, site) || downloads;
-  // The firewalls of these members were opened by hand for members on masters, and no file contains
-  // that.
-  const mixed = draft.index.etcdMembers.some(({ id }) => draft.pods.has(id));
-  const hosts = site.hosts.filter(
-    (at) =>
-      draft.index.hosts.has(at.host.id) &&
-      !draft.isDead(at.host.id) &&
-      isMeant?.(at) !== false &&
-      (at.loadBalancer !== undefined ||
-        at.controlPlane !== undefined ||
-        (isExternalMember(site, at) && !mixed) ||
-        ((names || proxies) && at.worker !== undefined)),
-  );
-  const [first] = site.controlPlanes;
-  const before = `/root/kubeadm-config.before-${folder.slice(0, -1)}`;
-  const recorded = hosts.some(({ host }) => host.id === first?.host.id);
   if (hosts.length === 0) {
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const balancers = hosts.filter(({ loadBalancer }) => loadBalancer !== undefined);
+  const index = indexTopology(after);
+  const held = heldAddresses(index, draft.siteOf(after)).filter(({ holders }) =>
+    holders.some(({ host }) => hosts.some((at) => at.host.id === host.id)),
+  );
+  // Without the API, kubeadm cannot store anything. Only load balancers are added at that time.
+  const hasApi = draft.wouldServe(after) || draft.start.api === 'unavailable';
   draft.add({
     kind: 'install-files',
     title,
     hosts: hosts.map(({ host }) => host.id),
     after,
-    run: [
-      say({
-        en: 'Install one host at a time. Files that are already correct are not changed. Connections through load balancers stay open.',
-      }),
-      ...certificates(draft, site, folder),
-      commands(...hosts.map((at) => installLine(at, folder))),
-      ...mirrors(hosts.filter((at) => (at.controlPlane ?? at.worker) !== undefined)),
-      ...(recorded && first !== undefined
-        ? [
-            say(
-              {
-                en: 'Then update kubeadm’s configuration, for joining masters and upgrades. Flags that were set manually and are not in the design are lost. `{before}` keeps a copy.',
-              },
-              { before },
-            ),
-            commands(
-              onHost(
-                first,
-                `${kubectl} -n kube-system get configmap kubeadm-config -o jsonpath={.data.ClusterConfiguration} >${before}`,
-              ),
-              onHost(
-                first,
-                `kubeadm init phase upload-config kubeadm --config ${kubeadmFolder}/init.yaml`,
-              ),
-            ),
-          ]
-        : []),
-    ],
+    run: [...run, ...(hasApi ? record : [])],
     check: [
-      balancers.length === 0
-        ? say({ en: 'install.sh finishes without errors on every host.' })
-        : say({ en: 'Every load balancer responds, and only one host shows each VIP.' }),
-      ...(balancers.length === 0
-        ? []
-        : [
-            commands(
-              ...balancers.map((at) =>
-                onHost(at, 'curl -fsS http://127.0.0.1:8404/alive && ip -br address'),
-              ),
-            ),
-          ]),
+      say({ en: 'Every host has its files, and exactly one host has each VIP.' }),
+      ...check,
+      ...(held.length > 0 && hasApi ? [commands(...held.map((each) => untilHeldBy(1, each)))] : []),
     ],
     undo: [
       say({
@@ -124,8 +65,114 @@ export function installFiles(
   });
 }
 
-export function installLine(at: SiteHost, folder: string): string {
-  return `${sendTo(at, `${folder}${at.folder}`)} && ${onHost(at, `./${at.name}/install.sh`)}`;
+interface Installation {
+  readonly hosts: readonly SiteHost[];
+  readonly run: readonly PlanItem[];
+  /** Stores the settings in the cluster, so it needs the API. */
+  readonly record: readonly PlanItem[];
+  readonly check: readonly PlanItem[];
+}
+
+/** The parts of {@link installFiles}. */
+export function installationOf(
+  draft: PlanDraft,
+  files: Topology,
+  isMeant?: (at: SiteHost) => boolean,
+): Installation {
+  const proxies = proxiesChange(draft.filesOnHosts, files);
+  const mirrors = mirrorItems(draft.filesOnHosts, files);
+  const folder = draft.folderOf(files);
+  const site = draft.siteOf(files);
+  const names = namesChange(draft, site) || downloadsChange(draft.filesOnHosts, files);
+  // The firewalls of these members were opened by hand for members on masters, and no file contains
+  // that.
+  const mixed = draft.index.etcdMembers.some(({ id }) => draft.pods.has(id));
+  const hosts = site.hosts.filter(
+    (at) =>
+      draft.index.hosts.has(at.host.id) &&
+      !draft.isDead(at.host.id) &&
+      isMeant?.(at) !== false &&
+      !startsProgram(draft, at) &&
+      (at.loadBalancer !== undefined ||
+        at.controlPlane !== undefined ||
+        (isExternalMember(site, at) && !mixed) ||
+        ((names || proxies) && at.worker !== undefined)),
+  );
+  const master = hosts.find(({ host }) => draft.at(host.id)?.controlPlane !== undefined);
+  const balancers = hosts.filter(({ loadBalancer }) => loadBalancer !== undefined);
+  return {
+    hosts,
+    run: [
+      say({
+        en: 'Install one host at a time. Files that are already correct are not changed. Connections through load balancers stay open.',
+      }),
+      ...certificates(draft, site, folder),
+      commands(...hosts.flatMap((at) => installOn(at, folder))),
+      ...mirrors(hosts.filter((at) => (at.controlPlane ?? at.worker) !== undefined)),
+    ],
+    record: master === undefined ? [] : recordSettings(master, folder),
+    check: [
+      commands(
+        ...hosts.flatMap((at) => askInstaller(at, folder, '--check')),
+        ...(balancers.length === 0 ? [] : [balancersRespond(balancers)]),
+      ),
+    ],
+  };
+}
+
+/** Whether install.sh would start a load balancer or etcd there, which has a step of its own. */
+function startsProgram({ index, pods }: PlanDraft, { loadBalancer, etcd }: SiteHost): boolean {
+  return [loadBalancer, etcd].some(
+    (each) => each !== undefined && !index.components.has(each.id) && !pods.has(each.id),
+  );
+}
+
+/** Adds what {@link installFiles} does to the step that starts a program on an existing host. */
+export function withPreparation(
+  draft: PlanDraft,
+  { host }: SiteHost,
+  files: Topology,
+  run: readonly PlanItem[],
+): readonly PlanItem[] {
+  const existing = draft.at(host.id);
+  if (existing === undefined) return run;
+  const folder = draft.folderOf(files);
+  return [
+    ...certificates(draft, draft.siteOf(files), folder),
+    ...run,
+    ...(existing.controlPlane && draft.wouldServe(draft.now)
+      ? recordSettings(existing, folder)
+      : []),
+  ];
+}
+
+function recordSettings(master: SiteHost, folder: string): PlanItem[] {
+  const before = `/root/kubeadm-config.before-${folder.slice(0, -1)}`;
+  return [
+    say(
+      {
+        en: 'Then update kubeadm’s configuration, for joining masters and upgrades. Flags that were set manually and are not in the design are lost. `{before}` keeps a copy.',
+      },
+      { before },
+    ),
+    commands(
+      // Not over the copy of an earlier attempt, which alone has the old settings.
+      retry(onHost(master, `old=$(${kubeadmSettings}) && echo "$old" >>${before}`)),
+      onHost(master, uploadSettings),
+    ),
+  ];
+}
+
+/** Prints the settings that kubeadm keeps in the cluster. */
+export const kubeadmSettings = `${kubectl} -n kube-system get configmap kubeadm-config -o jsonpath={.data.ClusterConfiguration}`;
+
+/** Compares the files of a host with those in a folder, and changes none of them. */
+export function askInstaller(
+  at: SiteHost,
+  folder: string,
+  flag: '--check' | '--dry-run',
+): string[] {
+  return [sendTo(at, `${folder}${at.folder}`), onHost(at, `./${at.name}/install.sh ${flag}`)];
 }
 
 /** Whether the proxies on the nodes get other settings or masters. */
@@ -180,50 +227,4 @@ function mirrorItems(known: Topology, files: Topology): (nodes: readonly SiteHos
 function namesChange(draft: PlanDraft, { endpoint }: Site): boolean {
   const { host, addresses } = draft.site.endpoint;
   return host !== endpoint.host || addresses.join() !== endpoint.addresses.join();
-}
-
-/**
- * Returns the steps that create certificates for hosts with external etcd. They must come from the
- * same authority as those of the existing members.
- */
-export function certificates(draft: PlanDraft, site: Site, folder: string): PlanItem[] {
-  const wanted = new Set(mainCluster(draft.goal)?.members.map(({ component }) => component));
-  const external = site.externalClusters.find(({ members }) =>
-    members.some(({ member }) => wanted.has(member.id)),
-  );
-  if (external === undefined) return [];
-  const authority = `pki/out/${hostnameSlug(external.cluster.name, 'etcd')}`;
-  const talk = etcdTalk(draft);
-  const stacked = mainCluster(draft.now)?.placement === 'stacked';
-  const make = commands(
-    `${command('mkdir', '-p', `${folder}pki`)} && ${command('cp', '-a', 'pki/out', `${folder}pki/`)}`,
-    command('sh', `${folder}pki/gen-certs.sh`),
-  );
-  // The first folder already has them, and later folders copy them from there.
-  if (folder !== 'files-1/') return [make];
-  if (!stacked || talk === undefined) {
-    return [
-      say(
-        {
-          en: 'Copy the etcd CA back from where you stored it: `{authority}` with `ca.crt` and `ca.key`. All members need certificates from the same CA.',
-        },
-        { authority },
-      ),
-      make,
-    ];
-  }
-  return [
-    say({
-      en: 'The new members need certificates from the same CA as the members on the masters. Delete `pki/out` on this machine when everything is done.',
-    }),
-    commands(
-      command('mkdir', '-p', authority),
-      fetchFrom(
-        talk.at,
-        ['ca.crt', 'ca.key'].map((name) => `/etc/kubernetes/pki/etcd/${name}`),
-        authority,
-      ),
-    ),
-    make,
-  ];
 }

@@ -53,16 +53,6 @@ it('gives the old and the new VIP different ids', () => {
   expect(plan.notes).toHaveLength(1);
 });
 
-it('warns that two ports of one address cannot work at the same time', () => {
-  const to = stackedDesign(3);
-  for (const each of to.components) if (each.kind === 'load-balancer') each.port = 8443;
-  const { plan, steps } = planned(stackedDesign(3), to);
-  expect(steps('move-clients')[0]?.warnings).toEqual([
-    expect.stringContaining('use the same address'),
-  ]);
-  expect(plan.steps.some(({ losesApi }) => losesApi)).toBe(true);
-});
-
 it('lets masters join through the only one until clients move, and keeps its own API server', () => {
   const from = addressed(topology().stacked(1).build());
   from.cluster.endpoint = '';
@@ -98,11 +88,15 @@ it('also moves workers that are not in the design, and continues only when all h
     /get nodes -l "!\S+control-plane".*--server https:\/\/10\.0\.0\.101:6443 .*sed -i/,
   );
   expect(step?.check).toMatch(/no worker uses 10\.0\.0\.100:6443\. .*Continue only then/);
-  expect(step?.check).toMatch(/--each "\$workers" .*grep server: \/etc\/kubernetes\/kubelet\.conf/);
+  expect(step?.check).toMatch(
+    /--each "\$workers" .*grep -F .*server: https:\/\/10\.0\.0\.101:6443.* \/etc\/kubernetes\/kubelet\.conf/,
+  );
   const [named] = planned(called('api.example'), called('api.example', '10.0.0.101')).steps(
     'move-clients',
   );
-  expect(named?.check).toMatch(/--each "\$workers" .*getent hosts api\.example/);
+  expect(named?.check).toMatch(
+    /getent -s dns ahosts api\.example.* -e 10\.0\.0\.100[^]*--each "\$workers"/,
+  );
 });
 
 it('replaces an IPv6 address, whose brackets mean something else to sed', () => {

@@ -1,14 +1,17 @@
-import { commands, say } from '../../bundle/shell/step.ts';
+import { commands, say, byHand } from '../../bundle/shell/step.ts';
+import { sameValue } from '../../design/diff/same-value.ts';
+import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import { command, sh } from '../../format/shell.ts';
 import { message, type Localized } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { onEveryWorker } from '../../bundle/shell/nodes.ts';
-import { kubectl, onHost, retry } from '../../bundle/shell/remote.ts';
-import { urlHost, type Site, type SiteHost } from '../../design/site/site.ts';
+import { onEveryWorker, untilAllReady } from '../../bundle/shell/nodes.ts';
+import { kubectl, onHost, retry, onAll } from '../../bundle/shell/remote.ts';
+import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
-import { livingMaster, livingMasters, surplus } from '../hosts.ts';
+import { livingMaster, livingMasters } from '../hosts.ts';
+import { serverOf } from './api-responds.ts';
 
 const texts = {
   port: {
@@ -16,17 +19,11 @@ const texts = {
   },
 } satisfies Record<string, Localized>;
 
-const restartKubeProxy = `${kubectl} -n kube-system rollout restart daemonset kube-proxy`;
-
-export type SiteEndpoint = Site['endpoint'];
-
-/** `name:port` as kubeconfigs have it. */
-export function serverOf({ host, port }: SiteEndpoint): string {
-  return `${urlHost(host ?? '')}:${port}`;
-}
+/** Some network plugins replace kube-proxy. */
+const restartKubeProxy = `proxy=$(${kubectl} -n kube-system get daemonset --ignore-not-found -o name kube-proxy) && { [ -z "$proxy" ] || ${kubectl} -n kube-system rollout restart "$proxy"; }`;
 
 /** Asks the API at an endpoint, and fails if its certificate does not have the name. */
-function asks(front: SiteEndpoint): string {
+function asks(front: ApiEndpoint): string {
   const server = command('--server', `https://${serverOf(front)}`);
   return `kubectl --kubeconfig=/etc/kubernetes/kubelet.conf ${server} get --raw /readyz && echo`;
 }
@@ -35,15 +32,15 @@ function asks(front: SiteEndpoint): string {
  * Whether the new endpoint has the old address, but another port. Only one host holds the address,
  * and its load balancer listens on only one port, so clients that use the other port fail.
  */
-export function isPortChange(from: SiteEndpoint, to: SiteEndpoint): boolean {
+function isPortChange(from: ApiEndpoint, to: ApiEndpoint): boolean {
   return from.port !== to.port && to.addresses.some((each) => from.addresses.includes(each));
 }
 
 /** No file of the hosts changes the port of a load balancer that is none of them. */
-function changePortOutside({ endpoint, port }: SiteEndpoint): PlanItem[] {
+function changePortOutside({ endpoint, port }: ApiEndpoint): PlanItem[] {
   if (endpoint === undefined || !isOutsideBalancer(endpoint)) return [];
   return [
-    say(
+    byHand(
       endpoint.kind === 'external-lb'
         ? { en: 'Ask the network team to change the port of “{name}” to {port} now.' }
         : { en: 'Change the port of the cloud load balancer “{name}” to {port} now.' },
@@ -55,47 +52,26 @@ function changePortOutside({ endpoint, port }: SiteEndpoint): PlanItem[] {
 /** Moves all clients to the new endpoint while the old one still works. */
 export function moveClients(
   draft: PlanDraft,
-  from: SiteEndpoint,
-  to: SiteEndpoint,
+  from: ApiEndpoint,
+  to: ApiEndpoint,
   after: Topology,
 ): void {
   const master = livingMaster(draft);
-  const masters = livingMasters(draft);
-  const workers = draft.site.workers.filter(({ host }) => !draft.isDead(host.id));
   if (master === undefined || to.host === undefined) {
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const known = from.addresses.join(', ');
-  const addresses =
-    to.addresses.length > 0 ? to.addresses.join(', ') : (to.endpoint?.name ?? to.host);
-  if (from.host === to.host && from.port === to.port) {
+  if (serverOf(from) === serverOf(to)) {
+    const known = from.addresses.join(', ');
+    const { run, others, check } = newRecord(master, from, to);
     draft.add({
       kind: 'move-clients',
-      title: message({ en: 'Point {name} to {addresses}' }, { name: to.host, addresses }),
+      title: message({ en: 'Point {name} to {addresses}' }, recordOf(to)),
       hosts: [],
       after,
-      run: [
-        say(
-          {
-            en: 'In the DNS that hosts and users use, change the record of `{name}` to {addresses}. The cluster’s hosts are already updated.',
-          },
-          { name: to.host, addresses },
-        ),
-        say({
-          en: 'kube-proxy keeps the `/etc/hosts` with which it started, so start it again:',
-        }),
-        commands(onHost(master, restartKubeProxy)),
-      ],
-      check: [
-        say({
-          en: 'When the old record’s TTL has expired, every host resolves the new address, and the API responds there. Continue only then: later steps remove the old address. The list includes workers that are not in the design.',
-        }),
-        commands(
-          onHost(master, `${command('getent', 'hosts', to.host)} && ${asks(to)}`),
-          onEveryWorker(master, `hostname; ${command('getent', 'hosts', to.host)} && ${asks(to)}`),
-        ),
-      ],
+      looks: true,
+      run: [...others, ...run],
+      check,
       undo: [
         known === ''
           ? say({ en: 'Restore the old record.' })
@@ -104,12 +80,104 @@ export function moveClients(
     });
     return;
   }
-  const [old, wanted] = [serverOf(from), serverOf(to)];
   const portChanges = isPortChange(from, to);
-  const leaving = surplus(draft, 'load-balancer').flatMap(({ host }) => draft.at(host) ?? []);
+  const { hosts, run, others, check } = newKubeconfigs(draft, from, to);
+  draft.add({
+    kind: 'move-clients',
+    title: message(
+      { en: 'Move clients from {old} to {wanted}' },
+      { old: serverOf(from), wanted: serverOf(to) },
+    ),
+    hosts,
+    after,
+    losesApi: portChanges,
+    warnings: portChanges ? [message(texts.port)] : [],
+    run: [...(portChanges ? changePortOutside(to) : []), ...run, ...others],
+    check,
+    undo: [
+      say({
+        en: 'While the old address still responds, run the same commands with the two addresses swapped.',
+      }),
+    ],
+  });
+}
+
+function recordOf({ host = '', addresses, endpoint }: ApiEndpoint) {
+  return { name: host, addresses: addresses.join(', ') || (endpoint?.name ?? host) };
+}
+
+/** Points the name of the API to other addresses. The files of the hosts have them already. */
+function newRecord(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): ClientChange {
+  const gone = from.addresses.filter((each) => !to.addresses.includes(each));
+  return {
+    hosts: [],
+    others: [
+      byHand(
+        {
+          en: 'In the DNS that hosts and users use, change the record of `{name}` to {addresses}. The cluster’s hosts are already updated.',
+        },
+        recordOf(to),
+      ),
+    ],
+    run: [
+      say({ en: 'kube-proxy keeps the `/etc/hosts` with which it started, so start it again:' }),
+      commands(onHost(master, restartKubeProxy)),
+    ],
+    check: [
+      say({
+        en: 'When the old record’s TTL has expired, the DNS no longer has the old address, and every host reaches the API. Continue only then: later steps remove the old address. The list includes workers that are not in the design.',
+      }),
+      commands(
+        ...(gone.length === 0 ? [] : [retry(onHost(master, isNotInDns(to.host ?? '', gone)))]),
+        onHost(master, asks(to)),
+        onEveryWorker(master, asks(to)),
+      ),
+    ],
+  };
+}
+
+/** What clients need in order to use another endpoint. Undefined if they notice no difference. */
+export function clientChange(
+  draft: PlanDraft,
+  from: ApiEndpoint,
+  to: ApiEndpoint,
+): ClientChange | undefined {
+  if (serverOf(from) !== serverOf(to)) return newKubeconfigs(draft, from, to);
+  const master = livingMaster(draft);
+  return master && !sameValue(from.addresses, to.addresses)
+    ? newRecord(master, from, to)
+    : undefined;
+}
+
+/** Asks past `/etc/hosts`. A name that the DNS does not know at all has no old address either. */
+function isNotInDns(name: string, addresses: readonly string[]): string {
+  const patterns = addresses.flatMap((address) => ['-e', address]);
+  const found = `found=$(${command('getent', '-s', 'dns', 'ahosts', name)} || [ $? -eq 2 ])`;
+  return `${found} && ! echo "$found" | ${command('grep', '-wF', ...patterns)}`;
+}
+
+interface ClientChange {
+  readonly hosts: readonly string[];
+  readonly run: readonly PlanItem[];
+  /** For the clients outside the cluster. */
+  readonly others: readonly PlanItem[];
+  readonly check: readonly PlanItem[];
+}
+
+/** Changes the API server in all kubeconfigs. It needs only the new endpoint. */
+function newKubeconfigs(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): ClientChange {
+  const master = livingMaster(draft);
+  const masters = livingMasters(draft);
+  if (master === undefined) return { hosts: [], run: [], others: [], check: [] };
+  const workers = draft.site.workers.filter(({ host }) => !draft.isDead(host.id));
+  const [old, wanted] = [serverOf(from), serverOf(to)];
   // An IPv6 address has brackets, which sed would read as a set of characters.
   const swap = sh(`s#https://${old.replaceAll(/[.[]/g, '\\$&')}#https://${wanted}#`);
-  const maps = `for map in kube-system/kube-proxy kube-public/cluster-info; do ${kubectl} -n "\${map%/*}" get configmap "\${map#*/}" -o yaml | sed ${swap} | ${kubectl} apply -f -; done; ${restartKubeProxy}`;
+  const inMap = (namespace: string, name: string): string =>
+    onHost(
+      master,
+      `map=$(${kubectl} -n ${namespace} get configmap --ignore-not-found ${name} -o yaml) && { [ -z "$map" ] || printf "%s\\n" "$map" | sed ${swap} | ${kubectl} replace -f -; }`,
+    );
   // A node changes its files only if the new address works there.
   const change = (files: string): string =>
     `${asks(to)} && sed -i ${swap} ${files} && systemctl restart kubelet`;
@@ -118,33 +186,26 @@ export function moveClients(
   const onMaster = (at: SiteHost): string => {
     const own = `${urlHost(at.address ?? at.name)}:${draft.now.cluster.apiServerPort}`;
     const files = ['*admin.conf', ...(old === own ? [] : ['kubelet.conf'])];
-    return onHost(at, change(files.map((file) => `/etc/kubernetes/${file}`).join(' ')));
+    return retry(onHost(at, change(files.map((file) => `/etc/kubernetes/${file}`).join(' '))));
   };
-  draft.add({
-    kind: 'move-clients',
-    title: message({ en: 'Move clients from {old} to {wanted}' }, { old, wanted }),
+  const uses = (file: string): string =>
+    command('grep', '-F', `server: https://${wanted}`, `/etc/kubernetes/${file}`);
+  return {
     hosts: [...masters, ...workers].map(({ host }) => host.id),
-    after,
-    losesApi: portChanges,
-    warnings: portChanges ? [message(texts.port)] : [],
     run: [
-      ...(portChanges && leaving.length > 0
-        ? [
-            say({ en: 'The VIP moves to the new load balancers:' }),
-            commands(...leaving.map((at) => onHost(at, 'systemctl stop keepalived'))),
-          ]
-        : []),
-      ...(portChanges ? changePortOutside(to) : []),
       say({
-        en: 'kubeadm has no command for this. First update what the cluster itself distributes, then the kubeconfigs on every node:',
+        en: 'kubeadm has no command for this. First change the kubeconfigs of the masters, then those that the cluster distributes, and last those of the workers:',
       }),
       commands(
-        retry(onHost(master, asks(to))),
-        onHost(master, maps),
         ...masters.map(onMaster),
+        inMap('kube-public', 'cluster-info'),
+        inMap('kube-system', 'kube-proxy'),
+        onHost(master, restartKubeProxy),
         onEveryWorker(master, change('/etc/kubernetes/*.conf')),
       ),
-      say({
+    ],
+    others: [
+      byHand({
         en: 'Give the new address to everyone else: change `server` in every kubeconfig of users and pipelines.',
       }),
     ],
@@ -156,15 +217,10 @@ export function moveClients(
         { old },
       ),
       commands(
-        onHost(master, `${kubectl} get nodes`),
-        ...masters.map((at) => onHost(at, 'grep -H server: /etc/kubernetes/*.conf')),
-        onEveryWorker(master, 'hostname; grep server: /etc/kubernetes/kubelet.conf'),
+        onAll(masters, uses('admin.conf')),
+        onEveryWorker(master, uses('kubelet.conf')),
+        untilAllReady(master),
       ),
     ],
-    undo: [
-      say({
-        en: 'While the old address still responds, run the same commands with the two addresses swapped.',
-      }),
-    ],
-  });
+  };
 }

@@ -9,9 +9,11 @@ import {
   nodeProxyManifest,
   onHost,
   retry,
+  onAll,
 } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
+import { serverOf } from './api-responds.ts';
 
 /** Starts the proxies whose files the workers already have, and lets their nodes use them. */
 export function startNodeProxies(draft: PlanDraft): void {
@@ -67,7 +69,13 @@ export function stopNodeProxies(draft: PlanDraft, { name }: NodeProxy): void {
         en: 'If another tool installed the proxies, delete its manifest in `/etc/kubernetes/manifests` of the workers instead.',
       }),
     ],
-    check: [say({ en: 'The API responds under the new name.' })],
+    check: [
+      say({ en: 'No worker has the proxy, and each one reaches the API.' }),
+      commands(
+        onAll(workers, `[ ! -e ${activeNodeProxyManifest} ]`),
+        retry(onAll(workers, askOnce(`https://${serverOf(draft.site.endpoint)}/readyz`))),
+      ),
+    ],
     undo: [
       commands(
         ...workers.map((at) => onHost(at, `cp ${nodeProxyManifest} ${activeNodeProxyManifest}`)),

@@ -3,35 +3,34 @@ import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts
 
 it('saves a snapshot through a running member and checks all members', () => {
   const [step] = planned(stackedDesign(3), stackedDesign(5), ['host-m1']).steps('prepare');
-  expect(step?.run).toContain('./on master-2 "$etcdctl snapshot save ');
-  expect(step?.check).toMatch(/^All members except the failed one/);
+  expect(step?.run).toMatch(/\.\/on master-2 .*\n\$ etcd_ctl snapshot save /);
+  expect(step?.check).toContain("node/master-2 node/master-3'");
   const [other] = planned(externalDesign(3), externalDesign(5)).steps('prepare');
-  expect(other?.run).toContain('./on etcd-1 "$etcdctl snapshot save ');
+  expect(other?.run).toMatch(/\.\/on etcd-1 .*\n\$ etcd_ctl snapshot save /);
   expect(other?.run).toContain('export `ETCDCTL_CACERT`');
   expect(step?.run).not.toContain('ETCDCTL_CACERT');
   expect(other?.run).toContain('ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 /usr/local/bin/etcdctl');
 });
 
-it('also shows the leader if a failed member makes the first check fail', () => {
+it('asks only for the quorum while a member is lost', () => {
   const healthLine = (dead: readonly string[]): string | undefined =>
-    /endpoint health .*/.exec(
+    /endpoint health.*/.exec(
       planned(stackedDesign(3), stackedDesign(5), dead).steps('prepare')[0]?.check ?? '',
     )?.[0];
-  expect(healthLine([])).toBe('endpoint health --cluster" &&');
-  expect(healthLine(['host-m1'])).toBe('endpoint health --cluster"');
+  expect(healthLine([])).toBe('endpoint health --cluster');
+  expect(healthLine(['host-m1'])).toBe('endpoint health');
 });
 
 it('shows what would be replaced before anything changes', () => {
   const to = stackedDesign(5);
   const [step] = planned(stackedDesign(3), to).steps('prepare');
   expect(step?.check).toContain('services in 10.96.0.0/16');
-  expect(step?.check).toContain(
-    '$ ./on lb-1 --send files-1/hosts/lb-1 && ./on lb-1 ./lb-1/install.sh --dry-run',
-  );
-  expect(step?.check).not.toContain('master-4');
+  expect(step?.check).toContain('grep -F -e 10.96.0.0/16');
+  expect(step?.run).toContain("./on lb-1 './lb-1/install.sh --dry-run'");
+  expect(step?.run).not.toContain('master-4');
   to.cluster.kubernetesVersion = '1.35';
   const upgrade = planned(to, { ...to, cluster: { ...to.cluster, kubernetesVersion: '1.35.1' } });
-  expect(upgrade.steps('prepare')[0]?.check).not.toContain('install.sh');
+  expect(upgrade.steps('prepare')[0]?.run).not.toContain('install.sh');
 });
 
 it('copies the images to a new registry before a host needs them', () => {
@@ -42,4 +41,9 @@ it('copies the images to a new registry before a host needs them', () => {
   expect(
     planned(to, { ...to, cluster: { ...to.cluster, auditLog: true } }).steps('prepare')[0]?.run,
   ).not.toContain(copied);
+});
+
+it('makes the certificates of an external etcd before install.sh looks for them', () => {
+  const [step] = planned(externalDesign(3), externalDesign(5)).steps('prepare');
+  expect(step?.run).toMatch(/cmp - pki\/out\/\S+ca\.crt[^]*gen-certs\.sh[^]*--dry-run/);
 });

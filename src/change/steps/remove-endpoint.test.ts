@@ -7,5 +7,7 @@ it('stops kube-vip on every master after clients have another endpoint', () => {
   const to = addressed(topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build());
   const { titles, steps } = planned(from, to);
   expect(titles.at(-2)).toBe('Remove the old endpoint, kube-vip');
-  expect(steps('remove-endpoint')[0]?.run.match(/rm \S+kube-vip\.yaml/g)).toHaveLength(3);
+  expect(steps('remove-endpoint')[0]?.run).toMatch(
+    /master-1,master-2,master-3 'rm -f \S+kube-vip\.yaml/,
+  );
 });

@@ -1,11 +1,13 @@
-import { commands, say } from '../../bundle/shell/step.ts';
+import { untilHeldBy } from '../../bundle/procedures/balancers.ts';
+import { say, commands } from '../../bundle/shell/step.ts';
+import { canonicalIp } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
 import type { OutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { KubeVipEndpoint } from '../../design/model/topology.ts';
-import { kubeadmFolder, onHost } from '../../bundle/shell/remote.ts';
-import type { PlanDraft } from '../draft.ts';
+import { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
-import { kubeVipManifest } from './add-endpoint.ts';
+import { apiStillResponds } from './api-responds.ts';
+import { holderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
 
 /**
  * Removes an API endpoint that is no longer used. VIPs of keepalived disappear with the next files.
@@ -14,63 +16,42 @@ export function removeEndpoint(
   draft: PlanDraft,
   endpoint: KubeVipEndpoint | OutsideBalancer,
 ): void {
-  const after = withoutElements(draft.now, draft.goal, [endpoint.id]);
-  const title = message({ en: 'Remove the old endpoint, {name}' }, { name: endpoint.name });
-  const idle = say({ en: 'First check in its metrics that no client still uses it.' });
-  if (endpoint.kind === 'external-lb') {
-    draft.add({
-      kind: 'remove-endpoint',
-      title,
-      hosts: [],
-      after,
-      run: [idle, say({ en: 'Then ask the network team to remove its virtual server and pool.' })],
-      check: [say({ en: 'The API responds under the new name.' })],
-      undo: [say({ en: 'Ask the network team to create them again, with the old address.' })],
-    });
-    return;
-  }
-  if (endpoint.kind === 'cloud-lb') {
-    draft.add({
-      kind: 'remove-endpoint',
-      title,
-      hosts: [],
-      after,
-      run: [
-        idle,
-        say({
-          en: 'Then run `terraform destroy` where it was created, or delete it in the provider’s console.',
-        }),
-      ],
-      check: [say({ en: 'The API responds under the new name.' })],
-      undo: [
-        say({
-          en: 'Create it again from the files of the old design. It may get another address.',
-        }),
-      ],
-    });
-    return;
-  }
-  const masters = draft.site.controlPlanes.filter(({ controlPlane }) =>
-    endpoint.members.includes(controlPlane?.id ?? ''),
-  );
-  if (masters.length === 0) {
+  const { now } = draft;
+  const after = withoutElements(now, draft.goal, [endpoint.id]);
+  const holders = holderHosts(draft, now, endpoint.id);
+  if (endpoint.kind === 'kube-vip' && holders.length === 0) {
     draft.adoptUnplannedChanges(after);
     return;
   }
+  const isOutside = endpoint.kind !== 'kube-vip';
+  const address = canonicalIp(endpoint.address);
   draft.add({
     kind: 'remove-endpoint',
-    title,
-    hosts: masters.map(({ host }) => host.id),
+    title: message({ en: 'Remove the old endpoint, {name}' }, { name: endpoint.name }),
+    hosts: holders.map(({ host }) => host.id),
     after,
-    run: [commands(...masters.map((at) => onHost(at, `rm ${kubeVipManifest}`)))],
+    ...(isOutside && { looks: true }),
+    run: [
+      ...(isOutside
+        ? [say({ en: 'First check in its metrics that no client still uses it.' })]
+        : []),
+      ...stopEndpoint(draft, now, endpoint),
+    ],
     check: [
-      say({ en: 'No master shows the old VIP.' }),
-      commands(...masters.map((at) => onHost(at, 'ip -br address'))),
+      ...(isOutside || address === undefined
+        ? []
+        : [
+            say({ en: 'No master shows the old VIP.' }),
+            commands(untilHeldBy(0, { address, holders })),
+          ]),
+      ...apiStillResponds(draft),
     ],
-    undo: [
-      commands(
-        ...masters.map((at) => onHost(at, `cp ${kubeadmFolder}/kube-vip.yaml ${kubeVipManifest}`)),
-      ),
-    ],
+    undo: isOutside
+      ? [
+          say({
+            en: 'Create it again from the files of the old design. It may get another address.',
+          }),
+        ]
+      : startEndpoint(draft, now, endpoint, ''),
   });
 }

@@ -4,9 +4,8 @@ import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts
 it('moves the leader, removes the member, then stops it', () => {
   const { plan, steps } = planned(externalDesign(5), externalDesign(3));
   const [step] = steps('remove-etcd-member');
-  const run = step?.run.split('\n').filter((line) => /^\$ (?:retry )?\.\/on/.test(line)) ?? [];
-  expect(run.map((line) => /move-leader|member remove|disable --now etcd/.exec(line)?.[0])).toEqual(
-    ['move-leader', 'member remove', 'disable --now etcd'],
+  expect(step?.run).toMatch(
+    /if etcd_ctl endpoint status .*; then .*move-leader[^]*member remove[^]*disable --now etcd /,
   );
   expect(plan.steps.some(({ noReturn }) => noReturn)).toBe(false);
 });
@@ -14,5 +13,5 @@ it('moves the leader, removes the member, then stops it', () => {
 it('ends the backups on a master that no longer has a member', () => {
   const steps = planned(stackedDesign(3), externalDesign(3)).steps('remove-etcd-member');
   expect(steps).toHaveLength(3);
-  for (const { run } of steps) expect(run).toContain('disable --now etcd-backup.timer; mv');
+  for (const { run } of steps) expect(run).toContain('disable --now etcd-backup.timer');
 });

@@ -1,47 +1,36 @@
-import { say } from '../../bundle/shell/step.ts';
+import { leaveEtcd, stopMember, withEtcd, isNoMember } from '../../bundle/shell/etcd-members.ts';
+import { say, commands } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { EtcdMember } from '../../design/model/topology.ts';
-import { onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
-import { etcdTalk, handOver, healthOf, peerOf, stopBackup } from '../etcd-session.ts';
 import { withoutElements } from '../evolve.ts';
+import { runningMember, livingMember, untilHealthyIn } from '../members.ts';
 import { dropRules } from './firewall-rules.ts';
 
 /** Removes a healthy etcd member, on its own host or on a master that already uses another etcd. */
 export function removeEtcdMember(draft: PlanDraft, member: EtcdMember): void {
   const after = withoutElements(draft.now, draft.goal, [member.id]);
-  const at = draft.at(member.host);
-  const talk = etcdTalk(draft, [member.id]);
-  if (at !== undefined && talk === undefined && draft.index.clusterOfMember.has(member.id)) return;
-  if (at === undefined || talk === undefined) {
+  const leaving = runningMember(draft, member);
+  const through = livingMember(draft, [member.id]);
+  if (leaving && through === undefined && draft.index.clusterOfMember.has(member.id)) return;
+  if (leaving === undefined || through === undefined) {
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const peer = peerOf(draft, member);
-  const pod = draft.pods.has(member.id);
+  const pod = leaving.runs === 'pod';
   draft.add({
     kind: 'remove-etcd-member',
-    title: message({ en: 'Remove etcd member {name}' }, { name: peer.name }),
+    title: message({ en: 'Remove etcd member {name}' }, { name: leaving.name }),
     hosts: [member.host],
     after,
     noReturn: pod && !draft.steps.some(({ kind }) => kind === 'remove-etcd-member'),
     run: [
-      ...handOver(draft, member, talk),
-      talk.block(
-        talk.find(peer),
-        talk.insist('member remove $id'),
-        onHost(
-          at,
-          pod
-            ? `${stopBackup}; mv /etc/kubernetes/manifests/etcd.yaml /root/; mv /var/lib/etcd /var/lib/etcd.removed`
-            : 'systemctl disable --now etcd etcd-backup.timer; mv /var/lib/etcd /var/lib/etcd.removed',
-        ),
-        ...(pod ? [] : dropRules(draft, at, 'etcd')),
-      ),
+      ...leaveEtcd(leaving, through),
+      commands(stopMember(leaving), ...(pod ? [] : dropRules(draft, leaving.at, 'etcd'))),
     ],
     check: [
-      say({ en: 'All remaining members are healthy, and one is the leader.' }),
-      healthOf(talk, 'member list -w table'),
+      say({ en: 'etcd no longer lists the member, and is healthy.' }),
+      withEtcd(through, isNoMember(leaving), untilHealthyIn(draft, after)),
     ],
     undo: [
       say({

@@ -1,11 +1,11 @@
+import { balancerUnits, stopUnits, areStopped } from '../../bundle/procedures/balancers.ts';
 import { commands, say } from '../../bundle/shell/step.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
-import { askOnce, onHost } from '../../bundle/shell/remote.ts';
+import { onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
-import { livingMaster } from '../hosts.ts';
-import { balancerTitle, stopBalancer } from './add-load-balancer.ts';
-import { serverOf } from './move-clients.ts';
+import { balancerTitle } from './add-load-balancer.ts';
+import { apiStillResponds } from './api-responds.ts';
 
 export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): void {
   const after = withoutElements(draft.now, draft.goal, [balancer.id]);
@@ -14,10 +14,9 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const master = livingMaster(draft);
-  const { endpoint } = draft.site;
   const vips = draft.index.vipsOf.get(balancer.id) ?? [];
   const hasVip = vips.length > 0;
+  const units = balancerUnits(balancer, hasVip);
   // Clients of other endpoints have already moved.
   const isUsed = vips.some(({ id }) => draft.goal.endpoints.some((each) => each.id === id));
   draft.add({
@@ -34,22 +33,13 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
             }),
           ]
         : []),
-      commands(onHost(at, stopBalancer(balancer, hasVip))),
+      commands(stopUnits(at, units)),
     ],
     check: [
-      say({ en: 'The API responds at the endpoint that clients use.' }),
-      // The machine where this is typed may not know the name of the API endpoint.
-      ...(master === undefined || endpoint.host === undefined
-        ? []
-        : [commands(onHost(master, askOnce(`https://${serverOf(endpoint)}/readyz`)))]),
+      say({ en: 'The load balancer has stopped.' }),
+      commands(areStopped(at, units)),
+      ...(draft.wouldServe(after) ? apiStillResponds(draft) : []),
     ],
-    undo: [
-      commands(
-        onHost(
-          at,
-          `systemctl enable --now ${balancer.software}${hasVip ? '; systemctl enable --now keepalived' : ''}`,
-        ),
-      ),
-    ],
+    undo: [commands(onHost(at, `systemctl enable --now ${units.toReversed().join(' ')}`))],
   });
 }

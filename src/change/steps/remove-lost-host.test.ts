@@ -4,11 +4,11 @@ import { topology } from '../../testing/topology-builder.ts';
 
 it('removes member and node through running hosts', () => {
   const [step] = planned(stackedDesign(3), stackedDesign(3), ['host-m1']).steps('remove-dead-host');
-  expect(step?.run).toContain('grep -F https://10.0.0.21:2380');
+  expect(step?.run).toContain('grep -F "https://10.0.0.21:2380"');
   expect(step?.run).toContain('kubectl delete node --ignore-not-found master-1');
   expect(step?.run).not.toContain('./on master-1');
   // A restore on the remaining masters has removed the member already.
-  expect(step?.run).toContain('{ [ -z "$id" ] || retry ./on');
+  expect(step?.run).toContain('{ [ -z "$id" ] || retry etcd_ctl member remove');
 });
 
 it.each([

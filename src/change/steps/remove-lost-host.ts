@@ -1,11 +1,12 @@
+import { removeMember, withEtcd, isNoMember } from '../../bundle/shell/etcd-members.ts';
+import { deleteNode, areNoNodes } from '../../bundle/shell/nodes.ts';
 import { commands, say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
-import { kubectl, onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
-import { etcdTalk, healthOf, peerOf } from '../etcd-session.ts';
 import { withoutElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
+import { livingMember, runningMember, untilHealthyIn } from '../members.ts';
 import { removeTarget } from './outside-targets.ts';
 
 /**
@@ -19,24 +20,17 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
   const after = withoutElements(draft.now, draft.goal, [...ids, host.id]);
   const at = draft.at(host.id);
   const through = livingMaster(draft, ids);
-  const talk = etcdTalk(draft, ids);
+  const other = livingMember(draft, ids);
   const members = components.flatMap((component) =>
-    component.kind === 'etcd' && draft.index.clusterOfMember.has(component.id) ? [component] : [],
+    component.kind === 'etcd' && draft.index.clusterOfMember.has(component.id)
+      ? (runningMember(draft, component) ?? [])
+      : [],
   );
   const isNode = components.some(({ kind }) => kind === 'control-plane' || kind === 'worker');
+  const node = isNode && through && at ? { through, at } : undefined;
   const lines = [
-    ...(talk === undefined
-      ? []
-      : members.map((member) =>
-          talk.block(
-            talk.find(peerOf(draft, member)),
-            // A restore on the remaining masters has left it out already.
-            `{ [ -z "$id" ] || ${talk.insist('member remove $id')}; }`,
-          ),
-        )),
-    ...(isNode && through !== undefined && at !== undefined
-      ? [commands(onHost(through, `${kubectl} delete node --ignore-not-found ${at.name}`))]
-      : []),
+    ...(other ? members.map((member) => removeMember(other, member)) : []),
+    ...(node ? [commands(deleteNode(node.through, node.at))] : []),
     ...components.flatMap((component) =>
       component.kind === 'control-plane' && at !== undefined
         ? removeTarget(draft.index, component, at)
@@ -61,9 +55,9 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
       ...lines,
     ],
     check: [
-      say({ en: 'All remaining members are healthy.' }),
-      ...(talk === undefined ? [] : [healthOf(talk, 'member list -w table')]),
-      ...(through === undefined ? [] : [commands(onHost(through, `${kubectl} get nodes`))]),
+      say({ en: 'The cluster no longer lists the host, and etcd is healthy.' }),
+      ...(node ? [commands(areNoNodes(node.through, [node.at]))] : []),
+      ...(other ? [withEtcd(other, ...members.map(isNoMember), untilHealthyIn(draft, after))] : []),
     ],
     undo: [say({ en: 'Not needed. The failed host comes back as a new one, with empty disks.' })],
   });

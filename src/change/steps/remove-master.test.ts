@@ -14,5 +14,5 @@ it('drains it while its API server runs, stops that, removes its member, resets 
   const found = order.map((word) => step?.run.indexOf(word) ?? -1);
   expect(found).not.toContain(-1);
   expect(found.toSorted((a, b) => a - b)).toEqual(found);
-  expect(step?.run).toContain('grep -F https://10.0.0.24:2380');
+  expect(step?.run).toContain('grep -F "https://10.0.0.24:2380"');
 });

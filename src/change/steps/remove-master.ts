@@ -1,12 +1,18 @@
+import {
+  stopApiServer,
+  apiServerHasEnded,
+  stoppedManifests,
+} from '../../bundle/procedures/restart.ts';
+import { stopBackup, leaveEtcd, withEtcd, isNoMember } from '../../bundle/shell/etcd-members.ts';
 import { commands, say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { ControlPlane } from '../../design/model/topology.ts';
-import { drain, resetNode } from '../../bundle/shell/nodes.ts';
-import { kubectl, onHost } from '../../bundle/shell/remote.ts';
+import { resetNode, drainAndDelete, areNoNodes } from '../../bundle/shell/nodes.ts';
+import { onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
-import { etcdTalk, handOver, healthOf, peerOf, stopBackup } from '../etcd-session.ts';
 import { withoutElements } from '../evolve.ts';
 import { hasEtcdService, livingMaster } from '../hosts.ts';
+import { runningMember, livingMember, untilHealthyIn } from '../members.ts';
 import { removeTarget } from './outside-targets.ts';
 import { dropRules } from './firewall-rules.ts';
 
@@ -23,7 +29,8 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
   const after = withoutElements(draft.now, draft.goal, ids);
   const at = draft.at(master.host);
   const through = livingMaster(draft, ids);
-  const talk = etcdTalk(draft, ids);
+  const leaving = member && runningMember(draft, member);
+  const other = livingMember(draft, ids);
   // The only master cannot go, and the plan says so.
   if (at === undefined || through === undefined || through === at) return;
   draft.add({
@@ -37,27 +44,27 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
         en: 'Its pods move first, while its API server still runs. Then the API server stops gracefully, so that load balancers remove it before it closes connections.',
       }),
       commands(
-        onHost(through, `${drain(at.name)} && ${kubectl} delete node ${at.name}`),
+        drainAndDelete(through, at),
         onHost(
           at,
-          `${member === undefined ? '' : `${stopBackup}; `}mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/; sleep 30`,
+          [...(leaving ? [stopBackup] : []), stopApiServer, apiServerHasEnded].join(' && '),
         ),
       ),
-      ...(member === undefined || talk === undefined
-        ? []
-        : [
-            ...handOver(draft, member, talk),
-            talk.block(talk.find(peerOf(draft, member)), talk.insist('member remove $id')),
-          ]),
-      commands(resetNode(at, hasEtcdService(draft, at)), ...dropRules(draft, at, 'master')),
+      ...(leaving && other ? leaveEtcd(leaving, other) : []),
+      commands(
+        resetNode(at, hasEtcdService(draft, at)),
+        // A later restore on this host would start it again.
+        onHost(at, `rm -rf ${stoppedManifests}`),
+        ...dropRules(draft, at, 'master'),
+      ),
       ...removeTarget(draft.index, master, at),
     ],
     check: [
       say({ en: 'The API responds, and the node and its etcd member are no longer listed.' }),
-      commands(onHost(through, `${kubectl} get nodes`)),
-      ...(member === undefined || talk === undefined
-        ? []
-        : [healthOf(talk, 'member list -w table')]),
+      commands(areNoNodes(through, [at])),
+      ...(leaving && other
+        ? [withEtcd(other, isNoMember(leaving), untilHealthyIn(draft, after))]
+        : []),
     ],
     undo: [
       say({

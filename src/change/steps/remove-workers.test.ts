@@ -8,6 +8,6 @@ it('resets a worker only after its pods run elsewhere', () => {
   const { titles, steps } = planned(design(2), design(1));
   expect(titles.slice(1)).toEqual(['Remove 1 worker']);
   expect(steps('remove-workers')[0]?.run).toMatch(
-    /drain .*worker-2 && .*delete node worker-2' && .*kubeadm reset/,
+    /drain .*worker-2; .* && .*delete node .*worker-2' && .*kubeadm reset/,
   );
 });

@@ -1,8 +1,7 @@
 import { commands, say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Worker } from '../../design/model/topology.ts';
-import { removeWorker } from '../../bundle/shell/nodes.ts';
-import { kubectl, onHost } from '../../bundle/shell/remote.ts';
+import { removeWorker, areNoNodes } from '../../bundle/shell/nodes.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
@@ -45,10 +44,7 @@ export function removeWorkers(
       }),
       commands(...hosts.map((at) => removeWorker(through, at))),
     ],
-    check: [
-      say({ en: 'No pod is Pending.' }),
-      commands(onHost(through, `${kubectl} get pods -A --field-selector status.phase=Pending`)),
-    ],
+    check: [say({ en: 'The cluster no longer lists them.' }), commands(areNoNodes(through, hosts))],
     undo: [
       say({
         en: 'Until the node is reset, `kubectl uncordon` brings it back. After that, it can only join as a new one.',

@@ -1,12 +1,13 @@
+import { restartApiServer, allApiServersReady } from '../../bundle/procedures/restart.ts';
 import { commands, say } from '../../bundle/shell/step.ts';
 import { command, sh } from '../../format/shell.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
-import { dnsName } from '../../design/site/api-endpoint.ts';
-import { onHost, untilReady } from '../../bundle/shell/remote.ts';
+import { dnsName, type ApiEndpoint } from '../../design/site/api-endpoint.ts';
+import { onHost, onAll } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';
-import { serverOf, type SiteEndpoint } from './move-clients.ts';
+import { serverOf } from './api-responds.ts';
 
 const pki = '/etc/kubernetes/pki';
 
@@ -18,8 +19,14 @@ const namesOfToday =
  * Renews the certificates of the API servers before a new name is used. They contain the new name
  * and all old ones.
  * @param names all names that clients may use, old and new
+ * @param isLikelyThere whether the running design has the new name already
  */
-export function renewNames(draft: PlanDraft, front: SiteEndpoint, names: readonly string[]): void {
+export function renewNames(
+  draft: PlanDraft,
+  front: ApiEndpoint,
+  names: readonly string[],
+  isLikelyThere: boolean,
+): void {
   const masters = livingMasters(draft);
   const { cluster } = draft.now;
   if (masters.length === 0) return;
@@ -48,12 +55,13 @@ export function renewNames(draft: PlanDraft, front: SiteEndpoint, names: readonl
   const { host = '' } = front;
   const isIp = canonicalIp(host) !== undefined;
   const has = `${command('openssl', 'x509', '-noout', isIp ? '-checkip' : '-checkhost', host, '-in', `${pki}/apiserver.crt`)} | grep "does match"`;
-  const restart =
-    'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sleep 30; mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/';
+  const port = cluster.apiServerPort;
+  const aside = `mkdir -p /root/pki.before && { [ ! -e ${pki}/apiserver.crt ] || mv ${pki}/apiserver.crt ${pki}/apiserver.key /root/pki.before/; }`;
   draft.add({
     kind: 'renew-names',
     title: message({ en: 'Add {name} to the API server certificates' }, { name: front.host ?? '' }),
     hosts: masters.map(({ host }) => host.id),
+    ...(isLikelyThere && { looks: true }),
     away: masters.map(({ controlPlane }) => (controlPlane === undefined ? [] : [controlPlane.id])),
     run: [
       say({
@@ -63,14 +71,14 @@ export function renewNames(draft: PlanDraft, front: SiteEndpoint, names: readonl
         ...masters.map((at) =>
           onHost(
             at,
-            `${has} || { mkdir -p /root/pki.before && mv ${pki}/apiserver.crt ${pki}/apiserver.key /root/pki.before/ && ${make} ${command('--apiserver-advertise-address', at.address ?? at.name)} && ${restart}; }; ${untilReady(cluster.apiServerPort)}`,
+            `${has} || { ${aside} && ${make} ${command('--apiserver-advertise-address', at.address ?? at.name)} && ${restartApiServer(port)}; }`,
           ),
         ),
       ),
     ],
     check: [
       say({ en: 'Every certificate contains the new name.' }),
-      commands(...masters.map((at) => onHost(at, has))),
+      commands(onAll(masters, has), allApiServersReady(masters, port)),
     ],
     undo: [
       say({

@@ -6,7 +6,10 @@ it('restarts an external etcd one member at a time, waiting for all to be health
   to.etcdClusters[0]!.electionTimeout = 2000;
   const { titles, steps } = planned(externalDesign(3), to);
   expect(titles.at(-1)).toBe('Restart etcd with its new settings');
-  const lines = steps('restart-etcd')[0]?.run.split('\n').slice(3) ?? [];
-  expect(lines).toHaveLength(3);
-  for (const line of lines) expect(line).toMatch(/restart etcd.*retry .* health --cluster/);
+  const found = steps('restart-etcd')[0]?.run.match(
+    /health --cluster|etcd-\d(?= 'systemctl restart)/g,
+  );
+  expect(found).toEqual(
+    ['etcd-1', 'etcd-2', 'etcd-3'].flatMap((name) => ['health --cluster', name]),
+  );
 });

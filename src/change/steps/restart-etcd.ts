@@ -1,39 +1,38 @@
+import { withEtcd } from '../../bundle/shell/etcd-members.ts';
 import { say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { onHost } from '../../bundle/shell/remote.ts';
+import { onHost, onAll } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
-import { etcdTalk, healthOf, membersNow } from '../etcd-session.ts';
-import { mainCluster } from '../same-things.ts';
+import { membersNow, livingMember, untilHealthyIn } from '../members.ts';
+
+const startedAfterItsFiles =
+  'since=$(TZ=UTC systemctl show -p ExecMainStartTimestamp --value etcd) && ' +
+  '[ "$(date -d "$since" +%s)" -ge "$(stat -c %Z /etc/etcd/etcd.env)" ]';
 
 /** Restarts external etcd, so that new timers, quota and flags from its files take effect. */
 export function restartEtcd(draft: PlanDraft, after: Topology): void {
-  const cluster = mainCluster(draft.now);
-  const talk = etcdTalk(draft);
-  const members = cluster === undefined ? [] : membersNow(draft, cluster);
-  if (talk === undefined || members.length === 0) {
+  const through = livingMember(draft);
+  const members = membersNow(draft);
+  if (through === undefined) {
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const healthy = talk.insist('endpoint health --cluster');
+  const hosts = members.map(({ at }) => at);
+  const healthy = untilHealthyIn(draft);
   draft.add({
     kind: 'restart-etcd',
     title: message({ en: 'Restart etcd with its new settings' }),
-    hosts: members.map(({ host }) => host),
+    hosts: hosts.map(({ host }) => host.id),
     after,
     away: members.map(({ id }) => [id]),
     run: [
       say({ en: 'Restart one member at a time, and wait each time until all are healthy again.' }),
-      talk.block(
-        ...members.flatMap(({ host }) => {
-          const at = draft.at(host);
-          return at === undefined ? [] : [`${onHost(at, 'systemctl restart etcd')} && ${healthy}`];
-        }),
-      ),
+      withEtcd(through, ...hosts.flatMap((at) => [healthy, onHost(at, 'systemctl restart etcd')])),
     ],
     check: [
-      say({ en: 'All members are healthy, and one is the leader.' }),
-      healthOf(talk, 'endpoint status --cluster -w table'),
+      say({ en: 'Every member has started after its files changed, and etcd is healthy.' }),
+      withEtcd(through, onAll(hosts, startedAfterItsFiles), healthy),
     ],
     undo: [
       say({

@@ -13,6 +13,7 @@ it('restarts one master at a time for new flags, and warns about failures', () =
   ]);
   const [step] = steps('restart-masters');
   expect(step?.run.match(/kubeadm upgrade node phase control-plane/g)).toHaveLength(3);
+  expect(step?.check).toContain('--profiling=false');
   expect(step?.warnings).toEqual([expect.stringContaining('no etcd member may fail')]);
   expect(plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
 });
@@ -39,7 +40,7 @@ it('gives masters the kubeadm settings that an import kept, if they differ', () 
   expect(plan.files[0]?.topology.cluster.kubeadm).toEqual({
     ClusterConfiguration: { encryptionAlgorithm: 'ECDSA-P256' },
   });
-  expect(steps('prepare')[0]?.check).toContain('design: encryptionAlgorithm: ECDSA-P256. If one');
+  expect(steps('prepare')[0]?.run).toContain('design: encryptionAlgorithm: ECDSA-P256. If one');
 });
 
 it('turns on the audit log after the policy is on every master', () => {
@@ -59,7 +60,7 @@ it('pulls images from another registry, also those of an upgrade', () => {
     'Install the files of the target design',
     'Restart the control plane with its new settings',
   ]);
-  expect(steps('prepare')[0]?.check).toContain('imageRepository: registry.example.com/k8s. If');
+  expect(steps('prepare')[0]?.run).toContain('imageRepository: registry.example.com/k8s. If');
   const newer = structuredClone(to);
   to.cluster.kubernetesVersion = '1.33.13';
   newer.cluster.kubernetesVersion = '1.34.9';

@@ -5,9 +5,8 @@ const three = 'https://10.0.0.31:2379,https://10.0.0.32:2379,https://10.0.0.33:2
 
 it('switches one master at a time from its local member, with a rollback', () => {
   const [step] = planned(stackedDesign(3), externalDesign(3)).steps('switch-etcd');
-  expect(step?.run.match(/--etcd-servers=https\S+#/g)).toEqual(
-    Array.from({ length: 3 }, () => `--etcd-servers=${three}#`),
-  );
+  expect(step?.run).toContain('./on master-1,master-2,master-3 ');
+  expect(step?.run).toContain(`--etcd-servers=${three}#`);
   expect(step?.undo).toContain('--etcd-servers=https://127.0.0.1:2379#');
 });
 

@@ -1,8 +1,14 @@
+import {
+  stoppedManifests,
+  restartApiServers,
+  allApiServersReady,
+  restartApiServer,
+} from '../../bundle/procedures/restart.ts';
 import { commands, say } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { askOnce, onHost, ownEtcdUrl, untilReady } from '../../bundle/shell/remote.ts';
+import { onHost, ownEtcdUrl, onAll } from '../../bundle/shell/remote.ts';
 import { urlHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';
@@ -29,10 +35,16 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const set = (servers: string): string =>
-    command('sed', '-i', `s#--etcd-servers=.*#--etcd-servers=${servers}#`, manifest);
+  const set = (list: string): string =>
+    command(
+      'sed',
+      '-i',
+      `s#--etcd-servers=.*#--etcd-servers=${list}#`,
+      `${stoppedManifests}/kube-apiserver.yaml`,
+    );
   const stacked = mainCluster(draft.now)?.placement === 'stacked';
-  const wait = `sleep 30; ${untilReady(draft.now.cluster.apiServerPort)}`;
+  const port = draft.now.cluster.apiServerPort;
+  const servers = urls.join(',');
   draft.add({
     kind: 'switch-etcd',
     title: stacked
@@ -43,25 +55,21 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
     away: masters.map(({ controlPlane }) => (controlPlane === undefined ? [] : [controlPlane.id])),
     run: [
       say({
-        en: 'The kubelet restarts the API server when its manifest changes. Each line waits until it is ready again. Do not continue before that.',
+        en: 'Each API server stops, gets the new list, and is ready again before the next one stops:',
       }),
-      commands(...masters.map((at) => onHost(at, `${set(urls.join(','))}; ${wait}`))),
+      commands(restartApiServers(masters, port, set(servers))),
     ],
     check: [
       say({ en: 'Every API server lists the new members and is ready.' }),
       commands(
-        ...masters.map((at) =>
-          onHost(
-            at,
-            `grep etcd-servers ${manifest} && ${askOnce(`https://localhost:${draft.now.cluster.apiServerPort}/readyz`)}`,
-          ),
-        ),
+        onAll(masters, `sed -n "s/.*--etcd-servers=//p" ${manifest} | grep -xF "${servers}"`),
+        allApiServersReady(masters, port),
       ),
     ],
     undo: stacked
       ? [
           say({ en: 'While the stacked members still exist, run this on one master at a time:' }),
-          commands(...masters.map((at) => onHost(at, `${set(ownEtcdUrl(at))}; ${wait}`))),
+          commands(...masters.map((at) => onHost(at, restartApiServer(port, set(ownEtcdUrl(at)))))),
         ]
       : [say({ en: 'Restore the previous list in the same way, while its members still exist.' })],
   });

@@ -15,7 +15,9 @@ it('includes the patch release that the next minor version requires', () => {
     `Upgrade etcd to ${newestEtcd(5)}`,
     'Upgrade etcd to 3.6.14',
   ]);
-  expect(steps('upgrade-etcd')[1]?.run).toContain('etcd-v3.6.14-linux-amd64');
+  expect(steps('upgrade-etcd')[1]?.run).toMatch(
+    /etcd-1 'sh -s 3\.6\.14' <files-\d\S+etcd-install\.sh/,
+  );
 });
 
 it('does not downgrade', () => {

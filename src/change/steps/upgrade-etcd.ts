@@ -1,60 +1,53 @@
+import { etcdPatch, etcdInstallScript } from '../../bundle/etcd/programs.ts';
+import { etcdctlOf, withEtcd, type RunningMember } from '../../bundle/shell/etcd-members.ts';
 import { say } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { onHost, sendTo } from '../../bundle/shell/remote.ts';
+import { onHost } from '../../bundle/shell/remote.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { command, sh } from '../../format/shell.ts';
 import type { PlanDraft } from '../draft.ts';
-import { etcdTalk, healthOf, membersNow } from '../etcd-session.ts';
-import { mainCluster } from '../same-things.ts';
+import { filesDesign } from '../files-design.ts';
+import { membersNow, livingMember, untilHealthyIn } from '../members.ts';
 
 /**
  * Upgrades external etcd by one version. kubeadm upgrades stacked etcd together with the masters.
  */
 export function upgradeEtcd(draft: PlanDraft, release: string, after: Topology): void {
-  const cluster = mainCluster(draft.now);
-  const talk = etcdTalk(draft);
-  const members = cluster === undefined ? [] : membersNow(draft, cluster);
-  if (talk === undefined || members.length === 0) {
+  const through = livingMember(draft);
+  const members = membersNow(draft);
+  if (through === undefined) {
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const [major, minor, patch] = release.split('.');
-  const name = `etcd-v${release}-linux-amd64`;
-  const healthy = talk.insist('endpoint health --cluster');
+  const hosts = members.map(({ at }) => at);
+  const healthy = untilHealthyIn(draft);
+  const version = etcdPatch(release) ?? release;
+  // From the folder, because the hosts may be older than this script.
+  const folder = draft.folderOf(filesDesign(draft, after));
+  const put = (at: SiteHost): string[] => [
+    `${onHost(at, command('sh', '-s', version))} <${sh(`${folder}${at.folder}${etcdInstallScript}`)}`,
+    onHost(at, 'systemctl restart etcd'),
+  ];
+  const hasIt = (member: RunningMember): string =>
+    onHost(
+      member.at,
+      `${etcdctlOf(member)} endpoint status | ${command('grep', '-F', `, ${version},`)}`,
+    );
   draft.add({
     kind: 'upgrade-etcd',
     title: message({ en: 'Upgrade etcd to {release}' }, { release }),
-    hosts: members.map(({ host }) => host),
+    hosts: hosts.map(({ host }) => host.id),
     after,
     away: members.map(({ id }) => [id]),
     noReturn: true,
     run: [
-      patch === undefined
-        ? say(
-            {
-              en: 'Unpack the latest etcd {line} archive here (https://github.com/etcd-io/etcd/releases) and rename its folder to `{name}`.',
-            },
-            { line: `${major}.${minor}`, name },
-          )
-        : say(
-            { en: 'Unpack `{name}.tar.gz` here (https://github.com/etcd-io/etcd/releases).' },
-            { name },
-          ),
-      say({
-        en: 'Upgrade one member at a time, the leader last, and wait each time until all are healthy again:',
-      }),
-      talk.block(
-        ...members.flatMap(({ host }) => {
-          const at = draft.at(host);
-          if (at === undefined) return [];
-          // Before 3.5 the archive has two programs, since then three.
-          const put = `cd ${name} && install -m 755 etcd* /usr/local/bin/ && systemctl restart etcd`;
-          return [`${sendTo(at, name)} && ${onHost(at, put)} && ${healthy}`];
-        }),
-      ),
+      say({ en: 'Upgrade one member at a time, and wait each time until all are healthy again:' }),
+      withEtcd(through, ...hosts.flatMap((at) => [healthy, ...put(at)])),
     ],
     check: [
-      say({ en: 'All members show the new version, and one is the leader.' }),
-      healthOf(talk, 'endpoint status --cluster -w table'),
+      say({ en: 'All members show the new version, and etcd is healthy.' }),
+      withEtcd(through, ...members.map(hasIt), healthy),
     ],
     undo: [
       say({

@@ -7,6 +7,8 @@ export interface SiteHost {
   readonly access: Access;
   /** RFC 1123 host name, unique in the design. */
   readonly name: string;
+  /** What commands call it instead, if a plan has another host with its name. */
+  readonly login?: string;
   /** Folder in the bundle: `hosts/<name>`. */
   readonly folder: string;
   /** Node address in canonical spelling. Undefined if the design has none, or an invalid one. */

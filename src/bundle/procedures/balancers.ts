@@ -1,0 +1,121 @@
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { virtualIps, virtualAddress, holdersOf } from '../../design/graph/virtual-ips.ts';
+import type { LoadBalancer, VipEndpoint } from '../../design/model/topology.ts';
+import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import type { Site } from '../../design/site/site.ts';
+import { onAll, retry, onHost, vrrpPasswordFile, installOn } from '../shell/remote.ts';
+import { byHand, say, commands, type StepText, type StepCommands } from '../shell/step.ts';
+
+/** A VIP of keepalived or kube-vip, with the hosts that may hold it. */
+export interface VipHolders {
+  readonly address: string;
+  readonly holders: readonly SiteHost[];
+}
+
+/** The VIPs of a design that have an address and a host. */
+export function heldAddresses(index: TopologyIndex, site: Site): VipHolders[] {
+  return virtualIps(index).flatMap((vip) => {
+    const address = virtualAddress(vip);
+    const holders = holdersOf(index, vip).flatMap(({ id }) => site.hostById.get(id) ?? []);
+    return address === undefined || holders.length === 0 ? [] : [{ address, holders }];
+  });
+}
+
+/** Waits until exactly this number of the hosts has the address. */
+export function untilHeldBy(count: 0 | 1, { address, holders }: VipHolders): string {
+  const found = onAll(holders, `ip -o address show to ${address}`);
+  const counted = `[ "$(echo "$found" | grep -c ' inet')" -eq ${count} ]`;
+  return `vip_is_right() { found=$(${found}) && ${counted}; } && ${retry('vip_is_right')}`;
+}
+
+/** Fails unless the load balancers on these hosts respond. */
+export function balancersRespond(hosts: readonly SiteHost[]): string {
+  return onAll(hosts, 'curl -fsS http://127.0.0.1:8404/alive');
+}
+
+/** keepalived first, so that the VIP leaves in order. */
+export function balancerUnits({ software }: LoadBalancer, hasVip: boolean): string[] {
+  return hasVip ? ['keepalived', software] : [software];
+}
+
+export function stopUnits(at: SiteHost, units: readonly string[]): string {
+  return onHost(at, units.map((unit) => `systemctl disable --now ${unit}`).join(' && '));
+}
+
+/** Fails while one of the services runs on a host. */
+export function areStopped(at: SiteHost, units: readonly string[]): string {
+  const stopped = (unit: string): string =>
+    `systemctl show -p ActiveState ${unit} | grep -E "=(inactive|failed)$"`;
+  return onHost(at, units.map(stopped).join(' && '));
+}
+
+/**
+ * Gives a new host the VRRP password, if one of its VIPs has one. With a different password,
+ * keepalived ignores the advertisements of the others and takes the VIP as well.
+ * @param partner a host that has it
+ */
+export function copyVrrpPassword(
+  vips: readonly VipEndpoint[],
+  at: SiteHost,
+  partner: SiteHost | undefined,
+): (StepText | StepCommands)[] {
+  const hasPassword = vips
+    .map((vip) => vrrpSettings(vip))
+    .some(({ authentication, vrrpVersion }) => authentication && vrrpVersion === 2);
+  if (!hasPassword) return [];
+  if (partner === undefined) {
+    return [
+      byHand(
+        {
+          en: 'First save a VRRP password of 1 to 8 letters or digits in `{file}` on {host}, readable only by root.',
+        },
+        { file: vrrpPasswordFile, host: at.name },
+        commands(onHost(at, `[ -s ${vrrpPasswordFile} ]`)),
+      ),
+    ];
+  }
+  const write = `mkdir -p /etc/keepalived && umask 077 && cat >${vrrpPasswordFile} && [ -s ${vrrpPasswordFile} ]`;
+  return [
+    say({ en: 'It needs the same VRRP password as the others:' }),
+    commands(`${onHost(partner, `cat ${vrrpPasswordFile}`)} | ${onHost(at, write)}`),
+  ];
+}
+
+export interface NewBalancer {
+  readonly at: SiteHost;
+  readonly balancer: LoadBalancer;
+  readonly vips: readonly VipEndpoint[];
+  /** Its VIPs, with all hosts that are up afterwards. */
+  readonly held: readonly VipHolders[];
+  /** A working load balancer that shares its VIPs. */
+  readonly partner: SiteHost | undefined;
+  /** Of the bundle, ending with `/`. */
+  readonly folder?: string;
+}
+
+/** Installs a load balancer that the files of the others already list. */
+export function addBalancer({
+  at,
+  balancer,
+  vips,
+  held,
+  partner,
+  folder,
+}: NewBalancer): Record<'run' | 'check' | 'undo', (StepText | StepCommands)[]> {
+  const hasVip = vips.length > 0;
+  return {
+    run: [...copyVrrpPassword(vips, at, partner), commands(...installOn(at, folder))],
+    check: [
+      hasVip
+        ? say({ en: 'The load balancer responds, and exactly one host has the VIP.' })
+        : say({ en: 'The load balancer responds.' }),
+      commands(
+        balancersRespond([at]),
+        ...(hasVip ? [onHost(at, 'systemctl is-active keepalived')] : []),
+        ...held.map((each) => untilHeldBy(1, each)),
+      ),
+    ],
+    undo: [commands(stopUnits(at, balancerUnits(balancer, hasVip)))],
+  };
+}

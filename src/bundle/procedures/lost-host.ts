@@ -1,0 +1,112 @@
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { urlHost } from '../../design/site/site.ts';
+import { assignment, sh } from '../../format/shell.ts';
+import { onHost } from '../shell/remote.ts';
+import { say, commands, type StepCommands, type StepText } from '../shell/step.ts';
+
+/**
+ * A chapter of the runbook does not know which host is lost. Its first block sets variables of the
+ * shell, and all other commands use them, so that nobody edits commands at night.
+ */
+
+/**
+ * A host whose name is in a variable.
+ * @param like a host that it can be, for its roles and its address family
+ */
+export function hostInVariable(variable: 'lost' | 'through' | 'host', like: SiteHost): SiteHost {
+  return { ...like, name: `$${variable}`, folder: `hosts/$${variable}` };
+}
+
+/** The first block of a chapter. It has one line for each variable, and nothing else. */
+export function setVariables(values: Readonly<Record<string, string>>): StepCommands {
+  return { commands: Object.entries(values).map(([name, value]) => assignment(name, value)) };
+}
+
+/** A command that fails with a reason, and leaves the shell open. */
+export function failSaying(reason: string): string {
+  return `{ echo "${reason}" >&2; false; }`;
+}
+
+/**
+ * Fails unless a variable names one of the hosts.
+ * @param facts further variables that follow from the host
+ */
+export function isOneOf(
+  variable: 'lost' | 'through',
+  hosts: readonly SiteHost[],
+  facts?: (at: SiteHost) => Readonly<Record<string, string>>,
+): string {
+  const cases =
+    facts === undefined
+      ? [`${hosts.map(({ name }) => sh(name)).join(' | ')}) ;;`]
+      : hosts.map((at) => {
+          const values = Object.entries(facts(at)).map(([name, value]) => assignment(name, value));
+          return `${sh(at.name)}) ${values.join(' ')} ;;`;
+        });
+  const other = failSaying(`${variable}=$${variable} is none of the hosts for this chapter`);
+  return `case $${variable} in ${cases.join(' ')} *) ${other} ;; esac`;
+}
+
+/** One line that runs a command on each host that `$lost` does not list, and stops at a failure. */
+export function onRemaining(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
+  return loop(hosts, (at) => `case " $lost " in (*" $host "*) ;; (*) ${line(at)} || exit ;; esac`);
+}
+
+/** Like {@link onRemaining}, for the hosts that `$lost` lists. */
+export function onLost(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
+  return loop(hosts, (at) => `case " $lost " in *" $host "*) { ${line(at)}; } || exit ;; esac`);
+}
+
+/**
+ * The start of a chapter that replaces a host: its variables, and a guard against a wrong name.
+ * @param installed a file that only a host has that is not replaced yet
+ */
+export function lostHost(
+  hosts: readonly SiteHost[],
+  installed: string,
+  facts?: (at: SiteHost) => Readonly<Record<string, string>>,
+):
+  | { items: (StepText | StepCommands)[]; lost: SiteHost; through: SiteHost | undefined }
+  | undefined {
+  const [first, second] = hosts;
+  if (first === undefined) return undefined;
+  const lost = { ...hostInVariable('lost', first), address: '$address' };
+  const through = second && hostInVariable('through', second);
+  const known = (at: SiteHost) => ({ address: urlHost(at.address ?? at.name), ...facts?.(at) });
+  const stillRuns = onHost(lost, `test -e ${installed}`);
+  return {
+    lost,
+    through,
+    items: [
+      say(
+        second === undefined
+          ? { en: 'Enter the name of the lost host, and type all blocks in this shell:' }
+          : {
+              en: 'Enter the names of the lost host and of one that works, and type all blocks in this shell:',
+            },
+      ),
+      setVariables({ lost: first.name, ...(second && { through: second.name }) }),
+      say({
+        en: 'This fails for a wrong name, or if the lost host still runs. Go on only if it passes:',
+      }),
+      commands(
+        isOneOf('lost', hosts, known),
+        ...(through ? [isOneOf('through', hosts), onHost(through, `ls ${installed}`)] : []),
+        `if ${stillRuns} 2>/dev/null; then ${failSaying('$lost still runs: switch it off first')}; fi`,
+      ),
+    ],
+  };
+}
+
+/** Like {@link onRemaining}, for all hosts. */
+export function onEveryOne(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
+  return loop(hosts, (at) => `${line(at)} || exit`);
+}
+
+/** Without the parentheses, `exit` would close the shell in which the line is typed. */
+function loop(hosts: readonly SiteHost[], body: (at: SiteHost) => string): string {
+  const [first] = hosts;
+  if (first === undefined) return 'true';
+  const names = hosts.map(({ name }) => sh(name)).join(' ');
+  return `(for host in ${names}; do ${body(hostInVariable('host', first))}; done)`;
+}

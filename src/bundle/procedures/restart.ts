@@ -1,0 +1,49 @@
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { untilReady, onAll, retry, askOnce } from '../shell/remote.ts';
+
+const manifests = '/etc/kubernetes/manifests';
+
+/** Where the manifest of a stopped kube-apiserver is. */
+export const stoppedManifests = '/etc/kubernetes/stopped';
+
+/** Starts the programs of a master that were stopped. */
+export const startMaster = `mv ${stoppedManifests}/*.yaml ${manifests}/`;
+
+/** Stops kube-apiserver on a master. Does nothing if it is stopped. */
+export const stopApiServer = `mkdir -p ${stoppedManifests} && { [ ! -e ${manifests}/kube-apiserver.yaml ] || mv ${manifests}/kube-apiserver.yaml ${stoppedManifests}/; }`;
+
+/** Waits up to two minutes until the stopped kube-apiserver of a master has ended. */
+export const apiServerHasEnded =
+  '(n=0; until running=$(crictl ps --quiet --name "^kube-apiserver$") && [ -z "$running" ]; ' +
+  'do n=$((n + 1)); [ "$n" -lt 120 ] || exit 1; sleep 1; done)';
+
+/**
+ * Restarts kube-apiserver on a master, and waits until it is ready. It finishes its requests first,
+ * and starts again even if something in between fails.
+ * @param whileStopped a command for the time in between
+ */
+export function restartApiServer(port: number, whileStopped?: string): string {
+  const stop = [stopApiServer, apiServerHasEnded, whileStopped ?? []].flat().join(' && ');
+  return `if ${stop}; then ${startMaster} && ${untilReady(port)}; else ${startMaster}; false; fi`;
+}
+
+/** Restarts one kube-apiserver after the other, like {@link restartApiServer}. */
+export function restartApiServers(
+  masters: readonly SiteHost[],
+  port: number,
+  whileStopped?: string,
+): string {
+  return onAll(masters, restartApiServer(port, whileStopped));
+}
+
+/**
+ * Restarts the other programs of a master. Run it while kube-apiserver is stopped, which would fail
+ * requests without its etcd member. The kubelet starts them again.
+ */
+export const restartOtherPrograms =
+  'crictl ps --quiet --name "^(etcd|kube-controller-manager|kube-scheduler)$" | xargs -r -n 1 crictl stop --timeout 30';
+
+/** Fails unless the API server of every master is ready. */
+export function allApiServersReady(masters: readonly SiteHost[], port: number): string {
+  return retry(onAll(masters, askOnce(`https://localhost:${port}/readyz`)));
+}

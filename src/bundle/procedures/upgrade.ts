@@ -1,0 +1,221 @@
+import { isTree } from '../../design/model/kubeadm-fields.ts';
+import {
+  firstMinorWithoutCgroupV1,
+  containerdFor,
+  containerdList,
+} from '../../design/model/releases/kubernetes.ts';
+import { parseRelease, type Release } from '../../design/model/releases/release.ts';
+import type { Cluster } from '../../design/model/topology.ts';
+import { plainPath } from '../../design/site/extra-volumes.ts';
+import { fullRegistry } from '../../design/site/images.ts';
+import { usesProxy } from '../../design/site/proxy.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
+import { imageVersion, newImages } from '../shell/copy-images.ts';
+import { downloading } from '../shell/downloading.ts';
+import { drain } from '../shell/nodes.ts';
+import { withEditedSource, dnfInstall } from '../shell/package-source.ts';
+import { onHost, onAll, kubectl, retry, kubeadmFolder } from '../shell/remote.ts';
+import { say, commands, type StepText, type StepCommands } from '../shell/step.ts';
+import { allApiServersReady } from './restart.ts';
+
+/** The Kubernetes version of an upgrade. The runbook has it in a variable of the shell. */
+export interface Upgrade {
+  /** With or without the patch version, or {@link versionVariable}. */
+  readonly release: string;
+  /** The cluster before the upgrade. */
+  readonly cluster: Cluster;
+}
+
+export const versionVariable = '$version';
+
+type Items = (StepText | StepCommands)[];
+
+/** The version as the packages and the programs name it. */
+function namesOf(release: string): Record<'minor' | 'packages' | 'reported', string> {
+  if (release === versionVariable) {
+    return { minor: '${version%.*}', packages: '$version-*', reported: 'v$version[^0-9]' };
+  }
+  // Only numbers reach the shell.
+  const [major, middle, patch] = release.split('.').map((part) => Number.parseInt(part, 10) || 0);
+  const minor = `${major}.${middle ?? 0}`;
+  return patch === undefined
+    ? { minor, packages: `${minor}.*`, reported: `v${minor}[.]` }
+    : { minor, packages: `${minor}.${patch}-*`, reported: `v${minor}.${patch}[^0-9]` };
+}
+
+function installPackages(
+  at: SiteHost,
+  { release, cluster }: Upgrade,
+  ...programs: readonly string[]
+): string {
+  const { minor, packages } = namesOf(release);
+  const named = (joint: string): string =>
+    programs.map((name) => `"${name}${joint}${packages}"`).join(' ');
+  const get = withEditedSource(
+    { code: `"s#/v1[.][0-9]+/#/v${minor}/#"` },
+    {
+      // apt forgets that it holds a package when it changes it.
+      apt: `apt-get update && apt-get install -y --allow-change-held-packages ${named('=')} && apt-mark hold ${programs.join(' ')}`,
+      dnf: `${dnfInstall} --refresh ${named('-')}`,
+    },
+  );
+  return onHost(at, downloading(get, usesProxy(cluster)));
+}
+
+/**
+ * Returns `--patches` with the folder that an import kept. Without it, kubeadm writes manifests that
+ * lack the patches.
+ */
+export function patchesFlag({ host }: SiteHost): string {
+  const folder = Object.values(host.kubeadm ?? {})
+    .map(({ patches }) => (isTree(patches) ? patches['directory'] : undefined))
+    .find((each) => typeof each === 'string' && plainPath.test(each));
+  return folder === undefined ? '' : ` --patches ${String(folder)}`;
+}
+
+/** What the new version needs on the nodes and in the registry. */
+export function beforeUpgrade(upgrade: Upgrade, nodes: readonly SiteHost[]): Items {
+  const { release, cluster } = upgrade;
+  const now = parseRelease(cluster.kubernetesVersion);
+  const isVariable = release === versionVariable;
+  const next = parseRelease(isVariable && now ? `${now.major}.${now.minor + 1}` : release);
+  const registry = fullRegistry(cluster);
+  const version = isVariable ? { code: '"v$version"' } : imageVersion(release);
+  const isNewMinor = next !== undefined && next.minor !== now?.minor;
+  return [
+    ...(isNewMinor && next.minor === firstMinorWithoutCgroupV1 ? cgroupCheck(upgrade, nodes) : []),
+    ...(isNewMinor ? containerdAdvice(next, isVariable ? undefined : release, nodes) : []),
+    ...(registry === undefined
+      ? []
+      : [
+          say(newImages.text, { registry: inlineCode(registry) }),
+          commands(newImages.command(registry, version)),
+        ]),
+  ];
+}
+
+/** From this version on, a kubelet does not start on a host with the old control groups. */
+function cgroupCheck({ release }: Upgrade, nodes: readonly SiteHost[]): Items {
+  const ask = onAll(nodes, 'ls /sys/fs/cgroup/cgroup.controllers');
+  const minor = firstMinorWithoutCgroupV1;
+  return [
+    say(
+      {
+        en: 'From Kubernetes 1.{minor} on, the kubelet does not start on a host with cgroup v1. Check every node first. If this stops at a host, change its operating system to cgroup v2, and go on only then.',
+      },
+      { minor },
+    ),
+    commands(release === versionVariable ? `case $version in 1.${minor}.*) ${ask} ;; esac` : ask),
+  ];
+}
+
+/** Says which containerd the next minor version needs, and which one each node has. */
+function containerdAdvice(
+  next: Release,
+  name: string | undefined,
+  [master]: readonly SiteHost[],
+): Items {
+  if (master === undefined) return [];
+  const { least, listed, isKnown } = containerdFor(next);
+  const release = name ?? `${next.major}.${next.minor}`;
+  const data = { release, containerd: least, listed, source: containerdList };
+  return [
+    isKnown
+      ? say(
+          {
+            en: 'Kubernetes {release} is tested with containerd {containerd} or later. Upgrade older ones first, one drained node at a time. The last column shows the version on each node:',
+          },
+          data,
+        )
+      : say(
+          {
+            en: 'Quorate does not know which containerd Kubernetes {release} needs. Kubernetes {listed} needs {containerd} or later. Check {source} first, and upgrade older ones, one drained node at a time. The last column shows the version on each node:',
+          },
+          data,
+        ),
+    commands(onHost(master, `${kubectl} get nodes -o wide`)),
+  ];
+}
+
+/** Upgrades the control plane, one master after the other. */
+export function upgradeMasters(
+  upgrade: Upgrade,
+  masters: readonly SiteHost[],
+): Record<'run' | 'check' | 'undo', Items> {
+  const port = upgrade.cluster.apiServerPort;
+  const { reported } = namesOf(upgrade.release);
+  const version = `curl -fksS https://localhost:${port}/version | grep "gitVersion.*${reported}"`;
+  return {
+    run: [
+      say({
+        en: 'Upgrade one master at a time, and continue only while all others are healthy. These commands are for apt and dnf. On other systems, install the same packages.',
+      }),
+      ...masters.map((at, place) =>
+        commands(
+          installPackages(at, upgrade, 'kubeadm'),
+          allApiServersReady(masters, port),
+          onHost(
+            at,
+            place === 0
+              ? `kubeadm upgrade apply --yes${patchesFlag(at)} "$(kubeadm version -o short)"`
+              : `kubeadm upgrade node${patchesFlag(at)}`,
+          ),
+        ),
+      ),
+    ],
+    check: [
+      say({ en: 'Every API server is ready and shows the new version.' }),
+      commands(onAll(masters, version), allApiServersReady(masters, port)),
+    ],
+    undo: [
+      say({
+        en: 'You cannot downgrade a control plane. If a master fails to start, kubeadm restores its old manifests. For anything else, restore the snapshot together with the old packages.',
+      }),
+    ],
+  };
+}
+
+/** Upgrades the kubelets of nodes whose control plane is upgraded already, one after the other. */
+export function upgradeKubelets(
+  upgrade: Upgrade,
+  master: SiteHost,
+  nodes: readonly SiteHost[],
+): Record<'run' | 'check', Items> {
+  const { reported } = namesOf(upgrade.release);
+  // A node that has not reported yet is still listed as Ready, with its old version.
+  const haveIt = (some: readonly SiteHost[]): string =>
+    onHost(
+      master,
+      `${kubectl} get nodes --no-headers ${some.map(({ name }) => name).join(' ')} | sed "s/$/ /" | grep -c " Ready.* ${reported}" | grep -x ${some.length}`,
+    );
+  return {
+    run: [
+      say({
+        en: 'Upgrade one node at a time, masters before workers. Each node is drained first, and its pods run elsewhere.',
+      }),
+      ...nodes.map((at) =>
+        commands(
+          onHost(master, drain(at.name)),
+          ...(at.controlPlane === undefined
+            ? [
+                installPackages(at, upgrade, 'kubeadm'),
+                onHost(at, `kubeadm upgrade node${patchesFlag(at)}`),
+              ]
+            : []),
+          installPackages(at, upgrade, 'kubelet', 'kubectl'),
+          onHost(at, 'systemctl daemon-reload && systemctl restart kubelet'),
+          retry(haveIt([at])),
+          retry(onHost(master, `${kubectl} uncordon ${at.name}`)),
+        ),
+      ),
+    ],
+    check: [
+      say({ en: 'Every node is Ready and shows the new version.' }),
+      commands(retry(haveIt(nodes))),
+    ],
+  };
+}
+
+/** Stores the settings in the files of a master in the cluster, for joins and upgrades. */
+export const uploadSettings = `kubeadm init phase upload-config kubeadm --config ${kubeadmFolder}/init.yaml`;

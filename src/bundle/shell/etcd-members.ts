@@ -1,0 +1,217 @@
+import type { EtcdCluster } from '../../design/model/topology.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { urlHost } from '../../design/site/site.ts';
+import { command, assignment, type ShellWord } from '../../format/shell.ts';
+import { hostnameSlug } from '../../format/slug.ts';
+import {
+  stackedEtcdctl,
+  askLocalEtcd,
+  onHost,
+  retry,
+  installOn,
+  fetchFrom,
+} from '../shell/remote.ts';
+import { commands, say, byHand, type StepCommands, type StepText } from '../shell/step.ts';
+
+/** An etcd member on its host. Only its peer URL identifies it reliably. */
+export interface RunningMember {
+  readonly at: SiteHost;
+  readonly name: ShellWord;
+  /** kubeadm runs a member as a pod, and systemd as a service. */
+  readonly runs: 'pod' | 'service';
+}
+
+/** For commands that run on the host of a member. They ask only this member. */
+export function etcdctlOf({ at, runs }: RunningMember): string {
+  return runs === 'pod' ? stackedEtcdctl(at) : `${askLocalEtcd} /usr/local/bin/etcdctl`;
+}
+
+/** Commands in which `etcd_ctl` is `etcdctl` on the host of a working member. */
+export function withEtcd(through: RunningMember, ...lines: readonly string[]): StepCommands {
+  const ask = onHost(through.at, `${etcdctlOf(through)} $words`);
+  return commands(`etcd_ctl() { words=$*; ${ask}; }`, ...lines);
+}
+
+/**
+ * A line for {@link withEtcd} that waits until etcd is healthy.
+ * @param isComplete whether all members are up and vote. Otherwise only the quorum is proven
+ */
+export function untilEtcdHealthy(isComplete: boolean): string {
+  return retry(`etcd_ctl endpoint health${isComplete ? ' --cluster' : ''}`);
+}
+
+const peerUrlOf = ({ at }: RunningMember): string =>
+  `https://${urlHost(at.address ?? at.name)}:2380`;
+
+const listMembers = 'members=$(etcd_ctl member list)';
+const rowOf = (member: RunningMember): string => `echo "$members" | grep -F "${peerUrlOf(member)}"`;
+const findId = (member: RunningMember, filter = ''): string =>
+  `${listMembers} && id=$(${rowOf(member)}${filter} | cut -d, -f1)`;
+
+/** A line for {@link withEtcd} that waits until a member has started and has its role. */
+export function untilStarted(member: RunningMember, isLearner = false): string {
+  const row = `${rowOf(member)} | grep ", started, .*, ${String(isLearner)}$"`;
+  return `has_started() { ${listMembers} && ${row}; } && ${retry('has_started')}`;
+}
+
+/** A line for {@link withEtcd} that fails while etcd lists a member. */
+export function isNoMember(member: RunningMember): string {
+  return `${listMembers} && ! ${rowOf(member)}`;
+}
+
+/**
+ * Removes a member, unless it is gone already. For some seconds after a start or a change, etcd
+ * rejects changes of its members, so they are repeated.
+ */
+export function removeMember(through: RunningMember, member: RunningMember): StepCommands {
+  const remove = retry('etcd_ctl member remove "$id"');
+  return withEtcd(through, findId(member), `{ [ -z "$id" ] || ${remove}; }`);
+}
+
+/** Removes a member that runs. If it is the leader, the leadership moves first, without an election. */
+export function leaveEtcd(
+  leaving: RunningMember,
+  through: RunningMember,
+): (StepText | StepCommands)[] {
+  const leads = String.raw`etcd_ctl endpoint status -w json | grep -q '"member_id":\([0-9]*\),.*"leader":\1,'`;
+  return [
+    say({ en: 'The member gives up the leadership, if it has it, and is then removed:' }),
+    withEtcd(leaving, `if ${leads}; then ${findId(through)} && etcd_ctl move-leader "$id"; fi`),
+    removeMember(through, leaving),
+  ];
+}
+
+/**
+ * Ends the daily snapshots on a host whose member leaves. A cluster that was set up in another way
+ * has no such timer.
+ */
+export const stopBackup = '{ systemctl disable --now etcd-backup.timer || true; }';
+
+/** Stops a member that etcd no longer lists, and puts its data aside. */
+export function stopMember({ at, runs }: RunningMember): string {
+  const manifest = '/etc/kubernetes/manifests/etcd.yaml';
+  const stop =
+    runs === 'pod'
+      ? `{ [ ! -e ${manifest} ] || mv ${manifest} /root/; }`
+      : 'systemctl disable --now etcd';
+  // Not the folder itself, because it may be a separate disk.
+  const aside =
+    '{ [ ! -e /var/lib/etcd/member ] || mv /var/lib/etcd/member "/var/lib/etcd.removed-$(date +%s)"; }';
+  return onHost(at, `${stopBackup} && ${stop} && ${aside}`);
+}
+
+export interface NewMember {
+  readonly member: RunningMember;
+  readonly through: RunningMember;
+  /** Whether it stays without a vote. */
+  readonly isLearner?: boolean;
+  /** Of the bundle, ending with `/`. */
+  readonly folder?: string;
+  /** What must happen between its installation and its first start. */
+  readonly whenInstalled?: readonly (StepText | StepCommands)[];
+}
+
+/**
+ * Adds a member that systemd runs. It first joins as a learner and copies the data, so the quorum
+ * never depends on it. Every block can be run again.
+ */
+export function addMember({
+  member,
+  through,
+  isLearner = false,
+  folder = '',
+  whenInstalled = [],
+}: NewMember): Record<'run' | 'check' | 'undo', (StepText | StepCommands)[]> {
+  const { at } = member;
+  const url = peerUrlOf(member);
+  const file = `"${folder}${at.folder}/etc/etcd/etcd.env"`;
+  const kept = `"${folder}${at.folder}/etcd.env.final"`;
+  const others = `echo "$members" | grep -vF "${url}" | awk -F ', ' '{ printf "%s=%s,", $3, $4 }'`;
+  const add = command('etcd_ctl', 'member', 'add', member.name, '--learner', '--peer-urls', {
+    code: `"${url}"`,
+  });
+  const promote = retry('etcd_ctl member promote "$id"');
+  return {
+    run: [
+      say({ en: 'For its first start, it must know exactly the members that etcd has now:' }),
+      // If the installation stops, etcd does not have the member yet. Until then, it does not start.
+      withEtcd(
+        through,
+        listMembers,
+        `${assignment('name', member.name)} && peers="$(${others})$name=${url}"`,
+        `{ [ -e ${kept} ] || cp ${file} ${kept}; }`,
+        `sed -e "s|^\\(ETCD_INITIAL_CLUSTER\\)=.*|\\1=$peers|" -e "s|^\\(ETCD_INITIAL_CLUSTER_STATE\\)=.*|\\1=existing|" ${kept} >${file}`,
+        ...installOn(at, folder),
+      ),
+      ...whenInstalled,
+      say({ en: 'It joins as a learner, which copies the data but does not vote yet:' }),
+      withEtcd(
+        through,
+        findId(member),
+        `{ [ -n "$id" ] || ${retry(add)}; }`,
+        onHost(at, 'systemctl start --no-block etcd'),
+      ),
+      ...(isLearner
+        ? []
+        : [
+            say({ en: 'Promote it when it has caught up:' }),
+            withEtcd(through, findId(member, ' | grep "true$"'), `{ [ -z "$id" ] || ${promote}; }`),
+          ]),
+      say({ en: 'A restore needs the list of all members in the design, so put it back:' }),
+      withEtcd(
+        through,
+        untilStarted(member, isLearner),
+        `{ [ ! -e ${kept} ] || mv ${kept} ${file}; }`,
+        // Into the existing file, so that it keeps its owner and mode.
+        `${onHost(at, 'cat >/etc/etcd/etcd.env')} <${file}`,
+      ),
+    ],
+    check: [withEtcd(through, untilStarted(member, isLearner))],
+    undo: [removeMember(through, member), commands(stopMember(member))],
+  };
+}
+
+/** Saves a snapshot on the host of a member, and copies it to this machine. */
+export function saveSnapshot(through: RunningMember, file: string): StepCommands {
+  // The only folder that the pod of a member shares with its host.
+  const snapshot = `/var/lib/etcd/${file}`;
+  return withEtcd(
+    through,
+    `etcd_ctl snapshot save ${snapshot}`,
+    fetchFrom(through.at, [snapshot], '.'),
+    onHost(through.at, `rm ${snapshot}`),
+  );
+}
+
+/**
+ * Fails unless this machine has the authority of a running external etcd. Without it, `gen-certs.sh`
+ * would make a new one, whose certificates no member accepts.
+ * @param at the host of one of its members, or a master that uses it
+ * @param authority its folder on this machine
+ */
+export function hasAuthority(at: SiteHost, authority: string): string[] {
+  const running = onHost(
+    at,
+    'if [ -e /etc/profile.d/etcdctl.sh ]; then . /etc/profile.d/etcdctl.sh; fi; cat "${ETCDCTL_CACERT:-/etc/kubernetes/pki/etcd/ca.crt}"',
+  );
+  return [
+    command('ls', `${authority}/ca.key`),
+    `${running} | ${command('cmp', '-', `${authority}/ca.crt`)}`,
+  ];
+}
+
+/** The folder on the operator’s machine with the authority of an external etcd. */
+export function authorityFolder({ name }: EtcdCluster): string {
+  return `pki/out/${hostnameSlug(name, 'etcd')}`;
+}
+
+/** After the installation, the keys are moved off the operator’s machine. */
+export function bringBackAuthority(authority: string): StepText {
+  return byHand(
+    {
+      en: 'Copy the etcd CA back from where you stored it: `{authority}` with `ca.crt` and `ca.key`. All members need certificates from the same CA.',
+    },
+    { authority },
+    commands(command('ls', `${authority}/ca.key`)),
+  );
+}

@@ -1,0 +1,33 @@
+import { retry, onHost, askOnce } from '../../bundle/shell/remote.ts';
+import { say, commands } from '../../bundle/shell/step.ts';
+import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { urlHost } from '../../design/site/site.ts';
+import type { PlanItem } from '../change-plan.ts';
+import { PlanDraft } from '../draft.ts';
+import { livingMaster } from '../hosts.ts';
+
+/** Fails unless the API responds at the endpoint that clients use now. */
+export function apiStillResponds(draft: PlanDraft): PlanItem[] {
+  const master = livingMaster(draft);
+  const { endpoint } = draft.site;
+  if (master === undefined) return [];
+  const own = `localhost:${draft.now.cluster.apiServerPort}`;
+  return [
+    say({ en: 'The API responds at the endpoint that clients use.' }),
+    commands(untilResponds(master, endpoint.host === undefined ? own : serverOf(endpoint))),
+  ];
+}
+
+/**
+ * Asks from a master, because the machine of the operator may not know the name of the API endpoint.
+ * @param server `host:port`
+ */
+export function untilResponds(master: SiteHost, server: string): string {
+  return retry(onHost(master, askOnce(`https://${server}/readyz`)));
+}
+
+/** `name:port` as kubeconfigs have it. */
+export function serverOf({ host, port }: Pick<ApiEndpoint, 'host' | 'port'>): string {
+  return `${urlHost(host ?? '')}:${port}`;
+}

@@ -1,0 +1,95 @@
+import { kubeVipFile, kubeVipManifest } from '../../bundle/kubernetes/kube-vip.ts';
+import { onAll } from '../../bundle/shell/remote.ts';
+import { byHand, commands } from '../../bundle/shell/step.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { virtualIps, holdersOf } from '../../design/graph/virtual-ips.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import type { PlanItem } from '../change-plan.ts';
+import { PlanDraft } from '../draft.ts';
+import type { AddressedEndpoint } from '../evolve.ts';
+
+/** Returns the hosts that may hold the VIP of an endpoint in a design. */
+export function holderHosts(draft: PlanDraft, design: Topology, endpoint: string): SiteHost[] {
+  const index = indexTopology(design);
+  const { hostById } = draft.siteOf(design);
+  const vip = virtualIps(index).find(({ id }) => id === endpoint);
+  return vip ? holdersOf(index, vip).flatMap(({ id }) => hostById.get(id) ?? []) : [];
+}
+
+/**
+ * Makes an endpoint of a design take its address.
+ * @param folder with the files of the design, which its hosts have already
+ */
+export function startEndpoint(
+  draft: PlanDraft,
+  design: Topology,
+  endpoint: AddressedEndpoint,
+  folder: string,
+): PlanItem[] {
+  const holders = holderHosts(draft, design, endpoint.id);
+  switch (endpoint.kind) {
+    case 'vip':
+      return onHolders(holders, 'systemctl enable --now keepalived');
+    case 'kube-vip':
+      return onHolders(holders, `cp ${kubeVipFile} ${kubeVipManifest}`);
+    case 'external-lb':
+      return [
+        byHand(
+          {
+            en: 'Give `{folder}network-team.md` to the network team. It has the settings of the load balancer. Go on when every master is a healthy pool member.',
+          },
+          { folder },
+        ),
+      ];
+    case 'cloud-lb':
+      return [
+        endpoint.provider === 'other'
+          ? byHand(
+              {
+                en: 'The bundle has no files for this load balancer. Configure it to forward TCP {port} to port {target} on every master, with the health check HTTPS /readyz. Go on when every master is a healthy target.',
+              },
+              { port: endpoint.port, target: design.cluster.apiServerPort },
+            )
+          : byHand(
+              {
+                en: 'Create the load balancer with the Terraform files in `{folder}cloud/`. The README there explains the values that Terraform asks for. Go on when every master is a healthy target.',
+              },
+              { folder },
+            ),
+      ];
+  }
+}
+
+/**
+ * Makes an endpoint of a design give up its address.
+ * @param except hosts that keep their program
+ */
+export function stopEndpoint(
+  draft: PlanDraft,
+  design: Topology,
+  endpoint: AddressedEndpoint,
+  except: readonly SiteHost[] = [],
+): PlanItem[] {
+  const holders = holderHosts(draft, design, endpoint.id).filter(({ host }) =>
+    except.every((other) => other.host.id !== host.id),
+  );
+  switch (endpoint.kind) {
+    case 'vip':
+      return onHolders(holders, 'systemctl disable --now keepalived');
+    case 'kube-vip':
+      return onHolders(holders, `rm -f ${kubeVipManifest}`);
+    case 'external-lb':
+      return [byHand({ en: 'Ask the network team to remove the virtual server and its pool.' })];
+    case 'cloud-lb':
+      return [
+        byHand({
+          en: 'Run `terraform destroy` where the load balancer was created, or delete it in the provider’s console.',
+        }),
+      ];
+  }
+}
+
+function onHolders(holders: readonly SiteHost[], remote: string): PlanItem[] {
+  return holders.length === 0 ? [] : [commands(onAll(holders, remote))];
+}

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import type { Topology } from '../../design/model/topology.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { addressed, planned, stackedDesign } from '../../testing/planned.ts';
+import { replayPlan } from '../../testing/replay-plan.ts';
+
+const vip = '10.0.0.100';
+const kubeVip = (masters: number, address = vip): Topology =>
+  addressed(topology().stacked(masters).kubeVip(address).build());
+const onMasters = (): Topology =>
+  addressed(topology().stacked(3).loadBalancersOnMasters().vip(vip).build());
+const onPort = (port: number): Topology => {
+  const design = stackedDesign(3);
+  for (const each of design.components) if (each.kind === 'load-balancer') each.port = port;
+  return design;
+};
+
+it.each([
+  ['a pair to kube-vip, with more masters', stackedDesign(3), kubeVip(5)],
+  ['kube-vip to a pair', kubeVip(3), stackedDesign(5)],
+  ['a pair to load balancers on the masters', stackedDesign(3), onMasters()],
+  ['load balancers on the masters to a pair', onMasters(), stackedDesign(3)],
+  ['one port to another', stackedDesign(3), onPort(8443)],
+  ['kube-vip to kube-vip with another address', kubeVip(3), kubeVip(3, '10.0.0.101')],
+])('loses the API in only one step from %s', (_, from, to) => {
+  const { plan } = planned(from, to);
+  expect(plan.steps.filter(({ losesApi }) => losesApi)).toMatchObject([{ kind: 'hand-over-vip' }]);
+  expect(plan.steps.filter(({ after }) => after.api === 'unavailable')).toEqual([]);
+  expect(replayPlan(from, plan)).toEqual([]);
+});
+
+it('moves the clients to the new port before kubeadm needs the API', () => {
+  const [step] = planned(stackedDesign(3), onMasters()).steps('hand-over-vip');
+  expect(step?.run).toMatch(
+    /install\.sh[^]*lb-1,lb-2 'systemctl disable --now keepalived'[^]*admin\.conf[^]*upload-config/,
+  );
+});
+
+it('does not count a working VIP as lost because the target design is in a cloud', () => {
+  const to = addressed(topology().stacked(3).cloudLoadBalancer('aws').build());
+  const { steps } = planned(stackedDesign(3), to).plan;
+  expect(steps.filter(({ after }) => after.api === 'unavailable')).toEqual([]);
+});

@@ -1,0 +1,101 @@
+import { copyVrrpPassword, untilHeldBy } from '../../bundle/procedures/balancers.ts';
+import { say, commands } from '../../bundle/shell/step.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { canonicalIp } from '../../design/model/ip.ts';
+import { message } from '../../design/model/message.ts';
+import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
+import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { buildSite } from '../../design/site/site.ts';
+import { PlanDraft } from '../draft.ts';
+import type { AddressedEndpoint } from '../evolve.ts';
+import { filesDesign } from '../files-design.ts';
+import { livingMaster } from '../hosts.ts';
+import { serverOf, untilResponds } from './api-responds.ts';
+import { holderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
+import { installationOf } from './install-files.ts';
+import { clientChange } from './move-clients.ts';
+
+/** An endpoint of the running design, and its successor. See `predecessorOf`. */
+export interface Handover {
+  readonly old: AddressedEndpoint;
+  readonly next: AddressedEndpoint;
+}
+
+/**
+ * Gives an address to other hosts, another program or another port. The old and the new endpoint
+ * cannot run next to each other, so everything else is done before or after this step.
+ * @param after the design in which the new endpoint has replaced the old one
+ */
+export function handOverVip(
+  draft: PlanDraft,
+  { old, next }: Handover,
+  from: ApiEndpoint,
+  after: Topology,
+): void {
+  const { now } = draft;
+  const to = buildSite(indexTopology(after)).endpoint;
+  const files = filesDesign(draft, after);
+  const installation = installationOf(draft, files);
+  draft.filesOnHosts = files;
+  const [before, holders] = [holderHosts(draft, now, old.id), holderHosts(draft, after, next.id)];
+  const address = canonicalIp(next.address) ?? '';
+  const clients = clientChange(draft, from, to);
+  const oldAddress = canonicalIp(old.address) ?? address;
+  const master = livingMaster(draft);
+  const [partner] = before.filter(() => old.kind === 'vip' && vrrpSettings(old).authentication);
+  const isNew = ({ host }: SiteHost): boolean => host.id !== partner?.host.id;
+  const former = before.filter(
+    ({ host }) => oldAddress !== address || holders.every((at) => at.host.id !== host.id),
+  );
+  draft.add({
+    kind: 'hand-over-vip',
+    title: message({ en: 'Hand {address} over to {name}' }, { address, name: next.name }),
+    hosts: [...new Set([...before, ...installation.hosts].map(({ host }) => host.id))],
+    after,
+    losesApi: true,
+    warnings: [
+      message(
+        oldAddress === address
+          ? {
+              en: 'The old and the new endpoint have the same address, so clients lose the API during this step. To avoid this, give the new endpoint its own address.',
+            }
+          : {
+              en: 'A master runs only one kube-vip, so clients lose the API until they use the new address.',
+            },
+      ),
+    ],
+    run: [
+      ...(next.kind === 'vip'
+        ? holders.filter(isNew).flatMap((at) => copyVrrpPassword([next], at, partner))
+        : []),
+      ...installation.run,
+      say({ en: 'The old endpoint gives up the address, and the new one takes it:' }),
+      ...stopEndpoint(draft, now, old, old.kind === next.kind ? holders : []),
+      ...startEndpoint(draft, after, next, draft.folderOf(files)),
+      ...(master ? [commands(untilResponds(master, serverOf(to)))] : []),
+      ...(clients?.run ?? []),
+      ...installation.record,
+      ...(clients?.others ?? []),
+    ],
+    check: [
+      say({ en: 'Only the new endpoint has the address, and the API responds there.' }),
+      ...installation.check,
+      commands(
+        ...(former.length > 0 ? [untilHeldBy(0, { address: oldAddress, holders: former })] : []),
+        ...(holders.length > 0 ? [untilHeldBy(1, { address, holders })] : []),
+        ...(master ? [untilResponds(master, serverOf(to))] : []),
+      ),
+      ...(clients?.check ?? []),
+    ],
+    undo: [
+      say({
+        en: 'Stop the new endpoint, and start the old one. If both use the same hosts, or clients have another port now, also put the files back: install.sh keeps them as `NAME.bak-TIME`.',
+      }),
+      ...stopEndpoint(draft, after, next),
+      ...(isOutsideBalancer(old) ? [] : startEndpoint(draft, now, old, '')),
+    ],
+  });
+}

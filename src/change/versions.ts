@@ -1,0 +1,34 @@
+import type { Topology, Component } from '../design/model/topology.ts';
+import { mainCluster } from './same-things.ts';
+
+/** Returns a later design with the versions that run now. */
+export function withRunningVersions(later: Topology, now: Topology): Topology {
+  const main = mainCluster(now);
+  const { kubernetesVersion } = now.cluster;
+  return {
+    ...(main !== undefined && mainCluster(later)?.placement === main.placement
+      ? withEtcdVersion(later, main.id, main.version)
+      : later),
+    cluster: { ...later.cluster, kubernetesVersion },
+    components: withVersions(later.components, now),
+  };
+}
+
+export function withEtcdVersion(topology: Topology, id: string, version: string): Topology {
+  const etcdClusters = topology.etcdClusters.map((cluster) =>
+    cluster.id === id ? { ...cluster, version } : cluster,
+  );
+  return { ...topology, etcdClusters };
+}
+
+/** Gives nodes the version that they have in the other design. */
+export function withVersions(components: readonly Component[], other: Topology): Component[] {
+  const byId = new Map(other.components.map((component) => [component.id, component]));
+  return components.map((component) => {
+    const twin = byId.get(component.id);
+    if (component.kind !== 'control-plane' && component.kind !== 'worker') return component;
+    if (twin?.kind !== component.kind || twin.version === component.version) return component;
+    const { version: _, ...rest } = component;
+    return (twin.version === undefined ? rest : { ...rest, version: twin.version }) as Component;
+  });
+}

@@ -1,0 +1,146 @@
+import { RunningHosts } from './replay-hosts.ts';
+
+/** What the commands of a plan have made of a master or worker so far. */
+export interface ReplayNode {
+  readonly name: string;
+  /** The API server on this host, as `host:port`. Undefined on a worker. */
+  readonly own: string | undefined;
+  runsApiServer: boolean;
+  /** Names in the certificate of its API server. */
+  names: ReadonlySet<string>;
+  /** The API server that each kubeconfig names, by file. */
+  readonly servers: Record<string, string>;
+  isDrained: boolean;
+  isListed: boolean;
+}
+
+/** The model of the cluster, as checks see it. Hosts are named by their address. */
+export interface ReplayState {
+  readonly address: (name: string) => string;
+  readonly nodes: ReadonlyMap<string, ReplayNode>;
+  readonly programs: RunningHosts;
+  readonly settings: Settings;
+  readonly hasFiles: (host: string, folder: string) => boolean;
+}
+
+export const everyWorker = '"$workers"';
+
+/** The commands that a line runs on hosts, one for each host. */
+export function remoteCommands(line: string): { name: string; command: string }[] {
+  const calls = line.matchAll(
+    /\.\/on (?:--\w+ )*([^\s-]\S*) (?:[a-z]+="\$[a-z]+" )*('(?:[^']|'\\'')*'|\S+)/g,
+  );
+  return Array.from(calls).flatMap(([, names = '', command = '']) =>
+    names.split(',').map((name) => ({ name: name.replaceAll("'", ''), command })),
+  );
+}
+
+/** Values on a host that one command sets, and that a check asks for. */
+const values: readonly { readonly sets: RegExp; readonly asks: RegExp }[] = [
+  { sets: /#--etcd-servers=(https[^#\s]+)#/, asks: /--etcd-servers=\/\/p.* -xF "(\S+)"/ },
+  { sets: /"kubeadm=(\d+\.\d+)/, asks: /gitVersion\.\*v(\d+\.\d+)/ },
+  { sets: /^'sh -s (\d[\d.]+)'/, asks: /endpoint status \| grep -F \S+ (\d[\d.]+),/ },
+  { sets: /systemctl (poweroff)/, asks: /ls \S+boot-before-move/ },
+];
+
+/** The {@link values} of all hosts. */
+export class Settings {
+  readonly #known = new Map<string, string>();
+
+  run(host: string, command: string): void {
+    for (const [at, { sets }] of values.entries()) {
+      const [, value] = sets.exec(command) ?? [];
+      if (value !== undefined) this.#known.set(`${host} ${at}`, value);
+    }
+    const [, kubelet] = /"kubelet=(\d+\.\d+)/.exec(command) ?? [];
+    if (kubelet !== undefined) this.#known.set(`${host} kubelet`, kubelet);
+  }
+
+  answers(host: string, command: string): boolean {
+    return values.every(({ asks }, at) => {
+      const [found, wanted] = asks.exec(command) ?? [];
+      const known = this.#known.get(`${host} ${at}`);
+      return found === undefined || (known !== undefined && known === (wanted ?? known));
+    });
+  }
+
+  kubelet(host: string): string | undefined {
+    return this.#known.get(`${host} kubelet`);
+  }
+}
+
+/**
+ * Returns the lines of a check that fail on the model. A command without a rule passes, so a step
+ * whose check has only such commands is reported until it has one.
+ */
+export function failingLines(lines: readonly string[], state: ReplayState): string[] {
+  let sent = '';
+  return lines.filter((line) => {
+    sent = / --send (files-\d+)\//.exec(line)?.[1] ?? sent;
+    const remote = remoteCommands(line).map(({ name, command }) => ({
+      host: state.address(name),
+      command,
+    }));
+    const hosts = remote.map(({ host }) => host);
+    const onHosts = remote.every(({ host, command }) =>
+      command.includes('install.sh --check')
+        ? state.hasFiles(host, sent)
+        : passesOn(host, command, state),
+    );
+    return !onHosts || !passesHere(line, hosts, state);
+  });
+}
+
+/** What the operator’s machine concludes from the answers of etcd and of hosts. */
+function passesHere(line: string, hosts: readonly string[], { programs }: ReplayState): boolean {
+  const [, not, member] = /(! )?echo "\$members" \| grep -F "(\S+)"/.exec(line) ?? [];
+  if (member !== undefined) return programs.hasMember(member) === (not === undefined);
+  const [, vip, count] = /address show to ([^']+)'.* -eq (\d) /.exec(line) ?? [];
+  if (vip === undefined) return true;
+  const isHeld = hosts.some((host) => {
+    const { keepalived = '', kubeVip } = programs.on(host);
+    return [...keepalived.split(','), kubeVip].includes(vip);
+  });
+  return isHeld === (count === '1');
+}
+
+function passesOn(host: string, command: string, state: ReplayState): boolean {
+  const { nodes, programs, settings } = state;
+  const listed = [...nodes].filter(([, { isListed }]) => isListed);
+  const hostOfNode = (name: string): string | undefined =>
+    listed.find(([, node]) => node.name === name)?.[0];
+  const asked =
+    host === everyWorker
+      ? listed.flatMap(([, node]) => (node.own === undefined ? [node] : []))
+      : [nodes.get(host)];
+  const rules: readonly [RegExp, (first: string, second: string) => boolean][] = [
+    [
+      /condition=Ready \S+ (node\/[^']+)/,
+      (names) => names.split(' ').every((name) => hostOfNode(name.slice('node/'.length))),
+    ],
+    [/--ignore-not-found -o name ([^)]+)\) && echo/, (names) => !names.split(' ').some(hostOfNode)],
+    [
+      /--no-headers ([^|]+) \|.* Ready\.\* v(\d+\.\d+)/,
+      (names, version) =>
+        names.split(' ').every((name) => settings.kubelet(hostOfNode(name) ?? '') === version),
+    ],
+    [/8404\/alive/, () => programs.on(host).balancer !== undefined],
+    [/ActiveState (?:haproxy|nginx)/, () => programs.on(host).balancer === undefined],
+    [/ls \S+kube-vip\.yaml/, () => programs.on(host).kubeVip !== undefined],
+    [/is-active keepalived/, () => programs.on(host).keepalived !== undefined],
+    [/\[ ! -e \S+node-proxy\.yaml/, () => programs.on(host).proxy !== true],
+    [/https:\/\/127\.0\.0\.1:\d+\/readyz/, () => programs.on(host).proxy === true],
+    [/-check(?:host|ip) (\S+)/, (name) => nodes.get(host)?.names.has(name) === true],
+    [
+      /server: https:\/\/([^']+)'\S* \/etc\/kubernetes\/(\w+\.conf)/,
+      (server, file) => asked.every((node) => node?.servers[file] === server),
+    ],
+  ];
+  return (
+    settings.answers(host, command) &&
+    rules.every(([pattern, passes]) => {
+      const [found, first = '', second = ''] = pattern.exec(command) ?? [];
+      return found === undefined || passes(first, second);
+    })
+  );
+}
