@@ -71,7 +71,7 @@ it('starts every script that an operator runs on a host with the same preamble',
     .flatMap(filesOf)
     .filter(({ path }) => /^hosts\/.*\.sh$|^tools\/packages\.sh$/.test(path))
     // keepalived starts its checks with its own environment, and a profile is not a script.
-    .filter(({ path }) => !/\/etc\/(?:keepalived|profile\.d)\/|restore/.test(path));
+    .filter(({ path }) => !/\/etc\/(?:keepalived|profile\.d)\//.test(path));
   const without = scripts.filter(({ content }) => !content.includes(hostPreamble.join('\n')));
   expect([...new Set(without.map(({ path }) => path.replace(/.*\//, '')))]).toEqual([]);
 });

@@ -59,7 +59,8 @@ export const siteExplanations: readonly Explanation[] = [
   },
   {
     path: /^ssh_config$/,
-    about: 'Keeps ssh from waiting for an answer or a failed host. Your own ssh settings come first.',
+    about:
+      'Keeps ssh from waiting for an answer or a failed host. Your own ssh settings come first.',
     lines: [],
   },
   {
