@@ -51,6 +51,7 @@ const texts = localizedTexts({
   system: 'Packages of the distribution, if a host lacks them',
   kubernetes: 'Kubernetes packages',
   containerd: 'containerd {version} or later, if neither the host nor its own sources have it',
+  ownContainerd: 'containerd {version} or later',
   kubernetesImages: 'Kubernetes images, which this command lists',
   otherImages: 'Images for the API endpoint and the pod network',
   etcd: 'etcd programs',
@@ -103,8 +104,10 @@ function packages(cluster: Cluster): Download[] {
       check: command('reach_packages', folder),
     },
     {
-      what: message(texts.containerd, { version: oldestContainerd(cluster) }),
-      names: ['containerd.io'],
+      what: message(docker === undefined ? texts.ownContainerd : texts.containerd, {
+        version: oldestContainerd(cluster),
+      }),
+      names: [...(docker === undefined ? ['containerd'] : []), 'containerd.io'],
       by: 'nodes',
       from: docker === undefined ? [] : [docker],
       settings: ['containerdSource'],

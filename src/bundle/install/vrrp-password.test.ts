@@ -1,12 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { vrrpPasswordFile } from '../shell/remote.ts';
 import { buildBundle } from '../bundle.ts';
-import { addVrrpPassword } from './vrrp-password.ts';
+import { stage } from './parts.ts';
+import { addVrrpPassword, comparePassword } from './vrrp-password.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -51,6 +52,20 @@ it('puts the password into its instance alone, readable for root alone', () => {
   );
   expect(mode & 0o777).toBe(0o600);
   expect(stdout).not.toContain('s3cret');
+});
+
+it('counts a config as installed only with its password and its settings', () => {
+  const installed = path.join(folder, 'keepalived.conf');
+  mkdirSync(path.join(folder, folder), { recursive: true });
+  writeFileSync(path.join(folder, installed), conf);
+  const lines = [...stage, ...comparePassword, `is_installed ${installed}`];
+  const script = lines.join('\n').replaceAll('/etc/keepalived', folder);
+  const { text } = run('s3cret\n');
+  const statuses = [text, conf, text.replace('BACKUP', 'MASTER')].map((each) => {
+    writeFileSync(installed, each);
+    return spawnSync('sh', ['-c', script], { cwd: folder }).status;
+  });
+  expect(statuses).toEqual([0, 1, 1]);
 });
 
 it("keeps keepalived's existing password on this host", () => {
