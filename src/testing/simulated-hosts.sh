@@ -105,7 +105,7 @@ case $self in
             *) has installed ;;
         esac
         ;;
-    ip) [ "$*" != '-o address' ] || ! has vip || for vip in $VIPS; do echo "2: eth0 inet $vip/32"; done ;;
+    ip) [ "$2" != address ] || ! has vip || echo "2: eth0 inet $5/32" ;;
     ss) ! has node || echo ' 127.0.0.1:6443 users:(("kubelet",pid=1,fd=3))' ;;
     getent) [ -e "$cluster/dns" ] && for address in $API; do echo "$address STREAM"; done ;;
     curl)

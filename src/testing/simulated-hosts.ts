@@ -13,7 +13,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { buildBundle } from '../bundle/bundle.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
-import { canonicalIp } from '../design/model/ip.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildSite, urlHost } from '../design/site/site.ts';
 
@@ -57,9 +56,6 @@ export function simulatedHosts(design: Topology) {
     if (found !== undefined) symlinkSync(found, path.join(root, 'bin', name));
   }
 
-  const vips = design.endpoints.flatMap((each) =>
-    each.kind === 'vip' ? (canonicalIp(each.address) ?? []) : [],
-  );
   const script = files.find((file) => file.path === 'setup.sh')?.content ?? '';
   return {
     site,
@@ -83,7 +79,6 @@ export function simulatedHosts(design: Topology) {
         env: {
           PATH: path.join(root, 'bin'),
           HOSTS: path.join(root, 'hosts'),
-          VIPS: vips.join(' '),
           API: site.endpoint.addresses.join(' '),
           LAZY: lazy[0],
           SKIPS: lazy[1],

@@ -1,19 +1,24 @@
 import { vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { canonicalIp } from '../../design/model/ip.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
 import { preempts, vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import { checkTakeover } from '../../design/model/vrrp-times.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { sh } from '../../format/shell.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { fileAt, pathsOn } from '../files.ts';
+import {
+  stopUnits,
+  balancerUnits,
+  balancersRespond,
+  heldAddresses,
+  untilHeldBy,
+  copyVrrpPassword,
+} from '../procedures/balancers.ts';
 import {
   installOn,
   installTogether,
   onAll,
   onHost,
   retry,
-  sendToEach,
   vrrpPasswordFile,
 } from '../shell/remote.ts';
 import { commands, ifItFails, say, type StepItem } from '../shell/step.ts';
@@ -34,16 +39,18 @@ export const loadBalancerStep: MakeStep = (context, written) => {
   const { hosts, guarded } = balancersOf(context, written);
   if (hosts.length === 0) return undefined;
   const [holder] = guarded;
-  const waitsForApi = guarded
-    .flatMap((at) => vipsOn(context.index, at))
-    .some((vip) => !['load-balancer', 'none'].includes(vrrpSettings(vip).check));
   const others = hosts.filter((at) => at !== holder);
-  const stop = (at: SiteHost): string =>
-    `systemctl disable --now ${guarded.includes(at) ? 'keepalived ' : ''}${softwareOf(at)}`;
+  const stop = (at: SiteHost): string[] =>
+    at.loadBalancer === undefined
+      ? []
+      : [stopUnits(at, balancerUnits(at.loadBalancer, guarded.includes(at)))];
   return {
     title: { en: 'Load balancers' },
     run: [
-      ...passwordItems(hosts.filter((at) => usesPassword(at, written))),
+      ...passwordItems(
+        context.index,
+        hosts.filter((at) => usesPassword(at, written)),
+      ),
       ...(holder === undefined
         ? [commands(...installTogether(hosts))]
         : [
@@ -53,22 +60,7 @@ export const loadBalancerStep: MakeStep = (context, written) => {
             commands(...installOn(holder), ...installTogether(others), 'sleep 10'),
           ]),
     ],
-    check: [
-      commands(retry(onAll(hosts, 'curl -fsS http://127.0.0.1:8404/alive'))),
-      ...(holder === undefined
-        ? []
-        : [
-            waitsForApi
-              ? say({
-                  en: 'At most one host has the VIP. The check of keepalived fails until a master runs.',
-                })
-              : say({ en: 'Exactly one host has the VIP.' }),
-            ifItFails({
-              en: 'If several hosts have the VIP, allow VRRP (IP protocol 112) between them. If none has it, see `journalctl -u keepalived`.',
-            }),
-            commands(...oneHolder(context.index, guarded, waitsForApi)),
-          ]),
-    ],
+    check: [commands(retry(balancersRespond(hosts))), ...vipChecks(context, guarded)],
     undo: [
       ...(holder === undefined
         ? []
@@ -77,7 +69,7 @@ export const loadBalancerStep: MakeStep = (context, written) => {
               en: 'Stop the standby first, then the VIP holder. After that, no host holds the VIP.',
             }),
           ]),
-      commands(...hosts.toReversed().map((at) => onHost(at, stop(at)))),
+      commands(...hosts.toReversed().flatMap(stop)),
     ],
   };
 };
@@ -86,16 +78,34 @@ function vipsOn(index: TopologyIndex, { loadBalancer }: SiteHost): readonly VipE
   return index.vipsOf.get(loadBalancer?.id ?? '') ?? [];
 }
 
-/** Waits until each VIP of some hosts is on exactly one of them. */
-function oneHolder(index: TopologyIndex, hosts: readonly SiteHost[], orNone = false): string[] {
-  const vips = new Set(hosts.flatMap((at) => vipsOn(index, at)));
-  const count = 'count=$(echo "$all" | grep -cF " $1/"); echo "$1 is on $count hosts"';
+function vipChecks(context: ExportContext, guarded: readonly SiteHost[]): StepItem[] {
+  if (guarded.length === 0) return [];
+  const waitsForApi = guarded
+    .flatMap((at) => vipsOn(context.index, at))
+    .some((vip) => !['load-balancer', 'none'].includes(vrrpSettings(vip).check));
+  if (waitsForApi) {
+    return [
+      say({
+        en: 'keepalived runs. Its check fails until a master runs, so the VIP may still be missing.',
+      }),
+      commands(onAll(guarded, 'systemctl is-active keepalived')),
+    ];
+  }
   return [
-    `one_holder() { all=$(${onAll(hosts, 'ip -o address')}) || return; ${count}; [ "$count" ${orNone ? '-le' : '='} 1 ]; }`,
-    ...[...vips]
-      .flatMap(({ address }) => canonicalIp(address) ?? [])
-      .map((address) => retry(`one_holder ${sh(address)}`)),
+    say({ en: 'Exactly one host has the VIP.' }),
+    ifItFails({
+      en: 'If several hosts have the VIP, allow VRRP (IP protocol 112) between them. If none has it, see `journalctl -u keepalived`.',
+    }),
+    commands(...oneHolder(context, guarded)),
   ];
+}
+
+/** Waits until each VIP of some hosts is on exactly one of them. */
+function oneHolder({ index, site }: ExportContext, hosts: readonly SiteHost[]): string[] {
+  return heldAddresses(index, site)
+    .map((vip) => ({ ...vip, holders: vip.holders.filter((at) => hosts.includes(at)) }))
+    .filter(({ holders }) => holders.length > 0)
+    .map((vip) => untilHeldBy(1, vip));
 }
 
 /** Whether install.sh of a host reads the password of its VIPs. */
@@ -103,10 +113,9 @@ function usesPassword(at: SiteHost, written: readonly BundleFile[]): boolean {
   return fileAt(`${at.folder}/install.sh`, written)?.content.includes(vrrpPasswordFile) === true;
 }
 
-function passwordItems([first, ...others]: readonly SiteHost[]): StepItem[] {
+function passwordItems(index: TopologyIndex, [first, ...others]: readonly SiteHost[]): StepItem[] {
   if (first === undefined) return [];
   const file = vrrpPasswordFile;
-  const prepare = 'mkdir -p /etc/keepalived && umask 077';
   const random = 'head -c 48 /dev/urandom | base64 | tr -d +/ | cut -c 1-8';
   return [
     say(
@@ -116,11 +125,14 @@ function passwordItems([first, ...others]: readonly SiteHost[]): StepItem[] {
       { file, name: first.name },
     ),
     commands(
-      onHost(first, `${prepare} && { [ -s ${file} ] || ${random} >${file}; }`),
-      ...(others.length === 0
-        ? []
-        : [sendToEach(first, `cat ${file}`, others, `${prepare} && cat >${file}`)]),
+      onHost(
+        first,
+        `mkdir -p /etc/keepalived && umask 077 && { [ -s ${file} ] || ${random} >${file}; }`,
+      ),
     ),
+    ...others
+      .flatMap((at) => copyVrrpPassword(vipsOn(index, at), at, first))
+      .filter((item) => 'commands' in item),
   ];
 }
 
@@ -151,7 +163,7 @@ export const failoverStep: MakeStep = (context, written) => {
       commands(
         onHost(holder, `systemctl stop ${softwareOf(holder)}`),
         `sleep ${seconds + 1}`,
-        ...oneHolder(index, guarded.slice(1)),
+        ...oneHolder(context, guarded.slice(1)),
         start,
       ),
       ...(returns
@@ -166,7 +178,7 @@ export const failoverStep: MakeStep = (context, written) => {
             commands('sleep 10', onHost(next, 'systemctl restart keepalived')),
           ]),
     ],
-    check: [say({ en: 'Exactly one host has the VIP.' }), commands(...oneHolder(index, guarded))],
+    check: [say({ en: 'Exactly one host has the VIP.' }), commands(...oneHolder(context, guarded))],
     undo: [commands(start)],
   };
 };

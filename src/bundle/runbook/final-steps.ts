@@ -63,7 +63,7 @@ export const cleanUpStep: MakeStep = (context, written) => {
       commands(
         onHost(
           first,
-          `left=$(${inSystem} get -o name ${objects}) && echo "$left" && [ -z "$left" ]`,
+          `rest=$(${inSystem} get -o name ${objects}) && echo "$rest" && [ -z "$rest" ]`,
         ),
         onHost(first, `tokens=$(kubeadm token list) && ! echo "$tokens" | ${expiring} >/dev/null`),
       ),

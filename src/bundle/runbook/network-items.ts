@@ -59,9 +59,9 @@ export function nameResolves({ site }: ExportContext): string[] {
   if (host === undefined || dnsName(host) === undefined || site.controlPlanes.length === 0)
     return [];
   const look = `found=$(getent ahosts ${host}) || { echo "${host} is unknown"; exit 1; }`;
-  const has = `echo "$found" | grep -q "^$address " || { echo "${host} does not resolve to $address"; exit 1; }`;
+  const has = `echo "$found" | grep -q "^$wanted " || { echo "${host} does not resolve to $wanted"; exit 1; }`;
   const compare =
-    addresses.length === 0 ? '' : `; for address in ${addresses.join(' ')}; do ${has}; done`;
+    addresses.length === 0 ? '' : `; for wanted in ${addresses.join(' ')}; do ${has}; done`;
   return [onAll(site.controlPlanes, `${look}${compare}`)];
 }
 

@@ -4,6 +4,7 @@ import { timerPath } from '../etcd/backup.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
 import type { ExportContext } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
+import { restartApiServer, stoppedManifests, startMaster } from '../procedures/restart.ts';
 import { untilAllReady } from '../shell/nodes.ts';
 import { onHost, untilReady, together, onAll } from '../shell/remote.ts';
 import { commands, say, reminder, type StepItem } from '../shell/step.ts';
@@ -82,12 +83,7 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
               onHost(balancer, 'systemctl stop keepalived; sleep 30; systemctl start keepalived'),
             ),
           ]),
-      commands(
-        onHost(
-          master,
-          'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/; sleep 60; mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/',
-        ),
-      ),
+      commands(onHost(master, restartApiServer(port, 'sleep 60'))),
       ...(member === undefined
         ? []
         : [commands(onHost(member.at, 'systemctl stop etcd; sleep 60; systemctl start etcd'))]),
@@ -107,10 +103,7 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
       say({ en: 'Each command restarts what it stopped. If one was interrupted:' }),
       commands(
         ...(balancer === undefined ? [] : [onHost(balancer, 'systemctl start keepalived')]),
-        onHost(
-          master,
-          '[ ! -e /root/kube-apiserver.yaml ] || mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/',
-        ),
+        onHost(master, `[ ! -e ${stoppedManifests}/kube-apiserver.yaml ] || ${startMaster}`),
         ...(member === undefined ? [] : [onHost(member.at, 'systemctl start etcd')]),
       ),
     ],
