@@ -44,6 +44,8 @@ case $name in
         ;;
     cmp) [ "$1" != -s ] && read -r line || exit 1 ;;
     date | stat) echo 1 && exit ;;
+    # As a filter, it prints nothing if the program before it has not answered.
+    sed) [ "$#" -gt 1 ] || read -r line || exit 0 ;;
     timeout) shift && exec "$@" ;;
     crictl) [ "$1" != exec ] || { shift 2 && exec "$@"; } ;;
     # The pause before another attempt. In the end, the line gives up.
