@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
+import { inOneShell, chapterBlocks } from '../../testing/chapter-blocks.ts';
 import { stackedDesign } from '../../testing/planned.ts';
 import { buildBundle } from '../bundle.ts';
 
@@ -37,16 +38,7 @@ function type(
   { down = values['lost'] ?? '', unhealthy = 1 } = {},
 ): { readonly isDone: boolean; readonly calls: string[]; readonly said: string } {
   const { files } = buildBundle(design, { language: 'en' });
-  const page = files.find((file) => file.path === 'RUNBOOK.md')?.content ?? '';
-  const run = page.split(`\n## ${title}\n`)[1]?.split('### Verify')[0] ?? '';
-  const script = Array.from(
-    run.matchAll(/^```sh\n(.*?)\n```/gms),
-    ([, block]) => `{ ${block}\n} || exit`,
-  )
-    .join('\n')
-    .replace(/^(\{ )?(\w+)=.*$/gm, (line, start = '', name: string) =>
-      name in values ? `${start}${name}='${values[name]}'` : line,
-    );
+  const script = inOneShell(chapterBlocks(files, title, 'Run', values));
   writeFileSync(path.join(folder, 'calls'), '');
   const env = {
     ...process.env,
