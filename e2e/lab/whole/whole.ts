@@ -151,7 +151,12 @@ function install(stage: WholeStage, straight: boolean): WholePlay {
   const { design, hosts } = stage;
   const run = async (): Promise<void> => {
     await bootMissing(stage, design);
-    await runStepScript(stage, { folder: design.name, script: 'setup.sh', target: design, straight });
+    await runStepScript(stage, {
+      folder: design.name,
+      script: 'setup.sh',
+      target: design,
+      straight,
+    });
     const written = path.join(operatorFolder(hosts, design.name).outside, 'kubeconfig');
     copyFileSync(written, path.join(hosts.folder, 'kubeconfig'));
   };
