@@ -10,6 +10,10 @@ export interface TypedChapter {
   readonly verify: readonly string[];
 }
 
+export function shellBlocks(markdown: string): string[] {
+  return Array.from(markdown.matchAll(/^```sh\n(.*?)\n```$/gms), ([, block = '']) => block);
+}
+
 /** Finds a chapter by the end of its title, and puts the values into the lines that set variables. */
 export function chapterOf(
   runbook: string,
@@ -20,7 +24,7 @@ export function chapterOf(
   if (chapter === undefined) throw new PlayFailure(`The runbook has no chapter “${title}”.`);
   const blocksUnder = (name: string): string[] => {
     const part = chapter.split(/^### /m).find((text) => text.startsWith(`${name}\n`)) ?? '';
-    return Array.from(part.matchAll(/^```sh\n(.*?)\n```$/gms), ([, block = '']) =>
+    return shellBlocks(part).map((block) =>
       block.replaceAll(/^(\w+)=(?:'[^']*'|\S+)/gm, (line, variable: string) =>
         Object.hasOwn(values, variable) ? `${variable}='${values[variable]}'` : line,
       ),

@@ -14,7 +14,7 @@ export interface WholeRun {
 export const everyWholeRun: readonly WholeRun[] = [
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['replace-load-balancer'] },
-  { design: 'external-etcd', plans: [], plays: ['power-cut', 'replace-master'] },
+  { design: 'external-etcd', plans: [], plays: ['power-cut', 'replace-etcd-member'] },
   { design: 'vip-on-masters-older', plans: ['vip-on-masters'], plays: ['power-cut'] },
   {
     design: 'node-proxies',

@@ -18,6 +18,7 @@ first_process() {
     local pid
     pid=$(cat "$disk/pid" 2>/dev/null) && grep -qsE ":/$group(/|\$)" "/proc/$pid/cgroup" && echo "$pid"
 }
+enter_cgroups() { for hierarchy in /sys/fs/cgroup/*/; do echo 0 >"$hierarchy$group/cgroup.procs"; done; }
 remove_cgroups() {
     local hierarchy left
     for _ in $(seq 100); do
@@ -35,11 +36,8 @@ remove_cgroups() {
 case $action in
 on)
     pid=$(first_process) || { echo "$host is off." >&2; exit 1; }
-    # In the cgroups of the host, the command shares its processor time and ends with it.
-    for hierarchy in /sys/fs/cgroup/*/; do
-        mkdir -p "$hierarchy$group/console"
-        echo 0 >"$hierarchy$group/console/cgroup.procs"
-    done
+    # In the cgroups of the host, the command shares its processor time.
+    enter_cgroups
     exec nsenter -t "$pid" -m -u -i -n -p -C -r -w env -i HOME=/root TERM=dumb LANG=C.UTF-8 PATH=$path "${@:4}"
     ;;
 cut)
@@ -83,7 +81,7 @@ boot)
     # Otherwise a whole cluster would get as much of a busy computer as one process does.
     echo 4096 >"/sys/fs/cgroup/cpu/$switch/cpu.shares"
     (
-        for hierarchy in /sys/fs/cgroup/*/; do echo 0 >"$hierarchy$group/cgroup.procs"; done
+        enter_cgroups
         exec nsenter --net="/run/netns/$network" setsid unshare --cgroup --mount --pid --uts --ipc --fork --kill-child \
             bash "$0" "$cluster" init "$host" "${@:6}"
     ) </dev/null >"$disk/console.log" 2>&1 &

@@ -4,21 +4,23 @@ import path from 'node:path';
 import type { LabDesign } from '../design.ts';
 import { outputOf } from '../run.ts';
 import { labCache } from './cache.ts';
-import { bootServices, commonFiles, companyAuthority, servers } from './company.ts';
+import { bootServices, commonFiles, companyAuthority, operatorComputer, operatorFolder, servers } from './company.ts';
+import { shellBlocks } from './chapters.ts';
 import { PlayFailure, type WholeStage } from './stage.ts';
 
 /**
  * Does what a script asks for. Other requests only need to be read, and the check of their step shows
  * if that is wrong.
- * @param folder of the script
+ * @param name of the script's folder
  * @param design that the script builds
  */
 export async function actAsPerson(
   stage: WholeStage,
   request: string,
-  folder: string,
+  name: string,
   design: LabDesign,
 ): Promise<void> {
+  const { outside: folder, inside } = operatorFolder(stage.hosts, name);
   const page = /[\w./-]*network-team\.md/.exec(request)?.[0];
   if (page !== undefined) {
     stage.say('  The network team sets up the load balancer.');
@@ -34,6 +36,12 @@ export async function actAsPerson(
   }
   if (page !== undefined || /\bDNS\b/.test(request)) await publishName(stage, design);
   if (/\bsign/i.test(request)) await signRequests(stage, folder);
+  if (request.includes('what-to-mirror.md')) {
+    stage.say('  The operator copies the images.');
+    const [copy = ''] = shellBlocks(design.files.get('what-to-mirror.md')?.text ?? '');
+    const words = ['sh', '-c', `cd "$0" && ${copy}`, inside];
+    await stage.follow(stage.hosts.start(operatorComputer.name, words));
+  }
 }
 
 async function publishName(stage: WholeStage, design: LabDesign): Promise<void> {
@@ -80,7 +88,7 @@ export function balancerOfPage(page: string): string {
     `  timeout client ${value('Idle timeout')}`,
     `  timeout server ${value('Idle timeout')}`,
     '  balance leastconn',
-    `  option httpchk ${/GET \S+/.exec(rowOf(page, 'Request'))?.[0]}`,
+    `  option httpchk ${/GET [\w/]+/.exec(rowOf(page, 'Request'))?.[0]}`,
     `  http-check expect status ${value('Expected status')}`,
     `  default-server check check-ssl verify none ${check.join(' ')}`,
     ...Array.from(members, ([, name, address, port]) => `  server ${name} ${address}:${port}`),

@@ -25,6 +25,9 @@ const plays = {
   'replace-load-balancer': (stage) => [
     { title: 'Replace a load balancer', run: () => replaceLoadBalancer(stage) },
   ],
+  'replace-etcd-member': (stage) => [
+    { title: 'Replace the first etcd member', run: () => replaceMember(stage) },
+  ],
   'no-api': (stage) => [{ title: 'The API does not respond', run: () => stopApi(stage) }],
   'no-quorum': (stage) => [{ title: 'etcd has lost its quorum', run: () => loseQuorum(stage) }],
   'etcd-full': (stage) => [{ title: 'etcd is full', run: () => fillEtcd(stage) }],
@@ -126,6 +129,14 @@ async function replaceLoadBalancer(stage: WholeStage): Promise<void> {
   const lost = needed(alone, 'a load balancer on its own host');
   await bootBareHost(stage.hosts, lost);
   await typeChapter(stage, 'Replace a load balancer', { lost: lost.name });
+}
+
+async function replaceMember(stage: WholeStage): Promise<void> {
+  const members = stage.design.site.externalClusters[0]?.members ?? [];
+  const lost = needed(members[0]?.at, 'external etcd');
+  await bootBareHost(stage.hosts, lost);
+  const values = { lost: lost.name, through: members.at(-1)?.at.name ?? '' };
+  await typeChapter(stage, 'Replace an etcd member', values);
 }
 
 /** No API server runs. The chapter must show that, and its remedy is to restart the kubelet. */

@@ -50,7 +50,7 @@ export async function runStepScript(stage: WholeStage, run: ScriptRun): Promise<
     for (let stops = 0; ended.status === waitsForPerson && stops < mostStops; stops += 1) {
       const request = ended.output.slice(Math.max(0, ended.output.lastIndexOf('Your turn')));
       stage.say(`  ${request.split('\n', 1)[0]}`);
-      await actAsPerson(stage, request, outside, run.target);
+      await actAsPerson(stage, request, run.folder, run.target);
       ended = await start(options);
     }
     if (ended.status === 0) return;
