@@ -164,13 +164,9 @@ async function loseQuorum(stage: WholeStage): Promise<void> {
   needed(lost[1]?.etcd && lost[1], 'three masters with stacked etcd');
   await Promise.all(lost.map(({ name }) => stage.hosts.cut(name)));
   const values = { lost: lost.map(({ name }) => name).join(' '), through: lastMaster(stage).name };
-  await typeChapter(stage, 'etcd has lost its quorum', values, async (shell, { run }) => {
-    // The attempt to bring the members back must fail, because their hosts are lost.
-    const attempt = run.findIndex((block) => /systemctl restart/.test(block));
-    await shell.typeAll(run.slice(0, Math.max(0, attempt)));
-    await shell.type(run[attempt] ?? ':');
-    await shell.typeAll(run.slice(attempt + 1));
-  });
+  // The member that is left needs some seconds to notice.
+  await sleep(10_000);
+  await typeChapter(stage, 'etcd has lost its quorum', values);
   for (const at of lost) await replaceMaster(stage, at);
 }
 

@@ -49,7 +49,7 @@ export async function runStepScript(stage: WholeStage, run: ScriptRun): Promise<
     let ended = await start(`${first} ${options}`);
     for (let stops = 0; ended.status === waitsForPerson && stops < mostStops; stops += 1) {
       const request = ended.output.slice(Math.max(0, ended.output.lastIndexOf('Your turn')));
-      stage.say(`  ${request.split('\n', 1)[0]}`);
+      stage.say(`  ${request.split('\n', 2).join('').replaceAll(/ +/g, ' ').slice(0, 100)}`);
       await actAsPerson(stage, request, run.folder, run.target);
       ended = await start(options);
     }

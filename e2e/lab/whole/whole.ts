@@ -1,5 +1,12 @@
 /** `npm run lab -- --whole`: installs, changes and breaks whole clusters with the exported scripts. */
-import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import { checkedPlan } from '../../../src/change/checked-plan.ts';
 import { planBundle } from '../../../src/change/plan-bundle.ts';
@@ -163,6 +170,12 @@ function install(stage: WholeStage, straight: boolean): WholePlay {
   return { title: `setup.sh of ${design.name}`, run };
 }
 
+/** The operator keeps the authority of external etcd, and takes it to each new folder. */
+function handOverKeys(hosts: WholeHosts, from: string, to: string): void {
+  const keysIn = (folder: string) => path.join(operatorFolder(hosts, folder).outside, 'pki/out');
+  if (existsSync(keysIn(from))) cpSync(keysIn(from), keysIn(to), { recursive: true, force: false });
+}
+
 function change(stage: WholeStage, target: LabDesign, straight: boolean): WholePlay {
   const { design, hosts } = stage;
   const run = async (): Promise<void> => {
@@ -173,8 +186,10 @@ function change(stage: WholeStage, target: LabDesign, straight: boolean): WholeP
       operatorFolder(hosts, folder).outside,
       files.map(({ path: file, content, mode }) => [file, { text: content, mode }]),
     );
+    handOverKeys(hosts, design.name, folder);
     await bootMissing(stage, target);
     await runStepScript(stage, { folder, script: 'change.sh', target, straight });
+    handOverKeys(hosts, folder, target.name);
     stage.design = target;
     // The cluster must not need the hosts that have left it.
     const staying = new Set(target.site.hosts.map(({ name }) => name));
