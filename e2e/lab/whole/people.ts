@@ -4,7 +4,14 @@ import path from 'node:path';
 import type { LabDesign } from '../design.ts';
 import { outputOf } from '../run.ts';
 import { labCache } from './cache.ts';
-import { bootServices, commonFiles, companyAuthority, operatorComputer, operatorFolder, servers } from './company.ts';
+import {
+  bootServices,
+  commonFiles,
+  companyAuthority,
+  operatorComputer,
+  operatorFolder,
+  servers,
+} from './company.ts';
 import { shellBlocks } from './chapters.ts';
 import { PlayFailure, type WholeStage } from './stage.ts';
 

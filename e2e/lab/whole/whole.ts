@@ -1,12 +1,5 @@
 /** `npm run lab -- --whole`: installs, changes and breaks whole clusters with the exported scripts. */
-import {
-  copyFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  writeFileSync,
-} from 'node:fs';
+import { copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { checkedPlan } from '../../../src/change/checked-plan.ts';
 import { planBundle } from '../../../src/change/plan-bundle.ts';
