@@ -1,5 +1,5 @@
 import { stopApiServer, startMaster } from '../bundle/procedures/restart.ts';
-import { addressesByName } from '../bundle/shell/on-script.ts';
+import { addressesByName } from '../bundle/runbook/on-script.ts';
 import { hostsOfPlan } from '../change/plan-bundle.ts';
 import { canonicalIp } from '../design/model/ip.ts';
 import type { Topology } from '../design/model/topology.ts';

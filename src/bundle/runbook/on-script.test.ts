@@ -10,7 +10,7 @@ import { buildSite } from '../../design/site/site.ts';
 import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
 import { buildBundle } from '../bundle.ts';
 import { loginFiles } from './on-script.ts';
-import { onHost } from './remote.ts';
+import { onHost } from '../shell/remote.ts';
 
 const bank = { sshUser: 'CORP\\ops', sshPort: 2222, sshJumpHost: 'ops@jump.example:2200' };
 const withLogin = (design: Topology, login: Partial<Cluster>): Topology => ({
