@@ -128,7 +128,8 @@ async function replaceLoadBalancer(stage: WholeStage): Promise<void> {
   const alone = stage.design.site.loadBalancers.find((at) => at.controlPlane === undefined);
   const lost = needed(alone, 'a load balancer on its own host');
   await bootBareHost(stage.hosts, lost);
-  await typeChapter(stage, 'Replace a load balancer', { lost: lost.name });
+  const through = stage.design.site.loadBalancers.findLast((at) => at !== lost)?.name ?? '';
+  await typeChapter(stage, 'Replace a load balancer', { lost: lost.name, through });
 }
 
 async function replaceMember(stage: WholeStage): Promise<void> {
