@@ -65,5 +65,5 @@ it('does not start without etcdutl, because etcdctl 3.6 would do nothing', () =>
   const { files } = buildBundle(design, { language: 'en' });
   const text = (path: string): string => files.find((file) => file.path === path)?.content ?? '';
   expect(text('hosts/etcd-1/install.sh')).toContain('for program in etcd etcdctl etcdutl; do');
-  expect(text('hosts/etcd-1/usr/local/sbin/etcd-install.sh')).toContain('etcdutl');
+  expect(text('hosts/etcd-1/usr/local/sbin/etcd-install.sh')).toContain('/programs/etcd*; do');
 });
