@@ -6,7 +6,7 @@ test('a layer is changed where it is, as one step, and shown before', async ({ d
   const { canvas, inspector, verdict } = designer;
   await designer.startFrom('stacked-3-zones');
   const before = await designer.topology();
-  const added = canvas.root.locator('[data-mark=added]');
+  const added = canvas.root.locator('div[data-mark=added]');
 
   await canvas.select(canvas.shape('etcd-cluster', 'etcd-cluster'));
   await inspector.root.getByRole('button', named('app:actions.change-external-etcd')).click();
