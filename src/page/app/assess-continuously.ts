@@ -1,8 +1,11 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { createJobClient, noWorker } from '../platform/jobs/client.ts';
 import type { Workspace } from '../platform/react/workspace.tsx';
-import { goesOnTyping, typingPause } from '../store/calm-design.ts';
+import { goesOnTyping, isTravel, typingPause } from '../store/calm-design.ts';
 import { hasSameAssessment } from '../store/has-same-assessment.ts';
+
+/** Milliseconds within which a key that is held down repeats. */
+const keyRepeat = 45;
 
 const texts = localizedTexts({
   noWorker:
@@ -43,6 +46,7 @@ export function assessContinuously({ document, session }: Workspace): () => void
     const { findSecrets } = await import('../../design/model/secrets.ts');
     if (findSecrets(notes).length > 0) assess();
   };
+  let changedAt = 0;
   const unsubscribe = document.subscribe((state, previous) => {
     if (state.revision === previous.revision) return;
     // Moving shapes does not change the assessment.
@@ -52,8 +56,10 @@ export function assessContinuously({ document, session }: Workspace): () => void
       return;
     }
     session.getState().set({ assessing: true });
+    const isHeld = isTravel(state, previous) && Date.now() - changedAt < keyRepeat;
+    changedAt = Date.now();
     // Asked at once, the worker computes while the page draws the edit.
-    if (goesOnTyping(state, previous)) asking ??= setTimeout(assess, typingPause);
+    if (isHeld || goesOnTyping(state, previous)) asking ??= setTimeout(assess, typingPause);
     else assess();
   });
   assess();
