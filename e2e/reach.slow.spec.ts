@@ -142,7 +142,7 @@ for (const { name, viewport, by } of sizes) {
         await designer.judged();
         await expect(designer.main.getByText(label('app:loading'))).toHaveCount(0);
         await expect(designer.main.locator('[aria-busy=true]')).toHaveCount(0);
-        // A sheet can still move or fill, and a finger then begins beside it.
+        // While a sheet still moves or fills, the touch can miss the sheet.
         const settled = expect.configure({ soft: true });
         await settled.poll(() => unreachable(page, by), { message: state }).toEqual([]);
       };

@@ -52,7 +52,7 @@ test('the palette covers no name of a row, with “More” or during a preview',
   await canvas.carryFromPalette('zone', beside);
   await canvas.headOf(canvas.shape('zone', 'zone-b'));
   expect((await edgesOf(name)).left).toBeGreaterThan(right);
-  // The dashed outline says what comes or moves, so no sign repeats it.
+  // The dashed outline marks new and moved cards, so they need no sign.
   await expect(canvas.root.locator('[data-mark="moved"] [title] > svg:visible')).toHaveCount(0);
 });
 

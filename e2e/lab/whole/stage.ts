@@ -20,9 +20,9 @@ export const longestCommandMs = 25 * 60_000;
 /** A whole cluster, and the record of what happens on it. */
 export class WholeStage {
   readonly hosts: WholeHosts;
-  /** What runs now. A plan changes it. */
+  /** The design that runs now. A plan changes it. */
   design: LabDesign;
-  /** What was wrong in the current play, although it could go on. */
+  /** Faults of the current play that did not stop it. */
   faults: string[] = [];
   /** Called when the name of the API gets another address. */
   onNewAddress: ((design: LabDesign) => void) | undefined;

@@ -27,7 +27,7 @@ const mostClicks = 12;
 
 /** Somebody who draws and follows the line, with the stores and the choices of the page. */
 export class LineUser {
-  /** What was done and what the line said, for the report of a failed test. */
+  /** The actions and the sentences of the line, for the report of a failed test. */
   readonly story: string[] = [];
   readonly #stores;
   #assessment: Assessment | undefined;
