@@ -1,5 +1,6 @@
 /** The notes of an import. Many hosts have a copy of the same file, so equal notes are merged. */
 import { faultTexts, type Fault } from '../../../design/model/faults.ts';
+import type { LeftOut } from '../../../design/model/left-out.ts';
 import { message, verbatim, type Message } from '../../../design/model/message.ts';
 import type { ConfigNote, FileLine } from '../facts.ts';
 import { placed } from './evidence.ts';
@@ -16,7 +17,9 @@ export function placesMessage(places: readonly FileLine[]): Message {
 /** Merges equal notes from several files into one with all locations. */
 export function placedNotes(notes: readonly ConfigNote[]): Message[] {
   const places = new Map<string, { readonly said: Message; readonly at: string[] }>();
-  for (const { at, message: said } of notes) {
+  for (const { at, message: said, leftOut } of notes) {
+    // The design has these in its own list.
+    if (leftOut !== undefined) continue;
     const key = JSON.stringify(said);
     const known = places.get(key);
     if (known === undefined) places.set(key, { said, at: [placeText(at)] });
@@ -37,4 +40,9 @@ export function faultNotes(faults: readonly Fault[]): Message[] {
   return [...places.values()].map(({ fault: { kind, about = '' }, at }) =>
     message(faultTexts[kind], { place: [...at], about }),
   );
+}
+
+/** The parts of the files that notes call left out. */
+export function leftOutIn(notes: readonly ConfigNote[]): LeftOut[] {
+  return notes.flatMap(({ at, leftOut }) => (leftOut ? { ...leftOut, place: placeText(at) } : []));
 }

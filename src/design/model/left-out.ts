@@ -1,0 +1,87 @@
+import { localizedTexts, message, type Message } from './message.ts';
+import type { Topology } from './topology.ts';
+
+/** What an import can leave out. `{about}` is one entry, or several of one place. */
+const leftOutTexts = localizedTexts({
+  address: 'No element has the address {about}.',
+  host: 'The design lacks {about}.',
+  unmatched:
+    'No file says whether {about} {count|is a further host|are further hosts} or already in the design.',
+  file: 'The {count|file was|files were} not read.',
+  template: 'The variables of {count|this template|these templates} were not filled in.',
+  value: 'No file has the value of {about}.',
+  setting: 'Quorate does not understand {about}.',
+  program: 'Quorate does not run scripts. Run collect.sh to import the files of the hosts.',
+  column: 'The {count|column|columns} {about} {count|was|were} not used.',
+  row: 'The {count|row|rows} of {about} {count|was|were} not used.',
+  'hidden-row':
+    'The hidden or struck-through {count|row|rows} of {about} {count|was|were} not used.',
+  sheet: 'The {count|sheet|sheets} {about} {count|was|were} not read.',
+  edits: 'The file was edited after its export. The design lacks these edits.',
+});
+
+const texts = localizedTexts({
+  other: 'A part of the file was not used.',
+  placed: '{places}: {note}',
+  incomplete:
+    'Incomplete: {count} {count|part|parts} of the imported files {count|is|are} not in this design.',
+});
+
+export type LeftOutKind = keyof typeof leftOutTexts;
+
+/** A part of the imported files that may matter, and is not in the design. */
+export interface LeftOut {
+  readonly kind: LeftOutKind;
+  /** The file, with its line if there is one. */
+  readonly place: string;
+  /** An address, or the name of a host, key or column. Never a whole line, which can hold a secret. */
+  readonly about?: string | undefined;
+}
+
+/** An entry as it is stored. Newer versions of Quorate may store other kinds. */
+export type StoredLeftOut = NonNullable<Topology['checks']['leftOut']>[number];
+
+/** The first line of an incomplete result. Undefined if nothing was left out. */
+export function sayIncomplete({ checks }: Topology): Message | undefined {
+  const count = leftOutLines(checks.leftOut ?? []).length;
+  return count === 0 ? undefined : message(texts.incomplete, { count });
+}
+
+/** Entries that one sentence says: those of one kind in one file, or the same in several files. */
+export interface LeftOutLine {
+  readonly entries: readonly StoredLeftOut[];
+  readonly places: readonly string[];
+  readonly note: Message;
+  /** The places and the note. */
+  readonly whole: Message;
+}
+
+const mostNamed = 6;
+
+export function leftOutLines(all: readonly StoredLeftOut[]): readonly LeftOutLine[] {
+  const groups = new Map<string, StoredLeftOut[]>();
+  for (const entry of all) {
+    const file = entry.about === undefined ? '' : entry.place.replace(/:\d{1,9}$/, '');
+    const key = `${entry.kind} ${file}`;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [entry]);
+    else group.push(entry);
+  }
+  return [...groups.values()].map((entries) => {
+    const [{ kind, place, about: first }] = entries as [StoredLeftOut];
+    const about = [...new Set(entries.flatMap((each) => each.about ?? []))];
+    const places = first === undefined ? some(entries.map((each) => each.place)) : [place];
+    const note = sayLeftOut(kind, about, first === undefined ? entries.length : about.length);
+    return { entries, places, note, whole: message(texts.placed, { places, note }) };
+  });
+}
+
+export function sayLeftOut(kind: string, about: readonly string[], count: number): Message {
+  const text = Object.hasOwn(leftOutTexts, kind) ? leftOutTexts[kind as LeftOutKind] : texts.other;
+  return message(text, { about: some(about), count });
+}
+
+function some(items: readonly string[]): readonly string[] {
+  const rest = items.length - mostNamed;
+  return rest > 0 ? [...items.slice(0, mostNamed), `+${rest}`] : items;
+}

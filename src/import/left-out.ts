@@ -1,0 +1,23 @@
+import type { LeftOut } from '../design/model/left-out.ts';
+import { limits } from '../design/model/schema/primitives.ts';
+import type { Topology } from '../design/model/topology.ts';
+
+/** Nobody reads more, and the list is part of each share link. */
+const mostStored = 200;
+
+/** Adds to the list of what an import left out. With an entry, the design is incomplete. */
+export function withLeftOut(topology: Topology, more: readonly LeftOut[]): Topology {
+  if (more.length === 0) return topology;
+  const entries = new Map(
+    [...(topology.checks.leftOut ?? []), ...more].map(({ kind, place, about }) => [
+      JSON.stringify([kind, place, about]),
+      {
+        kind,
+        place: place.slice(-limits.name),
+        ...(about !== undefined && { about: about.slice(0, 100) }),
+      },
+    ]),
+  );
+  const leftOut = [...entries.values()].slice(0, mostStored);
+  return { ...topology, checks: { ...topology.checks, leftOut } };
+}
