@@ -1,5 +1,9 @@
 import type { DesignBundle } from './design-bundle.ts';
-import { installerFolder, installerIds, type InstallerId } from './installers/host-files.ts';
+import {
+  installerFolder,
+  exportedInstallers,
+  type ExportedInstaller,
+} from './installers/host-files.ts';
 import type { AbsentFile } from './notes.ts';
 
 /**
@@ -11,7 +15,10 @@ import type { AbsentFile } from './notes.ts';
  */
 export type Readiness = 'unfinished' | 'errors' | 'incomplete' | 'examples' | 'ready';
 
-export function readinessOf(bundle: DesignBundle, installer: InstallerId = 'kubeadm'): Readiness {
+export function readinessOf(
+  bundle: DesignBundle,
+  installer: ExportedInstaller = 'kubeadm',
+): Readiness {
   if (bundle.isSketch) return 'unfinished';
   if (bundle.errors.length > 0) return 'errors';
   if (missingFiles(bundle, installer).length > 0) return 'incomplete';
@@ -19,8 +26,8 @@ export function readinessOf(bundle: DesignBundle, installer: InstallerId = 'kube
 }
 
 /** kubeasz has no files for IPv6, for example, which does not matter to kubeadm. */
-export function missingFiles({ absent }: DesignBundle, installer: InstallerId): AbsentFile[] {
-  const others = installerIds.flatMap((each) =>
+export function missingFiles({ absent }: DesignBundle, installer: ExportedInstaller): AbsentFile[] {
+  const others = exportedInstallers.flatMap((each) =>
     each === installer || each === 'kubeadm' ? [] : installerFolder(each),
   );
   return absent.filter(({ path }) => !others.some((folder) => path.startsWith(folder)));

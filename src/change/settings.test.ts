@@ -30,6 +30,7 @@ const others: Required<Pick<Cluster, Exclude<keyof typeof treatments, SettingWit
     dnsDomain: 'other.local',
     apiServerPort: 7443,
     companyCa: true,
+    installer: 'kubespray',
     podNetwork: 'https://mirror.example.com/calico.yaml',
     clusterName: 'other',
     sshUser: 'ops',

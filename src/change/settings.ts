@@ -35,6 +35,7 @@ export const treatments = {
   dnsDomain: 'lasting',
   apiServerPort: 'lasting',
   companyCa: 'lasting',
+  installer: 'noted',
   podNetwork: 'noted',
   clusterName: 'noted',
   sshUser: 'noted',
@@ -70,6 +71,8 @@ const texts = localizedTexts({
     'The new source of containerd or etcd applies only to later downloads. The plan does not install the programs again because of it.',
   podNetwork:
     'The plan does not replace the plug-in of the pod network, because all pods would lose their connections. Follow the migration guide of the new plug-in.',
+  installer:
+    'The two designs name different installers. The plan does not hand the cluster over from one to the other.',
   clusterName:
     'The plan does not rename the cluster. Existing kubeconfigs and running programs keep the name {from}.',
 });
@@ -77,6 +80,7 @@ const texts = localizedTexts({
 const notes = {
   containerdSource: texts.source,
   etcdSource: texts.source,
+  installer: texts.installer,
   podNetwork: texts.podNetwork,
   clusterName: texts.clusterName,
   sshUser: texts.login,

@@ -1,8 +1,8 @@
 import type { Cluster } from '../../design/model/topology.ts';
 import { identifierSlug } from '../../format/slug.ts';
 
-export const installerIds = ['kubeadm', 'kubespray', 'kubekey', 'kubeasz'] as const;
-export type InstallerId = (typeof installerIds)[number];
+export const exportedInstallers = ['kubeadm', 'kubespray', 'kubekey', 'kubeasz'] as const;
+export type ExportedInstaller = (typeof exportedInstallers)[number];
 
 /** The file of each tool that holds its hosts. */
 export const hostFiles = {
@@ -21,7 +21,7 @@ export function kubeaszName({ clusterName }: Cluster): string {
 }
 
 /** The command that installs the cluster. */
-export function installCommand(installer: InstallerId, cluster: Cluster): string {
+export function installCommand(installer: ExportedInstaller, cluster: Cluster): string {
   return {
     kubeadm: 'sh setup.sh',
     kubespray: 'ansible-playbook -i inventory/hosts.yaml -b cluster.yml',

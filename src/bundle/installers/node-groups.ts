@@ -3,7 +3,7 @@ import { identifierSlug, uniqueNames } from '../../format/slug.ts';
 import { domainOfKind } from '../../design/graph/topology-index.ts';
 import { message, renderMessage, type Message } from '../../design/model/message.ts';
 import { propertyLabels, settingsOf } from '../../design/model/properties.ts';
-import { installerGap, type Installer } from '../../design/model/releases/installers.ts';
+import { installerGap, type ReleasedInstaller } from '../../design/model/releases/installers.ts';
 import type { Cluster, EtcdCluster } from '../../design/model/topology.ts';
 import type { ExportContext, ExportResult, Note, Remarks } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
@@ -147,20 +147,23 @@ const texts = {
 const everyTool = Object.values(hostFiles);
 
 /** Says that the newest release of an installer does not know the design's Kubernetes version. */
-function unknownRelease(tool: Installer, { kubernetesVersion }: Cluster): Message | undefined {
+function unknownRelease(
+  tool: ReleasedInstaller,
+  { kubernetesVersion }: Cluster,
+): Message | undefined {
   const gap = installerGap(tool, kubernetesVersion);
   return gap && message(texts.release, { tool, version: kubernetesVersion, ...gap });
 }
 
 /** The same as lines for the head of the installer's file. Usually none. */
-export function releaseComment(tool: Installer, { index }: ExportContext): string[] {
+export function releaseComment(tool: ReleasedInstaller, { index }: ExportContext): string[] {
   const said = unknownRelease(tool, index.topology.cluster);
   return said === undefined ? [] : [renderMessage(said, 'en')];
 }
 
 /** Says which settings of the installation the files for a tool lack. */
 export function settingLimits(
-  tool: Installer,
+  tool: ReleasedInstaller,
   { index }: ExportContext,
   covered: readonly string[],
 ): Message[] {
@@ -212,7 +215,7 @@ export function nodeGroupRemarks(context: ExportContext, groups: NodeGroups): Re
     notes,
     limits: [
       ...limits.flatMap((said) => everyTool.map((path): Note => ({ ...said, path }))),
-      ...(Object.keys(hostFiles) as Installer[]).flatMap((tool): Note[] => {
+      ...(Object.keys(hostFiles) as ReleasedInstaller[]).flatMap((tool): Note[] => {
         const said = unknownRelease(tool, cluster);
         return said === undefined ? [] : [{ ...said, path: hostFiles[tool] }];
       }),

@@ -23,7 +23,7 @@ const installers = {
   kubeasz: { release: '3.7.0', oldest: '1.33.0', newest: ['1.36'] },
 } as const satisfies Record<string, InstallerRelease>;
 
-export type Installer = keyof typeof installers;
+export type ReleasedInstaller = keyof typeof installers;
 
 /** What the newest release of an installer can install instead of a version that it lacks. */
 export interface InstallerGap {
@@ -32,7 +32,10 @@ export interface InstallerGap {
 }
 
 /** Returns the gap if the newest release of an installer cannot install a Kubernetes version. */
-export function installerGap(name: Installer, kubernetesVersion: string): InstallerGap | undefined {
+export function installerGap(
+  name: ReleasedInstaller,
+  kubernetesVersion: string,
+): InstallerGap | undefined {
   const { release, oldest, newest }: InstallerRelease = installers[name];
   const wanted = parseRelease(kubernetesVersion);
   if (wanted === undefined) return undefined;

@@ -4,7 +4,7 @@ import type { DesignBundle } from '../../../bundle/design-bundle.ts';
 import {
   hostFiles,
   installCommand,
-  type InstallerId,
+  type ExportedInstaller,
 } from '../../../bundle/installers/host-files.ts';
 import { missingFiles, readinessOf } from '../../../bundle/readiness.ts';
 import { joinedNames } from '../../../design/model/joined-names.ts';
@@ -29,7 +29,7 @@ import { texts } from './texts.ts';
 
 export interface AboutBundle {
   readonly bundle: DesignBundle;
-  readonly installer: InstallerId;
+  readonly installer: ExportedInstaller;
 }
 
 /** “Ready to install”, or why the bundle is not. */

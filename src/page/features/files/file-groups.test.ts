@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
-import { installerIds } from '../../../bundle/installers/host-files.ts';
+import { exportedInstallers } from '../../../bundle/installers/host-files.ts';
 import { templates } from '../../../design/model/templates/registry.ts';
 import { baseName, fileGroups, pathToShow } from './file-groups.ts';
 import { findExamples } from './find-examples.ts';
@@ -8,7 +8,7 @@ import { findExamples } from './find-examples.ts';
 const template = templates.find(({ id }) => id === 'stacked-3-zones')!;
 const bundle = buildDesignBundle(template.build(), 'en');
 
-it.each(installerIds)('lists each file once, with those of %s first', (installer) => {
+it.each(exportedInstallers)('lists each file once, with those of %s first', (installer) => {
   const { start, hosts, docs, others } = fileGroups(bundle, installer);
   expect([...start, ...hosts.flatMap(({ paths }) => paths), ...docs, ...others].toSorted()).toEqual(
     bundle.files.map(({ path }) => path).toSorted(),

@@ -1,6 +1,6 @@
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
 import { fileKind, fileKinds } from '../../../bundle/file-kinds.ts';
-import { installerFolder, type InstallerId } from '../../../bundle/installers/host-files.ts';
+import { installerFolder, type ExportedInstaller } from '../../../bundle/installers/host-files.ts';
 import { groupBy } from '../../../design/model/group-by.ts';
 
 /** The paths of a bundle in the order of the list, with those that could not be written. */
@@ -14,7 +14,11 @@ export interface FileGroups {
 }
 
 /** @param query keeps the files that have all its words in their path, or all of it in a line */
-export function fileGroups(bundle: DesignBundle, installer: InstallerId, query = ''): FileGroups {
+export function fileGroups(
+  bundle: DesignBundle,
+  installer: ExportedInstaller,
+  query = '',
+): FileGroups {
   const wanted = query.toLowerCase();
   const words = wanted.split(/\s+/);
   const paths = [...bundle.files, ...bundle.absent]

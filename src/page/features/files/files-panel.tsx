@@ -2,7 +2,10 @@ import { CircleX, FileCode2 } from 'lucide-react';
 import { useDeferredValue, useState, type ReactNode } from 'react';
 import { createStore, useStore } from 'zustand';
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
-import { installerIds, type InstallerId } from '../../../bundle/installers/host-files.ts';
+import {
+  exportedInstallers,
+  type ExportedInstaller,
+} from '../../../bundle/installers/host-files.ts';
 import { useMedia } from '../../platform/react/media.ts';
 import { useColumn } from '../../platform/react/narrow.ts';
 import { useJob } from '../../platform/react/use-job.ts';
@@ -21,9 +24,10 @@ import styles from './files.module.css';
 import { texts } from './texts.ts';
 
 /** Outlasts the panel, because people go to Hosts and come back to the same file. */
-const choices = createStore<{ readonly path: string | null; readonly installer: InstallerId }>(
-  () => ({ path: null, installer: 'kubeadm' }),
-);
+const choices = createStore<{
+  readonly path: string | null;
+  readonly installer: ExportedInstaller;
+}>(() => ({ path: null, installer: 'kubeadm' }));
 
 /** All files of the bundle, and whether they can be installed. */
 export function FilesPanel(): ReactNode {
@@ -64,7 +68,7 @@ function Files({ bundle }: { readonly bundle: DesignBundle }): ReactNode {
       <span aria-hidden>{t('installer')}</span>
       <BareSelect
         label={t('installer')}
-        options={installerIds.map((value) => ({ value, label: value }))}
+        options={exportedInstallers.map((value) => ({ value, label: value }))}
         value={installer}
         onChange={(next) => choices.setState({ installer: next })}
       />

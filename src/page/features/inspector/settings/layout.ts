@@ -9,7 +9,12 @@ export type SettingKey = { [Part in SettingPart]: NameIn<Part> }[SettingPart];
 
 /** The settings that are always shown. */
 export const settingGroups = {
-  cluster: ['checks.profile', 'cluster.kubernetesVersion', 'cluster.environment'],
+  cluster: [
+    'checks.profile',
+    'cluster.installer',
+    'cluster.kubernetesVersion',
+    'cluster.environment',
+  ],
   network: ['cluster.podSubnets', 'cluster.serviceSubnets', 'cluster.podNetwork'],
   security: [
     'cluster.encryptSecrets',

@@ -1,0 +1,168 @@
+import { optionValue } from './control-plane-timers.ts';
+import { flagValue } from './flag-value.ts';
+import type { Localized } from './message.ts';
+import type { Cluster } from './topology.ts';
+
+export type InstallerId = NonNullable<Cluster['installer']>;
+
+/** A TCP port of the masters that a load balancer in front of them must forward, too. */
+export interface FurtherPort {
+  readonly port: number;
+  /** As the installer's documents call the service. */
+  readonly service: string;
+  /** Whether workers connect to it. Masters always do. */
+  readonly isForWorkers: boolean;
+}
+
+/** The proxy to all masters that is part of an installer's own programs on each node. */
+export interface BuiltInProxy {
+  readonly name: string;
+  readonly port: number;
+  /** Whether it cannot be switched off. */
+  readonly isAlways: boolean;
+}
+
+/** What an installer does unless its settings say otherwise. An absent fact is unknown. */
+export interface Installer {
+  readonly name: string | Localized;
+  /** Whether kubeadm sets up the nodes, so that its files, commands and limits apply. */
+  readonly usesKubeadm: boolean;
+  readonly networks?: { readonly pods: string; readonly services: string };
+  readonly proxy?: BuiltInProxy;
+  /** Whether the API servers answer /readyz without credentials. */
+  readonly answersReadyz?: boolean;
+  readonly ports: readonly FurtherPort[];
+  /** `external`: a service whose members all API servers use, also if it runs on the masters. */
+  readonly etcd?: { readonly placement: 'stacked' | 'external'; readonly folder: string };
+  /** Whether it saves snapshots of etcd on the masters. */
+  readonly savesSnapshots?: true;
+  /** Whether etcd always stores Secrets encrypted. */
+  readonly encryptsSecrets?: true;
+  /** Whether the nodes have no shell, so that no other program can be installed on them. */
+  readonly isSealed?: true;
+}
+
+/** The facts are from the sources of August 2026. */
+export const installers: Readonly<Record<InstallerId, Installer>> = {
+  /** Source: kubernetes, cmd/kubeadm/app/apis/kubeadm/v1beta4/defaults.go. It has no pod network. */
+  kubeadm: {
+    name: 'kubeadm',
+    usesKubeadm: true,
+    answersReadyz: true,
+    ports: [],
+    etcd: { placement: 'stacked', folder: '/var/lib/etcd' },
+  },
+  /** Source: kubernetes-sigs/kubespray, roles/kubespray_defaults/defaults/main/main.yml. */
+  kubespray: {
+    name: 'Kubespray',
+    usesKubeadm: true,
+    networks: { pods: '10.233.64.0/18', services: '10.233.0.0/18' },
+    answersReadyz: true,
+    ports: [],
+    etcd: { placement: 'external', folder: '/var/lib/etcd' },
+  },
+  /** Source: kubesphere/kubekey, builtin/core/roles/defaults/defaults/main/04-{cni,etcd}.yaml. */
+  kubekey: {
+    name: 'KubeKey',
+    usesKubeadm: true,
+    networks: { pods: '10.233.64.0/18', services: '10.233.0.0/18' },
+    answersReadyz: true,
+    ports: [],
+    etcd: { placement: 'external', folder: '/var/lib/etcd' },
+  },
+  /**
+   * Source: easzlab/kubeasz, example/hosts.multi-node, example/config.yml, playbooks/90.setup.yml,
+   * roles/kube-lb/templates/kube-lb.conf.j2, roles/kube-master/templates/kube-apiserver.service.j2.
+   */
+  kubeasz: {
+    name: 'kubeasz',
+    usesKubeadm: false,
+    networks: { pods: '172.20.0.0/16', services: '10.68.0.0/16' },
+    proxy: { name: 'kube-lb', port: 6443, isAlways: true },
+    answersReadyz: false,
+    ports: [],
+    etcd: { placement: 'external', folder: '/var/lib/etcd' },
+  },
+  /**
+   * Source: k3s-io/k3s, pkg/daemons/control/server.go; docs.k3s.io, “Architecture”, “k3s agent”
+   * (lb-server-port) and “k3s etcd-snapshot”.
+   */
+  k3s: {
+    name: 'k3s',
+    usesKubeadm: false,
+    networks: { pods: '10.42.0.0/16', services: '10.43.0.0/16' },
+    proxy: { name: 'k3s agent', port: 6444, isAlways: true },
+    answersReadyz: false,
+    ports: [],
+    etcd: { placement: 'stacked', folder: '/var/lib/rancher/k3s/server/db' },
+    savesSnapshots: true,
+  },
+  /**
+   * Source: rancher/rke2-docs, install/ha.md, reference/{server,linux_agent}_config.md,
+   * datastore/backup_restore.md, security/secrets_encryption.md; rancher/rke2 issue 7374.
+   */
+  rke2: {
+    name: 'RKE2',
+    usesKubeadm: false,
+    networks: { pods: '10.42.0.0/16', services: '10.43.0.0/16' },
+    proxy: { name: 'rke2 agent', port: 6443, isAlways: true },
+    answersReadyz: false,
+    ports: [{ port: 9345, service: 'supervisor', isForWorkers: true }],
+    etcd: { placement: 'stacked', folder: '/var/lib/rancher/rke2/server/db' },
+    savesSnapshots: true,
+    encryptsSecrets: true,
+  },
+  /**
+   * Source: siderolabs/talos, pkg/machinery/constants/constants.go and
+   * internal/app/machined/pkg/controllers/k8s/control_plane_final.go.
+   */
+  talos: {
+    name: 'Talos',
+    usesKubeadm: false,
+    networks: { pods: '10.244.0.0/16', services: '10.96.0.0/12' },
+    proxy: { name: 'KubePrism', port: 7445, isAlways: false },
+    answersReadyz: false,
+    ports: [],
+    etcd: { placement: 'stacked', folder: '/var/lib/etcd' },
+    isSealed: true,
+  },
+  /**
+   * Source: k0sproject/k0s, pkg/apis/k0s/v1beta1/{network,nllb}.go, pkg/config/cfgvars.go,
+   * pkg/component/controller/apiserver.go, docs/high-availability.md, docs/networking.md.
+   */
+  k0s: {
+    name: 'k0s',
+    usesKubeadm: false,
+    networks: { pods: '10.244.0.0/16', services: '10.96.0.0/12' },
+    proxy: { name: 'Envoy', port: 7443, isAlways: false },
+    answersReadyz: false,
+    ports: [
+      { port: 8132, service: 'konnectivity', isForWorkers: true },
+      { port: 9443, service: 'join', isForWorkers: false },
+    ],
+    etcd: { placement: 'stacked', folder: '/var/lib/k0s/etcd' },
+  },
+  /** The programs run as services of the host, with their own defaults. */
+  manual: { name: { en: 'By hand' }, usesKubeadm: false, answersReadyz: true, ports: [] },
+  other: { name: { en: 'Another installer' }, usesKubeadm: false, ports: [] },
+};
+
+/** A design that names no installer is for kubeadm. */
+export function installerOf({ installer = 'kubeadm' }: Pick<Cluster, 'installer'>): Installer {
+  return installers[installer];
+}
+
+/**
+ * Whether the API servers answer /readyz without credentials, which health checks do not have.
+ * Undefined if nobody knows.
+ */
+export function answersReadyz(cluster: Cluster): boolean | undefined {
+  const { apiServerOptions: options } = cluster;
+  const stated = flagValue(optionValue(options, 'anonymous-auth') ?? '');
+  if (stated !== undefined) return stated;
+  const usual = installerOf(cluster).answersReadyz;
+  // k3s, RKE2, Talos and k0s do not set the flag if there is this file, which can open single paths.
+  return usual === false && optionValue(options, 'authentication-config') !== undefined
+    ? undefined
+    : usual;
+}
