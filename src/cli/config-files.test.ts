@@ -36,19 +36,14 @@ async function read(files: Readonly<Record<string, string>>): Promise<string[]> 
 it('names the files of a folder that are too large for a config file', async () => {
   expect(await read({ 'lb-1/haproxy.cfg': haproxy, 'lb-2/haproxy.cfg': large })).toEqual([
     './lb-1/haproxy.cfg',
+    './lb-2/haproxy.cfg',
     'Skipped, because a config file has at most 2 MB: ./lb-2/haproxy.cfg.',
   ]);
 });
 
-it('names them also if nothing else is there', async () => {
-  await expect(read({ 'haproxy.cfg': large })).rejects.toThrow(
-    /at most 2 MB: \S+haproxy\.cfg\.\nNo known config file found/,
-  );
-});
-
-it('names empty files', async () => {
-  expect(await read({ 'lb-1/haproxy.cfg': haproxy, 'lb-2/haproxy.cfg': '\n' })).toEqual([
-    './lb-1/haproxy.cfg',
-    'Skipped, because these files are empty: ./lb-2/haproxy.cfg.',
+it('passes on files of unknown kinds, so that the import can account for them', async () => {
+  expect(await read({ 'haproxy.cfg': haproxy, 'notes.txt': 'VIP 10.0.0.10\n' })).toEqual([
+    './haproxy.cfg',
+    './notes.txt',
   ]);
 });

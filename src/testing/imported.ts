@@ -28,6 +28,9 @@ export function seen({ result }: ImportCandidate) {
       'address' in each ? `${each.kind} ${String(each.address)}`.trim() : each.kind,
     ),
     unknown: (topology.checks.unknown ?? []).map(({ fact }) => fact),
+    leftOut: (topology.checks.leftOut ?? []).map(
+      ({ kind, about, place }) => `${kind} ${about ?? place}`,
+    ),
     notes: notes.map((note) => renderMessage(note, 'en')).join('\n'),
     /** Errors and warnings: the rule, or the kind of a problem in the files. */
     alarms: problems

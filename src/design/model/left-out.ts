@@ -11,7 +11,12 @@ const leftOutTexts = localizedTexts({
   template: 'The variables of {count|this template|these templates} were not filled in.',
   value: 'No file has the value of {about}.',
   setting: 'Quorate does not understand {about}.',
-  program: 'Quorate does not run scripts. Run collect.sh to import the files of the hosts.',
+  flag: 'Not all masters have the same {about}, so the design has no value for {count|it|them}.',
+  include: 'The project uses {about}, but does not contain {count|it|them}.',
+  task: 'Quorate cannot tell what the tasks do to {about}. Run collect.sh to import the files of the hosts.',
+  loops: 'Quorate stopped here, because the loops of the project take too many steps.',
+  program:
+    'Quorate does not run scripts or Vagrantfiles. Run collect.sh to import the files of the hosts.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   row: 'The {count|row|rows} of {about} {count|was|were} not used.',
   'hidden-row':

@@ -2,6 +2,7 @@ import { codeBlocks } from '../markdown-blocks.ts';
 import { configReaders, type AnyReader } from './registry.ts';
 import { writesFiles } from './text/shell-text.ts';
 import { hostTableReader } from './tools/host-table.ts';
+import { tablesByCluster } from './tools/table-columns.ts';
 
 /** A config within a file, at its original line numbers, with its reader. */
 export interface ConfigPiece {
@@ -23,7 +24,10 @@ export function piecesOf(text: string, file: string): readonly ConfigPiece[] {
   if (program.test(file)) return [];
   const blocks = codeBlocks(text);
   const whole = blocks.length === 0 ? knownIn(text, file) : [];
-  if (whole.length > 0) return whole.map((reader) => ({ text, reader }));
+  if (whole.length > 0) {
+    const tables = whole.includes(hostTableReader) ? tablesByCluster(text) : undefined;
+    return whole.flatMap((reader) => (tables ?? [text]).map((each) => ({ text: each, reader })));
+  }
   const quoted = (block: Block, readers: readonly AnyReader[]): ConfigPiece[] =>
     readers.map((reader) => ({
       text: '\n'.repeat(block.line - 1) + block.text,

@@ -31,7 +31,7 @@ describe('a keepalived.conf that is shown twice', () => {
     ['another state', file.replace('BACKUP', 'MASTER')],
     ['its own address', keepalivedFile({ more: 'unicast_src_ip 10.0.0.6' })],
   ])('is a second host if it has %s', async (_, other) => {
-    const { balancers } = await imported({ ...haproxy, 'README.md': page(file, other) });
+    const { balancers } = await imported({ 'README.md': page(haproxyFile(), file, other) });
     expect(balancers).toHaveLength(2);
   });
 });

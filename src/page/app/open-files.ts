@@ -7,6 +7,7 @@ import {
 import { wholeCandidate, type ImportCandidate } from '../../import/import-candidate.ts';
 import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { configTextsAmongOthers } from '../../import/open/config-texts.ts';
 import { candidatesOf, readAnyFile, type FileReading } from '../../import/open/read-any-file.ts';
 import { isClusterOf } from '../../import/open/same-design.ts';
 import { readForeignText } from '../../design/persistence/read-text.ts';
@@ -26,6 +27,9 @@ const texts = localizedTexts({
   running: 'Running cluster',
   config: '{place}: {reason}',
 });
+
+/** File name of pasted text in messages. */
+export const pastedFile = 'clipboard';
 
 const maxFileBytes = 20_000_000;
 
@@ -49,18 +53,18 @@ export async function openFiles(
   const session = workspace.session.getState();
   const candidates: ImportCandidate[] = [];
   const refused: { readonly file: string; readonly message: Message }[] = [];
-  const configs: GivenConfig[] = [];
+  const known: string[] = [];
   const designs: { file: string; topology: Topology; origin?: Origin }[] = [];
   for (const file of files) {
     const { name } = file;
     const reading = await readSingleFile(file);
     const rows = files.length === 1 ? await rowsIn(file, reading) : undefined;
-    if (rows !== undefined) {
+    if (rows !== undefined && !(await startsDesign(workspace, file))) {
       session.set({ dialog: { id: 'paste-rows', text: rows } });
       return;
     }
     if (!reading.ok) refused.push({ file: name, message: reading.message });
-    else if ('config' in reading) configs.push(reading.config);
+    else if ('config' in reading) known.push(name);
     else if ('topology' in reading) {
       const handle = reading.text === undefined ? undefined : (handles.get(file) ?? undefined);
       designs.push({ file: name, topology: reading.topology, origin: { handle } });
@@ -72,13 +76,16 @@ export async function openFiles(
       else designs.push({ file: name, ...whole });
     }
   }
+  // Files that are no configs alone can be a project together.
+  const isProject = files.length > 1 && refused.length === files.length;
+  const configs = known.length > 0 || isProject ? await configsIn(files) : [];
   for (const cluster of configs.length > 0 ? await importClusters(configs) : []) {
     const { title, line, result } = cluster;
     if (result.ok) candidates.push(cluster);
-    else {
+    else if (known.length > 0 || files.some(({ name }) => name.includes('/'))) {
       const place = line > 1 ? `${title}:${line}` : title;
       const reason = message(texts.config, { place, reason: result.failure.message });
-      refused.push(...configs.map(({ file }) => ({ file, message: reason })));
+      refused.unshift(...(isProject ? [title] : known).map((file) => ({ file, message: reason })));
     }
   }
   // In a dropped folder, files that cannot be read are expected, so report them only as a note.
@@ -148,14 +155,16 @@ async function runningIn(
 /** Reads the designs of files for a comparison, without opening them. */
 export async function readCompared(design: Topology, files: readonly File[]): Promise<ChosenFiles> {
   const candidates: ImportCandidate[] = [];
-  const configs: GivenConfig[] = [];
-  for (const file of files) {
-    const reading = await readSingleFile(file);
-    if (!reading.ok) return reading;
-    if ('config' in reading) configs.push(reading.config);
-    else candidates.push(...(await candidatesOf(reading, file.name)));
+  const readings: (readonly [string, FileReading])[] = [];
+  for (const file of files) readings.push([file.name, await readSingleFile(file)]);
+  const hasConfigs = readings.some(([, reading]) => 'config' in reading);
+  for (const [name, reading] of readings) {
+    if (!reading.ok && !hasConfigs) return reading;
+    if (reading.ok && !('config' in reading))
+      candidates.push(...(await candidatesOf(reading, name)));
   }
-  if (configs.length > 0) {
+  if (hasConfigs) {
+    const configs = await configsIn(files);
     const cluster = await importConfigs(configs);
     const running = candidates.length > 0 ? undefined : await runningIn(design, cluster, configs);
     if (running === undefined) candidates.push(cluster);
@@ -200,6 +209,36 @@ function wholeDesign(
 export async function readSingleFile(file: File): Promise<FileReading> {
   const content = await readContent(file);
   return content.ok ? readAnyFile(content.bytes, file.name, parseFlowchart) : content;
+}
+
+/** The texts of all files, as the command line reads them. */
+async function configsIn(files: readonly File[]): Promise<GivenConfig[]> {
+  const configs: GivenConfig[] = [];
+  for (const file of files) {
+    const bytesOf = async () => {
+      const content = await readContent(file);
+      return content.ok ? content.bytes : undefined;
+    };
+    // A list of nodes that the user chose can be larger than a file of a folder.
+    const size = file.name.includes('/') ? file.size : 0;
+    configs.push(...(await configTextsAmongOthers(file.name, size, bytesOf)));
+  }
+  return configs;
+}
+
+/**
+ * Whether a file with a table becomes a design, as on the command line. Its rows need a look first if
+ * the open design has hosts, or if the user must say what a column means.
+ */
+async function startsDesign({ document }: Workspace, file: File): Promise<boolean> {
+  if (document.getState().topology.hosts.length > 0 || file.name === pastedFile) return false;
+  const [{ result }] = await importClusters(await configsIn([file]));
+  if (!result.ok) return false;
+  const { components, checks } = result.design.topology;
+  return (
+    components.some(({ kind }) => kind === 'control-plane') &&
+    !(checks.leftOut ?? []).some(({ kind }) => kind === 'column' || kind === 'row')
+  );
 }
 
 /** The rows of a spreadsheet, which are looked at before they are applied. */

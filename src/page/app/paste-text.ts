@@ -6,16 +6,13 @@ import type { CopiedPart } from '../../design/model/part.ts';
 import { isKnownText } from '../../import/open/read-any-file.ts';
 import { looksLikePart, readPart } from '../../design/persistence/part-text.ts';
 import { topologyIndex, type Workspace } from '../platform/react/workspace.tsx';
-import { openFiles } from './open-files.ts';
+import { openFiles, pastedFile } from './open-files.ts';
 
 const texts = localizedTexts({
   empty: 'The clipboard has no text. Copy elements from a canvas first.',
   foreign:
     'The pasted text was not recognised. Paste elements from a canvas, a whole design, Mermaid diagram or config file, or spreadsheet rows with their header.',
 });
-
-/** File name of pasted text in messages. */
-const source = 'clipboard';
 
 /** A kind of text that can be pasted on the canvas. The first match handles the text. */
 interface PastedKind {
@@ -27,10 +24,10 @@ const pastedKinds: readonly PastedKind[] = [
   { looksRight: looksLikePart, take: pastePart },
   // Designs, diagrams and config files are handled like opened files.
   {
-    looksRight: (text) => isKnownText(text, source),
+    looksRight: (text) => isKnownText(text, pastedFile),
     // Copied text often lacks the final line break, which some programs require.
     take: (workspace, text) =>
-      openFiles(workspace, [new File([text.endsWith('\n') ? text : `${text}\n`], source)]),
+      openFiles(workspace, [new File([text.endsWith('\n') ? text : `${text}\n`], pastedFile)]),
   },
   {
     looksRight: looksLikeTable,
@@ -52,7 +49,7 @@ export async function pasteText(workspace: Workspace, text: string): Promise<voi
 
 function pastePart({ document, session }: Workspace, text: string): void {
   const { notify, select, requestView, pointer } = session.getState();
-  const reading = readPart(text, source);
+  const reading = readPart(text, pastedFile);
   if (!reading.ok) {
     notify('error', reading.message);
     return;

@@ -3,6 +3,7 @@ import { holdersOf, virtualIps } from '../../graph/virtual-ips.ts';
 import { tierOf } from '../../layout/layout-topology.ts';
 import { blankTopology } from '../../model/blank-topology.ts';
 import { cidrContains } from '../../model/ip.ts';
+import { isSameLocation } from '../../model/location-name.ts';
 import { localizedTexts, message } from '../../model/message.ts';
 import { componentKinds, type Host, type Topology } from '../../model/topology.ts';
 import { applyCommand } from '../apply.ts';
@@ -10,7 +11,6 @@ import type { Command } from '../command.ts';
 import { commandLabel } from '../describe-command.ts';
 import { componentPrefixes } from '../names.ts';
 import { namesakes } from '../rename.ts';
-import { isSameIgnoringCase } from './row-plan.ts';
 import type { TablePlan } from './plan-table.ts';
 import { readRoles } from './words.ts';
 
@@ -123,7 +123,7 @@ function pairZones(ours: TopologyIndex, theirs: TopologyIndex): ReadonlyMap<stri
     return index.topology.failureDomains
       .filter(
         ({ kind, name }) =>
-          kind === 'zone' && !known.some((each) => isSameIgnoringCase(each.name, name)),
+          kind === 'zone' && !known.some((each) => isSameLocation(each.name, name)),
       )
       .toSorted((a, b) => (sizes.get(b.id) ?? 0) - (sizes.get(a.id) ?? 0));
   };
@@ -165,9 +165,7 @@ function pairHosts(
         if (!hasRoles) return true;
         if (layerOf(ours, own) !== layer) return false;
         const zone = domainOfKind(ours, own, 'zone');
-        return (
-          !inZone || zone?.id === zones.get(name) || isSameIgnoringCase(zone?.name ?? '', name)
-        );
+        return !inZone || zone?.id === zones.get(name) || isSameLocation(zone?.name ?? '', name);
       };
       for (const own of free) {
         if (!fits(own)) continue;

@@ -30,11 +30,11 @@ export function clustersApart<Each extends FactSource>(
         : [],
     ),
   );
-  const complete = merged(linked.filter(listsMasters), (one, other) =>
+  const complete = merged(linked.filter(listsAllMasters), (one, other) =>
     isSameByNames(one, other, aliases),
   );
   const partial = joinedBy(
-    linked.filter((group) => !listsMasters(group) && mastersOf(group).length > 0),
+    linked.filter((group) => !listsAllMasters(group) && mastersOf(group).length > 0),
     endpointsOf,
   ).filter(
     (group) =>
@@ -118,7 +118,7 @@ const masterAddresses = (group: Group): string[] =>
     .flatMap(({ addresses }) => addresses)
     .filter((address) => !isLoopback(address));
 
-const listsMasters = (group: Group): boolean =>
+export const listsAllMasters = (group: Group): boolean =>
   masterAddresses(group).length > 0 ||
   factsOf(group).some(
     (fact) => fact.kind === 'machine' && fact.isNode && fact.roles.includes('control-plane'),

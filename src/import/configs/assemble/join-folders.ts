@@ -2,6 +2,7 @@ import { groupBy } from '../../../design/model/group-by.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import type { Fact, HostReference, ProxyFact, VirtualAddressFact } from '../facts.ts';
 import { isLoopback } from '../text/address-port.ts';
+import { isOrdinaryFolder } from '../text/host-of-path.ts';
 
 /**
  * Files of one host often lie in one folder, but not each of them identifies the host. A
@@ -50,7 +51,8 @@ function withFolderNames(facts: readonly Fact[]): readonly Fact[] {
   );
   return facts.map((fact) => {
     const name = names.get(fact.at.file);
-    if (name === undefined || !isOfHost(fact) || (fact.machine?.names.length ?? 0) > 0) return fact;
+    if (name === undefined || isOrdinaryFolder(name)) return fact;
+    if (!isOfHost(fact) || (fact.machine?.names.length ?? 0) > 0) return fact;
     return { ...fact, machine: { names: [name], addresses: fact.machine?.addresses ?? [] } };
   });
 }

@@ -35,8 +35,33 @@ export class KnownHosts {
   readonly #nameless = new Map<HostReference, KnownHost>();
   readonly #joined = new Map<KnownHost, KnownHost>();
 
+  readonly #shared: ReadonlySet<string>;
+  readonly #sharing: (readonly [KnownHost, readonly string[]])[] = [];
+
+  /** @param shared addresses that several hosts have, and that therefore join none */
+  constructor(shared: ReadonlySet<string>) {
+    this.#shared = shared;
+  }
+
   /** Returns the host of a clue, and adds the clue's names and addresses to it. */
   add(clue: HostReference, at: FileLine): KnownHost {
+    const shared = clue.addresses.filter((address) => this.#shared.has(address));
+    if (shared.length === 0 || clue.names.length === 0) return this.#add(clue, at);
+    const addresses = clue.addresses.filter((address) => !this.#shared.has(address));
+    const machine = this.#add({ names: clue.names, addresses }, at);
+    this.#sharing.push([machine, shared]);
+    return machine;
+  }
+
+  /** Gives a shared address to the hosts that have no other, so that a rule reports it. */
+  keepSharedAddresses(): void {
+    for (const [machine, shared] of this.#sharing) {
+      const { addresses } = this.now(machine);
+      if (addresses.length === 0) addresses.push(...shared);
+    }
+  }
+
+  #add(clue: HostReference, at: FileLine): KnownHost {
     const byAddress = this.#find(clue.addresses);
     const byName = this.#find(clue.names.map(nameKey));
     const machine = byAddress ?? this.#nameless.get(clue) ?? byName ?? newMachine();

@@ -4,6 +4,11 @@ import type { HostReference } from '../facts.ts';
 const ordinary =
   /^(?:etc|conf(?:ig)?s?|conf\.d|files?|hosts?|nodes?|src|tmp|home|root|usr|local|opt|var|templates?|roles?|deploy|ansible|inventor(?:y|ies)|cluster|k8s|kubernetes|manifests|haproxy|keepalived|nginx|etcd|kubeadm|\.{1,2})$/i;
 
+/** Whether a folder has a name that says nothing about a host, such as `templates`. */
+export function isOrdinaryFolder(name: string): boolean {
+  return ordinary.test(name);
+}
+
 /** Role names. They identify a host only if the folder belongs to a single host. */
 const role = /^(?:master|backup|slave|primary|secondary|lb|load-?balancers?)$/i;
 

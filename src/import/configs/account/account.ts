@@ -1,0 +1,229 @@
+import { cidrContains, ipFamily } from '../../../design/model/ip.ts';
+import type { LeftOut } from '../../../design/model/left-out.ts';
+import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import type { ImportedDesign } from '../../importer.ts';
+import { withLeftOut } from '../../left-out.ts';
+import type { Fact, GivenConfig, HostReference } from '../facts.ts';
+import type { ReadSource } from '../read-sources.ts';
+import {
+  addressesIn,
+  isOfOtherProgram,
+  numberedNamesIn,
+  statedLines,
+  type AddressUse,
+} from './mentions.ts';
+import { isAside, unreadFiles } from './unread-files.ts';
+
+const texts = localizedTexts({
+  addresses: 'These addresses seem to be of no host of the cluster, and were not used: {list}.',
+  files: 'Skipped, because these are not known config files: {list}.',
+});
+
+const mostListed = 12;
+
+/** What one design was made of. */
+export interface MadeDesign {
+  readonly design: ImportedDesign;
+  readonly sources: readonly ReadSource[];
+}
+
+/**
+ * Accounts for the input: each address, host name and file is in one of the designs, or is listed.
+ * What may matter makes the design incomplete, and the rest is a note. Nothing else changes.
+ */
+export class Account {
+  readonly #files: readonly GivenConfig[];
+  readonly #sources: readonly ReadSource[];
+  readonly #lines: ReadonlyMap<string, readonly string[]>;
+  readonly #addresses: readonly {
+    readonly file: string;
+    readonly line: number;
+    readonly address: string;
+    readonly use: AddressUse | undefined;
+  }[];
+  readonly #names: ReadonlySet<string>;
+  readonly #readers: ReadonlyMap<string, string>;
+
+  /** @param sources what the readers made of the files, also outside any design */
+  constructor(
+    files: readonly GivenConfig[],
+    sources: readonly ReadSource[],
+    designs: readonly ImportedDesign[],
+  ) {
+    this.#files = files;
+    this.#sources = sources;
+    this.#lines = new Map(files.map(({ file, text }) => [file, statedLines(text)]));
+    this.#readers = new Map(sources.map(({ file, reader }) => [file, reader]));
+    const used = new Set(designs.flatMap(({ topology }) => accountedIn(topology)));
+    const inner = designs.flatMap(({ topology: { cluster } }) => [
+      ...cluster.podSubnets,
+      ...cluster.serviceSubnets,
+    ]);
+    const isInner = (address: string): boolean =>
+      /^10\.(?:96|43|233|254)\.0\.\d{1,2}$/.test(address) ||
+      inner.some((network) => cidrContains(network, address));
+    const near = new Set([...used].map(networkOf));
+    this.#addresses = [...this.#lines].flatMap(([file, lines]) =>
+      addressesIn(lines)
+        .filter(({ address }) => !used.has(address))
+        .filter(({ address }) => near.has(networkOf(address)) || !isInner(address))
+        .map((each) => ({ ...each, file })),
+    );
+    this.#names = new Set(
+      [
+        ...sources.flatMap(({ facts }) => facts.flatMap(namesInFact)),
+        ...designs.flatMap(({ topology }) => topology.hosts.map(({ name }) => name)),
+      ].map(shortName),
+    );
+  }
+
+  of({ design, sources }: MadeDesign): ImportedDesign {
+    const own = new Set(sources.flatMap(({ file, facts }) => (facts.length > 0 ? [file] : [])));
+    const ofOthers = (file: string): boolean =>
+      !own.has(file) && this.#sources.some((each) => each.file === file && each.facts.length > 0);
+    const addresses = this.#missingAddresses(design, sources, own);
+    const leftOut = [
+      ...unreadFiles(this.#files, this.#sources, sources),
+      ...this.#files.flatMap(({ file, leftOut: parts = [] }) => (ofOthers(file) ? [] : parts)),
+      ...addresses,
+      ...this.#missingNames(sources, own, addresses),
+    ];
+    const listed = new Set(
+      leftOut.flatMap(({ about, place }) => about ?? place.replace(/:\d{1,9}$/, '')),
+    );
+    const others = this.#addresses.map(({ address }) => address);
+    const skipped = this.#files.map(({ file }) => file).filter((file) => !this.#readers.has(file));
+    const note = (text: keyof typeof texts, all: readonly string[]): Message[] => {
+      const items = [...new Set(all)].filter((each) => !listed.has(each));
+      const rest = items.length - mostListed;
+      const list = rest > 0 ? [...items.slice(0, mostListed), `+${rest}`] : items;
+      return list.length === 0 ? [] : [message(texts[text], { list })];
+    };
+    return {
+      ...design,
+      topology: withLeftOut(design.topology, leftOut),
+      notes: [...design.notes, ...note('addresses', others), ...note('files', skipped)],
+    };
+  }
+
+  #missingAddresses(
+    { topology, notes }: ImportedDesign,
+    sources: readonly ReadSource[],
+    own: ReadonlySet<string>,
+  ): LeftOut[] {
+    const placed = addressesOf(topology);
+    const networks = new Set(placed.map(networkOf));
+    const lacking = lackingUses(topology);
+    // A note that names an address says why the design lacks it.
+    const explained = new Set(
+      addressesIn(notes.map(({ data }) => JSON.stringify(data ?? ''))).map(
+        ({ address }) => address,
+      ),
+    );
+    const isExample = sources.every(({ file, facts }) => facts.length === 0 || isAside(file));
+    const found = new Map<string, LeftOut>();
+    for (const { address, file, line, use } of this.#addresses) {
+      if (found.has(address) || use === 'other' || isOfOtherProgram(file)) continue;
+      const isNear = networks.has(networkOf(address));
+      const isLacking = use !== undefined && lacking.has(use);
+      const isList = ['ansible', 'table'].includes(this.#readers.get(file) ?? '');
+      const matters = (): boolean => {
+        if (use === 'vip' && !isLacking && explained.has(address)) return false;
+        if (isAside(file) && !own.has(file)) return isLacking && (isNear || placed.length === 0);
+        if (use === undefined) return isNear && (isList || lacking.has('load-balancer'));
+        return isNear || (isLacking && use !== 'worker') || (isExample && !isAside(file));
+      };
+      if (matters())
+        found.set(address, { kind: 'address', place: `${file}:${line}`, about: address });
+    }
+    return [...found.values()];
+  }
+
+  /** Names that differ only by their number from those of hosts, such as a third master. */
+  #missingNames(
+    sources: readonly ReadSource[],
+    own: ReadonlySet<string>,
+    addresses: readonly LeftOut[],
+  ): LeftOut[] {
+    const stems = new Set(
+      sources
+        .flatMap(({ facts }) =>
+          facts.flatMap((fact) => (fact.kind === 'machine' ? fact.machine.names : [])),
+        )
+        .map((name) => stemOf(shortName(name)))
+        // `etcd3` is also the name of a storage backend, and `m5` that of a kind of cloud instance.
+        .filter((stem) => /[a-z]{3}/.test(stem) && stem !== 'etcd#'),
+    );
+    const named = new Set(addresses.map(({ place }) => place));
+    const found = new Map<string, LeftOut>();
+    for (const [file, lines] of stems.size === 0 ? [] : this.#lines) {
+      if ((isAside(file) && !own.has(file)) || isOfOtherProgram(file)) continue;
+      for (const [name, line] of numberedNamesIn(lines)) {
+        const place = `${file}:${line}`;
+        if (this.#names.has(name) || !stems.has(stemOf(name)) || found.has(name)) continue;
+        if (!named.has(place)) found.set(name, { kind: 'host', place, about: name });
+      }
+    }
+    return [...found.values()];
+  }
+}
+
+function addressesOf({ hosts, endpoints, cluster }: Topology): string[] {
+  return [
+    ...hosts.flatMap(({ addresses }) => addresses),
+    ...addressesIn([cluster.endpoint, ...endpoints.map((each) => JSON.stringify(each))]).map(
+      ({ address }) => address,
+    ),
+  ];
+}
+
+/** Addresses that a design has, or lists already as left out. */
+function accountedIn(topology: Topology): string[] {
+  const listed = (topology.checks.leftOut ?? []).flatMap(({ about }) => about ?? []);
+  return [...addressesOf(topology), ...listed.filter((each) => ipFamily(each) !== undefined)];
+}
+
+/** The uses for which a design has no address, so that one from any network can be the missing one. */
+function lackingUses(topology: Topology): ReadonlySet<AddressUse> {
+  const { hosts, components, endpoints, cluster } = topology;
+  const placed = new Set(hosts.flatMap(({ id, addresses }) => (addresses.length > 0 ? [id] : [])));
+  const lacks = (kind: string): boolean => {
+    const all = components.filter((each) => each.kind === kind);
+    return all.length === 0 || all.some(({ host }) => !placed.has(host));
+  };
+  const hasVip =
+    ipFamily(cluster.endpoint) !== undefined ||
+    endpoints.some((each) => 'address' in each && each.address !== '');
+  const hasBalancers = components.some(({ kind }) => kind === 'load-balancer');
+  const isLacking = {
+    vip: !hasVip,
+    'load-balancer': hasBalancers ? lacks('load-balancer') : !hasVip,
+    etcd: lacks('etcd'),
+    'control-plane': lacks('control-plane'),
+    worker: lacks('worker'),
+  };
+  return new Set(
+    (Object.keys(isLacking) as (keyof typeof isLacking)[]).filter((use) => isLacking[use]),
+  );
+}
+
+/** The /24 or /64 of an address. */
+function networkOf(address: string): string {
+  return address.includes(':')
+    ? (address.split('::')[0] ?? '').split(':').slice(0, 4).join(':')
+    : address.slice(0, address.lastIndexOf('.'));
+}
+
+function namesInFact(fact: Fact): readonly string[] {
+  const clues: readonly (HostReference | undefined)[] = [
+    'machine' in fact ? fact.machine : undefined,
+    ...(fact.kind === 'proxy' ? fact.backends.map(({ machine }) => machine) : []),
+    ...(fact.kind === 'etcd' ? fact.members : []),
+  ];
+  return clues.flatMap((clue) => clue?.names ?? []);
+}
+
+const shortName = (name: string): string => name.toLowerCase().split('.')[0] ?? '';
+
+const stemOf = (name: string): string => name.replace(/(?<!\d)\d+$/, '#');

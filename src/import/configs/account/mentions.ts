@@ -1,0 +1,105 @@
+import { canonicalIp, isUnicastHostAddress } from '../../../design/model/ip.ts';
+
+/** What the words around an address say that it is for. `other` is no part of the cluster. */
+export type AddressUse = 'other' | 'vip' | 'load-balancer' | 'etcd' | 'control-plane' | 'worker';
+
+export interface AddressMention {
+  readonly address: string;
+  readonly line: number;
+  readonly use: AddressUse | undefined;
+}
+
+/** Specific words first. Each is looked for in lower case, with spaces between the words. */
+const uses: readonly (readonly [AddressUse, RegExp])[] = [
+  [
+    'other',
+    /dns|nameserver|resolv|gateway|netmask|registry|harbor|metal ?lb|ingress|traefik|istio|cidr|subnet|range|image|version|bastion|jump|storage|ceph|gluster|minio|mysql|postgres|redis|mongo|database|jenkins|gitlab|grafana|prometheus|monitor|ldap|proxmox|vcenter|vsphere|esxi|https? proxy|cluster ?ip|external ?ip|load ?balancer ?ip|dashboard|chrony|网关|掩码|仓库| (?:ntp|nfs|nas|gw|db|pve|pm|bmc|ipmi|ilo|idrac|dhcp|mask|routes?|router|via|pool|svc|pods?|deploy|smtp|vault|repo|mirror) /,
+  ],
+  ['vip', /vip|virtual ?ip|floating|虚拟 ?ip|plane ?endpoint|api ?(?:server )?endpoint/],
+  ['load-balancer', / s?lbs? |load ?balanc|ha ?proxy|keepalived|负载/],
+  ['etcd', /etcd| 23(?:79|80) /],
+  ['control-plane', /master|control|api ?server| (?:cp|6443) |(?:k3s|rke2) server|控制|主节点/],
+  ['worker', /worker|minion|agent|node|工作节点/],
+];
+
+function purposeOf(text: string): AddressUse | undefined {
+  const words = text
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .replace(/k3s|rke2|6443|23(?:79|80)|[a-z]+|\p{Script=Han}+|./gu, (word) =>
+      word.length > 1 ? `${word} ` : '',
+    );
+  return uses.find(([, pattern]) => pattern.test(` ${words}`))?.[0];
+}
+
+const ipv4 = /(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?![\w]|\.\d|\/\d{1,2}[ ,"']{0,3}[-–]\d| ?[-–] ?\d)/;
+const ipv6 = /(?<![\w:])[\da-f]{4}(?::[\da-f]{0,4}){2,7}(?![\w:])/;
+const anyAddress = new RegExp(`${ipv4.source}|${ipv6.source}`, 'gi');
+
+/** Loopback, link-local and public resolvers, masks, and the first and last address of a network. */
+const ofNoHost = /^(?:127\.|255\.|169\.254\.|fe80|1\.1\.1\.1$|8\.8\.)|(?:\.0|\.255|::)$/;
+
+/** A line of generated data can be megabytes long. */
+const longestLine = 2_000;
+
+/** The lines of a text, with empty ones for comments. */
+export function statedLines(text: string): string[] {
+  return text
+    .split('\n')
+    .map((line) => (/^\s{0,200}(?:[#;!]|\/\/)/.test(line) ? '' : line.slice(0, longestLine)));
+}
+
+/** The addresses of hosts in a text, each with what its key, its line or the heads above it say. */
+export function addressesIn(lines: readonly string[]): AddressMention[] {
+  const found: AddressMention[] = [];
+  /** The open sections and keys, the innermost last. */
+  let heads: { readonly depth: number; readonly text: string }[] = [];
+  for (const [at, line] of lines.entries()) {
+    const depth = line.search(/[^\s-]/);
+    if (depth < 0) continue;
+    const isSection = /^\[[\w:.-]+\]/.test(line.trimStart());
+    heads = isSection ? [] : heads.filter((head) => head.depth < depth);
+    let end = 0;
+    let before: AddressUse | undefined;
+    for (const { 0: text, index } of line.matchAll(anyAddress)) {
+      const key = line.slice(end, index);
+      const isFirst = end === 0;
+      end = index + text.length;
+      const address = canonicalIp(text);
+      if (address === undefined || ofNoHost.test(address) || !isUnicastHostAddress(address))
+        continue;
+      const above = heads.map((head) => purposeOf(head.text)).filter((use) => use !== undefined);
+      // A further address in a line is one more entry of a list, or another address of the host.
+      const own = isFirst
+        ? (purposeOf(key) ?? purposeOf(line))
+        : /[a-z]{2}/i.test(key.replace(/https?/, ''))
+          ? purposeOf(key)
+          : before;
+      before =
+        above.includes('other') && own !== 'vip'
+          ? 'other'
+          : (own ?? (isFirst ? above.at(-1) : undefined));
+      found.push({ address, line: at + 1, use: before });
+    }
+    if (isSection) heads = [{ depth: -1, text: line }];
+    else if (/[:{([]$/.test(line.trimEnd())) heads.push({ depth, text: line });
+  }
+  return found;
+}
+
+/** Whether the name of a file says that it is about another program, such as an ingress. */
+export function isOfOtherProgram(file: string): boolean {
+  return purposeOf(file.replace(/deploy|repo|version|image/gi, '')) === 'other';
+}
+
+/** Words such as `k8s-master03`, without their domain, each with the first line that has it. */
+export function numberedNamesIn(lines: readonly string[]): ReadonlyMap<string, number> {
+  const names = new Map<string, number>();
+  for (const [at, line] of lines.entries()) {
+    for (const [word] of line.toLowerCase().matchAll(/[\w.-]+/g)) {
+      const [name = ''] = word.split('.');
+      if (/\d$/.test(name) && !names.has(name)) names.set(name, at + 1);
+    }
+  }
+  return names;
+}

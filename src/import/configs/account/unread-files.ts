@@ -1,0 +1,69 @@
+import type { LeftOut } from '../../../design/model/left-out.ts';
+import type { GivenConfig } from '../facts.ts';
+import type { ReadSource } from '../read-sources.ts';
+import { programMarks } from '../text/placeholder.ts';
+import { isOfOtherProgram } from './mentions.ts';
+
+/** Pages, examples, tests, saved copies and the defaults of Ansible roles do not say what runs. */
+export function isAside(file: string): boolean {
+  return /\.(?:md|markdown|rst|adoc|html?|svg|drawio|log|lock|bak|old|orig)$|(?:^|[/._-])(?:docs?|examples?|samples?|tests?|testdata|molecule|defaults|charts|vendor|readme|changelog)(?:$|[/._-])/i.test(
+    file,
+  );
+}
+
+/** The usual names of files, by the reader that should know them. */
+const usualNames: Readonly<Record<string, RegExp>> = {
+  haproxy: /haproxy[^/]{0,40}\.(?:cfg|conf)[^/]{0,9}$/i,
+  keepalived: /keepalived[^/]{0,40}\.conf[^/]{0,9}$/i,
+  'kube-vip': /kube-?vip(?![^/]{0,20}(?:rbac|cloud))[^/]{0,40}\.ya?ml[^/]{0,9}$/i,
+  ansible: /(?:^|\/)(?:inventory|hosts)\.(?:ini|ya?ml)$|(?:^|\/)inventory$/i,
+};
+
+/** Readers whose files can change hosts, roles, the VIP or a health check. */
+const deciding = new Set([
+  ...Object.keys(usualNames),
+  'nginx',
+  'kubeadm',
+  'kube-apiserver',
+  'etcd',
+  'kubectl',
+  'kubekey',
+  'k3s',
+  'talos',
+  'terraform',
+  'table',
+]);
+
+/**
+ * Files of a control plane that gave no fact: they have an error, are templates, or only have the
+ * name of such a file.
+ * @param own the sources of the design
+ */
+export function unreadFiles(
+  files: readonly GivenConfig[],
+  all: readonly ReadSource[],
+  own: readonly ReadSource[],
+): LeftOut[] {
+  const kinds = new Set(
+    own.flatMap(({ file, reader, facts }) => (facts.length > 0 && !isAside(file) ? [reader] : [])),
+  );
+  const sources = new Map(all.map((source) => [source.file, source]));
+  const read = new Set(all.flatMap(({ file, reading }) => (reading.ok ? [file] : [])));
+  return files.flatMap(({ file, text }): LeftOut[] => {
+    if (read.has(file) || isAside(file) || isOfOtherProgram(file)) return [];
+    const { reader = '', reading } = sources.get(file) ?? {};
+    const kind =
+      programMarks.test(text.slice(0, 20_000)) && !file.endsWith('.sh') ? 'template' : 'file';
+    if (reading?.ok === false && reading.line !== undefined) {
+      // A rendered file of the same kind says what the template becomes.
+      const isLost = deciding.has(reader) && (kind === 'file' || !kinds.has(reader));
+      return isLost ? [{ kind, place: `${file}:${reading.line}` }] : [];
+    }
+    // A reader that refuses a whole file has found that it serves another program.
+    if (reading !== undefined && reader !== 'ansible') return [];
+    const [named] = Object.entries(usualNames).find(([, name]) => name.test(file)) ?? [];
+    // A file without a text was too large, or is empty on its host.
+    const isLost = named !== undefined && (!kinds.has(named) || text.trim() === '');
+    return isLost ? [{ kind, place: file }] : [];
+  });
+}

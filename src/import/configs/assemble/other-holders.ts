@@ -1,0 +1,114 @@
+import { canonicalIp } from '../../../design/model/ip.ts';
+import { message, type Localized } from '../../../design/model/message.ts';
+import type { ConfigNote, Fact, HostReference, VirtualAddressFact } from '../facts.ts';
+import { leftOutNote } from '../text/notes.ts';
+import { Evidence } from './evidence.ts';
+import { isNameless } from './join-folders.ts';
+
+export const otherUseOfVip: Localized = {
+  en: '{address} is skipped, because no load balancer forwards it to kube-apiserver.',
+};
+
+interface Sorted {
+  readonly facts: readonly Fact[];
+  readonly notes: readonly ConfigNote[];
+}
+
+/** A keepalived.conf makes its host a load balancer of the API only if nothing speaks against it. */
+export function withoutOtherHolders(given: readonly Fact[]): Sorted {
+  const ofApi = withoutOtherVips(given);
+  const listed = onListedHosts(ofApi.facts);
+  return { facts: listed.facts, notes: [...ofApi.notes, ...listed.notes] };
+}
+
+const isVrrp = (fact: Fact): fact is VirtualAddressFact =>
+  fact.kind === 'virtual-address' && fact.by === 'keepalived';
+
+const addressesOf = ({ settings, alongside = [] }: VirtualAddressFact): string[] => [
+  canonicalIp(settings.address ?? '') ?? '',
+  ...alongside,
+];
+
+/** Other hosts can share a VIP of their own, such as the workers for the ingress. */
+function withoutOtherVips(facts: readonly Fact[]): Sorted {
+  const evidence = new Evidence(facts);
+  const { proxies, clusters, virtualAddresses: vips, virtual } = evidence;
+  const named = [
+    ...proxies.flatMap(({ boundTo }) => boundTo),
+    ...clusters.flatMap(
+      ({ settings, endpointAddress }) => endpointAddress ?? settings.endpoint ?? [],
+    ),
+  ].flatMap((each) => canonicalIp(each) ?? evidence.find(each)?.addresses ?? []);
+  const balancers = new Set(proxies.flatMap((proxy) => evidence.machineOfProxy(proxy) ?? []));
+  const holdersOf = ({ machine, peers }: VirtualAddressFact) =>
+    [...(machine === undefined ? [] : [machine]), ...peers].map((clue) => evidence.machineOf(clue));
+  const served = vips.filter((vip) => holdersOf(vip).some((host) => balancers.has(host)));
+  const wanted = named.filter((address) => virtual.has(address));
+  const ofApi = new Set(wanted.length > 0 ? wanted : served.flatMap(addressesOf));
+  const isOfApi = (vip: VirtualAddressFact): boolean =>
+    addressesOf(vip).some((address) => ofApi.has(address));
+  if (ofApi.size === 0) return { facts, notes: [] };
+  const holders = new Set([...balancers, ...vips.filter(isOfApi).flatMap(holdersOf)]);
+  const others = new Set<Fact>(
+    vips.filter(
+      (vip) =>
+        isVrrp(vip) &&
+        vip.machine !== undefined &&
+        !isOfApi(vip) &&
+        !holdersOf(vip).some((host) => holders.has(host)),
+    ),
+  );
+  return {
+    facts: facts.filter((fact) => !others.has(fact)),
+    notes: [...others].filter(isVrrp).map(({ at, settings }) => ({
+      at,
+      message: message(otherUseOfVip, { address: settings.address ?? '' }),
+    })),
+  };
+}
+
+/** If an inventory lists the load balancers, the name of a folder or a copy of a file adds none. */
+function onListedHosts(facts: readonly Fact[]): Sorted {
+  const evidence = new Evidence(facts);
+  const hostsWith = (has: (roles: readonly string[]) => boolean) =>
+    new Set(
+      evidence.machines.flatMap(({ machine, roles }) =>
+        has(roles) ? [evidence.machineOf(machine)] : [],
+      ),
+    );
+  const listed = hostsWith((roles) => roles.includes('load-balancer'));
+  if (listed.size === 0) return { facts, notes: [] };
+  const known = new Set([...hostsWith((roles) => roles.length > 0), ...evidence.masters]);
+  const areAllPlaced = [...listed].every(({ addresses }) => addresses.length > 0);
+  const isUnplaced = (clue: HostReference): boolean => {
+    const host = evidence.machineOf(clue);
+    return !known.has(host) && (host.addresses.length === 0 || !areAllPlaced);
+  };
+  const clues = facts.flatMap((fact): readonly HostReference[] => {
+    if (isVrrp(fact)) return [...(fact.machine ? [fact.machine] : []), ...fact.peers];
+    return fact.kind === 'proxy' && fact.machine ? [fact.machine] : [];
+  });
+  const named = new Set(clues.map((clue) => evidence.machineOf(clue)));
+  const unplaced = [...new Set(clues.filter(isUnplaced).map((clue) => evidence.machineOf(clue)))];
+  const inList = (host: ReturnType<Evidence['machineOf']>): HostReference | undefined =>
+    evidence.machines.find(({ machine }) => evidence.machineOf(machine) === host)?.machine;
+  // The files without a known host are those of the listed hosts that have none, in their order.
+  const free = [...listed].filter((host) => !named.has(host)).flatMap((host) => inList(host) ?? []);
+  const hostOf = (clue: HostReference): HostReference | undefined =>
+    isUnplaced(clue) ? free[unplaced.indexOf(evidence.machineOf(clue))] : clue;
+  const notes: ConfigNote[] = [];
+  const moved = facts.flatMap((fact): Fact[] => {
+    if (!(isVrrp(fact) || fact.kind === 'proxy') || fact.machine === undefined) return [fact];
+    // One nameless file can be that of all listed hosts.
+    if (unplaced.length === 1 && isNameless(fact.machine) && free.length > 0) return [fact];
+    const machine = hostOf(fact.machine);
+    const [about] = [...fact.machine.addresses, ...fact.machine.names];
+    if (machine === undefined) {
+      notes.push(leftOutNote(fact.at, about === undefined ? 'file' : 'unmatched', about));
+      return [];
+    }
+    if (fact.kind === 'proxy') return [{ ...fact, machine }];
+    return [{ ...fact, machine, peers: fact.peers.flatMap((peer) => hostOf(peer) ?? []) }];
+  });
+  return { facts: moved, notes };
+}

@@ -1,0 +1,227 @@
+import { groupBy } from '../../../design/model/group-by.ts';
+import type { ConfigNote, Fact, FileLine, HostReference } from '../facts.ts';
+import { leftOutNote } from '../text/notes.ts';
+import type { ConfigRole } from '../text/role-of-name.ts';
+import type { FactSource } from './clusters-apart.ts';
+import { Evidence } from './evidence.ts';
+import type { KnownHost } from './known-hosts.ts';
+
+/** What names the hosts of a role, the most reliable first. */
+const ranks = [
+  'nodes',
+  'inventory',
+  'members',
+  'backends',
+  'planned',
+  'own',
+  'certificate',
+  'pattern',
+] as const;
+type Rank = (typeof ranks)[number];
+
+const isBelow = (one: Rank, other: Rank): boolean => ranks.indexOf(one) > ranks.indexOf(other);
+
+/** These only guess at hosts, so nothing is lost if a list has the real ones. */
+const guesses: ReadonlySet<Rank> = new Set(['planned', 'certificate', 'pattern']);
+
+/** Readers whose files name etcd as its clients reach it, which can be through a proxy. */
+const clientsOfEtcd = new Set(['kubeadm', 'kube-apiserver', 'k3s']);
+
+function rankOf(fact: Fact, reader: string): Rank {
+  if (fact.kind === 'etcd') {
+    if (fact.placement === 'external' && clientsOfEtcd.has(reader)) return 'backends';
+    if (reader === 'etcdctl') return 'members';
+    if (reader !== 'etcd' && reader !== 'kubeadm') return 'inventory';
+    // kubeadm gives a member only the list at the time when it joined.
+    return fact.placement === 'stacked' || fact.members.length < 2 ? 'own' : 'members';
+  }
+  if (fact.kind !== 'machine' || reader === 'haproxy') return 'backends';
+  if (fact.isNode) return 'nodes';
+  if (fact.isPattern) return 'pattern';
+  if (fact.isPlanned) return 'planned';
+  if (reader === 'table') return 'inventory';
+  if (fact.isOnlyOwn || reader === 'etcd') return 'own';
+  if (reader !== 'kubeadm') return 'inventory';
+  return fact.roles.includes('etcd') ? 'own' : 'certificate';
+}
+
+interface Entry {
+  readonly clue: HostReference;
+  readonly host: KnownHost;
+  readonly rank: Rank;
+  readonly at: FileLine;
+}
+
+/**
+ * Only the highest list of a role creates its hosts. A lower list adds one only if that is certainly
+ * a further host, such as the master that a load balancer lacks. Other entries are left out.
+ */
+export function withRanks(sources: readonly FactSource[]): {
+  readonly facts: readonly Fact[];
+  readonly notes: readonly ConfigNote[];
+} {
+  const ranking = new Ranking(sources);
+  return { facts: ranking.facts(), notes: ranking.notes() };
+}
+
+class Ranking {
+  readonly #given: readonly (readonly [Fact, Rank])[];
+  readonly #evidence: Evidence;
+  /** The entry of each host in its highest list. */
+  readonly #hosts = {
+    'control-plane': new Map<KnownHost, Entry>(),
+    etcd: new Map<KnownHost, Entry>(),
+    worker: new Map<KnownHost, Entry>(),
+  };
+  /** Hosts that may be listed ones under another name or address. They get no role at all. */
+  readonly #doubles = new Set<KnownHost>();
+  readonly #refused: Entry[] = [];
+  readonly #isStacked: boolean;
+
+  constructor(sources: readonly FactSource[]) {
+    this.#given = sources.flatMap(({ facts, reader }) =>
+      facts.map((fact) => [fact, rankOf(fact, reader)] as const),
+    );
+    this.#evidence = new Evidence(this.#given.map(([fact]) => fact));
+    const placements = this.#evidence.etcd.map(({ placement }) => placement);
+    this.#isStacked = placements.includes('stacked') && !placements.includes('external');
+    for (const role of ['control-plane', 'etcd', 'worker'] as const) {
+      for (const list of this.#listsOf(role)) this.#take(role, list);
+    }
+  }
+
+  #cluesOf(fact: Fact, role: ConfigRole): (readonly [HostReference, FileLine])[] {
+    if (fact.kind === 'machine') return fact.roles.includes(role) ? [[fact.machine, fact.at]] : [];
+    if (fact.kind === 'proxy' && role === 'control-plane') {
+      return fact.backends.map(({ machine, at }) => [machine, at]);
+    }
+    const isListed = role === 'etcd' || (role === 'control-plane' && this.#isStacked);
+    return fact.kind === 'etcd' && isListed ? fact.members.map((each) => [each, fact.at]) : [];
+  }
+
+  /** The lists of a role, the highest first. The own files of all hosts are one list. */
+  #listsOf(role: ConfigRole): (readonly Entry[])[] {
+    const entries = this.#given.flatMap(([fact, rank]) =>
+      this.#cluesOf(fact, role).map(([clue, at]): Entry => {
+        return { clue, at, rank, host: this.#evidence.machineOf(clue) };
+      }),
+    );
+    const lists = [
+      ...groupBy(entries, ({ rank, at }) =>
+        rank === 'own' || rank === 'planned' ? rank : `${rank} ${at.file}`,
+      ).values(),
+    ].map((list) => ({
+      list,
+      rank: ranks.indexOf(list[0]?.rank ?? 'pattern'),
+      size: new Set(list.map(({ host }) => host)).size,
+      isPlaced: list.some(({ host }) => hasAddress(host)),
+    }));
+    const most = lists.reduce(
+      (size, each) => (each.rank <= ranks.indexOf('backends') ? Math.max(size, each.size) : size),
+      0,
+    );
+    // An inventory with one name for three masters is an example, or a template.
+    const order = ({ rank, size, isPlaced }: (typeof lists)[number]): number =>
+      isPlaced || size >= most || rank === 0 ? rank : Math.max(rank, ranks.indexOf('planned'));
+    return lists
+      .toSorted((a, b) => order(a) - order(b) || Number(b.isPlaced) - Number(a.isPlaced))
+      .map(({ list }) => list);
+  }
+
+  #take(role: 'control-plane' | 'etcd' | 'worker', given: readonly Entry[]): void {
+    const hosts = this.#hosts[role];
+    const list = given.filter(({ host }) => !this.#doubles.has(host));
+    const listed = new Set(list.map(({ host }) => host));
+    const higher = [...hosts.values()];
+    const unjoined = higher.filter(({ host }) => !listed.has(host));
+    const joins = unjoined.length < higher.length;
+    const areAllPlaced = unjoined.every(({ host }) => hasAddress(host));
+    const hasList = higher.some(({ rank }) => isBelow('own', rank));
+    const [top] = higher;
+    for (const entry of list) {
+      const { host, rank } = entry;
+      if (hosts.has(host)) continue;
+      const isKnown = Object.values(this.#hosts).some((each) => each.has(host));
+      const isApart = isKnown || (hasAddress(host) ? areAllPlaced : joins);
+      const isTaken = (): boolean => {
+        // Installers write a file for workers even if the cluster has none.
+        if (rank === 'pattern') {
+          const masters = [...this.#hosts['control-plane'].values()];
+          return hosts.size === 0 && masters.every((each) => each.rank === 'pattern');
+        }
+        if (top === undefined) return true;
+        if (guesses.has(rank) && hasList && !isKnown) return false;
+        // No list needs to have all workers, and one inventory can have several files.
+        return isApart && (joins || role === 'worker' || rank === top.rank);
+      };
+      if (isTaken()) hosts.set(host, entry);
+      else {
+        this.#refused.push(entry);
+        if (!isApart && rank !== 'pattern') this.#doubles.add(host);
+      }
+    }
+  }
+
+  #has(role: ConfigRole, clue: HostReference): boolean {
+    const host = this.#evidence.machineOf(clue);
+    return role === 'load-balancer' ? !this.#doubles.has(host) : this.#hosts[role].has(host);
+  }
+
+  facts(): Fact[] {
+    return this.#given.flatMap(([fact]): Fact[] => {
+      switch (fact.kind) {
+        case 'machine': {
+          const roles = fact.roles.filter((role) => this.#has(role, fact.machine));
+          if (roles.length === fact.roles.length) return [fact];
+          return roles.length === 0 ? [] : [{ ...fact, roles }];
+        }
+        case 'etcd': {
+          const role = this.#isStacked ? 'control-plane' : 'etcd';
+          const members = fact.members.filter((each) => this.#has(role, each));
+          return [{ ...fact, members }];
+        }
+        case 'proxy':
+          return [{ ...fact, backends: this.#toMasters(fact.backends) }];
+        case 'cloud-balancer': {
+          const { targets = [], ...others } = fact;
+          const isLost = (clue: HostReference): boolean =>
+            this.#refused.some((each) => each.clue === clue);
+          return [targets.some(isLost) ? others : fact];
+        }
+        default:
+          return [fact];
+      }
+    });
+  }
+
+  /** A backend that matches no master leads to one of those that the load balancer seems to lack. */
+  #toMasters<Backend extends { readonly machine: HostReference }>(
+    backends: readonly Backend[],
+  ): Backend[] {
+    const named = new Set(backends.map(({ machine }) => this.#evidence.machineOf(machine)));
+    const free = [...this.#hosts['control-plane'].values()].filter(({ host }) => !named.has(host));
+    return backends.flatMap((backend) => {
+      if (this.#has('control-plane', backend.machine)) return [backend];
+      const master = free.shift();
+      return master === undefined ? [] : [{ ...backend, machine: master.clue }];
+    });
+  }
+
+  notes(): ConfigNote[] {
+    const lost = new Map(
+      this.#refused
+        .filter(({ rank }) => !guesses.has(rank))
+        .filter(({ host }) => !Object.values(this.#hosts).some((each) => each.has(host)))
+        .toReversed()
+        .map((entry) => [entry.host, entry]),
+    );
+    return [...lost.values()].toReversed().flatMap(({ host, at }) => {
+      const about = host.addresses[0] ?? host.names[0];
+      return about === undefined ? [] : [leftOutNote(at, 'unmatched', about)];
+    });
+  }
+}
+
+function hasAddress({ addresses }: KnownHost): boolean {
+  return addresses.length > 0;
+}

@@ -1,0 +1,107 @@
+import type { FactSource } from './assemble/clusters-apart.ts';
+import { isNameless } from './assemble/join-folders.ts';
+import type { ConfigReading, GivenConfig } from './facts.ts';
+import { onKnownHost } from './on-host.ts';
+import { piecesOf, type ConfigPiece } from './pieces.ts';
+import { configReaders } from './registry.ts';
+import { readAddressPort } from './text/address-port.ts';
+import { standsForAddress } from './text/placeholder.ts';
+
+/** What one reader made of one file, or of one block of a page. */
+export interface ReadSource extends FactSource {
+  readonly reading: ConfigReading;
+  /** Whether a page only shows it. */
+  readonly isQuoted: boolean;
+}
+
+/**
+ * Gives each file to the reader that knows it. A file that none knows is no source.
+ * @param from id of the reader, if the kind should not be detected
+ */
+export async function readSources(
+  files: readonly GivenConfig[],
+  from: string | undefined,
+): Promise<ReadSource[]> {
+  const chosen = configReaders.find(({ id }) => id === from);
+  const pieces = files.map(({ file, text }) => ({
+    file,
+    own: chosen === undefined ? examplesIn(piecesOf(text, file)) : [{ text, reader: chosen }],
+  }));
+  const all: ReadSource[] = [];
+  const hosts = new Map(files.map(({ file, host }) => [file, host]));
+  const add = (file: string, reader: string, reading: ConfigReading, isQuoted = false): void => {
+    const facts = reading.ok ? onKnownHost(reading.facts, hosts.get(file)) : [];
+    all.push({ file, reader, reading, facts, isQuoted });
+  };
+  for (const { file, own } of pieces) {
+    for (const { text, reader, isQuoted } of own) {
+      if ('read' in reader) add(file, reader.id, reader.read(text, file), isQuoted);
+    }
+  }
+  for (const reader of configReaders) {
+    if ('read' in reader) continue;
+    const together = pieces.flatMap(({ file, own }) =>
+      own.flatMap((piece) => (piece.reader === reader ? [{ file, text: piece.text }] : [])),
+    );
+    if (together.length === 0) continue;
+    for (const { file, reading } of await reader.readTogether(together))
+      add(file, reader.id, reading);
+  }
+  // A guide can add a section to a config in a later step, which says nothing on its own.
+  const isFurtherStep = ({ file, reader, reading, isQuoted }: ReadSource): boolean =>
+    isQuoted &&
+    !reading.ok &&
+    reading.line === undefined &&
+    all.some((other) => other.file === file && other.reader === reader && other.reading.ok);
+  return withoutCopies(all.filter((each) => !isFurtherStep(each)));
+}
+
+/** Endings that editors, package managers and people give to a saved copy. */
+const savedCopy = /(?:~|[._-](?:bak|bk|old|orig|save|rpmsave|dpkg-old)[-._\d]*)$/i;
+
+/** An Ansible role can have the same file in both folders. */
+const ofRole = /(?:^|\/)(?:files|templates)\/[^/]+$/;
+
+/** A guide or a saved copy can repeat the config of a load balancer, which is no further one. */
+function withoutCopies(all: readonly ReadSource[]): ReadSource[] {
+  const mayRepeat = ({ isQuoted, file }: ReadSource): boolean =>
+    isQuoted || savedCopy.test(file) || ofRole.test(file);
+  const seen = new Set(all.filter((each) => !mayRepeat(each)).map(balancerIn));
+  return all.filter((each) => {
+    if (!mayRepeat(each)) return true;
+    const key = balancerIn(each);
+    const isAgain = key !== undefined && seen.has(key) && !namesHost(each);
+    seen.add(key);
+    return !isAgain;
+  });
+}
+
+function namesHost({ facts: [fact] }: FactSource): boolean {
+  const machine = fact !== undefined && 'machine' in fact ? fact.machine : undefined;
+  return machine !== undefined && !isNameless(machine);
+}
+
+/** A key for the load balancer of a source, without its host. Undefined without one. */
+function balancerIn({ facts: [fact] }: FactSource): string | undefined {
+  if (fact?.kind === 'virtual-address' && 'initialState' in fact.settings) {
+    const { address, initialState } = fact.settings;
+    return JSON.stringify([address, initialState, fact.priority, fact.interface, fact.peers]);
+  }
+  if (fact?.kind !== 'proxy') return undefined;
+  const masters = fact.backends.map(({ machine }) => machine.addresses[0] ?? machine.names[0]);
+  return JSON.stringify([fact.settings.software, fact.settings.port, fact.boundTo, masters]);
+}
+
+/** A page can show a file with words to replace, and then an example. Only the example counts. */
+function examplesIn(pieces: readonly ConfigPiece[]): readonly ConfigPiece[] {
+  if (pieces.length < 2) return pieces;
+  const isPattern = (piece: string): boolean =>
+    piece.split(/[\s,;"'=/]+/).some((word) => {
+      const { host, port } = readAddressPort(word);
+      return port !== undefined && standsForAddress(host);
+    });
+  const filled = pieces.filter((piece) => !isPattern(piece.text));
+  return pieces.filter(
+    (piece) => filled.includes(piece) || !filled.some(({ reader }) => reader === piece.reader),
+  );
+}

@@ -1,0 +1,82 @@
+import { addressesInCell } from '../../../design/commands/table/cell-addresses.ts';
+import { isMaster } from '../../../design/commands/table/column-fields.ts';
+import { readTable, type PastedTable } from '../../../design/commands/table/read-table.ts';
+import { plainWord } from '../../../design/commands/table/words.ts';
+import { ipFamily } from '../../../design/model/ip.ts';
+import { roleOfName } from '../text/role-of-name.ts';
+
+const clusterHeads =
+  /^(?:(?:k8s|kubernetes)?cluster(?:name)?|env|environment|stage|集群|集群名称?|环境)$/;
+const locationHeads =
+  /locat|place|building|room|city|floor|chassis|power|switch|domain|位置|地点|站点|城市|楼/;
+const stateHeads = /status|state|状态/;
+const inService =
+  /^(?:|active|running|ready|up|on|online|ok|inuse|live|prod|production|poweredon|运行中?|在用|正常|在线)$/;
+/** Addresses that Kubernetes does not use. */
+const otherAddressHeads =
+  /bmc|ipmi|ilo|idrac|gateway|gw|dns|ntp|mask|public|external|storage|带外|网关|掩码|公网|外网|存储/;
+const hardwareHeads =
+  /cpu|core|ram|mem|disk|os|system|version|kernel|model|owner|内存|磁盘|硬盘|系统|配置|版本|型号/;
+
+export interface UnusedColumn {
+  readonly head: string;
+  /** Whether it may say where a host is, whether it runs, or which address it has. */
+  readonly matters: boolean;
+}
+
+/** The columns with cells that give no fact. */
+export function unusedColumns({ heads, rows, fields }: PastedTable): UnusedColumn[] {
+  const cell = (row: readonly string[], field: 'role' | 'name'): string =>
+    row[fields.indexOf(field)] ?? '';
+  const masters = rows.filter(
+    (row) => isMaster(cell(row, 'role')) || roleOfName(cell(row, 'name')) === 'control-plane',
+  );
+  return fields.flatMap((field, column): UnusedColumn[] => {
+    const cells = rows.map((row) => row[column] ?? '').filter((each) => each !== '');
+    if (field !== null || cells.length === 0) return [];
+    const head = heads?.[column] || `#${column + 1}`;
+    const word = plainWord(head);
+    const values = new Set(masters.map((row) => plainWord(row[column] ?? '')).filter(Boolean));
+    const matters = (): boolean => {
+      if (stateHeads.test(word)) return cells.some((each) => !inService.test(plainWord(each)));
+      if (cells.some((each) => addressesInCell(each).some((part) => ipFamily(part)))) {
+        return !otherAddressHeads.test(word);
+      }
+      if (locationHeads.test(word)) return true;
+      if (clusterHeads.test(word)) return new Set(cells.map(plainWord)).size > 1;
+      // Whatever divides the masters into groups can be a location.
+      return values.size > 1 && values.size < masters.length && !hardwareHeads.test(word);
+    };
+    return [{ head, matters: matters() }];
+  });
+}
+
+/**
+ * The table once for each cluster that a column of it names, with empty lines for the rows of the
+ * others. Undefined if it has one cluster.
+ */
+export function tablesByCluster(text: string): string[] | undefined {
+  const reading = readTable(text);
+  if (!reading.ok) return undefined;
+  const { heads = [], rows, fields } = reading.table;
+  const column = heads.findIndex((head, at) => !fields[at] && clusterHeads.test(plainWord(head)));
+  const lines = text.split('\n');
+  const owners = new Map<number, string>();
+  let [from, above] = [0, ''];
+  for (const row of rows) {
+    const key = row[fields.indexOf('address')] || (row[fields.indexOf('name')] ?? '');
+    // A merged cell has its value in the first row.
+    above = plainWord(row[column] ?? '') || above;
+    const line = lines.findIndex((each, at) => at >= from && each.includes(key));
+    if (key === '' || line < 0) continue;
+    owners.set(line, above);
+    from = line + 1;
+  }
+  const clusters = [...new Set(owners.values())];
+  if (column < 0 || clusters.length < 2 || clusters.length > mostClusters) return undefined;
+  return clusters.map((cluster) =>
+    lines.map((line, at) => ((owners.get(at) ?? cluster) === cluster ? line : '')).join('\n'),
+  );
+}
+
+const mostClusters = 50;
