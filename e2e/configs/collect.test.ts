@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { isEmptyDiff } from '../../src/design/diff/diff-topologies.ts';
+import { collectScript } from '../../src/bundle/installers/collect-script.ts';
 import { compareRunning } from '../../src/import/open/compare-running.ts';
 import { sh } from '../../src/format/shell.ts';
 import { addressed } from '../../src/testing/planned.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
 import { withHosts } from './etcd-hosts.ts';
-import { describeWith } from './tools.ts';
+import { describeWith, program, runProgram } from './tools.ts';
 
 describeWith(['namespaces', 'nsenter'], 'tools/collect.sh', () => {
   it('copies the files of running hosts without passwords, for a comparison', async () => {
@@ -22,7 +22,7 @@ describeWith(['namespaces', 'nsenter'], 'tools/collect.sh', () => {
         pair.map((at) => `${at.name} ${unpacked.root(at)} ${at.address}`).join('\n'),
         [],
         `
-on lb-2 sh -c 'echo "auth_pass topsecret" >>/etc/keepalived/keepalived.conf
+on lb-2 sh -c 'echo "# auth_pass topsecret" >>/etc/keepalived/keepalived.conf
   sed -i "s/priority .*/priority 77/" /etc/keepalived/keepalived.conf'
 cd ${sh(unpacked.folder)}
 tools/collect.sh || echo "status $?"
@@ -32,14 +32,14 @@ find running -type f | sort`,
       expect({ status, lines: stdout.trim().split('\n') }).toMatchObject({
         status: 0,
         lines: expect.arrayContaining([
-          'lb-1: collected',
-          'lb-2: collected',
+          expect.stringMatching(/^lb-1: collected/),
+          expect.stringMatching(/^lb-2: collected/),
           'status 1',
           'running/lb-1/etc/haproxy/haproxy.cfg',
           'running/lb-2/etc/keepalived/keepalived.conf',
         ]),
       });
-      expect(stderr).toMatch(/^master-1: no answer from root@/m);
+      expect(stderr).toMatch(/^master-1: not collected/m);
 
       const files = stdout.match(/^running\/.*$/gm) ?? [];
       const given = files.map((file) => ({
@@ -54,17 +54,26 @@ find running -type f | sort`,
       );
       expect(whole?.text).toBe(written);
 
-      const result = await compareRunning(
-        design,
-        given.filter(({ file }) => /\.(?:cfg|conf|sh)$/.test(file)),
-      );
+      const result = await compareRunning(design, given);
       if (!result.ok) throw new Error('not compared');
-      expect(isEmptyDiff(result.diff)).toBe(false);
-      expect(result.diff.elements.map(({ fields }) => fields.map(({ field }) => field))).toEqual([
-        ['priority'],
+      // These hosts have their files, but nothing was started.
+      const changed = result.differences.filter(({ setting }) => setting !== 'process');
+      expect(changed).toMatchObject([{ host: 'lb-2', setting: 'priority', running: '77' }]);
+      expect(result.notCompared.map(({ host }) => host)).toEqual([
+        'master-1',
+        'master-2',
+        'master-3',
       ]);
     } finally {
       unpacked.remove();
     }
+  });
+});
+
+describeWith(['shellcheck'], 'collect.sh without a design', () => {
+  it('pleases shellcheck', async () => {
+    const check = 'printf %s "$1" | "$0" -';
+    const words = ['-c', check, program('shellcheck'), collectScript()];
+    expect(await runProgram('sh', words)).toMatchObject({ status: 0, stdout: '' });
   });
 });

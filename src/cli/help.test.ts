@@ -15,7 +15,7 @@ async function help(...args: string[]): Promise<string> {
 const commands = (await help()).match(/(?<=^ {2})[a-z]+(?= )/gm) ?? [];
 
 it('lists each command in one line', async () => {
-  expect(commands).toHaveLength(18);
+  expect(commands).toHaveLength(19);
   for (const line of (await help()).split('\n')) expect(line.length).toBeLessThanOrEqual(100);
 });
 

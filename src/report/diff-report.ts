@@ -1,5 +1,11 @@
 import { changeKinds, diffSummary, changeNames } from '../design/diff/diff-summary.ts';
-import { localizedTexts, message, type Language, type Message } from '../design/model/message.ts';
+import {
+  localizedTexts,
+  type Localized,
+  message,
+  type Language,
+  type Message,
+} from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { describeDiff, type ChangeDescription } from '../design/diff/describe-diff.ts';
 import type { DiffKind, TopologyDiff } from '../design/diff/diff-topologies.ts';
@@ -10,12 +16,23 @@ import { printTerminal } from './blocks/print-terminal.ts';
 
 const texts = localizedTexts({
   title: 'From {a} to {b}',
+  onHosts: 'On the hosts',
+  notCompared: 'Not compared',
+  differences: '{count} {count|difference|differences} on the hosts',
+  open: 'Not everything was compared.',
+  partly: 'The compared parts match the design, but not everything was compared.',
 });
 
 export interface ComparedDesigns {
   readonly before: Topology;
   readonly after: Topology;
   readonly diff: TopologyDiff;
+  /** If the second design is read from running hosts. */
+  readonly hosts?: {
+    readonly differences: readonly Message[];
+    readonly notCompared: readonly Message[];
+    readonly notes: readonly Message[];
+  };
 }
 
 /** Names of the two designs, for example of their files. */
@@ -29,15 +46,20 @@ export interface DiffNames {
  * each kind of change.
  */
 export function diffReport(
-  { before, after, diff }: ComparedDesigns,
+  compared: ComparedDesigns,
   names: DiffNames,
   language: Language,
 ): string {
-  const told = describeDiff(diff, before, after);
+  const told = describeDiff(compared.diff, compared.before, compared.after);
+  const part = (title: Localized, lines: readonly Message[]) => [
+    heading(2, title),
+    listBlock(lines),
+  ];
   const report = [
     heading(1, message(texts.title, { ...names })),
-    diffSummary(told, diff.drawnElsewhere.length),
-    byKind(told, (kind, lines) => [heading(2, changeNames[kind]), listBlock(lines)]),
+    summaryOf(told, compared),
+    byKind(told, (kind, lines) => part(changeNames[kind], lines)),
+    ofHosts(compared, part),
   ];
   return printMarkdown(report, language);
 }
@@ -46,15 +68,39 @@ export function diffReport(
 const signs = { added: '+', removed: '-', moved: '>', changed: '~' } as const;
 
 /** Returns the same changes for the terminal. */
-export function diffText({ before, after, diff }: ComparedDesigns, language: Language): string {
-  const told = describeDiff(diff, before, after);
+export function diffText(compared: ComparedDesigns, language: Language): string {
+  const told = describeDiff(compared.diff, compared.before, compared.after);
   const report = [
     byKind(told, (kind, lines) =>
       groupBlock(changeNames[kind], listBlock(lines.map((line) => spaced(signs[kind], line)))),
     ),
-    diffSummary(told, diff.drawnElsewhere.length),
+    ofHosts(compared, (title, lines) => groupBlock(title, listBlock(lines))),
+    summaryOf(told, compared),
   ];
   return printTerminal(closeTogether(report), language);
+}
+
+function ofHosts(
+  { hosts }: ComparedDesigns,
+  part: (title: Localized, lines: readonly Message[]) => BlockPart,
+): BlockPart {
+  const { differences = [], notCompared = [], notes = [] } = hosts ?? {};
+  return [
+    differences.length > 0 && part(texts.onHosts, differences),
+    notCompared.length > 0 && part(texts.notCompared, notCompared),
+    notes,
+  ];
+}
+
+/** “No differences” is true only if every host was compared. */
+function summaryOf(
+  told: readonly ChangeDescription[],
+  { diff, hosts }: ComparedDesigns,
+): BlockPart {
+  const count = hosts?.differences.length ?? 0;
+  const isOpen = (hosts?.notCompared.length ?? 0) > 0;
+  if (count > 0) return [message(texts.differences, { count }), isOpen && texts.open];
+  return isOpen ? texts.partly : diffSummary(told, diff.drawnElsewhere.length);
 }
 
 function byKind(

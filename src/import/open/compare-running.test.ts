@@ -22,6 +22,7 @@ async function told(design: Topology, files: readonly GivenConfig[]): Promise<st
   if (!result.ok) throw new Error(renderMessage(result.message, 'en'));
   const items = describeDiff(result.diff, result.planned, result.running);
   expect(items.length === 0).toBe(isEmptyDiff(result.diff));
+  expect(items.length === 0).toBe(result.differences.length === 0);
   return items.map((item) => `${item.change} ${renderMessage(changeLine(item), 'en')}`);
 }
 
@@ -57,5 +58,13 @@ describe('a running cluster and its design', () => {
   it('are compared only where files were collected', async () => {
     const some = filesOf(pair).filter(({ file }) => /lb-2.*haproxy/.test(file));
     expect(await told(pair, some)).toEqual([]);
+    const result = await compareRunning(pair, some);
+    expect(result.ok && result.notCompared.map(({ host }) => host).toSorted()).toEqual([
+      'lb-1',
+      'lb-2',
+      'master-1',
+      'master-2',
+      'master-3',
+    ]);
   });
 });

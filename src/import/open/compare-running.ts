@@ -1,18 +1,31 @@
-import { diffTopologies, type TopologyDiff } from '../../design/diff/diff-topologies.ts';
-import { buildBundle } from '../../bundle/bundle.ts';
-import { importConfigs, kindsOf, type GivenConfig } from '../configs/read-configs.ts';
-import { message, type Localized, type Message } from '../../design/model/message.ts';
-import type { Topology } from '../../design/model/topology.ts';
 import { withIdsOf } from '../../change/same-things.ts';
+import {
+  diffTopologies,
+  type ElementChange,
+  type TopologyDiff,
+} from '../../design/diff/diff-topologies.ts';
+import { message, type Localized, type Message } from '../../design/model/message.ts';
+import type { Component, Host, Topology } from '../../design/model/topology.ts';
+import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
+import { hostNamed, readHostRecord } from '../configs/tools/collected.ts';
+import { compareHosts, type ComparedProgram, type NotCompared } from '../running/compare-hosts.ts';
+import type { HostDifference } from '../running/differences.ts';
 
 export type RunningComparison =
   | {
       readonly ok: true;
+      /** Every difference, on the host that has it. */
+      readonly differences: readonly HostDifference[];
+      readonly notCompared: readonly NotCompared[];
+      readonly notes: readonly Message[];
       /** What the files of the design say. */
       readonly planned: Topology;
       /** What the files of the hosts say, with the ids of `planned`. */
       readonly running: Topology;
+      /** Those differences that a design can express. One host's own flag is none of them. */
       readonly diff: TopologyDiff;
+      /** Names of the hosts that are known to be gone. */
+      readonly gone: ReadonlySet<string>;
     }
   | { readonly ok: false; readonly message: Message };
 
@@ -20,51 +33,89 @@ const nothingAlike: Localized = {
   en: 'Nothing was compared, because the bundle of the design has none of these kinds of files. Collect the files with tools/collect.sh from the bundle.',
 };
 
-/**
- * Compares a running cluster with its design. Files never say everything, so the design is first
- * exported and read back in the same way: what only the design knows is then no difference.
- */
+/** Compares a running cluster with its design. What only the design knows is no difference. */
 export async function compareRunning(
   design: Topology,
   given: readonly GivenConfig[],
 ): Promise<RunningComparison> {
-  const found = (await importConfigs(given)).result;
-  if (!found.ok) return { ok: false, message: found.failure.message };
-  const own = counterparts(design, given);
-  if (own.length === 0) return { ok: false, message: message(nothingAlike) };
-  const wanted = (await importConfigs(own)).result;
-  if (!wanted.ok) return { ok: false, message: wanted.failure.message };
-  const planned = wanted.design.topology;
-  const running = withIdsOf(found.design.topology, planned, new Set());
-  return { ok: true, planned, running, diff: onlyKnown(diffTopologies(planned, running)) };
+  const { programs, notCompared, notes } = await compareHosts(design, given);
+  const isCollected = given.some(({ text }) => readHostRecord(text) !== undefined);
+  if (programs.length === 0 && !isCollected) return { ok: false, message: message(nothingAlike) };
+  const all = programs.flatMap((each) => each.differences);
+  // Masters that were asked at different times can repeat a difference in a list.
+  const differences = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
+  const gone = new Set(
+    differences.flatMap(({ setting, running }) =>
+      running === undefined ? (/^node (.*)/.exec(setting)?.[1] ?? []) : [],
+    ),
+  );
+  const [planned = design, running = planned] =
+    differences.length === 0 ? [] : await asDesigns(programs);
+  const diff = onlyKnown(diffTopologies(planned, running), gone);
+  return { ok: true, differences, notCompared, notes, planned, running, diff, gone };
 }
 
-/** The exported files of the kinds and hosts that were given. */
-function counterparts(design: Topology, given: readonly GivenConfig[]): readonly GivenConfig[] {
-  const kinds = new Set(given.flatMap(kindsOf));
-  const files = buildBundle(design, { language: 'en' }).files.flatMap(({ path, content }) =>
-    path.startsWith('hosts/') ? [{ file: path, text: content }] : [],
+/**
+ * Imports both sides. Only the files that differ come from the hosts, so that the way in which a
+ * file is written makes no difference. Empty if they make no design.
+ */
+async function asDesigns(programs: readonly ComparedProgram[]): Promise<Topology[]> {
+  const [planned, running] = [new Map<string, GivenConfig>(), new Map<string, GivenConfig>()];
+  for (const { designed, scripts } of programs) {
+    const own = designed?.kind === 'keepalived' ? (scripts[0] ?? []) : [];
+    for (const each of [...(designed ? [designed.source] : []), ...own]) {
+      planned.set(each.file, each);
+      running.set(each.file, each);
+    }
+  }
+  const differing = programs.filter(({ differences }) => differences.length > 0);
+  for (const { designed } of differing) running.delete(designed?.source.file ?? '');
+  for (const { host, designed, running: found, scripts } of differing) {
+    if (found === undefined) continue;
+    const add = ({ file, text }: GivenConfig, folder: string, wanted?: string): void => {
+      const path = wanted ?? `hosts/${host}/etc/${folder}/${file.split(/[/\\]/).at(-1)}`;
+      running.set(path, { file: path, text, ...(host !== undefined && { host: hostNamed(host) }) });
+    };
+    add(found.source, found.name, designed?.source.file);
+    if (found.kind === 'keepalived') for (const each of scripts[1] ?? []) add(each, 'keepalived');
+  }
+  const [before, after] = await Promise.all(
+    [planned, running].map(async (files) => {
+      const sorted = [...files.values()].toSorted((a, b) => (a.file < b.file ? -1 : 1));
+      const result = sorted.length === 0 ? undefined : (await importConfigs(sorted)).result;
+      return result?.ok === true ? result.design.topology : undefined;
+    }),
   );
-  const isGiven = (host: string): boolean =>
-    given.some(({ file }) => file.split(/[/\\]/).slice(0, -1).includes(host));
-  const hostOf = ({ file }: GivenConfig): string => file.split('/')[1] ?? '';
-  const named = files.filter((file) => isGiven(hostOf(file)));
-  // Without folders of hosts, the files can be from any of them.
-  return (named.length > 0 ? named : files).filter((file) =>
-    kindsOf(file).some((kind) => kinds.has(kind)),
-  );
+  return before && after ? [before, withIdsOf(after, before, new Set())] : [];
 }
 
-/** Leaves out values that only one side has: the other side's files do not tell them. */
-export function onlyKnown(diff: TopologyDiff): TopologyDiff {
+/**
+ * Leaves out values that only one side has: the other side's files do not tell them. A host that a
+ * config no longer names can still run, so only the list of nodes removes one.
+ */
+export function onlyKnown(diff: TopologyDiff, gone: ReadonlySet<string>): TopologyDiff {
+  const staying = new Set(
+    diff.elements.flatMap(({ id, collection, change, before }) =>
+      collection === 'hosts' && change === 'removed' && !gone.has((before as Host).name)
+        ? [id]
+        : [],
+    ),
+  );
+  const stays = ({ id, collection, before }: ElementChange): boolean =>
+    staying.has(collection === 'components' ? ((before as Component | null)?.host ?? '') : id);
   const isKnown = ({ before, after }: { readonly before: unknown; readonly after: unknown }) =>
     before !== undefined && after !== undefined;
   return {
     ...diff,
     elements: diff.elements.flatMap((element) => {
-      if (element.collection === 'failureDomains') return [];
+      if (element.collection === 'failureDomains' || stays(element)) return [];
       if (element.change === 'added' || element.change === 'removed') return [element];
-      const fields = element.fields.filter(isKnown);
+      // A master that stays also keeps its stacked member.
+      const fields = element.fields.filter(
+        (each) =>
+          isKnown(each) &&
+          (staying.size === 0 || element.collection !== 'etcdClusters' || each.field !== 'members'),
+      );
       const place = element.collection === 'components' ? element.place : null;
       if (fields.length === 0 && place === null) return [];
       return [{ ...element, fields, place, change: place === null ? 'changed' : element.change }];

@@ -43,10 +43,13 @@ it('finds a setting that differs, also in the files of one host', async () => {
   }
 });
 
-it('finds a master that does not run, and one that the design lacks', async () => {
+it('finds a master that gets no requests, and one that the design lacks', async () => {
   const host = design.hosts.find(({ name }) => name === 'master-3')?.id ?? '';
   const smaller = runCommands(design, { type: 'remove', ids: [host] });
-  expect(await changed(filesOf(smaller, 'hosts/lb-'))).toEqual([`element ${host}`]);
+  expect(await changed(filesOf(smaller, 'hosts/lb-'))).toEqual([
+    'link forwards lb-1 master-3',
+    'link forwards lb-2 master-3',
+  ]);
   const running = await runningState(smaller, filesOf(design));
   expect(running?.topology.hosts.map(({ name }) => name)).toContain('master-3');
 });

@@ -1,4 +1,3 @@
-import { describeDiff } from '../../design/diff/describe-diff.ts';
 import { diffTopologies, type ElementChange } from '../../design/diff/diff-topologies.ts';
 import { withLinkIdsOf } from '../../design/diff/link-ids.ts';
 import { changesIn } from '../../design/diff/list-changes.ts';
@@ -13,7 +12,6 @@ import { compareRunning, onlyKnown } from './compare-running.ts';
 
 const texts = localizedTexts({
   onlyFiles: 'Only what these files say is compared.',
-  unplaced: 'The files also differ in {element}: {details}',
 });
 
 /**
@@ -30,19 +28,15 @@ export async function runningState(
     withLinkIdsOf(withIdsOf(read, design, new Set()), design);
   const planned = aligned(compared.planned);
   const running = withinZonesOf(design, aligned(compared.running));
-  const diff = onlyKnown(diffTopologies(planned, running));
+  const diff = onlyKnown(diffTopologies(planned, running), compared.gone);
   const designed = usedIds(design);
   const fits = ({ id, change }: ElementChange): boolean =>
     designed.has(id) !== (change === 'added');
   const changes = changesIn({ ...diff, elements: diff.elements.filter(fits) });
   const topology = applyChanges(design, running, changes);
   if (findIntegrityIssues(topology).length > 0) return undefined;
-  // A file can describe a host without naming it, so that it has no counterpart in the design.
-  const elements = diff.elements.filter((each) => each.change === 'changed' && !fits(each));
-  const unplaced = describeDiff({ ...diff, elements, settings: [] }, planned, running).map(
-    ({ title, details }) => message(texts.unplaced, { element: title, details }),
-  );
-  return { topology, notes: [message(texts.onlyFiles), ...unplaced] };
+  const said = [...compared.differences, ...compared.notCompared].map((each) => each.message);
+  return { topology, notes: [message(texts.onlyFiles), ...said, ...compared.notes] };
 }
 
 /** The files may name a zone that the design lacks. A new host from there has no location. */

@@ -108,18 +108,18 @@ function scriptsFor(
   scripts: Evidence['scripts'],
 ): Readonly<Record<string, string>> {
   const found: Record<string, string> = {};
-  const folder = at.file.replace(/(?<![^/\\])[^/\\]*$/, '');
+  const folders = at.file.split(/[/\\]/);
+  const nearness = ({ at: { file } }: Evidence['scripts'][number]): number =>
+    file.split(/[/\\]/).findIndex((part, depth) => part !== folders[depth]);
   const open = [command];
   for (let text = open.pop(); text !== undefined; text = open.pop()) {
     for (const [path] of text.matchAll(/\/[\w./-]+/g)) {
       if (path in found) continue;
       const name = path.split('/').at(-1);
-      // Each host has its own script, in the same folder as its keepalived.conf.
+      // Each host has its own script, near its keepalived.conf.
       const [script] = scripts
         .filter((each) => each.at.file.split(/[/\\]/).at(-1) === name)
-        .toSorted(
-          (a, b) => Number(b.at.file.startsWith(folder)) - Number(a.at.file.startsWith(folder)),
-        );
+        .toSorted((a, b) => nearness(b) - nearness(a));
       if (script === undefined) continue;
       found[path] = script.text;
       open.push(script.text);

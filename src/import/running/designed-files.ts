@@ -1,0 +1,163 @@
+import { parseAllDocuments, stringify } from 'yaml';
+import { buildBundle } from '../../bundle/bundle.ts';
+import { completeDesign } from '../../bundle/complete-design.ts';
+import { nodeTag } from '../../bundle/kubernetes/versions.ts';
+import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { buildSite, urlHost, type Site, type SiteHost } from '../../design/site/site.ts';
+import type { GivenConfig } from '../configs/facts.ts';
+import { hostNamed } from '../configs/tools/collected.ts';
+
+/** What the hosts of a design run after its installation. */
+export interface DesignedFiles {
+  readonly topology: Topology;
+  readonly site: Site;
+  /** The lists of the whole cluster have no host. */
+  readonly files: readonly GivenConfig[];
+}
+
+type Flags = readonly { readonly name: string; readonly value: string }[];
+type Component = { readonly extraArgs?: Flags } | undefined;
+
+/** The fields of the bundle's ClusterConfiguration from which kubeadm makes flags. */
+interface ClusterConfiguration {
+  readonly clusterName: string;
+  readonly networking?: { readonly serviceSubnet?: string; readonly podSubnet?: string };
+  readonly apiServer: Component;
+  readonly controllerManager: Component;
+  readonly scheduler: Component;
+  readonly etcd?: {
+    readonly local: Component;
+    readonly external?: { readonly endpoints?: readonly string[] };
+  };
+}
+
+/**
+ * The files of the bundle, and what kubeadm and the cluster make of them: static pods, the
+ * ConfigMap, and the lists of nodes and members. They have only what the design decides.
+ */
+export function designedFiles(design: Topology): DesignedFiles {
+  const complete = completeDesign(design);
+  const { topology } = complete.index;
+  const site = buildSite(complete.index);
+  const exported = buildBundle(design, { language: 'en', complete }).files.flatMap(
+    ({ path, content }): GivenConfig[] => {
+      const [, host] = /^hosts\/([^/]+)\/etc\/.*\.(?:cfg|conf|env|yaml)$/.exec(path) ?? [];
+      const [, checked] = /^hosts\/([^/]+)\/etc\/keepalived\/.*\.sh$/.exec(path) ?? [];
+      const own = host ?? checked;
+      if (own === undefined) return [];
+      return [{ file: path, host: hostNamed(own), text: withPassword(content, topology, site) }];
+    },
+  );
+  const config = clusterConfiguration(exported);
+  const lists = {
+    'nodes.yaml': nodeList(topology, site),
+    'kubeadm-config.yaml': configMap(config),
+  };
+  const members = topology.etcdClusters.map(({ members: listed }, at) => [
+    `members-${at + 1}.txt`,
+    memberList(listed, site),
+  ]);
+  return {
+    topology,
+    site,
+    files: [
+      ...exported,
+      ...site.controlPlanes.flatMap((at) => (config ? staticPods(at, config, topology) : [])),
+      ...[...Object.entries(lists), ...members].flatMap(([name = '', text = '']) =>
+        text === '' ? [] : [{ file: `hosts/${name}`, text }],
+      ),
+    ],
+  };
+}
+
+/** install.sh adds the password of VRRP, which no bundle has. */
+function withPassword(text: string, { endpoints }: Topology, { vrrpNames }: Site): string {
+  return text.replaceAll(/^vrrp_instance (\S+) \{$/gm, (line, name) => {
+    const vip = endpoints.find(({ id }) => vrrpNames.get(id) === name);
+    const { authentication, vrrpVersion } = vip?.kind === 'vip' ? vrrpSettings(vip) : {};
+    return authentication && vrrpVersion === 2
+      ? `${line}\nauthentication {\nauth_type PASS\nauth_pass unknown\n}`
+      : line;
+  });
+}
+
+function clusterConfiguration(files: readonly GivenConfig[]): ClusterConfiguration | undefined {
+  const init = files.find(({ file }) => file.endsWith('/kubeadm/init.yaml'));
+  const documents = parseAllDocuments(init?.text ?? '');
+  return documents.find((each) => each.get('kind') === 'ClusterConfiguration')?.toJS();
+}
+
+function configMap(config: ClusterConfiguration | undefined): string {
+  if (config === undefined) return '';
+  const data = { ClusterConfiguration: stringify(config) };
+  return stringify({ kind: 'ConfigMap', metadata: { name: 'kubeadm-config' }, data });
+}
+
+function staticPods(at: SiteHost, config: ClusterConfiguration, design: Topology): GivenConfig[] {
+  const tag = nodeTag(design.cluster, at.controlPlane?.version);
+  const pod = (name: string, own: Record<string, string | undefined>, more: Component) => {
+    const extra = more?.extraArgs ?? [];
+    const flags = Object.entries(own).flatMap(([flag, value]) =>
+      value === undefined || extra.some((each) => each.name === flag) ? [] : { name: flag, value },
+    );
+    const command = [name, ...[...flags, ...extra].map((each) => `--${each.name}=${each.value}`)];
+    const image = name === 'etcd' ? name : `${name}:${tag}`;
+    const metadata = { labels: { tier: 'control-plane' } };
+    const text = stringify(
+      { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [{ command, image }] } },
+      { lineWidth: 0 },
+    );
+    const file = `${at.folder}/etc/kubernetes/manifests/${name}.yaml`;
+    return { file, host: hostNamed(at.name), text };
+  };
+  const { networking, etcd } = config;
+  const services = { 'service-cluster-ip-range': networking?.serviceSubnet };
+  const server = {
+    'advertise-address': at.address,
+    'etcd-servers': etcd?.external?.endpoints?.join(',') ?? 'https://127.0.0.1:2379',
+    'secure-port': String(design.cluster.apiServerPort),
+    ...services,
+  };
+  const manager = {
+    'leader-elect': 'true',
+    'cluster-name': config.clusterName,
+    'cluster-cidr': networking?.podSubnet,
+  };
+  const member = {
+    name: at.name,
+    'initial-advertise-peer-urls': `https://${urlHost(at.address ?? at.name)}:2380`,
+  };
+  return [
+    pod('kube-apiserver', server, config.apiServer),
+    pod('kube-controller-manager', { ...manager, ...services }, config.controllerManager),
+    pod('kube-scheduler', { 'leader-elect': 'true' }, config.scheduler),
+    ...(etcd?.external === undefined ? [pod('etcd', member, etcd?.local)] : []),
+  ];
+}
+
+function nodeList({ cluster }: Topology, { controlPlanes, workers }: Site): string {
+  const role = 'node-role.kubernetes.io/control-plane';
+  const items = [...controlPlanes, ...workers].map(({ name, address, controlPlane, worker }) => ({
+    kind: 'Node',
+    metadata: { name, labels: controlPlane === undefined ? {} : { [role]: '' } },
+    spec: { taints: worker === undefined ? [{ key: role, effect: 'NoSchedule' }] : [] },
+    status: {
+      addresses: address === undefined ? [] : [{ type: 'InternalIP', address }],
+      nodeInfo: { kubeletVersion: nodeTag(cluster, (controlPlane ?? worker)?.version) },
+    },
+  }));
+  return items.length === 0 ? '' : stringify({ apiVersion: 'v1', kind: 'List', items });
+}
+
+function memberList(members: Topology['etcdClusters'][number]['members'], site: Site): string {
+  const hosts = new Map(site.hosts.map((at) => [at.etcd?.id, at]));
+  return members
+    .flatMap(({ component, learner }) => {
+      const at = hosts.get(component);
+      if (at === undefined) return [];
+      const url = `https://${urlHost(at.address ?? at.name)}`;
+      return `1, started, ${at.name}, ${url}:2380, ${url}:2379, ${learner === true}\n`;
+    })
+    .join('');
+}

@@ -1,0 +1,86 @@
+import { faultNotes } from '../configs/assemble/merged-notes.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { labelled } from '../../report/blocks/inline.ts';
+import type { HostProgram } from './programs.ts';
+
+const texts = localizedTexts({
+  onHost: '{program} on {host}',
+  nodes: 'Nodes',
+  members: 'etcd members',
+  'kubeadm-config': 'ConfigMap kubeadm-config',
+  differs: '{setting} is {running}. The design has {designed}.',
+  lacks: '{setting} is missing. The design has {designed}.',
+  more: '{setting} is {running}. The design does not have it.',
+});
+
+/** One way in which a host, or a list of the cluster, differs from the design. */
+export interface HostDifference {
+  /** Absent for a list of the whole cluster. */
+  readonly host?: string;
+  readonly program: string;
+  /** A key that stays the same in all languages. */
+  readonly setting: string;
+  readonly designed?: string;
+  readonly running?: string;
+  readonly message: Message;
+}
+
+export function difference(
+  host: string | undefined,
+  { kind, name, key }: HostProgram,
+  setting: string,
+  said: Message,
+): HostDifference {
+  const program = kind === 'kubeadm' ? key : name;
+  const isList = kind === 'nodes' || kind === 'members' || kind === 'kubeadm-config';
+  const title = isList
+    ? message(texts[kind])
+    : message(texts.onHost, { program, host: host ?? '' });
+  return { ...(host !== undefined && { host }), program, setting, message: labelled(title, said) };
+}
+
+/**
+ * Compares one program, fact by fact.
+ * @param known kinds of faults that the design has already
+ */
+export function differencesOf(
+  host: string | undefined,
+  designed: HostProgram,
+  running: HostProgram,
+  known: ReadonlySet<string>,
+): HostDifference[] {
+  const keys = new Set([...designed.values.keys(), ...running.values.keys()]);
+  // Without its script, nobody knows what a health check notices.
+  if (isCheckUnknown(running)) keys.delete('check');
+  const values = [...keys].flatMap((key): HostDifference[] => {
+    const [wanted, found] = [designed.values.get(key), running.values.get(key)];
+    const either = wanted ?? found;
+    if (either === undefined || wanted?.raw === found?.raw) return [];
+    if (either.isOptional && (wanted === undefined || found === undefined)) return [];
+    const text = found === undefined ? texts.lacks : wanted ? texts.differs : texts.more;
+    const data = { designed: wanted?.shown ?? '', running: found?.shown ?? '' };
+    return [
+      {
+        ...difference(host, running, key, message(text, { setting: either.label, ...data })),
+        ...(wanted && { designed: wanted.raw }),
+        ...(found && { running: found.raw }),
+      },
+    ];
+  });
+  const faults = running.faults.filter(
+    ({ kind }) =>
+      kind !== 'check-unknown' &&
+      !known.has(kind) &&
+      !designed.faults.some((each) => each.kind === kind),
+  );
+  return [
+    ...values,
+    ...faults.flatMap((fault) =>
+      faultNotes([fault]).map((said) => difference(host, running, `fault ${fault.kind}`, said)),
+    ),
+  ];
+}
+
+export function isCheckUnknown({ faults }: HostProgram): boolean {
+  return faults.some(({ kind }) => kind === 'check-unknown');
+}

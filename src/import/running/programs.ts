@@ -1,0 +1,265 @@
+import { localizedTexts, message, type MessageValue } from '../../design/model/message.ts';
+import { propertyOf, type PropertyOwner } from '../../design/model/properties.ts';
+import type { Fault } from '../../design/model/faults.ts';
+import { spaced } from '../../report/blocks/inline.ts';
+import { isOnNode } from '../configs/assemble/evidence.ts';
+import { judgeFacts, type JudgedCommands } from '../configs/checks/judge-facts.ts';
+import type {
+  Fact,
+  GivenConfig,
+  HostReference,
+  ProxyFact,
+  VirtualAddressFact,
+} from '../configs/facts.ts';
+
+const texts = localizedTexts({
+  backend: 'Backend {host}',
+  port: 'port {port}',
+  standby: 'port {port}, standby',
+  peers: 'VRRP peers',
+  listens: 'Listens on',
+  address: 'Address',
+  etcd: 'etcd servers',
+  node: 'Node {host}',
+  nodeAddress: 'Address of node {host}',
+  nodeVersion: 'Version of node {host}',
+  member: 'Member {host}',
+  master: 'master',
+  worker: 'worker',
+  both: 'master and worker',
+  voter: 'voter',
+  learner: 'learner',
+  endpointPort: 'Port of the API endpoint',
+  yes: 'yes',
+  no: 'no',
+});
+
+/** One fact that a design can hold. */
+export interface StatedValue {
+  readonly label: MessageValue;
+  /** For comparing, and for programs that read the result. */
+  readonly raw: string;
+  readonly shown: MessageValue;
+  /** Whether a file that lacks it only does not tell it. Otherwise, lacking it is a difference. */
+  readonly isOptional?: true;
+}
+
+/** The lists of the whole cluster, which any master or member can give. */
+export const listKinds = ['nodes', 'members', 'kubeadm-config'] as const;
+
+/** What one file says about one program, or one list of the cluster. */
+export interface HostProgram {
+  /** `kubeadm` is an input of kubeadm, which no running program reads. */
+  readonly kind:
+    | (typeof listKinds)[number]
+    | 'load-balancer'
+    | 'node-proxy'
+    | 'keepalived'
+    | 'kube-vip'
+    | 'kube-apiserver'
+    | 'kube-controller-manager'
+    | 'kube-scheduler'
+    | 'etcd'
+    | 'kubeadm';
+  /** As the record of a host has it. */
+  readonly name: string;
+  /** Tells programs of one kind on one host apart: the VIP, or the name of a file. */
+  readonly key: string;
+  readonly source: GivenConfig;
+  readonly values: ReadonlyMap<string, StatedValue>;
+  readonly faults: readonly Fault[];
+  readonly password?: string | undefined;
+}
+
+/** A file with the facts that one reader found in it. */
+export interface ReadFile {
+  readonly source: GivenConfig;
+  readonly reader: string;
+  readonly facts: readonly Fact[];
+}
+
+/** Gives a host the name that it has in the design, so that a name and an address are equal. */
+export type HostNaming = (host: HostReference) => string;
+
+type Entry = readonly [string, StatedValue];
+
+/** The programs in the files of one host. */
+export async function hostProgramsIn(
+  files: readonly ReadFile[],
+  nameOf: HostNaming,
+): Promise<HostProgram[]> {
+  const judged = await judgeFacts(files.flatMap(({ facts }) => facts));
+  return files.flatMap((file) => [
+    ...file.facts.flatMap((fact) => {
+      if (fact.kind === 'proxy') return proxy(fact, file.source, nameOf);
+      return fact.kind === 'virtual-address' && /^(?:keepalived|kube-vip)/.test(file.reader)
+        ? vip(fact, judged.get(fact), file.source, nameOf)
+        : [];
+    }),
+    ...ofWholeFile(file, nameOf),
+  ]);
+}
+
+function proxy(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming): HostProgram {
+  const backends = fact.backends.map(({ machine, port, standby }): Entry => {
+    const host = nameOf(machine);
+    const shown = message(standby ? texts.standby : texts.port, { port });
+    const raw = standby ? `${port} standby` : String(port);
+    return [`backend ${host}`, { label: message(texts.backend, { host }), raw, shown }];
+  });
+  return {
+    kind: isOnNode(fact) ? 'node-proxy' : 'load-balancer',
+    name: fact.isStandIn ? 'keepalived' : (fact.settings.software ?? 'haproxy'),
+    key: '',
+    source,
+    values: new Map([
+      ...settingsOf('load-balancer', fact.settings),
+      ...listed('boundTo', texts.listens, fact.boundTo),
+      ...backends,
+    ]),
+    faults: fact.settings.faults ?? [],
+  };
+}
+
+function vip(
+  fact: VirtualAddressFact,
+  judged: JudgedCommands | undefined,
+  source: GivenConfig,
+  nameOf: HostNaming,
+): HostProgram {
+  const { by, settings, priority, peers, password } = fact;
+  const faults = [...((settings as { faults?: Fault[] }).faults ?? []), ...(judged?.faults ?? [])];
+  const check = judged?.check === undefined ? {} : { check: judged.check };
+  return {
+    kind: by,
+    name: by,
+    key: settings.address ?? '',
+    source,
+    values: new Map([
+      ...settingsOf(by === 'keepalived' ? 'vip' : 'kube-vip', { ...settings, ...check }),
+      ...settingsOf('load-balancer', { priority }),
+      ...settingsOf('host', { interface: fact.interface }),
+      ...listed('peers', texts.peers, peers.map(nameOf)),
+    ]),
+    faults,
+    password,
+  };
+}
+
+function kindOf({ reader, source, facts }: ReadFile): HostProgram['kind'] | undefined {
+  switch (reader) {
+    case 'kubectl':
+      return 'nodes';
+    case 'etcdctl':
+      return 'members';
+    case 'etcd':
+      if (source.text.includes('"peerURLs"')) return 'members';
+      return facts.some(({ kind }) => kind === 'etcd') ? 'etcd' : undefined;
+    case 'kube-apiserver':
+      return reader;
+    case 'kube-managers':
+      return source.text.includes('kube-controller-manager')
+        ? 'kube-controller-manager'
+        : 'kube-scheduler';
+    case 'kubeadm':
+      return /\bkind"?: *"?ConfigMap\b/.test(source.text) ? 'kubeadm-config' : 'kubeadm';
+    default:
+      return undefined;
+  }
+}
+
+function ofWholeFile(file: ReadFile, nameOf: HostNaming): HostProgram[] {
+  const kind = kindOf(file);
+  if (kind === undefined) return [];
+  const { source, facts } = file;
+  const values = facts.flatMap((fact): readonly Entry[] => {
+    if (kind === 'nodes') return fact.kind === 'machine' ? node(fact, nameOf) : [];
+    if (kind === 'members') return fact.kind === 'etcd' ? members(fact, nameOf) : [];
+    switch (fact.kind) {
+      case 'machine':
+        return fact.isOnlyOwn === true || kind === 'etcd'
+          ? optional(listed('address', texts.address, fact.machine.addresses.slice(0, 1)))
+          : [];
+      case 'cluster':
+        return [
+          ...withOptionalScalars(settingsOf('cluster', fact.settings)),
+          ...optional(listed('endpointPort', texts.endpointPort, [fact.endpointPort ?? []].flat())),
+        ];
+      case 'etcd': {
+        // A member reads initial-cluster only at its first start, so that list says nothing.
+        const servers = kind === 'etcd' ? [] : fact.members.map(nameOf);
+        const settings = settingsOf('etcd-cluster', fact.settings);
+        return [
+          ...settings.flatMap((each) => (each[0] === 'version' ? optional([each]) : [each])),
+          ...(fact.placement === 'external' ? listed('etcdServers', texts.etcd, servers) : []),
+        ];
+      }
+      default:
+        return [];
+    }
+  });
+  const key = kind === 'kubeadm' ? (source.file.split(/[/\\]/).at(-1) ?? '') : '';
+  return [{ kind, name: kind, key, source, values: new Map(values), faults: [] }];
+}
+
+function node(fact: Extract<Fact, { kind: 'machine' }>, nameOf: HostNaming): Entry[] {
+  const host = nameOf(fact.machine);
+  const isMaster = fact.roles.includes('control-plane');
+  const raw = isMaster ? (fact.roles.includes('worker') ? 'both' : 'master') : 'worker';
+  const address = fact.machine.addresses.slice(0, 1);
+  const version = [fact.version ?? []].flat();
+  return [
+    [`node ${host}`, { label: message(texts.node, { host }), raw, shown: texts[raw] }],
+    ...optional(listed(`address ${host}`, message(texts.nodeAddress, { host }), address)),
+    ...optional(listed(`version ${host}`, message(texts.nodeVersion, { host }), version)),
+  ];
+}
+
+function members(fact: Extract<Fact, { kind: 'etcd' }>, nameOf: HostNaming): Entry[] {
+  return fact.members.map((member) => {
+    const host = nameOf(member);
+    const raw = member.learner === true ? 'learner' : 'voter';
+    return [`member ${host}`, { label: message(texts.member, { host }), raw, shown: texts[raw] }];
+  });
+}
+
+/** A set of values, whose order means nothing. */
+function listed(key: string, label: MessageValue, items: readonly (string | number)[]): Entry[] {
+  const raw = items.map(String).toSorted().join(', ');
+  return items.length === 0 ? [] : [[key, { label, raw, shown: raw }]];
+}
+
+function optional(entries: readonly Entry[]): Entry[] {
+  return entries.map(([key, value]) => [key, { ...value, isOptional: true }]);
+}
+
+/** Each file of Kubernetes has only some of the settings of the cluster, but all of its flags. */
+function withOptionalScalars(entries: readonly Entry[]): Entry[] {
+  return entries.flatMap((each) => (each[0].includes('--') ? [each] : optional([each])));
+}
+
+const isFlag = (item: unknown): item is { name: string; value: string } =>
+  typeof item === 'object' && item !== null && 'name' in item && 'value' in item;
+
+/** The settings that are properties of a design. Each flag is a value of its own. */
+function settingsOf(owner: PropertyOwner, settings: object): Entry[] {
+  return Object.entries(settings).flatMap(([key, value]: [string, unknown]): Entry[] => {
+    const property = propertyOf(owner, key);
+    if (property === undefined || value === undefined || key === 'faults') return [];
+    const { label, choices, unit } = property;
+    if (Array.isArray(value) && value.every(isFlag)) {
+      return value.map(({ name }) => {
+        const raw = value.flatMap((each) => (each.name === name ? each.value : [])).join(' ');
+        return [`${key} --${name}`, { label: `--${name}`, raw, shown: raw }];
+      });
+    }
+    if (typeof value === 'object' && value !== null) {
+      const items = Array.isArray(value) ? value : Object.entries(value).map((at) => at.join('='));
+      return listed(key, label, items);
+    }
+    const raw = String(value);
+    const plain = typeof value === 'boolean' ? texts[value ? 'yes' : 'no'] : raw;
+    const shown = choices?.[raw]?.label ?? (unit === undefined ? plain : spaced(raw, unit));
+    return [[key, { label, raw, shown }]];
+  });
+}

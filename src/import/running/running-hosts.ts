@@ -1,0 +1,114 @@
+import type { Message } from '../../design/model/message.ts';
+import type { Site } from '../../design/site/site.ts';
+import type { GivenConfig, HostReference } from '../configs/facts.ts';
+import { piecesOf } from '../configs/pieces.ts';
+import { hostOfPath } from '../configs/text/host-of-path.ts';
+import { readHostRecord, withCollectedHosts, type HostRecord } from '../configs/tools/collected.ts';
+import { hostProgramsIn, type HostProgram, type ReadFile } from './programs.ts';
+
+/** The files of one host, or one file that names no host. */
+export interface HostFiles {
+  /** The name of the host in the design, if the files show which one it is. */
+  readonly host: string | undefined;
+  /** The name or address of a host that the design certainly lacks. */
+  readonly stranger: string | undefined;
+  readonly record: HostRecord | undefined;
+  readonly programs: readonly HostProgram[];
+  readonly scripts: readonly GivenConfig[];
+  readonly refused: readonly { readonly file: string; readonly message: Message }[];
+}
+
+/** Finds the hosts of a design by what files call them. */
+export class DesignHosts {
+  readonly #names = new Map<string, string>();
+
+  constructor({ hosts }: Site) {
+    for (const { name, host, addresses } of hosts) {
+      for (const each of [host.name, name, ...addresses]) this.#names.set(each.toLowerCase(), name);
+    }
+  }
+
+  /** A name counts with or without its domain. */
+  named(text: string): string | undefined {
+    const name = text.toLowerCase();
+    const [short = ''] = name.split('.');
+    return this.#names.get(name) ?? (/[a-z]/.test(short) ? this.#names.get(short) : undefined);
+  }
+
+  /** The address comes first, because files give a host any name that they like. */
+  readonly nameOf = ({ names, addresses }: HostReference): string => {
+    const all = addresses.length > 0 ? addresses : names;
+    return all.map((each) => this.named(each)).find(Boolean) ?? all[0] ?? '';
+  };
+}
+
+/** Sorts files by their hosts, and reads them. */
+export async function hostFilesIn(
+  given: readonly GivenConfig[],
+  hosts: DesignHosts,
+): Promise<HostFiles[]> {
+  const groups = new Map<string, GivenConfig[]>();
+  const loose: GivenConfig[] = [];
+  for (const each of withCollectedHosts(given)) {
+    const source = { ...each, text: each.text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n') };
+    const folders = each.file.split(/[/\\]/).slice(0, -1);
+    const own = folders.includes('etc') ? folders.slice(0, folders.indexOf('etc')) : folders;
+    const name =
+      each.host?.names[0] ??
+      own.findLast((part) => hosts.named(part)) ??
+      hostOfPath(each.file)?.names[0];
+    if (name === undefined) loose.push(source);
+    else groups.set(name, [...(groups.get(name) ?? []), source]);
+  }
+  const scripts = loose.filter((each) => readFiles([each]).read.some(isScript));
+  const all: HostFiles[] = [];
+  for (const [name, files] of groups) all.push(await hostFiles(name, files, scripts, hosts));
+  for (const file of loose) all.push(await hostFiles(undefined, [file], scripts, hosts));
+  return all;
+}
+
+const isScript = ({ facts }: ReadFile): boolean => facts.some(({ kind }) => kind === 'script');
+
+async function hostFiles(
+  name: string | undefined,
+  files: readonly GivenConfig[],
+  shared: readonly GivenConfig[],
+  hosts: DesignHosts,
+): Promise<HostFiles> {
+  const record = files.map(({ text }) => readHostRecord(text)).find(Boolean);
+  const { read, refused } = readFiles([...files, ...shared]);
+  const addresses = [...read.flatMap(ownAddresses), ...(record?.addresses ?? [])];
+  const host = [name ?? '', ...addresses].map((each) => hosts.named(each)).find(Boolean);
+  const isStranger = host === undefined && (record !== undefined || addresses.length > 0);
+  return {
+    host,
+    stranger: isStranger ? (name ?? addresses[0]) : undefined,
+    record,
+    programs: await hostProgramsIn(read, hosts.nameOf),
+    scripts: read.filter(isScript).map(({ source }) => source),
+    refused,
+  };
+}
+
+function ownAddresses({ reader, facts }: ReadFile): readonly string[] {
+  return facts.flatMap((fact) => {
+    if (fact.kind === 'virtual-address') return fact.machine?.addresses ?? [];
+    return fact.kind === 'machine' && (fact.isOnlyOwn === true || reader === 'etcd')
+      ? fact.machine.addresses
+      : [];
+  });
+}
+
+function readFiles(files: readonly GivenConfig[]) {
+  const read: ReadFile[] = [];
+  const refused: HostFiles['refused'][number][] = [];
+  for (const source of files) {
+    for (const { text, reader } of piecesOf(source.text, source.file)) {
+      if (!('read' in reader)) continue;
+      const reading = reader.read(text, source.file);
+      if (reading.ok) read.push({ source, reader: reader.id, facts: reading.facts });
+      else refused.push({ file: source.file, message: reading.message });
+    }
+  }
+  return { read, refused };
+}
