@@ -16,6 +16,7 @@ import { openValueName, openValues, type OpenValue } from '../design/site/open-v
 import { buildSite } from '../design/site/site.ts';
 import { asFound } from '../verdict/unknown/as-found.ts';
 import { addPartner } from '../verdict/unknown/best-case.ts';
+import { addProxies } from './load-balancer/with-proxies.ts';
 
 const texts = localizedTexts({
   value: { en: '{name}: {value}', as: 'chosen' },
@@ -25,6 +26,9 @@ const texts = localizedTexts({
   'etcd-placement': 'etcd runs on the masters.',
   'other-files': 'Settings that no imported file shows have Quorate’s defaults.',
   invented: 'No file shows “{name}”. It is set up as the design has it.',
+  port: 'No file shows the port of “{name}”. The design has a common one.',
+  settings: 'The unknown settings of “{name}” have Quorate’s defaults.',
+  'balancer-zones': '“{name}” runs in every zone.',
 });
 
 /** A design in which nothing is open that the config files need. */
@@ -41,6 +45,9 @@ const asDrawn = [
   'etcd-placement',
   'other-files',
   'invented',
+  'port',
+  'settings',
+  'balancer-zones',
 ] as const satisfies FactId[];
 
 /**
@@ -54,6 +61,7 @@ export function completeDesign(topology: Topology): CompleteDesign {
   const isEndpointOpen = isUnknown(topology, 'endpoint');
   if (sharesVip) asFound(start, addPartner)(draft);
   const drawn = draft.index;
+  const proxies = addProxies(draft);
   const open = openValues(drawn);
   for (const value of open) {
     const command = value.example === undefined ? acceptValue(drawn.topology, value) : undefined;
@@ -76,6 +84,7 @@ export function completeDesign(topology: Topology): CompleteDesign {
     index,
     chosen: [
       ...(sharesVip ? [message(texts.vip)] : []),
+      ...proxies,
       ...answersIn(drawn),
       ...[...open, ...endpoint].map((value) =>
         message(texts.value, { name: openValueName(index, value), value: valueOf(value) }),

@@ -1,3 +1,4 @@
+import { hasProxy } from '../design/model/load-balancer-settings.ts';
 import { heading, tableBlock, type BlockPart } from '../report/blocks/block.ts';
 import { inlineCode, type Inline } from '../report/blocks/inline.ts';
 import { printMarkdown } from '../report/blocks/print-markdown.ts';
@@ -164,7 +165,7 @@ function programDrills(index: TopologyIndex): Drill[] {
     const stacked =
       controlPlane !== undefined && etcdAccessOf(index, controlPlane)?.placement === 'stacked';
     return [
-      ...(loadBalancer === undefined
+      ...(loadBalancer === undefined || !hasProxy(loadBalancer)
         ? []
         : [unit(at, loadBalancer.software, `${loadBalancer.id}:proxy`)]),
       ...(loadBalancer !== undefined && index.vipsOf.has(loadBalancer.id)

@@ -2,6 +2,7 @@ import { nameOf } from '../design/graph/name-of.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { virtualIps, holdersOf } from '../design/graph/virtual-ips.ts';
 import { isExample } from '../design/model/examples.ts';
+import { hasProxy } from '../design/model/load-balancer-settings.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import type { Topology, Host } from '../design/model/topology.ts';
 import { factNames, isUnknown, listedUnknown } from '../design/model/unknown.ts';
@@ -11,13 +12,15 @@ import { buildSite } from '../design/site/site.ts';
 const texts = localizedTexts({
   target:
     'There are no steps yet, because they would write values that nobody has stated: {names}. Enter them in the target design, and plan again.',
+  program:
+    'There are no steps, because Quorate has commands only for HAProxy and NGINX. keepalived runs without them on {names}.',
   running:
     'There are no steps yet, because nobody has stated by which name or address the nodes reach the API now. Enter it as the DNS name of the API in the running design, and plan again.',
 });
 
 /**
- * Says which values a plan would write although they are only examples or guesses. Empty if there
- * are none.
+ * Says which values a plan would write although they are only examples or guesses, or which
+ * program it would take for HAProxy. Empty if there are none.
  * @param steps of the plan
  */
 export function assumedValues(
@@ -25,6 +28,10 @@ export function assumedValues(
   to: Topology,
   steps: readonly unknown[],
 ): readonly Message[] {
+  const bare = [...from.components, ...to.components].flatMap((each) =>
+    each.kind === 'load-balancer' && !hasProxy(each) ? each.name : [],
+  );
+  if (bare.length > 0) return [message(texts.program, { names: [...new Set(bare)] })];
   const names = neededOf(from, to);
   const old = isUnknown(from, 'endpoint')
     ? buildSite(indexTopology(from)).endpoint.host
@@ -84,14 +91,15 @@ function neededOf(from: Topology, to: Topology): readonly Message[] {
         !running.has(example) &&
         (what !== 'interface' || interfaceOf(index.hosts.get(element)) !== example);
   const invented = listedUnknown(to).filter(
-    ({ fact, element = '' }) => fact === 'invented' && index.components.has(element),
+    ({ fact, element = '' }) =>
+      (fact === 'invented' || fact === 'port') && index.components.has(element),
   );
   return [
     ...openValues(index)
       .filter(isAssumed)
       .map((value) => openValueName(index, value)),
-    ...invented.map(({ element = '' }) =>
-      message(factNames.invented, { name: nameOf(index, element) }),
+    ...invented.map(({ fact, element = '' }) =>
+      message(factNames[fact], { name: nameOf(index, element) }),
     ),
   ];
 }

@@ -3,8 +3,8 @@ import type { Topology } from '../design/model/topology.ts';
 import { placeOfFact, type FactId, type UnknownFact } from '../design/model/unknown.ts';
 
 interface Origins {
-  /** Ids of the elements that no file shows. */
-  readonly invented?: readonly string[];
+  /** What no file says about single elements. */
+  readonly ofElements?: readonly UnknownFact[];
   /** Whether a file says that a host has the usual interface. */
   readonly hasInterfaces?: boolean;
 }
@@ -16,7 +16,7 @@ interface Origins {
 export function withUnknown(
   topology: Topology,
   facts: readonly FactId[],
-  { invented = [], hasInterfaces = false }: Origins = {},
+  { ofElements = [], hasInterfaces = false }: Origins = {},
 ): Topology {
   const unknown: UnknownFact[] = [
     ...[...new Set(facts)].flatMap((fact): UnknownFact[] => {
@@ -25,7 +25,7 @@ export function withUnknown(
         ? [{ fact }]
         : topology[list].map(({ id: element }) => ({ fact, element }));
     }),
-    ...invented.map((element) => ({ fact: 'invented' as const, element })),
+    ...ofElements,
     ...topology.hosts.flatMap(({ id: element, addresses }): UnknownFact[] =>
       addresses.length === 0 ? [{ fact: 'address', element }] : [],
     ),

@@ -273,13 +273,17 @@ export function backendsOf(index: TopologyIndex, id: string): readonly Backend[]
   });
 }
 
-/** Returns the masters that a load balancer forwards to. */
+/** Returns the masters that a load balancer forwards to. keepalived alone reaches only its own. */
 export function controlPlaneBackendsOf(
   index: TopologyIndex,
   id: string,
 ): readonly Backend<ControlPlane>[] {
+  const from = index.components.get(id);
+  const only = from?.kind === 'load-balancer' && from.software === 'none' ? from.host : undefined;
   return backendsOf(index, id).filter(
-    (backend): backend is Backend<ControlPlane> => backend.component.kind === 'control-plane',
+    (backend): backend is Backend<ControlPlane> =>
+      backend.component.kind === 'control-plane' &&
+      (only === undefined || backend.component.host === only),
   );
 }
 

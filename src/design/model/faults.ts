@@ -31,13 +31,19 @@ export const faultTexts = {
     en: '{place}: kube-vip and kube-proxy both use IPVS. kube-proxy deletes the entries of kube-vip, which interrupts the API. Add {about} to ipvs.excludeCIDRs of kube-proxy.',
   },
   'masters-unchecked': {
-    en: '{place}: no “check” on {about}, so HAProxy keeps sending clients there after a failure.',
+    en: '{place}: no “check” on {about}, so the load balancer keeps sending clients there after a failure.',
   },
   'other-port': {
     en: '{place}: the load balancer does not listen on port {about}, which clients use.',
   },
   'open-statistics': {
     en: '{place}: “{about}” lets anyone who can reach it disable masters, because it has “stats admin” but no “stats auth”.',
+  },
+  'nat-between-masters': {
+    en: '{place}: LVS forwards by NAT from one master to the others. Their replies bypass it, so only the API server of the VIP holder answers. Use HAProxy, or check kube-apiserver with track_script.',
+  },
+  'started-by-api': {
+    en: '{place}: keepalived runs as a DaemonSet, but the kubelets need its VIP {about} to start it. After all masters were off, no host holds the VIP. Use a static pod or a service.',
   },
   'vrrp-differs': {
     en: '{place}: the hosts differ in {about}. They ignore each other’s advertisements, so each of them holds the VIP.',
@@ -64,7 +70,7 @@ export const faultTexts = {
     en: '{place}: the file defines vrrp_instance “{about}” twice. keepalived ignores the second one with all its settings. Remove or rename it.',
   },
   'not-a-node': {
-    en: '{place}: the files contradict each other. “{about}” is in the first one, but not in the list of nodes, so it counts as failed. If the node was deleted, also remove its etcd member, which still counts for the quorum.',
+    en: '{place}: the files contradict each other. “{about}” is in the first one, but not in the list of nodes, so it counts as failed. Either it has not joined yet, or it was deleted. If it was deleted, also remove its etcd member, which still counts for the quorum.',
   },
   'deleted-node': {
     en: '{place}: “{about}” was deleted, but the first file still has it. Remove its etcd member, because it still counts for the quorum.',

@@ -1,6 +1,22 @@
 import { haproxyTimers } from './timers.ts';
 import type { LoadBalancer } from './topology.ts';
 
+/** The program that answers at a load balancer's host, by its usual name. */
+export const softwareNames = {
+  haproxy: 'HAProxy',
+  nginx: 'NGINX',
+  lvs: 'LVS',
+  none: 'keepalived',
+} as const satisfies Readonly<Record<LoadBalancer['software'], string>>;
+
+/**
+ * Whether a program of its own accepts the connections. keepalived alone, with or without LVS, binds
+ * no port, opens no file for a connection, and cannot keep the VIP after its own failure.
+ */
+export function hasProxy({ software }: Pick<LoadBalancer, 'software'>): boolean {
+  return software === 'haproxy' || software === 'nginx';
+}
+
 export interface LoadBalancerSettings {
   readonly mode: 'tcp' | 'http';
   readonly bindTo: 'any' | 'vip';

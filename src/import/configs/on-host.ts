@@ -19,6 +19,8 @@ export function onKnownHost(
         return fact.by === 'kube-vip' || fact.machine !== undefined
           ? { ...fact, machine: withOwn(fact.machine ?? host) }
           : fact;
+      case 'cluster':
+        return fact.ofHost === undefined ? fact : { ...fact, ofHost: host };
       case 'machine': {
         if (!fact.isOnlyOwn) return fact;
         const { isPattern: _, ...own } = fact;

@@ -5,7 +5,7 @@ import {
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
-import { loadBalancerSettings } from '../../design/model/load-balancer-settings.ts';
+import { loadBalancerSettings, hasProxy } from '../../design/model/load-balancer-settings.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import type { Component, LoadBalancer } from '../../design/model/topology.ts';
 import { ifUnknown } from '../../design/model/unknown.ts';
@@ -21,24 +21,30 @@ export const terminatesTls: Condition<LoadBalancer> = (balancer) =>
 /** Open files that a load balancer needs. */
 export const neededOpenFiles = { perConnection: 2, others: 64 } as const;
 
-export const lacksFiles: Condition<LoadBalancer, LoadBalancer['software']> = (balancer) => {
+export const lacksFiles: Condition<LoadBalancer, 'haproxy' | 'nginx'> = (balancer, { index }) => {
   const { software } = balancer;
+  if (software === 'lvs' || software === 'none') return false;
   const { maxConnections: connections, fileLimit: files } = loadBalancerSettings(balancer);
   const needed = neededOpenFiles.perConnection * connections + neededOpenFiles.others;
   if (files >= needed) return false;
-  const problem = { says: software, data: { files, needed, connections } };
+  const assumes = ifUnknown(index.topology, 'file-limit', balancer.id);
+  const problem = { says: software, data: { files, needed, connections }, assumes };
   return software === 'nginx'
     ? { ...problem, severity: 'warning' }
     : { ...problem, stops: [proxyOf(balancer)] };
 };
+
+/** An assumed port is not a wrong one. Neither is the port of a program that no file shows. */
+export function hasKnownPort({ topology }: TopologyIndex, { id }: LoadBalancer): boolean {
+  return (ifUnknown(topology, 'port', id) ?? ifUnknown(topology, 'invented', id)) === undefined;
+}
 
 export const portTaken: Condition<LoadBalancer> = (balancer, { index }) => {
   const { port } = balancer;
   const host = hostOf(index, balancer);
   const listener = listenerBeside(index, balancer, port);
   if (host === undefined || listener === undefined) return false;
-  // The real program may bind no port, as LVS does.
-  if (ifUnknown(index.topology, 'invented', balancer.id) !== undefined) return false;
+  if (!hasProxy(balancer) || !hasKnownPort(index, balancer)) return false;
   const data = { port, host: host.name, listener };
   return { data, on: [balancer, host], stops: [proxyOf(balancer)] };
 };

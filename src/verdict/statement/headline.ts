@@ -1,3 +1,4 @@
+import { softwareNames } from '../../design/model/load-balancer-settings.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { countedKind, numberWord, sameCount } from '../analysis/counted.ts';
 import { describeCause } from '../analysis/describe-cause.ts';
@@ -35,8 +36,7 @@ const neededTexts = localizedTexts({
 });
 
 const programs = {
-  haproxy: 'HAProxy',
-  nginx: 'NGINX',
+  ...softwareNames,
   'control-plane': 'kube-apiserver',
   etcd: 'etcd',
   worker: 'kubelet',

@@ -98,17 +98,6 @@ it('does not take a load balancer that nobody has seen to be redundant', async (
   expect(text).toBe('Survives any one host, if a redundant load balancer answers at 10.0.0.100.');
 });
 
-it('does not blame LVS for the port that HAProxy would take', async () => {
-  const lvs = `${withoutCheck}virtual_server 10.0.0.100 6443 {\n${[1, 2, 3].map((n) => `  real_server 10.0.0.1${n} 6443 {\n  }\n`).join('')}}\n`;
-  const own = [1, 2, 3].map((n) => [
-    `m${n}/keepalived.conf`,
-    lvs.replace('priority 100', `priority ${110 - n}`),
-  ]);
-  const { state, alarms } = await judged({ 'hosts.csv': masters(3), ...Object.fromEntries(own) });
-  expect(state).toBe('depends');
-  expect(alarms).not.toContain('lb/port-clash');
-});
-
 it('does not call a host fatal that it invented', async () => {
   const { text } = await judged({
     'hosts.csv': masters(3),

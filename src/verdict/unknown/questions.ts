@@ -26,6 +26,7 @@ import { deviceQuestion } from './device-question.ts';
 import { etcdQuestion } from './etcd-question.ts';
 import { inventedQuestion } from './invented-question.ts';
 import { accessQuestion, bindQuestion, checkUserQuestion } from './preparation-questions.ts';
+import { settingsQuestion, balancerZonesQuestion } from './settings-questions.ts';
 import { subnetQuestion } from './subnet-question.ts';
 
 /** A question about an unknown fact on which the verdict can depend. */
@@ -81,7 +82,13 @@ export function isLikelyGood(index: TopologyIndex, unknown: UnknownFact): boolea
  */
 export function guessedFacts(index: TopologyIndex): readonly UnknownFact[] {
   const listed = listedUnknown(index.topology);
-  const guessed: readonly FactId[] = ['invented', 'etcd-placement', 'other-files'];
+  const guessed: readonly FactId[] = [
+    'invented',
+    'etcd-placement',
+    'balancer-zones',
+    'settings',
+    'other-files',
+  ];
   const stated = statedIndex(index);
   const subnets = virtualIps(stated)
     .filter(
@@ -203,6 +210,8 @@ const definitions: Readonly<Partial<Record<FactId, Define>>> = {
     no: [answers.oneForAll, (draft) => draft.run(forget(index, unknown))],
   }),
   invented: inventedQuestion,
+  settings: settingsQuestion,
+  'balancer-zones': balancerZonesQuestion,
   'other-files': (index, unknown) => ({
     question: { en: 'Are the config files that were not imported correct?' },
     condition: { en: 'the config files that were not imported are correct' },

@@ -18,6 +18,11 @@ export const portProperty = {
   label: { en: 'Port' },
 } satisfies Property;
 
+export const proxyChoices = {
+  haproxy: { label: 'HAProxy', note: { en: 'actively checks masters' } },
+  nginx: { label: 'NGINX', note: { en: 'notices a failed master only when a request fails' } },
+} satisfies Property['choices'];
+
 export const loadBalancer = propertyTable(
   loadBalancerSchema,
   {
@@ -25,13 +30,16 @@ export const loadBalancer = propertyTable(
     software: {
       label: { en: 'Software' },
       choices: {
-        haproxy: {
-          label: 'HAProxy',
-          note: { en: 'actively checks masters' },
+        ...proxyChoices,
+        lvs: {
+          label: 'LVS',
+          note: { en: 'keepalived forwards, but the bundle sets up HAProxy' },
+          isFound: true,
         },
-        nginx: {
-          label: 'NGINX',
-          note: { en: 'notices a failed master only when a request fails' },
+        none: {
+          label: { en: 'keepalived only' },
+          note: { en: 'does not forward, but the bundle sets up HAProxy' },
+          isFound: true,
         },
       },
     },

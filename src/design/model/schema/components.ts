@@ -3,7 +3,13 @@ import { faults, loadBalancerFaults } from './faults.ts';
 import { availability, id, name, number, port, shortText, wholeBetween } from './primitives.ts';
 
 export const componentKinds = ['load-balancer', 'control-plane', 'etcd', 'worker'] as const;
+/** The proxies that Quorate writes files for. */
 export const loadBalancerSoftware = ['haproxy', 'nginx'] as const;
+/**
+ * What an import finds on hosts that run keepalived alone. `lvs`: the kernel forwards to the masters.
+ * `none`: nothing forwards, so clients reach the API server of the host that holds the VIP.
+ */
+const withoutProxy = ['lvs', 'none'] as const;
 /** `readyz`: HTTPS GET /readyz, which also fails without etcd. `tcp`: a connection is enough. */
 export const healthChecks = ['readyz', 'tcp'] as const;
 
@@ -19,7 +25,7 @@ const componentBase = {
 export const loadBalancerSchema = z.looseObject({
   ...componentBase,
   kind: z.literal('load-balancer'),
-  software: z._default(z.enum(loadBalancerSoftware), 'haproxy'),
+  software: z._default(z.enum([...loadBalancerSoftware, ...withoutProxy]), 'haproxy'),
   /** VRRP priority of this host for its VIPs. */
   priority: z._default(z.int(), 100),
   /** TCP port at which clients reach the API through this load balancer. */

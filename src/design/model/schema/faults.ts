@@ -14,6 +14,7 @@ export const loadBalancerFaults = [
   // Only in stored designs. An import now stores the port on the endpoint.
   'other-port',
   'open-statistics',
+  'nat-between-masters',
 ] as const;
 
 export const vipFaults = [
@@ -26,6 +27,7 @@ export const vipFaults = [
   'check-always-fails',
   'instance-twice',
   'not-in-certificate',
+  'started-by-api',
 ] as const;
 
 export const kubeVipFaults = ['not-in-certificate', 'shared-ipvs'] as const;

@@ -1,10 +1,12 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { LoadBalancer } from '../../../design/model/topology.ts';
+import type { FactId } from '../../../design/model/unknown.ts';
 import { isOnNode, type Evidence } from './evidence.ts';
 import type { FileLine, ProxyFact } from '../facts.ts';
 import { roleOfName } from '../text/role-of-name.ts';
 import { placeText, type KnownHost } from './known-hosts.ts';
+import { natBetweenMasters, directSettings } from './without-proxy.ts';
 
 const texts = localizedTexts({
   oneMachine: 'No file says which host this load balancer runs on, so it gets its own host.',
@@ -28,8 +30,8 @@ export interface FoundBalancer {
   readonly backends: ReadonlyMap<KnownHost, boolean>;
   /** Empty if no file describes the load balancer itself. */
   readonly places: readonly FileLine[];
-  /** Whether no file says that this program runs on the host. */
-  readonly isInvented: boolean;
+  /** What no file says about it. `settings` can have an assumed value there. */
+  readonly unknown: readonly FactId[];
 }
 
 /** Returns the load balancers from all files, one per host. */
@@ -73,8 +75,9 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
     const addresses = address === undefined ? [] : [address];
     put({ names: [], addresses, places: [proxy.at] }, proxy);
   }
-  const unseen = waiting.filter((machine) => !found.has(machine));
-  for (const machine of unseen) found.set(machine, implied(evidence, machine));
+  const rest = waiting.filter((machine) => !found.has(machine));
+  for (const machine of rest) found.set(machine, implied(evidence, machine));
+  const unseen = rest.filter((machine) => found.get(machine)?.settings.software !== 'none');
   // Assigns names in order, so that the numbers do not depend on which one is used first.
   for (const machine of found.keys()) evidence.nameOf(machine, 'lb');
   if (unseen.length > 0) {
@@ -97,9 +100,8 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
  * inventory lists as load balancers.
  */
 function hostsNeedingLoadBalancer(evidence: Evidence): readonly KnownHost[] {
-  const holders = evidence.virtualAddresses.flatMap((fact) => {
-    const { by, machine, peers } = fact;
-    if (by !== 'keepalived' || evidence.isWithoutProxy(fact)) return [];
+  const holders = evidence.virtualAddresses.flatMap(({ by, machine, peers }) => {
+    if (by !== 'keepalived') return [];
     return [...(machine === undefined ? [] : [machine]), ...peers];
   });
   const named = evidence.machines.flatMap(({ machine, roles }) =>
@@ -140,26 +142,65 @@ function onMachine(evidence: Evidence, machine: KnownHost, proxy: ProxyFact): Fo
     if (!backends.has(master)) backends.set(master, standby);
   }
   const isBound = proxy.boundTo.some((each) => evidence.virtual.has(canonicalIp(each) ?? ''));
-  const settings = isBound ? { ...proxy.settings, bindTo: 'vip' as const } : proxy.settings;
-  return { machine, settings, backends, places: [proxy.at], isInvented: proxy.isStandIn === true };
+  const { mode, faults = [], ...stated } = proxy.settings;
+  const settings = {
+    ...stated,
+    port: stated.port ?? usualPort(evidence, machine),
+    ...(mode === 'http' && { mode }),
+    ...(isBound && { bindTo: 'vip' as const }),
+    faults: [...faults, ...natBetweenMasters(evidence, machine, proxy)],
+  };
+  const isOpen =
+    Object.values(proxy.settings).includes(undefined) ||
+    proxy.backends.some(({ port }) => port === undefined) ||
+    // LVS also depends on the routes of the masters.
+    stated.software === 'lvs';
+  const unknown: FactId[] = [
+    ...(stated.port === undefined ? (['port'] as const) : []),
+    ...(isOpen ? (['settings'] as const) : []),
+  ];
+  return { machine, settings, backends, places: [proxy.at], unknown };
+}
+
+/** The port that a load balancer most likely has if its config does not say it. */
+function usualPort(evidence: Evidence, machine: KnownHost): number {
+  const [stated] = [
+    ...evidence.clusters.flatMap(({ endpointPort }) => endpointPort ?? []),
+    ...evidence.proxies.flatMap((proxy) => (isOnNode(proxy) ? [] : (proxy.settings.port ?? []))),
+  ];
+  // On a master, kube-apiserver has its own port.
+  return stated ?? (evidence.masters.has(machine) ? 8443 : 6443);
 }
 
 function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
-  const own = evidence.virtualAddresses.find(
-    (fact) => fact.machine !== undefined && evidence.machineOf(fact.machine) === machine,
-  );
-  const port = evidence.clusters.find(({ endpointPort }) => endpointPort !== undefined);
-  const settings: Partial<LoadBalancer> = {
-    ...(own?.software === undefined ? {} : { software: own.software }),
-    // On a master, kube-apiserver has its own port.
-    port: port?.endpointPort ?? (evidence.masters.has(machine) ? 8443 : 6443),
-  };
-  const backends = new Map([...evidence.masters].map((master) => [master, false]));
   const isListed = evidence.machines.some(
     (fact) => fact.roles.includes('load-balancer') && evidence.machineOf(fact.machine) === machine,
   );
+  const direct = directSettings(evidence, machine);
+  if (direct !== undefined) {
+    return {
+      machine,
+      settings: direct,
+      backends: new Map([[machine, false]]),
+      places: [],
+      unknown: [],
+    };
+  }
+  const own = evidence.virtualAddresses.find(
+    (fact) => fact.machine !== undefined && evidence.machineOf(fact.machine) === machine,
+  );
+  const settings: Partial<LoadBalancer> = {
+    ...(own?.software === undefined ? {} : { software: own.software }),
+    port: usualPort(evidence, machine),
+  };
+  const backends = new Map([...evidence.masters].map((master) => [master, false]));
   const isChecked = evidence.virtualAddresses.some(({ software }) => software !== undefined);
-  return { machine, settings, backends, places: [], isInvented: !isListed && !isChecked };
+  // A load balancer listens where its clients connect, unless the API server does.
+  const isImplied =
+    evidence.clusters.some(({ endpointPort }) => endpointPort !== undefined) &&
+    !(evidence.masters.has(machine) && settings.port === evidence.apiServerPort);
+  const unknown = !isListed && !isChecked ? 'invented' : isImplied ? undefined : 'port';
+  return { machine, settings, backends, places: [], unknown: unknown ? [unknown] : [] };
 }
 
 /** Adds notes on masters that a proxy does not know, and on servers that are the same host. */

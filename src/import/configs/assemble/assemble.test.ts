@@ -251,9 +251,9 @@ it('recognises an endpoint that is the address of a master', async () => {
       'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: 10.0.0.100:6443\n',
   });
   expect(machines).toEqual([
-    'm1 10.0.0.11: control-plane, etcd',
-    'm2 10.0.0.12: control-plane, etcd',
+    'm1 10.0.0.11: load-balancer, control-plane, etcd',
+    'm2 10.0.0.12: load-balancer, control-plane, etcd',
   ]);
-  expect(vips).toEqual(['kube-vip']);
+  expect(vips).toEqual(['10.0.0.100: m1, m2']);
   expect(rules).not.toContain('lb/port-clash');
 });

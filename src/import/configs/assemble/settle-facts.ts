@@ -3,7 +3,9 @@ import type { ConfigNote, Fact, HostReference, HostFact, VirtualAddressFact } fr
 import { known } from '../text/known.ts';
 import { roleOfName, type ConfigRole } from '../text/role-of-name.ts';
 import { Evidence } from './evidence.ts';
+import { withSharedFlags } from './host-flags.ts';
 import { isNameless, joinFolders } from './join-folders.ts';
+import { withDaemonSets } from './without-proxy.ts';
 
 const texts = localizedTexts({
   byName: 'no file gives the roles of {names}, so they are taken from the names. Check them.',
@@ -14,9 +16,12 @@ export function settleFacts(given: readonly Fact[]): {
   readonly facts: readonly Fact[];
   readonly notes: readonly ConfigNote[];
 } {
-  const named = withRolesOfNames(withPublishedPorts(joinFolders(withUsedNetworks(given))));
-  const facts = withEndpoint(withHolders(withoutPatterns(withoutPlanned(named.facts))));
-  return { facts, notes: named.notes };
+  const flags = withSharedFlags(given);
+  const named = withRolesOfNames(withPublishedPorts(joinFolders(withUsedNetworks(flags.facts))));
+  const facts = withEndpoint(
+    withHolders(withDaemonSets(withoutPatterns(withoutPlanned(named.facts)))),
+  );
+  return { facts, notes: [...flags.notes, ...named.notes] };
 }
 
 /** Every inventory of kubespray has IPv6 networks, which are off by default. */

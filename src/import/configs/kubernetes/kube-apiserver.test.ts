@@ -34,7 +34,10 @@ it('reads a master with a local member', () => {
     kubernetesVersion: '1.34.2',
     serviceSubnets: ['10.96.0.0/12'],
     apiServerPort: 6443,
-    apiServerOptions: [{ name: 'audit-log-maxage', value: '30' }],
+    apiServerOptions: [
+      { name: 'advertise-address', value: '10.0.0.11' },
+      { name: 'audit-log-maxage', value: '30' },
+    ],
   });
   expect(of('etcd')).toMatchObject([{ placement: 'stacked', members: [] }]);
 });
@@ -68,8 +71,12 @@ Restart=on-failure
   );
   expect(of('machine')).toMatchObject([{ machine: { addresses: ['10.0.0.11'] } }]);
   expect(of('cluster')[0]?.settings).toEqual({
+    installer: 'manual',
     serviceSubnets: ['10.96.0.0/12', 'fd00:1111::/112'],
-    apiServerOptions: [{ name: 'audit-log-maxage', value: '30' }],
+    apiServerOptions: [
+      { name: 'advertise-address', value: '10.0.0.11' },
+      { name: 'audit-log-maxage', value: '30' },
+    ],
   });
   expect(of('etcd')).toMatchObject([{ placement: 'external', members: [{}, {}] }]);
 });

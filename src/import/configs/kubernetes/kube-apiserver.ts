@@ -19,7 +19,7 @@ const unit = /^ExecStart=\S*kube-apiserver\b/m;
 
 /** Flags that kubeadm sets by default, or that the design has as properties. */
 const notKept =
-  /^(?:advertise-address|allow-privileged|authorization-mode|client-ca-file|enable-admission-plugins|enable-bootstrap-token-auth|etcd-.*file|etcd-servers|insecure-port|kubelet-.*|proxy-client-.*|requestheader-.*|runtime-config|secure-port|service-account-.*|service-cluster-ip-range|service-node-port-range|logtostderr|v|tls-.*-file)$/;
+  /^(?:allow-privileged|authorization-mode|client-ca-file|enable-admission-plugins|enable-bootstrap-token-auth|etcd-.*file|etcd-servers|insecure-port|kubelet-.*|proxy-client-.*|requestheader-.*|runtime-config|secure-port|service-account-.*|service-cluster-ip-range|service-node-port-range|logtostderr|v|tls-.*-file)$/;
 
 /** The static pod of kube-apiserver, as kubeadm writes it on a master, or its systemd unit. */
 export const kubeApiserverReader: ConfigReader = {
@@ -33,7 +33,7 @@ export const kubeApiserverReader: ConfigReader = {
   read: (text, file) => {
     const notes = new FileNotes(file);
     if (unit.test(text)) {
-      const facts = factsOf(flagsOf(commandWords(text)), '', file);
+      const facts = factsOf(flagsOf(commandWords(text)), undefined, file);
       return templateFault(text) ?? { ok: true, facts, notes: [] };
     }
     const read = readYamlFile(text, notes);
@@ -51,7 +51,8 @@ export const kubeApiserverReader: ConfigReader = {
   },
 };
 
-function factsOf(options: readonly GivenOption[], image: string, file: string): Fact[] {
+/** @param image undefined for a unit, which kubeadm never writes */
+function factsOf(options: readonly GivenOption[], image: string | undefined, file: string): Fact[] {
   const option = (name: string): GivenOption | undefined =>
     options.findLast((each) => each.name === name);
   const line = options[0]?.line ?? 1;
@@ -76,11 +77,13 @@ function factsOf(options: readonly GivenOption[], image: string, file: string): 
     {
       kind: 'cluster',
       at: { file, line },
+      ofHost: hostOfPath(file) ?? clueOf(''),
       settings: known({
-        kubernetesVersion: readKubernetesVersion(/:(v?1\.[\d.]+)/.exec(image)?.[1]),
+        kubernetesVersion: readKubernetesVersion(/:(v?1\.[\d.]+)/.exec(image ?? '')?.[1]),
+        installer: image === undefined ? ('manual' as const) : undefined,
         serviceSubnets: subnetsOf(option('service-cluster-ip-range')?.value),
         apiServerPort: readPort(option('secure-port')?.value),
-        apiServerOptions: kept.length === 0 ? undefined : kept,
+        apiServerOptions: kept,
       }),
     },
     {

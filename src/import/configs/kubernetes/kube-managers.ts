@@ -1,8 +1,10 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
+import { clueOf } from '../text/address-port.ts';
 import { commandWords, flagsOf, type CommandWord } from '../text/command-words.ts';
 import type { ClusterFact, ConfigReader } from '../facts.ts';
+import { hostOfPath } from '../text/host-of-path.ts';
 import { known } from '../text/known.ts';
-import { optionsToKeep, subnetsOf } from './kubernetes-values.ts';
+import { optionsToKeep, subnetsOf, filledText } from './kubernetes-values.ts';
 import { FileNotes } from '../text/notes.ts';
 import { podContainers } from './pod-containers.ts';
 import { templateFault } from '../text/template.ts';
@@ -64,18 +66,18 @@ function factOf(words: readonly CommandWord[], file: string): ClusterFact[] {
   const kept = optionsToKeep(
     options.filter((option) => !notKept.test(option.name) && usual[option.name] !== option.value),
   );
-  const own = kept.length === 0 ? undefined : kept;
   const isScheduler = program === 'kube-scheduler';
   return [
     {
       kind: 'cluster',
       at: { file, line: words[start]?.line ?? 1 },
+      ofHost: hostOfPath(file) ?? clueOf(''),
       settings: known({
-        clusterName: value('cluster-name'),
+        clusterName: filledText(value('cluster-name')),
         podSubnets: subnetsOf(value('cluster-cidr')),
         serviceSubnets: subnetsOf(value('service-cluster-ip-range')),
-        controllerManagerOptions: isScheduler ? undefined : own,
-        schedulerOptions: isScheduler ? own : undefined,
+        controllerManagerOptions: isScheduler ? undefined : kept,
+        schedulerOptions: isScheduler ? kept : undefined,
       }),
     },
   ];

@@ -1,6 +1,6 @@
 import type { clusterKinds } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { ConfigReader } from '../facts.ts';
+import type { ConfigReader, Fact } from '../facts.ts';
 import { readClusterConfiguration, networksDiffer } from './kubeadm-cluster.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
 import { roomForOneNode } from './kubeadm-mistakes.ts';
@@ -69,9 +69,17 @@ export const kubeadmReader: ConfigReader = {
       notes.add(known[0]?.line ?? 1, texts.mixed, { versions: [...versions] });
     return known.length === 0
       ? { ok: false, message: message(texts.nothing) }
-      : { ok: true, facts: context.facts, notes: notes.all };
+      : { ok: true, facts: withEtcdHost(context.facts), notes: notes.all };
   },
 };
+
+/** kubeadm can set up only an etcd member. The InitConfiguration then describes no master. */
+function withEtcdHost(facts: readonly Fact[]): readonly Fact[] {
+  const isEtcdOnly = facts.some((fact) => fact.kind === 'etcd' && fact.placement === undefined);
+  return facts.map((fact) =>
+    isEtcdOnly && fact.kind === 'machine' ? { ...fact, roles: ['etcd'] } : fact,
+  );
+}
 
 function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
   const api = document.at('apiVersion')?.text() ?? '';

@@ -1,6 +1,7 @@
 import { findSecrets } from '../../../design/model/secrets.ts';
 import { limits, type ProgramOption } from '../../../design/model/topology.ts';
 import type { GivenOption } from '../text/command-words.ts';
+import { hasPlaceholder } from '../text/placeholder.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
 /**
@@ -26,7 +27,12 @@ export function oldestRelease(versions: readonly (string | undefined)[]): string
 /** Splits a comma-separated list of networks. */
 export function subnetsOf(text: string | undefined): string[] | undefined {
   const found = (text ?? '').split(/[,\s]+/).filter(Boolean);
-  return found.length === 0 ? undefined : found;
+  return found.length === 0 || hasPlaceholder(text ?? '') ? undefined : found;
+}
+
+/** Undefined for a text with a mark, whose value is unknown. */
+export function filledText(text: string | undefined): string | undefined {
+  return hasPlaceholder(text ?? '') ? undefined : text;
 }
 
 /** A whole number. Undefined for everything else. */
@@ -57,7 +63,7 @@ const usual: Readonly<Record<string, string>> = {
   'goaway-chance': '0.001',
 };
 
-/** Returns the flags that the design keeps, without secrets, overlong values and invalid names. */
+/** Returns the flags that the design keeps, without secrets, marks, overlong values and invalid names. */
 export function optionsToKeep(options: readonly GivenOption[]): ProgramOption[] {
   return options
     .filter(
@@ -65,6 +71,7 @@ export function optionsToKeep(options: readonly GivenOption[]): ProgramOption[] 
         /^[a-z][a-z0-9-]{0,63}$/.test(name) &&
         value.length <= limits.text &&
         usual[name] !== value &&
+        !hasPlaceholder(value) &&
         findSecrets([{ name, value }]).length === 0,
     )
     .map(({ name, value }) => ({ name, value }));

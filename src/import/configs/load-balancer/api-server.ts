@@ -5,14 +5,22 @@ const otherPorts = new Set([80, 2379, 2380, 5432, 8080, 9345, 10250, 22623]);
 const apiNames =
   /api[-_.]?server|(?:kube|k8s|openshift|okd|ocp).*(?:api|master|control)|(?:master|control).*(?:kube|k8s)/i;
 
-/** Whether a proxy forwards to API servers, recognised by their usual port or otherwise by name. */
+/**
+ * Whether a proxy forwards to API servers, recognised by their usual port or otherwise by name.
+ * @param ports undefined for one that is unknown
+ */
 export function leadsToApiServers(
   ports: readonly (number | undefined)[],
   names: readonly string[],
 ): boolean {
   if (ports.includes(6443)) return true;
-  if (ports.every((port) => port === undefined || otherPorts.has(port))) return false;
+  if (ports.every((port) => port !== undefined && otherPorts.has(port))) return false;
   // Websites on port 443 can have such names, too.
   const isWeb = ports.includes(443) && names.some((name) => /gateway|ingress|web|http/i.test(name));
   return !isWeb && names.some((name) => apiNames.test(name));
+}
+
+/** Whether a page of the API server fails without etcd. `/healthz` and `/livez` are older names. */
+export function asksReadiness(text: string): boolean {
+  return /\/(?:readyz|healthz|livez)\b/.test(text);
 }

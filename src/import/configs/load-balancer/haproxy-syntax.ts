@@ -22,10 +22,14 @@ export function parseHaproxy(text: string): readonly HaproxyPart[] {
   const parts: { kind: string; name: string; line: number; lines: HaproxyLine[] }[] = [];
   for (const [at, line] of text.split('\n').entries()) {
     const words = wordsOf(line);
-    const [keyword = '', name = ''] = words;
+    const [keyword = '', name = '', address = ''] = words;
     if (keyword === '') continue;
-    if (sections.test(keyword)) parts.push({ kind: keyword, name, line: at + 1, lines: [] });
-    else parts.at(-1)?.lines.push({ words, line: at + 1 });
+    if (sections.test(keyword)) {
+      // Up to HAProxy 1.5, the address could follow the name.
+      const binds = /^(?:frontend|listen)$/.test(keyword) && address.includes(':');
+      const lines = binds ? [{ words: ['bind', address], line: at + 1 }] : [];
+      parts.push({ kind: keyword, name, line: at + 1, lines });
+    } else parts.at(-1)?.lines.push({ words, line: at + 1 });
   }
   return parts;
 }

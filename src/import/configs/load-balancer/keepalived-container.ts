@@ -1,5 +1,5 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
-import type { ConfigReader, Fact, HostReference, FileLine } from '../facts.ts';
+import type { ConfigReader, Fact, HostReference, FileLine, VrrpAnswers } from '../facts.ts';
 import { readPort, wholeNumber } from '../kubernetes/kubernetes-values.ts';
 import { podContainers } from '../kubernetes/pod-containers.ts';
 import { clueOf } from '../text/address-port.ts';
@@ -41,12 +41,23 @@ export const keepalivedContainerReader: ConfigReader = {
       ...(seesHost || !image.test(text)
         ? []
         : [{ kind: 'isolated-keepalived', at, ...known({ machine }) } as const]),
-      ...variables.flatMap((each) => virtualAddress(each, at, machine)),
+      ...variables.flatMap((each) => virtualAddress(each, at, machine, isOnMasters(documents))),
       ...services.flatMap(([, service]) => publishedPorts(service, file)),
     ];
     return { ok: true, facts, notes: [] };
   },
 };
+
+/** Whether a DaemonSet selects the masters. */
+function isOnMasters(documents: readonly ConfigValue[]): boolean {
+  return documents.some(
+    (each) =>
+      textAt(each, 'kind') === 'DaemonSet' &&
+      (each.at('spec', 'template', 'spec', 'nodeSelector')?.entries() ?? []).some(([label]) =>
+        /^node-role\.kubernetes\.io\/(?:control-plane|master)$/.test(label),
+      ),
+  );
+}
 
 /** Compose has a mapping, or a list of `NAME=value`. */
 function variablesOf(environment: ConfigValue | undefined): Variables {
@@ -64,6 +75,7 @@ function virtualAddress(
   variables: Variables,
   at: FileLine,
   host: HostReference | undefined,
+  isDaemonSet: boolean,
 ): Fact[] {
   const value = (name: string): string | undefined => variables.get(`KEEPALIVED_${name}`);
   const addresses = (name: string): string[] =>
@@ -77,14 +89,21 @@ function virtualAddress(
       at,
       by: 'keepalived',
       // The list of peers usually is the same on all hosts, so it can include this one.
-      ...(host === undefined && peers.length > 1 ? {} : { machine: host ?? clueOf('') }),
+      ...(isDaemonSet
+        ? { isDaemonSet }
+        : (host !== undefined || peers.length < 2) && { machine: host ?? clueOf('') }),
       peers,
       alongside,
       settings: {
         address,
         check: 'none',
-        ...known({ virtualRouterId: wholeNumber(value('ROUTER_ID')) }),
-      },
+        virtualRouterId: wholeNumber(value('ROUTER_ID')),
+        // The template in the image decides these, and users often replace it.
+        unicast: undefined,
+        preempt: undefined,
+        initialState: undefined,
+        vrrpVersion: undefined,
+      } satisfies VrrpAnswers,
       ...known({ priority: wholeNumber(value('PRIORITY')), interface: value('INTERFACE') }),
     },
   ];

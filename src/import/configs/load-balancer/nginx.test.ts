@@ -33,6 +33,7 @@ it('reads the masters behind a stream, with its settings', () => {
   expect(proxy?.settings).toEqual({
     software: 'nginx',
     port: 16443,
+    mode: 'tcp',
     healthCheck: 'tcp',
     idleTimeout: 600,
     maxConnections: 2047,

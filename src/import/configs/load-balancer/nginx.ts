@@ -2,7 +2,7 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import { nginxClients } from '../../../design/model/nginx-connections.ts';
 import { clueOf, readAddressPort, type AddressPort } from '../text/address-port.ts';
 import { leadsToApiServers } from './api-server.ts';
-import type { ConfigReader, ProxyFact } from '../facts.ts';
+import type { ConfigReader, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { known } from '../text/known.ts';
 import { FileNotes } from '../text/notes.ts';
@@ -135,7 +135,8 @@ function factOf(
     ? nginxClients
     : (all: number) => Math.max(1, Math.floor((all - 1) / 2));
   const listens = allOf(server.block, 'listen').map(({ words: [, text = ''] }) =>
-    /^\d+$/.test(text) ? { host: '', port: Number(text) } : readAddressPort(text),
+    // A single word is a port.
+    readAddressPort(/^(?:\d+|<[^<>]*>)$/.test(text) ? `:${text}` : text),
   );
   const port = listens[0]?.port;
   const ports = new Set(listens.flatMap((each) => each.port ?? []));
@@ -167,8 +168,8 @@ function factOf(
     boundTo: listens.every(({ host }) => host !== '') ? listens.map(({ host }) => host) : [],
     settings: {
       software: 'nginx',
-      ...(port === undefined ? {} : { port }),
-      ...(isHttp ? { mode: 'http' } : {}),
+      port,
+      mode: isHttp ? 'http' : 'tcp',
       // NGINX has no active health checks. It only notices failed connections.
       healthCheck: 'tcp',
       // NGINX's defaults: ten minutes, or one minute in `http`.
@@ -181,13 +182,13 @@ function factOf(
             ),
           }),
       ...(fileLimit === undefined ? {} : { fileLimit }),
-    },
+    } satisfies ProxyAnswers,
     backends: used.map((each) => {
       const { host, port: at } = target(each);
       return {
         at: { file, line: each.line },
         machine: clueOf(host),
-        port: at ?? 6443,
+        port: at,
         standby: each.words.includes('backup'),
       };
     }),

@@ -1,3 +1,5 @@
+import { hasPlaceholder } from '../text/placeholder.ts';
+
 /** A statement of keepalived or NGINX: its words, and the statements in its braces. */
 export interface Statement {
   readonly words: readonly string[];
@@ -33,6 +35,19 @@ export function statementNumber(
 ): number | undefined {
   const value = valueOf(block, keyword);
   return value !== undefined && /^[+-]?\d+(?:\.\d+)?$/.test(value) ? Number(value) : undefined;
+}
+
+/**
+ * The number after a keyword. Undefined if a mark is in its place.
+ * @param usual what the program takes without a number
+ */
+export function answeredNumber(
+  block: readonly Statement[] | undefined,
+  keyword: string,
+  usual: number | undefined,
+): number | undefined {
+  if (hasPlaceholder(valueOf(block, keyword) ?? '')) return undefined;
+  return statementNumber(block, keyword) ?? usual;
 }
 
 /** Builds the tree of statements while a text is read. */

@@ -8,6 +8,7 @@ import {
   type TopologyIndex,
 } from '../../../design/graph/topology-index.ts';
 import { partId } from '../../../design/model/ids.ts';
+import { hasProxy } from '../../../design/model/load-balancer-settings.ts';
 import { isStopped, stopsOf, type Stop } from '../../conditions/stops.ts';
 import { hasFault } from '../../../design/model/faults.ts';
 import { asLoadBalancer } from '../../../design/model/node-proxy.ts';
@@ -202,13 +203,15 @@ function planBalancer(
   // If a load balancer fails, its proxy does. Whether keepalived goes on running matters only if it
   // would then keep the VIP. Otherwise keepalived is treated as failed too, so that the VIP moves
   // as from a failed host.
-  const stays = (index.vipsOf.get(id) ?? []).some((vip) => staysWithFailedHolder(index, vip));
+  const stays =
+    hasProxy(balancer) &&
+    (index.vipsOf.get(id) ?? []).some((vip) => staysWithFailedHolder(index, vip));
   const keepalived = units.onHost(host, [...(stays ? [] : [id]), partId(id, 'keepalived')]);
   return {
     proxy,
     keepalived,
     checks: checksOf(balancer),
-    reportsBackends: software === 'haproxy',
+    reportsBackends: software !== 'nginx',
     ...planBackends(index, id, master, linkUnit),
   };
 }
@@ -258,5 +261,5 @@ function planBackends(
 /** Open-source NGINX has only passive checks: an open port is enough, whatever is configured. */
 function checksOf(balancer: LoadBalancer): BalancerPlan['checks'] {
   if (hasFault(balancer, 'masters-unchecked')) return 'nothing';
-  return balancer.software === 'haproxy' && balancer.healthCheck === 'readyz' ? 'readyz' : 'port';
+  return balancer.software !== 'nginx' && balancer.healthCheck === 'readyz' ? 'readyz' : 'port';
 }

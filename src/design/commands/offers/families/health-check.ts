@@ -1,4 +1,5 @@
 import type { TopologyIndex } from '../../../graph/topology-index.ts';
+import { hasProxy } from '../../../model/load-balancer-settings.ts';
 import { message, type Localized } from '../../../model/message.ts';
 import { mostTouched, type Offer } from '../offer.ts';
 
@@ -9,7 +10,7 @@ const text: Localized = {
 /** Replaces NGINX's passive check or a TCP check with one that also detects etcd failures. */
 export function* healthCheck(index: TopologyIndex): Iterable<Offer> {
   const blind = index.loadBalancers.filter(
-    ({ software, healthCheck: check }) => software !== 'haproxy' || check !== 'readyz',
+    (each) => hasProxy(each) && (each.software === 'nginx' || each.healthCheck !== 'readyz'),
   );
   if (blind.length > mostTouched) return;
   yield {

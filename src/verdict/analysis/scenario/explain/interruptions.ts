@@ -36,6 +36,7 @@ const texts = localizedTexts({
     'HAProxy ({balancers}) removes {masters} after {fall} {fall|check|checks} without a response, {interval} s and then {fast} s apart, with a timeout of {connect} s each. New connections there hang until then',
   passive:
     'NGINX ({balancers}) has no active checks. A new connection to {masters} waits up to {connect} s, then tries the next. After {fails} {fails|failure|failures} in {pause} s, NGINX skips that master for {pause} s at a time',
+  lvs: 'LVS ({balancers}) removes {masters} after {fall} failed {fall|check|checks}, {interval} s apart. New connections there fail until then',
   killed:
     'If keepalived on {from} was killed, it did not release {endpoint}. Both hosts hold the VIP until keepalived runs again. The exported files restart it after {restart} s',
   controllers:
@@ -161,7 +162,7 @@ function backendLosses(before: Situation, now: Situation, side: SideState): Inte
     const balancer = now.index.components.get(id);
     if (balancer?.kind !== 'load-balancer') continue;
     const pace = haproxyPace(balancer);
-    for (const notice of ['refused', 'silent', 'passive'] as const) {
+    for (const notice of ['refused', 'silent', 'passive', 'lvs'] as const) {
       const masters = lostBackends(before, now, balancer, notice);
       if (masters.length === 0) continue;
       const paceKey = notice === 'passive' ? '' : JSON.stringify(pace);
@@ -210,6 +211,10 @@ function noticeOf(
   master: string,
   isThere: boolean,
 ): FailureDetection | undefined {
+  // The VIP moves instead.
+  if (balancer.software === 'none') return undefined;
+  if (balancer.software === 'lvs')
+    return isThere && now.answersCheck(balancer, master) ? undefined : 'lvs';
   if (!isThere) return balancer.software === 'haproxy' ? 'silent' : 'passive';
   if (balancer.software !== 'haproxy') return undefined;
   return now.answersCheck(balancer, master) ? undefined : 'refused';

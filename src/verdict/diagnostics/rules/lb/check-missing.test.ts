@@ -25,5 +25,17 @@ ruleTester(rule, {
       fixed: ({ endpoints: [endpoint] }) =>
         expect(endpoint).toMatchObject({ check: 'load-balancer' }),
     },
+    {
+      name: 'keepalived alone on the masters',
+      topology: topology()
+        .stacked(3)
+        .loadBalancersOnMasters(6443)
+        .vip('10.0.0.100', { check: 'none' })
+        .with(({ components }) => {
+          for (const each of components) if (each.kind === 'load-balancer') each.software = 'none';
+        }),
+      findings: [{ messageId: 'direct', severity: 'error', targets: ['vip'] }],
+      fix: 'safe',
+    },
   ],
 });

@@ -10,13 +10,21 @@ export const rule = ruleOnVip({
   says: {
     missing:
       'keepalived has no working health check for “{endpoint}”. If the load balancer on the VIP holder fails, the VIP stays there and every connection is refused.',
+    direct:
+      'keepalived has no working health check for “{endpoint}”. If kube-apiserver on the VIP holder fails, the VIP stays there and every connection is refused.',
   },
   why: 'VRRP detects a failed host or keepalived, but not a failed HAProxy or NGINX. Without a check, a failed load balancer keeps the VIP.',
-  remedy: 'Make keepalived check the load balancer on its own host.',
+  remedy:
+    'Make keepalived check the load balancer on its own host. Without a load balancer, check kube-apiserver there.',
   references: [references.kubeadmConsiderations, references.keepalivedConf],
   // The only imported host probably has a partner.
   wrong: ({ settings, members }, { index }) =>
     settings.check === 'none' &&
-    (members.length > 1 || isUnknown(index.topology, 'load-balancers')),
-  fix: checkLoadBalancer,
+    (members.length > 1 || isUnknown(index.topology, 'load-balancers')) && {
+      says: members.every(({ software }) => software === 'none') ? 'direct' : 'missing',
+    },
+  fix: (_vip, _context, { messageId }) =>
+    messageId === 'direct'
+      ? { safe: 'Check the local API server', patch: { check: 'backends' } }
+      : checkLoadBalancer,
 });

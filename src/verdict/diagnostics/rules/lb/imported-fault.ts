@@ -11,12 +11,18 @@ export const rule = ruleOnFaults({
   why: 'An import found this in the files of the running cluster. Exported files do not have the problem, but the hosts do until you change them.',
   remedy:
     'Correct the file on the hosts, or install the exported one. Then mark the problem as corrected, or import the files again.',
-  apiWorks: { 'instance-twice': 'keepalived runs the first instance.' },
+  apiWorks: {
+    'instance-twice': 'keepalived runs the first instance.',
+    'nat-between-masters': 'The API server of the VIP holder answers.',
+    'started-by-api': 'keepalived keeps running while one master does.',
+  },
   references: [
     references.keepalivedConf,
     'HAProxy, Configuration Manual, "check" and "check-ssl"',
     'Measured: keepalived 2.2.7, two hosts with different passwords, and with a notify_backup that stops HAProxy',
     'Measured: HAProxy 2.6.12 and kube-apiserver 1.34, with “ssl” on a server and with HTTP/1.1 without Host',
+    'LVS-HOWTO, "LVS-NAT": replies must return through the director',
+    'kube-keepalived-vip issue 90: a DaemonSet holds the VIP of the API',
     'kube-vip issues 454 and 745, kubekey issue 1702: IPVS of kube-vip and kube-proxy',
   ],
   wrong: importedFaults,

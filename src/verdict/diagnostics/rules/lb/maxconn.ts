@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { loadBalancerSettings } from '../../../../design/model/load-balancer-settings.ts';
+import { loadBalancerSettings, hasProxy } from '../../../../design/model/load-balancer-settings.ts';
 import { filesFor } from '../../support/connections.ts';
 import { nodeCount } from '../../support/node-count.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
@@ -34,7 +34,10 @@ export const rule = ruleOnLoadBalancer({
   wrong: (loadBalancer, { index }) => {
     const { maxConnections: connections } = loadBalancerSettings(loadBalancer);
     const needed = neededBy(index);
-    return connections < needed && { data: { connections, nodes: nodeCount(index), needed } };
+    return (
+      hasProxy(loadBalancer) &&
+      connections < needed && { data: { connections, nodes: nodeCount(index), needed } }
+    );
   },
   fix: (loadBalancer, { index }) => {
     const maxConnections = Math.ceil(neededBy(index) / ROUND) * ROUND;

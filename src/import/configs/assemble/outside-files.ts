@@ -1,0 +1,90 @@
+import { hasProxy, loadBalancerSettings } from '../../../design/model/load-balancer-settings.ts';
+import type { FailureDomain, Topology } from '../../../design/model/topology.ts';
+import type { UnknownFact } from '../../../design/model/unknown.ts';
+import { filesFor } from '../../../verdict/diagnostics/support/connections.ts';
+import type { Evidence } from './evidence.ts';
+
+// Facts about load balancers for which a default of the design would give a false verdict.
+
+interface Settled {
+  readonly topology: Topology;
+  readonly unknown: readonly UnknownFact[];
+}
+
+/** Without zones, a cloud load balancer runs in all of them, which a file must have said. */
+export function withBalancerZones(
+  { cloudBalancers: [fact] }: Evidence,
+  topology: Topology,
+): Settled {
+  const balancer = topology.endpoints.find(({ kind }) => kind === 'cloud-lb');
+  if (fact === undefined || balancer === undefined) return { topology, unknown: [] };
+  const drawn = topology.failureDomains.filter(({ kind }) => kind === 'zone');
+  const element = balancer.id;
+  const unknown: UnknownFact[] = [
+    ...(fact.settings.port === undefined ? [{ fact: 'settings' as const, element }] : []),
+    ...(fact.zones === undefined && drawn.length > 1
+      ? [{ fact: 'balancer-zones' as const, element }]
+      : []),
+  ];
+  const names = fact.zones ?? [];
+  const isEverywhere = drawn.every(({ name }) => names.includes(name));
+  if (names.length === 0 || isEverywhere) return { topology, unknown };
+  const added = names
+    .filter((name) => drawn.every((zone) => zone.name !== name))
+    .map((name, at): FailureDomain => ({
+      id: `zone-${drawn.length + at + 1}`,
+      kind: 'zone',
+      name,
+    }));
+  const zones = [...drawn, ...added].flatMap(({ id, name }) => (names.includes(name) ? id : []));
+  return {
+    topology: {
+      ...topology,
+      failureDomains: [...topology.failureDomains, ...added],
+      endpoints: topology.endpoints.map((each) => (each === balancer ? { ...each, zones } : each)),
+    },
+    unknown,
+  };
+}
+
+/**
+ * The open file limit is in the unit of a load balancer, not in its config. If Quorate's default is too
+ * low for the connections, the design assumes one that is enough.
+ */
+export function withFileLimits(topology: Topology): Settled {
+  const unknown: UnknownFact[] = [];
+  const components = topology.components.map((each) => {
+    if (each.kind !== 'load-balancer' || !hasProxy(each) || each.fileLimit !== undefined)
+      return each;
+    const { maxConnections, fileLimit: usual } = loadBalancerSettings(each);
+    const fileLimit = filesFor(each, maxConnections);
+    if (fileLimit <= usual) return each;
+    unknown.push({ fact: 'file-limit', element: each.id });
+    return { ...each, fileLimit };
+  });
+  return { topology: { ...topology, components }, unknown };
+}
+
+/**
+ * A load balancer on the VIP can share its port with an API server on the address of the host. The
+ * design has no property for that address, so a waiver records it.
+ */
+export function withOwnBinds({ clusters }: Evidence, topology: Topology): Topology {
+  if (!clusters.some(({ bindsOwnAddress }) => bindsOwnAddress)) return topology;
+  const { components, cluster, checks } = topology;
+  const waivers = components
+    .filter(
+      (each) =>
+        each.kind === 'load-balancer' &&
+        each.bindTo === 'vip' &&
+        each.port === cluster.apiServerPort &&
+        components.some(({ kind, host }) => kind === 'control-plane' && host === each.host),
+    )
+    .map(({ id }) => ({
+      rule: 'lb/port-clash',
+      element: id,
+      severity: 'off' as const,
+      reason: 'kube-apiserver listens only on the address of its host (bind-address).',
+    }));
+  return { ...topology, checks: { ...checks, waivers: [...checks.waivers, ...waivers] } };
+}

@@ -1,0 +1,239 @@
+import { describe, expect, it } from 'vitest';
+import { completeDesign } from '../../../bundle/complete-design.ts';
+import { assumedValues } from '../../../change/assumed-values.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { renderMessage } from '../../../design/model/message.ts';
+import { haproxyFile, imported, keepalivedFile } from '../../../testing/imported.ts';
+import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
+import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
+
+const three = [1, 2, 3];
+const onEach = (path: string, text: (n: number) => string): Record<string, string> =>
+  Object.fromEntries(three.map((n) => [`m${n}/${path}`, text(n)]));
+const masters = `name,ip,role\n${three.map((n) => `m${n},10.0.0.1${n},master\n`).join('')}`;
+const kubeadm = (version = '1.35.1'): string => `apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+kubernetesVersion: v${version}
+controlPlaneEndpoint: 10.0.0.100:6443
+`;
+const unchecked = (n: number): string =>
+  keepalivedFile({ priority: `${110 - n}` }).replace(/track_script \{[^}]*\}/, '');
+
+async function judged(files: Readonly<Record<string, string>>) {
+  const found = await imported(files);
+  const index = indexTopology(found.topology);
+  const verdict = renderMessage(sayVerdict(index).sentence, 'en');
+  return { ...found, index, verdict, software: index.loadBalancers.map((each) => each.software) };
+}
+
+const unit = (flags: string): string => `[Service]
+ExecStart=/usr/local/bin/kube-apiserver --etcd-servers=https://127.0.0.1:2379 ${flags}
+`;
+const units = (flags: (n: number) => string): Record<string, string> =>
+  onEach('etc/systemd/system/kube-apiserver.service', (n) =>
+    unit(`--advertise-address=10.0.0.1${n} ${flags(n)}`),
+  );
+
+describe('the flags of one host', () => {
+  it('are no settings of the cluster if they hold its own address', async () => {
+    const { alarms, topology } = await judged(units((n) => `--bind-address=10.0.0.1${n}`));
+    expect(topology.cluster.apiServerOptions).toEqual([]);
+    expect(topology.cluster.installer).toBe('manual');
+    expect(alarms).not.toContain('control-plane/bind-address');
+  });
+
+  it('are an error if all masters bind the address of the first', async () => {
+    const { alarms } = await judged(units(() => '--bind-address=10.0.0.11'));
+    expect(alarms).toContain('control-plane/bind-address');
+  });
+
+  it('are named if the masters differ', async () => {
+    const { topology } = await judged(
+      units((n) => `--profiling=false --max-requests-inflight=${n}00`),
+    );
+    expect(topology.cluster.apiServerOptions).toEqual([{ name: 'profiling', value: 'false' }]);
+    expect(topology.checks.leftOut).toMatchObject([
+      { kind: 'flag', about: '--max-requests-inflight' },
+    ]);
+  });
+
+  it('leave the port of the VIP to a load balancer', async () => {
+    const files = (bind: (n: number) => string) => ({
+      ...units(bind),
+      ...onEach('haproxy.cfg', () => haproxyFile({ bind: '10.0.0.100:6443 transparent' })),
+      ...onEach('keepalived.conf', (n) => keepalivedFile({ priority: `${110 - n}` })),
+    });
+    const own = await judged(files((n) => `--bind-address=10.0.0.1${n}`));
+    expect(own.alarms).not.toContain('lb/port-clash');
+    expect(own.verdict).toMatch(/^Survives/);
+    const all = await judged(files(() => ''));
+    expect(all.verdict).toContain('HAProxy on m1, m2, m3 does not work');
+  });
+});
+
+it('takes no host for a master on which kubeadm set up only etcd', async () => {
+  const member = (n: number): string => `apiVersion: kubeadm.k8s.io/v1beta3
+kind: InitConfiguration
+localAPIEndpoint:
+  advertiseAddress: 10.0.0.3${n}
+---
+apiVersion: kubeadm.k8s.io/v1beta3
+kind: ClusterConfiguration
+etcd:
+  local:
+    extraArgs:
+      initial-cluster: ${three.map((each) => `m${each}=https://10.0.0.3${each}:2380`).join()}
+`;
+  const { masters: found, members } = await imported(onEach('kubeadmcfg.yaml', member));
+  expect([found.length, members.length]).toEqual([0, 3]);
+});
+
+describe('HAProxy', () => {
+  it.each(['frontend api *:8443\n', 'frontend api :8443 # old\n'])('reads %j', async (head) => {
+    const text = haproxyFile().replace(/^frontend api\n.*\n/, head);
+    const { index, unknown } = await judged({ 'haproxy.cfg': text });
+    expect(index.loadBalancers[0]?.port).toBe(8443);
+    expect(unknown).not.toContain('port');
+  });
+
+  it('has an unknown port without “bind”, and no conflict on a master', async () => {
+    const text = haproxyFile().replace(/ +bind.*\n/, '');
+    const { unknown, alarms } = await judged({
+      ...onEach('haproxy.cfg', () => text),
+      'kubeadm.yaml': kubeadm(),
+    });
+    expect(unknown).toContain('port');
+    expect(alarms).not.toContain('lb/port-clash');
+  });
+
+  it('is not blamed for an open file limit that no file has', async () => {
+    const text = (more: string): string => `global\n  maxconn 50000\n${more}${haproxyFile()}`;
+    const open = await judged({ 'haproxy.cfg': text('') });
+    expect(open.alarms).toEqual([]);
+    expect(open.unknown).toContain('file-limit');
+    const low = await judged({ 'haproxy.cfg': text('  ulimit-n 4096\n') });
+    expect(low.alarms).toContain('lb/fd-limit');
+  });
+});
+
+describe('LVS', () => {
+  const real = (n: number): string =>
+    `  real_server 10.0.0.1${n} 6443 {\n    SSL_GET {\n      url {\n        path /healthz\n      }\n    }\n  }\n`;
+  const lvs = (kind: string) => ({
+    'hosts.csv': masters,
+    'kubeadm.yaml': kubeadm(),
+    ...onEach(
+      'keepalived.conf',
+      (n) =>
+        `${unchecked(n)}virtual_server 10.0.0.100 6443 {\n  delay_loop 6\n  lb_kind ${kind}\n${three.map(real).join('')}}\n`,
+    ),
+  });
+
+  it('binds no port, and depends on settings of the hosts', async () => {
+    const { software, alarms, verdict } = await judged(lvs('DR'));
+    expect(software).toEqual(['lvs', 'lvs', 'lvs']);
+    expect(alarms).toEqual([]);
+    expect(verdict).toBe(
+      'Survives any one host, if the unknown settings of m1, m2, m3 are correct',
+    );
+  });
+
+  it('reaches only its own master by NAT', async () => {
+    const { alarms, verdict } = await judged(lvs('NAT'));
+    expect(alarms).toEqual(three.map(() => 'nat-between-masters'));
+    expect(verdict).toBe('Fails if kube-apiserver on m1 stops');
+  });
+
+  it('is replaced in the bundle, which says so', async () => {
+    const { index, chosen } = completeDesign((await judged(lvs('NAT'))).topology);
+    expect(chosen.map((each) => renderMessage(each, 'en'))).toContain(
+      'keepalived runs without a proxy on m1, m2, m3. The files add HAProxy there, on port 8443.',
+    );
+    expect(sayVerdict(index).state).toBe('survives');
+  });
+});
+
+describe('keepalived alone on the masters', () => {
+  const direct = (text: (n: number) => string) =>
+    judged({ 'hosts.csv': masters, 'kubeadm.yaml': kubeadm(), ...onEach('keepalived.conf', text) });
+  const checked = (script: string) => (n: number) =>
+    keepalivedFile({ priority: `${110 - n}`, script: `"${script}"` });
+
+  it('keeps the VIP on a failed API server without a check', async () => {
+    const { software, endpoints, alarms, verdict } = await direct(unchecked);
+    expect([software[0], endpoints]).toEqual(['none', ['vip 10.0.0.100']]);
+    expect(alarms).toEqual(['lb/check-missing']);
+    expect(verdict).toBe('Fails if kube-apiserver on m1 stops');
+  });
+
+  it('survives with a check of /readyz', async () => {
+    const { alarms, verdict } = await direct(checked('curl -fk https://127.0.0.1:6443/readyz'));
+    expect([alarms, verdict]).toEqual([[], 'Survives any one host']);
+  });
+
+  it('misses a lost etcd member with a check of the process', async () => {
+    const { verdict } = await direct(checked('pidof kube-apiserver'));
+    expect(verdict).toBe('Fails if etcd on m1 stops');
+  });
+
+  it('gets a working HAProxy in the bundle, and no plan', async () => {
+    const { topology } = await direct(unchecked);
+    const { index } = completeDesign(topology);
+    expect(runDiagnostics(index).filter(({ severity }) => severity === 'error')).toEqual([]);
+    const [said] = assumedValues(topology, topology, []);
+    expect(renderMessage(said!, 'en')).toContain('commands only for HAProxy and NGINX');
+  });
+
+  const daemonSet = `apiVersion: apps/v1
+kind: DaemonSet
+spec:
+  template:
+    spec:
+      nodeSelector:
+        node-role.kubernetes.io/control-plane: ""
+      containers:
+      - image: osixia/keepalived:2.0.20
+        env:
+        - {name: KEEPALIVED_VIRTUAL_IPS, value: 10.0.0.100}
+`;
+  it.each([
+    ['1.31.4', true],
+    ['1.35.1', false],
+  ])('runs on all masters as a DaemonSet, with Kubernetes %s', async (version, needsVip) => {
+    const files = { 'hosts.csv': masters, 'kubeadm.yaml': kubeadm(version), 'ds.yaml': daemonSet };
+    const { topology, balancers, alarms } = await judged(files);
+    expect([topology.hosts.length, balancers.length]).toEqual([3, 3]);
+    expect(alarms.includes('started-by-api')).toBe(needsVip);
+  });
+});
+
+describe('a load balancer in Terraform', () => {
+  const aws = (subnets: string) =>
+    judged({
+      'main.tf': `resource "aws_subnet" "k8s" {
+  count             = 4
+  availability_zone = ["a", "b", "c", "d"][count.index]
+}
+resource "aws_instance" "master" {
+  count     = 3
+  subnet_id = aws_subnet.k8s[count.index].id
+}
+resource "aws_lb" "api" {
+  subnets = ${subnets}
+}
+resource "aws_lb_listener" "api" {
+  load_balancer_arn = aws_lb.api.arn
+  port              = 6443
+}
+`,
+    });
+
+  it.each([
+    ['[aws_subnet.k8s[0].id]', /^Fails if master-1 is lost/],
+    ['[aws_subnet.k8s[3].id]', /^No request reaches/],
+    ['aws_subnet.k8s[*].id', /^Survives any one host or zone, if etcd runs on the masters$/],
+    ['var.subnets', /^Survives .* “api” runs in the zones of all masters$/],
+  ])('is in the zones of %s', async (subnets, verdict) => {
+    expect((await aws(subnets)).verdict).toMatch(verdict);
+  });
+});

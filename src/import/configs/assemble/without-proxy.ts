@@ -1,0 +1,71 @@
+import type { Fault } from '../../../design/model/faults.ts';
+import { localModeOffByDefault } from '../../../design/model/releases/kubernetes.ts';
+import type { LoadBalancer } from '../../../design/model/topology.ts';
+import type { Fact, ProxyFact, VirtualAddressFact } from '../facts.ts';
+import { asksReadiness } from '../load-balancer/api-server.ts';
+import { Evidence } from './evidence.ts';
+import { placeText, type KnownHost } from './known-hosts.ts';
+
+// keepalived without HAProxy or NGINX: alone on the masters, or with LVS.
+
+/** The hosts of a DaemonSet are the masters, which other files name. */
+export function withDaemonSets(facts: readonly Fact[]): readonly Fact[] {
+  const isDaemonSet = (fact: Fact): fact is VirtualAddressFact =>
+    fact.kind === 'virtual-address' && fact.isDaemonSet === true;
+  if (!facts.some(isDaemonSet)) return facts;
+  const peers = [...new Evidence(facts).masters].flatMap(({ names, addresses }) =>
+    names.length + addresses.length === 0 ? [] : { names, addresses },
+  );
+  return facts.map((fact) => (isDaemonSet(fact) ? { ...fact, peers } : fact));
+}
+
+/** Until kubeadm points a master's kubelet to its own API server, that kubelet needs the VIP. */
+export function startedByApi(
+  { clusters }: Evidence,
+  facts: readonly VirtualAddressFact[],
+  address: string,
+): Fault<'started-by-api'>[] {
+  const set = facts.find(({ isDaemonSet }) => isDaemonSet);
+  const isEndpoint = clusters.some(
+    (each) => (each.endpointAddress ?? each.settings.endpoint) === address,
+  );
+  const isLocal = clusters.some(
+    ({ settings: { featureGates, kubernetesVersion } }) =>
+      featureGates?.['ControlPlaneKubeletLocalMode'] ??
+      Number(kubernetesVersion?.split('.')[1]) > localModeOffByDefault.last,
+  );
+  return set === undefined || !isEndpoint || isLocal
+    ? []
+    : [{ kind: 'started-by-api', place: placeText(set.at), about: address }];
+}
+
+/** The settings of a master that serves its VIP directly. Undefined for other hosts. */
+export function directSettings(
+  evidence: Evidence,
+  machine: KnownHost,
+): Partial<LoadBalancer> | undefined {
+  const vip = evidence.virtualAddresses.find(
+    (fact) =>
+      evidence.isWithoutProxy(fact) &&
+      [fact.machine ?? [], fact.peers].flat().some((each) => evidence.machineOf(each) === machine),
+  );
+  if (vip === undefined) return undefined;
+  const { command } = vip;
+  const scripts = evidence.scripts.map(({ text }) => text);
+  const isSeen = command !== undefined && (scripts.length > 0 || !command.includes('.sh'));
+  const isShallow = isSeen && ![command, ...scripts].some(asksReadiness);
+  const healthCheck = isShallow ? 'tcp' : 'readyz';
+  return { software: 'none', port: evidence.apiServerPort, healthCheck };
+}
+
+/** Replies to NAT must return through the host of LVS, but one master is not the router of another. */
+export function natBetweenMasters(
+  evidence: Evidence,
+  machine: KnownHost,
+  { at, usesNat, backends }: ProxyFact,
+): Fault<'nat-between-masters'>[] {
+  const hosts = backends.map((each) => evidence.machineOf(each.machine));
+  return usesNat === true && hosts.includes(machine) && hosts.length > 1
+    ? [{ kind: 'nat-between-masters', place: placeText(at) }]
+    : [];
+}

@@ -1,0 +1,75 @@
+import { localizedTexts } from '../../../design/model/message.ts';
+import type { HostReference, ProxyAnswers, ProxyFact } from '../facts.ts';
+import { readPort } from '../kubernetes/kubernetes-values.ts';
+import { clueOf } from '../text/address-port.ts';
+import type { FileNotes } from '../text/notes.ts';
+import { hasPlaceholder } from '../text/placeholder.ts';
+import { leadsToApiServers, asksReadiness } from './api-server.ts';
+import { allOf, lastOf, statementNumber, valueOf, type Statement } from './statements.ts';
+
+const texts = localizedTexts({
+  algorithm: 'keepalived has no lb_algo “{name}” and ignores it.',
+  lvs: 'keepalived itself balances the connections here (LVS). No file shows the routes and ARP settings that LVS needs on the masters.',
+});
+
+/** From the Linux kernel's IPVS. */
+const schedulers = /^(?:w?rr|w?lc|lblcr?|[ds]h|sed|nq|fo|ovf|mh|twos)$/;
+
+/** The first `virtual_server` of a keepalived.conf that forwards to API servers. */
+export function apiServerIn(root: readonly Statement[]): Statement | undefined {
+  return allOf(root, 'virtual_server').find(({ block }) =>
+    leadsToApiServers(
+      allOf(block, 'real_server').map(({ words }) => readPort(words[2])),
+      [],
+    ),
+  );
+}
+
+/** LVS, which keepalived sets up in the kernel. */
+export function virtualServer(
+  root: readonly Statement[],
+  machine: HostReference,
+  notes: FileNotes,
+  file: string,
+): ProxyFact[] {
+  const server = apiServerIn(root);
+  if (server === undefined) return [];
+  const { block, words, line } = server;
+  notes.add(line, texts.lvs);
+  const algorithm = lastOf(block, 'lb_algo') ?? lastOf(block, 'lvs_sched');
+  const name = algorithm?.words[1] ?? '';
+  if (algorithm !== undefined && !schedulers.test(name) && !hasPlaceholder(name)) {
+    notes.add(algorithm.line, texts.algorithm, { name });
+  }
+  const real = allOf(block, 'real_server');
+  const method = valueOf(block, 'lb_kind') ?? valueOf(block, 'lvs_method') ?? 'NAT';
+  const checks = real.map((each) => each.block?.find(isCheck));
+  const [check] = checks;
+  const unchecked = real.filter((_, at) => checks[at] === undefined);
+  const path = valueOf(lastOf(check?.block, 'url')?.block, 'path') ?? '';
+  const retries = statementNumber(check?.block, 'retry') ?? statementNumber(block, 'retry') ?? 1;
+  const settings: ProxyAnswers = {
+    software: 'lvs',
+    port: readPort(words[2]),
+    mode: 'tcp',
+    healthCheck: check?.words[0] === 'SSL_GET' && asksReadiness(path) ? 'readyz' : 'tcp',
+    checkInterval: statementNumber(block, 'delay_loop') ?? 60,
+    checkFall: retries + 1,
+    faults: unchecked.slice(0, 1).map((first) => {
+      const about = unchecked.map((each) => each.words[1]).join(', ');
+      return notes.fault('masters-unchecked', first.line, about);
+    }),
+  };
+  const backends = real.map((each) => ({
+    at: { file, line: each.line },
+    machine: clueOf(each.words[1] ?? ''),
+    port: readPort(each.words[2]),
+    standby: false,
+  }));
+  const nat = method === 'NAT' && { usesNat: true as const };
+  return [{ kind: 'proxy', at: { file, line }, machine, boundTo: [], settings, backends, ...nat }];
+}
+
+function isCheck({ words: [keyword = ''] }: Statement): boolean {
+  return /_(?:GET|CHECK)$/.test(keyword);
+}

@@ -1,0 +1,33 @@
+import { nameOf } from '../../design/graph/name-of.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { listedUnknown, type UnknownFact } from '../../design/model/unknown.ts';
+import { forget } from './as-found.ts';
+import { answers, type Definition } from './definition.ts';
+
+// Questions about settings that an imported file has, but whose values it does not show.
+
+/** One question for all elements, because they mostly share one template. */
+export function settingsQuestion(index: TopologyIndex): Definition {
+  const alike = listedUnknown(index.topology).filter(({ fact }) => fact === 'settings');
+  return {
+    question: { en: 'Are the unknown settings of {names} correct?' },
+    condition: { en: 'the unknown settings of {names} are correct' },
+    data: { names: alike.map(({ element = '' }) => nameOf(index, element)) },
+    yes: [
+      answers.theyAre,
+      (draft) => {
+        for (const fact of alike) draft.run(forget(draft.index, fact));
+      },
+    ],
+  };
+}
+
+/** The other answer is a list of zones, which the form of the load balancer takes. */
+export function balancerZonesQuestion(index: TopologyIndex, unknown: UnknownFact): Definition {
+  return {
+    question: { en: 'Does “{name}” run in the zones of all masters?' },
+    condition: { en: '“{name}” runs in the zones of all masters' },
+    data: { name: nameOf(index, unknown.element ?? '') },
+    yes: [answers.itDoes, (draft) => draft.run(forget(index, unknown))],
+  };
+}
