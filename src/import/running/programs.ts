@@ -101,7 +101,7 @@ export async function hostProgramsIn(
 }
 
 function proxy(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming): HostProgram {
-  const backends = fact.backends.map(({ machine, port, standby }): Entry => {
+  const backends = fact.backends.map(({ machine, port = '?', standby }): Entry => {
     const host = nameOf(machine);
     const shown = message(standby ? texts.standby : texts.port, { port });
     const raw = standby ? `${port} standby` : String(port);
@@ -109,7 +109,7 @@ function proxy(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming): HostPr
   });
   return {
     kind: isOnNode(fact) ? 'node-proxy' : 'load-balancer',
-    name: fact.isStandIn ? 'keepalived' : (fact.settings.software ?? 'haproxy'),
+    name: fact.settings.software === 'lvs' ? 'keepalived' : (fact.settings.software ?? 'haproxy'),
     key: '',
     source,
     values: new Map([
