@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { sayIncomplete, leftOutLines } from '../../design/model/left-out.ts';
+import { leftOutLines } from '../../design/model/left-out.ts';
 import { importConfigs } from '../../import/configs/read-configs.ts';
 import type { ImportCandidate } from '../../import/import-candidate.ts';
 import { withKeptNotes } from '../../import/kept-notes.ts';
@@ -53,9 +53,7 @@ export async function readSource(
   const { result } = candidates[0]!;
   if (!result.ok) throw new CliError(`${path}: ${tell(result.failure.message)}`);
   const { design } = result;
-  const incomplete = sayIncomplete(design.topology);
-  const leftOut = leftOutLines(design.topology.checks.leftOut ?? []).map(({ whole }) => whole);
-  notes.unshift(...(incomplete === undefined ? [] : [incomplete, ...leftOut]).map(tell));
+  notes.unshift(...leftOutLines(design.topology.checks.leftOut).map(({ whole }) => tell(whole)));
   notes.push(...design.notes.map(tell));
   if (candidates.length > 1) notes.push(say(texts.first, { file: path, count: candidates.length }));
   const guessed = design.elements

@@ -15,14 +15,32 @@ import type { Command } from './command.ts';
  */
 export function withoutSettled(before: Topology, after: Topology, command: Command): Topology {
   // A saved version has its own list.
-  if (after.checks.unknown === undefined || command.type === 'restore-version') return after;
+  if (command.type === 'restore-version') return after;
+  const listed = withoutEntered(after);
+  if (after.checks.unknown === undefined) return listed;
   return keep(
-    after,
+    listed,
     (each) =>
       (each.element === undefined || exists(after, each.element)) &&
       !isSaidSince(before, after, each) &&
       !confirms(command, after, each),
   );
+}
+
+/** An address or a host that an import left out is no longer missing once somebody enters it. */
+function withoutEntered(topology: Topology): Topology {
+  const { leftOut, ...checks } = topology.checks;
+  if (leftOut === undefined) return topology;
+  const entered = new Set<unknown>([
+    ...topology.hosts.flatMap(({ name, addresses }) => [name.toLowerCase(), ...addresses]),
+    ...topology.endpoints.flatMap((each) => ('address' in each ? [each.address] : [])),
+  ]);
+  const left = leftOut.filter(
+    ({ kind, about = '' }) =>
+      !['address', 'host', 'unmatched'].includes(kind) || !entered.has(about.toLowerCase()),
+  );
+  if (left.length === leftOut.length) return topology;
+  return { ...topology, checks: left.length === 0 ? checks : { ...checks, leftOut: left } };
 }
 
 function keep(topology: Topology, stays: (fact: UnknownFact) => boolean): Topology {

@@ -29,7 +29,7 @@ const texts = localizedTexts({
   other: 'A part of the file was not used.',
   placed: '{places}: {note}',
   incomplete:
-    'Incomplete: {count} {count|part|parts} of the imported files {count|is|are} not in this design.',
+    'Incomplete: {count} {count|part|parts} of the imported files {count|is|are} not in this design',
 });
 
 export type LeftOutKind = keyof typeof leftOutTexts;
@@ -46,9 +46,9 @@ export interface LeftOut {
 /** An entry as it is stored. Newer versions of Quorate may store other kinds. */
 export type StoredLeftOut = NonNullable<Topology['checks']['leftOut']>[number];
 
-/** The first line of an incomplete result. Undefined if nothing was left out. */
-export function sayIncomplete({ checks }: Topology): Message | undefined {
-  const count = leftOutLines(checks.leftOut ?? []).length;
+/** The first line of an incomplete result, without a full stop. Undefined if nothing was left out. */
+export function sayIncomplete(all: readonly StoredLeftOut[] = []): Message | undefined {
+  const count = leftOutLines(all).length;
   return count === 0 ? undefined : message(texts.incomplete, { count });
 }
 
@@ -63,7 +63,7 @@ export interface LeftOutLine {
 
 const mostNamed = 6;
 
-export function leftOutLines(all: readonly StoredLeftOut[]): readonly LeftOutLine[] {
+export function leftOutLines(all: readonly StoredLeftOut[] = []): readonly LeftOutLine[] {
   const groups = new Map<string, StoredLeftOut[]>();
   for (const entry of all) {
     const file = entry.about === undefined ? '' : entry.place.replace(/:\d{1,9}$/, '');

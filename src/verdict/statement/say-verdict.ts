@@ -1,3 +1,4 @@
+import { sayIncomplete } from '../../design/model/left-out.ts';
 import { guessedFacts, isLikelyGood } from '../unknown/questions.ts';
 import { missingLayer } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -35,9 +36,11 @@ const texts = localizedTexts({
  */
 export const sayVerdict = oncePerPart((index: TopologyIndex): SaidVerdict => {
   const layer = missingLayer(index);
+  const incomplete = sayIncomplete(index.topology.checks.leftOut);
   if (layer !== undefined)
     return {
       ...nothing,
+      incomplete,
       state: 'sketch',
       likely: 'sketch',
       sentence: message(texts[layer]),
@@ -48,6 +51,7 @@ export const sayVerdict = oncePerPart((index: TopologyIndex): SaidVerdict => {
   const said = likely.state === 'survives' ? saySurvival(cases, likely) : sayLoss(cases, likely);
   return {
     ...said,
+    incomplete,
     signs: apiLikelyWorks(said) ? survivalSigns(index, ifGood(index, cases.hopes), said) : [],
   };
 });

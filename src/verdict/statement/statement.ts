@@ -22,6 +22,8 @@ export interface SaidVerdict {
   readonly otherwise: Message | undefined;
   /** What else is worth knowing, such as what a design that fails survives nevertheless. */
   readonly notes: readonly Message[];
+  /** That the design lacks parts of its imported files. It changes nothing else here. */
+  readonly incomplete?: Message | undefined;
   /** The unknown facts that would change the verdict. Ask for the first one first. */
   readonly facts: readonly UnknownFact[];
   /** The elements whose loss the sentence calls fatal. */
@@ -52,8 +54,8 @@ export function asSentences(parts: readonly (Message | undefined)[]): Message {
 }
 
 /** All that a statement says. */
-export function wholeStatement({ sentence, otherwise, notes }: SaidVerdict): Message {
-  return asSentences([sentence, otherwise, ...notes]);
+export function wholeStatement({ incomplete, sentence, otherwise, notes }: SaidVerdict): Message {
+  return asSentences([incomplete, sentence, otherwise, ...notes]);
 }
 
 /** Whether the API most likely works without a failure, so that it has a downtime. */

@@ -18,6 +18,8 @@ import { showReading } from './show-reading.ts';
 import { texts } from './texts.ts';
 
 export interface ImportPanelProps {
+  /** The parts of the files that are not in the design. */
+  readonly leftOut: ReactNode;
   /** What no file says, with the answers. Null if nothing is open. */
   readonly questions: ReactNode;
   /** Lets the user choose more files, and reads them together with these. */
@@ -25,7 +27,7 @@ export interface ImportPanelProps {
 }
 
 /** After an import: what no file says, what was assumed, and what the files say. */
-export function ImportPanel({ questions, onAdd }: ImportPanelProps): ReactNode {
+export function ImportPanel({ leftOut, questions, onAdd }: ImportPanelProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const workspace = useWorkspace();
@@ -37,7 +39,7 @@ export function ImportPanel({ questions, onAdd }: ImportPanelProps): ReactNode {
   const open = useOpenDisagreements(design?.disagreements);
   useClosingAfterLastAnswer(
     unedited === undefined || imported?.confirmed !== undefined,
-    open.length,
+    open.length + (topology.checks.leftOut ?? []).length,
   );
   if (imported === null || reading === undefined || design === undefined) return null;
   const { result } = reading.candidate;
@@ -57,6 +59,7 @@ export function ImportPanel({ questions, onAdd }: ImportPanelProps): ReactNode {
         </div>
         {!result.ok && <NotReadable failure={result.failure} />}
       </section>
+      {leftOut}
       <Disagreements open={open} />
       {questions !== null && (
         <section className={styles['open']}>
@@ -93,10 +96,10 @@ export function ImportPanel({ questions, onAdd }: ImportPanelProps): ReactNode {
 }
 
 /** The panel has done its job when the user answers the last question. */
-function useClosingAfterLastAnswer(isAnswered: boolean, disagreements: number): void {
+function useClosingAfterLastAnswer(isAnswered: boolean, others: number): void {
   const set = useSession((state) => state.set);
   const open = useSession(({ assessment, assessing }) =>
-    assessing || assessment === null ? undefined : assessment.unknown.length + disagreements,
+    assessing || assessment === null ? undefined : assessment.unknown.length + others,
   );
   const wasOpen = useRef(false);
   useEffect(() => {

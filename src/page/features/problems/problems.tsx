@@ -12,6 +12,7 @@ import { EmptyState } from '../../ui/empty-state.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { Filters } from './filters.tsx';
+import { LeftOutList } from './left-out-list.tsx';
 import { grouped, withKeys, matches, type Listed } from './problem-groups.ts';
 import { useProblemsMemory } from './panel-memory.ts';
 import { ProblemList } from './problem-list.tsx';
@@ -44,6 +45,7 @@ function Content(): ReactNode {
     ({ topology }) =>
       topology.components.length + topology.hosts.length + topology.endpoints.length === 0,
   );
+  const isIncomplete = useDocument(({ topology }) => (topology.checks.leftOut ?? []).length > 0);
   const { severity, category, fixableOnly, query, grouping } = useProblemsMemory();
   const place = usePlaces();
 
@@ -80,10 +82,16 @@ function Content(): ReactNode {
     );
   }
   const { unknown, statement } = assessment;
-  const depends = statement.facts.length > 0 ? wholeStatement(statement) : null;
-  const questions = unknown.length > 0 && (
+  const depends =
+    statement.facts.length > 0 ? wholeStatement({ ...statement, incomplete: undefined }) : null;
+  const questions = (unknown.length > 0 || isIncomplete) && (
     <div className={styles['asked']} data-scrolls>
-      <OpenQuestions facts={unknown} assumption={depends} />
+      {isIncomplete && (
+        <div className={styles['leftOut']}>
+          <LeftOutList />
+        </div>
+      )}
+      {unknown.length > 0 && <OpenQuestions facts={unknown} assumption={depends} />}
     </div>
   );
   if (all.length + waived.length + unused.length === 0) {

@@ -40,6 +40,8 @@ export const texts = {
   noneKnown: 'No problems found in what is known',
   noneKnownText: 'The questions above are still open.',
   questions: 'Open questions',
+  dismiss: 'Dismiss',
+  leftOutHint: 'Add what belongs to the cluster, and dismiss the rest.',
   enter: 'Enter…',
   unstated: 'Not stated anywhere:',
   unstatedMore: 'Show {count} more',

@@ -23,6 +23,7 @@ export const texts = {
       'This is a model, not a guarantee. Most real outages come from operator errors and bad upgrades.',
     press: 'Click to open the analysis and change the assumptions.',
   },
+  incomplete: { label: 'Incomplete', text: 'Parts of the imported files are not in this design.' },
   whatIf: 'What if…',
   goal: { missed: 'Goal missed: show the way', is: 'The goal: {goal}' },
   showProblems: 'Show the problems',

@@ -1,0 +1,136 @@
+import { describe, expect, it } from 'vitest';
+import { haproxyFile, imported, keepalivedFile, seen } from '../../../testing/imported.ts';
+import { importClusters } from '../read-configs.ts';
+
+const masters = (network = '10.0.0'): string =>
+  `[masters]\n${[1, 2, 3].map((n) => `master${n} ansible_host=${network}.1${n}\n`).join('')}`;
+const inventory = { inventory: masters() };
+const withVip = { ...inventory, 'haproxy.cfg': haproxyFile(), 'keepalived.conf': keepalivedFile() };
+
+describe('a design is incomplete', () => {
+  it.each([
+    ['a VIP in variables', { 'settings.yml': 'api:\n  vip: 10.0.0.10\n' }, 'address 10.0.0.10'],
+    ['a VIP in another network', { 'env.sh': 'KUBE_VIP=172.16.0.9\n' }, 'address 172.16.0.9'],
+    ['an IPv6 VIP', { 'settings.yml': 'vip: "fd00:1::10"\n' }, 'address fd00:1::10'],
+    ['a VIP that only a page has', { 'README.md': 'The VIP is 10.0.0.10.\n' }, 'address 10.0.0.10'],
+    [
+      'one more master in a list',
+      { 'a.sh': 'MASTERS=(10.0.0.11 10.0.0.14)\n' },
+      'address 10.0.0.14',
+    ],
+    [
+      'a host of an unknown group',
+      { inventory: `${masters()}[front]\nedge ansible_host=10.0.0.5\n` },
+      'address 10.0.0.5',
+    ],
+    [
+      'one more name',
+      { 'join.sh': 'for host in master2 master3 master4; do :; done\n' },
+      'host master4',
+    ],
+    ['a file that no reader knows', { 'lb/haproxy.cfg': 'include it\n' }, 'file lb/haproxy.cfg'],
+  ])('with %s', async (_, more, part) => {
+    expect((await imported({ ...inventory, ...more })).leftOut).toEqual([part]);
+  });
+
+  it('if the inventory has a typing error, and a page has an example', async () => {
+    const { leftOut } = await imported({
+      inventory: masters().replace('[masters]', '[masters'),
+      'README.md': `# Example\n\n\`\`\`\n${masters('192.0.2')}\`\`\`\n`,
+    });
+    expect(leftOut).toEqual(expect.arrayContaining(['file inventory', 'address 10.0.0.11']));
+  });
+
+  it('if the file of one host is empty', async () => {
+    const { leftOut } = await imported({ ...withVip, 'lb-2/keepalived.conf': '' });
+    expect(leftOut).toEqual(['file lb-2/keepalived.conf']);
+  });
+});
+
+describe('a design is complete, and a note lists the address', () => {
+  it.each([
+    ['a gateway', { 'net.yml': 'gateway: 10.0.0.1\n' }, '10.0.0.1'],
+    [
+      'a storage host',
+      { inventory: `${masters()}[nfs]\nfiler ansible_host=10.0.0.50\n` },
+      '10.0.0.50',
+    ],
+    ['the VIP of an ingress', { 'vars.yml': 'ingress_vip: 10.0.0.200\n' }, '10.0.0.200'],
+    ['an example in a page', { 'README.md': 'Set the VIP, such as 10.0.0.99.\n' }, '10.0.0.99'],
+    [
+      'the default of a role',
+      { 'roles/lb/defaults/main.yml': 'vip: 192.168.1.9\n' },
+      '192.168.1.9',
+    ],
+  ])('of %s', async (_, more, address) => {
+    const { leftOut, notes } = await imported({ ...withVip, ...more });
+    expect(leftOut).toEqual([]);
+    expect(notes).toContain(address);
+  });
+});
+
+it('names the files that no reader knows', async () => {
+  const { leftOut, notes } = await imported({ ...inventory, LICENSE: 'Free to use.\n' });
+  expect(leftOut).toEqual([]);
+  expect(notes).toContain('not known config files: LICENSE');
+});
+
+it('changes no problem', async () => {
+  const files = { ...inventory, 'haproxy.cfg': haproxyFile({ check: 'http-request deny' }) };
+  const [whole, part] = [
+    await imported(files),
+    await imported({ ...files, 'a.txt': 'VIP 10.0.0.9' }),
+  ];
+  expect(part.leftOut).toEqual(['address 10.0.0.9']);
+  expect(whole.alarms).not.toEqual([]);
+  expect(part.alarms).toEqual(whole.alarms);
+});
+
+describe('a table', () => {
+  const table = (head: string, ...cells: string[]): Record<string, string> => ({
+    'hosts.csv': `Hostname,IP address,Role,${head}\n${cells.map((cell, at) => `cp-${at + 1},10.20.0.2${at + 1},master,${cell}\n`).join('')}`,
+  });
+
+  it('has one location for two spellings', async () => {
+    const { topology } = await imported(
+      table('Data center', 'Frankfurt 1', 'frankfurt-1', 'Munich'),
+    );
+    expect(topology.failureDomains.map(({ name }) => name)).toEqual(['Frankfurt 1', 'Munich']);
+  });
+
+  it.each([
+    ['Location', 'Frankfurt', 'Frankfurt', 'Munich'],
+    ['Standort', 'Frankfurt', 'Frankfurt', 'Munich'],
+    ['Status', 'active', 'decommissioned', 'planned'],
+    ['New IP', '10.30.0.21', '10.30.0.22', '10.30.0.23'],
+  ])('is incomplete without its column %s', async (head, ...cells) => {
+    expect((await imported(table(head, ...cells))).leftOut).toContain(`column ${head}`);
+  });
+
+  it.each([
+    ['Status', 'Running', 'Running', 'Running'],
+    ['CPU', '4', '4', '8'],
+    ['BMC IP', '10.30.0.21', '10.30.0.22', '10.30.0.23'],
+  ])('is complete without its column %s, and says so', async (head, ...cells) => {
+    const { leftOut, notes } = await imported(table(head, ...cells));
+    expect(leftOut).toEqual([]);
+    expect(notes).toContain(`the column ${head} was not used`);
+  });
+
+  it('gives a design for each cluster that a column names', async () => {
+    const [[file, text] = ['', '']] = Object.entries(table('Cluster', 'prod', 'prod', 'test'));
+    const designs = (await importClusters([{ file, text }])).map(seen);
+    expect(designs).toMatchObject([
+      { masters: ['cp-1 10.20.0.21', 'cp-2 10.20.0.22'], leftOut: [] },
+      { masters: ['cp-3 10.20.0.23'], leftOut: [] },
+    ]);
+  });
+
+  it('lists a host whose role is unknown, unless its name gives one', async () => {
+    const rows = 'name,ip,role\ncp-1,10.0.0.1,master\ncp-2,10.0.0.2,mastr\noak,10.0.0.3,mastr\n';
+    const { masters: found, leftOut, notes } = await imported({ 'hosts.csv': rows });
+    expect(found).toEqual(['cp-1 10.0.0.1', 'cp-2 10.0.0.2']);
+    expect(leftOut).toEqual(['address 10.0.0.3']);
+    expect(notes).not.toContain('skipped');
+  });
+});

@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest';
+import { haproxyFile, imported, keepalivedFile } from '../../../testing/imported.ts';
+
+const threeMasters = ['m1 10.0.0.11', 'm2 10.0.0.12', 'm3 10.0.0.13'];
+const each = (make: (n: number) => readonly [string, string]): Record<string, string> =>
+  Object.fromEntries([1, 2, 3].map(make));
+const nodes = (address: (n: number) => string): string =>
+  `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${[1, 2, 3].map((n) => `m${n}  Ready  control-plane  1d  v1.35.1  ${address(n)}\n`).join('')}`;
+const apiServer = (address: string): string => `kind: Pod
+spec:
+  containers:
+  - command: [kube-apiserver, --advertise-address=${address}, "--etcd-servers=https://127.0.0.1:2379"]
+`;
+const manifest = 'etc/kubernetes/manifests/kube-apiserver.yaml';
+
+describe('a lower list', () => {
+  it('adds no masters that may be those of the inventory, and says so', async () => {
+    const design = await imported({
+      inventory: '[masters]\nalpha\nbravo\ncharlie\n',
+      'haproxy.cfg': haproxyFile(),
+    });
+    expect(design).toMatchObject({
+      masters: ['alpha', 'bravo', 'charlie'],
+      leftOut: ['unmatched 10.0.0.11', 'unmatched 10.0.0.12', 'unmatched 10.0.0.13'],
+    });
+    expect(design.alarms).not.toContain('lb/backends-incomplete');
+  });
+
+  it('wins against an inventory that only has an example', async () => {
+    const design = await imported({ inventory: '[masters]\nhost\n', 'haproxy.cfg': haproxyFile() });
+    expect(design).toMatchObject({ masters: threeMasters, leftOut: ['unmatched host'] });
+  });
+
+  it('adds the master that a load balancer lacks', async () => {
+    const design = await imported({
+      'haproxy.cfg': haproxyFile({ servers: ['m1 10.0.0.11:6443', 'm2 10.0.0.12:6443'] }),
+      ...each((n) => [`m${n}/${manifest}`, apiServer(`10.0.0.1${n}`)]),
+    });
+    expect(design).toMatchObject({ masters: threeMasters, leftOut: [] });
+    expect(design.alarms).toContain('lb/backends-incomplete');
+  });
+
+  it('adds no etcd members for the name under which clients reach them', async () => {
+    const design = await imported({
+      'haproxy.cfg': haproxyFile(),
+      'etcd.env': `ETCD_NAME=e1\nETCD_INITIAL_CLUSTER=${[1, 2, 3].map((n) => `e${n}=https://10.0.0.3${n}:2380`).join()}\n`,
+      'kubeadm.yaml':
+        'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\netcd: {external: {endpoints: ["https://etcd.example.com:2379"]}}\n',
+    });
+    expect(design.members).toEqual(['e1 10.0.0.31', 'e2 10.0.0.32', 'e3 10.0.0.33']);
+    expect(design.leftOut).toEqual(['unmatched etcd.example.com']);
+  });
+});
+
+it('makes no masters of the hosts on which kubeadm only sets up etcd', async () => {
+  const members = [1, 2, 3].map((n) => `etcd-${n}=https://10.0.0.3${n}:2380`).join();
+  const design = await imported({
+    'lb-1/haproxy.cfg': haproxyFile(),
+    ...each((n) => [
+      `etcd-${n}/kubeadmcfg.yaml`,
+      `apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+nodeRegistration: {name: etcd-${n}}
+localAPIEndpoint: {advertiseAddress: 10.0.0.3${n}}
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+etcd:
+  local:
+    extraArgs:
+    - {name: initial-cluster, value: "${members}"}
+    - {name: name, value: etcd-${n}}
+`,
+    ]),
+  });
+  expect(design).toMatchObject({
+    masters: threeMasters,
+    members: ['etcd-1 10.0.0.31', 'etcd-2 10.0.0.32', 'etcd-3 10.0.0.33'],
+    leftOut: [],
+  });
+  expect(design.topology.etcdClusters).toMatchObject([{ placement: 'external' }]);
+});
+
+describe('the holders of a VIP', () => {
+  const pair = (name: string, network: number, haproxy: string): [string, string][] =>
+    [1, 2].flatMap((n): [string, string][] => [
+      [`${name}-${n}/etc/haproxy/haproxy.cfg`, haproxy],
+      [
+        `${name}-${n}/etc/keepalived/keepalived.conf`,
+        keepalivedFile({
+          address: `10.0.0.${network}0`,
+          priority: `10${n}`,
+          more: `mcast_src_ip 10.0.0.${network}${n}`,
+        }),
+      ],
+    ]);
+  const ingress = 'listen web\n  bind *:80\n  mode tcp\n  server w1 10.0.0.41:30080 check\n';
+  const endpoint =
+    'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: 10.0.0.20:6443\n';
+
+  it.each([[{}], [{ 'kubeadm.yaml': endpoint }]])(
+    'are no load balancers of the API if it is that of the ingress',
+    async (more) => {
+      const files = [...pair('lb', 2, haproxyFile()), ...pair('worker', 4, ingress)];
+      const design = await imported({ ...Object.fromEntries(files), ...more });
+      expect(design).toMatchObject({
+        balancers: ['lb-1 10.0.0.21', 'lb-2 10.0.0.22'],
+        endpoints: ['vip 10.0.0.20'],
+        leftOut: [],
+      });
+      expect(design.notes).toContain('10.0.0.40 is skipped');
+    },
+  );
+
+  it('are not named after the folders of an Ansible role', async () => {
+    const { balancers } = await imported({
+      'haproxy.cfg': haproxyFile(),
+      'roles/vip/files/keepalived.conf': keepalivedFile(),
+      'roles/vip/templates/keepalived.conf': keepalivedFile(),
+    });
+    expect(balancers).toEqual(['lb-1']);
+  });
+
+  it('are the load balancers of an inventory, whatever their folders are called', async () => {
+    const design = await imported({
+      inventory:
+        '[masters]\nm1 ansible_host=10.0.0.11\n[lb]\noak ansible_host=10.0.0.5\nelm ansible_host=10.0.0.6\n',
+      ...each((n) => [`site${n}/keepalived.conf`, keepalivedFile({ priority: `10${n}` })]),
+    });
+    expect(design.balancers).toEqual(['oak 10.0.0.5', 'elm 10.0.0.6']);
+    expect(design.leftOut).toEqual(['unmatched site3']);
+  });
+});
+
+describe('an address that several hosts have', () => {
+  it('does not join the nodes of a list', async () => {
+    const { masters } = await imported({ 'nodes.txt': nodes(() => '10.0.2.15') });
+    expect(masters).toEqual(['m1 10.0.2.15', 'm2 10.0.2.15', 'm3 10.0.2.15']);
+  });
+
+  it('does not join masters that advertise their load balancer', async () => {
+    const { masters } = await imported({
+      'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+      ...each((n) => [`m${n}/${manifest}`, apiServer('10.0.0.100')]),
+    });
+    expect(masters).toEqual(threeMasters);
+  });
+});
+
+it('does not mix a page with files that list the masters', async () => {
+  const old = haproxyFile({ servers: ['m1 10.0.0.11:6443', 'old 10.0.0.19:6443'] });
+  const design = await imported({
+    'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+    'README.md': `# Guide\n\n\`\`\`\n${old}\`\`\`\n`,
+  });
+  expect(design).toMatchObject({ masters: threeMasters, balancers: [] });
+  expect(design.notes).toContain('10.0.0.19');
+});
