@@ -81,3 +81,16 @@ it('reads only facts that this version knows', () => {
     without('fact-of-a-later-version'),
   );
 });
+
+it('takes an address off the list of what an import left out, once somebody enters it', () => {
+  const leftOut = ['10.0.0.50', '10.0.0.51'].map((about) => ({
+    kind: 'address',
+    place: 'a:1',
+    about,
+  }));
+  const edited = after(
+    { type: 'update-settings', part: 'checks', patch: { leftOut } },
+    { type: 'add-host', addresses: ['10.0.0.50'] },
+  );
+  expect(edited.checks.leftOut).toEqual(leftOut.slice(1));
+});

@@ -21,6 +21,7 @@ const leftOutTexts = localizedTexts({
   row: 'The {count|row|rows} of {about} {count|was|were} not used.',
   'hidden-row':
     'The hidden or struck-through {count|row|rows} of {about} {count|was|were} not used.',
+  cell: 'The {count|cell|cells} {about} {count|is|are} far outside the table, and {count|was|were} not read.',
   sheet: 'The {count|sheet|sheets} {about} {count|was|were} not read.',
   edits: 'The file was edited after its export. The design lacks these edits.',
 });

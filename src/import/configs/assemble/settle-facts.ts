@@ -4,7 +4,7 @@ import { known } from '../text/known.ts';
 import { roleOfName, type ConfigRole } from '../text/role-of-name.ts';
 import { Evidence } from './evidence.ts';
 import { withSharedFlags } from './host-flags.ts';
-import { isNameless, joinFolders } from './join-folders.ts';
+import { isNameless } from './join-folders.ts';
 import { withDaemonSets } from './without-proxy.ts';
 
 const texts = localizedTexts({
@@ -17,10 +17,8 @@ export function settleFacts(given: readonly Fact[]): {
   readonly notes: readonly ConfigNote[];
 } {
   const flags = withSharedFlags(given);
-  const named = withRolesOfNames(withPublishedPorts(joinFolders(withUsedNetworks(flags.facts))));
-  const facts = withEndpoint(
-    withHolders(withDaemonSets(withoutPatterns(withoutPlanned(named.facts)))),
-  );
+  const named = withRolesOfNames(withPublishedPorts(withUsedNetworks(flags.facts)));
+  const facts = withEndpoint(withHolders(withDaemonSets(named.facts)));
   return { facts, notes: [...flags.notes, ...named.notes] };
 }
 
@@ -105,51 +103,6 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
       ? [{ at: first.at, message: message(texts.byName, { names: [...new Set(names)] }) }]
       : [],
   };
-}
-
-/** If other files list the running masters, the planned hosts that none of them names are the same. */
-function withoutPlanned(facts: readonly Fact[]): readonly Fact[] {
-  const isPlanned = (fact: Fact): boolean => fact.kind === 'machine' && fact.isPlanned === true;
-  if (!facts.some(isPlanned)) return facts;
-  const running = new Evidence(facts.filter((fact) => !isPlanned(fact)));
-  const listed = new Set(
-    running.machines.flatMap(({ roles, isOnlyOwn }) => (isOnlyOwn ? [] : roles)),
-  );
-  if (running.proxies.some(({ backends }) => backends.length > 0)) listed.add('control-plane');
-  const isKnown = ({ names, addresses }: HostReference): boolean =>
-    [...addresses, ...names].some((each) => running.find(each) !== undefined);
-  const twice = new Set(
-    facts.flatMap((fact) =>
-      fact.kind === 'machine' &&
-      fact.isPlanned &&
-      fact.roles.some((role) => listed.has(role)) &&
-      !isKnown(fact.machine)
-        ? [fact.machine]
-        : [],
-    ),
-  );
-  return facts.flatMap((fact): Fact[] => {
-    if (fact.kind === 'machine') return twice.has(fact.machine) ? [] : [fact];
-    if (fact.kind !== 'cloud-balancer') return [fact];
-    const { targets = [], ...others } = fact;
-    return [targets.some((each) => twice.has(each)) ? others : fact];
-  });
-}
-
-/** A file for any host of a role adds one host, and none if other files name the hosts. */
-function withoutPatterns(facts: readonly Fact[]): readonly Fact[] {
-  const isPattern = (fact: Fact): boolean => fact.kind === 'machine' && fact.isPattern === true;
-  if (!facts.some(isPattern)) return facts;
-  const { machines, masters } = new Evidence(facts.filter((fact) => !isPattern(fact)));
-  const taken = new Set(machines.flatMap(({ roles }) => roles));
-  // Installers write a file for workers even if the cluster has none.
-  if (masters.size > 0) taken.add('control-plane').add('worker');
-  return facts.filter((fact) => {
-    if (fact.kind !== 'machine' || !fact.isPattern) return true;
-    const isNew = fact.roles.some((role) => !taken.has(role));
-    for (const role of fact.roles) taken.add(role);
-    return isNew;
-  });
 }
 
 /**
