@@ -66,6 +66,9 @@ export const faultTexts = {
   'check-always-fails': {
     en: '{place}: {about} fails even if everything works, so a failed load balancer is not noticed.',
   },
+  'check-endless': {
+    en: '{place}: {about} does not end even if everything works: a loop or its output has no limit. keepalived counts that as a failed check.',
+  },
   'instance-twice': {
     en: '{place}: the file defines vrrp_instance “{about}” twice. keepalived ignores the second one with all its settings. Remove or rename it.',
   },

@@ -25,6 +25,7 @@ export const vipFaults = [
   'check-fails-on-backup',
   'stopped-on-backup',
   'check-always-fails',
+  'check-endless',
   'instance-twice',
   'not-in-certificate',
   'started-by-api',
