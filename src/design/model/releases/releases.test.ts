@@ -85,6 +85,11 @@ describe('the way to a newer version', () => {
     expect(kubernetesPath('1.33.1', '1.34.1', false)).toEqual(['1.34.1']);
   });
 
+  it('goes straight to the next minor version if that keeps the line of etcd', () => {
+    expect(kubernetesPath('1.32.3', '1.33.4', true)).toEqual(['1.33.4']);
+    expect(kubernetesPath('1.32.3', '1.34.1', true)).toEqual(['1.33.13', '1.34.1']);
+  });
+
   it('starts with a newer patch of external etcd where the next line needs it', () => {
     const [newest35, newest36] = [etcdPath('3.5.9', '3.6.14'), etcdPath('3.6.8', '3.7.1')];
     expect(newest35).toEqual([expect.stringMatching(/^3\.5\./), '3.6.14']);

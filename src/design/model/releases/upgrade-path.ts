@@ -1,4 +1,4 @@
-import { leastBeforeUpgrade, newestEtcd } from './etcd.ts';
+import { leastBeforeUpgrade, newestEtcd, stackedEtcd } from './etcd.ts';
 import { newestPatch } from './kubernetes.ts';
 import { isOlder, parseRelease, releaseText, type Release } from './release.ts';
 
@@ -14,14 +14,16 @@ export function etcdPath(from: string, to: string): readonly string[] {
 }
 
 /**
- * The same for Kubernetes, one minor version at a time. With etcd on the masters, it first passes
- * the newest patch of the present minor version: kubeadm upgrades etcd too, and older patches run an
+ * The same for Kubernetes, one minor version at a time. If kubeadm takes stacked etcd to its next
+ * line, the path first passes the newest patch of the present minor version: older patches run an
  * etcd whose members become learners again in the next line (etcd issue 20793).
  */
 export function kubernetesPath(from: string, to: string, stacked: boolean): readonly string[] {
   return path(from, to, newestPatch, (start) => {
     const newest = newestPatch(start.minor);
-    return stacked && newest !== undefined && (start.patch === undefined || isOlder(start, newest));
+    if (!stacked || newest === undefined) return false;
+    const [now, next] = [newest, newestPatch(start.minor + 1) ?? ''].map(stackedEtcd);
+    return now?.minor !== next?.minor && (start.patch === undefined || isOlder(start, newest));
   });
 }
 
