@@ -1,3 +1,5 @@
+import { devicesOf } from '../design/model/devices.ts';
+import type { Component } from '../design/model/topology.ts';
 import { heading, tableBlock, type BlockPart } from '../report/blocks/block.ts';
 import { inlineCode, type Inline } from '../report/blocks/inline.ts';
 import { printMarkdown } from '../report/blocks/print-markdown.ts';
@@ -11,6 +13,7 @@ import {
   etcdAccessOf,
   hostsBelow,
   vipMembers,
+  domainChain,
   type TopologyIndex,
 } from '../design/graph/topology-index.ts';
 import {
@@ -63,6 +66,8 @@ interface Drill {
   readonly run: Inline;
   readonly undo: Inline;
   readonly scenario: Scenario;
+  /** An earlier drill teaches the same. */
+  readonly repeats?: boolean;
 }
 
 /**
@@ -74,11 +79,12 @@ export function gameDayReport(index: TopologyIndex, language: Language): string 
   if (index.controlPlanes.length === 0) return undefined;
   const heads = [texts.what, texts.run, texts.expected, texts.time, texts.undo];
   const section = (title: Localized, drills: readonly Drill[]): BlockPart => {
-    const more = drills.length - mostDrills;
+    const shown = drills.filter(({ repeats }) => repeats !== true).slice(0, mostDrills);
+    const more = drills.length - shown.length;
     return (
       drills.length > 0 && [
         heading(2, title),
-        tableBlock(heads, rowsOf(index, drills.slice(0, mostDrills), language)),
+        tableBlock(heads, rowsOf(index, shown, language)),
         more > 0 && message(texts.more, { count: more }),
       ]
     );
@@ -197,9 +203,11 @@ function hostDrills(index: TopologyIndex): Drill[] {
 }
 
 function domainDrills(index: TopologyIndex): Drill[] {
+  let ofWorkers = 0;
   return index.topology.failureDomains.flatMap(({ id, name }): Drill[] => {
-    const inside = hostsBelow(index, id).length;
-    if (inside === 0 || inside === index.hosts.size) return [];
+    const inside = hostsBelow(index, id);
+    if (inside.length === 0 || inside.length === index.hosts.size) return [];
+    const repeats = hasOnlyWorkers(index, id) && ofWorkers++ > 0;
     return [
       {
         name,
@@ -207,6 +215,7 @@ function domainDrills(index: TopologyIndex): Drill[] {
         run: texts.allOff,
         undo: texts.powerOn,
         scenario: { failed: [id] },
+        repeats,
       },
       {
         name,
@@ -214,7 +223,21 @@ function domainDrills(index: TopologyIndex): Drill[] {
         run: texts.cutOff,
         undo: texts.join,
         scenario: { failed: [], cuts: [[id]] },
+        repeats,
       },
     ];
   });
+}
+
+function hasOnlyWorkers(index: TopologyIndex, domain: string): boolean {
+  const isWorker = ({ kind }: Component): boolean => kind === 'worker';
+  const hasDevice = index.topology.endpoints
+    .flatMap(devicesOf)
+    .some(({ failureDomain }) => domainChain(index, failureDomain).some(({ id }) => id === domain));
+  return (
+    !hasDevice &&
+    hostsBelow(index, domain).every(({ id }) =>
+      (index.componentsOnHost.get(id) ?? []).every(isWorker),
+    )
+  );
 }

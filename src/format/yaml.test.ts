@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { AWKWARD_PIECES, awkwardText } from '../testing/awkward-text.ts';
 import { isPrintable, UnprintableError } from './text.ts';
-import { printYaml, YamlMapping, type YamlValue } from './yaml.ts';
+import { printYaml, YamlMapping, yamlForm, yamlBlank, type YamlValue } from './yaml.ts';
 
 const encodable = awkwardText().filter((text) => !/\p{Cs}/u.test(text));
 
@@ -111,4 +111,18 @@ describe('printYaml', () => {
     expect(() => printYaml([{ value: '\ud800' }])).toThrow(UnprintableError);
     expect(() => printYaml([{ value: Number.NaN }])).toThrow(UnprintableError);
   });
+});
+
+describe('yamlForm', () => {
+  const documents = (name: string, address: string) => [
+    { heading: ['BLANK_0'], value: { name, args: [{ value: address }], other: 'BLANK_0:6443' } },
+  ];
+
+  it.each(['worker-1', 'no', '1e3', '010', 'fd00::1', '1:2:3:4:5:6:7:8', '10.0.0.1,fd00::1'])(
+    'prints %s as printYaml does',
+    (value) => {
+      const form = yamlForm(documents(yamlBlank(0), yamlBlank(1)));
+      expect(form([value, value])).toBe(printYaml(documents(value, value)));
+    },
+  );
 });

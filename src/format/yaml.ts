@@ -50,6 +50,25 @@ export function printYaml(documents: readonly YamlDocument[]): string {
   return documents.map(printDocument).join('---\n');
 }
 
+/** Stands for a value of one line that {@link yamlForm} fills in later. */
+export const yamlBlank = (place: number): string => `BLANK_${place}`;
+
+/**
+ * Prints documents once, for many files that differ only in some values of mappings. Returns a
+ * function that puts these values in the place of each {@link yamlBlank}.
+ */
+export function yamlForm(
+  documents: readonly YamlDocument[],
+): (values: readonly string[]) => string {
+  const parts = printYaml(documents).split(/(?<=: )BLANK_(\d+)\n/);
+  return (values) =>
+    parts
+      .map((part, at) =>
+        at % 2 === 0 ? part : printDocument({ value: values[Number(part)] ?? null }),
+      )
+      .join('');
+}
+
 const { schema } = new Document(undefined, { version: '1.2', compat: 'yaml-1.1' });
 
 function printDocument(document: YamlDocument): string {

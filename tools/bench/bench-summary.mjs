@@ -99,21 +99,29 @@ function commandLine() {
     const quorate = path.join(ROOT, 'dist-cli/quorate.js');
     let written = 0;
     const newFile = () => file(`imported-${(written += 1)}.topology.json`);
+    const exported = (/** @type {number} */ hosts) =>
+      timeOf([
+        quorate,
+        'export',
+        file(`${hosts}.topology.json`),
+        '-o',
+        file(`${(written += 1)}.zip`),
+      ]);
     const turns = Array.from({ length: RUNS }, () => ({
       node: timeOf(['-e', '0']),
       version: timeOf([quorate, '--version']),
       check: timeOf([quorate, 'check', file('20.topology.json')]),
       inventory: timeOf([quorate, 'import', file('inventory.ini'), '-o', newFile()]),
+      largeCheck: timeOf([quorate, 'check', file('1000.topology.json')]),
+      exported: exported(1000),
     }));
     const of = (/** @type {keyof typeof turns[number]} */ key) =>
       median(turns.map((turn) => turn[key]));
-    const exported = (/** @type {number} */ hosts) =>
-      timeOf([quorate, 'export', file(`${hosts}.topology.json`), '-o', file(`${hosts}.zip`)]);
     return [
       compared(of('version'), of('node')),
       compared(of('check'), of('node')),
-      [time(exported(1000)), ''],
-      [time(exported(9900)), ''],
+      compared(of('exported'), of('largeCheck')),
+      compared(exported(9900), of('exported')),
       [time(of('inventory')), ''],
     ];
   } finally {

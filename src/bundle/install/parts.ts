@@ -32,7 +32,7 @@ export const checkHost: readonly string[] = [
 ];
 
 /** Checks the addresses. Otherwise the host could take over the address of another one. */
-export function checkAddress(address: string | undefined, device: string | undefined): string[] {
+export function checkAddress(hasAddress: boolean, device: string | undefined): string[] {
   const checks = [
     ...(device === undefined
       ? []
@@ -41,12 +41,11 @@ export function checkAddress(address: string | undefined, device: string | undef
           'ip link show dev "$interface" >/dev/null 2>&1 ||',
           '    die "this host has no network interface $interface: correct it in the design"',
         ]),
-    ...(address === undefined
-      ? []
-      : [
-          assignment('address', address),
+    ...(hasAddress
+      ? [
           '[ -n "$(ip -o address show to "$address")" ] || die "this host does not have the address $address"',
-        ]),
+        ]
+      : []),
   ];
   if (checks.length === 0) return [];
   return [

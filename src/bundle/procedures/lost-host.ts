@@ -1,7 +1,7 @@
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { assignment, sh } from '../../format/shell.ts';
-import { onHost } from '../shell/remote.ts';
+import { onHost, chained } from '../shell/remote.ts';
 import { say, commands, type StepCommands, type StepText } from '../shell/step.ts';
 
 /**
@@ -13,7 +13,10 @@ import { say, commands, type StepCommands, type StepText } from '../shell/step.t
  * A host whose name is in a variable.
  * @param like a host that it can be, for its roles and its address family
  */
-export function hostInVariable(variable: 'lost' | 'through' | 'host', like: SiteHost): SiteHost {
+export function hostInVariable(
+  variable: 'lost' | 'through' | 'host' | 'node',
+  like: SiteHost,
+): SiteHost {
   return { ...like, name: `$${variable}`, folder: `hosts/$${variable}` };
 }
 
@@ -101,6 +104,23 @@ export function lostHost(
 /** Like {@link onRemaining}, for all hosts. */
 export function onEveryOne(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
   return loop(hosts, (at) => `${line(at)} || exit`);
+}
+
+/** A block that runs commands for one node after the other, and stops at a failure. */
+export function forEachNode(
+  nodes: readonly SiteHost[],
+  lines: (at: SiteHost) => readonly string[],
+): StepCommands {
+  const [first, second] = nodes;
+  if (first === undefined || second === undefined) return commands(...nodes.flatMap(lines));
+  const body = chained(lines(hostInVariable('node', first)));
+  return {
+    commands: [
+      `(for node in ${nodes.map(({ name }) => sh(name)).join(' ')}; do`,
+      ...body.map((line, at) => `  ${line}${at === body.length - 1 ? ' || exit' : ''}`),
+      'done)',
+    ],
+  };
 }
 
 /** Without the parentheses, `exit` would close the shell in which the line is typed. */

@@ -17,6 +17,7 @@ import { drain } from '../shell/nodes.ts';
 import { withEditedSource, dnfInstall } from '../shell/package-source.ts';
 import { onHost, onAll, kubectl, retry, kubeadmFolder } from '../shell/remote.ts';
 import { say, commands, type StepText, type StepCommands } from '../shell/step.ts';
+import { forEachNode } from './lost-host.ts';
 import { allApiServersReady } from './restart.ts';
 
 /** The Kubernetes version of an upgrade. The runbook has it in a variable of the shell. */
@@ -189,26 +190,30 @@ export function upgradeKubelets(
       master,
       `${kubectl} get nodes --no-headers ${some.map(({ name }) => name).join(' ')} | sed "s/$/ /" | grep -c " Ready.* ${reported}" | grep -x ${some.length}`,
     );
+  const linesFor = (at: SiteHost): string[] => [
+    onHost(master, drain(at.name)),
+    ...(at.controlPlane === undefined
+      ? [
+          installPackages(at, upgrade, 'kubeadm'),
+          onHost(at, `kubeadm upgrade node${patchesFlag(at)}`),
+        ]
+      : []),
+    installPackages(at, upgrade, 'kubelet', 'kubectl'),
+    onHost(at, 'systemctl daemon-reload && systemctl restart kubelet'),
+    retry(haveIt([at])),
+    retry(onHost(master, `${kubectl} uncordon ${at.name}`)),
+  ];
+  // The script of a plan goes on at the block that has failed. A person prefers one block for all.
+  const isAlike = (at: SiteHost): boolean =>
+    upgrade.release === versionVariable && at.controlPlane === undefined && patchesFlag(at) === '';
+  const alike = nodes.filter(isAlike);
   return {
     run: [
       say({
         en: 'Upgrade one node at a time, masters before workers. Each node is drained first, and its pods run elsewhere.',
       }),
-      ...nodes.map((at) =>
-        commands(
-          onHost(master, drain(at.name)),
-          ...(at.controlPlane === undefined
-            ? [
-                installPackages(at, upgrade, 'kubeadm'),
-                onHost(at, `kubeadm upgrade node${patchesFlag(at)}`),
-              ]
-            : []),
-          installPackages(at, upgrade, 'kubelet', 'kubectl'),
-          onHost(at, 'systemctl daemon-reload && systemctl restart kubelet'),
-          retry(haveIt([at])),
-          retry(onHost(master, `${kubectl} uncordon ${at.name}`)),
-        ),
-      ),
+      ...nodes.filter((at) => !isAlike(at)).map((at) => commands(...linesFor(at))),
+      ...(alike.length === 0 ? [] : [forEachNode(alike, linesFor)]),
     ],
     check: [
       say({ en: 'Every node is Ready and shows the new version.' }),

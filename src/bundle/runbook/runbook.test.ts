@@ -57,7 +57,10 @@ it.each(designs)('stops at the first command that fails: $id', ({ build }) => {
   for (const lines of blocks) {
     // The variables of a chapter cannot fail.
     if (lines.every((line) => /^[a-z]+=(?:[\w.-]+|'[\w. -]*')$/.test(line))) continue;
-    for (const line of lines.slice(0, -1)) expect(line).toMatch(/ &&$/);
+    const isLoop = lines[0]?.endsWith('; do') === true;
+    if (isLoop) expect(lines.slice(-2)).toEqual([expect.stringMatching(/ \|\| exit$/), 'done)']);
+    for (const line of isLoop ? lines.slice(1, -2) : lines.slice(0, -1))
+      expect(line).toMatch(/ &&$/);
   }
 });
 

@@ -1,5 +1,6 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { inTurn, localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { oncePerPart } from '../../../design/model/once-per-part.ts';
 import type { ScenarioStep } from '../../../design/model/topology.ts';
 import { vipHeldTwice } from '../describe-stop.ts';
 import { describeState } from '../describe.ts';
@@ -25,6 +26,8 @@ const texts = localizedTexts({
 /** Maximum number of sides named in one sentence. */
 const mostSides = 4;
 
+const intact = oncePerPart((index: TopologyIndex) => new Situation(index, { failed: [] }));
+
 const worstFirst: readonly ApiState[] = ['unavailable', 'partial', 'degraded', 'available'];
 
 /**
@@ -39,9 +42,9 @@ const worstFirst: readonly ApiState[] = ['unavailable', 'partial', 'degraded', '
 export function explainScenario(
   index: TopologyIndex,
   scenario: Scenario,
-  before: Scenario = { failed: [] },
+  before?: Scenario,
 ): ScenarioReport {
-  const earlier = new Situation(index, before);
+  const earlier = before === undefined ? intact(index) : new Situation(index, before);
   return report(earlier, new Situation(index, scenario, earlier));
 }
 
@@ -52,7 +55,7 @@ export function* explainSteps(
   index: TopologyIndex,
   steps: readonly ScenarioStep[],
 ): Generator<ScenarioReport, void> {
-  let before = new Situation(index, { failed: [] });
+  let before = intact(index);
   for (const [at] of steps.entries()) {
     const now = new Situation(index, scenarioAfter(steps.slice(0, at + 1)), before);
     yield report(before, now);
