@@ -29,9 +29,12 @@ export function untilHeldBy(count: 0 | 1, { address, holders }: VipHolders): str
   return `vip_is_right() { found=$(${found}) && ${counted}; } && ${retry('vip_is_right')}`;
 }
 
+/** Fails unless the load balancer on the same host responds. */
+export const balancerResponds = 'curl -fsS http://127.0.0.1:8404/alive';
+
 /** Fails unless the load balancers on these hosts respond. */
 export function balancersRespond(hosts: readonly SiteHost[]): string {
-  return onAll(hosts, 'curl -fsS http://127.0.0.1:8404/alive');
+  return onAll(hosts, balancerResponds);
 }
 
 /** keepalived first, so that the VIP leaves in order. */

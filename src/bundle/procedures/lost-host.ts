@@ -62,11 +62,11 @@ export function onLost(hosts: readonly SiteHost[], line: (at: SiteHost) => strin
 
 /**
  * The start of a chapter that replaces a host: its variables, and a guard against a wrong name.
- * @param installed a file that only a host has that is not replaced yet
+ * @param isInstalled a command that passes on a working host, and fails on a new one
  */
 export function lostHost(
   hosts: readonly SiteHost[],
-  installed: string,
+  isInstalled: string,
   facts?: (at: SiteHost) => Readonly<Record<string, string>>,
 ):
   | { items: (StepText | StepCommands)[]; lost: SiteHost; through: SiteHost | undefined }
@@ -76,7 +76,7 @@ export function lostHost(
   const lost = { ...hostInVariable('lost', first), address: '$address' };
   const through = second && hostInVariable('through', second);
   const known = (at: SiteHost) => ({ address: urlHost(at.address ?? at.name), ...facts?.(at) });
-  const stillRuns = onHost(lost, `test -e ${installed}`);
+  const stillRuns = onHost(lost, isInstalled);
   return {
     lost,
     through,
@@ -94,7 +94,7 @@ export function lostHost(
       }),
       commands(
         isOneOf('lost', hosts, known),
-        ...(through ? [isOneOf('through', hosts), onHost(through, `ls ${installed}`)] : []),
+        ...(through ? [isOneOf('through', hosts), onHost(through, isInstalled)] : []),
         `if ${stillRuns} 2>/dev/null; then ${failSaying('$lost still runs: switch it off first')}; fi`,
       ),
     ],

@@ -5,8 +5,12 @@ import type { ExportContext } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { loadBalancerSysctl } from '../load-balancer/listening.ts';
-import { copyVrrpPassword, addBalancer, heldAddresses } from '../procedures/balancers.ts';
+import {
+  copyVrrpPassword,
+  addBalancer,
+  heldAddresses,
+  balancerResponds,
+} from '../procedures/balancers.ts';
 import { lostHost } from '../procedures/lost-host.ts';
 import { allApiServersReady } from '../procedures/restart.ts';
 import {
@@ -56,7 +60,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
   const masters = context.site.controlPlanes.filter((at) =>
     pathsOn(at, written).has(`${kubeadmFolder}/join.yaml`),
   );
-  const { items = [], lost, through } = lostHost(masters, '/etc/kubernetes/kubelet.conf') ?? {};
+  const { items = [], lost, through } = lostHost(masters, 'ls /etc/kubernetes/kubelet.conf') ?? {};
   if (lost === undefined || through === undefined) return undefined;
   const { placement, cluster } = clusterEtcd(context);
   const stacked = placement === 'stacked';
@@ -121,7 +125,7 @@ export const replaceMemberStep: MakeStep = (context) => {
   const voters = external ? addressedMembers(external).filter(({ learner }) => !learner) : [];
   const names = new Map(voters.map(({ at, name }) => [at, name]));
   const facts = (at: SiteHost) => ({ member: names.get(at) ?? at.name });
-  const start = lostHost([...names.keys()], '/var/lib/etcd/member', facts);
+  const start = lostHost([...names.keys()], 'ls -d /var/lib/etcd/member', facts);
   if (start?.through === undefined || voters.length < 3) return undefined;
   const member: RunningMember = { at: start.lost, name: { code: '"$member"' }, runs: 'service' };
   const through: RunningMember = { at: start.through, name: '', runs: 'service' };
@@ -153,7 +157,7 @@ export const replaceLoadBalancerStep: MakeStep = (context, written) => {
   const alone = site.loadBalancers.filter(
     (at) => isInstalled(at, written) && at.controlPlane === undefined,
   );
-  const start = lostHost(alone, loadBalancerSysctl);
+  const start = lostHost(alone, balancerResponds);
   const balancer = start?.lost.loadBalancer;
   if (start === undefined || balancer === undefined) return undefined;
   const { items, lost, through } = start;

@@ -318,3 +318,12 @@ describe('load balancer drill', () => {
     expect(step).not.toContain('restart keepalived');
   });
 });
+
+it.each(designs)('asks a load balancer only for files that it has: $id', ({ build }) => {
+  const { files } = buildBundle(build(), { language: 'en' });
+  const page = files.find(({ path }) => path === 'RUNBOOK.md')?.content ?? '';
+  const chapter = page.split(/^## /m).find((text) => text.startsWith('Replace a load balancer'));
+  const has = files.flatMap(({ path }) => /^hosts\/lb-1(\/.*)/.exec(path)?.[1] ?? []);
+  const asked = chapter?.match(/(?<=(?:ls|test -e) )\/[\w./-]+/g) ?? [];
+  expect(asked.filter((path) => !has.includes(path))).toEqual([]);
+});
