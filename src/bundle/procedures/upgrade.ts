@@ -10,8 +10,7 @@ import { plainPath } from '../../design/site/extra-volumes.ts';
 import { fullRegistry } from '../../design/site/images.ts';
 import { usesProxy } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
-import { inlineCode } from '../../report/blocks/inline.ts';
-import { imageVersion, newImages } from '../shell/copy-images.ts';
+import { askToCopyImages } from '../shell/copy-images.ts';
 import { downloading } from '../shell/downloading.ts';
 import { drain } from '../shell/nodes.ts';
 import { withEditedSource, dnfInstall } from '../shell/package-source.ts';
@@ -82,17 +81,11 @@ export function beforeUpgrade(upgrade: Upgrade, nodes: readonly SiteHost[]): Ite
   const isVariable = release === versionVariable;
   const next = parseRelease(isVariable && now ? `${now.major}.${now.minor + 1}` : release);
   const registry = fullRegistry(cluster);
-  const version = isVariable ? { code: '"v$version"' } : imageVersion(release);
   const isNewMinor = next !== undefined && next.minor !== now?.minor;
   return [
     ...(isNewMinor && next.minor === firstMinorWithoutCgroupV1 ? cgroupCheck(upgrade, nodes) : []),
     ...(isNewMinor ? containerdAdvice(next, isVariable ? undefined : release, nodes) : []),
-    ...(registry === undefined
-      ? []
-      : [
-          say(newImages.text, { registry: inlineCode(registry) }),
-          commands(newImages.command(registry, version)),
-        ]),
+    ...(registry === undefined ? [] : [askToCopyImages(registry, release, [])]),
   ];
 }
 

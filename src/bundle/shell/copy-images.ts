@@ -1,7 +1,9 @@
 import { command, type ShellWord } from '../../format/shell.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
+import { byHand, type StepText } from './step.ts';
 
 /** A version as kubeadm takes it. Without a patch version, it takes the newest one. */
-export function imageVersion(release: string): string {
+function imageVersion(release: string): string {
   return /^\d+\.\d+\.\d+$/.test(release) ? `v${release}` : `stable-${release}`;
 }
 
@@ -24,10 +26,27 @@ export function copyImages(
   return `(for image in ${[`$(${listImages(version)})`, ...others].join(' ')}; do ${copy} || exit; done)`;
 }
 
-/** Before an upgrade: the text, and the command that copies the new images. */
-export const newImages = {
-  text: {
-    en: 'First copy the images of the new version to {registry}, with kubeadm of that version:',
-  },
-  command: (registry: string, version: ShellWord) => copyImages(registry, version, []),
-};
+/**
+ * Asks a person to copy images. A script does not try it, because the machine that reaches the hosts
+ * often does not reach the Internet.
+ */
+export function askToCopyImages(
+  registry: string,
+  release: string,
+  others: readonly string[],
+): StepText {
+  // A variable of the operator’s shell is not set on that other machine.
+  const version = release.startsWith('$')
+    ? { code: '"$(kubeadm version -o short)"' }
+    : imageVersion(release);
+  return byHand(
+    {
+      en: 'Copy the images of Kubernetes {release} to {registry}, unless it has them already. Run this on a machine with Internet access, `skopeo` and kubeadm of that version: {command}',
+    },
+    {
+      release: inlineCode(release),
+      registry: inlineCode(registry),
+      command: inlineCode(copyImages(registry, version, others)),
+    },
+  );
+}

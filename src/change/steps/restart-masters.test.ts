@@ -95,3 +95,30 @@ it('applies the patches of each host again', () => {
   const [step] = planned(patched(), to).steps('restart-masters');
   expect(step?.run.match(/--patches \S+/g)).toEqual(["--patches /etc/kubernetes/patches'"]);
 });
+
+it('checks that a dropped flag is gone, unless kubeadm sets that flag itself', () => {
+  const dropping = (name: string, value: string) => {
+    const from = stackedDesign(3);
+    from.cluster.schedulerOptions = [{ name, value }];
+    return planned(from, stackedDesign(3));
+  };
+  const own = dropping('profiling', 'false');
+  expect(own.steps('restart-masters')[0]?.check).toMatch(/! grep -F -e \S*--profiling=false/);
+  expect(dropping('leader-elect', 'true').steps('restart-masters')[0]?.check).not.toContain(
+    '! grep',
+  );
+});
+
+it('leaves the copying of images to a person, who may need another machine for it', () => {
+  const from = stackedDesign(3);
+  from.cluster.kubernetesVersion = '1.33.13';
+  const to = structuredClone(from);
+  to.cluster = {
+    ...to.cluster,
+    kubernetesVersion: '1.34.9',
+    imageRegistry: 'registry.example.com',
+  };
+  const items = planned(from, to).plan.steps.flatMap(({ run }) => run);
+  const copying = items.filter((item) => JSON.stringify(item).includes('skopeo copy'));
+  expect(copying.map((item) => 'byHand' in item)).toEqual([true, true]);
+});
