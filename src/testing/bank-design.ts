@@ -1,4 +1,4 @@
-import type { Topology } from '../design/model/topology.ts';
+import type { Topology, Cluster } from '../design/model/topology.ts';
 import { topology } from './topology-builder.ts';
 
 /** With the first three numbers of the addresses there. */
@@ -7,6 +7,23 @@ const sites = [
   { name: 'dc-south', network: '10.20.1' },
   { name: 'office', network: '10.30.1' },
 ] as const;
+
+/** How the bank’s hosts download, log and are reached. The lab has servers with these names. */
+export const bankSettings = {
+  clusterName: 'core-banking',
+  endpoint: 'k8s.bank.example',
+  imageRegistry: 'registry.bank.example:5000/kubernetes',
+  packageSource: 'https://mirror.bank.example/kubernetes',
+  httpProxy: 'http://proxy.bank.example:3128',
+  noProxy: ['.bank.example'],
+  podNetwork: 'https://mirror.bank.example/manifests/calico.yaml',
+  auditLog: true,
+  encryptSecrets: true,
+  companyCa: true,
+  sshUser: 'ops',
+  sshPort: 2222,
+  sshJumpHost: 'ops@jump.bank.example',
+} satisfies Partial<Cluster>;
 
 /**
  * The cluster of a bank: two data centres and a small third site, a pair of F5, a registry and
@@ -24,21 +41,9 @@ export function bankDesign(): Topology {
       sourceAddresses: ['10.40.0.16/28'],
     })
     .cluster({
-      clusterName: 'core-banking',
-      endpoint: 'k8s.bank.example',
+      ...bankSettings,
       podSubnets: ['172.20.0.0/16'],
       serviceSubnets: ['172.21.0.0/16'],
-      imageRegistry: 'registry.bank.example:5000/kubernetes',
-      packageSource: 'https://mirror.bank.example/kubernetes',
-      httpProxy: 'http://proxy.bank.example:3128',
-      noProxy: ['.bank.example'],
-      podNetwork: 'https://mirror.bank.example/manifests/calico.yaml',
-      auditLog: true,
-      encryptSecrets: true,
-      companyCa: true,
-      sshUser: 'ops',
-      sshPort: 2222,
-      sshJumpHost: 'ops@jump.bank.example',
     })
     .with(({ hosts, network, etcdClusters }) => {
       for (const cluster of etcdClusters) cluster.backupTarget = 'backup.bank.example';

@@ -1,6 +1,7 @@
 /** The designs that prove the bundle, and the order in which `--whole all` plays them. */
 import { templateById } from '../../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../../src/design/model/topology.ts';
+import { bankSettings } from '../../../src/testing/bank-design.ts';
 import { labReleases } from './cache.ts';
 import type { PlayName } from './plays.ts';
 
@@ -14,7 +15,7 @@ export interface WholeRun {
 export const everyWholeRun: readonly WholeRun[] = [
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['replace-load-balancer'] },
-  { design: 'external-etcd', plans: [], plays: ['power-cut', 'replace-etcd-member'] },
+  { design: 'external-etcd', plans: [], plays: ['replace-etcd-member', 'restore', 'no-quorum'] },
   { design: 'vip-on-masters-older', plans: ['vip-on-masters'], plays: ['power-cut'] },
   {
     design: 'node-proxies',
@@ -24,7 +25,15 @@ export const everyWholeRun: readonly WholeRun[] = [
   {
     design: 'bank',
     plans: [],
-    plays: ['power-cut', 'no-api', 'etcd-full', 'certificates', 'restore', 'no-quorum'],
+    plays: [
+      'power-cut',
+      'no-api',
+      'etcd-full',
+      'certificates',
+      'secrets-key',
+      'restore',
+      'no-quorum',
+    ],
   },
 ];
 
@@ -124,19 +133,8 @@ function bank(): Topology {
     ...topology,
     cluster: {
       ...topology.cluster,
-      clusterName: 'bank',
-      endpoint: 'k8s.bank.example',
-      imageRegistry: 'registry.bank.example:5000/kubernetes',
-      packageSource: 'https://mirror.bank.example/kubernetes',
-      httpProxy: 'http://proxy.bank.example:3128',
-      noProxy: ['.bank.example'],
+      ...bankSettings,
       podNetwork: 'https://mirror.bank.example/manifests/network.yaml',
-      auditLog: true,
-      encryptSecrets: true,
-      companyCa: true,
-      sshUser: 'ops',
-      sshPort: 2222,
-      sshJumpHost: 'ops@jump.bank.example',
     },
   };
 }

@@ -32,6 +32,12 @@ const plays = {
   'no-quorum': (stage) => [{ title: 'etcd has lost its quorum', run: () => loseQuorum(stage) }],
   'etcd-full': (stage) => [{ title: 'etcd is full', run: () => fillEtcd(stage) }],
   certificates: (stage) => [{ title: 'Renew the certificates', run: () => renew(stage) }],
+  'secrets-key': (stage) => [
+    {
+      title: 'Change the key for Secrets',
+      run: () => typeChapter(stage, 'Change the key for Secrets'),
+    },
+  ],
   'kubelet-certificate': (stage) => [
     { title: 'A kubelet’s certificate has expired', run: () => expireKubelet(stage) },
   ],
@@ -161,14 +167,19 @@ async function stopApi(stage: WholeStage): Promise<void> {
 }
 
 async function loseQuorum(stage: WholeStage): Promise<void> {
-  const lost = stage.design.site.controlPlanes.slice(0, -1);
-  needed(lost[1]?.etcd && lost[1], 'three masters with stacked etcd');
-  await Promise.all(lost.map(({ name }) => stage.hosts.cut(name)));
-  const values = { lost: lost.map(({ name }) => name).join(' '), through: lastMaster(stage).name };
+  const members = stage.design.site.hosts.filter(({ etcd }) => etcd !== undefined);
+  const lost = members.slice(0, -1);
+  const last = needed(lost[1] && members.at(-1), 'three etcd members');
+  // The chapter installs new hosts for external members. New masters have a chapter of their own.
+  const isStacked = last.controlPlane !== undefined;
+  await Promise.all(
+    lost.map((at) => (isStacked ? stage.hosts.cut(at.name) : bootBareHost(stage.hosts, at))),
+  );
+  const values = { lost: lost.map(({ name }) => name).join(' '), through: last.name };
   // The member that is left needs some seconds to notice.
   await sleep(10_000);
   await typeChapter(stage, 'etcd has lost its quorum', values);
-  for (const at of lost) await replaceMaster(stage, at);
+  if (isStacked) for (const at of lost) await replaceMaster(stage, at);
 }
 
 async function fillEtcd(stage: WholeStage): Promise<void> {
