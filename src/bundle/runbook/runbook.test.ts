@@ -57,7 +57,10 @@ it.each(designs)('stops at the first command that fails: $id', ({ build }) => {
   for (const lines of blocks) {
     // The variables of a chapter cannot fail.
     if (lines.every((line) => /^[a-z]+=(?:[\w.-]+|'[\w. -]*')$/.test(line))) continue;
-    for (const line of lines.slice(0, -1)) expect(line).toMatch(/ &&$/);
+    const isLoop = lines[0]?.endsWith('; do') === true;
+    if (isLoop) expect(lines.slice(-2)).toEqual([expect.stringMatching(/ \|\| exit$/), 'done)']);
+    for (const line of isLoop ? lines.slice(1, -2) : lines.slice(0, -1))
+      expect(line).toMatch(/ &&$/);
   }
 });
 
@@ -314,4 +317,13 @@ describe('load balancer drill', () => {
     expect(step).toContain('It returns when the load balancer is back.');
     expect(step).not.toContain('restart keepalived');
   });
+});
+
+it.each(designs)('asks a load balancer only for files that it has: $id', ({ build }) => {
+  const { files } = buildBundle(build(), { language: 'en' });
+  const page = files.find(({ path }) => path === 'RUNBOOK.md')?.content ?? '';
+  const chapter = page.split(/^## /m).find((text) => text.startsWith('Replace a load balancer'));
+  const has = files.flatMap(({ path }) => /^hosts\/lb-1(\/.*)/.exec(path)?.[1] ?? []);
+  const asked = chapter?.match(/(?<=(?:ls|test -e) )\/[\w./-]+/g) ?? [];
+  expect(asked.filter((path) => !has.includes(path))).toEqual([]);
 });
