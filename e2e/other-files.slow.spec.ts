@@ -1,4 +1,5 @@
 import { workbook } from '../src/testing/workbook.ts';
+import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named } from './labels.ts';
 
@@ -38,4 +39,36 @@ test('a draw.io drawing gives its masters', async ({ designer }) => {
   const content = `<mxfile><diagram><mxGraphModel><root>${cells.join('')}</root></mxGraphModel></diagram></mxfile>`;
   await designer.dropFiles({ name: 'cluster.drawio', content });
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
+});
+
+test('a table of hosts on an empty canvas is the design of the command line', async ({
+  designer,
+}) => {
+  const rows = [1, 2, 3].map((n) => `m${n},10.0.0.1${n},master\n`).join('');
+  await designer.dropFiles({ name: 'hosts.csv', content: `name,ip,role\n${rows}` });
+  await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
+  await expect(designer.canvas.shapes('etcd')).toHaveCount(3);
+});
+
+test('a folder with an unused VIP is incomplete, until the user dismisses it', async ({
+  designer,
+}) => {
+  const { page, verdict } = designer;
+  await designer.dropFiles(
+    { name: 'prod/inventory', content: '[masters]\nm1 ansible_host=10.0.0.11\n' },
+    { name: 'prod/notes.txt', content: 'VIP: 10.0.0.10\n' },
+  );
+  const sign = verdict.root.getByRole('button', named('verdict:incomplete.label'));
+  await expect(sign).toBeVisible();
+  await expect(page.getByText('Saved in this browser')).toBeVisible();
+  await page.reload();
+  await sign.click();
+  const list = page.getByRole('region', { name: /^Incomplete/ });
+  await expect(list).toContainText('No element has the address 10.0.0.10. notes.txt:1');
+  await expectAccessible(designer, 'incomplete import');
+  await list.getByRole('button', named('problems:dismiss')).press('Enter');
+  await expect(sign).toBeHidden();
+  await expect(page.locator('body')).not.toBeFocused();
+  await designer.undoButton().click();
+  await expect(sign).toBeVisible();
 });

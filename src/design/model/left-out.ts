@@ -3,7 +3,7 @@ import type { Topology } from './topology.ts';
 
 /** What an import can leave out. `{about}` is one entry, or several of one place. */
 const leftOutTexts = localizedTexts({
-  address: 'No element has the address {about}.',
+  address: 'No element has the {count|address|addresses} {about}.',
   host: 'The design lacks {about}.',
   unmatched:
     'No file says whether {about} {count|is a further host|are further hosts} or already in the design.',
@@ -19,8 +19,7 @@ const leftOutTexts = localizedTexts({
     'Quorate does not run scripts or Vagrantfiles. Run collect.sh to import the files of the hosts.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   row: 'The {count|row|rows} of {about} {count|was|were} not used.',
-  'hidden-row':
-    'The hidden or struck-through {count|row|rows} of {about} {count|was|were} not used.',
+  'hidden-row': 'The hidden or struck-through {count|row|rows} {about} {count|was|were} not used.',
   cell: 'The {count|cell|cells} {about} {count|is|are} far outside the table, and {count|was|were} not read.',
   sheet: 'The {count|sheet|sheets} {about} {count|was|were} not read.',
   edits: 'The file was edited after its export. The design lacks these edits.',

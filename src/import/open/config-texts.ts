@@ -2,7 +2,8 @@ import type { Message } from '../../design/model/message.ts';
 import { readForeignText } from '../../design/persistence/read-text.ts';
 import type { GivenConfig } from '../configs/read-configs.ts';
 import { looksLikeZip } from './bundle-zip.ts';
-import { isWorkbook, readWorkbook } from './workbook.ts';
+import { readVisibleSheets } from './visible-sheets.ts';
+import { isWorkbook } from './workbook.ts';
 
 export type ConfigTexts =
   | { readonly ok: true; readonly configs: readonly GivenConfig[] }
@@ -14,7 +15,7 @@ export const mostConfigBytes = 2_000_000;
 /** What `importClusters` reads of a file: its text, or the sheets of a workbook. */
 export async function configTextsOf(bytes: Uint8Array, file: string): Promise<ConfigTexts> {
   if (looksLikeZip(bytes) && isWorkbook(bytes)) {
-    const read = await readWorkbook(bytes, file);
+    const read = await readVisibleSheets(bytes, file);
     return read.ok ? { ok: true, configs: read.sheets } : read;
   }
   const read = readForeignText(bytes, file);

@@ -86,11 +86,7 @@ function Content(): ReactNode {
     statement.facts.length > 0 ? wholeStatement({ ...statement, incomplete: undefined }) : null;
   const questions = (unknown.length > 0 || isIncomplete) && (
     <div className={styles['asked']} data-scrolls>
-      {isIncomplete && (
-        <div className={styles['leftOut']}>
-          <LeftOutList />
-        </div>
-      )}
+      <LeftOutList />
       {unknown.length > 0 && <OpenQuestions facts={unknown} assumption={depends} />}
     </div>
   );

@@ -1,0 +1,38 @@
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { expect, it } from 'vitest';
+import { seen } from '../../testing/imported.ts';
+import { workbook } from '../../testing/workbook.ts';
+import { importConfigs } from '../configs/read-configs.ts';
+import { readVisibleSheets } from './visible-sheets.ts';
+
+const Hosts = [
+  ['Name', 'Role', 'IP'],
+  ...[1, 2, 3].map((n) => [`m${n}`, 'master', `10.0.0.1${n}`]),
+];
+const styles =
+  '<styleSheet><fonts><font/><font><strike/></font></fonts><cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/></cellXfs></styleSheet>';
+
+async function designOf(bytes: Uint8Array) {
+  const read = await readVisibleSheets(bytes, 'hosts.xlsx');
+  return seen(await importConfigs(read.ok ? read.sheets : []));
+}
+
+it.each([
+  ['hidden', '<row r="3"', ' hidden="1"'],
+  ['struck through', '<c r="C3"', ' s="1"'],
+])('lists a row that is %s, and makes no host of it', async (_, tag, more) => {
+  const parts = unzipSync(workbook({ Hosts }));
+  const path = 'xl/worksheets/sheet0.xml';
+  const sheet = strToU8(strFromU8(parts[path]!).replace(tag, tag + more));
+  expect(
+    await designOf(zipSync({ ...parts, [path]: sheet, 'xl/styles.xml': strToU8(styles) })),
+  ).toMatchObject({
+    masters: ['m1 10.0.0.11', 'm3 10.0.0.13'],
+    leftOut: ['hidden-row 3'],
+  });
+});
+
+it('lists a sheet with addresses that is no table of hosts', async () => {
+  const bytes = workbook({ Cover: [['Plan']], Hosts, Network: [['Entry', '10.0.0.10']] });
+  expect((await designOf(bytes)).leftOut).toEqual(['sheet Network']);
+});
