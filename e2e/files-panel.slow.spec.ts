@@ -32,7 +32,7 @@ test('a template is a draft, and its files are explained beside their lines', as
   await expectAccessible(designer, 'a draft');
 
   await files.root.getByRole('combobox', named('files:installer')).click();
-  await page.getByRole('option', { name: 'kubespray' }).click();
+  await page.getByRole('option', { name: 'Kubespray' }).click();
   await expect(files.root).toContainText('ansible-playbook -i');
   const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
   await files.open(vars);

@@ -1,3 +1,4 @@
+import { isPlainKubeadm } from '../design/model/installer.ts';
 import { printNftables, type NftRule, type NftSet } from '../format/nftables.ts';
 import { printSystemdUnit } from '../format/systemd-unit.ts';
 import { vipMembers } from '../design/graph/topology-index.ts';
@@ -202,6 +203,7 @@ function etcdFile(context: ExportContext, at: SiteHost, external: ExternalCluste
 
 function masterFiles(context: ExportContext, at: SiteHost): BundleFile[] {
   const { index, site } = context;
+  if (!isPlainKubeadm(index.topology.cluster)) return [];
   const stacked = clusterEtcd(context).placement === 'stacked';
   const masters = site.controlPlanes.flatMap(({ addresses }) => addresses);
   const subnets = index.topology.network.hostSubnets.map(({ cidr }) => cidr);

@@ -1,3 +1,4 @@
+import { isPlainKubeadm } from '../design/model/installer.ts';
 import { hasProxy } from '../design/model/load-balancer-settings.ts';
 import { devicesOf } from '../design/model/devices.ts';
 import type { Component } from '../design/model/topology.ts';
@@ -94,7 +95,7 @@ export function gameDayReport(index: TopologyIndex, language: Language): string 
     heading(1, texts.title),
     texts.intro,
     texts.client,
-    nodeOfStoppedMaster,
+    isPlainKubeadm(index.topology.cluster) && nodeOfStoppedMaster,
     movedVips(index),
     section(texts.programs, programDrills(index)),
     section(texts.hosts, hostDrills(index)),
@@ -167,7 +168,11 @@ function programDrills(index: TopologyIndex): Drill[] {
     scenario: { failed: [failed] },
   });
   return hosts.flatMap((at) => {
-    const { loadBalancer, controlPlane, etcd } = at;
+    const { loadBalancer } = at;
+    // Other installers start these programs in their own ways.
+    const { controlPlane, etcd }: Partial<SiteHost> = isPlainKubeadm(index.topology.cluster)
+      ? at
+      : {};
     const stacked =
       controlPlane !== undefined && etcdAccessOf(index, controlPlane)?.placement === 'stacked';
     return [

@@ -26,7 +26,10 @@ it('calls load balancers alone unfinished, and gives them their files but no set
 it('misses a file of a tool only for that tool, and puts errors first', () => {
   const reasons = [verbatim('why')];
   const bundle = { ...draft, chosen: [], absent: [{ path: hostFiles.kubeasz, reasons }] };
-  expect([readinessOf(bundle), readinessOf(bundle, 'kubeasz')]).toEqual(['ready', 'incomplete']);
+  expect([readinessOf(bundle), readinessOf({ ...bundle, installer: 'kubeasz' })]).toEqual([
+    'ready',
+    'incomplete',
+  ]);
   expect(readinessOf({ ...draft, errors: reasons })).toBe('errors');
 });
 

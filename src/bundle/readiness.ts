@@ -1,9 +1,5 @@
 import type { DesignBundle } from './design-bundle.ts';
-import {
-  installerFolder,
-  exportedInstallers,
-  type ExportedInstaller,
-} from './installers/host-files.ts';
+import { hostFiles } from './installers/host-files.ts';
 import type { AbsentFile } from './notes.ts';
 
 /**
@@ -15,20 +11,17 @@ import type { AbsentFile } from './notes.ts';
  */
 export type Readiness = 'unfinished' | 'errors' | 'incomplete' | 'examples' | 'ready';
 
-export function readinessOf(
-  bundle: DesignBundle,
-  installer: ExportedInstaller = 'kubeadm',
-): Readiness {
+export function readinessOf(bundle: DesignBundle): Readiness {
   if (bundle.isSketch) return 'unfinished';
   if (bundle.errors.length > 0) return 'errors';
-  if (missingFiles(bundle, installer).length > 0) return 'incomplete';
+  if (missingFiles(bundle).length > 0) return 'incomplete';
   return bundle.chosen.length > 0 ? 'examples' : 'ready';
 }
 
 /** kubeasz has no files for IPv6, for example, which does not matter to kubeadm. */
-export function missingFiles({ absent }: DesignBundle, installer: ExportedInstaller): AbsentFile[] {
-  const others = exportedInstallers.flatMap((each) =>
-    each === installer || each === 'kubeadm' ? [] : installerFolder(each),
+export function missingFiles({ absent, installer }: DesignBundle): AbsentFile[] {
+  const others = Object.keys(hostFiles).flatMap((tool) =>
+    tool === installer ? [] : `tools/${tool}/`,
   );
   return absent.filter(({ path }) => !others.some((folder) => path.startsWith(folder)));
 }

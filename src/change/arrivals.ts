@@ -87,7 +87,7 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
     files = withAll();
     installFiles(
       draft,
-      message({ en: 'Tell kubeadm about the external etcd' }),
+      message({ en: 'Add the external etcd to the cluster’s settings' }),
       files,
       draft.now,
       ({ controlPlane }) => controlPlane !== undefined,

@@ -5,6 +5,7 @@ import { diffBundles } from './compare-bundles.ts';
 function bundle(hash: string, files: Readonly<Record<string, string>>, mode = 0o644): Bundle {
   return {
     hash,
+    installer: 'kubeadm',
     notes: [],
     absent: [],
     limits: [],

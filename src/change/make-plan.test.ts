@@ -108,7 +108,7 @@ describe('planChange', () => {
       [expect.stringContaining('1 of 3 members is up, 2 needed')],
     ]);
     const empty = planned(topology().build(), stackedDesign(3));
-    expect([empty.titles, empty.obstacles]).toEqual([[], [expect.stringContaining('RUNBOOK.md')]]);
+    expect([empty.titles, empty.obstacles]).toEqual([[], [expect.stringContaining('README.md')]]);
   });
 
   it('treats equal addresses as the same host, whatever names and ids', () => {

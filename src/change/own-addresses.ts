@@ -4,7 +4,7 @@ import { message, type Localized, type Message } from '../design/model/message.t
 import type { ProgramOption, Topology } from '../design/model/topology.ts';
 
 const left: Localized = {
-  en: 'The plan leaves out {options}, because kubeadm gives these flags to all masters, and only one of them has the address. That master keeps its flags until its next upgrade.',
+  en: 'The plan leaves out {options}, because all masters get these flags, and only one of them has the address. That master keeps its flags until its next upgrade.',
 };
 
 /** The API server’s bind-address is reported without its name. */

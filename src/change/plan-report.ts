@@ -1,4 +1,5 @@
 import { howToFollowSteps, stepBlocks } from '../bundle/shell/step-blocks.ts';
+import { isPlainKubeadm } from '../design/model/installer.ts';
 import { message, type Language, type Localized, type Message } from '../design/model/message.ts';
 import {
   heading,
@@ -66,9 +67,11 @@ export function planBlocks(plan: CheckedPlan, names: PlanNames): BlockPart {
     section(planTexts.problems, problems.map(problemText)),
     notes,
     steps.length > 0 && [
-      planTexts.script,
+      isPlainKubeadm(plan.goal.cluster) && planTexts.script,
       howToFollowSteps,
-      folders.length > 0 && message(planTexts.files, { folders }),
+      folders.length > 0 &&
+        isPlainKubeadm(plan.goal.cluster) &&
+        message(planTexts.files, { folders }),
     ],
     startOf(plan),
     steps.map((step, at) => [

@@ -4,6 +4,7 @@ import {
   votersOf,
   type TopologyIndex,
 } from '../design/graph/topology-index.ts';
+import { installerOf } from '../design/model/installer.ts';
 import { message, type Localized } from '../design/model/message.ts';
 import type { Cluster, Topology } from '../design/model/topology.ts';
 import { isUnknown } from '../design/model/unknown.ts';
@@ -28,6 +29,12 @@ const texts = {
   },
   companyCa: {
     en: 'The certificate authorities stay, because all certificates and kubeconfigs depend on them. To change “Company CA”, follow “Manual Rotation of CA Certificates” in the Kubernetes documentation, or build a second cluster. If the running design has the wrong setting, correct it there.',
+  },
+  portElsewhere: {
+    en: 'kube-apiserver stays on port {from}, because Quorate knows no safe steps that change it. A load balancer can offer port {to} to clients.',
+  },
+  stackedElsewhere: {
+    en: 'etcd stays external, because Quorate knows no safe steps that make it stacked. Build a second cluster and move the workloads.',
   },
   kubernetes: {
     en: 'Kubernetes stays at {from}, because you cannot downgrade a control plane to {to}. Only an etcd snapshot and the old packages bring an older version back.',
@@ -63,13 +70,15 @@ export function reachableGoal(
     obstacles.push({ message: message(text, { from: list(was), to: list(wanted), host }) });
   };
   const cluster: Cluster = { ...to.cluster };
+  const { usesKubeadm } = installerOf(cluster);
   const keep = <K extends SettingWith<'lasting'> | 'kubernetesVersion'>(key: K): void => {
     if (from.cluster[key] === undefined) delete cluster[key];
     else cluster[key] = from.cluster[key];
   };
   for (const key of settingsWith('lasting')) {
     if (!hasChanged(key, from.cluster, to.cluster)) continue;
-    refuse(texts[key], from.cluster[key], to.cluster[key]);
+    const text = key === 'apiServerPort' && !usesKubeadm ? texts.portElsewhere : texts[key];
+    refuse(text, from.cluster[key], to.cluster[key]);
     keep(key);
   }
   const [running, next] = [from.cluster.kubernetesVersion, to.cluster.kubernetesVersion];
@@ -83,7 +92,7 @@ export function reachableGoal(
   let goal: Topology = { ...to, cluster };
   const [old, wanted] = [mainCluster(from), mainCluster(to)];
   if (old?.placement === 'external' && wanted?.placement === 'stacked') {
-    refuse(texts.stacked, '', '');
+    refuse(usesKubeadm ? texts.stacked : texts.stackedElsewhere, '', '');
     goal = withExternalEtcd(goal, from, dead);
   } else if (old?.placement === 'external' && wanted !== undefined) {
     if (isOlder(wanted.version, old.version)) {
@@ -97,9 +106,10 @@ export function reachableGoal(
       };
     }
   }
-  const refused = isOlder(running, goal.cluster.kubernetesVersion)
-    ? refusedUpgrade(goal, running)
-    : undefined;
+  const refused =
+    usesKubeadm && isOlder(running, goal.cluster.kubernetesVersion)
+      ? refusedUpgrade(goal, running)
+      : undefined;
   if (refused !== undefined) {
     obstacles.push({ message: refused });
     goal = { ...goal, cluster: { ...goal.cluster, kubernetesVersion: running } };

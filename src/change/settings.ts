@@ -10,6 +10,7 @@ import type { Cluster } from '../design/model/topology.ts';
  * - `running`: steps install files and restart programs.
  * - `own-step`: a step applies it that needs no files.
  * - `lasting`: a running cluster keeps it, and an obstacle says why.
+ * - `refused`: there is no plan, and an obstacle says why.
  * - `noted`: no step can apply it, and a note says what to do.
  * - `describes`: no host has it.
  */
@@ -35,7 +36,7 @@ export const treatments = {
   dnsDomain: 'lasting',
   apiServerPort: 'lasting',
   companyCa: 'lasting',
-  installer: 'noted',
+  installer: 'refused',
   podNetwork: 'noted',
   clusterName: 'noted',
   sshUser: 'noted',
@@ -71,8 +72,6 @@ const texts = localizedTexts({
     'The new source of containerd or etcd applies only to later downloads. The plan does not install the programs again because of it.',
   podNetwork:
     'The plan does not replace the plug-in of the pod network, because all pods would lose their connections. Follow the migration guide of the new plug-in.',
-  installer:
-    'The two designs name different installers. The plan does not hand the cluster over from one to the other.',
   clusterName:
     'The plan does not rename the cluster. Existing kubeconfigs and running programs keep the name {from}.',
 });
@@ -80,7 +79,6 @@ const texts = localizedTexts({
 const notes = {
   containerdSource: texts.source,
   etcdSource: texts.source,
-  installer: texts.installer,
   podNetwork: texts.podNetwork,
   clusterName: texts.clusterName,
   sshUser: texts.login,

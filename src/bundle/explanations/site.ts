@@ -14,6 +14,11 @@ export const siteExplanations: readonly Explanation[] = [
     lines: [],
   },
   {
+    path: /^docs\/firewall\.csv$/,
+    about: 'The connections that firewalls must allow, one row for each source and target.',
+    lines: [],
+  },
+  {
     path: /^README\.md$/,
     about:
       'What the bundle contains, how to start, what is missing and why, and how it was tested.',

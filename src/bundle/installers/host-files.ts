@@ -1,8 +1,6 @@
+import type { InstallerId } from '../../design/model/installer.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { identifierSlug } from '../../format/slug.ts';
-
-export const exportedInstallers = ['kubeadm', 'kubespray', 'kubekey', 'kubeasz'] as const;
-export type ExportedInstaller = (typeof exportedInstallers)[number];
 
 /** The file of each tool that holds its hosts. */
 export const hostFiles = {
@@ -11,8 +9,9 @@ export const hostFiles = {
   kubeasz: 'tools/kubeasz/hosts',
 } as const;
 
-export function installerFolder(tool: keyof typeof hostFiles): string {
-  return `tools/${tool}/`;
+/** Whether the bundle has the files with which this installer sets up the nodes. */
+export function hasHostFile(installer: InstallerId): installer is keyof typeof hostFiles {
+  return Object.hasOwn(hostFiles, installer);
 }
 
 /** The name of the cluster in the folders and commands of kubeasz. */
@@ -21,7 +20,10 @@ export function kubeaszName({ clusterName }: Cluster): string {
 }
 
 /** The command that installs the cluster. */
-export function installCommand(installer: ExportedInstaller, cluster: Cluster): string {
+export function installCommand(
+  installer: 'kubeadm' | keyof typeof hostFiles,
+  cluster: Cluster,
+): string {
   return {
     kubeadm: 'sh setup.sh',
     kubespray: 'ansible-playbook -i inventory/hosts.yaml -b cluster.yml',

@@ -7,7 +7,7 @@ import type { Exporter } from '../exporter.ts';
 const texts = localizedTexts({
   title: 'Limits of the files for installers',
   intro:
-    'The files for kubespray, kubekey and kubeasz do not contain everything in this design. Unless you add these points to the installer’s own settings, its cluster differs:',
+    'The files for installers do not contain everything in this design. Unless you add these points to the installer’s own settings, its cluster differs:',
 });
 
 /** `tools/README.md`: what the files for installers leave out. It follows their exporters. */

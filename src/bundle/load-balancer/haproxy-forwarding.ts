@@ -114,7 +114,7 @@ function healthCheck(loadBalancer: LoadBalancer, must: Requirements): HaproxyDir
     {
       words: ['default-server', 'check', ...must.login.haproxy, ...pace, ...cut],
       comment:
-        'Only the probe skips verification, because the CA does not exist before kubeadm init. Sessions to a ' +
+        'Only the probe skips verification, because the CA does not exist before the installation. Sessions to a ' +
         'master that is down are closed, so that watches do not stay on it.',
     },
   ];

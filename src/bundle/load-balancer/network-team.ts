@@ -1,3 +1,4 @@
+import { answersReadyz, furtherPortNames } from '../../design/model/installer.ts';
 import { command } from '../../format/shell.ts';
 import { backendsOf } from '../../design/graph/topology-index.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
@@ -18,14 +19,13 @@ import {
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import type { ExportContext, Exporter, Note } from '../exporter.ts';
-import { requirementsFor, usualTimes, type BalancerRequirement } from './requirements.ts';
+import { requirementsFor, usualTimes } from './requirements.ts';
 
 export const networkTeamPage = 'network-team.md';
 
-const requiredOf = (part: BalancerRequirement['part']): (readonly [Localized, Inline])[] =>
-  Object.values(requirementsFor(usualTimes))
-    .filter((each) => each.part === part)
-    .map(({ label, value }) => [label, value]);
+const serverSettings = Object.values(requirementsFor(usualTimes))
+  .filter(({ part }) => part === 'server')
+  .map(({ label, value }) => [label, value] as const);
 
 /** `network-team.md`: what the team that runs an external load balancer has to configure. */
 export const networkTeamExporter: Exporter = {
@@ -118,14 +118,32 @@ class Page {
       heading(2, texts.pool),
       this.#pool(),
       heading(2, texts.check),
-      this.#settings(requiredOf('check')),
-      texts.whyReadyz,
+      this.#check(),
       heading(2, texts.firewalls),
       this.#firewalls(),
       heading(2, texts.itself),
       this.#isReachedByFile() ? texts.hostsFile : texts.through,
       heading(2, texts.tests),
       this.#tests(),
+    ];
+  }
+
+  #check(): BlockPart {
+    const { cluster } = this.#context.index.topology;
+    const { request, status, login, interval, timeout, fall, rise } = requirementsFor(usualTimes);
+    const asksReadyz = answersReadyz(cluster) === true;
+    const ports = furtherPortNames(cluster).map((port) => inlineCode(port));
+    const rows = [...(asksReadyz ? [request, status, login] : []), interval, timeout, fall, rise];
+    return [
+      this.#settings([
+        ...(asksReadyz ? [] : [[request.label, texts.connection] as const]),
+        ...rows.map(({ label, value }) => [label, value] as const),
+      ]),
+      asksReadyz ? texts.whyReadyz : texts.whyTcp,
+      ports.length > 0 && [
+        heading(2, texts.further),
+        message(texts.furtherPorts, { ports, api: inlineCode(`tcp/${cluster.apiServerPort}`) }),
+      ],
     ];
   }
 
@@ -139,7 +157,7 @@ class Page {
         ? []
         : [[texts.record, inlineCode(name)] as const]),
       [texts.port, inlineCode(`tcp/${port}`)],
-      ...requiredOf('server'),
+      ...serverSettings,
     ];
   }
 
@@ -163,14 +181,16 @@ class Page {
     const sources = networksOf(sourceAddresses);
     const front = address.trim() === '' ? name : address.trim();
     const from = sources.length === 0 ? texts.askSources : sources.join(', ');
+    const further = furtherPortNames(this.#context.index.topology.cluster);
+    const ports = (first: number): Inline => inlineCode([`tcp/${first}`, ...further].join(', '));
     return tableBlock(
       [texts.from, texts.to, texts.port],
       [
-        [texts.clients, front, inlineCode(`tcp/${port}`)],
+        [texts.clients, front, ports(port)],
         ...this.#members.map((member): Inline[] => [
           from,
           member.address ?? member.name,
-          inlineCode(`tcp/${member.port}`),
+          ports(member.port),
         ]),
       ],
     );
@@ -180,9 +200,10 @@ class Page {
     const { host } = this.#context.site.endpoint;
     const { address, port } = this.#balancer;
     const url = `https://${urlHost(host ?? (address.trim() || 'ADDRESS'))}:${port}/readyz`;
-    const ask = command('curl', '-fsSk', '-m', 3, url);
+    const isOpen = answersReadyz(this.#context.index.topology.cluster) === true;
+    const ask = command('curl', isOpen ? '-fsSk' : '-sSk', '-m', 3, url);
     return [
-      message(texts.testAnswer, { answer: inlineCode('ok') }),
+      isOpen ? message(texts.testAnswer, { answer: inlineCode('ok') }) : texts.testAnyAnswer,
       shellBlock([ask]),
       listBlock([
         texts.testPool,
@@ -235,6 +256,13 @@ const texts = localizedTexts({
   check: 'Health check',
   whyReadyz:
     'A check of the port alone is not enough: a master without etcd still accepts connections. Before a master stops, `/readyz` fails for 15 s, while it still serves requests.',
+  connection: 'none. A TCP connection is enough.',
+  whyTcp:
+    'Do not check `/readyz`. These API servers can answer 401 without credentials, and then every member counts as down.',
+  further: 'Further ports',
+  furtherPorts:
+    'The nodes also need {ports} at the same address. Give each port its own virtual server, with the same members on that port. Check those members on {api}, because the other port can be open before a master works.',
+  testAnyAnswer: 'When the first master runs, it responds, possibly with “Unauthorized”:',
   firewalls: 'Firewalls',
   from: 'From',
   to: 'To',

@@ -26,16 +26,19 @@ export function nginxForwarding(
   loadBalancer: LoadBalancer,
   servers: readonly ApiServer[],
   listen: readonly NginxDirective[],
-  connect: number = nginxTimers.connect,
+  {
+    connect = nginxTimers.connect,
+    upstream = 'kube_apiservers',
+  }: { readonly connect?: number; readonly upstream?: string } = {},
 ): NginxDirective[] {
   const { idleTimeout } = loadBalancerSettings(loadBalancer);
   return [
     {
-      words: ['upstream', 'kube_apiservers'],
+      words: ['upstream', upstream],
       block: [
         { words: ['least_conn'] },
         {
-          words: ['zone', 'kube_apiservers', '64k'],
+          words: ['zone', upstream, '64k'],
           comment: 'All workers share what they know about the servers.',
         },
         ...servers.map(serverLine),
@@ -45,7 +48,7 @@ export function nginxForwarding(
       words: ['server'],
       block: [
         ...listen,
-        { words: ['proxy_pass', 'kube_apiservers'] },
+        { words: ['proxy_pass', upstream] },
         { words: ['proxy_connect_timeout', duration(connect)] },
         {
           words: ['proxy_next_upstream', 'on'],

@@ -1,4 +1,5 @@
 import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
+import { workingCheck } from '../model/installer.ts';
 import { endpointKindNames } from '../model/kind-names.ts';
 import { message, type Localized } from '../model/message.ts';
 import { selfAccessFor } from '../model/outside-balancer.ts';
@@ -62,7 +63,10 @@ function propertiesOf(
       return { provider: chosen, ...selfAccessFor(chosen) };
     }
     case 'node-proxy':
-      return { port: index.topology.cluster.apiServerPort };
+      return {
+        port: index.topology.cluster.apiServerPort,
+        ...workingCheck(index.topology.cluster),
+      };
     default:
       return {};
   }

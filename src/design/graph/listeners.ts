@@ -1,5 +1,6 @@
+import { installerOf } from '../model/installer.ts';
 import type { TopologyIndex } from './topology-index.ts';
-import { runsNodeProxy } from './node-proxy.ts';
+import { runsNodeProxy, proxyAsRun } from './node-proxy.ts';
 import { loadBalancerSettings } from '../model/load-balancer-settings.ts';
 import { nodeProxyOf } from '../model/node-proxy.ts';
 import type { LoadBalancer } from '../model/topology.ts';
@@ -54,7 +55,13 @@ export function listenerBeside(
     ) {
       return metricsListener[1];
     }
-    const proxy = nodeProxyOf(index.topology.endpoints);
+    const { ports, proxy: builtIn } = installerOf(index.topology.cluster);
+    const further = ports.find((each) => each.port === port);
+    if (component.kind === 'control-plane' && further !== undefined) return further.service;
+    const isNode = component.kind === 'worker' || component.kind === 'control-plane';
+    if (isNode && builtIn?.isAlways === true && builtIn.port === port) return builtIn.name;
+    const drawn = nodeProxyOf(index.topology.endpoints);
+    const proxy = drawn && proxyAsRun(index, drawn);
     if (component.kind === 'worker' && proxy?.port === port && runsNodeProxy(index, component)) {
       return proxy.name;
     }

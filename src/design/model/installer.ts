@@ -20,6 +20,8 @@ export interface BuiltInProxy {
   readonly port: number;
   /** Whether it cannot be switched off. */
   readonly isAlways: boolean;
+  /** Whether it finds the masters by the addresses that they advertise. */
+  readonly followsAdvertised?: true;
 }
 
 /** What an installer does unless its settings say otherwise. An absent fact is unknown. */
@@ -38,6 +40,10 @@ export interface Installer {
   readonly savesSnapshots?: true;
   /** Whether etcd always stores Secrets encrypted. */
   readonly encryptsSecrets?: true;
+  /** Its own way to move a VIP between the masters. The design has it as a `kube-vip` endpoint. */
+  readonly vip?: string;
+  /** Whether kube-vip can keep running, and keep the VIP, when the installer's service is stopped. */
+  readonly outlivedByKubeVip?: true;
   /** Whether the nodes have no shell, so that no other program can be installed on them. */
   readonly isSealed?: true;
 }
@@ -91,7 +97,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     name: 'k3s',
     usesKubeadm: false,
     networks: { pods: '10.42.0.0/16', services: '10.43.0.0/16' },
-    proxy: { name: 'k3s agent', port: 6444, isAlways: true },
+    proxy: { name: 'k3s agent', port: 6444, isAlways: true, followsAdvertised: true },
     answersReadyz: false,
     ports: [],
     etcd: { placement: 'stacked', folder: '/var/lib/rancher/k3s/server/db' },
@@ -99,21 +105,24 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
   },
   /**
    * Source: rancher/rke2-docs, install/ha.md, reference/{server,linux_agent}_config.md,
-   * datastore/backup_restore.md, security/secrets_encryption.md; rancher/rke2 issue 7374.
+   * datastore/backup_restore.md, security/secrets_encryption.md; rancher/rke2 issues 7374
+   * and 9179;
+   * kube-vip issue 1786.
    */
   rke2: {
     name: 'RKE2',
     usesKubeadm: false,
     networks: { pods: '10.42.0.0/16', services: '10.43.0.0/16' },
-    proxy: { name: 'rke2 agent', port: 6443, isAlways: true },
+    proxy: { name: 'rke2 agent', port: 6443, isAlways: true, followsAdvertised: true },
     answersReadyz: false,
     ports: [{ port: 9345, service: 'supervisor', isForWorkers: true }],
     etcd: { placement: 'stacked', folder: '/var/lib/rancher/rke2/server/db' },
     savesSnapshots: true,
     encryptsSecrets: true,
+    outlivedByKubeVip: true,
   },
   /**
-   * Source: siderolabs/talos, pkg/machinery/constants/constants.go and
+   * Source: siderolabs/talos, pkg/machinery/constants/constants.go, pkg/machinery/config/types/network,
    * internal/app/machined/pkg/controllers/k8s/control_plane_final.go.
    */
   talos: {
@@ -124,10 +133,11 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     answersReadyz: false,
     ports: [],
     etcd: { placement: 'stacked', folder: '/var/lib/etcd' },
+    vip: 'Layer2VIPConfig',
     isSealed: true,
   },
   /**
-   * Source: k0sproject/k0s, pkg/apis/k0s/v1beta1/{network,nllb}.go, pkg/config/cfgvars.go,
+   * Source: k0sproject/k0s, pkg/apis/k0s/v1beta1/{network,nllb,cplb}.go, pkg/config/cfgvars.go,
    * pkg/component/controller/apiserver.go, docs/high-availability.md, docs/networking.md.
    */
   k0s: {
@@ -141,6 +151,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
       { port: 9443, service: 'join', isForWorkers: false },
     ],
     etcd: { placement: 'stacked', folder: '/var/lib/k0s/etcd' },
+    vip: 'controlPlaneLoadBalancing',
   },
   /** The programs run as services of the host, with their own defaults. */
   manual: { name: { en: 'By hand' }, usesKubeadm: false, answersReadyz: true, ports: [] },
@@ -150,6 +161,19 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
 /** A design that names no installer is for kubeadm. */
 export function installerOf({ installer = 'kubeadm' }: Pick<Cluster, 'installer'>): Installer {
   return installers[installer];
+}
+
+/**
+ * Whether Quorate's own files and commands set up the nodes. Kubespray and KubeKey run kubeadm too,
+ * but with their own files, which they write again at every run.
+ */
+export function isPlainKubeadm({ installer = 'kubeadm' }: Pick<Cluster, 'installer'>): boolean {
+  return installer === 'kubeadm';
+}
+
+/** The further ports, as `tcp/9345`. */
+export function furtherPortNames(cluster: Cluster): string[] {
+  return installerOf(cluster).ports.map(({ port }) => `tcp/${port}`);
 }
 
 /**
@@ -165,4 +189,9 @@ export function answersReadyz(cluster: Cluster): boolean | undefined {
   return usual === false && optionValue(options, 'authentication-config') !== undefined
     ? undefined
     : usual;
+}
+
+/** The health check of a new load balancer, if the usual one may take every master out of the pool. */
+export function workingCheck(cluster: Cluster): { readonly healthCheck?: 'tcp' } {
+  return answersReadyz(cluster) === true ? {} : { healthCheck: 'tcp' };
 }

@@ -1,5 +1,6 @@
 import { apiEndpointOf, apiNameOf, endpointPort } from '../graph/endpoint-target.ts';
 import { backendsOf, controlPlaneBackendsOf, type TopologyIndex } from '../graph/topology-index.ts';
+import { isPlainKubeadm } from '../model/installer.ts';
 import { canonicalIp } from '../model/ip.ts';
 import type { Endpoint } from '../model/topology.ts';
 import type { SiteHost } from './site-host.ts';
@@ -39,7 +40,7 @@ export function dnsNameOrIp(text: string): string | undefined {
 /**
  * Returns the API endpoint: the endpoint that clients use, otherwise the load balancers,
  * otherwise the masters. With a proxy on each node, it is always a name: each worker resolves it to
- * its proxy, and each master to itself.
+ * its proxy, and each master to itself. Other installers than kubeadm need no such name.
  */
 export function resolveApiEndpoint(
   index: TopologyIndex,
@@ -48,7 +49,10 @@ export function resolveApiEndpoint(
   const endpoint = apiEndpointOf(index);
   const front = frontOf(index, endpoint, hostById);
   const drawn = front.name ?? front.addresses[0];
-  const read = endpoint?.kind === 'node-proxy' ? dnsName : dnsNameOrIp;
+  const read =
+    endpoint?.kind === 'node-proxy' && isPlainKubeadm(index.topology.cluster)
+      ? dnsName
+      : dnsNameOrIp;
   return {
     host: read(apiNameOf(index)) ?? drawn,
     drawn,
@@ -91,7 +95,8 @@ function frontOf(
     }
     case 'node-proxy': {
       const name = dnsName(`api.${cluster.clusterName}.internal`) ?? 'api.kubernetes.internal';
-      return { addresses: [...new Set(masters(endpoint.id))], name };
+      const addresses = [...new Set(masters(endpoint.id))];
+      return isPlainKubeadm(cluster) ? { addresses, name } : { addresses };
     }
     case 'dns': {
       const targets = backendsOf(index, endpoint.id).map(({ component }) => component);

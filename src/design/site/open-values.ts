@@ -4,7 +4,9 @@ import type { TopologyIndex } from '../graph/topology-index.ts';
 import { holdersOf, virtualIps } from '../graph/virtual-ips.ts';
 import { isExample, isExampleName } from '../model/examples.ts';
 import { groupBy } from '../model/group-by.ts';
+import { isPlainKubeadm } from '../model/installer.ts';
 import { localizedTexts, message, type Message } from '../model/message.ts';
+import { nodeProxyOf } from '../model/node-proxy.ts';
 import { oncePerPart } from '../model/once-per-part.ts';
 import { listedUnknown } from '../model/unknown.ts';
 import { sharedEndpoint } from './shared-endpoint.ts';
@@ -97,16 +99,22 @@ function ofCluster(index: TopologyIndex): OpenValue[] {
   );
   if (controlPlanes.length === 0) return backups;
   const api = ofApi(index);
+  const needsEndpoint = api.length === 0 && !hasOwnWay(index);
   const unknown = listedUnknown(topology).flatMap(({ fact: what, element }): OpenValue[] => {
     const isNeeded =
       what === 'kubernetes-version' ||
       what === 'etcd-version' ||
       what === 'pod-network' ||
       what === 'service-network' ||
-      (what === 'endpoint' && api.length === 0);
+      (what === 'endpoint' && needsEndpoint);
     return isNeeded ? [{ what, element, example: undefined }] : [];
   });
   return [...api, ...backups, ...unknown];
+}
+
+/** Whether the nodes use a proxy that another installer sets up, so that no file needs a name. */
+function hasOwnWay({ topology }: TopologyIndex): boolean {
+  return !isPlainKubeadm(topology.cluster) && nodeProxyOf(topology.endpoints) !== undefined;
 }
 
 /** A name is optional, unless no endpoint has one address for all masters. */
@@ -115,6 +123,7 @@ function ofApi(index: TopologyIndex): OpenValue[] {
   if (name !== '') return isExampleName(name) ? [{ what: 'api-name', example: name }] : [];
   const { kind } = apiEndpointOf(index) ?? {};
   const needsNone =
+    hasOwnWay(index) ||
     kind === 'vip' ||
     kind === 'kube-vip' ||
     kind === 'external-lb' ||

@@ -1,5 +1,6 @@
 import { addressIn, dnsNameOf } from '../../design/graph/endpoint-target.ts';
 import { backendsOf, vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { installerOf } from '../../design/model/installer.ts';
 import type { Localized } from '../../design/model/message.ts';
 import type { Endpoint, ForwardsLink, VipEndpoint } from '../../design/model/topology.ts';
 import { meaningOfElements, vertex, type DiagramWriter, type Fan } from './drawing.ts';
@@ -72,7 +73,9 @@ export function forwardFans(
 function endpointLabel(drawing: DiagramWriter, index: TopologyIndex, endpoint: Endpoint): string {
   const address = addressIn(endpoint) ?? index.topology.cluster.endpoint;
   const name = drawing.name(endpoint);
-  const kind = drawing.say(kindLabels[endpoint.kind]);
+  const isBuiltIn =
+    endpoint.kind === 'kube-vip' && installerOf(index.topology.cluster).vip !== undefined;
+  const kind = drawing.say(kindLabels[isBuiltIn ? 'vip' : endpoint.kind]);
   const first = name.toLowerCase().includes(kind.toLowerCase()) ? name : `${kind} ${name}`;
   const dnsName = drawing.options.beforeNotes === true ? '' : dnsNameOf(index, endpoint);
   const below = [dnsName, address].filter((line) => line !== '');

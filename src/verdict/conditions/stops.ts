@@ -22,6 +22,7 @@ import * as balancers from './load-balancers.ts';
 import * as masters from './masters.ts';
 import { hostsInPodNetwork } from './overlaps.ts';
 import { problemsOf } from './problems.ts';
+import { rejectedChecks } from './rejected-checks.ts';
 import * as vips from './vips.ts';
 
 /** Something that never works, although the design has it. */
@@ -79,7 +80,7 @@ export const conditions = {
   'lb/l7-mode': on(proxies, balancers.terminatesTls),
   'lb/port-clash': on(proxies, balancers.portTaken),
   'lb/priority-255': on(proxies, vips.invalidPriority),
-  'lb/readyz-anonymous': on(design, masters.rejectsProbes),
+  'lb/readyz-anonymous': on(design, rejectedChecks),
   'lb/script-user': on(ofKeepalived, vips.userMissing),
   'lb/vip-bind': on(proxies, balancers.bindsToForeignAddress),
   'lb/vip-duplicate': on(virtualIps, vips.sharedAddress),

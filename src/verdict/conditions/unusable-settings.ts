@@ -3,6 +3,7 @@ import { etcdAccessOf, type TopologyIndex } from '../../design/graph/topology-in
 import { virtualIps } from '../../design/graph/virtual-ips.ts';
 import { etcdOptions } from '../../design/model/etcd-settings.ts';
 import { groupBy } from '../../design/model/group-by.ts';
+import { isPlainKubeadm } from '../../design/model/installer.ts';
 import { ipFamily } from '../../design/model/ip.ts';
 import { loadBalancerSettings } from '../../design/model/load-balancer-settings.ts';
 import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
@@ -86,7 +87,8 @@ function ofApi(index: TopologyIndex): Problem<ClusterText>[] {
   const problems: Problem<ClusterText>[] = [];
   if (name !== '' && dnsNameOrIp(name) === undefined)
     problems.push({ says: 'name', data: { name } });
-  if (apiEndpointOf(index)?.kind === 'node-proxy' && ipFamily(name) !== undefined) {
+  const needsName = apiEndpointOf(index)?.kind === 'node-proxy' && isPlainKubeadm(cluster);
+  if (needsName && ipFamily(name) !== undefined) {
     problems.push({ says: 'address', data: { name }, severity: 'info' });
   }
   for (const each of index.topology.endpoints.filter(isOutsideBalancer)) {

@@ -22,7 +22,8 @@ const order: Readonly<Record<RuleGroup, string>> = {
     check-missing check-not-local check-too-fast no-backend-check script-user vrrp-strict
     vrrp-auth-v3 slow-failover port-clash vip-bind backends-incomplete l7-mode nginx-passive
     readyz-anonymous tcp-check timeout-short maxconn fd-limit vrrp-public-cloud cloud-single-zone
-    node-proxy-port node-proxy-unchecked node-proxy-slow outside-clients external-devices cross-zone hairpin dns-only kube-vip-quorum`,
+    node-proxy-port node-proxy-unchecked node-proxy-slow outside-clients external-devices cross-zone hairpin dns-only
+    further-ports sealed-host kube-vip-stays kube-vip-quorum`,
   'control-plane': `
     api-down no-endpoint endpoint-node-ip endpoint-port endpoint-mismatch endpoint-unused single-master two-masters-stacked
     two-masters stacked-partial colocated critical-domain api-version support-ended version-skew

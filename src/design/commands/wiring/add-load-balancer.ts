@@ -1,4 +1,5 @@
 import { vipMembers, indexTopology } from '../../graph/topology-index.ts';
+import { workingCheck } from '../../model/installer.ts';
 import {
   loadBalancerSchema,
   type LoadBalancer,
@@ -25,6 +26,7 @@ export function addLoadBalancer(topology: Topology, host: string, name: string):
   const { faults: _, ...settings } = partner ?? { faults: undefined };
   const loadBalancer = checked(loadBalancerSchema, {
     ...settings,
+    ...workingCheck(topology.cluster),
     id: idSource(topology)('lb'),
     kind: 'load-balancer',
     host,

@@ -1,6 +1,8 @@
+import { installers, isPlainKubeadm } from '../../../design/model/installer.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
 import { cloudProviders, type Cluster } from '../../../design/model/topology.ts';
 import { unexplainedEndpoints, type FoundBalancer } from './assemble-balancers.ts';
+import { installerIn, noteInstaller } from '../distributions/named-installer.ts';
 import type { FoundVips } from './assemble-vips.ts';
 import type { Evidence } from './evidence.ts';
 import type { CloudBalancerFact, FileLine } from '../facts.ts';
@@ -53,6 +55,17 @@ export function clusterOf(
       settings[key] = value;
     }
   }
+  const installer = installerIn(evidence);
+  if (installer !== undefined) {
+    noteInstaller(evidence, installer);
+    // A file that nobody has seen may set other networks, so these stay assumed.
+    const { networks } = installers[installer];
+    settings['installer'] = installer;
+    if (networks !== undefined) {
+      settings['podSubnets'] ??= [networks.pods];
+      settings['serviceSubnets'] ??= [networks.services];
+    }
+  }
   for (const { at, certified = [] } of evidence.clusters) {
     const names = certified.filter((name) => evidence.find(name) === undefined);
     if (names.length > 0) evidence.note(at, texts.certified, { names });
@@ -64,7 +77,9 @@ export function clusterOf(
     balancer?.machine.addresses[0] ??
     (balancer === undefined ? undefined : evidence.nameOf(balancer.machine, 'lb'));
   const isUnset = evidence.clusters.some(({ settings: { endpoint } }) => endpoint === '');
-  if (!told.has('endpoint') && !isUnset && evidence.masters.size > 0) {
+  // The proxies of other installers need no name.
+  const needsNone = hasNodeProxy && address === undefined && !isPlainKubeadm({ installer });
+  if (!told.has('endpoint') && !isUnset && !needsNone && evidence.masters.size > 0) {
     // Clients then use the drawn endpoint, so the design stores no guess.
     const text =
       address !== undefined ? texts.endpoint : hasNodeProxy ? texts.noName : texts.noEndpoint;

@@ -1,6 +1,9 @@
+import { installerOf } from '../../../design/model/installer.ts';
 import type { NodeProxy } from '../../../design/model/topology.ts';
+import { builtInProxyFact } from '../distributions/built-in-proxy.ts';
+import { installerIn } from '../distributions/named-installer.ts';
 import { isOnNode, type Evidence } from './evidence.ts';
-import type { FileLine } from '../facts.ts';
+import type { FileLine, ProxyFact } from '../facts.ts';
 import type { KnownHost } from './known-hosts.ts';
 
 /** The proxy that each node has for itself, from the files of one or several nodes. */
@@ -18,8 +21,10 @@ export interface FoundNodeProxy {
  * @param hasFront whether something else is in front of the masters. Installers then add no proxy
  */
 export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodeProxy | undefined {
-  const found = evidence.proxies
-    .filter((proxy) => isOnNode(proxy) && !(proxy.isUsual === true && hasFront))
+  const builtIn = installerOf({ installer: installerIn(evidence) }).proxy;
+  const isBehindFront = builtIn === undefined ? hasFront : hasFront && !namesOnlyMaster(evidence);
+  const found = [...evidence.proxies, ...(builtIn?.isAlways === true ? usualProxies(evidence) : [])]
+    .filter((proxy) => isOnNode(proxy) && !(proxy.isUsual === true && isBehindFront))
     .toSorted((a, b) => Number(a.backends.length === 0) - Number(b.backends.length === 0));
   const [first] = found;
   if (first === undefined) return undefined;
@@ -59,4 +64,26 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
     machines,
     places: found.map(({ at }) => at),
   };
+}
+
+/** The proxy that an installer always has, unless a file describes it. One master needs none. */
+function usualProxies({ clusters, masters, proxies }: Evidence): ProxyFact[] {
+  const named = clusters.find(({ settings }) => settings.installer !== undefined);
+  return named === undefined || masters.size < 2 || proxies.some(isOnNode)
+    ? []
+    : [{ ...builtInProxyFact(named.at), isUsual: true }];
+}
+
+/** Whether the API endpoint is a master, and nothing else is in front of the masters. */
+function namesOnlyMaster(evidence: Evidence): boolean {
+  const { clusters, machines, proxies, virtualAddresses, masters } = evidence;
+  const [name = ''] = clusters.flatMap(({ settings }) => settings.endpoint || []);
+  const host = evidence.find(name);
+  return (
+    host !== undefined &&
+    masters.has(host) &&
+    virtualAddresses.length === 0 &&
+    proxies.every(isOnNode) &&
+    machines.every(({ roles }) => !roles.includes('load-balancer'))
+  );
 }

@@ -1,15 +1,14 @@
 import { expect, it } from 'vitest';
+import { isPlainKubeadm } from '../../../design/model/installer.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import { importConfigs } from '../read-configs.ts';
 
-/** Hosts with their components, and the tool that the import names. */
+/** Hosts with their components. */
 async function read(text: string): Promise<readonly string[]> {
   const { result } = await importConfigs([{ file: 'cluster.yaml', text }]);
   if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
-  const { topology, notes } = result.design;
-  expect(notes.map((note) => renderMessage(note, 'en')).join('\n')).toMatch(
-    /installed this cluster/,
-  );
+  const { topology } = result.design;
+  expect(isPlainKubeadm(topology.cluster)).toBe(false);
   return topology.hosts.map(({ id, name, addresses }) => {
     const kinds = topology.components.flatMap(({ host, kind }) => (host === id ? kind : []));
     return [name, ...addresses, ...kinds.toSorted()].join(' ');

@@ -1,13 +1,14 @@
+import type { InstallerId } from '../../../design/model/installer.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { ConfigReader, Fact, HostFact } from '../facts.ts';
+import type { ConfigReader, Fact, HostFact, FileLine } from '../facts.ts';
 import { readKubernetesVersion, subnetsOf } from '../kubernetes/kubernetes-values.ts';
 import { clueOf, readAddressPort } from '../text/address-port.ts';
 import { known } from '../text/known.ts';
 import { standsForAddress } from '../text/placeholder.ts';
 import { FileNotes } from '../text/notes.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
-import { otherInstaller } from './other-installer.ts';
+import { k0sFacts } from './k0s.ts';
 
 const texts = localizedTexts({
   nothing:
@@ -27,6 +28,7 @@ interface ListedHost {
 /** A file that lists the hosts of a cluster, by the names that its installer uses. */
 interface HostList {
   readonly tool: string;
+  readonly installer: InstallerId;
   /** All of them are in the file. */
   readonly marks: readonly RegExp[];
   readonly hosts: (document: ConfigValue) => readonly ListedHost[];
@@ -38,11 +40,13 @@ interface HostList {
   readonly vip?: (document: ConfigValue) => string | undefined;
   /** Whether the masters also run etcd without a role of its own. */
   readonly isStacked: boolean;
+  readonly more?: (document: ConfigValue, at: FileLine, notes: FileNotes) => readonly Fact[];
 }
 
 const lists: readonly HostList[] = [
   {
     tool: 'k0sctl',
+    installer: 'k0s',
     marks: [/^["']?apiVersion["']?\s*:\s*["']?k0sctl\.k0sproject\.io\//m],
     hosts: (document) =>
       itemsAt(document, 'spec', 'hosts').map((host) => {
@@ -65,10 +69,12 @@ const lists: readonly HostList[] = [
       ['podCIDR', 'serviceCIDR'].map((key) =>
         textAt(document, 'spec', 'k0s', 'config', 'spec', 'network', key),
       ),
-    isStacked: true,
+    isStacked: false,
+    more: k0sFacts,
   },
   {
     tool: 'RKE',
+    installer: 'other',
     marks: [/^nodes:/m, /\brole:/, /\bcontrolplane\b/],
     hosts: (document) =>
       itemsAt(document, 'nodes').map((node) => {
@@ -90,6 +96,7 @@ const lists: readonly HostList[] = [
   },
   {
     tool: 'talhelper',
+    installer: 'talos',
     marks: [/^nodes:/m, /\bcontrolPlane: *true\b/],
     hosts: (document) =>
       itemsAt(document, 'nodes').map((node) => ({
@@ -116,6 +123,7 @@ const lists: readonly HostList[] = [
   },
   {
     tool: 'sealos',
+    installer: 'other',
     marks: [/^["']?apiVersion["']?\s*:\s*["']?(?:apps\.sealos\.io|sealer\.cloud)\//m],
     hosts: (document) =>
       itemsAt(document, 'spec', 'hosts').flatMap((group) => {
@@ -159,8 +167,8 @@ export const hostListReader: ConfigReader = {
     if (list === undefined || document === undefined) {
       return { ok: false, message: message(texts.nothing, { tool: list?.tool ?? '' }) };
     }
-    const other = otherInstaller(list.tool, { file, line: document.line });
-    return { ok: true, facts: factsOf(list, document, file), notes: [other, ...notes.all] };
+    const more = list.more?.(document, { file, line: document.line }, notes) ?? [];
+    return { ok: true, facts: [...factsOf(list, document, file), ...more], notes: notes.all };
   },
 };
 
@@ -182,6 +190,7 @@ function factsOf(list: HostList, document: ConfigValue, file: string): Fact[] {
       kind: 'cluster',
       at,
       settings: known({
+        installer: list.installer,
         kubernetesVersion: readKubernetesVersion(list.version(document)),
         endpoint: endpoint === '' || standsForAddress(endpoint) ? undefined : endpoint,
         podSubnets: subnetsOf(pods),

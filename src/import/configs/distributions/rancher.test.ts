@@ -5,7 +5,7 @@ const server = (n: number, more = 'server: https://10.0.0.100:9345'): string =>
   `${more}\ntoken: hunter2\nnode-name: cp-${n}\nnode-ip: 10.0.0.1${n}\ntls-san: [10.0.0.100, api.example.com]\n`;
 
 describe('config.yaml of k3s and RKE2', () => {
-  it('gives one host, asks for the others, and says first that Quorate does not change them', async () => {
+  it('gives one host and its installer, and asks for the others', async () => {
     const design = await imported({ 'config.yaml': `${server(2)}cluster-cidr: 10.42.0.0/16\n` });
     expect(design).toMatchObject({ masters: ['cp-2 10.0.0.12'], alarms: [] });
     expect(design.unknown).toContain('masters');
@@ -13,7 +13,7 @@ describe('config.yaml of k3s and RKE2', () => {
       endpoint: '10.0.0.100',
       podSubnets: ['10.42.0.0/16'],
     });
-    expect(design.notes).toMatch(/^config.yaml:1: RKE2 installed this cluster/);
+    expect(design.topology.cluster.installer).toBe('rke2');
     expect(JSON.stringify(design)).not.toContain('hunter2');
   });
 
@@ -26,7 +26,8 @@ describe('config.yaml of k3s and RKE2', () => {
     });
     expect(design.members).toEqual(['cp-1 10.0.0.11', 'cp-2 10.0.0.12', 'cp-3 10.0.0.13']);
     // The address for joining is not the API endpoint.
-    expect(design).toMatchObject({ workers: ['agent-1 10.0.0.21'], endpoints: [], alarms: [] });
+    expect(design).toMatchObject({ workers: ['agent-1 10.0.0.21'], alarms: [] });
+    expect(design.topology.endpoints).toMatchObject([{ kind: 'node-proxy' }]);
     expect(design.unknown).not.toContain('masters');
   });
 
@@ -38,12 +39,13 @@ describe('config.yaml of k3s and RKE2', () => {
       'cp-3/config.yaml': file(3),
     });
     expect(design.masters).toEqual(['cp-1 10.0.0.11', 'cp-2 10.0.0.12', 'cp-3 10.0.0.13']);
+    expect(design.alarms).toContain('control-plane/bind-address');
   });
 
   it('adds no master for a file that all servers share', async () => {
     const design = await imported({
       'config.yaml': 'server: https://10.0.0.100:9345\ntls-san: [10.0.0.100]\n',
-      'haproxy.cfg': haproxyFile(),
+      'haproxy.cfg': haproxyFile({ check: 'option tcp-check' }),
       'keepalived.conf': keepalivedFile(),
     });
     expect(design.masters).toHaveLength(3);

@@ -37,7 +37,7 @@ it('reads the hosts of a folder, without the files that they were made from', as
     clusterName: 'prod',
     kubernetesVersion: '1.35.1',
   });
-  expect(design.notes).toMatch(/^.*Talos installed this cluster/);
+  expect(design.topology.cluster.installer).toBe('talos');
   expect(JSON.stringify(design)).not.toContain('hunter2');
 });
 

@@ -1,7 +1,13 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, HostFact } from '../facts.ts';
-import { readKubernetesVersion, readPort, subnetsOf } from '../kubernetes/kubernetes-values.ts';
+import {
+  readKubernetesVersion,
+  readPort,
+  subnetsOf,
+  optionsToKeep,
+  extraArgs,
+} from '../kubernetes/kubernetes-values.ts';
 import { placeLabels } from '../kubernetes/place-labels.ts';
 import { isLoopback, readAddressPort } from '../text/address-port.ts';
 import { known } from '../text/known.ts';
@@ -10,8 +16,8 @@ import { hasPlaceholder, standsForAddress } from '../text/placeholder.ts';
 import { roleOfName } from '../text/role-of-name.ts';
 import { templateFault } from '../text/template.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
+import { builtInProxyFact } from './built-in-proxy.ts';
 import { fromJsonPatch } from './json-patch.ts';
-import { otherInstaller } from './other-installer.ts';
 
 const nothing: Localized = {
   en: 'This part of a Talos configuration names no host. Import the whole configuration of each host.',
@@ -37,7 +43,7 @@ export const talosReader: ConfigReader = {
     const [first] = facts;
     return first === undefined
       ? (templateFault(text) ?? { ok: false, message: message(nothing) })
-      : { ok: true, facts, notes: [otherInstaller('Talos', first.at), ...notes.all] };
+      : { ok: true, facts, notes: notes.all };
   },
 };
 
@@ -84,6 +90,20 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
         .map((each) => each.text())
         .join(),
     );
+  const options = [
+    ...optionsToKeep(extraArgs(cluster?.at('apiServer', 'extraArgs'))),
+    // Talos gives kube-apiserver this document as a file, which can open /readyz.
+    ...ofKind(/^KubeAuthenticationConfig$/).map(() => ({
+      name: 'authentication-config',
+      value: 'authentication-config.yaml',
+    })),
+  ];
+  const isEncrypted = ['secretboxEncryptionSecret', 'aescbcEncryptionSecret'].some(
+    (key) => textAt(cluster, key) !== undefined,
+  );
+  const hasPrism =
+    textAt(main, 'machine', 'features', 'kubePrism', 'enabled') === 'true' ||
+    ofKind(/^KubePrismConfig$/).length > 0;
   return [
     {
       kind: 'machine',
@@ -98,6 +118,9 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
       kind: 'cluster',
       at: { file, line: (cluster ?? own ?? at).line },
       settings: known({
+        installer: 'talos' as const,
+        apiServerOptions: options.length > 0 ? options : undefined,
+        encryptSecrets: isEncrypted || undefined,
         clusterName: textAt(cluster, 'clusterName') ?? textAt(own, 'clusterName'),
         kubernetesVersion: readKubernetesVersion(/:(v1\.[\d.]+)/.exec(image ?? '')?.[1]),
         dnsDomain: textAt(cluster, 'network', 'dnsDomain'),
@@ -108,6 +131,8 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
       }),
       ...(isEndpoint && { endpointPort: port ?? 443 }),
     },
+    // With a VIP or a load balancer, the verdict is about that, because clients outside need it.
+    ...(hasPrism ? [{ ...builtInProxyFact(at), isUsual: true } as const] : []),
     // Talos always runs etcd on its masters.
     { kind: 'etcd', at, members: [], placement: 'stacked', settings: {} },
     // The masters elect the holder of the VIP in etcd, so it depends on the quorum like kube-vip.

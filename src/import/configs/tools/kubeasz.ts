@@ -6,6 +6,7 @@ import type {
   FileLine,
   ProxyFact,
   VirtualAddressFact,
+  ProxyAnswers,
 } from '../facts.ts';
 import { known } from '../text/known.ts';
 import {
@@ -73,9 +74,7 @@ export function kubeaszLoadBalancers(
   if (balancers.length === 0 && isKubeasz && master !== undefined) {
     // Then every node reaches the masters through its own proxy.
     const at = { file, line: master.line };
-    return [
-      { kind: 'proxy', at, settings: { software: 'nginx' }, boundTo: ['127.0.0.1'], backends },
-    ];
+    return [{ kind: 'proxy', at, settings: nginxAt(port), boundTo: ['127.0.0.1'], backends }];
   }
   return balancers.flatMap((host) => {
     const text = textIn(host.variables);
@@ -88,7 +87,7 @@ export function kubeaszLoadBalancers(
         kind: 'proxy',
         at,
         machine,
-        settings: { port: own },
+        settings: nginxAt(own),
         boundTo: [],
         backends,
       });
@@ -112,6 +111,11 @@ export function kubeaszLoadBalancers(
     }
     return facts;
   });
+}
+
+/** kube-lb and l4lb are builds of NGINX. Source: roles/{kube-lb,ex-lb}/templates. */
+function nginxAt(port: number): ProxyAnswers {
+  return { software: 'nginx', port, mode: 'tcp', healthCheck: 'tcp' };
 }
 
 function textIn(variables: Variables): (name: string) => string | undefined {

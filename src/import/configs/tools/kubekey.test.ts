@@ -44,6 +44,7 @@ spec:
       endpointPort: 6443,
       endpointAddress: '10.0.0.40',
     },
+    { settings: { installer: 'kubekey' } },
   ]);
   const [etcd] = of('etcd');
   expect(etcd).toMatchObject({ placement: 'external', settings: { heartbeatInterval: 250 } });
@@ -86,6 +87,7 @@ spec:
   ]);
   expect(of('cluster')).toMatchObject([
     { settings: { kubernetesVersion: '1.34.1', serviceSubnets: ['10.233.0.0/18'] } },
+    { settings: { installer: 'kubekey' } },
   ]);
   expect(of('etcd')).toMatchObject([{ placement: 'stacked', settings: { version: '3.5.24' } }]);
   expect(of('virtual-address')).toHaveLength(1);

@@ -77,9 +77,20 @@ export const kubekeyReader: ConfigReader = {
           return [];
       }
     });
-    return facts.length === 0
-      ? { ok: false, message: message(texts.nothing) }
-      : { ok: true, facts, notes: notes.all };
+    const [first] = facts;
+    if (first === undefined) return { ok: false, message: message(texts.nothing) };
+    // KubeKey can also install k3s.
+    const isK3s = read.documents.some((each) =>
+      ['type', 'version'].some((key) =>
+        each.at('spec', 'kubernetes', key)?.text()?.endsWith('k3s'),
+      ),
+    );
+    const settings = { installer: isK3s ? 'k3s' : 'kubekey' } as const;
+    return {
+      ok: true,
+      facts: [...facts, { kind: 'cluster', at: first.at, settings }],
+      notes: notes.all,
+    };
   },
 };
 
@@ -270,7 +281,8 @@ function inFront(type: string | undefined, address: string | undefined, at: File
       {
         kind: 'proxy',
         at,
-        settings: { software: 'haproxy' },
+        // Source: builtin/core/roles/kubernetes/pre-kubernetes/templates/haproxy/haproxy.cfg.
+        settings: { software: 'haproxy', port: undefined, mode: 'tcp', healthCheck: 'readyz' },
         boundTo: ['127.0.0.1'],
         backends: [],
       },

@@ -1,6 +1,6 @@
 import { registryOf } from '../../../design/model/kubeadm-fields.ts';
 import type { Variables } from './ansible-inventory.ts';
-import type { EtcdFact, Fact, FileLine } from '../facts.ts';
+import type { EtcdFact, Fact, FileLine, ProxyAnswers } from '../facts.ts';
 import { readAddressPort } from '../text/address-port.ts';
 import { known } from '../text/known.ts';
 import {
@@ -15,14 +15,26 @@ import { hasPlaceholder } from '../text/placeholder.ts';
 export const kubesprayVariables =
   /^(?:loadbalancer_apiserver(?:_localhost)?|apiserver_loadbalancer_domain_name|kube_(?:version|service_addresses|pods_subnet|network_plugin|apiserver_port|apiserver_endpoint|vip_enabled)|etcd_deployment_type)$/;
 
+/** The port is that of the API servers. */
+const forwarding = { mode: 'tcp', port: undefined } as const;
+
 /** What kubespray 2.2x writes into the configs of the proxies (`roles/kubernetes/node/templates`). */
 const localProxies = {
-  nginx: { settings: { software: 'nginx', idleTimeout: 600 }, connectTimeout: 1 },
+  nginx: {
+    settings: { ...forwarding, software: 'nginx', healthCheck: 'tcp', idleTimeout: 600 },
+    connectTimeout: 1,
+  },
   haproxy: {
-    settings: { software: 'haproxy', checkInterval: 15, checkFall: 2 },
+    settings: {
+      ...forwarding,
+      software: 'haproxy',
+      healthCheck: 'readyz',
+      checkInterval: 15,
+      checkFall: 2,
+    },
     connectTimeout: 30,
   },
-} as const;
+} as const satisfies Record<string, { settings: ProxyAnswers; connectTimeout: number }>;
 
 /** Returns the cluster settings from kubespray's variables. */
 export function kubesprayFacts(variables: Variables, file: string): Fact[] {

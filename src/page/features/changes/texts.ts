@@ -81,7 +81,7 @@ export const texts = {
     dead: 'Failed hosts: {names}',
     noReturn: 'Point of no return',
     copyCommands: 'Copy commands',
-    files: 'The download has these steps and the files that their commands install ({folders}).',
+    files: 'The download has these steps and the files that they install ({folders}).',
     noneDead: 'none',
   },
 } satisfies TextTable;

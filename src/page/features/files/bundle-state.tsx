@@ -1,11 +1,7 @@
 import { Copy, Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
-import {
-  hostFiles,
-  installCommand,
-  type ExportedInstaller,
-} from '../../../bundle/installers/host-files.ts';
+import { hostFiles, installCommand, hasHostFile } from '../../../bundle/installers/host-files.ts';
 import { missingFiles, readinessOf } from '../../../bundle/readiness.ts';
 import { joinedNames } from '../../../design/model/joined-names.ts';
 import { message, renderMessage } from '../../../design/model/message.ts';
@@ -29,15 +25,18 @@ import { texts } from './texts.ts';
 
 export interface AboutBundle {
   readonly bundle: DesignBundle;
-  readonly installer: ExportedInstaller;
+}
+
+function setsUpNodes({ installer }: DesignBundle): boolean {
+  return installer === 'kubeadm' || hasHostFile(installer);
 }
 
 /** “Ready to install”, or why the bundle is not. */
-export function ReadinessLine({ bundle, installer }: AboutBundle): ReactNode {
+export function ReadinessLine({ bundle }: AboutBundle): ReactNode {
   const t = useTexts(texts);
   const { language } = useText();
   const hasGaps = openValues(useTopologyIndex()).length > 0;
-  const readiness = readinessOf(bundle, installer);
+  const readiness = readinessOf(bundle);
   const examples = (): string => {
     const count = bundle.chosen.length;
     if (!hasGaps) return t('state.questions', { count });
@@ -61,7 +60,7 @@ export function ReadinessLine({ bundle, installer }: AboutBundle): ReactNode {
       {readiness === 'ready' ? (
         <>
           <SeverityIcon severity="ok" size={16} />
-          {t('state.ready')}
+          {t(setsUpNodes(bundle) ? 'state.ready' : 'state.frontReady')}
         </>
       ) : (
         <span>
@@ -69,8 +68,7 @@ export function ReadinessLine({ bundle, installer }: AboutBundle): ReactNode {
           {readiness === 'examples'
             ? examples()
             : t(`state.${readiness}`, {
-                count: (readiness === 'errors' ? bundle.errors : missingFiles(bundle, installer))
-                  .length,
+                count: (readiness === 'errors' ? bundle.errors : missingFiles(bundle)).length,
               })}
         </span>
       )}
@@ -85,7 +83,6 @@ export function BundleButtons({ bundle }: AboutBundle): ReactNode {
   const set = useSession((state) => state.set);
   const isWriting = useSession((state) => state.task !== null);
   const hasGaps = openValues(useTopologyIndex()).length > 0;
-  // The zip is the same for all installers.
   const readiness = readinessOf(bundle);
   const fills = readiness === 'examples' && hasGaps;
   const isReady = readiness === 'ready';
@@ -109,16 +106,14 @@ export function BundleButtons({ bundle }: AboutBundle): ReactNode {
 }
 
 /** What to do with the zip. It names a command only if the zip has the file for it. */
-export function NextStep({ bundle, installer }: AboutBundle): ReactNode {
+export function NextStep({ bundle }: AboutBundle): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const copy = useCopyText();
   const cluster = useDocument((state) => state.topology.cluster);
-  const readiness = readinessOf(bundle, installer);
-  const file = installer === 'kubeadm' ? 'setup.sh' : hostFiles[installer];
-  const command = installCommand(installer, cluster);
-  const hasCommand = bundle.files.some(({ path }) => path === file);
-  const [reason] = [...bundle.errors, ...(missingFiles(bundle, installer)[0]?.reasons ?? [])];
+  const readiness = readinessOf(bundle);
+  const { installer } = bundle;
+  const [reason] = [...bundle.errors, ...(missingFiles(bundle)[0]?.reasons ?? [])];
   const line = (first: string, rest: string | undefined, between?: ReactNode): ReactNode => (
     <p className={styles['next']}>
       <b>{first}</b>
@@ -128,7 +123,12 @@ export function NextStep({ bundle, installer }: AboutBundle): ReactNode {
   );
   if (readiness === 'unfinished') return line(t('next.unfinished'), t('next.unfinishedText'));
   if (reason !== undefined) return line(t('next.broken'), say(reason));
-  if (!hasCommand) return null;
+  if (installer !== 'kubeadm' && !hasHostFile(installer)) {
+    return line(t('next.front'), t('next.frontText'));
+  }
+  const file = installer === 'kubeadm' ? 'setup.sh' : hostFiles[installer];
+  const command = installCommand(installer, cluster);
+  if (!bundle.files.some(({ path }) => path === file)) return null;
   if (readiness === 'examples') {
     const rest = t(installer === 'kubeadm' ? 'next.setupWaits' : 'next.toolGoesOn');
     return line(t('next.draft'), rest, <code className={styles['command']}>{command}</code>);

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
-import { exportedInstallers } from '../../../bundle/installers/host-files.ts';
 import { templates } from '../../../design/model/templates/registry.ts';
 import { baseName, fileGroups, pathToShow } from './file-groups.ts';
 import { findExamples } from './find-examples.ts';
@@ -8,16 +7,22 @@ import { findExamples } from './find-examples.ts';
 const template = templates.find(({ id }) => id === 'stacked-3-zones')!;
 const bundle = buildDesignBundle(template.build(), 'en');
 
-it.each(exportedInstallers)('lists each file once, with those of %s first', (installer) => {
-  const { start, hosts, docs, others } = fileGroups(bundle, installer);
+it.each([
+  ['kubeadm', ['setup.sh', 'README.md']],
+  ['kubekey', ['README.md', 'tools/kubekey/config.yaml']],
+  ['rke2', ['README.md']],
+] as const)('lists each file once, with those of %s first', (installer, first) => {
+  const design = template.build();
+  const own = buildDesignBundle({ ...design, cluster: { ...design.cluster, installer } }, 'en');
+  const { start, hosts, docs, others } = fileGroups(own);
   expect([...start, ...hosts.flatMap(({ paths }) => paths), ...docs, ...others].toSorted()).toEqual(
-    bundle.files.map(({ path }) => path).toSorted(),
+    own.files.map(({ path }) => path).toSorted(),
   );
-  expect(start[0]).toMatch(installer === 'kubeadm' ? 'setup.sh' : `tools/${installer}/`);
+  expect(start.slice(0, 2)).toEqual(first);
 });
 
 it('begins a host with its main config, and shows that one until another is chosen', () => {
-  const names = fileGroups(bundle, 'kubeadm').hosts[0]?.paths.map(baseName) ?? [];
+  const names = fileGroups(bundle).hosts[0]?.paths.map(baseName) ?? [];
   expect([names[0], names[1], names.at(-1)]).toEqual([
     'haproxy.cfg',
     'keepalived.conf',
@@ -28,8 +33,7 @@ it('begins a host with its main config, and shows that one until another is chos
 });
 
 it('finds files by the words of their path, or by a line', () => {
-  const found = (query: string) =>
-    fileGroups(bundle, 'kubeadm', query).hosts.flatMap(({ paths }) => paths);
+  const found = (query: string) => fileGroups(bundle, query).hosts.flatMap(({ paths }) => paths);
   expect(found('master-2 JOIN.yaml')).toEqual(['hosts/master-2/etc/kubernetes/kubeadm/join.yaml']);
   expect(found('balance leastconn').map(baseName)).toEqual(['haproxy.cfg', 'haproxy.cfg']);
 });

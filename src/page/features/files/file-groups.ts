@@ -1,6 +1,5 @@
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
 import { fileKind, fileKinds } from '../../../bundle/file-kinds.ts';
-import { installerFolder, type ExportedInstaller } from '../../../bundle/installers/host-files.ts';
 import { groupBy } from '../../../design/model/group-by.ts';
 
 /** The paths of a bundle in the order of the list, with those that could not be written. */
@@ -14,11 +13,7 @@ export interface FileGroups {
 }
 
 /** @param query keeps the files that have all its words in their path, or all of it in a line */
-export function fileGroups(
-  bundle: DesignBundle,
-  installer: ExportedInstaller,
-  query = '',
-): FileGroups {
+export function fileGroups(bundle: DesignBundle, query = ''): FileGroups {
   const wanted = query.toLowerCase();
   const words = wanted.split(/\s+/);
   const paths = [...bundle.files, ...bundle.absent]
@@ -29,9 +24,9 @@ export function fileGroups(
     )
     .map(({ path }) => path);
   const first =
-    installer === 'kubeadm'
+    bundle.installer === 'kubeadm'
       ? ['setup.sh', 'README.md', 'RUNBOOK.md', 'network-team.md']
-      : [installerFolder(installer), 'tools/README.md', 'README.md', 'network-team.md'];
+      : ['README.md', `tools/${bundle.installer}/`, 'tools/README.md', 'network-team.md'];
   const start = first.flatMap((each) => paths.filter((path) => path.startsWith(each)));
   const folders = new Set(bundle.hosts.map(({ folder }) => folder));
   const groups = groupBy(

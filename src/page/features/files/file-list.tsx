@@ -27,10 +27,9 @@ const mostOpened = 30;
 
 /** Where to start, then each host with its files by name, then the rest. */
 export function FileList(props: FileListProps): ReactNode {
-  const { bundle, installer, hidden, typed, query, onType, selected, followsFocus, onSelect } =
-    props;
+  const { bundle, hidden, typed, query, onType, selected, followsFocus, onSelect } = props;
   const t = useTexts(texts);
-  const groups = useMemo(() => fileGroups(bundle, installer, query), [bundle, installer, query]);
+  const groups = useMemo(() => fileGroups(bundle, query), [bundle, query]);
   const absent = new Set(bundle.absent.map(({ path }) => path));
   const withExamples = new Set(bundle.examples.map(({ element }) => element));
   const leaf = (path: string, hint?: string, label = baseName(path)): TreeItem => ({

@@ -2,10 +2,9 @@ import { CircleX, FileCode2 } from 'lucide-react';
 import { useDeferredValue, useState, type ReactNode } from 'react';
 import { createStore, useStore } from 'zustand';
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
-import {
-  exportedInstallers,
-  type ExportedInstaller,
-} from '../../../bundle/installers/host-files.ts';
+import { installers } from '../../../design/model/installer.ts';
+import { inWords } from '../../../design/model/properties.ts';
+import { installerIds } from '../../../design/model/schema/cluster.ts';
 import { useMedia } from '../../platform/react/media.ts';
 import { useColumn } from '../../platform/react/narrow.ts';
 import { useJob } from '../../platform/react/use-job.ts';
@@ -24,10 +23,7 @@ import styles from './files.module.css';
 import { texts } from './texts.ts';
 
 /** Outlasts the panel, because people go to Hosts and come back to the same file. */
-const choices = createStore<{
-  readonly path: string | null;
-  readonly installer: ExportedInstaller;
-}>(() => ({ path: null, installer: 'kubeadm' }));
+const choices = createStore<{ readonly path: string | null }>(() => ({ path: null }));
 
 /** All files of the bundle, and whether they can be installed. */
 export function FilesPanel(): ReactNode {
@@ -54,7 +50,10 @@ export function FilesPanel(): ReactNode {
 
 function Files({ bundle }: { readonly bundle: DesignBundle }): ReactNode {
   const t = useTexts(texts);
-  const { path: chosen, installer } = useStore(choices);
+  const { path: chosen } = useStore(choices);
+  const language = useLanguage();
+  const dispatch = useDocument((state) => state.dispatch);
+  const installer = useDocument((state) => state.topology.cluster.installer ?? 'kubeadm');
   const [typed, setTyped] = useState('');
   const query = useDeferredValue(typed.trim());
   // A phone has room for the list or for one file.
@@ -62,15 +61,24 @@ function Files({ bundle }: { readonly bundle: DesignBundle }): ReactNode {
   const [isReading, setIsReading] = useState(false);
   const fitsHead = useMedia('(width >= 1100px)');
   const path = pathToShow(bundle, chosen);
-  const about = { bundle, installer };
+  const about = { bundle };
   const installWith = (
     <div className={styles['installer']}>
       <span aria-hidden>{t('installer')}</span>
       <BareSelect
         label={t('installer')}
-        options={exportedInstallers.map((value) => ({ value, label: value }))}
+        options={installerIds.map((value) => ({
+          value,
+          label: inWords(installers[value].name, language),
+        }))}
         value={installer}
-        onChange={(next) => choices.setState({ installer: next })}
+        onChange={(next) =>
+          dispatch({
+            type: 'update-settings',
+            part: 'cluster',
+            patch: { installer: next === 'kubeadm' ? undefined : next },
+          })
+        }
       />
     </div>
   );

@@ -16,6 +16,7 @@ export const texts = {
   showProblems: 'Show problems',
   state: {
     ready: 'Ready to install',
+    frontReady: 'Ready, without files for the nodes',
     draft: 'A draft:',
     notReady: 'Not ready to install:',
     unfinished: 'the design is unfinished',
@@ -39,6 +40,8 @@ export const texts = {
     toolGoesOn: 'would install the examples.',
     unfinished: 'These files install no cluster yet.',
     unfinishedText: 'The zip has the files of the hosts that you have drawn so far.',
+    front: 'Your installer sets up the nodes.',
+    frontText: 'These files have only what is in front of the masters. Begin with README.md.',
     broken: 'Do not install these files.',
   },
   list: {

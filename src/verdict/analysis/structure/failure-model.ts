@@ -1,3 +1,4 @@
+import { proxyAsRun } from '../../../design/graph/node-proxy.ts';
 import {
   controlPlaneBackendsOf,
   etcdAccessOf,
@@ -230,7 +231,7 @@ function planNodeProxy(
     isOnEachNode: true,
     proxy: neverFails,
     keepalived: neverFails,
-    checks: checksOf(asLoadBalancer(proxy)),
+    checks: checksOf(asLoadBalancer(proxyAsRun(index, proxy))),
     reportsBackends: false,
     ...planBackends(index, proxy.id, master, linkUnit),
   };

@@ -1,4 +1,5 @@
 import type { TopologyIndex } from '../../../graph/topology-index.ts';
+import { answersReadyz } from '../../../model/installer.ts';
 import { hasProxy } from '../../../model/load-balancer-settings.ts';
 import { message, type Localized } from '../../../model/message.ts';
 import { mostTouched, type Offer } from '../offer.ts';
@@ -9,6 +10,7 @@ const text: Localized = {
 
 /** Replaces NGINX's passive check or a TCP check with one that also detects etcd failures. */
 export function* healthCheck(index: TopologyIndex): Iterable<Offer> {
+  if (answersReadyz(index.topology.cluster) !== true) return;
   const blind = index.loadBalancers.filter(
     (each) => hasProxy(each) && (each.software === 'nginx' || each.healthCheck !== 'readyz'),
   );

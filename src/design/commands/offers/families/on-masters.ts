@@ -1,3 +1,4 @@
+import { installerOf } from '../../../model/installer.ts';
 import { DesignDraft } from '../../draft.ts';
 import { hostsOf } from '../../../graph/domains.ts';
 import { addToHost } from '../../layers/grow.ts';
@@ -17,6 +18,7 @@ export function* onMasters(index: TopologyIndex): Iterable<Offer> {
   const [vip, ...others] = index.topology.endpoints;
   if (vip?.kind !== 'vip' || others.length > 0 || index.controlPlanes.length < 2) return;
   if (index.controlPlanes.length + index.loadBalancers.length > mostTouched) return;
+  if (installerOf(index.topology.cluster).isSealed) return;
   const hosts = hostsOf(index, index.loadBalancers);
   const dedicated = hosts.every(({ id }) =>
     (index.componentsOnHost.get(id) ?? []).every(({ kind }) => kind === 'load-balancer'),

@@ -1,8 +1,14 @@
 import { partId } from '../../../../design/model/ids.ts';
+import { installerOf } from '../../../../design/model/installer.ts';
 import { isStopped } from '../../../conditions/stops.ts';
-import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
+import {
+  localizedTexts,
+  message,
+  type Message,
+  type Localized,
+} from '../../../../design/model/message.ts';
 import { kubeVipLease, vrrpCheckTimers, vrrpTimers } from '../../../../design/model/timers.ts';
-import { haproxyPace } from '../../../../design/model/load-balancer-settings.ts';
+import { haproxyPace, hasProxy } from '../../../../design/model/load-balancer-settings.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
 import { preemptDelaySeconds, vrrpSettings } from '../../../../design/model/vrrp-settings.ts';
 import {
@@ -12,7 +18,7 @@ import {
   skewTime,
   takeBack,
 } from '../../../../design/model/vrrp-times.ts';
-import type { AddressMove, Duration } from '../scenario-report.ts';
+import type { AddressMove, Duration, Interruption } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
 import { timeToNotice } from './backend-notice.ts';
 import { leaseTakeover } from './lease.ts';
@@ -47,13 +53,18 @@ const texts = localizedTexts({
     'The lease can be acquired once the API accepts writes. Masters retry about every {retry} s',
   leaseLost:
     'Clients here reach no master that can renew the lease. The holder gives up the VIP after {deadline} s',
+  noMaster: 'Clients here reach no working master at the VIP',
+  ownVip: '{installer} moves {endpoint} to {to}. It is not known how long that takes',
+  outlived:
+    'kube-vip on {from} keeps running. As a DaemonSet, it keeps {endpoint} until you stop it, and clients of the VIP get no answer',
+  untilMoved: 'the time until {endpoint} moves',
 });
 
 /** Returns the VIPs that have moved or become unavailable for clients on a side. */
 export function addressMoves(before: Situation, now: Situation, side: SideState): AddressMove[] {
   return now.holderChanges(before, side).flatMap((change): AddressMove[] => {
     const { endpoint, from, stays } = change;
-    if (stays) return [];
+    if (stays || untimedText(now, change) !== undefined) return [];
     // A host in another subnet takes the VIP, but no router delivers to it there.
     const isLost = change.to !== null && isStopped(now.index, partId(endpoint.id, change.to));
     const to = isLost ? null : change.to;
@@ -64,6 +75,34 @@ export function addressMoves(before: Situation, now: Situation, side: SideState)
         : leaseMove(now, from, to);
     return [{ endpoint: endpoint.id, from, to, takes, why }];
   });
+}
+
+type HolderChange = ReturnType<Situation['holderChanges']>[number];
+
+/** Returns the moves of a VIP on the masters that the lease of kube-vip does not explain. */
+export function untimedMoves(before: Situation, now: Situation, side: SideState): Interruption[] {
+  return now.holderChanges(before, side).flatMap((change): Interruption[] => {
+    const text = untimedText(now, change);
+    if (text === undefined) return [];
+    const data = {
+      installer: installerOf(now.index.topology.cluster).name,
+      endpoint: spokenName(now.index, change.endpoint.id),
+      ...(change.from !== null && { from: spokenName(now.index, change.from) }),
+      ...(change.to !== null && { to: spokenName(now.index, change.to) }),
+    };
+    return [{ what: message(text, data), takes: null, unknown: message(texts.untilMoved, data) }];
+  });
+}
+
+function untimedText(
+  now: Situation,
+  { endpoint, from, to, stays }: HolderChange,
+): Localized | undefined {
+  if (endpoint.kind !== 'kube-vip' || stays || to === null || to === from) return undefined;
+  const { vip, outlivedByKubeVip } = installerOf(now.index.topology.cluster);
+  if (vip !== undefined) return texts.ownVip;
+  const isAlone = from !== null && now.runs(from, 'kube-vip') && !now.runs(from, 'kube-apiserver');
+  return isAlone && outlivedByKubeVip === true ? texts.outlived : undefined;
 }
 
 /** Returns the VIPs that stay where they are, but would have another holder after a fresh start. */
@@ -130,7 +169,7 @@ function vrrpMove(
   const isBlind = isStopped(now.index, partId(vip.id, 'check'));
   const takes = isBlind ? undefined : checkTakeover(settings, held, priority);
   if (takes === undefined) return { takes: null, why: message(texts.stuck, names) };
-  if (holder?.kind === 'load-balancer' && now.runs(from, 'proxy')) {
+  if (holder?.kind === 'load-balancer' && hasProxy(holder) && now.runs(from, 'proxy')) {
     const pace = haproxyPace(holder);
     // A master that does not respond takes longest to detect, one that refuses connections least.
     const [min, max] = [timeToNotice('refused', pace).min, timeToNotice('silent', pace).max];
@@ -148,7 +187,10 @@ function vrrpMove(
 
 function leaseMove(now: Situation, from: string | null, to: string | null): Timing {
   const { duration, renewDeadline: deadline, retryPeriod: retry } = kubeVipLease;
-  if (to === null) return { takes: null, why: message(texts.leaseLost, { deadline }) };
+  if (to === null) {
+    const hasLease = installerOf(now.index.topology.cluster).vip === undefined;
+    return { takes: null, why: message(hasLease ? texts.leaseLost : texts.noMaster, { deadline }) };
+  }
   const takeover = leaseTakeover(kubeVipLease);
   if (from === null) {
     return {

@@ -1,4 +1,9 @@
-import { backendsOf, domainChain } from '../../../../design/graph/topology-index.ts';
+import { builtInProxyOf } from '../../../../design/graph/node-proxy.ts';
+import {
+  backendsOf,
+  domainChain,
+  type TopologyIndex,
+} from '../../../../design/graph/topology-index.ts';
 import { devicesOf, type BalancerDevice } from '../../../../design/model/devices.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
 import { locationsOf, isOutsideBalancer } from '../../../../design/model/outside-balancer.ts';
@@ -10,6 +15,7 @@ import {
 import type { Endpoint } from '../../../../design/model/topology.ts';
 import type { SideState } from '../../verdict.ts';
 import type { Interruption } from '../scenario-report.ts';
+import { untimedMoves } from './address-moves.ts';
 import { spokenName, spokenNames } from './names.ts';
 import type { Situation } from './situation.ts';
 
@@ -29,6 +35,7 @@ interface EndpointTimes {
 type TimesByKind = {
   readonly [Kind in Endpoint['kind']]: (
     endpoint: Extract<Endpoint, { kind: Kind }>,
+    index: TopologyIndex,
   ) => EndpointTimes;
 };
 
@@ -36,7 +43,10 @@ const times: TimesByKind = {
   vip: () => ({ notice: 'configured', takeover: 'configured' }),
   'kube-vip': () => ({ notice: 'configured', takeover: 'configured' }),
   // Each node has its own proxy, so none takes over from another.
-  'node-proxy': () => ({ notice: 'configured', takeover: 0 }),
+  'node-proxy': (_, index) => ({
+    notice: builtInProxyOf(index) === undefined ? 'configured' : 'unknown',
+    takeover: 0,
+  }),
   'cloud-lb': ({ provider }) => {
     const { checkInterval, unhealthyThreshold } =
       provider === 'aws' ? awsBalancerTimers : cloudCheckTimers;
@@ -69,12 +79,11 @@ const texts = localizedTexts({
 /** The interruptions that an endpoint causes, unless its settings explain them. */
 export function endpointDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
   const { index } = now;
-  return side.servingEndpoints.flatMap((id): Interruption[] => {
+  const delays = side.servingEndpoints.flatMap((id): Interruption[] => {
     const served = index.endpoints.get(id);
     if (served === undefined) return [];
-    const { notice, takeover } = (times[served.kind] as (endpoint: Endpoint) => EndpointTimes)(
-      served,
-    );
+    const timesOf = times[served.kind] as (each: Endpoint, index: TopologyIndex) => EndpointTimes;
+    const { notice, takeover } = timesOf(served, index);
     const lost = backendsOf(index, id).flatMap(({ component, link }) => {
       const works = (each: Situation): boolean =>
         each.linkUp(link.id) &&
@@ -119,6 +128,7 @@ export function endpointDelays(before: Situation, now: Situation, side: SideStat
     }
     return found;
   });
+  return [...untimedMoves(before, now, side), ...delays];
 }
 
 function isDown({ index, scenario: { failed } }: Situation, place: string | undefined): boolean {

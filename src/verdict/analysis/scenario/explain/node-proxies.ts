@@ -1,5 +1,5 @@
 import { outsideEndpointTargets } from '../../../../design/graph/endpoint-target.ts';
-import { runsNodeProxy } from '../../../../design/graph/node-proxy.ts';
+import { runsNodeProxy, builtInProxyOf } from '../../../../design/graph/node-proxy.ts';
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
 import { nodeLossTimers } from '../../../../design/model/control-plane-timers.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
@@ -72,6 +72,7 @@ export function proxyWaits(
   const { index } = now;
   const proxy = nodeProxyOf(index.topology.endpoints);
   if (proxy === undefined || !side.servingEndpoints.includes(proxy.id)) return [];
+  if (builtInProxyOf(index) !== undefined) return [];
   const masters = controlPlaneBackendsOf(index, proxy.id).flatMap(({ component: { id, host } }) => {
     const answers = now.hostUp(host) && now.reaches(side, id);
     return before.isUsable(id) && !answers ? [id] : [];

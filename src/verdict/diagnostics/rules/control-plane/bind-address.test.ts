@@ -70,6 +70,14 @@ ruleTester(rule, {
       fix: 'suggestion',
     },
     {
+      name: 'servers of RKE2 that advertise their load balancer',
+      topology: shared('apiServerOptions', 'advertise-address', '10.0.0.100')
+        .cluster({ installer: 'rke2' })
+        .stacked(3),
+      findings: [{ messageId: 'front', severity: 'error' }],
+      fix: 'suggestion',
+    },
+    {
       name: 'one address on which all stacked members listen',
       topology: stackedEtcd('https://127.0.0.1:2379,https://10.0.0.11:2379'),
       findings: [{ messageId: 'shared', targets: ['cluster', 'host-m2', 'host-m3'] }],

@@ -20,6 +20,8 @@ export const rule = ruleOnDesign({
       'All masters get {option} {address} for {program}. {hosts} {hosts|does|do} not have this address, so {program} does not start there.',
     advertised:
       'All API servers advertise {address}, which is not an address of {hosts}. If the host with this address fails, pods can no longer reach the API.',
+    front:
+      'All API servers advertise {address}. Each node then opens its tunnel to only one master, so logs and exec fail on the others.',
   },
   why: 'By default, the API server listens on every address of its host. With bind-address it listens on only one, so kube-vip and local checks can no longer reach it on 127.0.0.1.',
   remedy:
@@ -29,15 +31,17 @@ export const rule = ruleOnDesign({
     'kube-vip, static pod manifest (host alias kubernetes for 127.0.0.1)',
     'Measured: kube-controller-manager and etcd end with “cannot assign requested address”',
     'kubernetes/pkg/controlplane/reconcilers/lease.go (one lease for each advertised address)',
+    'rancher/rke2 issue 9179: https://github.com/rancher/rke2/issues/9179',
   ],
   apiWorks: {
     shared: 'One master still has a controller manager and a scheduler.',
     advertised: 'Clients outside the cluster do not use the advertised address.',
+    front: 'Requests that need no kubelet work.',
   },
   wrong: bindAddress,
   // Removes the restriction. A user who needs it must use a firewall instead.
   fix: (index, _, { messageId, data }) => {
-    if (messageId !== 'shared' && messageId !== 'advertised') {
+    if (!['shared', 'advertised', 'front'].includes(messageId)) {
       return {
         suggestion: 'Make the API servers listen on all addresses',
         cluster: withoutOption(index, 'apiServerOptions', OPTION),

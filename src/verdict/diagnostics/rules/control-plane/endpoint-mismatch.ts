@@ -16,7 +16,7 @@ export const rule = ruleOnDesign({
     nowhere:
       'The API endpoint {endpoint} is not the address of a VIP or load balancer in this design ({known}).',
   },
-  why: 'kubeadm writes controlPlaneEndpoint into every kubeconfig. It must match the load balancer’s address, or nodes cannot join.',
+  why: 'The installer writes the API endpoint into every kubeconfig. It must match the load balancer’s address, or nodes cannot join.',
   remedy: 'Use the address of the VIP or load balancer or, better, a DNS name that points to it.',
   references: [references.kubeadmHa],
   wrong: pointsNowhere,

@@ -12,7 +12,7 @@ export const rule = ruleOnEndpoint({
     single:
       'The cluster does not use “{endpoint}”. Its API endpoint points to “{used}”, which depends on one host.',
   },
-  why: 'kubeadm writes one name or address into every kubeconfig. Another endpoint does not help if this one fails.',
+  why: 'The installer writes one name or address into every kubeconfig. Another endpoint does not help if this one fails.',
   remedy: 'Point the API endpoint to the VIP or load balancer that clients should use.',
   references: [references.kubeadmHa],
   wrong: unusedEndpoint,

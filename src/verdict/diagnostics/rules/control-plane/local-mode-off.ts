@@ -1,3 +1,4 @@
+import { installerOf } from '../../../../design/model/installer.ts';
 import { localModeOffByDefault } from '../../../../design/model/releases/kubernetes.ts';
 import { knownKubernetesVersion } from '../../support/etcd-versions.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
@@ -33,6 +34,7 @@ export const rule = ruleOnDesign({
     const { featureGates = {} } = topology.cluster;
     const needsIt = minor >= thresholds.first.value && minor <= thresholds.last.value;
     const isOff = Object.hasOwn(featureGates, GATE) && featureGates[GATE] === false;
+    if (!installerOf(topology.cluster).usesKubeadm) return false;
     if (!needsIt || !isOff || controlPlanes.length < 2) return false;
     return { data: { gate: GATE }, on: [clusterSettings, ...controlPlanes] };
   },

@@ -1,3 +1,4 @@
+import { isPlainKubeadm } from '../../../../design/model/installer.ts';
 import { withoutEndpoint } from '../../../conditions/missing.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
@@ -16,6 +17,6 @@ export const rule = ruleOnDesign({
   remedy:
     'Give the VIP or load balancer an address, or enter a DNS name that points to it, even with a single master.',
   references: [references.kubeadmCreate, references.kubeadmHa],
-  wrong: (_, { design }) => withoutEndpoint(design),
+  wrong: (_, { design }) => isPlainKubeadm(design.topology.cluster) && withoutEndpoint(design),
   fix: null,
 });

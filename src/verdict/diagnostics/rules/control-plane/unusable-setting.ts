@@ -45,7 +45,7 @@ export const rule = ruleOnDesign({
     member:
       'Each member of “{name}” has its own name, so the flag {flags} is skipped. Rename the members instead.',
     otherEtcd:
-      'Master “{name}” uses another etcd than the first master, but kubeadm supports only one.',
+      'Master “{name}” uses another etcd than the first master, but a cluster has only one.',
   },
   why: 'The exported files leave out a value that their programs would reject. The cluster then differs from its design.',
   remedy: 'Correct the value, or remove it.',

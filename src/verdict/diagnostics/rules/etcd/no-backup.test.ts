@@ -35,5 +35,11 @@ ruleTester(rule, {
       findings: [{ messageId: 'none', severity: 'warning' }],
       fix: 'none',
     },
+    {
+      name: 'only the snapshots of k3s',
+      topology: backup(undefined).cluster({ installer: 'k3s' }),
+      findings: [{ messageId: 'local' }],
+      fix: 'none',
+    },
   ],
 });

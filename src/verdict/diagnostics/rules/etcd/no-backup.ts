@@ -1,4 +1,5 @@
 import { memberHosts } from '../../../../design/graph/etcd-hosts.ts';
+import { installerOf } from '../../../../design/model/installer.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 /** A cluster for learning has no data worth a backup, so the rule applies from `production` on. */
@@ -10,6 +11,8 @@ export const rule = ruleOnEtcd({
   title: 'No etcd backup',
   says: {
     none: '“{cluster}” has no backup target. After a permanent loss of quorum, only a snapshot can restore it.',
+    local:
+      '“{cluster}” has no backup target. By default, {installer} saves snapshots only on the masters, so they are lost with them.',
   },
   why: 'If a majority of members is lost permanently, the cluster cannot be repaired, only restored. Snapshots stored on the members are lost with them.',
   remedy: 'Set a backup target: a host, bucket or share outside the members. Test the restore.',
@@ -17,8 +20,13 @@ export const rule = ruleOnEtcd({
     'etcd, Design of runtime reconfiguration, "Permanent loss of quorum requires new cluster": https://etcd.io/docs/v3.6/op-guide/runtime-reconf-design/',
     'etcd, Disaster recovery: https://etcd.io/docs/v3.6/op-guide/recovery/',
   ],
-  wrong: (cluster, { index }) =>
-    (cluster.backupTarget ?? '').trim() === '' && memberHosts(index, cluster).length > 0,
+  wrong: (cluster, { index }) => {
+    if ((cluster.backupTarget ?? '').trim() !== '' || memberHosts(index, cluster).length === 0)
+      return false;
+    const { name, savesSnapshots } = installerOf(index.topology.cluster);
+    const isLocal = savesSnapshots === true && cluster.placement === 'stacked';
+    return !isLocal || { says: 'local', data: { installer: name } };
+  },
   // Only the operator knows a suitable destination.
   fix: null,
 });

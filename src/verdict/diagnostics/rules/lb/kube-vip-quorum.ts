@@ -1,3 +1,4 @@
+import { installerOf } from '../../../../design/model/installer.ts';
 import { ruleOnEndpoint } from '../../support/rule-on.ts';
 
 export const rule = ruleOnEndpoint({
@@ -14,6 +15,9 @@ export const rule = ruleOnEndpoint({
   references: [
     'kube-vip issue 1176 (no quorum, no address: expected behaviour): https://github.com/kube-vip/kube-vip/issues/1176',
   ],
-  wrong: (endpoint) => endpoint.kind === 'kube-vip' && endpoint.members.length > 1,
+  wrong: (endpoint, { index }) =>
+    endpoint.kind === 'kube-vip' &&
+    endpoint.members.length > 1 &&
+    installerOf(index.topology.cluster).vip === undefined,
   fix: null,
 });

@@ -1,4 +1,5 @@
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
+import { answersReadyz } from '../../../../design/model/installer.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 
 /** A user who selects a TCP check for NGINX knows its limits. */
@@ -20,5 +21,8 @@ export const rule = ruleOnLoadBalancer({
     software === 'nginx' &&
     healthCheck === 'readyz' &&
     controlPlaneBackendsOf(index, id).length > 1,
-  fix: { suggestion: 'Use HAProxy', patch: { software: 'haproxy' } },
+  fix: (_, { index }) =>
+    answersReadyz(index.topology.cluster) === true
+      ? { suggestion: 'Use HAProxy', patch: { software: 'haproxy' } }
+      : { safe: 'Use a TCP check', patch: { healthCheck: 'tcp' } },
 });

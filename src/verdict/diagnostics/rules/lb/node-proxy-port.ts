@@ -1,3 +1,4 @@
+import { isPlainKubeadm } from '../../../../design/model/installer.ts';
 import { ifUnknown } from '../../../../design/model/unknown.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnNodeProxy } from '../../support/rule-on.ts';
@@ -16,7 +17,10 @@ export const rule = ruleOnNodeProxy({
   wrong: ({ id, port }, { index }) => {
     const { apiServerPort } = index.topology.cluster;
     const assumes = ifUnknown(index.topology, 'master-access', id);
-    return port !== apiServerPort && { data: { port, masters: apiServerPort }, assumes };
+    return (
+      isPlainKubeadm(index.topology.cluster) &&
+      port !== apiServerPort && { data: { port, masters: apiServerPort }, assumes }
+    );
   },
   fix: (_, { index }) => {
     const port = index.topology.cluster.apiServerPort;

@@ -1,3 +1,4 @@
+import { answersReadyz } from '../../../../design/model/installer.ts';
 import { nodeProxySettings } from '../../../../design/model/node-proxy.ts';
 import { ruleOnNodeProxy } from '../../support/rule-on.ts';
 
@@ -11,12 +12,15 @@ export const rule = ruleOnNodeProxy({
       '“{endpoint}” does not check the masters. While one does not respond, new connections keep waiting up to {seconds} s for it.',
   },
   why: 'With a health check, HAProxy stops using a failed master after some seconds, and connections no longer wait for it.',
-  remedy: 'Make HAProxy check /readyz.',
+  remedy: 'Turn on the health check of HAProxy.',
   references: ['HAProxy configuration manual, “check” and “option redispatch”'],
   wrong: (endpoint, { index }) => {
     const { healthCheck, connectTimeout: seconds } = nodeProxySettings(endpoint);
     const isUnchecked = endpoint.software === 'haproxy' && healthCheck === 'none';
     return isUnchecked && index.controlPlanes.length > 1 && { data: { seconds } };
   },
-  fix: { safe: 'Check /readyz', patch: { healthCheck: 'readyz' } },
+  fix: (_, { index }) =>
+    answersReadyz(index.topology.cluster) === true
+      ? { safe: 'Check /readyz', patch: { healthCheck: 'readyz' } }
+      : { safe: 'Use a TCP check', patch: { healthCheck: 'tcp' } },
 });

@@ -31,5 +31,11 @@ ruleTester(rule, {
         expect(design.links).toHaveLength(3);
       },
     },
+    {
+      name: 'three masters of k3s',
+      topology: topology().cluster({ installer: 'k3s' }).stacked(3),
+      findings: [{ messageId: 'builtIn' }],
+      fix: 'suggestion',
+    },
   ],
 });

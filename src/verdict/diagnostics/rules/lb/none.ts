@@ -1,5 +1,6 @@
 import { ensureFront } from '../../../../design/commands/layers/front.ts';
 import { hasLoadBalancing } from '../../../../design/graph/load-balancing.ts';
+import { installerOf } from '../../../../design/model/installer.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
@@ -12,6 +13,8 @@ export const rule = ruleOnDesign({
   title: 'No load balancer',
   says: {
     none: 'The {masters} masters have no load balancer, so each client depends on a single one.',
+    builtIn:
+      'The {masters} masters have no load balancer. The nodes use the proxy of {installer}, but new nodes and kubectl depend on a single master.',
   },
   why: 'kubelets and kubectl use a single address. Extra masters help only if something behind that address picks a working one.',
   remedy:
@@ -19,10 +22,13 @@ export const rule = ruleOnDesign({
   references: [references.kubeadmHa, references.kubeadmConsiderations],
   wrong: (index) => {
     const masters = index.controlPlanes;
+    const { name: installer, proxy } = installerOf(index.topology.cluster);
     return (
       masters.length > 1 &&
       !hasLoadBalancing(index) && {
-        data: { masters: masters.length },
+        ...(proxy?.isAlways === true
+          ? { says: 'builtIn', data: { masters: masters.length, installer } }
+          : { data: { masters: masters.length } }),
         on: [clusterSettings, ...masters],
       }
     );

@@ -1,4 +1,6 @@
 import { expect } from 'vitest';
+import type { InstallerId } from '../../../../design/model/installer.ts';
+import type { ProgramOption } from '../../../../design/model/topology.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './readyz-anonymous.ts';
@@ -8,9 +10,23 @@ const anonymous = (...values: string[]) =>
     .cluster({ apiServerOptions: values.map((value) => ({ name: 'anonymous-auth', value })) })
     .stacked(3);
 
+const by = (installer: InstallerId, ...apiServerOptions: ProgramOption[]) =>
+  topology().cluster({ installer, apiServerOptions }).stacked(3);
+const flag = (value: string) => ({ name: 'anonymous-auth', value });
+
 ruleTester(rule, {
   valid: [
     { name: 'default settings', topology: topology().stacked(3).loadBalancers(2) },
+    {
+      name: 'RKE2 with a TCP check',
+      topology: by('rke2').loadBalancers(1, { healthCheck: 'tcp' }),
+    },
+    {
+      name: 'k3s that allows anonymous access',
+      topology: by('k3s', flag('true')).loadBalancers(1),
+    },
+    { name: 'the proxy of k3s itself', topology: by('k3s').workers(1).nodeProxy() },
+    { name: 'a service without probes', topology: by('manual', flag('false')) },
     { name: 'anonymous access allowed', topology: anonymous('true').loadBalancers(2) },
     {
       name: 'a flag that a later one overrides',
@@ -39,6 +55,24 @@ ruleTester(rule, {
       fix: 'suggestion',
       fixed: ({ cluster }) => expect(cluster.apiServerOptions).toEqual([]),
     },
+    ...(
+      [
+        ['RKE2', by('rke2'), 'installer', 'error'],
+        ['a service with the flag', by('manual', flag('false')), 'flag', 'error'],
+        ['an unknown installer', by('other'), 'unsure', 'warning'],
+        [
+          'k0s with a file',
+          by('k0s', { name: 'authentication-config', value: '/a' }),
+          'unsure',
+          'warning',
+        ],
+      ] as const
+    ).map(([name, design, messageId, severity]) => ({
+      name: `a /readyz check of ${name}`,
+      topology: design.loadBalancers(1),
+      findings: [{ messageId, severity }],
+      fix: 'suggestion' as const,
+    })),
     ...(
       [
         ['a TCP check', anonymous('F').loadBalancers(2, { healthCheck: 'tcp' })],

@@ -1,4 +1,4 @@
-import { rejectsProbes } from '../../../conditions/masters.ts';
+import { rejectedChecks } from '../../../conditions/rejected-checks.ts';
 import { withoutOption } from '../../support/cluster-options.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -7,23 +7,38 @@ const OPTION = 'anonymous-auth';
 export const rule = ruleOnDesign({
   id: 'lb/readyz-anonymous',
   severity: 'error',
-  title: 'API server rejects its own probes',
+  title: 'API server rejects health checks',
   says: {
     probes:
       'The API servers reject requests without credentials (anonymous-auth=false). kubeadm’s probes have none, so the kubelet keeps restarting the API servers.',
+    installer:
+      '“{loadBalancer}” checks /readyz, but {installer} answers 401 without credentials. Every master counts as down.',
+    flag: '“{loadBalancer}” checks /readyz, but the API servers answer 401 without credentials (anonymous-auth=false). Every master counts as down.',
+    unsure:
+      '“{loadBalancer}” checks /readyz. It is not known whether the API servers answer that without credentials. If not, every master counts as down.',
   },
-  why: 'Health checks get 401 too, and “kubeadm join” cannot read cluster-info. An AuthenticationConfiguration can instead limit anonymous access to certain paths.',
+  why: 'Health checks send no credentials, and neither does “kubeadm join” when it reads cluster-info. An AuthenticationConfiguration can limit anonymous access to certain paths.',
   remedy:
-    'Remove the flag, or allow only /livez, /readyz, /healthz and /api/v1/namespaces/kube-public/configmaps/cluster-info.',
+    'With kubeadm, remove the flag, or allow only the health checks and cluster-info. With other installers, use a TCP check.',
   references: [
     'Kubernetes, Authenticating, "Anonymous authenticator configuration": https://kubernetes.io/docs/reference/access-authn-authz/authentication/',
     'kubeadm 1.37, util/staticpod/utils.go (probes without credentials) and discovery/token/token.go (cluster-info)',
     'Measured with kube-apiserver 1.34: /livez, /readyz and cluster-info answer 401',
+    'rancher/rke2 issue 7374: https://github.com/rancher/rke2/issues/7374',
   ],
-  wrong: rejectsProbes,
-  fix: (index) => ({
-    suggestion: 'Remove {option}',
-    data: { option: OPTION },
-    cluster: withoutOption(index, 'apiServerOptions', OPTION),
-  }),
+  wrong: rejectedChecks,
+  fix: (index, _, { messageId, targets: [{ id }] }) =>
+    messageId === 'probes'
+      ? {
+          suggestion: 'Remove {option}',
+          data: { option: OPTION },
+          cluster: withoutOption(index, 'apiServerOptions', OPTION),
+        }
+      : {
+          suggestion: 'Use a TCP check',
+          edit: (draft) =>
+            draft.patch(index.endpoints.has(id) ? 'endpoints' : 'components', id, {
+              healthCheck: 'tcp',
+            }),
+        },
 });

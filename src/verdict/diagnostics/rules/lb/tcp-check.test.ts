@@ -57,7 +57,7 @@ ruleTester(rule, {
         .cluster({ apiServerOptions: [{ name: 'anonymous-auth', value: 'false' }] })
         .stacked(3)
         .loadBalancers(1, tcp),
-      findings: [{ messageId: 'blind', targets: ['lb1'] }],
+      findings: [{ messageId: 'closed', severity: 'info', targets: ['lb1'] }],
       fix: 'none',
     },
   ],

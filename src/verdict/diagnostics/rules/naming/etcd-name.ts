@@ -16,7 +16,7 @@ export const rule = ruleOnEtcd({
   says: {
     duplicate: 'Two members of “{cluster}” are named “{name}”.',
     stacked:
-      'Two members of the stacked cluster “{cluster}” are named “{name}”. kubeadm will name them after their nodes.',
+      'Two members of the stacked cluster “{cluster}” are named “{name}”. The installer will name them after their nodes.',
   },
   why: 'A member looks up its own name in initial-cluster. With duplicate names, etcd does not start.',
   remedy: 'Name each member after its host.',

@@ -16,7 +16,7 @@ export const rule = ruleOnDesign({
     networks:
       'Pod networks are {pods}, but service networks are {services}. Dual stack needs IPv4 and IPv6 in both.',
     twice:
-      '{networks} are all {family}. kubeadm accepts one network, or one for IPv4 and one for IPv6.',
+      '{networks} are all {family}. Kubernetes accepts one network, or one for IPv4 and one for IPv6.',
     virtualIp:
       '{address} of “{endpoint}” is {family}, but there is no {family} address on {hosts}.',
     endpoint:

@@ -86,6 +86,12 @@ ruleTester(rule, {
       ],
       fix: 'suggestion',
     },
+    {
+      name: 'the supervisor of RKE2',
+      topology: walled(stacked().cluster({ installer: 'rke2' }), 'zone-a', allNeeded),
+      findings: [{ messageId: 'installer', data: { ports: 'tcp/9345' } }],
+      fix: 'suggestion',
+    },
   ],
 });
 

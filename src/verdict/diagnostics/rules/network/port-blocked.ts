@@ -12,6 +12,8 @@ export const rule = ruleOnDesign({
     api: 'The firewall for “{domain}” blocks {ports}, so {from} cannot reach the API at {to}.',
     backends:
       'The firewall for “{domain}” blocks {ports}, so load balancer {from} cannot reach the API server on {to}.',
+    installer:
+      'The firewall for “{domain}” blocks {ports} from {from} to {to}. With this installer, nodes need that connection.',
     kubelet:
       'The firewall for “{domain}” blocks {ports}, so the API server on {from} cannot reach the kubelet on {to} (logs, exec).',
     etcdClients:
@@ -21,6 +23,7 @@ export const rule = ruleOnDesign({
   },
   why: 'The control plane needs these connections between its hosts. If a firewall drops one, you see timeouts, often long after setup.',
   remedy: 'Allow the port between these hosts, and add it to the firewall in the design.',
+  apiWorks: { installer: 'Clients of the API endpoint do not use these ports.' },
   references: [references.portsProtocols, 'etcd, Clustering Guide: ports 2379 and 2380'],
   wrong: portBlocked,
   fix: (index, _, { targets: [target], data }) =>

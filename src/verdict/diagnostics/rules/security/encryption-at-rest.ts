@@ -1,4 +1,5 @@
 import { optionValue } from '../../../../design/model/control-plane-timers.ts';
+import { installerOf } from '../../../../design/model/installer.ts';
 import { encryptionOption } from '../../../../design/site/api-server-settings.ts';
 import { apiServerFlags } from '../../support/api-server-flags.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
@@ -20,6 +21,8 @@ export const rule = ruleOnDesign({
     'etcd, Transport security model, FAQ: https://etcd.io/docs/v3.6/op-guide/security/',
   ],
   needs: { flags: apiServerFlags },
-  wrong: (_, { flags }) => optionValue(flags, encryptionOption) === undefined,
+  wrong: ({ topology }, { flags }) =>
+    !installerOf(topology.cluster).encryptsSecrets &&
+    optionValue(flags, encryptionOption) === undefined,
   fix: () => ({ suggestion: 'Encrypt Secrets', cluster: { encryptSecrets: true } }),
 });

@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest';
+import type { InstallerId } from '../../design/model/installer.ts';
+import { installedBy, withTcpChecks } from '../../testing/arbitrary-installer.ts';
+import { addressed } from '../../testing/planned.ts';
+import { TopologyBuilder, topology } from '../../testing/topology-builder.ts';
+import { buildDesignBundle } from '../design-bundle.ts';
+
+function filesOf(installer: InstallerId, builder: TopologyBuilder): (path: string) => string {
+  const design = installedBy(installer, withTcpChecks(addressed(builder.build())));
+  const { files } = buildDesignBundle(design, 'en');
+  return (end) => files.find(({ path }) => path.endsWith(end))?.content ?? '';
+}
+
+const pair = (software: 'haproxy' | 'nginx' = 'haproxy') =>
+  topology()
+    .stacked(3)
+    .workers(1)
+    .loadBalancers(2, { software })
+    .vip('10.0.0.100', { check: 'vip' });
+
+it('forwards the port of RKE2’s supervisor, and checks it on that of the API', () => {
+  const file = filesOf('rke2', pair());
+  expect(file('haproxy.cfg')).toContain('bind *:9345');
+  expect(file('haproxy.cfg')).toMatch(/server (\S+) \S+:9345 track kube-apiservers\/\1\n/);
+  expect(file('haproxy.cfg')).not.toContain('/readyz');
+  expect(file('firewall.csv')).toMatch(/,10\.0\.0\.100,9345,TCP/);
+  expect(file('README.md')).toContain(
+    'Installer: RKE2. Quorate sets up the nodes only with kubeadm',
+  );
+});
+
+it('forwards both ports of k0s with NGINX', () => {
+  const conf = filesOf('k0s', pair('nginx'))('nginx.conf');
+  expect(conf.match(/listen \d+/g)).toEqual([
+    'listen 6443',
+    'listen 8132',
+    'listen 9443',
+    'listen 127',
+  ]);
+});
+
+it('leaves the further ports to the masters if the load balancers run there', () => {
+  const file = filesOf('rke2', topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100'));
+  expect(file('haproxy.cfg')).toContain('bind *:8443');
+  expect(file('haproxy.cfg')).not.toContain('9345');
+  expect(file('k8s-ha-master.nft')).toBe('');
+});
+
+it('does not let keepalived fail on a 401', () => {
+  expect(filesOf('k3s', pair())('chk_lb.sh')).toContain('curl -sSk ');
+  expect(filesOf('kubespray', pair())('chk_lb.sh')).toContain('curl -fsSk ');
+});
+
+it('orders a TCP check and the further port from the network team', () => {
+  const page = filesOf('rke2', topology().stacked(3).externalLoadBalancer())('network-team.md');
+  expect(page).toContain('The nodes also need `tcp/9345`');
+  expect(page).toContain('Do not check `/readyz`');
+  expect(page).not.toContain('GET /readyz');
+});
+
+it('names the VIP of Talos, and has nothing that needs ssh', () => {
+  const file = filesOf(
+    'talos',
+    topology()
+      .stacked(3)
+      .kubeVip('10.0.0.100')
+      .with(({ endpoints }) => Object.assign(endpoints[0]!, { name: 'api' })),
+  );
+  expect(file('README.md')).toContain('Layer2VIPConfig');
+  expect([file('collect.sh'), file('ssh_config'), file('kube-vip.yaml')]).toEqual(['', '', '']);
+  expect(file('cluster.mmd')).toContain('VIP api');
+});
+
+it('has the files of Kubespray, and of no other tool', () => {
+  const file = filesOf('kubespray', pair());
+  expect(file('README.md')).toContain('ansible-playbook -i');
+  expect([file('inventory/hosts.yaml') === '', file('kubeasz/hosts') === '']).toEqual([
+    false,
+    true,
+  ]);
+});

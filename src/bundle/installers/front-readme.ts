@@ -1,0 +1,208 @@
+import {
+  installers,
+  installerOf,
+  answersReadyz,
+  furtherPortNames,
+  type InstallerId,
+} from '../../design/model/installer.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { urlHost } from '../../design/site/site.ts';
+import { hiddenComment, heading, listBlock, tableBlock } from '../../report/blocks/block.ts';
+import { inlineCode, spaced } from '../../report/blocks/inline.ts';
+import { printMarkdown } from '../../report/blocks/print-markdown.ts';
+import { connectionCsv, connectionTable, connectionLimits } from '../../report/connection-table.ts';
+import { generalNoteBlocks, ownedNoteBlocks } from '../../report/note-blocks.ts';
+import { waiversSection } from '../../report/review-problems.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { wholeStatement } from '../../verdict/statement/statement.ts';
+import { zoneFile } from '../cloud/dns.ts';
+import type { Exporter, ExportContext, BundleFile, Note } from '../exporter.ts';
+import { fileAt } from '../files.ts';
+import { installedDesign } from '../installed-design.ts';
+import { rolesOn } from '../inventory.ts';
+import { networkTeamPage } from '../load-balancer/network-team.ts';
+import { leftOutSection } from '../runbook/left-out-section.ts';
+import { hasHostFile, hostFiles, installCommand } from './host-files.ts';
+
+const firewallTable = 'docs/firewall.csv';
+
+const texts = localizedTexts({
+  scope:
+    'Installer: {installer}. Quorate sets up the nodes only with kubeadm, so these files have only what is in front of the masters, and the documents.',
+  toolScope:
+    'Installer: {installer}. These files have its settings, what is in front of the masters, and the documents.',
+  draftTitle: 'This bundle is a draft',
+  draft:
+    'Nobody has stated the following, so Quorate chose it. Enter the real values in the design, and export again before you install.',
+  errorsTitle: 'Errors to correct first',
+  steps: 'Steps',
+  firewalls: 'Open the connections under “Firewalls”. `docs/firewall.csv` has one row for each.',
+  balancers:
+    'Copy the folder of each load balancer to its host, and run `sh install.sh` there as root: {folders}. With `--dry-run`, the script changes nothing.',
+  team: 'Give `network-team.md` to the team that runs the load balancer.',
+  cloud:
+    'Create “{name}” at the provider. Forward {port} to {target} of every master, with {check}. The bundle has Terraform files only for kubeadm.',
+  readyz: 'an HTTPS check of `/readyz`',
+  tcp: 'a TCP check',
+  further: 'Also forward {ports} to the same port of the masters, and check them on {target}.',
+  records: 'Add the records in `dns/api.zone` to your DNS servers.',
+  ownVip: 'Set up the VIP {address} on the masters with {feature}.',
+  kubeVip:
+    'Set up kube-vip with the VIP {address} on the masters. The bundle has its manifest only for kubeadm.',
+  ownProxy: 'Turn on {proxy} on every node.',
+  proxy: 'Set up the proxy on each node. The bundle has its files only for kubeadm.',
+  nodes: 'Set up the nodes and etcd with the installer. Give it the settings of the design.',
+  tool: 'Set up the nodes and etcd with {command}, after the steps at the top of {file}.',
+  certificate: 'The certificate of the API must contain {host}. Clients then use {url}.',
+  firewallsTitle: 'Firewalls',
+  hostsTitle: 'Hosts',
+  host: 'Host',
+  address: 'Address',
+  roles: 'Roles',
+  knowTitle: 'Good to know',
+  noReadyz:
+    'Health checks must not expect 200 from `/readyz`. Without credentials, {installer} answers 401.',
+  builtIn:
+    'Each node reaches the masters through its own proxy ({proxy}), also while the API endpoint is down.',
+  data: 'By default, etcd keeps its data in {folder}. These files make no backup.',
+  topology: '`topology.json` has the design. Open it in Quorate to change it.',
+});
+
+/** `README.md` and the firewall table of a cluster whose nodes another installer sets up. */
+export const frontReadmeExporter: Exporter = {
+  id: 'front-readme',
+  title: { en: 'README' },
+  export: (context, written, { notes }) => ({
+    files: [
+      {
+        path: 'README.md',
+        content: readme(context, written, notes),
+        mode: 0o644,
+        syntax: 'markdown',
+      },
+      {
+        path: firewallTable,
+        content: connectionCsv(context.index, context.language),
+        mode: 0o644,
+        syntax: 'text',
+      },
+    ],
+    notes: [],
+  }),
+};
+
+/** Says what the bundle of another installer is for. */
+export function describeScope(installer: InstallerId): Message {
+  return message(hasHostFile(installer) ? texts.toolScope : texts.scope, {
+    installer: installers[installer].name,
+  });
+}
+
+function readme(
+  context: ExportContext,
+  written: readonly BundleFile[],
+  notes: readonly Note[],
+): string {
+  const { index, site, source, header, chosen, errors, language } = context;
+  const { metadata, cluster } = index.topology;
+  const { name: installer, proxy, etcd } = installerOf(cluster);
+  return printMarkdown(
+    [
+      hiddenComment(header),
+      heading(1, metadata.name || 'Kubernetes'),
+      describeScope(cluster.installer ?? 'kubeadm'),
+      wholeStatement(sayVerdict(installedDesign(index))),
+      generalNoteBlocks(source),
+      errors.length > 0 && [heading(2, texts.errorsTitle), listBlock(errors)],
+      chosen.length > 0 && [heading(2, texts.draftTitle), texts.draft, listBlock(chosen)],
+      heading(2, texts.steps),
+      listBlock([
+        message(texts.firewalls),
+        ...frontSteps(context, written),
+        ...nodeSteps(context, written),
+      ]),
+      heading(2, texts.hostsTitle),
+      tableBlock(
+        [texts.host, texts.address, texts.roles],
+        site.hosts.map((at) => [
+          inlineCode(at.name),
+          at.address === undefined ? '—' : inlineCode(at.address),
+          rolesOn(at).join(', ') || '—',
+        ]),
+      ),
+      ownedNoteBlocks(source),
+      heading(2, texts.firewallsTitle),
+      connectionTable(index, { language, addresses: false, mostNames: 12 }),
+      connectionLimits,
+      leftOutSection(notes, written),
+      waiversSection(index),
+      heading(2, texts.knowTitle),
+      listBlock([
+        ...(installerOf(cluster).answersReadyz === false && answersReadyz(cluster) === false
+          ? [message(texts.noReadyz, { installer })]
+          : []),
+        ...(proxy?.isAlways === true ? [message(texts.builtIn, { proxy: proxy.name })] : []),
+        ...(etcd === undefined ? [] : [message(texts.data, { folder: inlineCode(etcd.folder) })]),
+        message(texts.topology),
+      ]),
+    ],
+    language,
+  );
+}
+
+function frontSteps({ index, site }: ExportContext, written: readonly BundleFile[]): Message[] {
+  const { cluster, endpoints } = index.topology;
+  const has = (path: string): boolean => fileAt(path, written) !== undefined;
+  const folders = site.hosts.flatMap(({ folder }) =>
+    has(`${folder}/install.sh`) ? [inlineCode(folder)] : [],
+  );
+  const target = inlineCode(`tcp/${cluster.apiServerPort}`);
+  const ports = furtherPortNames(cluster).map((port) => inlineCode(port));
+  const check = answersReadyz(cluster) === true ? texts.readyz : texts.tcp;
+  return [
+    ...(folders.length > 0 ? [message(texts.balancers, { folders })] : []),
+    ...(has(networkTeamPage) ? [message(texts.team)] : []),
+    ...endpoints
+      .filter((each) => each.kind === 'cloud-lb')
+      .map(({ name, port }) =>
+        spaced(
+          message(texts.cloud, { name, port: inlineCode(`tcp/${port}`), target, check }),
+          ...(ports.length > 0 ? [message(texts.further, { ports, target })] : []),
+        ),
+      ),
+    ...(has(zoneFile) ? [message(texts.records)] : []),
+  ];
+}
+
+function nodeSteps({ index, site }: ExportContext, written: readonly BundleFile[]): Message[] {
+  const { cluster, endpoints } = index.topology;
+  const { installer = 'kubeadm' } = cluster;
+  const { vip, proxy } = installerOf(cluster);
+  const { host, port } = site.endpoint;
+  const certificate =
+    host === undefined
+      ? []
+      : [
+          message(texts.certificate, {
+            host: inlineCode(host),
+            url: inlineCode(`https://${urlHost(host)}:${port}`),
+          }),
+        ];
+  if (hasHostFile(installer) && fileAt(hostFiles[installer], written) !== undefined) {
+    const command = inlineCode(installCommand(installer, cluster));
+    return [message(texts.tool, { command, file: inlineCode(hostFiles[installer]) })];
+  }
+  return [
+    spaced(message(texts.nodes), ...certificate),
+    ...endpoints.flatMap((endpoint): Message[] => {
+      if (endpoint.kind === 'kube-vip') {
+        const data = { address: inlineCode(endpoint.address), feature: inlineCode(vip ?? '') };
+        return [message(vip === undefined ? texts.kubeVip : texts.ownVip, data)];
+      }
+      if (endpoint.kind !== 'node-proxy' || proxy?.isAlways === true) return [];
+      return [
+        proxy === undefined ? message(texts.proxy) : message(texts.ownProxy, { proxy: proxy.name }),
+      ];
+    }),
+  ];
+}

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { renderMessage } from '../design/model/message.ts';
+import { installedBy, withTcpChecks } from '../testing/arbitrary-installer.ts';
+import { stackedDesign, planned } from '../testing/planned.ts';
+import { checkedPlan } from './checked-plan.ts';
+import { planBundle } from './plan-bundle.ts';
+
+const rke2 = (masters: number) => installedBy('rke2', withTcpChecks(stackedDesign(masters)));
+
+it('keeps the order of the steps, and says why they have no commands', () => {
+  const { plan, titles, steps } = planned(rke2(3), rke2(5));
+  expect(titles).toEqual(planned(stackedDesign(3), stackedDesign(5)).titles);
+  expect(renderMessage(plan.notes[0]!, 'en')).toContain('Installer: RKE2.');
+  expect(steps('add-master')[0]?.run).toContain('with the installer, for master-4');
+  expect(steps('install-files')[0]?.run).toContain('files-1/hosts/lb-1');
+});
+
+it('comes with the files of the load balancers, but with no script', () => {
+  const files = planBundle(checkedPlan(rke2(3), rke2(5)), { from: 'a', to: 'b' }, 'en');
+  const paths = files.map(({ path }) => path);
+  expect(paths).toContain('files-1/hosts/lb-1/etc/haproxy/haproxy.cfg');
+  expect(paths.filter((path) => !path.includes('/'))).toEqual(['PLAN.md']);
+  expect(files[0]?.content).not.toContain('change.sh');
+});
+
+it('has no steps from one installer to another', () => {
+  const { plan, obstacles } = planned(stackedDesign(3), rke2(5));
+  expect(plan.steps).toEqual([]);
+  expect(obstacles).toEqual([expect.stringContaining('kubeadm, and the target design RKE2')]);
+  expect(planned(stackedDesign(3), installedBy('kubeadm', stackedDesign(3))).obstacles).toEqual([]);
+});

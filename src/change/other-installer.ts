@@ -1,0 +1,125 @@
+import { say } from '../bundle/shell/step.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import { installerOf } from '../design/model/installer.ts';
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { buildSite } from '../design/site/site.ts';
+import { inlineCode } from '../report/blocks/inline.ts';
+import type { ChangePlan, ChangeStep, PlanItem, PlanStepKind } from './change-plan.ts';
+
+const texts = localizedTexts({
+  note: 'Installer: {installer}. Quorate has commands only for kubeadm, so this plan gives the order of the steps. Take the commands from the installer’s documentation.',
+  differs:
+    'The running design names the installer {from}, and the target design {to}. To change the installer, build a second cluster and move the workloads. If one of the designs is wrong, correct it in the settings.',
+  installer: 'Do this with the installer, for {hosts}.',
+  outside: 'Make this change outside the hosts, in DNS or on the load balancer.',
+  snapshot: 'Save a snapshot of etcd, and copy it to a host outside the cluster.',
+  balancers:
+    'Copy these folders to their hosts, and run `sh install.sh` there as root, one host at a time: {folders}.',
+  settings:
+    'If the design changes settings of {hosts}, apply them with the installer, one host at a time.',
+  stop: 'Stop keepalived and the load balancer on {hosts}, and disable both.',
+  handOver: 'Stop the old endpoint. Then start the new one, which takes the address.',
+  member:
+    'Make sure that etcd no longer lists the member. Otherwise it still counts for the quorum.',
+  check:
+    'Every etcd member that stays is healthy, every node that stays is Ready, and kubectl works through the API endpoint.',
+  undo: 'Revert the change in the same way.',
+  restore: 'Restore the snapshot, as the installer’s documentation describes.',
+  nothing: 'This step changes nothing.',
+});
+
+/** Why there is no plan between two designs. Undefined if they have the same installer. */
+export function installerObstacle(from: Topology, to: Topology): Message | undefined {
+  const [running, target] = [installerOf(from.cluster), installerOf(to.cluster)];
+  return running === target
+    ? undefined
+    : message(texts.differs, { from: running.name, to: target.name });
+}
+
+/**
+ * Keeps the order of a plan and the state of the cluster at each step, which are the same for every
+ * installer, and says in words what kubeadm's commands would do.
+ */
+export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
+  if (plan.steps.length === 0) return plan;
+  const used = new Set<string>();
+  const steps = plan.steps.map((step, at): ChangeStep => {
+    const before = plan.steps[at - 1]?.topology ?? from;
+    const folders = balancerFolders(plan, step);
+    for (const folder of folders) used.add(folder.split('/')[0] ?? '');
+    const undo =
+      step.kind === 'prepare' ? texts.nothing : step.noReturn ? texts.restore : texts.undo;
+    return {
+      ...step,
+      run: instructions(step, before, folders),
+      check: [say(texts.check)],
+      undo: [say(undo)],
+    };
+  });
+  const installer = installerOf(plan.goal.cluster).name;
+  return {
+    ...plan,
+    steps,
+    files: plan.files.filter(({ folder }) => used.has(folder)),
+    notes: [message(texts.note, { installer }), ...plan.notes],
+  };
+}
+
+const installing: ReadonlySet<PlanStepKind> = new Set([
+  'install-files',
+  'add-load-balancer',
+  'hand-over-vip',
+  'add-endpoint',
+]);
+
+/** The folders of the load balancers whose files a step installs, in its order. */
+function balancerFolders({ files }: ChangePlan, { kind, run }: ChangeStep): string[] {
+  if (!installing.has(kind)) return [];
+  const lines = run.flatMap((item) => ('commands' in item ? item.commands : [])).join('\n');
+  const found = files.flatMap(({ folder, topology }) =>
+    buildSite(indexTopology(topology)).loadBalancers.map((at) => `${folder}/${at.folder}`),
+  );
+  return [...new Set(lines.split(/[\s'"]+/))].filter((word) => found.includes(word));
+}
+
+function instructions(step: ChangeStep, before: Topology, folders: readonly string[]): PlanItem[] {
+  const known = new Map(
+    [...before.hosts, ...step.topology.hosts].map(({ id, name }) => [id, name]),
+  );
+  const namesOf = (ids: readonly string[]): string[] => ids.flatMap((id) => known.get(id) ?? []);
+  const hosts = namesOf(step.hosts);
+  const balancers =
+    folders.length === 0
+      ? []
+      : [say(texts.balancers, { folders: folders.map((each) => inlineCode(each)) })];
+  const usual = hosts.length === 0 ? say(texts.outside) : say(texts.installer, { hosts });
+  switch (step.kind) {
+    case 'prepare':
+      return [say(texts.snapshot)];
+    case 'install-files': {
+      const nodes = step.topology.components.flatMap(({ kind, host }) =>
+        kind === 'load-balancer' ? [] : host,
+      );
+      const others = namesOf(step.hosts.filter((id) => nodes.includes(id)));
+      const items = [
+        ...balancers,
+        ...(others.length > 0 ? [say(texts.settings, { hosts: others })] : []),
+      ];
+      return items.length > 0 ? items : [usual];
+    }
+    case 'hand-over-vip':
+      return [...balancers, say(texts.handOver)];
+    case 'remove-load-balancer':
+      return [say(texts.stop, { hosts })];
+    case 'remove-dead-host':
+    case 'remove-master':
+    case 'remove-etcd-member': {
+      const members = (design: Topology): number =>
+        design.components.filter(({ kind }) => kind === 'etcd').length;
+      return [usual, ...(members(step.topology) < members(before) ? [say(texts.member)] : [])];
+    }
+    default:
+      return balancers.length > 0 ? balancers : [usual];
+  }
+}

@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { renderMessage } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { imported, haproxyFile, keepalivedFile } from '../../../testing/imported.ts';
+import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
+
+const verdictOf = ({ topology }: { readonly topology: Topology }): string =>
+  renderMessage(sayVerdict(indexTopology(topology)).sentence, 'en');
+const kindsIn = ({ topology }: { readonly topology: Topology }): string[] =>
+  topology.endpoints.map(({ kind }) => kind);
+
+const servers = (url: string): Record<string, string> =>
+  Object.fromEntries(
+    [1, 2, 3].map((n) => [
+      `m${n}/etc/rancher/rke2/config.yaml`,
+      `node-name: m${n}\nnode-ip: 10.0.0.1${n}\ntls-san: [${url}]\n${n > 1 ? `server: https://${url}:9345\n` : ''}`,
+    ]),
+  );
+
+describe('RKE2', () => {
+  it('does not depend on the server at which the others registered', async () => {
+    const design = await imported(servers('10.0.0.11'));
+    expect(kindsIn(design)).toEqual(['node-proxy']);
+    expect(verdictOf(design)).toMatch(/^Survives any one host/);
+    expect(design.unknown).not.toContain('endpoint');
+  });
+
+  it('assumes its own networks, and does not take them for facts', async () => {
+    const design = await imported(servers('10.0.0.11'));
+    expect(design.topology.cluster.serviceSubnets).toEqual(['10.43.0.0/16']);
+    expect(design.unknown).toContain('service-network');
+  });
+
+  const behind = (check: string, options?: string) =>
+    imported({
+      ...servers('10.0.0.100'),
+      'haproxy.cfg': haproxyFile({ check, ...(options && { options }) }),
+      'keepalived.conf': keepalivedFile(),
+    });
+
+  it('has no master behind a check of /readyz, and misses the port of the supervisor', async () => {
+    const design = await behind('option httpchk GET /readyz');
+    expect(design.alarms.join()).toContain('lb/readyz-anonymous');
+    expect(verdictOf(design)).not.toMatch(/^Survives/);
+    expect(design.notes).toContain('does not listen on tcp/9345');
+  });
+
+  it.each([
+    ['expects 401', 'option httpchk GET /readyz\n  http-check expect status 401', undefined],
+    ['has a certificate', 'option httpchk GET /readyz', 'check check-ssl verify none crt /a.pem'],
+  ])('accepts a check that %s', async (_, check, options) => {
+    expect((await behind(check, options)).alarms.join()).not.toContain('lb/readyz-anonymous');
+  });
+});
+
+describe('k0s', () => {
+  const k0s = (spec: string) =>
+    imported({
+      'k0sctl.yaml': `apiVersion: k0sctl.k0sproject.io/v1beta1
+spec:
+  hosts:
+${[1, 2, 3].map((n) => `    - {role: controller, ssh: {address: 10.0.0.1${n}}}`).join('\n')}
+    - {role: worker, ssh: {address: 10.0.0.21}}
+  k0s: {config: {spec: ${spec}}}
+`,
+    });
+
+  it('has its VIP and the proxy on each node', async () => {
+    const design = await k0s(`{network: {nodeLocalLoadBalancing: {enabled: true},
+      controlPlaneLoadBalancing: {enabled: true, keepalived: {vrrpInstances: [{virtualIPs: [10.0.0.100/24]}]}}}}`);
+    expect(kindsIn(design)).toEqual(['kube-vip', 'node-proxy']);
+    expect(verdictOf(design)).toMatch(/^Survives any one host/);
+  });
+
+  it('has only the etcd that it names', async () => {
+    const design = await k0s(
+      '{storage: {etcd: {externalCluster: {endpoints: ["https://10.0.0.31:2379"]}}}}',
+    );
+    expect(design.members).toEqual([expect.stringContaining('10.0.0.31')]);
+    expect(verdictOf(design)).not.toMatch(/^Survives/);
+  });
+
+  it.each(['{type: kine}', '{etcd: {somewhere: else}}'])(
+    'does not know where the data of %s are',
+    async (storage) => {
+      const design = await k0s(`{storage: ${storage}}`);
+      expect(design.unknown).toContain('etcd-placement');
+      expect(design.topology.checks.leftOut).toMatchObject([{ kind: 'setting' }]);
+    },
+  );
+});
+
+it('draws KubePrism if the endpoint is only a master', async () => {
+  const file = (n: number): [string, string] => [
+    `m${n}.yaml`,
+    `machine:
+  type: controlplane
+  features: {kubePrism: {enabled: true}}
+  network:
+    hostname: m${n}
+    interfaces: [{addresses: [10.0.0.1${n}/24]}]
+cluster: {controlPlane: {endpoint: "https://10.0.0.11:6443"}}
+`,
+  ];
+  const design = await imported(Object.fromEntries([1, 2, 3].map(file)));
+  expect(kindsIn(design)).toEqual(['node-proxy']);
+  expect(design.alarms).toEqual([]);
+});

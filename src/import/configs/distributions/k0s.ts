@@ -1,0 +1,75 @@
+import { canonicalIp } from '../../../design/model/ip.ts';
+import { localizedTexts } from '../../../design/model/message.ts';
+import { etcdEndpoints } from '../etcd/etcd-options.ts';
+import type { Fact, FileLine } from '../facts.ts';
+import { optionsToKeep, extraArgs } from '../kubernetes/kubernetes-values.ts';
+import { FileNotes } from '../text/notes.ts';
+import { textAt, itemsAt, type ConfigValue } from '../text/yaml-file.ts';
+import { builtInProxyFact } from './built-in-proxy.ts';
+
+const texts = localizedTexts({
+  kine: 'this cluster keeps its data in a database (kine), not in etcd. Quorate cannot check that database, and its results for etcd do not apply.',
+  vip: 'k0s moves the VIP {address} between the masters with its own keepalived. The design shows it as a VIP on the masters.',
+});
+
+/**
+ * What the ClusterConfig in a file of k0sctl says about the data and the way to the API.
+ * Source: k0sproject/k0s, pkg/apis/k0s/v1beta1/{storage,cplb,nllb}.go.
+ */
+export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes): Fact[] {
+  const spec = document.at('spec', 'k0s', 'config', 'spec');
+  const lineOf = (value: ConfigValue | undefined): FileLine => ({
+    ...at,
+    line: value?.line ?? at.line,
+  });
+  const [storage, vip, proxy] = [
+    spec?.at('storage'),
+    spec?.at('network', 'controlPlaneLoadBalancing'),
+    spec?.at('network', 'nodeLocalLoadBalancing'),
+  ];
+  const apiServerOptions = optionsToKeep(extraArgs(spec?.at('api', 'extraArgs')));
+  return [
+    ...(apiServerOptions.length > 0
+      ? [{ kind: 'cluster', at, settings: { apiServerOptions } } as const]
+      : []),
+    ...storageFacts(storage, lineOf(storage), notes),
+    ...(textAt(vip, 'enabled') === 'true' ? vipFacts(vip, lineOf(vip), notes) : []),
+    ...(textAt(proxy, 'enabled') === 'true' ? [builtInProxyFact(lineOf(proxy))] : []),
+  ];
+}
+
+/** Keys that do not change where the data are. */
+const plainKeys = /^(?:type|etcd|kine|peerAddress|extraArgs|rawArgs|ca|externalCluster)$/;
+
+function storageFacts(storage: ConfigValue | undefined, at: FileLine, notes: FileNotes): Fact[] {
+  const type = textAt(storage, 'type') ?? 'etcd';
+  const external = storage?.at('etcd', 'externalCluster');
+  const urls = itemsAt(external, 'endpoints').flatMap((each) => each.text() ?? []);
+  const [strange] = [...(storage?.entries() ?? []), ...(storage?.at('etcd')?.entries() ?? [])]
+    .map(([key]) => key)
+    .filter((key) => !plainKeys.test(key));
+  const lacksUrls = (external?.entries().length ?? 0) > 0 && urls.length === 0;
+  const about = type === 'etcd' ? (lacksUrls ? 'externalCluster' : strange) : type;
+  if (about !== undefined) {
+    if (type === 'kine') notes.add(at.line, texts.kine);
+    notes.leaveOut(at.line, 'setting', about);
+    return [];
+  }
+  return [
+    urls.length > 0
+      ? { ...etcdEndpoints(urls), at, placement: 'external' }
+      : { kind: 'etcd', at, members: [], placement: 'stacked', settings: {} },
+  ];
+}
+
+function vipFacts(balancing: ConfigValue | undefined, at: FileLine, notes: FileNotes): Fact[] {
+  const [address] = itemsAt(balancing, 'keepalived', 'vrrpInstances')
+    .flatMap((instance) => itemsAt(instance, 'virtualIPs'))
+    .flatMap((each) => canonicalIp(each.text()?.split('/')[0] ?? '') ?? []);
+  if (address === undefined) {
+    notes.leaveOut(at.line, 'setting', 'controlPlaneLoadBalancing');
+    return [];
+  }
+  notes.add(at.line, texts.vip, { address });
+  return [{ kind: 'virtual-address', at, by: 'kube-vip', peers: [], settings: { address } }];
+}

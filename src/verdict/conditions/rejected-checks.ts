@@ -1,0 +1,28 @@
+import { configuredProxies } from '../../design/graph/node-proxy.ts';
+import { controlPlaneBackendsOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { answersReadyz, installerOf } from '../../design/model/installer.ts';
+import { asLoadBalancer } from '../../design/model/node-proxy.ts';
+import type { Condition, Problem } from './condition.ts';
+import { runsKubeadm } from './kubeadm.ts';
+import { rejectsProbes } from './masters.ts';
+
+type Text = 'probes' | 'installer' | 'flag' | 'unsure';
+
+/** Health checks send no credentials, so they get 401 from API servers that demand them. */
+export const rejectedChecks: Condition<TopologyIndex, Text> = (index, context) => {
+  const { cluster } = index.topology;
+  const answers = answersReadyz(cluster);
+  if (answers === true) return false;
+  // Then the API servers themselves do not stay up.
+  if (runsKubeadm(index)) return rejectsProbes(index, context);
+  const { name: installer, answersReadyz: isUsual } = installerOf(cluster);
+  const forwarders = [...index.loadBalancers, ...configuredProxies(index).map(asLoadBalancer)];
+  return forwarders.flatMap(({ id, name, software, healthCheck }): Problem<Text>[] => {
+    const links = controlPlaneBackendsOf(index, id).map(({ link }) => link.id);
+    if (software !== 'haproxy' || healthCheck !== 'readyz' || links.length === 0) return [];
+    const problem = { data: { loadBalancer: name, installer }, on: [{ id, name }] } as const;
+    return answers === undefined
+      ? [{ ...problem, says: 'unsure', severity: 'warning' }]
+      : [{ ...problem, says: isUsual === false ? 'installer' : 'flag', stops: links }];
+  });
+};

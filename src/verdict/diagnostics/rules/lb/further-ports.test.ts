@@ -1,0 +1,37 @@
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import type { InstallerId } from '../../../../design/model/installer.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { rule } from './further-ports.ts';
+
+const behindOthers = (installer: InstallerId) =>
+  topology().cluster({ installer }).stacked(3).externalLoadBalancer();
+
+ruleTester(rule, {
+  valid: [
+    { name: 'k3s, which has one port', topology: behindOthers('k3s') },
+    {
+      name: 'a VIP on the masters',
+      topology: topology().cluster({ installer: 'rke2' }).stacked(3).kubeVip('10.0.0.100'),
+    },
+  ],
+  invalid: [
+    ...(['rke2', 'k0s'] as const).map((installer) => ({
+      name: `${installer} behind an external load balancer`,
+      topology: behindOthers(installer),
+      findings: [{ messageId: 'outside' }],
+      fix: 'none' as const,
+    })),
+    {
+      name: 'a name behind which no file shows anything',
+      topology: topology()
+        .cluster({ installer: 'rke2' })
+        .stacked(3)
+        .with(({ endpoints, checks }) => {
+          endpoints.push({ kind: 'dns', id: 'api', name: 'api.example.org' });
+          checks.unknown = [{ fact: 'load-balancers' }];
+        }),
+      findings: [{ messageId: 'unseen' }],
+      fix: 'none',
+    },
+  ],
+});

@@ -1,0 +1,22 @@
+import { installerOf } from '../../../../design/model/installer.ts';
+import { ruleOnEndpoint } from '../../support/rule-on.ts';
+
+export const rule = ruleOnEndpoint({
+  id: 'lb/kube-vip-stays',
+  severity: 'warning',
+  title: 'kube-vip can keep the VIP on a stopped master',
+  says: {
+    stays:
+      'If you stop {installer} on the master that holds “{endpoint}”, kube-vip keeps running. As a DaemonSet, it keeps the VIP, where no API server responds.',
+  },
+  why: 'Stopping the service does not stop the other containers. kube-vip then renews its lease through the API servers of the other masters.',
+  remedy:
+    'Stop kube-vip on a master before you stop the service there, or put load balancers in front of the masters.',
+  references: ['kube-vip issue 1786: https://github.com/kube-vip/kube-vip/issues/1786'],
+  wrong: (endpoint, { index }) => {
+    const { name, outlivedByKubeVip } = installerOf(index.topology.cluster);
+    const isShared = endpoint.kind === 'kube-vip' && endpoint.members.length > 1;
+    return isShared && outlivedByKubeVip === true && { data: { installer: name } };
+  },
+  fix: null,
+});

@@ -1,0 +1,21 @@
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import type { InstallerId } from '../../../../design/model/installer.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { rule } from './sealed-host.ts';
+
+const masters = (installer: InstallerId) => topology().cluster({ installer }).stacked(1);
+
+ruleTester(rule, {
+  valid: [
+    { name: 'load balancers on their own hosts', topology: masters('talos').loadBalancers(2) },
+    { name: 'masters of k3s', topology: masters('k3s').loadBalancersOnMasters() },
+  ],
+  invalid: [
+    {
+      name: 'a load balancer on a master of Talos',
+      topology: masters('talos').loadBalancersOnMasters(),
+      findings: [{ messageId: 'sealed' }],
+      fix: 'none',
+    },
+  ],
+});
