@@ -49,6 +49,7 @@ describe('a design is incomplete', () => {
 
 describe('a design is complete, and a note lists the address', () => {
   it.each([
+    ['a worker in a page', { 'docs/grow.md': 'Add a node, such as 10.0.0.98.\n' }, '10.0.0.98'],
     ['a gateway', { 'net.yml': 'gateway: 10.0.0.1\n' }, '10.0.0.1'],
     [
       'a storage host',

@@ -130,7 +130,8 @@ export class Account {
       const isList = ['ansible', 'table'].includes(this.#readers.get(file) ?? '');
       const matters = (): boolean => {
         if (use === 'vip' && !isLacking && explained.has(address)) return false;
-        if (isAside(file) && !own.has(file)) return isLacking && (isNear || placed.length === 0);
+        if (isAside(file) && !own.has(file))
+          return isLacking && use !== 'worker' && (isNear || placed.length === 0);
         if (use === undefined) return isNear && (isList || lacking.has('load-balancer'));
         return isNear || (isLacking && use !== 'worker') || (isExample && !isAside(file));
       };

@@ -216,7 +216,8 @@ class Ranking {
         .map((entry) => [entry.host, entry]),
     );
     return [...lost.values()].toReversed().flatMap(({ host, at }) => {
-      const about = host.addresses[0] ?? host.names[0];
+      // The rest of a template’s loop can look like a name.
+      const about = host.addresses[0] ?? host.names.find((name) => /[\p{L}\p{N}]/u.test(name));
       return about === undefined ? [] : [leftOutNote(at, 'unmatched', about)];
     });
   }
