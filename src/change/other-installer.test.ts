@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { renderMessage } from '../design/model/message.ts';
 import { installedBy, withTcpChecks } from '../testing/arbitrary-installer.ts';
-import { stackedDesign, planned } from '../testing/planned.ts';
+import { stackedDesign, planned, addressed } from '../testing/planned.ts';
+import { topology } from '../testing/topology-builder.ts';
 import { checkedPlan } from './checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';
 
@@ -28,4 +29,13 @@ it('has no steps from one installer to another', () => {
   expect(plan.steps).toEqual([]);
   expect(obstacles).toEqual([expect.stringContaining('kubeadm, and the target design RKE2')]);
   expect(planned(stackedDesign(3), installedBy('kubeadm', stackedDesign(3))).obstacles).toEqual([]);
+});
+
+it('names the proxy on each node, and no address that its nodes do not use', () => {
+  const nodes = () =>
+    topology().cluster({ installer: 'kubespray', endpoint: '' }).stacked(3).workers(1);
+  const [from, to] = [nodes().nodeProxy(), nodes().externalLoadBalancer()];
+  expect(planned(addressed(from.build()), addressed(to.build())).titles).toContain(
+    'Move clients from proxy on each node to 10.0.0.100:6443',
+  );
 });

@@ -1,7 +1,9 @@
 import { say } from '../bundle/shell/step.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { installerOf } from '../design/model/installer.ts';
+import { endpointKindNames } from '../design/model/kind-names.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import { nodeProxyOf } from '../design/model/node-proxy.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildSite } from '../design/site/site.ts';
 import { inlineCode } from '../report/blocks/inline.ts';
@@ -52,6 +54,7 @@ export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
       step.kind === 'prepare' ? texts.nothing : step.noReturn ? texts.restore : texts.undo;
     return {
       ...step,
+      title: titleOf(step, from, plan.goal),
       run: instructions(step, before, folders),
       check: [say(texts.check)],
       undo: [say(undo)],
@@ -63,6 +66,16 @@ export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
     steps,
     files: plan.files.filter(({ folder }) => used.has(folder)),
     notes: [message(texts.note, { installer }), ...plan.notes],
+  };
+}
+
+/** The installer chooses the address of its proxy, so a title names the proxy itself. */
+function titleOf({ kind, title }: ChangeStep, from: Topology, to: Topology): Message {
+  const [had, has] = [from, to].map(({ endpoints }) => nodeProxyOf(endpoints) !== undefined);
+  if (kind !== 'move-clients' || had === has) return title;
+  return {
+    ...title,
+    data: { ...title.data, [had ? 'old' : 'wanted']: endpointKindNames['node-proxy'] },
   };
 }
 
