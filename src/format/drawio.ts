@@ -1,3 +1,5 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { svgElement, svgMarkup, type SvgElement } from './svg-element.ts';
 import { xmlText } from './xml.ts';
 
@@ -26,15 +28,38 @@ export interface DrawioShape {
 
 type LineEnd = DrawioShape | { readonly x: number; readonly y: number };
 
+/** What a cell says. Its position and its colours say nothing. */
+export interface CellMeaning {
+  readonly id: string;
+  /** HTML. */
+  readonly value: string;
+  /** The box of a shape, or the shapes at the ends of a line. */
+  readonly tiedTo: readonly string[];
+}
+
+/** The style of the layer whose cells only explain the others. */
+export const legendStyle = 'legend=1;';
+
+/** Stays the same if draw.io saves the cells in its own way, or somebody only moves them. */
+export function drawioDigest(cells: readonly CellMeaning[]): string {
+  const lines = cells.map(({ id, value, tiedTo }) =>
+    JSON.stringify([id, value.replace(/<[^<>]*>|&nbsp;|\s/g, ''), tiedTo]),
+  );
+  return bytesToHex(sha256(utf8ToBytes(lines.toSorted().join()))).slice(0, 12);
+}
+
 /** Collects the cells of one page of a draw.io file, from the bottom to the top. */
 export class DrawioPageWriter {
   readonly #cells: SvgElement[] = [];
+  readonly #meanings: CellMeaning[] = [];
   #layer = '1';
 
-  /** Puts all further cells on a new layer, which readers can hide. */
-  beginLayer(name: string): void {
+  /** Puts all further cells on the layer of the legend, which readers can hide. */
+  beginLegend(name: string): void {
     this.#layer = String(this.#cells.length + 2);
-    this.#cells.push(svgElement('mxCell', { id: this.#layer, value: name, parent: '0' }));
+    this.#cells.push(
+      svgElement('mxCell', { id: this.#layer, value: name, style: legendStyle, parent: '0' }),
+    );
   }
 
   /** @param area on the page, also for a shape inside another one */
@@ -73,7 +98,7 @@ export class DrawioPageWriter {
 
   /**
    * The file, not compressed, so that it can be compared.
-   * @param data properties of the page, which draw.io keeps when it saves the file
+   * @param data properties of the page, which draw.io keeps when it saves the file. `cells` is added
    */
   print(
     name: string,
@@ -83,7 +108,11 @@ export class DrawioPageWriter {
     const root = svgElement(
       'root',
       {},
-      svgElement('object', { id: '0', label: '', ...data }, svgElement('mxCell', {})),
+      svgElement(
+        'object',
+        { id: '0', label: '', ...data, cells: drawioDigest(this.#meanings) },
+        svgElement('mxCell', {}),
+      ),
       svgElement('mxCell', { id: '1', parent: '0' }),
       ...this.#cells,
     );
@@ -109,6 +138,9 @@ export class DrawioPageWriter {
         value === undefined ? [] : [value === '' ? `${key};` : `${key}=${value};`],
     );
     const value = label.map(htmlOf).join('<br>');
+    const ties = more['edge'] === undefined ? [more['parent']] : [more['source'], more['target']];
+    const tiedTo = ties.map((each) => String(each ?? ''));
+    if (this.#layer === '1') this.#meanings.push({ id, value, tiedTo });
     this.#cells.push(svgElement('mxCell', { id, value, style: rules.join(''), ...more }, geometry));
     return id;
   }

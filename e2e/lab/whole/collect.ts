@@ -10,7 +10,6 @@ import { importConfigs, type GivenConfig } from '../../../src/import/configs/rea
 import { compareRunning } from '../../../src/import/open/compare-running.ts';
 import { OperatorShell } from './chapters.ts';
 import { operatorComputer, operatorFolder } from './company.ts';
-import type { WholePlay } from './plays.ts';
 import type { WholeStage } from './stage.ts';
 
 interface ChangeByHand {
@@ -22,7 +21,7 @@ interface ChangeByHand {
   readonly said: RegExp;
 }
 
-export function collectPlays(stage: WholeStage): WholePlay[] {
+export function collectPlays(stage: WholeStage): { title: string; run: () => Promise<void> }[] {
   return [
     { title: 'collect.sh: nothing has changed', run: () => withLogins(stage) },
     ...changesByHand(stage).map(({ title, at, change, undo, said }) => ({

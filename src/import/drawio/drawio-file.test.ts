@@ -154,10 +154,20 @@ it.each([
     model(
       Array.from({ length: 99 }, (_, n) => shape(`b${n}`, 'box', [0, 0, n + 1, n + 1])).join(''),
     ),
-    'too large',
+    'boxes inside each other',
   ],
   [model(shape('a', 'Kitchen', [0, 0], '', 'a')), 'not about a control plane'],
   [model(shape('a', 'x', [0, 0]).repeat(2_001)), 'more than 2'],
 ])('refuses a drawing with its reason %#', (content, reason) => {
   expect(() => designsIn(content)).toThrow(reason);
+});
+
+it.each(['as containers', 'by their places'])('refuses many boxes inside each other, %s', (how) => {
+  const boxes = Array.from({ length: 1900 }, (_, at) => {
+    const size = [9000 - 4 * at, 9000 - 4 * at];
+    return how === 'as containers'
+      ? shape(`b${at}`, 'zone', [1, 1, ...size], '', at === 0 ? '1' : `b${at - 1}`)
+      : shape(`b${at}`, 'zone', [at, at, ...size]);
+  });
+  expect(() => designsIn(file(model(boxes.join(''))))).toThrow('boxes inside each other');
 });

@@ -7,9 +7,11 @@ import { flowchartLimits, type Flowchart } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { fileStem, readDrawing } from '../mermaid/mermaid-file.ts';
 import type { Correction } from '../mermaid/corrections.ts';
+import { withoutLegend } from './own-drawing.ts';
 
 const texts = localizedTexts({
   damaged: 'This draw.io drawing is damaged or too large. Open it in draw.io and save it again.',
+  tooDeep: 'This page has more than {most} boxes inside each other, and was not read.',
   empty: 'This draw.io drawing has no shapes.',
   tooMany: 'This page has more than {most} shapes and lines, and was not read.',
 });
@@ -56,8 +58,10 @@ export function importDrawio(
     const title = isNamed ? `${file} · ${name}` : file;
     const most = flowchartLimits.vertices;
     if (cells.length > most) return refusal(title, message(texts.tooMany, { most }));
-    const flowchart = drawioFlowchart(cells);
-    if (depthOf(flowchart) > flowchartLimits.depth) return refusal(title, message(texts.damaged));
+    const flowchart = drawioFlowchart(withoutLegend(cells));
+    if (flowchart === undefined || depthOf(flowchart) > flowchartLimits.depth) {
+      return refusal(title, message(texts.tooDeep, { most: flowchartLimits.depth }));
+    }
     const drawing = { flowchart, name: (isNamed ? name : fileStem(file)).slice(0, 200) };
     return { ...readDrawing(drawing, 1, corrections), title, line: 1 };
   });

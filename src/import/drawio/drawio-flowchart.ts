@@ -1,5 +1,10 @@
 import type { Position } from '../../design/layout/rect.ts';
-import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../flowchart.ts';
+import {
+  flowchartLimits,
+  type Flowchart,
+  type FlowchartEdge,
+  type FlowchartVertex,
+} from '../flowchart.ts';
 import { plainLabel } from '../mermaid/from-mermaid-db.ts';
 import type { Cell } from './drawio-pages.ts';
 
@@ -16,13 +21,17 @@ interface Shape extends Position {
 const captionGap = 30;
 /** A loose end of a line at most so far from a shape means that shape. */
 const lineGap = 12;
+/** Groups and boxes without a label can be around a shape besides those that count. */
+const mostAround = 3 * flowchartLimits.depth;
 
 /**
  * Converts a page to what a person sees on it. People draw a box behind shapes instead of a
  * container, put a text next to an icon instead of a label, and let lines end near a shape.
+ * Undefined if too many boxes are inside each other.
  */
-export function drawioFlowchart(cells: readonly Cell[]): Flowchart {
+export function drawioFlowchart(cells: readonly Cell[]): Flowchart | undefined {
   const byId = new Map(cells.map((cell) => [cell.id, cell]));
+  if (cells.some((cell) => parentsOf(cell, byId).length > mostAround)) return undefined;
   const visible = cells.filter((cell) => ![cell, ...parentsOf(cell, byId)].some(isHidden));
   const onPage = (cell: Cell, { x, y }: Position): Position =>
     parentsOf(cell, byId).reduce((at, each) => ({ x: at.x + each.x, y: at.y + each.y }), { x, y });
@@ -30,6 +39,9 @@ export function drawioFlowchart(cells: readonly Cell[]): Flowchart {
     .filter(({ kind, parent }) => kind === 'shape' && byId.get(parent)?.kind !== 'line')
     .map((cell): Shape => ({ ...cell, ...onPage(cell, cell), label: labelOf(cell) }));
   const drawn = all.filter(({ style }) => !/^group\b/.test(style));
+  const smallest = drawn.toSorted((a, b) => area(a) - area(b));
+  const isBuried = (shape: Shape) => drawn.filter((box) => holds(box, shape)).length > mostAround;
+  if (smallest.some(isBuried)) return undefined;
   const owners = captions(drawn);
   for (const shape of drawn) shape.label ||= iconName(shape.style);
   const shapes = drawn.filter(
@@ -76,8 +88,9 @@ const isHidden = (cell: Cell): boolean => cell.isHidden;
 
 function parentsOf(cell: Cell, byId: ReadonlyMap<string, Cell>): Cell[] {
   const found = new Set<Cell>();
-  for (let at = byId.get(cell.parent); at && !found.has(at); at = byId.get(at.parent))
-    found.add(at);
+  for (let at = byId.get(cell.parent); at && !found.has(at); at = byId.get(at.parent)) {
+    if (found.add(at).size > mostAround) break;
+  }
   return [...found];
 }
 
@@ -182,6 +195,7 @@ function distance(a: Area, b: Area): number {
 /** Whether a box has a smaller shape in it, which may stick out a little. */
 function holds(box: Shape, shape: Shape): boolean {
   if (area(box) <= area(shape) || /^text\b/.test(box.style)) return false;
+  if (shape.x > box.x + box.width || shape.y > box.y + box.height) return false;
   const [width, height] = overlap(box, shape);
   return width > 0 && width * height > area(shape) * 0.75;
 }

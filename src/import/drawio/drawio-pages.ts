@@ -14,6 +14,8 @@ export interface Cell extends Position {
   /** Such as `rounded=1;shape=cylinder3`. */
   readonly style: string;
   readonly isHidden: boolean;
+  /** On the root of a page that Quorate wrote: the digest of its cells at that time. */
+  readonly digest?: string | undefined;
   readonly width: number;
   readonly height: number;
   /** For each end of a line: the id of its shape, or its position if it is not attached. */
@@ -88,6 +90,7 @@ function cellOf(own: Attributes, wrapper: Attributes): Draft {
     value: label ?? own['value'] ?? '',
     style: own['style'] ?? '',
     isHidden: own['visible'] === '0',
+    digest: wrapper['cells'],
     x: 0,
     y: 0,
     width: 0,

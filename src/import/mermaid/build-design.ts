@@ -34,7 +34,7 @@ export function buildDesign(findings: Recognised): ImportedDesign {
 }
 
 /** Settings that no diagram contains. */
-const neverDrawn = ['kubernetes-version', 'pod-network', 'service-network', 'endpoint'] as const;
+const neverDrawn = ['kubernetes-version', 'pod-network', 'service-network'] as const;
 
 /** Layers that a diagram leaves out. A layer that it shows counts as complete. */
 function notDrawn(
@@ -103,10 +103,12 @@ class Builder {
   }
 
   #topology(): Topology {
+    const endpoint = this.#findings.apiName?.name;
     const topology = topologySchema.parse({
       apiVersion: 'quorate/v1',
       kind: 'Topology',
       metadata: { name: this.#findings.name },
+      ...(endpoint !== undefined && { cluster: { endpoint } }),
       ...this.#rows,
     });
     const index = indexTopology(topology);
@@ -118,8 +120,17 @@ class Builder {
         const kept = text.slice(0, noteLimits.length);
         return { id: this.#newId('note'), text: kept, ...(on !== undefined && { on }) };
       });
-    const unknown = [...neverDrawn, ...notDrawn(topology, this.#findings.parts)];
-    return withUnknown(withDesignNotes(topology, notes), unknown);
+    const unknown = [
+      ...neverDrawn,
+      ...(endpoint === undefined ? (['endpoint'] as const) : []),
+      ...notDrawn(topology, this.#findings.parts),
+    ];
+    const vips = topology.endpoints.flatMap((each) =>
+      (each.kind === 'vip' || each.kind === 'kube-vip') && each.address === ''
+        ? [{ fact: 'vip-address', element: each.id } as const]
+        : [],
+    );
+    return withUnknown(withDesignNotes(topology, notes), unknown, { ofElements: vips });
   }
 
   #newId(prefix: string): string {

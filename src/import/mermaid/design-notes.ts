@@ -99,6 +99,7 @@ export class DesignNotes {
       ...this.#list(noteTexts.addresses, open),
       ...(domains.length === 0 ? [message(noteTexts.domains)] : []),
       message(noteTexts.defaults, { version, pods, services }),
+      ...(this.#findings.apiName === undefined ? [message(noteTexts.noApiName)] : []),
       ...this.#list(noteTexts.leftOut, this.#leftOut()),
       ...this.#lineNotes(),
     ];
@@ -145,9 +146,10 @@ export class DesignNotes {
 
   /** Returns the labels of shapes and boxes that have not become elements. */
   #leftOut(all = false): string[] {
-    const { drawing, hosts, domains } = this.#findings;
+    const { drawing, hosts, domains, apiName } = this.#findings;
     const outline = drawing.original;
     const used = new Set(this.#used);
+    if (apiName !== undefined) used.add(originOf(drawing, apiName.shape));
     for (const { box } of [...hosts, ...domains]) {
       if (box !== undefined) used.add(originOf(drawing, box.id));
     }

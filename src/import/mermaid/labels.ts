@@ -102,7 +102,9 @@ function isStrong(text: string): boolean {
   if (role === undefined || other === 'pipeline' || other === 'database') return false;
   if (other === 'person') return role !== 'dns';
   if (
-    / (?:ingress|pods?|backups?|snapshots?|exporters?|web|spark|celery|queue) /.test(wordsOf(text))
+    / (?:ingress|pods?|backups?|snapshots?|exporters?|cidrs?|web|spark|celery|queue) /.test(
+      wordsOf(text),
+    )
   ) {
     return false;
   }

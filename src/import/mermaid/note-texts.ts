@@ -21,7 +21,8 @@ export const noteTexts = localizedTexts({
   addresses: 'The diagram has no addresses for these hosts: {names}.',
   domains: 'The diagram has no regions, zones or racks. None are assumed.',
   defaults:
-    'Settings that a diagram does not show have their defaults: Kubernetes {version}, pods {pods}, services {services}, API server port 6443, no API endpoint.',
+    'Settings that a diagram does not show have their defaults: Kubernetes {version}, pods {pods}, services {services}, API server port 6443.',
+  noApiName: 'The diagram has no DNS name for the API.',
   plural: 'The label of {names} is plural but has no number. One of each was added.',
   leftOut: 'Not part of a control plane, and saved as notes with their lines: {names}.',
   notExpanded:

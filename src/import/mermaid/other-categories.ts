@@ -25,7 +25,7 @@ const otherWords: readonly (readonly [OtherThing, RegExp])[] = [
   ],
   [
     'tool',
-    / prometheus | grafana | alert ?manager | exporters? | loki | kibana | fluent ?(?:d|bit) | registry | registries | harbor | minio | ceph | longhorn | rook | nfs | nas | s 3 | vault | consul | bastion | jump ?(?:box|host|server) | firewalls? | vpn | routers? | gateways? | cni | calico | cilium | flannel | core ?dns | dashboard | backups? | snapshots? | velero | etcd ?ctl | monitoring | observability | logging | metrics | mirror | ntp | dhcp | ansible | terraform | keys? | storage | security groups? | sg |监控|日志|镜像|仓库|堡垒机|跳板机|防火墙|备份|网关|存储$/,
+    / prometheus | grafana | alert ?manager | exporters? | loki | kibana | fluent ?(?:d|bit) | registry | registries | harbor | minio | ceph | longhorn | rook | nfs | nas | s 3 | vault | consul | bastion | jump ?(?:box|host|server) | firewalls? | vpn | routers? | gateways? | cni | calico | cilium | flannel | core ?dns | envoy | metal ?lb | cert manager | helm | cidrs? | subnets? | ip ranges? | dashboard | backups? | snapshots? | velero | etcd ?ctl | monitoring | observability | logging | metrics | mirror | ntp | dhcp | ansible | terraform | keys? | storage | security groups? | sg |监控|日志|镜像|仓库|堡垒机|跳板机|防火墙|备份|网关|存储$/,
   ],
 ];
 

@@ -60,7 +60,9 @@ export function otherDiagramMessage(
   const masters = core.filter(({ kind }) => kind === 'control-plane');
   const members = core.filter(({ kind }) => kind === 'etcd');
   const pipeline = named('pipeline');
-  if (!toMasters && pipeline.length > 1 && pipeline.length >= masters.length + members.length) {
+  // A cluster is often drawn beside the tools that install it.
+  const isCluster = toMasters || masters.length > 2;
+  if (!isCluster && pipeline.length > 1 && pipeline.length >= masters.length + members.length) {
     return message(texts.pipeline, examples(pipeline));
   }
   const clusters = others.filter(({ label }) =>

@@ -37,6 +37,7 @@ export interface DrawnDomain {
 
 const texts = localizedTexts({
   machine: 'The box “{box}” contains the parts of one host: {kinds}.',
+  paired: 'Each master is linked to its own etcd member, so “{part}” and its member share a host.',
   own: 'The diagram shows no host for “{part}”, so it gets its own.',
 });
 
@@ -62,11 +63,13 @@ export function isComponent({ kind }: DiagramPart): boolean {
  * of each kind. The user's corrections take priority.
  * @param forwardsOutside whether the load balancer in a box also forwards to masters outside the
  *   box
+ * @param pairs the master on whose host an etcd member is, unless the boxes say otherwise
  */
 export function diagramHosts(
   drawing: ReadDiagram,
   parts: readonly DiagramPart[],
   forwardsOutside: (loadBalancer: DiagramPart, box: SubgraphBox) => boolean,
+  pairs: ReadonlyMap<DiagramPart, DiagramPart>,
   corrections: readonly Correction[] = [],
 ): readonly DrawnHost[] {
   const { outline } = drawing;
@@ -85,6 +88,16 @@ export function diagramHosts(
       part,
       box === undefined ? { key: `#${part.shapes[0] ?? ''}`, box } : { key: box.id, box },
     );
+  }
+  const isLoose = ([member, master]: readonly [DiagramPart, DiagramPart]): boolean =>
+    placed.get(member)?.box === undefined &&
+    new Set([member, master].map((each) => domainAround(drawing, [], undefined, [each]))).size ===
+      1;
+  for (const [member, master] of [...pairs].every(isLoose) ? pairs : []) {
+    const place = placed.get(master);
+    // The master comes first, and gives the host its name.
+    placed.delete(member);
+    if (place !== undefined) placed.set(member, place);
   }
   const places = new Map([...placed].map(([part, place]) => [part, corrected(part, place)]));
   const groups = new Map<string, { box: SubgraphBox | undefined; parts: DiagramPart[] }>();
@@ -116,7 +129,12 @@ export function diagramHosts(
       parts: inside,
       evidence:
         box === undefined
-          ? message(texts.own, { part: drawnName === '' ? name : oneLine(drawnName) })
+          ? message(
+              inside.some((each) => pairs.has(each)) && inside.length > 1
+                ? texts.paired
+                : texts.own,
+              { part: drawnName === '' ? name : oneLine(drawnName) },
+            )
           : message(texts.machine, { box: oneLine(box.title), kinds: kindsIn(inside) }),
     };
   });

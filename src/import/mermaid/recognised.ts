@@ -1,3 +1,4 @@
+import type { DrawnApiName } from './api-name.ts';
 import type { DrawnCluster } from './clusters.ts';
 import type { ReadDiagram } from './drawing.ts';
 import type { DrawnDevice } from './flowchart-devices.ts';
@@ -20,5 +21,6 @@ export interface Recognised {
   readonly names: PartNames;
   readonly domains: readonly DrawnDomain[];
   readonly clusters: readonly DrawnCluster[];
+  readonly apiName: DrawnApiName | undefined;
   readonly vips: readonly DrawnVip[];
 }

@@ -51,6 +51,12 @@ describe('what a diagram does not show is unknown', () => {
     expect(verdict).toMatch(expected);
   });
 
+  it('also the address of a VIP', async () => {
+    const text = `flowchart LR\n v[VIP] --> a[HAProxy 1] & b[HAProxy 2] --> ${masters}`;
+    const { rules, unknown } = await checked(text);
+    expect([rules, unknown]).toEqual([[], expect.arrayContaining(['vip-address'])]);
+  });
+
   it('but what it shows can be wrong', async () => {
     const one = await checked(`flowchart LR\n lb[HAProxy] --> ${masters}`);
     expect(one.rules).toEqual(['lb/single-host']);

@@ -1,4 +1,4 @@
-import { strToU8, zipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { seen } from '../../testing/imported.ts';
 import { workbook } from '../../testing/workbook.ts';
@@ -24,6 +24,32 @@ describe('an Excel workbook', () => {
   it('gives the hosts of the sheet that has them', async () => {
     const designs = await opened(workbook({ Cover: [['Plan']], Hosts: hosts('10.0.0') }));
     expect(designs).toMatchObject([{ masters: ['m1 10.0.0.11', 'm2 10.0.0.12'] }]);
+  });
+
+  it.each(['A1048576', 'XFD5000', 'XFD3'])('names a stray cell at %s', async (cell) => {
+    const parts = unzipSync(workbook({ Hosts: hosts('10.0.0') }));
+    const path = 'xl/worksheets/sheet0.xml';
+    const stray = `<c r="${cell}"><v>1</v></c>`;
+    const xml = strFromU8(parts[path]!).replace('<sheetData>', `<dimension ref="A1:${cell}"/>$&`);
+    parts[path] = strToU8(
+      cell === 'XFD3'
+        ? xml.replace('</row><row r="4">', `${stray}$&`)
+        : xml.replace('</sheetData>', `<row r="${cell.replace(/\D+/, '')}">${stray}</row>$&`),
+    );
+    expect(await opened(zipSync(parts))).toMatchObject([
+      {
+        masters: ['m1 10.0.0.11', 'm2 10.0.0.12'],
+        topology: { checks: { leftOut: [{ kind: 'cell', about: cell }] } },
+      },
+    ]);
+  });
+
+  it('says that a list of hosts is too long', async () => {
+    const rows = Array.from({ length: 2500 }, (_, at) => [`w${at}`, `10.0.${at >> 8}.${at & 255}`]);
+    const long = workbook({
+      Hosts: [['name', 'ip', 'role'], ...rows.map((row) => [...row, 'worker'])],
+    });
+    await expect(opened(long)).rejects.toThrow('more than 2000 rows');
   });
 
   it('gives a design for each sheet with hosts', async () => {

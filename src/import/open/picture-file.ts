@@ -3,6 +3,9 @@ import { isPng, pngText } from '../../format/png-text.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { readEncodedTopology } from '../../design/persistence/read-encoded-topology.ts';
 import type { ReadResult } from '../../design/persistence/read-document.ts';
+import { drawioIn } from '../drawio/drawio-file.ts';
+import { wasEdited } from '../drawio/own-drawing.ts';
+import { withLeftOut } from '../left-out.ts';
 
 /** Picture and document formats that can contain a design. */
 export type PictureFileKind = 'png' | 'pdf' | 'svg' | 'html' | 'asciidoc';
@@ -40,5 +43,11 @@ export function readPictureFile(bytes: Uint8Array, name: string): readonly ReadR
   if (words.size === 0) {
     return [{ ok: false, message: message(texts.nothing, { file: name }), issues: [] }];
   }
-  return [...words].slice(0, mostDesigns).map((word) => readEncodedTopology(word, name));
+  const drawing = drawioIn(bytes);
+  const isEdited = drawing !== undefined && wasEdited(drawing);
+  const edits = isEdited ? [{ kind: 'edits', place: name } as const] : [];
+  return [...words].slice(0, mostDesigns).map((word) => {
+    const read = readEncodedTopology(word, name);
+    return read.ok ? { ...read, topology: withLeftOut(read.topology, edits) } : read;
+  });
 }

@@ -1,18 +1,25 @@
-import { zipSync } from 'fflate';
+import { strFromU8, strToU8, zipSync } from 'fflate';
+import { tableLimits } from '../../design/commands/table/read-table.ts';
 import { writeCells } from '../../design/commands/table/write-rows.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { unzipUpTo } from '../../design/persistence/unzip-up-to.ts';
 import { isConfig, type GivenConfig } from '../configs/read-configs.ts';
+import { sheetPaths, cutToLimits } from './sheet-parts.ts';
 
 const texts = localizedTexts({
   damaged: '{file} is a damaged workbook. Open it in Excel and save it again.',
   tooLarge:
     '{file} has more than 20 MB of cells and was not read. Copy the rows of the hosts, and paste them.',
+  tooLong:
+    '{file} lists hosts in more than {rows} rows or {columns} columns, and was not read. Copy the rows and columns of the cluster, and paste them.',
   noHosts:
     'No sheet of {file} lists hosts with their names, addresses and roles. Copy the rows and paste them, to choose the columns yourself.',
 });
 
 const mostBytes = 20_000_000;
+const mostCells = 2_000_000;
+/** With more cells beyond the limits, the table itself goes on there. */
+const mostStray = 5;
 
 export type WorkbookReading =
   /** At least one. Each text has the rows of a sheet, as a spreadsheet copies them. */
@@ -32,24 +39,41 @@ export function isWorkbook(bytes: Uint8Array): boolean {
 export async function readWorkbook(bytes: Uint8Array, file: string): Promise<WorkbookReading> {
   const no = (why: keyof typeof texts): WorkbookReading => ({
     ok: false,
-    message: message(texts[why], { file }),
+    message: message(texts[why], { file, ...tableLimits }),
   });
   const parts = unzipUpTo(bytes, (path) => /\.(?:xml|rels)$/.test(path), {
     each: mostBytes,
     all: mostBytes,
   });
   if (typeof parts === 'string') return no(parts === 'damaged' ? 'damaged' : 'tooLarge');
+  const textOf = (path: string): string => strFromU8(parts.get(path) ?? new Uint8Array());
+  const paths = sheetPaths(textOf('xl/workbook.xml'), textOf('xl/_rels/workbook.xml.rels'));
+  if (new Set(paths).size < paths.length) return no('damaged');
+  const cut = paths.map((path) => ({ path, ...cutToLimits(textOf(path), mostStray + 1) }));
+  if (cut.reduce((sum, { size }) => sum + size, 0) > mostCells) return no('tooLarge');
   const { default: readSheets } = await import('read-excel-file/universal');
   // The library unpacks without a limit, and in a worker that the page does not allow.
-  const stored = zipSync(Object.fromEntries(parts), { level: 0 });
+  const changed = cut.flatMap(({ path, xml }) => (xml === '' ? [] : [[path, strToU8(xml)]]));
+  const stored = zipSync(Object.fromEntries([...parts, ...changed]), { level: 0 });
   const all = await readSheets(stored).catch(() => undefined);
   if (all === undefined) return no('damaged');
-  const sheets = all
-    .map(({ sheet, data }) => ({
-      file: all.length === 1 ? file : `${file} · ${sheet}`,
-      text: `${writeCells(data.map((row) => row.map(cellText)))}\n`,
-    }))
-    .filter((sheet) => isConfig(sheet, 'table'));
+  const sheets: GivenConfig[] = [];
+  for (const [at, { sheet, data }] of all.entries()) {
+    const name = all.length === 1 ? file : `${file} · ${sheet}`;
+    const ofRows = (rows: typeof data): GivenConfig => ({
+      file: name,
+      text: `${writeCells(rows.map((row) => row.map(cellText)))}\n`,
+    });
+    const outside = cut[at]?.outside ?? [];
+    const whole = ofRows(data);
+    if (isConfig(whole, 'table')) {
+      if (outside.length > mostStray) return no('tooLong');
+      const leftOut = outside.map((about) => ({ kind: 'cell', place: name, about }) as const);
+      sheets.push({ ...whole, ...(leftOut.length > 0 && { leftOut }) });
+    } else if (data.length > tableLimits.rows && isConfig(ofRows(data.slice(0, 100)), 'table')) {
+      return no('tooLong');
+    }
+  }
   return sheets.length === 0 ? no('noHosts') : { ok: true, sheets };
 }
 

@@ -182,7 +182,10 @@ function ofWholeFile(file: ReadFile, nameOf: HostNaming): HostProgram[] {
           : [];
       case 'cluster':
         return [
-          ...withOptionalScalars(settingsOf('cluster', fact.settings)),
+          // The address of the host is compared already.
+          ...withOptionalScalars(settingsOf('cluster', fact.settings)).filter(
+            ([key]) => !key.endsWith(' --advertise-address'),
+          ),
           ...optional(listed('endpointPort', texts.endpointPort, [fact.endpointPort ?? []].flat())),
         ];
       case 'etcd': {

@@ -11,6 +11,8 @@ export interface CheckedHost {
   readonly software: string | undefined;
   /** Port of its kube-apiserver. Undefined if it is not a master. */
   readonly apiServerPort: number | undefined;
+  /** Whether the API servers refuse `/readyz` and the like without credentials. */
+  readonly needsLogin?: boolean;
   /** False for a keepalived in a container that does not see the processes of its host. */
   readonly seesProcesses: boolean;
 }

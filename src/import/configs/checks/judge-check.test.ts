@@ -39,6 +39,12 @@ describe('judgeCheck', () => {
     ],
     ['signals a process', '/usr/bin/killall -0 haproxy', 'load-balancer'],
     ['signals a process', 'kill -0 $(cat /var/run/haproxy.pid)', 'load-balancer'],
+    ['waits', `until curl -sfk ${url}; do sleep 1; done`, 'backends'],
+    [
+      'leaves itself out',
+      '[ "$(ps -ef | grep haproxy | egrep -cv "grep|$$")" -ne 0 ]',
+      'load-balancer',
+    ],
     ['asks systemd', 'systemctl is-active --quiet haproxy', 'load-balancer'],
     ['asks Docker', '[ "$(docker inspect -f x haproxy)" = true ]', 'load-balancer'],
     ['counts processes', '[ `ps -C haproxy --no-header | wc -l` -ne 0 ]', 'load-balancer'],
@@ -70,6 +76,7 @@ describe('judgeCheck', () => {
   it.each([
     ['another port', 'nc -z localhost 7443', {}, 'check-on-unused-port 7443'],
     ['a page that needs a login', 'curl -sfk https://localhost:8443/', {}, 'check-always-fails'],
+    ['an API that needs a login', `curl -sfk ${url}`, { needsLogin: true }, 'check-always-fails'],
     ['another program', 'pidof nginx', {}, 'check-always-fails'],
     [
       'its container',
@@ -95,7 +102,15 @@ describe('judgeCheck', () => {
   });
 
   it('ends scripts that never end', async () => {
-    expect(await judged('while true; do :; done')).toContain('check-always-fails');
+    for (const script of [
+      'while true; do pidof haproxy; sleep 1; done',
+      `awk 'BEGIN { while (1) n++ }'`,
+      'echo a >/tmp/f; while :; do cat /tmp/f /tmp/f >>/tmp/f; done',
+      'a=a; for n in $(seq 60); do a=$a$a; done',
+      'f() { f; f; }; f',
+    ]) {
+      expect(await judged(script)).toBe(`load-balancer, check-endless ${path}`);
+    }
   });
 
   it('tells the API server of a master from its load balancer', async () => {

@@ -1,4 +1,6 @@
 import type { Fault, VipFault } from '../../../design/model/faults.ts';
+import { answersReadyz } from '../../../design/model/installer.ts';
+import { clusterSchema } from '../../../design/model/schema/cluster.ts';
 import type { VrrpCheck } from '../../../design/model/topology.ts';
 import { balancersOf, type FoundBalancer } from '../assemble/assemble-balancers.ts';
 import { Evidence } from '../assemble/evidence.ts';
@@ -89,8 +91,15 @@ function hostOf(
       : undefined,
     software: isDescribed ? balancer.settings.software : undefined,
     apiServerPort: isMaster ? evidence.apiServerPort : undefined,
+    needsLogin: needsLogin(evidence),
     seesProcesses: !isIsolated(evidence, machine),
   };
+}
+
+function needsLogin({ clusters }: Evidence): boolean {
+  const installer = clusters.find(({ settings }) => settings.installer)?.settings.installer;
+  const apiServerOptions = clusters.flatMap(({ settings }) => settings.apiServerOptions ?? []);
+  return answersReadyz({ ...clusterSchema.parse({}), installer, apiServerOptions }) === false;
 }
 
 /** Whether keepalived on a host runs in a container without the processes of the host. */

@@ -28,7 +28,8 @@ export function requestPrograms(host: SimulatedHost): Readonly<Record<string, Pr
     }
     const connection = host.connect(name, port === undefined ? (isTls ? 443 : 80) : Number(port));
     if (connection !== 'answered') return { code: undefined, isRefused: connection === 'refused' };
-    return { code: isTls ? (openPages.test(page) ? 200 : 403) : 400, isRefused: false };
+    const code = host.host.needsLogin === true ? 401 : openPages.test(page) ? 200 : 403;
+    return { code: isTls ? code : 400, isRefused: false };
   };
   return {
     curl: (args) => {

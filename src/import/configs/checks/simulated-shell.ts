@@ -12,8 +12,25 @@ const programFolder = /^\/(?:usr\/)?(?:local\/)?s?bin\//;
 /** Enough for a script that counts its failures in a file. */
 const mostRuns = 10;
 
+/** A check asks once or a few times, and prints a line. All limits count work, not time. */
+const executionLimits = {
+  maxLoopIterations: 100,
+  maxCommandCount: 400,
+  maxCallDepth: 20,
+  maxAwkIterations: 2_000,
+  maxSedIterations: 2_000,
+  maxJqIterations: 2_000,
+  maxArrayElements: 10_000,
+  maxBraceExpansionResults: 10_000,
+  maxStringLength: 200_000,
+  maxOutputSize: 200_000,
+};
+const mostWritten = 200_000;
+
 export interface ShellResult {
   readonly status: number;
+  /** Whether a limit has ended it, as the timeout of keepalived would. */
+  readonly isEndless: boolean;
   /** Files and programs that are on the host, but not in the imported files. */
   readonly missing: readonly string[];
 }
@@ -25,6 +42,7 @@ export interface ShellResult {
 class HostFiles extends InMemoryFs {
   readonly missing = new Set<string>();
   isChanged = false;
+  written = 0;
   readonly #host: SimulatedHost;
   readonly #guess: 'absent' | 'succeeds';
 
@@ -68,16 +86,18 @@ class HostFiles extends InMemoryFs {
   }
 
   override async writeFile(...[path, content, options]: Parameters<InMemoryFs['writeFile']>) {
-    this.#noteWrite(path);
+    this.#noteWrite(path, content.length);
     return super.writeFile(path, content, options);
   }
 
   override async appendFile(...[path, content, options]: Parameters<InMemoryFs['appendFile']>) {
-    this.#noteWrite(path);
+    this.#noteWrite(path, content.length);
     return super.appendFile(path, content, options);
   }
 
-  #noteWrite(path: string): void {
+  #noteWrite(path: string, length: number): void {
+    this.written += length;
+    if (this.written > mostWritten) throw new Error(`ENOSPC: no space left on device, ${path}`);
     if (!path.startsWith('/dev/')) this.isChanged = true;
     // Bash connects here instead of writing a file.
     if (!this.#isConnected(path)) throw new Error(`ENOENT: no such file or directory, ${path}`);
@@ -141,13 +161,21 @@ export async function runCommand(
     cwd: '/',
     customCommands: commands,
     sleep: async () => undefined,
-    executionLimits: { maxLoopIterations: 1000, maxCommandCount: 2000 },
+    executionLimits,
+    // `grep -v $$` must find only the line of the script.
+    processInfo: { pid: 48_271 },
   });
   fs.missing.clear();
   fs.isChanged = false;
-  let status = 0;
-  for (let run = 0; run === 0 || (fs.isChanged && run < mostRuns); run += 1) {
-    ({ exitCode: status } = await shell.exec(command));
+  fs.written = 0;
+  let [status, isEndless] = [0, false];
+  for (let run = 0; run === 0 || (fs.isChanged && !isEndless && run < mostRuns); run += 1) {
+    const { exitCode, stderr } = await shell.exec(command).catch((error: unknown) => {
+      if (fs.written <= mostWritten) throw error;
+      return { exitCode: 1, stderr: '' };
+    });
+    isEndless = fs.written > mostWritten || /too many|exceeded|executionLimits/.test(stderr);
+    status = isEndless ? 1 : exitCode;
   }
-  return { status, missing: [...fs.missing, ...unclear] };
+  return { status, isEndless, missing: [...fs.missing, ...unclear] };
 }

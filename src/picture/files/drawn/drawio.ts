@@ -64,7 +64,7 @@ class Converter {
     this.#links();
     for (const row of rows) this.#joins(row);
     for (const note of this.#drawn.notes) this.#note(note);
-    this.#page.beginLayer(layer);
+    this.#page.beginLegend(layer);
     this.#rest();
   }
 

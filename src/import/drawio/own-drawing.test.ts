@@ -1,0 +1,56 @@
+import { strToU8 } from 'fflate';
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { templates } from '../../design/model/templates/registry.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { writeDrawio } from '../../picture/files/drawn/drawio.ts';
+import { drawnJob } from '../../picture/files/drawn/drawn-job.ts';
+import { hostileDesign, quickPainter } from '../../testing/doc-job.ts';
+import { readPictureFile } from '../open/picture-file.ts';
+import { importDrawio } from './drawio-file.ts';
+
+const drawn = (design: Topology): string =>
+  writeDrawio(
+    drawnJob(indexTopology(design), { language: 'en', theme: 'light', carry: true }, quickPainter),
+  );
+
+function isEdited(xml: string): boolean {
+  const [read] = readPictureFile(strToU8(xml), 'a.drawio');
+  if (read?.ok !== true) throw new Error('not read');
+  return read.topology.checks.leftOut?.[0]?.kind === 'edits';
+}
+
+const all = templates.map(({ id, build }) => [id, build()] as const);
+const pair = drawn(all.find(([id]) => id === 'stacked-3-zones')![1]);
+
+it.each([...all, ['odd names', hostileDesign] as const])('%s is not edited', (_, design) => {
+  expect(isEdited(drawn(design))).toBe(false);
+});
+
+// The shapes of this template give no masters.
+const readable = all.filter(([id]) => id !== 'seed-external-etcd');
+
+it.each(readable)(
+  'the shapes of %s have its masters and members, without the legend',
+  (_, design) => {
+    const count = ({ components }: Topology) =>
+      ['control-plane', 'etcd'].map(
+        (kind) => components.filter((each) => each.kind === kind).length,
+      );
+    expect(count(importDrawio(drawn(design), 'a.drawio')[0]!.result.design!.topology)).toEqual(
+      count(design),
+    );
+  },
+);
+
+it.each([
+  ['a new name', /master-2/, 'cp-2', true],
+  ['a new shape', /<\/root>/, '<mxCell id="Xy-1" value="m4" vertex="1" parent="1"/>$&', true],
+  ['a line with another end', /target="\d+"/, 'target="2"', true],
+  ['a host in another zone', /parent="3"/, 'parent="2"', true],
+  ['other places', / x="\d+/g, ' x="5', false],
+  ['other markup', /&lt;b&gt;/g, '&lt;b style=&quot;&quot;&gt;', false],
+])('%s is an edit, or is not', (_, from, to, expected) => {
+  expect(pair).toMatch(from);
+  expect(isEdited(pair.replace(from, to))).toBe(expected);
+});

@@ -1,0 +1,79 @@
+import { tableLimits } from '../../design/commands/table/read-table.ts';
+
+/** A table may have some rows above its head. */
+const mostRows = tableLimits.rows + 100;
+
+/** The paths of the sheets in the zip, in their order. */
+export function sheetPaths(workbook: string, relations: string): string[] {
+  const targets = new Map(
+    tagsOf(relations, 'Relationship').map((tag) => [
+      attribute(tag, 'Id'),
+      attribute(tag, 'Target'),
+    ]),
+  );
+  return tagsOf(workbook, 'sheet').map((tag) => {
+    const target = targets.get(attribute(tag, 'id')) ?? '';
+    return target.startsWith('/') ? target.slice(1) : `xl/${target}`;
+  });
+}
+
+function tagsOf(xml: string, name: string): string[] {
+  return (xml.match(/<[^<>]*/g) ?? []).filter((tag) => nameOf(tag) === name);
+}
+
+/** Without the prefix of its namespace. The name of a closing tag begins with a slash. */
+function nameOf(tag: string): string {
+  const [, slash = '', name = ''] = /^<(\/?)(?:\w{1,20}:)?(\w{1,20})/.exec(tag) ?? [];
+  return slash + name;
+}
+
+function attribute(tag: string, name: string): string | undefined {
+  const [, , value] = new RegExp(`[\\s:]${name}=(["'])(.*?)\\1`).exec(tag) ?? [];
+  return value;
+}
+
+export interface CutSheet {
+  readonly xml: string;
+  /** The first of the cells with a value that were removed, such as `XFD5000`. */
+  readonly outside: readonly string[];
+  /** The cells of the rectangle that is left. */
+  readonly size: number;
+}
+
+/**
+ * Removes the rows and cells beyond the limits of a table. The library fills the whole rectangle up
+ * to the last cell, so one stray cell would cost gigabytes.
+ * @param most how many removed cells to name
+ */
+export function cutToLimits(sheet: string, most: number): CutSheet {
+  const outside: string[] = [];
+  let [row, width, height] = [0, 0, 0];
+  let cell = '';
+  let skipsUntil: string | undefined;
+  const xml = sheet.replace(/<[^<]*/g, (tag) => {
+    const name = nameOf(tag);
+    let isOutside = name === 'dimension';
+    if (name === 'row') {
+      row = Number(attribute(tag, 'r') ?? row + 1);
+      isOutside = !(row <= mostRows);
+      if (!isOutside) height = Math.max(height, row);
+    } else if (name === 'c') {
+      cell = attribute(tag, 'r') ?? '';
+      const [, letters = '', digits = '0'] = /^([A-Z]*)(\d*)/.exec(cell) ?? [];
+      const column = [...letters].reduce(
+        (sum, each) => sum * 26 + Number.parseInt(each, 36) - 9,
+        0,
+      );
+      isOutside = column > tableLimits.columns || Number(digits) > mostRows;
+      if (!isOutside) width = Math.max(width, column);
+    }
+    if (skipsUntil === undefined) {
+      if (isOutside && !tag.includes('/>')) skipsUntil = `/${name}`;
+      return isOutside ? '' : tag;
+    }
+    if ((name === 'v' || name === 'is') && outside.length < most) outside.push(cell.slice(0, 12));
+    if (name === skipsUntil) skipsUntil = undefined;
+    return '';
+  });
+  return { xml, outside, size: width * height };
+}
