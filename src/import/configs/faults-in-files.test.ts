@@ -122,19 +122,15 @@ describe('keepalived', () => {
       'keepalived.conf': keepalivedFile({ priority: '{{ priority }}', more }),
     });
     expect(design).toMatchObject({
-      balancers: ['lb-1', 'lb-2'],
+      leftOut: [expect.stringContaining('template')],
       endpoints: ['vip 10.0.0.100'],
       alarms: [],
     });
   });
 
-  it.each([
-    [unchecked, 'tracks no script'],
-    [keepalivedFile().replace('vrrp_script alive', 'vrrp_script other'), 'does not define'],
-    [keepalivedFile({ more: 'authentication {\nauth_pass $(uuidgen)\n}' }), 'auth_pass is random'],
-  ])('is refused as a template with the problems of its plain lines', async (text, problem) => {
-    const refusal = imported({ 'keepalived.conf': text.replace('10.0.0.100', '{{ vip }}') });
-    await expect(refusal).rejects.toThrow(new RegExp(`unrendered template.*${problem}`));
+  it('is refused as a template if the VIP is a mark', async () => {
+    const refusal = imported({ 'keepalived.conf': keepalivedFile({ address: '{{ vip }}' }) });
+    await expect(refusal).rejects.toThrow('unrendered template, with {{ vip }}');
   });
 });
 
@@ -168,13 +164,12 @@ describe('kubeadm', () => {
     expect(alarms).toEqual(['control-plane/support-ended']);
   });
 
-  it('is refused as a template with the problems of its plain lines', async () => {
+  it('shows the problems of its plain lines, also as a template', async () => {
     const text = kubeadm(
-      'controlPlaneEndpoint: {{ vip }}\napiServer: { timeoutForControlPlane: 4m }',
+      'controlPlaneEndpoint: {{ vip }}\nkubernetesVersion: v1.34.1\napiServer: { timeoutForControlPlane: 4m }',
     );
-    await expect(imported({ 'kubeadm.j2': text })).rejects.toThrow(
-      /template.*Line 5: v1beta4 has no timeout/,
-    );
+    const { notes } = await imported({ 'kubeadm.j2': text, 'haproxy.cfg': haproxyFile() });
+    expect(notes).toContain('v1beta4 has no timeout');
   });
 });
 

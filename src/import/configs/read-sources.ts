@@ -1,10 +1,12 @@
 import type { FactSource } from './assemble/clusters-apart.ts';
 import { isNameless } from './assemble/join-folders.ts';
+import { hasKnownInstaller } from './evaluate/projects.ts';
 import type { ConfigReading, GivenConfig } from './facts.ts';
 import { onKnownHost } from './on-host.ts';
 import { piecesOf, type ConfigPiece } from './pieces.ts';
 import { configReaders } from './registry.ts';
 import { readAddressPort } from './text/address-port.ts';
+import { readLiterally } from './text/literal-reading.ts';
 import { standsForAddress } from './text/placeholder.ts';
 
 /** What one reader made of one file, or of one block of a page. */
@@ -27,6 +29,8 @@ export async function readSources(
     file,
     own: chosen === undefined ? examplesIn(piecesOf(text, file)) : [{ text, reader: chosen }],
   }));
+  // The templates of an installer cover every cluster that it can set up.
+  const isInstaller = hasKnownInstaller(files);
   const all: ReadSource[] = [];
   const hosts = new Map(files.map(({ file, host }) => [file, host]));
   const add = (file: string, reader: string, reading: ConfigReading, isQuoted = false): void => {
@@ -35,7 +39,9 @@ export async function readSources(
   };
   for (const { file, own } of pieces) {
     for (const { text, reader, isQuoted } of own) {
-      if ('read' in reader) add(file, reader.id, reader.read(text, file), isQuoted);
+      if (!('read' in reader)) continue;
+      const reading = isInstaller ? reader.read(text, file) : readLiterally(reader, text, file);
+      add(file, reader.id, reading, isQuoted);
     }
   }
   for (const reader of configReaders) {

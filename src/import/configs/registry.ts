@@ -5,6 +5,7 @@ import { etcdReader } from './etcd/etcd.ts';
 import type { ConfigReader, ProjectReader } from './facts.ts';
 import { etcdctlReader } from './etcd/etcdctl-output.ts';
 import { haproxyReader } from './load-balancer/haproxy.ts';
+import { collectedReader } from './tools/collected.ts';
 import { hostsFileReader } from './tools/hosts-file.ts';
 import { hostListReader } from './distributions/host-lists.ts';
 import { hostTableReader } from './tools/host-table.ts';
@@ -21,7 +22,6 @@ import { kubeadmCommandReader } from './kubernetes/kubeadm-command.ts';
 import { rancherReader } from './distributions/rancher.ts';
 import { talosReader } from './distributions/talos.ts';
 import { terraformReader } from './terraform/terraform.ts';
-import { valuesReader } from './text/values.ts';
 
 export type AnyReader = ConfigReader | ProjectReader;
 
@@ -29,6 +29,7 @@ export type AnyReader = ConfigReader | ProjectReader;
 export const configReaders: readonly AnyReader[] = [
   // First, because its files are by far the largest and should not be searched by the others.
   kubectlNodesReader,
+  collectedReader,
   // Its files can contain those of all others, as templates.
   terraformReader,
   haproxyReader,
@@ -51,7 +52,6 @@ export const configReaders: readonly AnyReader[] = [
   kubekeyReader,
   ansibleReader,
   etcdctlReader,
-  valuesReader,
   // Last, because the output of many programs is a table.
   hostTableReader,
 ];

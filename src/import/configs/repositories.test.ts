@@ -132,18 +132,6 @@ describe('a script that adds values later', () => {
 });
 
 describe('values beside the hosts', () => {
-  it('come from a script that exports them and also has functions', async () => {
-    const exported = ['VIP=10.0.0.100', 'PORT=8443', 'A=1', 'B=2', 'C=3'];
-    const functions = ['log', 'fail', 'ask'].map((name) => `${name}() {\n  echo "$1"\n}\n`);
-    const text = [...exported.map((each) => `export ${each}\n`), ...functions].join('');
-    expect(isConfig({ file: 'settings.sh', text })).toBe(true);
-    const { endpoints } = await imported({
-      'settings.sh': text,
-      'keepalived.conf': keepalivedFile({ address: '${VIP}' }),
-    });
-    expect(endpoints).toEqual(['vip 10.0.0.100']);
-  });
-
   it('name a host that an inventory lists by its address', async () => {
     const text =
       '[masters]\n10.0.0.11 hostname=oak\n10.0.0.12\n10.0.0.13\n[all:vars]\nhostname=x\n';

@@ -7,10 +7,6 @@ const said = (text: string): Promise<string> =>
 
 const password = (type: string, word: string): string =>
   keepalivedFile({ more: `authentication {\n auth_type ${type}\n auth_pass ${word}\n}` });
-const template = (script: string, more = ''): string =>
-  keepalivedFile({ address: '{{ vip }}', script, more });
-const script = (peers: string): string =>
-  `${peers}\ncat > keepalived.conf <<EOF\n${keepalivedFile({ address: '${VIP}', more: 'unicast_peer {\n $PEERS\n }' })}EOF\n`;
 const kubeadm = (endpoint: string, more = ''): string => `apiVersion: kubeadm.k8s.io/v1beta3
 kind: ClusterConfiguration
 controlPlaneEndpoint: ${endpoint}
@@ -26,18 +22,6 @@ ETCD_ENABLE_V2=${v2}
 it.each([
   ['first 8', password('PASS;', 'much-too-long'), password('PASS;', 'short')],
   ['outside ASCII', password('PASS', 'grün'), password('PASS', 'green')],
-  ['always succeeds', template('"ss -lt | grep 6443 | wc -l"'), template('"ss -lt | grep 6443"')],
-  [
-    'always succeeds',
-    template('"pgrep haproxy | head -1"'),
-    template('"test $(pgrep haproxy | wc -l) = 1"'),
-  ],
-  [
-    'never moves the VIP',
-    template('"pidof haproxy"\n weight -2', 'nopreempt'),
-    template('"pidof haproxy"', 'nopreempt'),
-  ],
-  ['unicast_peer is empty', script('PEERS=cat peers.txt'), script('PEERS=$(cat peers.txt)')],
   ['only one node', kubeadm('${vip}:6443'), kubeadm('${vip}:6443', mask)],
   ['only one node', kubeadm('api:6443'), kubeadm('api:6443', mask)],
   ['no longer has enable-v2', etcd(true), etcd(false)],

@@ -67,40 +67,13 @@ describe('files of two clusters', () => {
   });
 });
 
-describe('values in a neighbouring file', () => {
-  const servers = (mark: (name: string) => string): string =>
-    haproxyFile({ servers: [1, 2, 3].map((n) => `m${n} ${mark(`M${n}`)}:6443`) });
-  const shell = 'M1=10.0.0.11\nexport M2="10.0.0.12"\nM3=10.0.0.13 # new\n';
-
-  it.each([
-    ['.env', shell, (name: string) => `\${${name}}`],
-    ['env.sh', `#!/bin/sh\n${shell}`, (name: string) => `$${name}`],
-    ['env.sh', shell, (name: string) => `#${name}#`],
-    ['env.sh', shell, (name: string) => `__${name}__`],
-    [
-      'group_vars/all.yml',
-      'M1: 10.0.0.11\nM2: "10.0.0.12"\nM3: 10.0.0.13\n',
-      (name: string) => `{{ ${name} }}`,
-    ],
-  ])('are filled in from %s', async (file, text, mark) => {
-    expect(isConfig({ file, text })).toBe(true);
-    expect((await imported({ [file]: text, 'haproxy.cfg': servers(mark) })).masters).toEqual(
-      threeMasters,
-    );
+it('takes no values from a neighbouring file, because only a script can say which apply', async () => {
+  const design = await imported({
+    '.env': 'M1=10.0.0.11\nM2=10.0.0.12\n',
+    'haproxy.cfg': haproxyFile({ servers: ['m1 ${M1}:6443', 'm2 ${M2}:6443'] }),
   });
-
-  it('are not filled in if two files differ', async () => {
-    const files = {
-      'a.env': shell,
-      'b.env': 'M1=10.9.0.11\n',
-      'haproxy.cfg': servers((name) => `$${name}`),
-    };
-    await expect(imported(files)).rejects.toThrow('unrendered template, with $M1');
-  });
-
-  it('are no design alone', async () => {
-    await expect(imported({ '.env': shell })).rejects.toThrow('only sets variables');
-  });
+  expect(design.masters).toEqual(['m1', 'm2']);
+  expect(design.leftOut).toContain('template haproxy.cfg:6');
 });
 
 describe('/etc/hosts', () => {

@@ -1,14 +1,13 @@
 import type { clusterKinds } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact } from '../facts.ts';
-import { readClusterConfiguration, networksDiffer } from './kubeadm-cluster.ts';
+import { readClusterConfiguration } from './kubeadm-cluster.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
-import { roomForOneNode } from './kubeadm-mistakes.ts';
 import { clusterStatus, nodeConfiguration } from './kubeadm-node.ts';
 import { keptFields } from './kept-fields.ts';
 import { FileNotes } from '../text/notes.ts';
 import { withoutShell } from '../text/shell-text.ts';
-import { templateFault, withPlainMarks, withProblems } from '../text/template.ts';
+import { templateFault } from '../text/template.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
@@ -21,15 +20,6 @@ const texts = localizedTexts({
   nothing:
     'This file contains no kubeadm InitConfiguration, ClusterConfiguration or JoinConfiguration.',
 });
-
-/** What is wrong in a template whatever its marks become. */
-const mistakes = new Set([
-  texts.list,
-  texts.mapping,
-  texts.timeout,
-  networksDiffer,
-  roomForOneNode,
-]);
 
 const group = /^[ \t]*["']?apiVersion["']?[\s\u00A0]*:[\s\u00A0]*["']?kubeadm\.k8s\.io\//m;
 /** The ConfigMap of a running cluster: `kubectl -n kube-system get configmap kubeadm-config`. */
@@ -48,14 +38,7 @@ export const kubeadmReader: ConfigReader = {
     const config = withoutShell(text, (body) => group.test(body));
     // In a script, placeholders are variables of the script.
     const fault = config === text ? templateFault(text) : undefined;
-    if (fault !== undefined) {
-      const plain = withPlainMarks(text);
-      const reading = templateFault(plain) ?? kubeadmReader.read(plain, file);
-      const wrong = reading.ok
-        ? reading.notes.filter(({ message: { text: said } }) => mistakes.has(said))
-        : [];
-      return withProblems(fault, wrong);
-    }
+    if (fault !== undefined) return fault;
     const read = readYamlFile(config, notes);
     if (!read.ok) return read;
     const context: KubeadmContext = { file, facts: [], notes };

@@ -33,7 +33,9 @@ export function clueOf(host: string, ...names: readonly string[]): HostReference
   const address = canonicalIp(host);
   const known = address === undefined && !standsForAddress(host) ? [...names, host] : names;
   return {
-    names: [...new Set(known.filter((name) => name !== '' && !hasPlaceholder(name)))],
+    names: [
+      ...new Set(known.filter((name) => name !== '' && name !== address && !hasPlaceholder(name))),
+    ],
     addresses: address === undefined ? [] : [address],
   };
 }

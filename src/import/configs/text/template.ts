@@ -1,14 +1,15 @@
+import { groupBy } from '../../../design/model/group-by.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
-import type { ConfigNote, ConfigReading } from '../facts.ts';
+import type { ConfigReading } from '../facts.ts';
 import { hasPlaceholder, programMarks } from './placeholder.ts';
 
 const said: Localized = {
   en: 'This file is an unrendered template, with {mark} instead of a value. Import the rendered file from the host.',
 };
 
-const also: Localized = { en: '{before} Line {line}: {problem}' };
-
 type Refused = ConfigReading & { readonly ok: false };
+
+export const isTemplateFault = ({ message: { text } }: Refused): boolean => text === said;
 
 /** Returns an error if one of the values is a mark, otherwise undefined. */
 export function unfilledValue(
@@ -33,21 +34,28 @@ export function templateFault(text: string): Refused | undefined {
   return undefined;
 }
 
-const anyMark = new RegExp(programMarks.source, 'g');
+/** Stands for a value of a template that is not known. */
+export const hole = '\uFFFC';
 
-/** Replaces all marks by one that every syntax takes for a word, and removes branches and loops. */
-export function withPlainMarks(text: string): string {
-  return text.replace(anyMark, (mark) => (/^(?:\{%|%\{|<%[^=])/.test(mark) ? '' : '<mark>'));
+/**
+ * The text of a condition that cannot be answered. A part that may be missing counts as present, so
+ * that its lack is not taken for a fault. Words in which two branches differ are unknown.
+ */
+export function eitherText(yes: string, no: string): string {
+  if (yes === no) return yes;
+  if (!`${yes}${no}`.includes('\n')) return hole;
+  if (yes.trim() === '' || no.trim() === '') return yes.trim() === '' ? no : yes;
+  const wordsOf = (line: string): string[] => line.split(/(?<=\s)(?=\S)/);
+  const others = groupBy(no.split('\n').map(wordsOf), (words) => keyOf(words.join('')));
+  return yes.replace(/.+/g, (line) => {
+    const other = others.get(keyOf(line))?.shift();
+    if (other === undefined) return /^\W*\d/.test(line) ? line.replace(/\d\S*/, hole) : line;
+    const isSame = (word: string, at: number): boolean => word.trim() === other[at]?.trim();
+    return wordsOf(line)
+      .map((word, at) => (isSame(word, at) ? word : word.replace(/(?<=^|=)[^\s=]+(?=\s*$)/, hole)))
+      .join('');
+  });
 }
 
-/** Adds the first problems in the plain lines of a template to its error. */
-export function withProblems(refused: Refused, problems: readonly ConfigNote[]): Refused {
-  const all = problems
-    .filter((note) => !JSON.stringify(note.message.data ?? {}).includes('<mark>'))
-    .slice(0, 3)
-    .reduce(
-      (before, { at, message: problem }) => message(also, { before, line: at.line, problem }),
-      refused.message,
-    );
-  return { ...refused, message: all };
-}
+/** The first word of a line, which names its setting. */
+const keyOf = (line: string): string => /[A-Za-z][\w-]*/.exec(line)?.[0] ?? '';

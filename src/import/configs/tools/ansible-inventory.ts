@@ -12,12 +12,15 @@ export interface InventoryHost {
   readonly groups: ReadonlySet<string>;
   /** Its own variables override those of its groups, and these override those of `all`. */
   readonly variables: Variables;
+  readonly own: Variables;
 }
 
 export interface Inventory {
   readonly hosts: readonly InventoryHost[];
   /** Names of all groups, including empty ones. */
   readonly groups: readonly string[];
+  /** The hosts of a group in Ansible's order: its own, then those of its children. */
+  readonly hostsIn: (group: string) => string[];
   /** Of all hosts. */
   readonly variables: Variables;
 }
@@ -79,11 +82,24 @@ class Inventories {
         .filter((group) => group !== 'all')
         .toReversed()
         .flatMap((group) => [...(this.groups.get(group)?.variables ?? [])]);
-      return { name, line, groups, variables: new Map([...all, ...ofGroups, ...variables]) };
+      const merged = new Map([...all, ...ofGroups, ...variables]);
+      return { name, line, groups, variables: merged, own: variables };
     });
-    return { hosts, groups: [...this.groups.keys()], variables: all };
+    const groups = [...this.groups.keys()];
+    return { hosts, groups, hostsIn: (group) => this.#hostsIn(group), variables: all };
+  }
+
+  #hostsIn(group: string): string[] {
+    const below = new Set([group]);
+    for (const name of below) {
+      for (const child of this.groups.get(name)?.children ?? []) below.add(child);
+    }
+    return [...new Set([...below].flatMap((name) => [...(this.groups.get(name)?.hosts ?? [])]))];
   }
 }
+
+/** Moves a sign into Unicode's private area and back. */
+const hidden = (sign: string): string => String.fromCharCode(sign.charCodeAt(0) ^ 0xe000);
 
 const section = /^\[([^\]\s:]+)(?::(\w+))?\]\s*(?:[#;].*)?$/;
 
@@ -94,7 +110,9 @@ export function parseIniInventory(text: string): Inventory | undefined {
   let kind = 'hosts';
   let sections = 0;
   // Template expressions become one word, and template commands are ignored.
-  const lines = text.replace(/\{\{[^{}\n]*\}\}/g, '{{}}').split('\n');
+  const lines = text
+    .replace(/\{\{[^{}\n]*\}\}/g, (mark) => mark.replace(/[ ="'#]/g, hidden))
+    .split('\n');
   for (const [at, raw] of lines.entries()) {
     const line = raw.trim();
     if (line === '' || /^(?:[#;]|\{%|%\{)/.test(line)) continue;
@@ -105,7 +123,7 @@ export function parseIniInventory(text: string): Inventory | undefined {
       sections += 1;
     } else if (kind === 'vars') {
       const [, key, value = ''] = /^([A-Za-z_]\w*)\s*=\s*(\S.*)?$/.exec(line) ?? [];
-      if (key !== undefined) found.group(group).variables.set(key, iniValue(value, at + 1));
+      if (key !== undefined) found.group(group).variables.set(key, plainValue(value, at + 1));
     } else {
       const words = line.match(/(?:[^\s"'#]|(?<=\S)#|"[^"]*"|'[^']*')+|#.*/g) ?? [];
       const [host = '', ...assignments] = words.filter((word) => !word.startsWith('#'));
@@ -119,7 +137,7 @@ export function parseIniInventory(text: string): Inventory | undefined {
       } else {
         const variables = assignments.map((word): [string, ConfigValue] => {
           const equals = word.indexOf('=');
-          return [word.slice(0, equals), iniValue(word.slice(equals + 1), at + 1)];
+          return [word.slice(0, equals), plainValue(word.slice(equals + 1), at + 1)];
         });
         found.host(group, host, at + 1, variables);
       }
@@ -129,8 +147,11 @@ export function parseIniInventory(text: string): Inventory | undefined {
 }
 
 /** Ansible evaluates the value as Python, which is similar enough to YAML. */
-function iniValue(raw: string, line: number): ConfigValue {
-  const plain = raw.replace(/^(["'])(.*)\1(?:\s+[#;].*)?$/, '$2').trim();
+export function plainValue(raw: string, line: number): ConfigValue {
+  const plain = raw
+    .replace(/^(["'])(.*)\1(?:\s+[#;].*)?$/, '$2')
+    .replace(/[\uE020-\uE03D]/g, hidden)
+    .trim();
   const inner = (): ConfigValue | undefined => {
     const read = readYamlFile(plain, new FileNotes(''), line - 1);
     return read.ok ? read.documents[0] : undefined;
@@ -141,7 +162,8 @@ function iniValue(raw: string, line: number): ConfigValue {
     entries: () => (plain.startsWith('{') ? (inner()?.entries() ?? []) : []),
     items: () => (plain.startsWith('[') ? inner()?.items() : undefined),
     at: (...path) => (plain.startsWith('{') ? inner()?.at(...path) : undefined),
-    data: () => inner()?.data(),
+    // Python has only these literals. `yes` is a text.
+    data: () => (/^(?:\[|\{(?![{%])|(?:\d+|True|False)$)/.test(plain) ? inner()?.data() : plain),
   };
 }
 

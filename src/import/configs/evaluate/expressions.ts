@@ -1,0 +1,146 @@
+import { applyFilter } from './filters.ts';
+import type { JinjaNode } from './jinja-syntax.ts';
+import {
+  asList,
+  holdsTrue,
+  isOpenValue,
+  isSameValue,
+  memberOf,
+  printed,
+  unknownValue,
+  type Named,
+} from './values.ts';
+import type { Work } from './work.ts';
+
+/** The value of a name. Undefined if nothing defines it. */
+export type JinjaScope = (name: string) => unknown;
+
+/** A macro, or a function of Ansible such as `lookup`. */
+export type JinjaFunction = (given: readonly unknown[], named: Named, scope: JinjaScope) => unknown;
+
+const constants = new Map<string, unknown>([
+  ['true', true],
+  ['True', true],
+  ['false', false],
+  ['False', false],
+  ['none', null],
+  ['None', null],
+]);
+
+const not = (value: unknown): unknown => (isOpenValue(value) ? unknownValue : !holdsTrue(value));
+
+export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work): unknown {
+  work.spend(1);
+  const of = (inner: JinjaNode): unknown => valueOfExpression(inner, scope, work);
+  const argumentsOf = (all: readonly JinjaNode[]): [unknown[], Named] => [
+    all.filter(({ type }) => type !== 'KeywordArgumentExpression').map(of),
+    Object.fromEntries(
+      all.flatMap((each) =>
+        each.type === 'KeywordArgumentExpression' ? [[each.key.value, of(each.value)]] : [],
+      ),
+    ),
+  ];
+  const filter = (name: string, operand: JinjaNode, all: readonly JinjaNode[] = []): unknown => {
+    const plain = name.replace(/^isnot_/, 'is_');
+    const result = applyFilter(plain, of(operand), ...argumentsOf(all), work);
+    return plain === name ? result : not(result);
+  };
+  switch (node.type) {
+    case 'IntegerLiteral':
+    case 'FloatLiteral':
+    case 'StringLiteral':
+      return node.value;
+    case 'ArrayLiteral':
+    case 'TupleLiteral':
+      return work.weigh(node.value.map(of));
+    case 'ObjectLiteral':
+      return work.weigh(
+        Object.fromEntries([...node.value].map(([key, value]) => [printed(of(key)), of(value)])),
+      );
+    case 'Identifier':
+      return constants.has(node.value) ? constants.get(node.value) : scope(node.value);
+    case 'MemberExpression': {
+      const { object, property, computed } = node;
+      const owner = of(object);
+      if (property.type !== 'SliceExpression')
+        return memberOf(owner, computed ? of(property) : nameOf(property));
+      const [from, to] = [property.start, property.stop].map((x) => x && Number(printed(of(x))));
+      const isPlain = !isOpenValue(owner) && !property.step && ![from, to].includes(NaN);
+      const canSlice = Array.isArray(owner) || typeof owner === 'string';
+      return isPlain && canSlice ? work.weigh(owner.slice(from, to)) : unknownValue;
+    }
+    case 'CallExpression': {
+      const { callee, args } = node;
+      if (callee.type === 'MemberExpression')
+        return filter(nameOf(callee.property), callee.object, args);
+      const [given, named] = argumentsOf(args);
+      const name = nameOf(callee);
+      if (name === 'range') return rangeOf(given, work);
+      if (name === 'namespace' || name === 'dict')
+        return given.length === 0 ? work.weigh(named) : unknownValue;
+      const own = scope(name);
+      return typeof own === 'function' ? (own as JinjaFunction)(given, named, scope) : unknownValue;
+    }
+    case 'FilterExpression':
+      return node.filter.type === 'CallExpression'
+        ? filter(nameOf(node.filter.callee), node.operand, node.filter.args)
+        : filter(nameOf(node.filter), node.operand);
+    case 'TestExpression':
+      return filter(`${node.negate ? 'isnot' : 'is'}_${node.test.value}`, node.operand);
+    case 'UnaryExpression':
+      return node.operator.value === 'not'
+        ? not(of(node.argument))
+        : operate(node.operator.value, 0, of(node.argument), work);
+    case 'Ternary': {
+      const holds = holdsTrue(of(node.condition));
+      return holds === undefined ? unknownValue : of(holds ? node.trueExpr : node.falseExpr);
+    }
+    case 'SelectExpression': {
+      const holds = holdsTrue(of(node.test));
+      return holds === undefined ? unknownValue : holds ? of(node.lhs) : '';
+    }
+    case 'BinaryExpression': {
+      const { value: operator } = node.operator;
+      const left = of(node.left);
+      if (operator !== 'and' && operator !== 'or')
+        return operate(operator, left, of(node.right), work);
+      const decides = operator === 'or';
+      if (holdsTrue(left) === decides) return left;
+      const right = of(node.right);
+      return !isOpenValue(left) || holdsTrue(right) === decides ? right : unknownValue;
+    }
+    default:
+      return unknownValue;
+  }
+}
+
+const nameOf = (node: JinjaNode): string =>
+  node.type === 'Identifier' || node.type === 'IntegerLiteral' ? String(node.value) : '';
+
+function rangeOf(given: readonly unknown[], work: Work): unknown {
+  const [from, to, step = 1] = given.length > 1 ? given : [0, ...given];
+  if (typeof from !== 'number' || typeof to !== 'number' || typeof step !== 'number' || step === 0)
+    return unknownValue;
+  const length = Math.max(0, Math.ceil((to - from) / step) || 0);
+  work.spend(length);
+  return Array.from({ length }, (_, at) => from + at * step);
+}
+
+function operate(operator: string, a: unknown, b: unknown, work: Work): unknown {
+  const apply = (name: string, ...given: unknown[]): unknown =>
+    applyFilter(name, a, given, {}, work);
+  if (operator === '~' || (operator === '+' && [a, b].some((each) => typeof each === 'string')))
+    return work.weigh(printed(a) + printed(b));
+  if (operator === '%' && typeof a === 'string') return apply('format', ...asList(b));
+  const areNames = [a, b].every((each) => typeof each === 'symbol' && each !== unknownValue);
+  if (!areNames && (isOpenValue(a) || isOpenValue(b))) return unknownValue;
+  if (operator === '==' || operator === '!=')
+    return isSameValue(work.weigh(a), work.weigh(b)) === (operator === '==');
+  if (operator === 'in') return apply('is_in', b);
+  if (operator === 'not in') return not(apply('is_in', b));
+  if (/^[<>]/.test(operator)) return apply('is_compared', b, operator);
+  if (operator === '+' && Array.isArray(a)) return work.weigh(a.concat(b));
+  if (typeof a !== 'number' || typeof b !== 'number') return unknownValue;
+  const results = { '+': a + b, '-': a - b, '*': a * b, '/': a / b, '%': a % b };
+  return operator === '//' ? Math.floor(a / b) : (memberOf(results, operator) ?? unknownValue);
+}

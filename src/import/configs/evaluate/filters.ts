@@ -1,0 +1,276 @@
+import { stringify } from 'yaml';
+import { canonicalIp } from '../../../design/model/ip.ts';
+import { hole } from '../text/template.ts';
+import {
+  asList,
+  elementsOf,
+  holdsTrue,
+  isDictionary,
+  isOpenValue,
+  isSameValue,
+  LazyMapping,
+  memberOf,
+  pairsOf,
+  printed,
+  unknownValue,
+  type Named,
+} from './values.ts';
+import type { Work } from './work.ts';
+
+type Filter = (value: unknown, given: readonly unknown[], named: Named, work: Work) => unknown;
+
+const at = (value: unknown, path: unknown): unknown =>
+  path === undefined ? value : printed(path).split('.').reduce(memberOf, value);
+const keyOf = (value: unknown): string => printed(value, true);
+const unique = (all: readonly unknown[]): unknown[] => [
+  ...new Map(all.map((each) => [keyOf(each), each])).values(),
+];
+const whole = (value: unknown): number => Math.trunc(Number(value)) || 0;
+const collator = new Intl.Collator('en', { numeric: true });
+const order = (a: unknown, b: unknown): number =>
+  typeof a === 'number' && typeof b === 'number'
+    ? a - b
+    : Number(printed(a) > printed(b)) - Number(printed(a) < printed(b));
+
+const jsonOf = (value: unknown): string =>
+  JSON.stringify(value, (_, each: unknown) =>
+    typeof each === 'symbol' || each instanceof LazyMapping ? hole : each,
+  ) ?? 'null';
+
+/** Whether an operator such as `<=` or `le` holds for the result of a comparison. */
+function fits(sign: number, operator: unknown): boolean {
+  const names =
+    sign < 0 ? '< lt <= le != ne' : sign > 0 ? '> gt >= ge != ne' : '== = eq <= le >= ge';
+  return names.split(' ').includes(printed(operator));
+}
+
+function contains(all: unknown, one: unknown): unknown {
+  const isFound =
+    typeof all === 'string'
+      ? all.includes(printed(one))
+      : elementsOf(all).some((each) => isSameValue(each, one));
+  return isFound || (asList(all).some(isOpenValue) ? unknownValue : false);
+}
+
+const shared =
+  (isWanted: boolean): Filter =>
+  (all, [other]) => {
+    const keys = new Set(elementsOf(other).map(keyOf));
+    return unique(elementsOf(all).filter((each) => keys.has(keyOf(each)) === isWanted));
+  };
+
+const chosen =
+  (isWanted: boolean, byKey: boolean): Filter =>
+  (all, given, _, work) => {
+    const [test, ...rest] = given.slice(byKey ? 1 : 0);
+    const results = elementsOf(all).map((each) => {
+      const value = byKey ? at(each, given[0]) : each;
+      return holdsTrue(
+        test === undefined ? value : applyFilter(`is_${printed(test)}`, value, rest, {}, work),
+      );
+    });
+    if (results.includes(undefined)) return unknownValue;
+    return elementsOf(all).filter((_each, index) => results[index] === isWanted);
+  };
+
+const matching =
+  (flags: string, use: (expression: RegExp, text: string, other: unknown) => unknown): Filter =>
+  (value, [pattern, other], _, work) => {
+    const text = printed(value);
+    const expression = work.expression(printed(pattern), flags, text.length);
+    work.spendOnText(text.length * printed(other ?? '').length);
+    return expression === undefined ? unknownValue : use(expression, text, other);
+  };
+
+/** Python writes a group of a match as `\1` or `\g<1>`. */
+export const replacementOf = (python: unknown): string =>
+  printed(python ?? '')
+    .replaceAll('$', '$$$$')
+    .replace(/\\{1,2}(?:g<(\d)>|(\d))/g, '$$0$1$2');
+
+/** Gives its arguments, which change a list or mapping in place, to `change`. */
+const changing =
+  (change: (owner: unknown, given: unknown) => void): Filter =>
+  (owner, [given], _, work) => {
+    change(owner, given);
+    work.weigh(owner);
+    return null;
+  };
+
+/** Filters, tests (`is_…`) and Python's methods. All others give an unknown value. */
+const filters: Readonly<Record<string, Filter>> = {
+  append: changing((all, one) => Array.isArray(all) && all.push(one)),
+  basename: (path) => printed(path).split('/').at(-1),
+  bool: (value) => /^(?:true|yes|on|1)$/i.test(printed(value)),
+  combine: (one, others, named) =>
+    named['recursive'] === true
+      ? others.reduce(merged, one)
+      : Object.fromEntries([one, ...others].flatMap(pairsOf)),
+  comment: (text) => printed(text).replace(/^/gm, '# '),
+  dict2items: (all) => pairsOf(all).map(([key, value]) => ({ key, value })),
+  dictsort: (all) => pairsOf(all).toSorted(([a], [b]) => order(a, b)),
+  difference: shared(false),
+  dirname: (path) => printed(path).split('/').slice(0, -1).join('/'),
+  endswith: (text, [end]) => printed(text).endsWith(printed(end)),
+  extend: changing((all, more) => Array.isArray(all) && all.push(...asList(more))),
+  extract: (key, [from, path]) => [key, ...asList(path)].reduce(memberOf, from),
+  find: (text, [part]) => printed(text).indexOf(printed(part)),
+  first: (all) => elementsOf(all)[0],
+  flatten: (all) => elementsOf(all).flat(9),
+  float: (value) => Number(value) || 0,
+  format: (text, given) => {
+    const rest = [...given];
+    return printed(text).replace(/%(?:0(\d))?[sd]|\{\}/g, (_, width?: string) =>
+      printed(rest.shift()).padStart(whole(width), '0'),
+    );
+  },
+  get: (all, [key, otherwise = null]) => memberOf(all, key) ?? otherwise,
+  indent: (text, [given], { width = given ?? 4 }) =>
+    printed(text).replace(/\n(?=.)/g, `\n${' '.repeat(Math.abs(whole(width)) % 40)}`),
+  index: (all, [one]) => {
+    const found = elementsOf(all).findIndex((each) => isSameValue(each, one));
+    return found < 0 ? unknownValue : found;
+  },
+  int: whole,
+  intersect: shared(true),
+  ipaddr: (value, [query = 'address']) =>
+    (query === 'address' && canonicalIp(printed(value).split('/')[0] ?? '')) || unknownValue,
+  ipwrap: (value) => (printed(value).includes(':') ? `[${printed(value)}]` : value),
+  items: pairsOf,
+  join: (value, [other = ''], { attribute }, work) => {
+    // `','.join(list)` in Python, `list | join(',')` in Jinja.
+    const [all, between] = Array.isArray(other) ? [other, value] : [value, other];
+    work.spendOnText(elementsOf(all).length * printed(between).length);
+    return elementsOf(all)
+      .map((each) => printed(at(each, attribute)))
+      .join(printed(between));
+  },
+  keys: elementsOf,
+  last: (all) => elementsOf(all).at(-1),
+  length: (all) => elementsOf(all).length,
+  list: (all) => [...elementsOf(all)],
+  lower: (text) => printed(text).toLowerCase(),
+  mandatory: (value) => value,
+  map: (all, [name, ...rest], named, work) =>
+    elementsOf(all).map((each) =>
+      name === undefined
+        ? (at(each, named['attribute']) ?? named['default'])
+        : applyFilter(printed(name), each, rest, named, work),
+    ),
+  product: (all, [other], _, work) =>
+    elementsOf(all).flatMap((a) => work.weigh(elementsOf(other).map((b) => [a, b]))),
+  regex_replace: matching('g', (from, text, to) => text.replace(from, replacementOf(to))),
+  regex_search: matching('', (pattern, text, group) =>
+    group === undefined ? (pattern.exec(text)?.[0] ?? null) : unknownValue,
+  ),
+  reject: chosen(false, false),
+  rejectattr: chosen(false, true),
+  replace: (text, [from, to], _, work) => {
+    const parts = printed(text).split(printed(from));
+    work.spendOnText(parts.length * printed(to).length);
+    return parts.join(printed(to));
+  },
+  reverse: (all) => elementsOf(all).toReversed(),
+  select: chosen(true, false),
+  selectattr: chosen(true, true),
+  sort: (all, _, { attribute }) =>
+    elementsOf(all).toSorted((a, b) => order(at(a, attribute), at(b, attribute))),
+  split: (text, [by]) =>
+    by ? printed(text).split(printed(by)) : printed(text).trim().split(/\s+/),
+  startswith: (text, [start]) => printed(text).startsWith(printed(start)),
+  string: (value) => printed(value),
+  ternary: (test, [yes, no]) => (holdsTrue(test) ? yes : no),
+  to_json: jsonOf,
+  to_yaml: (value, _, __, work) => {
+    const json = jsonOf(value);
+    work.spend(json.length);
+    return stringify(JSON.parse(json), { lineWidth: 0 });
+  },
+  trim: (text) => printed(text).trim(),
+  union: (all, [other]) => unique([...elementsOf(all), ...elementsOf(other)]),
+  unique: (all) => unique(elementsOf(all)),
+  update: changing((all, more) => {
+    for (const [key, value] of pairsOf(more)) setMember(all, key, value);
+  }),
+  upper: (text) => printed(text).toUpperCase(),
+  values: (all) => pairsOf(all).map(([, value]) => value),
+  zip: (all, [other]) => {
+    const others = elementsOf(other);
+    return elementsOf(all)
+      .slice(0, others.length)
+      .map((each, index) => [each, others[index]]);
+  },
+  is_compared: (a, [b, operator]) => fits(order(a, b), operator),
+  is_eq: (a, [b]) => isSameValue(a, b),
+  is_false: (value) => value === false,
+  is_in: (one, [all]) => contains(all, one),
+  is_iterable: (value) => value !== null && ['object', 'string'].includes(typeof value),
+  is_mapping: isDictionary,
+  is_match: matching('y', (pattern, text) => pattern.test(text)),
+  is_ne: (a, [b]) => !isSameValue(a, b),
+  is_none: (value) => value === null,
+  is_number: (value) => typeof value === 'number',
+  is_search: matching('', (pattern, text) => pattern.test(text)),
+  is_string: (value) => typeof value === 'string',
+  is_true: (value) => value === true,
+  is_version: (a, [b, given], { operator = given ?? '==' }) =>
+    fits(collator.compare(printed(a).replace(/^v/, ''), printed(b).replace(/^v/, '')), operator),
+};
+
+const aliases: Readonly<Record<string, string>> = {
+  count: 'length',
+  ipv4: 'ipaddr',
+  is_equalto: 'is_eq',
+  'is_==': 'is_eq',
+  'is_!=': 'is_ne',
+  is_sameas: 'is_eq',
+  is_sequence: 'is_iterable',
+  is_version_compare: 'is_version',
+  iteritems: 'items',
+  quote: 'string',
+  safe: 'mandatory',
+  strip: 'trim',
+  to_nice_json: 'to_json',
+  to_nice_yaml: 'to_yaml',
+  version_compare: 'is_version',
+};
+
+/** These keep the known parts of a text, or do not look at their arguments. */
+const takeOpenValues = /^(?:append|format|indent|join|lower|string|ternary|to_json|trim)$/;
+
+function merged(a: unknown, b: unknown): unknown {
+  if (!isDictionary(a) || !isDictionary(b)) return b;
+  const more = pairsOf(b).map(([key, value]) => [key, merged(memberOf(a, key), value)]);
+  return Object.fromEntries([...pairsOf(a), ...more]);
+}
+
+/** Unlike an assignment, this takes `__proto__` for a key like any other. */
+export function setMember(owner: unknown, key: string, value: unknown): void {
+  if (!isDictionary(owner) || owner instanceof LazyMapping) return;
+  Object.defineProperty(owner, key, { value, enumerable: true, writable: true });
+}
+
+export function applyFilter(
+  called: string,
+  value: unknown,
+  given: readonly unknown[],
+  named: Named,
+  work: Work,
+): unknown {
+  if (typeof value === 'symbol')
+    return /^(?:lower|string|d|default)$/.test(called) ? value : unknownValue;
+  if (called === 'default' || called === 'd') {
+    const isMissing = value === undefined || (given[1] === true && holdsTrue(value) === false);
+    return isMissing ? (given.length === 0 ? '' : given[0]) : value;
+  }
+  if (called === 'is_defined' || called === 'is_undefined')
+    return (value === undefined) === (called === 'is_undefined');
+  const name = printed(memberOf(aliases, called) ?? called);
+  const filter = Object.hasOwn(filters, name) ? filters[name] : undefined;
+  const isOpen = takeOpenValues.test(name)
+    ? value === undefined || (name === 'ternary' && isOpenValue(value))
+    : [value, ...given].some(isOpenValue);
+  if (filter === undefined || isOpen) return unknownValue;
+  work.weigh([value, given]);
+  return work.weigh(filter(value, given, named, work));
+}

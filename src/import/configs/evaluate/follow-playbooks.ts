@@ -1,0 +1,233 @@
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import type { ConfigNote, GivenConfig } from '../facts.ts';
+import { piecesOf } from '../pieces.ts';
+import { isLoopback } from '../text/address-port.ts';
+import { readLiterally } from '../text/literal-reading.ts';
+import { FileNotes, leftOutNote } from '../text/notes.ts';
+import { hasPlaceholder } from '../text/placeholder.ts';
+import { hole } from '../text/template.ts';
+import { plainValue, type Inventory } from '../tools/ansible-inventory.ts';
+import { inventoryIn, readInventory, roleOfGroup } from '../tools/ansible.ts';
+import type { PlayedText } from './host-files.ts';
+import { PlayedHosts } from './hosts.ts';
+import { kindsOnHosts } from './played-project.ts';
+import { Jinja } from './jinja.ts';
+import { DryRun } from './playbooks.ts';
+import { restOfProject, kindsIn, type PlayedProject } from './played-project.ts';
+import { AnsibleProject, folderAround, lastPartOf } from './project.ts';
+import type { FollowedProject } from './projects.ts';
+import { playedRoles } from './roles.ts';
+import { TooMuchWork, Work } from './work.ts';
+
+const texts = localizedTexts({
+  followed:
+    'Quorate followed the playbooks with this inventory. A path that starts with a host name is a file that Ansible writes on that host.',
+});
+
+/** Loops can write more than the readers can read in a moment. */
+const most = { filesOfHost: 40, linesOfFile: 2_000, lines: 40_000 } as const;
+
+interface Rendered extends PlayedText {
+  readonly host: string;
+  readonly file: string;
+  readonly kinds: readonly string[];
+}
+
+/** One result for each inventory whose playbooks set up a control plane. */
+export function followPlaybooks(given: readonly GivenConfig[]): FollowedProject[] {
+  const project = new AnsibleProject(given);
+  const playbooks = project.playbooks();
+  const work = new Work();
+  const inventories = given.flatMap(({ file, text }) => {
+    const isOther = /(?:^|\/)(?:roles|molecule|(?:group|host)_vars)\/|\.(?:md|j2|tpl|sh)$/.test(
+      file,
+    );
+    const inventory = isOther ? undefined : inventoryIn(text, new FileNotes(file));
+    const hosts = inventory?.hosts.filter(({ name }) => !hasPlaceholder(name)) ?? [];
+    return inventory && hosts.length > 0 && !text.includes('{%') ? [{ file, inventory }] : [];
+  });
+  const jinja = new Jinja(work);
+  const all = inventories.map(({ file, inventory }) => {
+    // A repository can hold several projects, each with its playbooks.
+    let folder = folderAround(file);
+    const inFolder = (): string[] => playbooks.filter((each) => each.startsWith(folder));
+    while (folder !== '' && inFolder().length === 0) folder = folderAround(folder.slice(0, -1));
+    const rivals = inventories.map((each) => each.file).filter((each) => each !== file);
+    const hosts = new PlayedHosts(project, file, inventory, jinja, work);
+    const run = new DryRun(project, hosts, jinja, work);
+    const base = folderAround(inFolder()[0] ?? '');
+    let addresses = new Map<string, Map<string, string>>();
+    const open: ConfigNote[] = [];
+    try {
+      addresses = new Map(inventory.hosts.map(({ name }) => [name, hosts.addressesOf(name, base)]));
+      for (const playbook of inFolder()) run.play(playbook);
+    } catch (error) {
+      if (!(error instanceof TooMuchWork)) throw error;
+      open.push(leftOutNote({ file: run.modules.current || file, line: 1 }, 'loops'));
+    }
+    return resultOf({ project, file, folder, inventory, rivals, hosts, run, addresses, open });
+  });
+  // Without a result of its playbooks, an inventory is read like any other file.
+  return all.some((each) => each?.isInformative) ? all.flatMap((each) => each ?? []) : [];
+}
+
+function resultOf(
+  played: PlayedProject,
+): (FollowedProject & { isInformative: boolean }) | undefined {
+  const { file, inventory, run } = played;
+  const roles = new Map(
+    inventory.hosts.map((host) => [
+      host.name,
+      playedRoles(host, run.modules.onHosts.get(played.hosts.standInFor(host.name))),
+    ]),
+  );
+  const isMaster = (host: string): boolean =>
+    roles.get(host)?.roles.includes('control-plane') === true;
+  // kubeadm also sets up an external etcd, from a file that looks like that of a master.
+  const { files: all, tooLong } = renderedFiles(played);
+  const rendered = all.filter(
+    ({ host, kinds }) => isMaster(host) || !kinds.some((kind) => kind.startsWith('kubeadm')),
+  );
+  const installs = [...roles.values()].some(({ installer }) => installer !== undefined);
+  const balancers = new Set(rendered.filter(balances).map(({ host }) => host));
+  // Next to a group of workers, one such as `nodes` has all hosts, and makes no master a worker.
+  const ofWorkers = inventory.groups.filter((group) => roleOfGroup(group) === 'worker');
+  const hasOnlyWorkers =
+    ofWorkers.length > 1 &&
+    ofWorkers.map(inventory.hostsIn).some((hosts) => hosts.length > 0 && !hosts.some(isMaster));
+  const notes = new FileNotes(file);
+  const { reading, clues } = readInventory(
+    withAddresses(played, rendered, installs),
+    file,
+    notes,
+    ({ name }) => {
+      const own = roles.get(name)?.roles ?? [];
+      if (own.length === 0) return balancers.has(name) ? ['load-balancer'] : [];
+      const isIdle = balancers.size > 0 && !balancers.has(name);
+      return own.filter((role) =>
+        role === 'worker'
+          ? !(hasOnlyWorkers && isMaster(name))
+          : role !== 'load-balancer' || !isIdle,
+      );
+    },
+  );
+  const isStopped = played.open.length + tooLong.length > 0;
+  if (!isStopped && (!reading.ok || ![...roles.keys()].some(isMaster))) return undefined;
+  const unsure = (source: string, about: string): ConfigNote =>
+    leftOutNote({ file: source, line: 1 }, 'task', about);
+  const { read, others, unused } = restOfProject(
+    played,
+    new Set(rendered.flatMap(({ kinds }) => kinds)),
+    installs,
+  );
+  return {
+    title: file,
+    inventory: { file, reading },
+    files: [
+      ...rendered.flatMap(({ host, file: path, text }) => {
+        const clue = clues.get(host);
+        return clue === undefined ? [] : [{ file: path, text, host: clue }];
+      }),
+      ...read,
+    ],
+    open: [
+      { at: { file, line: 1 }, message: message(texts.followed) },
+      ...played.open,
+      ...tooLong.map((source) => leftOutNote({ file: source, line: 1 }, 'loops')),
+      ...[...roles].flatMap(([host, { doubt }]) => (doubt ? unsure(doubt.source, host) : [])),
+      ...rendered.flatMap(({ isUnsure, source, file: path, kinds }) =>
+        isUnsure && kinds.some((kind) => kindsOnHosts.test(kind))
+          ? unsure(source, lastPartOf(path))
+          : [],
+      ),
+      ...(isStopped ? [] : unused),
+    ],
+    others,
+    isInformative:
+      isStopped ||
+      installs ||
+      rendered.some(({ kinds }) => kinds.some((kind) => kindsOnHosts.test(kind))),
+  };
+}
+
+/** The files and commands of the hosts that a reader knows, named as `collect.sh` would. */
+function renderedFiles({ inventory, run }: PlayedProject): {
+  files: Rendered[];
+  tooLong: string[];
+} {
+  const tooLong = new Set<string>();
+  let total = 0;
+  const known = new Map<string, string[]>();
+  const found = inventory.hosts.flatMap(({ name: host }) => {
+    let count = 0;
+    const { files = [], commands = [] } = run.modules.onHosts.get(host) ?? {};
+    const own = [...new Map(commands.map((each) => [each.text, each])).values()];
+    const written = new Set([...files].map(([, { text }]) => text));
+    const lines = own.filter(({ text }) => !written.has(text) && /kubeadm|k3s|<</.test(text));
+    const all = [...files, ...lines.map((each, at) => [`command-${at + 1}`, each] as const)];
+    return all.flatMap(([path, placed]): Rendered[] => {
+      const file = `${host}/${path.replaceAll(hole, '_')}`.replace(/\/+/g, '/');
+      const text = `${placed.text.replace(/\n$/, '')}\n`;
+      const key = `${path} ${text}`;
+      const kinds = known.get(key) ?? kindsIn(text.replaceAll(hole, 'x'), file);
+      known.set(key, kinds);
+      const isWanted = kinds.some(
+        (kind) =>
+          kindsOnHosts.test(kind) ||
+          (/^(?:check-script|hosts)$/.test(kind) && !text.includes(hole)),
+      );
+      if (!isWanted) return [];
+      const { length } = text.split('\n');
+      count += 1;
+      total += length;
+      if (count <= most.filesOfHost && length <= most.linesOfFile && total <= most.lines)
+        return [{ ...placed, host, file, text, kinds }];
+      tooLong.add(placed.source);
+      return [];
+    });
+  });
+  return { files: found, tooLong: [...tooLong] };
+}
+
+/** Whether a file makes its host a load balancer of the API for other hosts. */
+function balances({ text, file, kinds }: Rendered): boolean {
+  if (!kinds.some((kind) => /^(?:haproxy|nginx|keepalived)$/.test(kind))) return false;
+  return piecesOf(text, file).some(({ reader }) => {
+    const reading = 'read' in reader ? readLiterally(reader, text, file) : undefined;
+    return (reading?.ok ? reading.facts : []).some(
+      (fact) => fact.kind === 'proxy' && !fact.boundTo.some(isLoopback),
+    );
+  });
+}
+
+/** The inventory with the names and addresses that the hosts get from variables and tasks. */
+function withAddresses(
+  played: PlayedProject,
+  rendered: readonly Rendered[],
+  installs: boolean,
+): Inventory {
+  const { inventory, hosts, addresses } = played;
+  const written = new Set(rendered.flatMap(({ text }) => text.match(/[\d.]{7,15}/g) ?? []));
+  const owners = new Map<string, number>();
+  for (const own of addresses.values())
+    for (const each of new Set(own.values())) owners.set(each, (owners.get(each) ?? 0) + 1);
+  return {
+    ...inventory,
+    // The names of other installers' variables mean nothing to a project with its own tasks.
+    variables: installs ? new Map() : inventory.variables,
+    hosts: inventory.hosts.map((host) => {
+      const own = addresses.get(host.name) ?? new Map<string, string>();
+      const login = own.get('ansible_host') ?? own.get('ansible_ssh_host');
+      const isInner = (each: string): boolean => owners.get(each) === 1 && written.has(each);
+      const given = {
+        ansible_host: login,
+        ip: own.get('ip') ?? (owners.size > 1 ? [...own.values()].find(isInner) : undefined),
+        k8s_nodename: hosts.hostnameOf(host.name),
+      };
+      const more = Object.entries(given).flatMap(([name, value]) =>
+        value === undefined ? [] : [[name, plainValue(value, host.line)] as const],
+      );
+      return { ...host, variables: new Map([...host.variables, ...more]) };
+    }),
+  };
+}

@@ -1,0 +1,95 @@
+import { hole } from '../text/template.ts';
+import { replacementOf } from './filters.ts';
+import { lastPartOf } from './project.ts';
+import { isOpenValue, printed, type Named } from './values.ts';
+import { TooMuchWork, type Work } from './work.ts';
+
+/** Where a file or a command comes from. */
+export interface TaskOrigin {
+  /** The file of the project: a template, or a list of tasks. */
+  readonly source: string;
+  /** The playbook that the user starts. */
+  readonly playbook: string;
+  /** Whether the project does not tell on which hosts the task runs, or what it does there. */
+  readonly isUnsure: boolean;
+}
+
+export interface PlayedText extends TaskOrigin {
+  readonly text: string;
+}
+
+/** Of files, and of commands. */
+const mostOnHost = 2_000;
+
+/** What the tasks of a project leave on one host. */
+export class PlayedFiles {
+  readonly files = new Map<string, PlayedText>();
+  readonly commands: PlayedText[] = [];
+  readonly #work: Work;
+
+  constructor(work: Work) {
+    this.#work = work;
+  }
+
+  write(path: string, placed: PlayedText): void {
+    const before = this.files.get(path);
+    // Playbooks can be alternatives, of which the user runs one.
+    const isRival = before && before.playbook !== placed.playbook && before.text !== placed.text;
+    this.#work.spend(20);
+    if (this.files.size > mostOnHost) throw new TooMuchWork();
+    this.files.set(path, isRival ? { ...placed, isUnsure: true } : placed);
+  }
+
+  run(command: PlayedText): void {
+    this.#work.spend(20 + this.files.size);
+    if (this.commands.length > mostOnHost) throw new TooMuchWork();
+    this.commands.push(command);
+    const edits = /\bsed\b/.test(command.text) && /\s-\w?i/.test(command.text);
+    for (const [path, file] of this.files) {
+      const name = lastPartOf(path);
+      this.#work.spendOnText(command.text.length / 8);
+      if (!command.text.includes(name)) continue;
+      if (edits) this.files.set(path, { ...file, isUnsure: true });
+      else if (name.endsWith('.sh') && !/^(?:chmod|cp|scp|rm|mv|echo)\b/.test(command.text))
+        this.commands.push({ ...file, isUnsure: command.isUnsure });
+    }
+  }
+
+  /** The modules `lineinfile`, `blockinfile` and `replace`. */
+  edit(module: string, path: string, options: Named, origin: TaskOrigin): void {
+    const before = this.files.get(path);
+    const lines = before?.text.trimEnd().split('\n') ?? [];
+    this.#work.weigh(lines);
+    const pattern = options['regexp'] ?? options['regex'];
+    const fresh = printed(options['line'] ?? options['block'] ?? options['content'] ?? '');
+    let isUnsure = origin.isUnsure || before?.isUnsure === true;
+    const expressionFor = (source: unknown, line: string): RegExp | undefined => {
+      const made = isOpenValue(source)
+        ? undefined
+        : this.#work.expression(printed(source), 'g', line.length);
+      if (made === undefined) isUnsure = true;
+      this.#work.spend(5);
+      return made;
+    };
+    const lastFit = (source: unknown): number =>
+      source === undefined ? -1 : lines.findLastIndex((x) => expressionFor(source, x)?.test(x));
+    if (module === 'replace') {
+      const to = replacementOf(options['replace']);
+      for (const [at, line] of lines.entries()) {
+        this.#work.spendOnText((line.length * to.length) / 8);
+        lines[at] = line.replace(expressionFor(pattern, line) ?? hole, to);
+      }
+      if (options['after'] !== undefined || options['before'] !== undefined) isUnsure = true;
+    } else {
+      const found = pattern === undefined ? lines.indexOf(fresh) : lastFit(pattern);
+      const after = lastFit(options['insertafter']);
+      const place = after >= 0 ? after + 1 : lastFit(options['insertbefore']);
+      if (options['state'] === 'absent') lines.splice(found, found < 0 ? 0 : 1);
+      else if (found >= 0) lines[found] = fresh;
+      else lines.splice(place < 0 ? lines.length : place, 0, fresh);
+      if (options['backrefs'] !== undefined) isUnsure = true;
+    }
+    const text = this.#work.weigh(`${lines.join('\n')}\n`);
+    this.files.set(path, { ...(before ?? origin), text, isUnsure });
+  }
+}

@@ -1,0 +1,175 @@
+import { eitherText, hole } from '../text/template.ts';
+import { valueOfExpression, type JinjaFunction, type JinjaScope } from './expressions.ts';
+import { setMember } from './filters.ts';
+import { parseJinja, type JinjaNode } from './jinja-syntax.ts';
+import {
+  elementsOf,
+  holdsTrue,
+  isDictionary,
+  isOpenValue,
+  isSameValue,
+  LazyMapping,
+  memberOf,
+  pairsOf,
+  printed,
+  unknownValue,
+} from './values.ts';
+import { TooMuchWork, type Work } from './work.ts';
+
+type Locals = Map<string, unknown>;
+type Nodes = readonly JinjaNode[];
+
+const within =
+  (outer: JinjaScope, own: Locals): JinjaScope =>
+  (name) =>
+    own.has(name) ? own.get(name) : outer(name);
+
+/** Templates, macros and variables within each other. */
+const deepest = 40;
+
+/** Renders templates as Ansible does. What only a running host has becomes a {@link hole}. */
+export class Jinja {
+  readonly #work: Work;
+  readonly #parsed = new Map<string, Nodes | undefined>();
+  #depth = 0;
+
+  constructor(work: Work) {
+    this.#work = work;
+  }
+
+  /** Undefined if the template cannot be parsed. */
+  render(source: string, scope: JinjaScope): string | undefined {
+    if (!/\{[{%#]/.test(source)) return this.#work.weigh(source);
+    const nodes = this.#nodesOf(source);
+    return nodes && this.#deeper(() => this.#run(nodes, scope, new Map()), hole);
+  }
+
+  /** A value of a YAML file with all its templates filled. A single expression keeps its type. */
+  fill(value: unknown, scope: JinjaScope): unknown {
+    this.#work.spendOnText(typeof value === 'string' ? value.length : 0);
+    if (Array.isArray(value)) return value.map((each) => this.fill(each, scope));
+    if (isDictionary(value) && !(value instanceof LazyMapping))
+      return Object.fromEntries(pairsOf(value).map(([key, x]) => [key, this.fill(x, scope)]));
+    if (typeof value !== 'string') return value;
+    // A secret, or a word that the user must still replace.
+    if (/^(?:\$ANSIBLE_VAULT|<[\w .-]+>?$|x+(?:\.x+){3}$)/i.test(value)) return unknownValue;
+    if (!/\{[{%]/.test(value)) return value;
+    const [only, other] = value.startsWith('{{') ? (this.#nodesOf(value.trim()) ?? []) : [];
+    if (only !== undefined && other === undefined)
+      return this.#deeper(() => this.#value(only, scope), unknownValue);
+    const text = this.render(value, scope) ?? hole;
+    // Ansible turns a text that looks like a list into one.
+    const [list, more] = text.trim().startsWith('[') ? (this.#nodesOf(`{{${text}}}`) ?? []) : [];
+    const isList = list?.type === 'ArrayLiteral' && more === undefined;
+    const items = isList ? elementsOf(this.#value(list, () => undefined)) : [undefined];
+    return items.includes(undefined) ? text : items;
+  }
+
+  #nodesOf(source: string): Nodes | undefined {
+    if (!this.#parsed.has(source)) {
+      this.#work.spend(20 + source.length / 2);
+      this.#parsed.set(source, parseJinja(source));
+    }
+    return this.#parsed.get(source);
+  }
+
+  /** A variable that refers to itself is unknown. */
+  #deeper<Value>(compute: () => Value, otherwise: Value): Value {
+    if (this.#depth >= deepest) return otherwise;
+    this.#depth += 1;
+    try {
+      return compute();
+    } catch (error) {
+      // The stack is full.
+      throw error instanceof RangeError ? new TooMuchWork() : error;
+    } finally {
+      this.#depth -= 1;
+    }
+  }
+
+  #value(node: JinjaNode, scope: JinjaScope): unknown {
+    return valueOfExpression(node, scope, this.#work);
+  }
+
+  #run(nodes: Nodes, outer: JinjaScope, own: Locals): string {
+    this.#work.spend(1 + nodes.length / 4);
+    return nodes.map((node) => this.#statement(node, outer, own)).join('');
+  }
+
+  #statement(node: JinjaNode, outer: JinjaScope, own: Locals): string {
+    const scope = within(outer, own);
+    switch (node.type) {
+      case 'Comment':
+        return '';
+      case 'For':
+        return this.#loop(node, scope);
+      case 'If': {
+        const holds = holdsTrue(this.#value(node.test, scope));
+        if (holds !== undefined) return this.#run(holds ? node.body : node.alternate, outer, own);
+        const [one, other]: [Locals, Locals] = [new Map(), new Map()];
+        const yes = this.#run(node.body, scope, one);
+        const no = this.#run(node.alternate, scope, other);
+        for (const name of [...one.keys(), ...other.keys()])
+          own.set(name, isSameValue(one.get(name), other.get(name)) ? one.get(name) : unknownValue);
+        return this.#work.weigh(eitherText(yes, no));
+      }
+      case 'Set': {
+        const { assignee: target, value: given, body } = node;
+        const value = given ? this.#value(given, scope) : this.#run(body, outer, own);
+        if (target.type === 'MemberExpression' && target.property.type === 'Identifier') {
+          const owner = this.#value(target.object, scope);
+          setMember(owner, target.property.value, value);
+          this.#work.weigh(owner);
+        } else bind(target, value, own);
+        return '';
+      }
+      case 'Macro': {
+        const macro: JinjaFunction = (given, named) => {
+          const locals: Locals = new Map();
+          for (const [at, each] of node.args.entries()) {
+            if (each.type === 'KeywordArgumentExpression')
+              bind(each.key, given[at] ?? this.#value(each.value, scope), locals);
+            else bind(each, given[at], locals);
+          }
+          for (const [name, value] of pairsOf(named)) locals.set(name, value);
+          return this.#deeper(() => this.#run(node.body, scope, locals), hole);
+        };
+        own.set(node.name.value, macro);
+        return '';
+      }
+      default:
+        return this.#work.weigh(printed(this.#value(node, scope)));
+    }
+  }
+
+  #loop(node: Extract<JinjaNode, { type: 'For' }>, outer: JinjaScope): string {
+    const { loopvar, iterable, body, defaultBlock } = node;
+    const test = iterable.type === 'SelectExpression' ? iterable.test : undefined;
+    const all = this.#value(iterable.type === 'SelectExpression' ? iterable.lhs : iterable, outer);
+    const bound = (item: unknown): Locals => bind(loopvar, item, new Map());
+    const known = isOpenValue(all) ? [unknownValue] : elementsOf(all);
+    this.#work.spend(known.length);
+    const items = known.flatMap((item) => {
+      const holds = test ? holdsTrue(this.#value(test, within(outer, bound(item)))) : true;
+      return holds === false ? [] : [holds ? item : unknownValue];
+    });
+    const { length } = items;
+    if (length === 0) return this.#run(defaultBlock, outer, new Map());
+    const rounds = items.map((item, index0) => {
+      const [first, last] = [index0 === 0, index0 === length - 1];
+      const state = { index0, index: index0 + 1, revindex: length - index0, first, last, length };
+      const loop = item === unknownValue ? unknownValue : state;
+      this.#work.spend(2);
+      return this.#run(body, outer, bound(item).set('loop', loop));
+    });
+    return this.#work.weigh(rounds.join(''));
+  }
+}
+
+/** Assigns a value to a name, or its items to several names. */
+function bind(target: JinjaNode, value: unknown, own: Locals): Locals {
+  if (target.type === 'Identifier') own.set(target.value, value);
+  if (target.type === 'TupleLiteral')
+    for (const [at, each] of target.value.entries()) bind(each, memberOf(value, at), own);
+  return own;
+}

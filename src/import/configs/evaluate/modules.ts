@@ -1,0 +1,246 @@
+import { hole } from '../text/template.ts';
+import type { JinjaFunction, JinjaScope } from './expressions.ts';
+import { PlayedFiles } from './host-files.ts';
+import type { PlayedHosts, TaskVariables } from './hosts.ts';
+import type { Jinja } from './jinja.ts';
+import { folderAround, lastPartOf, type AnsibleProject } from './project.ts';
+import {
+  asList,
+  asNamed,
+  isDictionary,
+  isOpenValue,
+  isSameValue,
+  pairsOf,
+  printed,
+  unknownValue,
+  type Named,
+} from './values.ts';
+import type { Work } from './work.ts';
+
+/** Where a task runs. */
+export interface TaskContext extends TaskVariables {
+  /** The file that has the task. */
+  readonly file: string;
+  readonly playbook: string;
+  /** The folder of the role, otherwise that of the playbook. */
+  readonly role: string;
+  readonly depth: number;
+  /** Whether a condition that the project does not answer chooses the hosts. */
+  readonly isUnsure: boolean;
+  /** Whether only a running host can answer the task's own condition. */
+  readonly isUndecided?: boolean;
+}
+
+const followed =
+  /^(?:ansible\.\w+\.)?(block|(?:include|import)(?:_tasks|_role|_vars)?|set_fact|hostname|group_by|add_host|shell|command|raw|script|service|systemd(?:_service)?|template|copy|lineinfile|blockinfile|replace)$/;
+
+/** Other templates are not rendered, because they say nothing about a control plane. */
+const ofControlPlane =
+  /kube|k3s|rke2|etcd|haproxy|keepalived|nginx|vrrp|upstream|backend|hosts|^#!/i;
+
+/** Folders that tasks name without a slash at the end. */
+const folders = /\/(?:haproxy|keepalived|nginx|kubernetes|manifests|etcd|system|tmp|root|bin)$/;
+
+/** The module of a task with its arguments. Undefined if it changes no file and no variable. */
+export function moduleOf(task: Named): readonly [string, unknown] | undefined {
+  const key = Object.keys(task).find((each) => followed.test(each));
+  return key === undefined ? undefined : [key.replace(followed, '$1'), task[key]];
+}
+
+/** Arguments can also be a text: `src=a.j2 dest="/etc/a"`. */
+export function optionsOf(given: unknown): Named {
+  if (isDictionary(given)) return given;
+  const pairs = printed(given).matchAll(
+    /(?<!\S)(\w+)=(?:"([^"]*)"|'([^']*)'|((?:\{\{[^{}]*\}\}|\S)*))/g,
+  );
+  return Object.fromEntries(
+    [...pairs].map(([, key, ...value]) => [key, value.find(Boolean) ?? '']),
+  );
+}
+
+/** Carries out the modules that write files, run commands and set variables. */
+export class Modules {
+  readonly onHosts = new Map<string, PlayedFiles>();
+  /** The files of the project that were copied or rendered. */
+  readonly used = new Set<string>();
+  /** The file of the project that is being worked on. */
+  current = '';
+  readonly #project: AnsibleProject;
+  readonly #hosts: PlayedHosts;
+  readonly #jinja: Jinja;
+  readonly #work: Work;
+  readonly #missing: Map<string, string>;
+  #hostWithNames: string | undefined;
+
+  constructor(
+    project: AnsibleProject,
+    hosts: PlayedHosts,
+    jinja: Jinja,
+    work: Work,
+    missing: Map<string, string>,
+  ) {
+    this.#project = project;
+    this.#hosts = hosts;
+    this.#jinja = jinja;
+    this.#work = work;
+    this.#missing = missing;
+  }
+
+  scope(context: TaskContext): JinjaScope {
+    const lookup: JinjaFunction = ([plugin, name], named, scope) => {
+      if (plugin === 'vars') return scope(printed(name)) ?? named['default'];
+      if ((plugin !== 'template' && plugin !== 'file') || isOpenValue(name)) return unknownValue;
+      const [file] = this.candidates(`${plugin}s`, printed(name), context);
+      return (
+        (file && this.#textOf(file, plugin === 'template' ? scope : undefined)) ?? unknownValue
+      );
+    };
+    return this.#hosts.scope({ ...context, defaults: [{ lookup }, ...context.defaults] });
+  }
+
+  /** The files that a task can mean. Several if the name has unknown parts or a `*`. */
+  candidates(folder: string, name: string, { file, role, base }: TaskContext): string[] {
+    this.#work.spend(30);
+    const places = [`${role}${folder}/`, role, folderAround(file), `${base}${folder}/`, base, ''];
+    const paths = name.startsWith('/') ? [name] : places.map((place) => place + name);
+    const [start = '', ...rest] = lastPartOf(name).split(/[*\uFFFC]/);
+    if (rest.length === 0) return [this.#project.find(...paths) ?? []].flat();
+    const fits = (each: string): boolean =>
+      lastPartOf(each).startsWith(start) && each.endsWith(rest.at(-1) ?? '');
+    return this.#work.weigh(this.#project.below(folderAround(paths[0] ?? ''))).filter(fits);
+  }
+
+  run(task: Named, context: TaskContext): void {
+    const [module = '', raw] = moduleOf(task) ?? [];
+    const scope = this.scope(context);
+    const fill = (value: unknown): unknown => this.#jinja.fill(value, scope);
+    const host = printed(fill(task['delegate_to']) ?? context.host);
+    const origin = { source: context.file, playbook: context.playbook, isUnsure: context.isUnsure };
+    if (/^(?:shell|command|raw)$/.test(module)) {
+      const line = isDictionary(raw) ? (raw['cmd'] ?? raw['argv']) : raw;
+      const words = asList(fill(line)).map((each) => printed(each));
+      // The command to join is a secret of the first master, so only its name tells what it does.
+      const isJoin = words[0]?.trim().startsWith(hole) && /join/i.test(printed(line));
+      const text = `${isJoin ? 'kubeadm join ' : ''}${words.join(' ').trim()}`;
+      return this.#on(host).run({ ...origin, text });
+    }
+    const options = asNamed(fill({ ...asNamed(task['args']), ...optionsOf(raw) }));
+    const first = (): string =>
+      printed(
+        isDictionary(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : fill(raw),
+      ).split(' ')[0] ?? '';
+    const path = printed(options['dest'] ?? options['path'] ?? options['name']);
+    if (this.#isRepeated(path, host)) return;
+    switch (module) {
+      case 'set_fact':
+        return this.#setFacts(options, context);
+      case 'include_vars':
+        return this.#includeVariables(printed(options['file'] ?? first()), options, context);
+      case 'hostname':
+        if (!isOpenValue(path)) this.#hosts.setFact(host, 'ansible_hostname', path);
+        return;
+      case 'group_by':
+        return this.#hosts.join(printed(options['key']), context.host);
+      case 'add_host': {
+        const { name: given, hostname: name = given, group, groups = group, ...rest } = options;
+        if (isOpenValue(name)) return;
+        for (const each of printed(groups).match(/[\w-]+/g) ?? [])
+          this.#hosts.join(each, printed(name));
+        for (const [key, value] of pairsOf(rest)) this.#hosts.setFact(printed(name), key, value);
+        return;
+      }
+      case 'script': {
+        const [source] = this.candidates('files', first(), context);
+        const text = source && this.#textOf(source);
+        if (source && text) this.#on(host).run({ ...origin, source, text });
+        return;
+      }
+      case 'template':
+      case 'copy':
+        for (const [name, text, source] of this.#sources(module, options, context, scope)) {
+          const isFolder =
+            path.endsWith('/') ||
+            (folders.test(path) && name.includes('.') && !/\/(?:default|sysconfig)\//.test(path));
+          const target = isFolder && name ? `${path.replace(/\/$/, '')}/${name}` : path;
+          const isUnsure =
+            origin.isUnsure || (module === 'template' && isOpenValue(options['src']));
+          this.#on(host).write(target, { ...origin, source, text, isUnsure });
+        }
+        return;
+      case 'lineinfile':
+      case 'blockinfile':
+      case 'replace':
+        if (ofControlPlane.test(path)) this.#on(host).edit(module, path, options, origin);
+        return;
+      default:
+        if (options['state'] !== 'stopped')
+          this.#on(host).commands.push({ ...origin, text: `systemctl start ${path}` });
+    }
+  }
+
+  /** Each host gets the names of all hosts in /etc/hosts, and one copy is enough to read. */
+  #isRepeated(path: string, host: string): boolean {
+    return path === '/etc/hosts' && host !== (this.#hostWithNames ??= host);
+  }
+
+  #on(host: string): PlayedFiles {
+    const files = this.onHosts.get(host) ?? new PlayedFiles(this.#work);
+    this.onHosts.set(host, files);
+    return files;
+  }
+
+  /** Renders a file if there is a scope. A template that cannot be parsed stays as it is. */
+  #textOf(file: string, scope?: JinjaScope): string {
+    const text = this.#project.texts.get(file) ?? '';
+    const outer = this.current;
+    this.used.add(file);
+    this.current = file;
+    const rendered = (scope && this.#jinja.render(text, scope)) ?? text;
+    this.current = outer;
+    return rendered;
+  }
+
+  /** The name, text and source of each file that a task puts on its host. */
+  #sources(
+    module: string,
+    options: Named,
+    context: TaskContext,
+    scope: JinjaScope,
+  ): (readonly [string, string, string])[] {
+    if (options['src'] === undefined) return [['', printed(options['content']), context.file]];
+    const name = printed(options['src']);
+    const from = options['remote_src'] ? context.host : 'localhost';
+    const made = this.onHosts.get(from)?.files.get(name);
+    if (made !== undefined) return [[lastPartOf(name), made.text, made.source]];
+    if (options['remote_src']) return [];
+    const isTemplate = module === 'template';
+    const files = this.candidates(isTemplate ? 'templates' : 'files', name, context);
+    if (files.length === 0 && isTemplate) this.#missing.set(name, context.file);
+    return files.flatMap((file) => {
+      const text = this.#project.texts.get(file) ?? '';
+      this.#work.spendOnText(Math.min(text.length, 20_000) / 16);
+      if (!ofControlPlane.test(file) && !ofControlPlane.test(text.slice(0, 20_000))) return [];
+      return [
+        [lastPartOf(file), this.#textOf(file, isTemplate ? scope : undefined), file] as const,
+      ];
+    });
+  }
+
+  #setFacts(facts: Named, context: TaskContext): void {
+    const scope = this.scope(context);
+    for (const [name, value] of pairsOf(facts)) {
+      const before = context.isUndecided ? scope(name) : undefined;
+      const isSure = before === undefined || isSameValue(before, value);
+      this.#hosts.setFact(context.host, name, isSure ? (value ?? unknownValue) : unknownValue);
+    }
+  }
+
+  #includeVariables(name: string, options: Named, context: TaskContext): void {
+    const files = this.candidates('vars', options['dir'] ? `${name}/*` : name, context);
+    for (const file of files) {
+      const given = this.#project.variablesIn(file);
+      const variables = typeof options['name'] === 'string' ? { [options['name']]: given } : given;
+      this.#hosts.include(context.host, variables);
+    }
+  }
+}

@@ -1,0 +1,280 @@
+import { groupBy } from '../../../design/model/group-by.ts';
+import type { JinjaScope } from './expressions.ts';
+import { variablesOfHost, type PlayedHosts } from './hosts.ts';
+import type { Jinja } from './jinja.ts';
+import { Modules, moduleOf, optionsOf, type TaskContext } from './modules.ts';
+import { folderAround, includedPlaybook, isForLater, type AnsibleProject } from './project.ts';
+import {
+  asList,
+  asNamed,
+  holdsTrue,
+  isDictionary,
+  isOpenValue,
+  memberOf,
+  pairsOf,
+  printed,
+  unknownValue,
+  type Named,
+} from './values.ts';
+import { TooMuchWork, type Work } from './work.ts';
+
+/** Includes and roles within each other. */
+const deepest = 30;
+
+/**
+ * Follows playbooks as Ansible would, task by task for all hosts, without touching one. A task
+ * whose condition only a running host can answer counts as run.
+ */
+export class DryRun {
+  readonly modules: Modules;
+  /** The playbooks, lists of tasks and folders of roles that were reached, if only to be skipped. */
+  readonly reached = new Set<string>();
+  /** Roles and files that the project lacks, each with the file that names it. */
+  readonly missing = new Map<string, string>();
+  readonly #project: AnsibleProject;
+  readonly #hosts: PlayedHosts;
+  readonly #jinja: Jinja;
+  readonly #work: Work;
+
+  constructor(project: AnsibleProject, hosts: PlayedHosts, jinja: Jinja, work: Work) {
+    this.#project = project;
+    this.#hosts = hosts;
+    this.#jinja = jinja;
+    this.#work = work;
+    this.modules = new Modules(project, hosts, jinja, work, this.missing);
+  }
+
+  play(file: string, playbook = file, depth = 0, given: readonly Named[] = []): void {
+    if (depth > deepest) throw new TooMuchWork();
+    const base = folderAround(file);
+    this.modules.current = file;
+    for (const play of asList(this.#project.yaml(file)).map(asNamed)) {
+      this.#work.spend(20);
+      const prompts = asList(play['vars_prompt']).map((each) => ({
+        [printed(memberOf(each, 'name'))]: memberOf(each, 'default') ?? unknownValue,
+      }));
+      const variables = [asNamed(play['vars']), ...prompts, ...given];
+      const start: TaskContext = {
+        ...variablesOfHost('localhost', base),
+        variables,
+        file,
+        playbook,
+        role: base,
+        isUnsure: false,
+        depth: 0,
+      };
+      if (includedPlaybook(play) === undefined) this.#onePlay(play, start);
+      else if (this.#where(play['when'], [start]).length > 0) {
+        const name = printed(this.#fill(includedPlaybook(play), start));
+        const inner = this.#project.find(base + name, name);
+        if (inner === undefined) this.missing.set(name, file);
+        else if (!isForLater(inner)) this.play(inner, playbook, depth + 1, variables);
+      }
+    }
+  }
+
+  #onePlay(play: Named, start: TaskContext): void {
+    const withFiles = (context: TaskContext): TaskContext => {
+      const files = asList(play['vars_files']).map((name) => {
+        const path = printed(asList(this.#fill(name, context))[0]);
+        return this.#project.variablesIn(path.startsWith('/') ? path : start.base + path);
+      });
+      return { ...context, variables: [...context.variables, ...files] };
+    };
+    const hosts = this.#hosts.matching(this.#fill(play['hosts'], withFiles(start)));
+    if (hosts === undefined) return;
+    this.reached.add(start.file);
+    const roles = asList(play['roles']).flatMap((role) => this.#folderOf(role, start) ?? []);
+    const inRoles = (path: string): Named[] =>
+      roles.map((role) => this.#project.variablesIn(role + path));
+    const lists = [
+      'play_hosts',
+      'ansible_play_hosts',
+      'ansible_play_hosts_all',
+      'ansible_play_batch',
+    ];
+    const played = Object.fromEntries(lists.map((name) => [name, hosts]));
+    const own = hosts.filter((host) => this.#hosts.standInFor(host) === host);
+    const all = own.map((host) => {
+      this.#work.spend(5 + roles.length);
+      const { variables } = withFiles({ ...start, host });
+      const defaults = [played, ...inRoles('defaults/main')];
+      return { ...start, host, defaults, variables: [...variables, ...inRoles('vars/main')] };
+    });
+    this.#tasks(play['pre_tasks'], all);
+    for (const role of asList(play['roles'])) this.#role(role, all, start);
+    this.#tasks([...asList(play['tasks']), ...asList(play['post_tasks'])], all);
+  }
+
+  #fill(value: unknown, context: TaskContext): unknown {
+    return this.#jinja.fill(value, this.modules.scope(context));
+  }
+
+  #folderOf(role: unknown, context: TaskContext): string | undefined {
+    const given = isDictionary(role) ? (role['role'] ?? role['name']) : role;
+    const name = printed(this.#fill(given, context));
+    this.#work.spend(10);
+    const folder = this.#project.roleFolder(name, context.base);
+    if (folder === undefined) this.missing.set(name, context.file);
+    else this.reached.add(folder);
+    return folder;
+  }
+
+  #role(given: unknown, outer: readonly TaskContext[], start: TaskContext): void {
+    const role = this.#folderOf(given, outer[0] ?? start);
+    if (role === undefined || outer.length === 0) return;
+    const { when, vars, tasks_from: first = 'main', ...parameters } = asNamed(given);
+    const inRole = (path: string): Named => this.#project.variablesIn(role + path);
+    const entered = outer.map((context) => ({
+      ...context,
+      role,
+      depth: context.depth + 1,
+      defaults: [...context.defaults, inRole('defaults/main')],
+      variables: [...context.variables, { role_path: `/${role}` }, inRole('vars/main')],
+      parameters: [...context.parameters, parameters, asNamed(vars)],
+    }));
+    if (entered.some(({ depth }) => depth > deepest)) throw new TooMuchWork();
+    const all = this.#where(when, entered);
+    for (const each of asList(inRole('meta/main')['dependencies'])) this.#role(each, all, start);
+    const file = this.#project.find(`${role}tasks/${printed(first)}`);
+    if (file !== undefined) this.#include(file, all);
+  }
+
+  #include(file: string, outer: readonly TaskContext[]): void {
+    if (outer.length === 0) return;
+    if (outer.some(({ depth }) => depth > deepest)) throw new TooMuchWork();
+    this.reached.add(file);
+    const all = outer.map((context) => ({ ...context, file, depth: context.depth + 1 }));
+    this.#tasks(this.#project.yaml(file), all);
+  }
+
+  /** The contexts in which a condition may hold. */
+  #where(when: unknown, all: readonly TaskContext[]): TaskContext[] {
+    return all.flatMap((context) => {
+      const outer = this.modules.scope(context);
+      let { isUnsure } = context;
+      let isUndecided = false;
+      for (const each of asList(when)) {
+        // Most open conditions ask whether a step was done before. Others choose hosts.
+        let choosesHosts = false;
+        const scope: JinjaScope = (name) => {
+          const value = outer(name);
+          if (value === undefined || (isOpenValue(value) && /hostname|nodename|fqdn/.test(name)))
+            choosesHosts = true;
+          return value;
+        };
+        const test = typeof each === 'string' && !each.includes('{{') ? `{{ ${each} }}` : each;
+        const value = this.#jinja.fill(test, scope);
+        const isText = typeof each === 'string' && each.includes('{{') && typeof value === 'string';
+        const result = isText ? this.#jinja.fill(`{{ ${value} }}`, scope) : value;
+        const holds = /^(?:false|no)$/i.test(printed(result)) ? false : holdsTrue(result);
+        if (holds === false) return [];
+        isUndecided ||= holds === undefined;
+        isUnsure ||= holds === undefined && choosesHosts;
+      }
+      return [{ ...context, isUnsure, isUndecided }];
+    });
+  }
+
+  #tasks(tasks: unknown, outer: readonly TaskContext[]): void {
+    const [first] = outer;
+    if (first === undefined) return;
+    for (const task of asList(tasks).map(asNamed)) {
+      this.modules.current = first.file;
+      this.#work.spend(5);
+      const [module, given] = moduleOf(task) ?? [];
+      if (module !== undefined) {
+        const vars = asNamed(task['vars']);
+        const chosen = task['run_once'] === true && module !== 'set_fact' ? [first] : outer;
+        const rounds = chosen.flatMap((each) =>
+          this.#rounds(task, { ...each, variables: [...each.variables, vars] }),
+        );
+        if (module === 'block') {
+          const all = this.#where(task['when'], rounds);
+          this.#tasks([...asList(given), ...asList(task['always'])], all);
+        } else if (/^(?:include|import)(?:_tasks|_role)?$/.test(module))
+          this.#includes(module, given, this.#where(task['when'], rounds));
+        else {
+          // One round after the other, because a round can use the facts of the one before.
+          for (const round of rounds)
+            for (const each of this.#where(task['when'], [round])) this.modules.run(task, each);
+        }
+      }
+      const { register } = task;
+      if (typeof register !== 'string') continue;
+      this.#work.spend(outer.length);
+      for (const { host } of outer) this.#hosts.setFact(host, register, unknownValue);
+    }
+  }
+
+  #includes(module: string, given: unknown, all: readonly TaskContext[]): void {
+    const named = all.map((context) => {
+      const filled = this.#fill(given, context);
+      const options = optionsOf(filled);
+      const first = isDictionary(filled) ? options['file'] : printed(filled).split(' ')[0];
+      const name = printed(module.endsWith('_role') ? options['name'] : first);
+      const own = isDictionary(filled) ? [] : [options];
+      return { name, options, context: { ...context, variables: [...context.variables, ...own] } };
+    });
+    for (const [name, group] of groupBy(named, (each) => each.name)) {
+      const contexts = group.map(({ context }) => context);
+      const [{ options, context }] = group as [(typeof named)[number]];
+      if (module.endsWith('_role')) {
+        this.#role({ name, tasks_from: options['tasks_from'] }, contexts, context);
+        continue;
+      }
+      const files = this.modules.candidates('tasks', name, context);
+      if (files.length === 0) this.missing.set(name, context.file);
+      // A name such as `{{ ansible_os_family }}.yml` can be that of several files.
+      const isGuess = isOpenValue(name);
+      for (const file of files)
+        if (!isGuess || (!this.reached.has(file) && !isForLater(file)))
+          this.#include(file, contexts);
+    }
+  }
+
+  /** One context for each item of the task's loop. */
+  #rounds(task: Named, context: TaskContext): TaskContext[] {
+    this.#work.spend(5 + context.variables.length / 4);
+    const key = Object.keys(task).find((each) => /^(?:loop|with_\w+)$/.test(each));
+    if (key === undefined) return [context];
+    const control = asNamed(task['loop_control']);
+    const name = printed(control['loop_var'] ?? 'item');
+    return this.#itemsOf(key, this.#fill(task[key], context), context).map((item, at) => {
+      this.#work.spend(10 + context.parameters.length / 4);
+      const own = { [printed(control['index_var'])]: at, [name]: item };
+      return { ...context, parameters: [...context.parameters, own] };
+    });
+  }
+
+  #itemsOf(key: string, all: unknown, context: TaskContext): unknown[] {
+    if (isOpenValue(all)) return [unknownValue];
+    const list = asList(all);
+    switch (key) {
+      case 'loop':
+      case 'with_list':
+        return list;
+      case 'with_items':
+      case 'with_flattened':
+        return list.flat();
+      case 'with_indexed_items':
+        return list.flat().map((item, at) => [at, item]);
+      case 'with_dict':
+        return list.flatMap(pairsOf).map(([name, value]) => ({ key: name, value }));
+      case 'with_inventory_hostnames':
+        return this.#hosts.matching(list) ?? [];
+      case 'with_nested':
+        return list.reduce<unknown[][]>(
+          (rows, next) =>
+            rows.flatMap((row) => this.#work.weigh(asList(next).map((item) => [...row, item]))),
+          [[]],
+        );
+      case 'with_fileglob':
+        return list
+          .flatMap((glob) => this.modules.candidates('files', printed(glob), context))
+          .map((file) => `/${file}`);
+      default:
+        return [unknownValue];
+    }
+  }
+}

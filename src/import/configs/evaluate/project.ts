@@ -1,0 +1,123 @@
+import { parse } from 'yaml';
+import type { GivenConfig } from '../facts.ts';
+import { looksLikePlaybook } from './playbook-file.ts';
+import { asList, asNamed, isDictionary, pairsOf, printed, type Named } from './values.ts';
+
+/** The folder of a file, with its slash. */
+export const folderAround = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
+export const lastPartOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** Playbooks and tasks that take a cluster apart or change it later. */
+export const isForLater = (file: string): boolean =>
+  /(?<![a-z])(?:reset|remove|uninstall|destroy|clean|del|teardown|upgrade|renew|restore|backup|rollback|test)(?:up|ete|s)?(?![a-z])/i.test(
+    lastPartOf(file),
+  ) || /(?:^|\/)(?:molecule|roles\/[^/]+\/tests)\//.test(file);
+
+/** The playbook that an entry of another one includes. */
+export const includedPlaybook = (play: unknown): unknown =>
+  pairsOf(play).find(([key]) => /(?:import_playbook|^include)$/.test(key))?.[1];
+
+/** Longer files are manifests or data. */
+const longestYaml = 200_000;
+
+/** The files that a user brought, by path. Nothing outside them can be read. */
+export class AnsibleProject {
+  readonly texts: ReadonlyMap<string, string>;
+  /** The files that were asked for as YAML, and are none. */
+  readonly invalid = new Set<string>();
+  /** The files below each folder. */
+  readonly #folders = new Map<string, string[]>();
+  readonly #parsed = new Map<string, unknown>();
+  readonly #variables = new Map<string, Named>();
+
+  constructor(files: readonly GivenConfig[]) {
+    this.texts = new Map(files.map(({ file, text }) => [file, text]));
+    for (const file of [...this.texts.keys()].toSorted()) {
+      for (let end = file.indexOf('/'); end >= 0; end = file.indexOf('/', end + 1)) {
+        const folder = file.slice(0, end);
+        if (!this.#folders.has(folder)) this.#folders.set(folder, []);
+        this.#folders.get(folder)?.push(file);
+      }
+    }
+  }
+
+  /** The first of the paths that exists, also with an ending of YAML. */
+  find(...paths: readonly string[]): string | undefined {
+    return paths
+      .map(normal)
+      .flatMap((path) => [path, `${path}.yml`, `${path}.yaml`])
+      .find((path) => this.texts.has(path));
+  }
+
+  /** A file, or all files of a folder, as `group_vars/all` can be either. */
+  below(path: string): readonly string[] {
+    const own = this.find(path);
+    return [...(own === undefined ? [] : [own]), ...(this.#folders.get(normal(path)) ?? [])];
+  }
+
+  yaml(path: string): unknown {
+    if (!this.#parsed.has(path)) {
+      const text = this.texts.get(path) ?? '';
+      try {
+        const options = { version: '1.1', uniqueKeys: false, logLevel: 'error' } as const;
+        this.#parsed.set(path, text.length > longestYaml ? undefined : parse(text, options));
+      } catch {
+        this.#parsed.set(path, undefined);
+      }
+      if (this.#parsed.get(path) === undefined) this.invalid.add(path);
+    }
+    return this.#parsed.get(path);
+  }
+
+  /** The variables of a file, or of all files of a folder. */
+  variablesIn(path: string): Named {
+    const known = this.#variables.get(path);
+    if (known !== undefined) return known;
+    const files = this.below(path).filter(
+      (file) => /^[^.]*$|\.(?:ya?ml|json|\d+)$/.test(lastPartOf(file)) || file === normal(path),
+    );
+    const variables = asNamed(files.map((file) => this.yaml(file)));
+    this.#variables.set(path, variables);
+    return variables;
+  }
+
+  /** The folder of a role, with its slash. `roles_path` can lead to any folder of the project. */
+  roleFolder(name: string, base: string): string | undefined {
+    const near = [`${base}roles/${name}`, base + name].map(normal);
+    const isRole = (folder: string): boolean =>
+      ['tasks', 'meta', 'defaults', 'vars'].some((part) => this.#folders.has(`${folder}/${part}`));
+    const end = `/${lastPartOf(normal(name)).replace(/^\w+\.\w+\./, '')}`;
+    const folder =
+      near.find(isRole) ??
+      [...this.#folders.keys()].find((each) => `/${each}`.endsWith(end) && isRole(each));
+    return folder === undefined ? undefined : `${folder}/`;
+  }
+
+  /** The playbooks that set something up, and that no other one includes. */
+  playbooks(): string[] {
+    const isPlay = (play: unknown): boolean =>
+      isDictionary(play) && ('hosts' in play || includedPlaybook(play) !== undefined);
+    const all = [...this.texts].flatMap(([file, text]) =>
+      looksLikePlaybook({ file, text }) && !isForLater(file) && asList(this.yaml(file)).some(isPlay)
+        ? [file]
+        : [],
+    );
+    const included = new Set(
+      all.flatMap((file) =>
+        asList(this.yaml(file)).map((play) =>
+          this.find(folderAround(file) + printed(includedPlaybook(play))),
+        ),
+      ),
+    );
+    return all.filter((file) => !included.has(file)).toSorted();
+  }
+}
+
+function normal(path: string): string {
+  const parts: string[] = [];
+  for (const part of path.split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return parts.join('/');
+}

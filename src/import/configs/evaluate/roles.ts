@@ -1,0 +1,69 @@
+import type { ConfigRole } from '../text/role-of-name.ts';
+import { roleOfName } from '../text/role-of-name.ts';
+import type { InventoryHost } from '../tools/ansible-inventory.ts';
+import { roleOfGroup } from '../tools/ansible.ts';
+import type { PlayedFiles, PlayedText } from './host-files.ts';
+
+/** What only a master runs, and what any node runs. */
+const ofMaster =
+  /\bkubeadm +init(?! +phase)|\bkubeadm +join\b.*--(?:experimental-)?control-plane(?![\w-])|^systemctl start (?:kube-apiserver|rke2-server)\b|\bk3s +server\b|\bsh -s - server\b|--cluster-init\b/;
+const ofNode =
+  /\bkubeadm +join\b|\bk3s +agent\b|^systemctl start (?:rke2-agent|k3s-(?:agent|node))\b|\bK3S_URL=/;
+/** Other tasks on a master only print the command with which hosts join. */
+const onlyPrints = /^\s*(?:#|echo\b)|--print-join-command|--dry-run/;
+
+export interface PlayedRoles {
+  readonly roles: readonly ConfigRole[];
+  /** The task that makes the host a master, if there is one. */
+  readonly installer: PlayedText | undefined;
+  /** The task that gives the host a role which its groups do not confirm, and which may not run. */
+  readonly doubt: PlayedText | undefined;
+}
+
+/** A host's roles follow from what is installed on it. The names of its groups are hints. */
+export function playedRoles(
+  { groups }: InventoryHost,
+  played: PlayedFiles | undefined,
+): PlayedRoles {
+  const { files = new Map<string, PlayedText>(), commands = [] } = played ?? {};
+  const runs = (pattern: RegExp): PlayedText[] =>
+    commands.filter(({ text }) =>
+      text
+        .replaceAll('\\\n', ' ')
+        .split('\n')
+        .some((line) => pattern.test(line.slice(0, 2_000)) && !onlyPrints.test(line)),
+    );
+  const placed = (pattern: RegExp, content: RegExp): PlayedText[] =>
+    [...files].flatMap(([path, file]) =>
+      pattern.test(path) && content.test(file.text) ? file : [],
+    );
+  const joins = runs(ofNode);
+  const installs = [
+    ...runs(ofMaster),
+    ...placed(/\/kube-apiserver\.(?:service|yaml|manifest)$/, /./),
+    ...placed(/\/k3s[\w-]*\.service$/, /\bk3s[\s\\]+server\b/),
+    ...(joins.length > 0 ? placed(/\.(?:ya?ml|conf)$/, /^controlPlane:/m) : []),
+  ];
+  const isTouched = [...files.keys(), ...commands.map(({ text }) => text)].some((text) =>
+    /kube|k3s|rke2|etcd/.test(text),
+  );
+  const called = new Set(
+    [...groups].flatMap((group) => {
+      const hint = isTouched ? roleOfName(group) : undefined;
+      return roleOfGroup(group) ?? (hint === 'control-plane' || hint === 'worker' ? hint : []);
+    }),
+  );
+  // A script can do different things on masters and workers.
+  const isSure = ({ isUnsure, text }: PlayedText): boolean => !isUnsure && !/^\s*if /m.test(text);
+  const installer = installs.find(isSure) ?? (called.has('worker') ? undefined : installs[0]);
+  const nodes = [...joins, ...placed(/\/(?:kubelet|k3s-(?:agent|node))\.service$/, /./)];
+  const isMaster = called.has('control-plane') || installer !== undefined;
+  const reason = isMaster ? installer : nodes[0];
+  const role = isMaster ? 'control-plane' : 'worker';
+  const isNew = reason !== undefined && !called.has(role) && (isMaster || called.size === 0);
+  return {
+    roles: isNew ? [...called, role] : [...called],
+    installer,
+    doubt: isNew && !isSure(reason) ? reason : undefined,
+  };
+}

@@ -1,0 +1,84 @@
+import { hole } from '../text/template.ts';
+
+/** A value that only a running host has. Everything computed from it is unknown too. */
+export const unknownValue: unique symbol = Symbol('unknown');
+
+/** The name of a host that an inventory lists by its address. It is unknown, but equals itself. */
+export const unknownNameOf = (address: string): symbol => Symbol.for(address);
+
+export type Named = Readonly<Record<string, unknown>>;
+
+/** A mapping whose values are computed when they are asked for, such as `hostvars`. */
+export class LazyMapping {
+  readonly #get: (key: string) => unknown;
+  readonly #keys: readonly string[];
+
+  constructor(get: (key: string) => unknown, keys: readonly string[] = []) {
+    this.#get = get;
+    this.#keys = keys;
+  }
+
+  get(key: string): unknown {
+    return this.#get(key);
+  }
+
+  keys(): string[] {
+    return [...this.#keys];
+  }
+}
+
+export const isDictionary = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Whether a value, or a part of its text, is unknown. Ansible stops at an undefined one. */
+export const isOpenValue = (value: unknown): boolean =>
+  typeof value === 'symbol' ||
+  value === undefined ||
+  (typeof value === 'string' && value.includes(hole));
+
+export function memberOf(owner: unknown, key: unknown): unknown {
+  if (owner instanceof LazyMapping) return owner.get(printed(key));
+  if (typeof owner === 'symbol' || isOpenValue(key)) return unknownValue;
+  const name = printed(key);
+  if (Array.isArray(owner) || typeof owner === 'string')
+    return /^-?\d+$/.test(name) ? owner.at(Number(name)) : undefined;
+  return isDictionary(owner) && Object.hasOwn(owner, name) ? owner[name] : undefined;
+}
+
+export function elementsOf(value: unknown): unknown[] {
+  if (value instanceof LazyMapping) return value.keys();
+  if (typeof value === 'string') return Array.from(value);
+  return Array.isArray(value) ? value : isDictionary(value) ? Object.keys(value) : [];
+}
+
+export const pairsOf = (value: unknown): [string, unknown][] =>
+  isDictionary(value) ? elementsOf(value).map((key) => [printed(key), memberOf(value, key)]) : [];
+
+/** Ansible takes one value for a list with that value. */
+export const asList = (value: unknown): unknown[] => [value ?? []].flat();
+
+/** Ansible takes a list of mappings for one mapping. */
+export const asNamed = (value: unknown): Named =>
+  isDictionary(value) ? value : Object.fromEntries(asList(value).flatMap(pairsOf));
+
+/** Python's truth. Undefined if only a running host can tell. */
+export function holdsTrue(value: unknown): boolean | undefined {
+  if (isOpenValue(value)) return undefined;
+  if (value instanceof LazyMapping) return true;
+  return typeof value === 'object' ? elementsOf(value).length > 0 : Boolean(value);
+}
+
+/** As Python prints it. */
+export function printed(value: unknown, isInner = false): string {
+  if (typeof value === 'string') return isInner ? `'${value}'` : value;
+  if (typeof value === 'number') return String(value);
+  if (typeof value === 'boolean') return value ? 'True' : 'False';
+  if (value === null) return isInner ? 'None' : '';
+  if (Array.isArray(value)) return `[${value.map((each) => printed(each, true)).join(', ')}]`;
+  if (!isDictionary(value) || value instanceof LazyMapping) return hole;
+  const pairs = pairsOf(value).map(([key, each]) => `'${key}': ${printed(each, true)}`);
+  return `{${pairs.join(', ')}}`;
+}
+
+export const isSameValue = (a: unknown, b: unknown): boolean =>
+  a === b || (typeof a === 'object' && typeof b === 'object' && printed(a) === printed(b));
