@@ -48,6 +48,7 @@ export const texts = {
     files: 'Drop files of a running cluster',
     importText:
       'kubeadm, HAProxy, keepalived, etcd, Ansible or kubectl output. Nothing leaves your browser.',
+    collect: 'Get the files with collect.sh',
     open: 'Choose files',
   },
   marks: {
