@@ -1,3 +1,4 @@
+import { namingInstaller } from './distributions/installer-marks.ts';
 import { ansibleReader } from './tools/ansible.ts';
 import { checkScriptReader } from './load-balancer/check-script.ts';
 import { containerdReader } from './kubernetes/containerd.ts';
@@ -28,7 +29,7 @@ export type AnyReader = ConfigReader | ProjectReader;
 /** All supported kinds of config files. The first reader that recognises a file reads it. */
 export const configReaders: readonly AnyReader[] = [
   // First, because its files are by far the largest and should not be searched by the others.
-  kubectlNodesReader,
+  namingInstaller(kubectlNodesReader),
   collectedReader,
   // Its files can contain those of all others, as templates.
   terraformReader,
@@ -50,7 +51,7 @@ export const configReaders: readonly AnyReader[] = [
   containerdReader,
   etcdReader,
   kubekeyReader,
-  ansibleReader,
+  namingInstaller(ansibleReader),
   etcdctlReader,
   // Last, because the output of many programs is a table.
   hostTableReader,

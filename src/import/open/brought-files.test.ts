@@ -76,7 +76,7 @@ describe('files that people bring', () => {
         topology: {
           cluster: { podSubnets: ['10.233.64.0/18'], serviceSubnets: ['10.233.0.0/18'] },
         },
-        alarms: tcpCheck,
+        alarms: [],
       },
     ],
     [

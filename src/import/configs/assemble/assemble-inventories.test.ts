@@ -30,6 +30,7 @@ it('adds a worker to a master that runs pods, and names etcd like its members', 
     'worker node2',
   ]);
   expect(notes).toEqual([
+    expect.stringMatching(/etcd version/),
     expect.stringMatching(/controlPlaneEndpoint/),
     expect.stringMatching(/kubernetesVersion, podSubnet, serviceSubnet/),
   ]);

@@ -18,6 +18,15 @@ const servers = (url: string): Record<string, string> =>
     ]),
   );
 
+const nodes = (version: string, system = 'Ubuntu 24.04'): string =>
+  [
+    'NAME   STATUS   ROLES           AGE   VERSION            INTERNAL-IP   OS-IMAGE',
+    ...[1, 2, 3].map(
+      (n) =>
+        `m${n}     Ready    control-plane   1d    ${version.padEnd(19)}10.0.0.1${n}     ${system}`,
+    ),
+  ].join('\n');
+
 describe('RKE2', () => {
   it('does not depend on the server at which the others registered', async () => {
     const design = await imported(servers('10.0.0.11'));
@@ -106,4 +115,18 @@ cluster: {controlPlane: {endpoint: "https://10.0.0.11:6443"}}
   const design = await imported(Object.fromEntries([1, 2, 3].map(file)));
   expect(kindsIn(design)).toEqual(['node-proxy']);
   expect(design.alarms).toEqual([]);
+});
+
+it.each([
+  ['k3s', nodes('v1.36.2+k3s1')],
+  ['rke2', nodes('v1.36.2+rke2r1')],
+  ['k0s', nodes('v1.36.2+k0s')],
+  ['talos', nodes('v1.36.2', 'Talos (v1.13.0)')],
+  [undefined, nodes('v1.36.2')],
+  ['k3s', '[k3s_servers]\n10.0.0.11\n'],
+  ['kubespray', '[kube_control_plane]\n10.0.0.11\n[etcd]\n10.0.0.11\n[kube_node]\n10.0.0.21\n'],
+  ['kubeasz', '[kube_master]\n10.0.0.11\n[ex_lb]\n[all:vars]\nCLUSTER_CIDR="172.20.0.0/16"\n'],
+  [undefined, '[masters]\n10.0.0.11\n[all:vars]\nkube_version=1.36.2\n'],
+])('knows %s by a list of nodes or an inventory', async (installer, text) => {
+  expect((await imported({ hosts: text })).topology.cluster.installer).toBe(installer);
 });
