@@ -1,5 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { ConfigNote, GivenConfig } from '../facts.ts';
+import type { ConfigNote, GivenConfig, ProxyFact } from '../facts.ts';
 import { piecesOf } from '../pieces.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { readLiterally } from '../text/literal-reading.ts';
@@ -89,7 +89,11 @@ function resultOf(
     ({ host, kinds }) => isMaster(host) || !kinds.some((kind) => kind.startsWith('kubeadm')),
   );
   const installs = [...roles.values()].some(({ installer }) => installer !== undefined);
-  const balancers = new Set(rendered.filter(balances).map(({ host }) => host));
+  const proxies = rendered.flatMap((each) => proxiesIn(each).map((fact) => ({ ...each, fact })));
+  const balancers = new Set(proxies.map(({ host }) => host));
+  const backends = new Set(
+    proxies.flatMap(({ fact }) => fact.backends.flatMap(({ machine }) => machine.addresses)),
+  );
   // Next to a group of workers, one such as `nodes` has all hosts, and makes no master a worker.
   const ofWorkers = inventory.groups.filter((group) => roleOfGroup(group) === 'worker');
   const hasOnlyWorkers =
@@ -110,6 +114,9 @@ function resultOf(
           : role !== 'load-balancer' || !isIdle,
       );
     },
+  );
+  const ofMasters = new Set(
+    [...clues].flatMap(([host, { addresses }]) => (isMaster(host) ? [addresses[0]] : [])),
   );
   const isStopped = played.open.length + tooLong.length > 0;
   if (!isStopped && (!reading.ok || ![...roles.keys()].some(isMaster))) return undefined;
@@ -133,6 +140,12 @@ function resultOf(
     open: [
       { at: { file, line: 1 }, message: message(texts.followed) },
       ...played.open,
+      // A backend counts as a master, although no task makes this host one.
+      ...[...clues].flatMap(([host, { addresses }]) =>
+        addresses.some((each) => backends.has(each)) && !ofMasters.has(addresses[0])
+          ? unsure(proxies[0]?.source ?? file, host)
+          : [],
+      ),
       ...tooLong.map((source) => leftOutNote({ file: source, line: 1 }, 'loops')),
       ...[...roles].flatMap(([host, { doubt }]) => (doubt ? unsure(doubt.source, host) : [])),
       ...rendered.flatMap(({ isUnsure, source, file: path, kinds }) =>
@@ -189,13 +202,13 @@ function renderedFiles({ inventory, run }: PlayedProject): {
   return { files: found, tooLong: [...tooLong] };
 }
 
-/** Whether a file makes its host a load balancer of the API for other hosts. */
-function balances({ text, file, kinds }: Rendered): boolean {
-  if (!kinds.some((kind) => /^(?:haproxy|nginx|keepalived)$/.test(kind))) return false;
-  return piecesOf(text, file).some(({ reader }) => {
+/** The load balancers of the API for other hosts that a file sets up. */
+function proxiesIn({ text, file, kinds }: Rendered): ProxyFact[] {
+  if (!kinds.some((kind) => /^(?:haproxy|nginx|keepalived)$/.test(kind))) return [];
+  return piecesOf(text, file).flatMap(({ reader }) => {
     const reading = 'read' in reader ? readLiterally(reader, text, file) : undefined;
-    return (reading?.ok ? reading.facts : []).some(
-      (fact) => fact.kind === 'proxy' && !fact.boundTo.some(isLoopback),
+    return (reading?.ok ? reading.facts : []).flatMap((fact) =>
+      fact.kind === 'proxy' && !fact.boundTo.some(isLoopback) ? [fact] : [],
     );
   });
 }

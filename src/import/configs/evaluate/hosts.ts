@@ -167,6 +167,7 @@ export class PlayedHosts {
       const own = this.#ownVariables(host, base);
       const layers = [...defaults, own, ...variables, this.#included.get(host) ?? {}];
       const layer = given ?? layers.findLast(has);
+      if (layer === undefined && name === 'vars') return new LazyMapping(scope);
       return layer === undefined ? this.#builtIn(name, task) : this.#jinja.fill(layer[name], scope);
     };
     return scope;

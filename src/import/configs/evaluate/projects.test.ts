@@ -138,6 +138,30 @@ describe('an Ansible project', () => {
     expect(leftOut(design)).toEqual([]);
   });
 
+  it('makes no masters of a group such as not_masters', async () => {
+    const design = await imported({
+      ...project,
+      inventory: `${inventory}[not_masters]\nw1 ansible_host=10.0.0.31\n`,
+      'join.yml': '- hosts: not_masters\n  tasks:\n  - command: kubeadm join\n',
+    });
+    expect(design.workers).toEqual(['w1 10.0.0.31']);
+  });
+
+  it('finds a variable in `vars`', async () => {
+    const file = 'roles/balancer/templates/keepalived.conf.j2';
+    const design = await imported({
+      ...project,
+      [file]: keepalived.replace('api.vip', 'vars.api.vip'),
+    });
+    expect(design.endpoints).toEqual(['vip 10.0.0.10']);
+  });
+
+  it('is incomplete if its load balancer forwards to hosts that are no masters', async () => {
+    const file = 'roles/balancer/templates/haproxy.cfg.j2';
+    const design = await imported({ ...project, [file]: haproxy.replace("'masters'", "'all'") });
+    expect(leftOut(design)).toContain('task edge1');
+  });
+
   it('gives one design for each inventory', async () => {
     const { inventory: _, ...rest } = project;
     const files = {

@@ -49,7 +49,8 @@ export function playedRoles(
   );
   const called = new Set(
     [...groups].flatMap((group) => {
-      const hint = isTouched ? roleOfName(group) : undefined;
+      const isNegated = /(?<![a-z])(?:not?|non|without)(?![a-z])/i.test(group);
+      const hint = isTouched && !isNegated ? roleOfName(group) : undefined;
       return roleOfGroup(group) ?? (hint === 'control-plane' || hint === 'worker' ? hint : []);
     }),
   );
