@@ -1,0 +1,206 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { renderMessage } from '../../design/model/message.ts';
+import { type Topology } from '../../design/model/topology.ts';
+import { bankDesign } from '../../testing/bank-design.ts';
+import { FolderHosts, type Collected } from '../../testing/folder-hosts.ts';
+import { addressed } from '../../testing/planned.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
+import { compareRunning } from '../open/compare-running.ts';
+
+let hosts: FolderHosts;
+beforeEach(() => void (hosts = new FolderHosts()));
+afterEach(() => hosts.remove());
+
+const keepalived = '/etc/keepalived/keepalived.conf';
+const textOf = ({ files }: Collected, end: string): string =>
+  files.find(({ file }) => file.endsWith(end))?.text ?? '';
+
+/** A load balancer that Quorate did not install. */
+function plainBalancer(number: number, password: string): void {
+  const files = {
+    '/proc/sys/kernel/hostname': `edge-${number}\n`,
+    '/etc/hosts': '127.0.0.1 localhost\n10.0.0.21 cp-a\n10.0.0.22 cp-b\n10.9.9.9 payroll\n',
+    '/etc/nginx/nginx.conf': 'events {}\nstream { include streams/*.conf; }\n',
+    '/etc/nginx/streams/api.conf':
+      'upstream api {\n server cp-a:6443;\n server cp-b:6443;\n}\nserver {\n listen 8443;\n proxy_pass api;\n}\n',
+    [keepalived]:
+      'vrrp_script up {\n script "/opt/ha/alive"\n}\ninclude /etc/keepalived/*.conf\ninclude parts/*\n',
+    '/etc/keepalived/parts/vip': `vrrp_instance api {\n interface eth0\n virtual_router_id 9\n priority 10${number}
+ authentication {\n  auth_type PASS\n  auth_pass ${password}\n }
+ virtual_ipaddress {\n  10.0.0.10\n }\n track_script {\n  up\n }\n}\n`,
+    '/opt/ha/alive': '#!/bin/sh\npgrep nginx\n',
+  };
+  hosts.add(`10.0.0.1${number}`, files, 'nginx', 'keepalived');
+}
+
+const pair = ['root@10.0.0.11', 'ops@10.0.0.12'];
+
+async function imported(files: readonly GivenConfig[]) {
+  const { design } = (await importConfigs(files)).result;
+  const notes = design?.notes.map((note) => renderMessage(note, 'en')).join('\n');
+  return { design: design?.topology as Topology, notes };
+}
+
+async function compared(design: Topology, files: readonly GivenConfig[]) {
+  const result = await compareRunning(design, files);
+  if (!result.ok) throw new Error(renderMessage(result.message, 'en'));
+  const [differences, open] = [result.differences, result.notCompared].map((all) =>
+    all.map(({ message }) => renderMessage(message, 'en')),
+  );
+  const removed = result.diff.elements.filter(
+    ({ change, collection }) => change === 'removed' && collection === 'hosts',
+  );
+  return { differences, open, removed: removed.length };
+}
+
+describe('collect.sh without a design', () => {
+  it('brings includes, scripts and names, through a jump host and with sudo', async () => {
+    plainBalancer(1, 'opensesame1');
+    plainBalancer(2, 'opensesame2');
+    const got = hosts.collect('collect.sh', '-p', '2222', '-J', 'me@gate', 'running', ...pair);
+    expect(got.output).toBe('edge-1: collected, files: 4\nedge-2: collected, files: 4\n');
+    expect(hosts.read('logins')).toContain('-p 2222 -J me@gate ops@10.0.0.12');
+    expect(JSON.stringify(got.files)).not.toMatch(/opensesa|payroll/);
+    const { design, notes } = await imported(got.files);
+    expect(design.hosts.map(({ name, addresses }) => [name, ...addresses].join(' '))).toEqual([
+      'edge-1 10.0.0.11',
+      'edge-2 10.0.0.12',
+      'cp-a 10.0.0.21',
+      'cp-b 10.0.0.22',
+    ]);
+    expect(design.components[0]).toMatchObject({ software: 'nginx', port: 8443 });
+    // keepalived uses eight characters, so these passwords are equal.
+    expect(design.endpoints).toMatchObject([{ address: '10.0.0.10', check: 'load-balancer' }]);
+    expect(notes).not.toMatch(/auth_pass/);
+  });
+
+  it('keeps different passwords different', async () => {
+    plainBalancer(1, 'one');
+    plainBalancer(2, '"two"');
+    expect((await imported(hosts.collect('collect.sh', 'running', ...pair).files)).notes).toMatch(
+      /auth_pass/,
+    );
+  });
+
+  it('replaces whole values at known keys, and copies no key', () => {
+    const secret = 'hunter2hunter2';
+    hosts.add('10.0.0.11', {
+      '/proc/sys/kernel/hostname': '../one\n',
+      '/etc/rancher/k3s/config.yaml': `token: "${secret} x"\nagent-token: |\n  ${secret}\netcd-s3-secret-key: ${secret}
+datastore-endpoint: mysql://k3s:${secret}@db/k3s\ntoken-file: /etc/token\n`,
+      '/etc/kubernetes/manifests/vip.yaml': `    image: kube-vip:1\n    - name: bgp_peers\n      value: a:1:${secret}
+    - --oidc-client-secret=${secret}\n    - --enable-bootstrap-token-auth=true\n`,
+      '/etc/haproxy/haproxy.cfg': `stats auth a:${secret}\nuser a insecure-password ${secret} groups b
+http-check send hdr Authorization "Bearer ${secret}"`,
+      [keepalived]: `# auth_pass ${secret}\nscript /a.sh\ninclude /admin.conf\nnotify /b.sh\n`,
+      '/a.sh': `PASSWORD='${secret} y' run --token ${secret}\nTOKEN=$(cat /t)\n`,
+      '/b.sh': `echo '-----BEGIN PRIVATE KEY-----${secret}'\n`,
+      '/admin.conf': `client-key-data: ${secret}\n`,
+    });
+    const got = hosts.collect('collect.sh', 'running', 'root@10.0.0.11');
+    expect(JSON.stringify(got.files)).not.toContain('hunter2');
+    expect(got.files.filter(({ file }) => !file.startsWith('running/_one/'))).toEqual([]);
+    expect(textOf(got, 'config.yaml')).toBe(
+      'token: "removed"\nagent-token: "removed"\netcd-s3-secret-key: "removed"\n' +
+        'datastore-endpoint: mysql://k3s:removed@db/k3s\ntoken-file: /etc/token\n',
+    );
+    expect(textOf(got, 'vip.yaml')).toContain('token-auth=true');
+    expect(textOf(got, 'a.sh')).toBe('PASSWORD=removed run --token removed\nTOKEN=$(cat /t)\n');
+    expect(textOf(got, 'haproxy.cfg')).toMatch(/removed groups b\n.*"Bearer removed"$/);
+    expect(textOf(got, 'collected.txt')).toContain('unread /b.sh\n');
+  });
+
+  it('names a host that it could not read, and leaves other folders alone', async () => {
+    plainBalancer(1, 'one');
+    plainBalancer(2, 'one');
+    const got = hosts.collect('collect.sh', 'running', pair[0]!, 'guest@10.0.0.12');
+    expect(got).toMatchObject({ status: 1, output: expect.stringMatching(/12: not collected/) });
+    const { design, notes } = await imported(got.files);
+    expect(notes).toContain('did not reach 10.0.0.12');
+    expect(design.checks.leftOut).toContainEqual(expect.objectContaining({ about: '10.0.0.12' }));
+    hosts.put('running/edge-2/mine', 'kept');
+    expect(hosts.collect('collect.sh', 'running', ...pair).status).toBe(2);
+    expect(hosts.read('running/edge-2/mine')).toBe('kept');
+    expect(hosts.collect('collect.sh', ...pair).output).toMatch(/^usage/);
+  });
+});
+
+describe('collect.sh of a bundle, and the comparison', () => {
+  const design = addressed(topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build());
+  const collect = (): Collected => hosts.collect('tools/collect.sh');
+
+  it('see a flag that one master has lost, and static pods that are gone', async () => {
+    const bank = bankDesign();
+    const [, second = '', third = ''] = hosts.install(bank).controlPlanes.map((at) => at.address);
+    const got = collect();
+    expect(await compared(bank, got.files)).toEqual({ differences: [], open: [], removed: 0 });
+    expect(JSON.stringify(got.files)).not.toMatch(/hunter2|a2V5|pause/);
+    const again = (await imported(got.files)).design;
+    expect((await compared(again, got.files)).differences).toEqual([]);
+    const server = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+    hosts.edit(second, server, (text) => text.replace(/.*encryption-provider.*\n/, ''));
+    hosts.drop(third, server, 'kube-apiserver');
+    hosts.drop(third, undefined, 'kube-scheduler');
+    expect((await compared(bank, collect().files)).differences).toEqual([
+      expect.stringMatching(/^kube-apiserver on \S+2: --encryption-provider-config is missing/),
+      expect.stringMatching(/^kube-apiserver on \S+3: The host does not have it/),
+      expect.stringMatching(/^kube-scheduler on \S+3: It does not run/),
+    ]);
+  });
+
+  it('call a host that was not read “not compared”, never removed', async () => {
+    const site = hosts.install(design);
+    const [first = '', second = '', third = ''] = site.controlPlanes.map((at) => at.address);
+    hosts.drop(third, '');
+    hosts.edit(second, '/etc/kubernetes/manifests/kube-apiserver.yaml', (text) => `"${text}`);
+    for (const at of [first, second]) hosts.drop(at, '/answers/nodes');
+    for (const { address = '' } of site.loadBalancers) {
+      hosts.edit(address, '/etc/haproxy/haproxy.cfg', (text) => text.replace(/.*master-3.*\n/, ''));
+    }
+    const { status, files } = collect();
+    expect(status).toBe(1);
+    expect(await compared(design, files)).toEqual({
+      differences: ['lb-1', 'lb-2'].map(
+        (name) => `haproxy on ${name}: Backend master-3 is missing. The design has port 6443.`,
+      ),
+      open: expect.arrayContaining([
+        'collect.sh got no answer to “kubectl get nodes” on master-1.',
+        'master-2: No file of kube-apiserver was read.',
+        'collect.sh did not reach master-3, so the files of this host are missing.',
+      ]),
+      removed: 0,
+    });
+  });
+
+  it('compare the passwords of VRRP with each other, and judge an edited check', async () => {
+    const vip = { authentication: true, vrrpVersion: 2 } as const;
+    const guarded = addressed(topology().stacked(1).loadBalancers(2).vip('10.0.0.9', vip).build());
+    const balancers = hosts.install(guarded).loadBalancers.map(({ address = '' }) => address);
+    for (const address of balancers) {
+      const block = '$&\nauthentication {\nauth_type PASS\nauth_pass same\n}';
+      hosts.edit(address, keepalived, (text) => text.replace(/^vrrp_instance.*/m, block));
+    }
+    expect((await compared(guarded, collect().files)).differences).toEqual([]);
+    hosts.edit(balancers[1]!, keepalived, (text) => text.replace('pass same', 'pass other'));
+    hosts.edit(balancers[0]!, '/etc/keepalived/chk_lb.sh', () => '#!/bin/sh\nexit 0\n');
+    expect((await compared(guarded, collect().files)).differences).toEqual([
+      expect.stringMatching(/^keepalived on lb-1: .*[Cc]heck/),
+      'keepalived on lb-2: The VRRP password differs from that on lb-1.',
+    ]);
+  });
+
+  it('know the proxy on each node, and ask etcd with its own certificates', async () => {
+    const proxies = addressed(
+      topology().controlPlanes(2).externalEtcd(1).workers(1).nodeProxy().build(),
+    );
+    const site = hosts.install(proxies);
+    const { files } = collect();
+    expect(await compared(proxies, files)).toEqual({ differences: [], open: [], removed: 0 });
+    expect((await imported(files)).design.hosts).toHaveLength(4);
+    const { address } = site.hosts.find(({ etcd }) => etcd)!;
+    expect(hosts.read(`hosts/${address}/asked`)).toBe(
+      `--endpoints=https://${address}:2379 --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/server.crt --key=/etc/etcd/pki/server.key member list\n`,
+    );
+  });
+});
