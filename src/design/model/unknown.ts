@@ -23,6 +23,7 @@ export const factNames = localizedTexts({
   'vip-address': { en: 'address of “{name}”' },
   'etcd-placement': 'where etcd runs',
   'etcd-version': 'version of “{name}”',
+  'etcd-quota': 'quota of “{name}”',
   backup: 'backup of “{name}”',
   'certificate-lifetime': 'certificate lifetime of “{name}”',
   subnet: 'subnet of “{name}”',
@@ -79,6 +80,7 @@ const places: Readonly<Partial<Record<FactId, Place>>> = {
   port: { list: 'components', properties: ['port'] },
   'file-limit': { list: 'components', properties: ['fileLimit'] },
   'etcd-version': { list: 'etcdClusters', properties: ['version'], absent: '' },
+  'etcd-quota': { list: 'etcdClusters', properties: ['quotaBackendBytes'] },
   backup: { list: 'etcdClusters', properties: ['backupTarget'] },
   'certificate-lifetime': {
     list: 'etcdClusters',

@@ -181,6 +181,12 @@ const definitions: Readonly<Partial<Record<FactId, Define>>> = {
     data: { name: nameOf(index, unknown.element ?? '') },
     no: [answers.nowhere, (draft) => draft.run(forget(index, unknown))],
   }),
+  'etcd-quota': (index, unknown) => ({
+    question: { en: 'Does “{name}” have a quota?' },
+    condition: { en: '“{name}” has a quota' },
+    data: { name: nameOf(index, unknown.element ?? '') },
+    no: [answers.itDoesNot, (draft) => draft.run(forget(index, unknown))],
+  }),
   'certificate-lifetime': (index, unknown) => {
     const { element = '' } = unknown;
     const patch = { certificateRenewal: true };

@@ -1,8 +1,11 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
+import { message } from '../../../design/model/message.ts';
 import type { ProgramOption } from '../../../design/model/topology.ts';
 import type { ClusterFact, ConfigNote, Fact } from '../facts.ts';
 import { isLoopback, readAddressPort } from '../text/address-port.ts';
 import { leftOutNote } from '../text/notes.ts';
+import { differs } from './disagreements.ts';
+import { placeText } from './known-hosts.ts';
 
 const lists = ['apiServerOptions', 'controllerManagerOptions', 'schedulerOptions'] as const;
 type List = (typeof lists)[number];
@@ -45,10 +48,42 @@ export function withSharedFlags(facts: readonly Fact[]): {
     const isOwn = bound && isOwnAddress(bound) && !settings.apiServerOptions?.includes(bound);
     return { ...fact, settings, ...(isOwn === true && { bindsOwnAddress: true }) };
   });
-  return { facts: shared, notes: [...notes.values()] };
+  return { facts: withServerPort(shared), notes: [...notes.values(), ...etcdDifferences(facts)] };
 }
 
 function isOwnAddress({ name, value }: ProgramOption): boolean {
   const { host } = readAddressPort(value);
   return ofHost.test(name) && host !== '' && !isLoopback(canonicalIp(host) ?? host);
+}
+
+/** An endpoint without a port has that of the API servers, which only a master's own file may show. */
+function withServerPort(facts: readonly Fact[]): readonly Fact[] {
+  const [endpointPort] = facts.flatMap((fact) =>
+    fact.kind === 'cluster' ? (fact.settings.apiServerPort ?? []) : [],
+  );
+  return facts.map((fact) =>
+    fact.kind === 'cluster' && fact.usesServerPort && endpointPort
+      ? { ...fact, endpointPort }
+      : fact,
+  );
+}
+
+const etcdFlags = {
+  heartbeatInterval: 'heartbeat-interval',
+  electionTimeout: 'election-timeout',
+  quotaBackendBytes: 'quota-backend-bytes',
+} as const;
+
+/** A design has one value for all members of etcd, which is that of the first file. */
+function etcdDifferences(facts: readonly Fact[]): ConfigNote[] {
+  const members = facts.filter((fact) => fact.kind === 'etcd');
+  return (Object.keys(etcdFlags) as (keyof typeof etcdFlags)[]).flatMap((key) => {
+    const [first, ...others] = members.flatMap(({ at, settings: { [key]: value } }) =>
+      value === undefined ? [] : { at, value: String(value) },
+    );
+    const other = others.find(({ value }) => value !== first?.value);
+    if (first === undefined || other === undefined) return [];
+    const data = { setting: etcdFlags[key], value: first.value, other: other.value };
+    return { at: first.at, message: message(differs, { ...data, place: placeText(other.at) }) };
+  });
 }

@@ -4,18 +4,35 @@ import type { UnknownFact } from '../../../design/model/unknown.ts';
 import { filesFor } from '../../../verdict/diagnostics/support/connections.ts';
 import type { Evidence } from './evidence.ts';
 
-// Facts about load balancers for which a default of the design would give a false verdict.
+// Facts for which a default of the design would give a false verdict.
 
 interface Settled {
   readonly topology: Topology;
   readonly unknown: readonly UnknownFact[];
 }
 
+/** Settles what the files leave open about the load balancers and etcd. */
+export function withOutsideFacts(evidence: Evidence, drawn: Topology): Settled {
+  const zones = withBalancerZones(evidence, drawn);
+  const limits = withFileLimits(zones.topology);
+  return {
+    topology: withOwnBinds(evidence, limits.topology),
+    unknown: [...zones.unknown, ...limits.unknown, ...openInEtcd(evidence, drawn)],
+  };
+}
+
+/** Whoever only connects to etcd does not know its settings. */
+function openInEtcd({ etcd }: Evidence, { etcdClusters }: Topology): UnknownFact[] {
+  const isOutside = etcd.length > 0 && etcd.every((fact) => fact.isOutside);
+  const isOpen = etcd.some(({ settings }) => Object.values(settings).includes(undefined));
+  return etcdClusters.flatMap(({ id: element }) => [
+    ...(isOutside ? [{ fact: 'etcd-quota' as const, element }] : []),
+    ...(isOpen ? [{ fact: 'settings' as const, element }] : []),
+  ]);
+}
+
 /** Without zones, a cloud load balancer runs in all of them, which a file must have said. */
-export function withBalancerZones(
-  { cloudBalancers: [fact] }: Evidence,
-  topology: Topology,
-): Settled {
+function withBalancerZones({ cloudBalancers: [fact] }: Evidence, topology: Topology): Settled {
   const balancer = topology.endpoints.find(({ kind }) => kind === 'cloud-lb');
   if (fact === undefined || balancer === undefined) return { topology, unknown: [] };
   const drawn = topology.failureDomains.filter(({ kind }) => kind === 'zone');
@@ -51,7 +68,7 @@ export function withBalancerZones(
  * The open file limit is in the unit of a load balancer, not in its config. If Quorate's default is too
  * low for the connections, the design assumes one that is enough.
  */
-export function withFileLimits(topology: Topology): Settled {
+function withFileLimits(topology: Topology): Settled {
   const unknown: UnknownFact[] = [];
   const components = topology.components.map((each) => {
     if (each.kind !== 'load-balancer' || !hasProxy(each) || each.fileLimit !== undefined)
@@ -69,7 +86,7 @@ export function withFileLimits(topology: Topology): Settled {
  * A load balancer on the VIP can share its port with an API server on the address of the host. The
  * design has no property for that address, so a waiver records it.
  */
-export function withOwnBinds({ clusters }: Evidence, topology: Topology): Topology {
+function withOwnBinds({ clusters }: Evidence, topology: Topology): Topology {
   if (!clusters.some(({ bindsOwnAddress }) => bindsOwnAddress)) return topology;
   const { components, cluster, checks } = topology;
   const waivers = components

@@ -88,6 +88,48 @@ etcd:
   expect([found.length, members.length]).toEqual([0, 3]);
 });
 
+it('takes the port of the API servers for an endpoint without one', async () => {
+  const init =
+    'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint:\n  bindPort: 8443\n';
+  const { alarms, index } = await judged({
+    'hosts.csv': masters,
+    'kubeadm.yaml': `${init}---\n${kubeadm().replace(':6443', '')}`,
+  });
+  expect(index.topology.endpoints).toMatchObject([{ port: 8443 }]);
+  expect(alarms).toEqual([]);
+});
+
+describe('etcd', () => {
+  const members = (more: (n: number) => string) =>
+    onEach(
+      'etcd.conf',
+      (n) =>
+        `ETCD_NAME=m${n}\nETCD_INITIAL_CLUSTER=${three.map((each) => `m${each}=https://10.0.0.1${each}:2380`).join()}\n${more(n)}\n`,
+    );
+  const rulesOf = async (files: Readonly<Record<string, string>>) =>
+    runDiagnostics((await judged(files)).index).map(({ rule }) => rule);
+
+  it('has an unknown quota if only its clients are imported', async () => {
+    const clients = units(() => '');
+    expect((await judged(clients)).unknown).toContain('etcd-quota');
+    expect(await rulesOf(clients)).not.toContain('etcd/quota-default');
+    expect(await rulesOf({ ...clients, ...members(() => '') })).toContain('etcd/quota-default');
+  });
+
+  it('does not pair a stated timer with the default of an unknown one', async () => {
+    const { unknown, alarms } = await judged(
+      members(() => 'ETCD_HEARTBEAT_INTERVAL=500\nETCD_ELECTION_TIMEOUT="<unknown>"'),
+    );
+    expect(unknown).toContain('settings');
+    expect(alarms).not.toContain('etcd/election-ratio');
+  });
+
+  it('says that its members have different timers', async () => {
+    const { notes } = await judged(members((n) => `ETCD_ELECTION_TIMEOUT=${n}000`));
+    expect(notes).toContain('election-timeout is 1000 here but 2000 in m2/etcd.conf');
+  });
+});
+
 describe('HAProxy', () => {
   it.each(['frontend api *:8443\n', 'frontend api :8443 # old\n'])('reads %j', async (head) => {
     const text = haproxyFile().replace(/^frontend api\n.*\n/, head);

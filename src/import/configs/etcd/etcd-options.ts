@@ -1,5 +1,5 @@
 import { localizedTexts } from '../../../design/model/message.ts';
-import type { EtcdCluster, ProgramOption } from '../../../design/model/topology.ts';
+import type { ProgramOption } from '../../../design/model/topology.ts';
 import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
 import type { EtcdFact, HostReference, HostFact } from '../facts.ts';
 import { optionsToKeep, wholeNumber } from '../kubernetes/kubernetes-values.ts';
@@ -108,6 +108,7 @@ function noteUseless(options: ReadonlyMap<string, GivenOption>, notes: FileNotes
 export function etcdEndpoints(urls: readonly string[]): Omit<EtcdFact, 'at'> {
   return {
     kind: 'etcd',
+    isOutside: true,
     members: urls.map((url) => clueOf(hostOfUrl(url))),
     settings: urls.some((url) => url.startsWith('http:'))
       ? { options: [plainHttp('listen-client-urls', 2379)] }
@@ -162,16 +163,23 @@ function selfOf(options: ReadonlyMap<string, GivenOption>): HostReference {
 }
 
 /** Returns the settings that apply to all members, from options by name. */
-export function readEtcdSettings(options: ReadonlyMap<string, GivenOption>): Partial<EtcdCluster> {
+export function readEtcdSettings(options: ReadonlyMap<string, GivenOption>): EtcdFact['settings'] {
   const number = (name: string): number | undefined => wholeNumber(options.get(name)?.value);
   const kept = [...optionsToKeep([...options.values()].filter(isOfCluster)), ...faults(options)];
-  return known({
+  const settings = known({
     heartbeatInterval: number('heartbeat-interval'),
     electionTimeout: number('election-timeout'),
     quotaBackendBytes: number('quota-backend-bytes'),
     version: /^v?(3\.\d+\.\d+)/.exec(options.get('version')?.value ?? '')?.[1],
     options: kept.length === 0 ? undefined : kept,
   });
+  // One of the timers with the default of the other could be a pair that etcd rejects.
+  const isOpen = ['heartbeat-interval', 'election-timeout'].some((name) =>
+    hasPlaceholder(options.get(name)?.value ?? ''),
+  );
+  return isOpen
+    ? { ...settings, heartbeatInterval: undefined, electionTimeout: undefined }
+    : settings;
 }
 
 function isOfCluster({ name, value }: GivenOption): boolean {
@@ -187,7 +195,10 @@ function faults(options: ReadonlyMap<string, GivenOption>): ProgramOption[] {
       .some((url) => url.trim().startsWith('http:') && !isLoopback(hostOfUrl(url)));
   // With an authority for clients, etcd demands their certificates, whatever the other flag says.
   const isUnguarded = (certificate: string, guard: string, authority: string): boolean =>
-    value(certificate) !== '' && value(authority) === '' && !/^(?:1|t|true)$/i.test(value(guard));
+    value(certificate) !== '' &&
+    value(authority) === '' &&
+    !hasPlaceholder(value(guard)) &&
+    !/^(?:1|t|true)$/i.test(value(guard));
   const unreachable = ['advertise-client-urls', 'initial-advertise-peer-urls'].flatMap((name) =>
     loopbackUrl(name, value(name).split(',')),
   );

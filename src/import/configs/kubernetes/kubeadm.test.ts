@@ -111,6 +111,7 @@ nodeRegistration: { name: NAME }
     expect(of('etcd')).toEqual([
       {
         kind: 'etcd',
+        isOutside: true,
         at: { file: 'file', line: 5 },
         placement: 'external',
         members: [

@@ -5,6 +5,7 @@ import { ruleOnEtcd } from '../../support/rule-on.ts';
 export const rule = ruleOnEtcd({
   id: 'etcd/quota-default',
   severity: 'info',
+  unlessUnknown: 'etcd-quota',
   title: 'Default etcd quota',
   says: {
     unset:
