@@ -44,13 +44,13 @@ export function readLiterally(reader: ConfigReader, text: string, file: string):
   return { ok: true, facts, notes: [...open, ...notes] };
 }
 
-const saysSomething = (fact: Fact): boolean =>
-  fact.kind === 'etcd'
-    ? fact.members.length > 0
-    : fact.kind !== 'cluster' ||
-      Boolean(
-        fact.settings.endpoint ?? fact.settings.kubernetesVersion ?? fact.settings.podSubnets,
-      );
+function saysSomething(fact: Fact): boolean {
+  if (fact.kind === 'etcd') return fact.members.length > 0;
+  if (fact.kind === 'machine') return fact.machine.names.length + fact.machine.addresses.length > 0;
+  if (fact.kind !== 'cluster') return true;
+  const { endpoint, kubernetesVersion, podSubnets } = fact.settings;
+  return Boolean(endpoint ?? kubernetesVersion ?? podSubnets);
+}
 
 const statement = /^(?:\{%|%\{|<%(?!=))[-~+\s]*(?:\} ?)?(\w*)/;
 
