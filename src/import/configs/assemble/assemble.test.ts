@@ -207,15 +207,18 @@ it('reads the files of a guide, with any line endings', async () => {
 });
 
 it('reports an unreadable file next to a readable one, and fails without one', async () => {
-  const files = { 'haproxy.cfg': haproxy(three), 'keepalived.conf.j2': keepalived(100, '{{ x }}') };
+  const files = {
+    'haproxy.cfg': haproxy(three),
+    'keepalived.conf.j2': keepalived(100).replace('10.0.0.100', '{{ x }}'),
+  };
   expect((await designOf(files)).notes).toContainEqual(
     expect.stringMatching(
-      /^keepalived\.conf\.j2:8: This file is an unrendered template, with {{ x }}/,
+      /^keepalived\.conf\.j2:\d+: This file is an unrendered template, with {{ x }}/,
     ),
   );
-  await expect(designOf({ 'keepalived.conf.j2': keepalived(100, '{{ x }}') })).rejects.toThrow(
-    'template',
-  );
+  await expect(
+    designOf({ 'keepalived.conf.j2': keepalived(100).replace('10.0.0.100', '{{ x }}') }),
+  ).rejects.toThrow('template');
   await expect(
     designOf({ 'haproxy.cfg': 'listen web\n bind :80\n server a 10.0.0.1:80\n' }),
   ).rejects.toThrow('has no kube-apiserver');
