@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { ExportContext } from '../../src/bundle/exporter.ts';
@@ -6,15 +6,8 @@ import { printKubeconfig } from '../../src/bundle/kubernetes/company-ca.ts';
 import { authorityStep } from '../../src/bundle/runbook/authority-step.ts';
 import { indexTopology } from '../../src/design/graph/topology-index.ts';
 import { buildSite } from '../../src/design/site/site.ts';
-import { bankDesign } from '../../src/testing/bank-design.ts';
-import { interfacesOf, unpackBundle } from '../configs/bundles.ts';
-import { describeWith, inNetns, runProgram } from '../configs/tools.ts';
-import { toolsFolder } from '../lab/programs.ts';
-
-const tools = toolsFolder(path.resolve(import.meta.dirname, '../..'));
-const isBuilt = ['kubeadm', 'kube-apiserver', 'etcd'].every((name) =>
-  existsSync(path.join(tools, name)),
-);
+import { describeWith } from '../configs/tools.ts';
+import { isBuilt, bankMaster } from './bank-master.ts';
 
 /** A company with a root and an issuing authority, which signs the requests. */
 const signing = `
@@ -45,26 +38,17 @@ ask() {
 `;
 
 describeWith(['namespaces', 'openssl', 'curl', 'python3'], 'the company’s CA', () => {
-  // `npm run lab:tools` builds the programs, if Go is installed.
   it.skipIf(!isBuilt)('lets clients in Python and Node.js reach the API', async () => {
-    const version = await runProgram(path.join(tools, 'kubeadm'), ['version', '-o', 'short']);
-    const design = bankDesign();
-    design.cluster.kubernetesVersion = version.stdout.trim().replace(/^v/, '');
-    const unpacked = unpackBundle(design);
-    try {
-      const [master] = unpacked.hosts;
-      if (master?.address === undefined) throw new Error('no master');
-      const index = indexTopology(design);
-      const context = { index, site: buildSite(index) } as ExportContext;
-      const step = authorityStep(context, unpacked.bundle.files);
-      const [request, place, check] = [...(step?.run ?? []), ...(step?.check ?? [])].flatMap(
-        (item) => ('commands' in item ? `{ ${item.commands.join('\n')}; }` : []),
-      );
-      const root = unpacked.root(master);
-      for (const top of ['var', 'root']) mkdirSync(path.join(root, top), { recursive: true });
-      writeFileSync(path.join(unpacked.folder, 'on'), '#!/bin/sh\nshift\nexec sh -c "$*"\n');
-      const { stdout, stderr } = await inNetns(
-        `unset http_proxy https_proxy
+    const { design, unpacked, run } = await bankMaster();
+    const index = indexTopology(design);
+    const context = { index, site: buildSite(index) } as ExportContext;
+    const step = authorityStep(context, unpacked.bundle.files);
+    const [request, place, check] = [...(step?.run ?? []), ...(step?.check ?? [])].flatMap((item) =>
+      'commands' in item ? `{ ${item.commands.join('\n')}; }` : [],
+    );
+    writeFileSync(path.join(unpacked.folder, 'on'), '#!/bin/sh\nshift\nexec sh -c "$*"\n');
+    const { stdout, stderr } = await run(
+      `unset http_proxy https_proxy
 ${request} 2>/dev/null
 ${signing}
 cp issuing.crt company-chain.crt; ${place} 2>/dev/null | tail -n 1
@@ -79,26 +63,17 @@ echo "pods: $(ask $(sed -n 's/.*--root-ca-file=//p' /etc/kubernetes/manifests/ku
 echo "kubeconfig: $(ask from-kubeconfig.crt | xargs)"
 grep -c 'BEGIN CERT' $(sed -n 's/.*--client-ca-file=//p' /etc/kubernetes/manifests/kube-apiserver.yaml)
 `,
-        {
-          cwd: unpacked.folder,
-          interfaces: interfacesOf(master),
-          overlay: root,
-          env: { TOOLS: tools, ADDRESS: master.address },
-        },
-      );
-      expect(stdout.trim().split('\n'), `${stderr}`).toEqual([
-        'company-chain.crt does not lead from kubernetes.crt to a root',
-        'kubernetes.crt must have exactly one certificate, in PEM format',
-        'not done',
-        'done',
-        // Newer releases of Python accept it.
-        expect.stringMatching(/^the authority alone: \w+ refused$/),
-        'pods: ok ok',
-        'kubeconfig: ok ok',
-        '1',
-      ]);
-    } finally {
-      unpacked.remove();
-    }
+    );
+    expect(stdout.trim().split('\n'), `${stderr}`).toEqual([
+      'company-chain.crt does not lead from kubernetes.crt to a root',
+      'kubernetes.crt must have exactly one certificate, in PEM format',
+      'not done',
+      'done',
+      // Newer releases of Python accept it.
+      expect.stringMatching(/^the authority alone: \w+ refused$/),
+      'pods: ok ok',
+      'kubeconfig: ok ok',
+      '1',
+    ]);
   });
 });

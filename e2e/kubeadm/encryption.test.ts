@@ -1,20 +1,11 @@
-import { existsSync, mkdirSync } from 'node:fs';
-import path from 'node:path';
 import { expect, it } from 'vitest';
 import {
   countSecrets,
   encryptionScript,
   noneEncrypted,
 } from '../../src/bundle/shell/encryption.ts';
-import { bankDesign } from '../../src/testing/bank-design.ts';
-import { interfacesOf, unpackBundle } from '../configs/bundles.ts';
-import { describeWith, inNetns, runProgram } from '../configs/tools.ts';
-import { toolsFolder } from '../lab/programs.ts';
-
-const tools = toolsFolder(path.resolve(import.meta.dirname, '../..'));
-const isBuilt = ['kubeadm', 'kube-apiserver', 'etcd'].every((name) =>
-  existsSync(path.join(tools, name)),
-);
+import { describeWith } from '../configs/tools.ts';
+import { isBuilt, bankMaster } from './bank-master.ts';
 
 /**
  * The first master of a design without a kubelet: kubeadm writes the manifests, and their programs
@@ -78,29 +69,13 @@ say decrypted
 `;
 
 describeWith(['etcdctl', 'namespaces'], 'the encryption of Secrets', () => {
-  // `npm run lab:tools` builds the programs, if Go is installed.
   it.skipIf(!isBuilt)('works with kube-apiserver, also with a new key and without', async () => {
-    const version = await runProgram(path.join(tools, 'kubeadm'), ['version', '-o', 'short']);
-    const design = bankDesign();
-    design.cluster.kubernetesVersion = version.stdout.trim().replace(/^v/, '');
-    const unpacked = unpackBundle(design);
-    try {
-      const [master] = unpacked.hosts;
-      if (master?.address === undefined) throw new Error('no master');
-      const root = unpacked.root(master);
-      mkdirSync(path.join(root, 'var'), { recursive: true });
-      const { stdout, stderr } = await inNetns(script, {
-        interfaces: interfacesOf(master),
-        overlay: root,
-        env: { TOOLS: tools, ADDRESS: master.address },
-      });
-      expect(stdout.trim().split('\n'), `${stderr}`).toEqual([
-        'encrypted: 2 k8s:enc:secretbox',
-        'new key: 2 k8s:enc:secretbox',
-        'decrypted: 2 k8s',
-      ]);
-    } finally {
-      unpacked.remove();
-    }
+    const { run } = await bankMaster();
+    const { stdout, stderr } = await run(script);
+    expect(stdout.trim().split('\n'), `${stderr}`).toEqual([
+      'encrypted: 2 k8s:enc:secretbox',
+      'new key: 2 k8s:enc:secretbox',
+      'decrypted: 2 k8s',
+    ]);
   });
 });

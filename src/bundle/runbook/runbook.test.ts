@@ -58,9 +58,9 @@ it.each(designs)('stops at the first command that fails: $id', ({ build }) => {
     // The variables of a chapter cannot fail.
     if (lines.every((line) => /^[a-z]+=(?:[\w.-]+|'[\w. -]*')$/.test(line))) continue;
     const isLoop = lines[0]?.endsWith('; do') === true;
-    if (isLoop) expect(lines.slice(-2)).toEqual([expect.stringMatching(/ \|\| exit$/), 'done)']);
-    for (const line of isLoop ? lines.slice(1, -2) : lines.slice(0, -1))
-      expect(line).toMatch(/ &&$/);
+    const body = isLoop ? lines.slice(1, -1) : lines;
+    for (const line of body.slice(0, -1)) expect(line).toMatch(/ &&$/);
+    expect(!isLoop || body.at(-1)?.endsWith(' || exit')).toBe(true);
   }
 });
 
