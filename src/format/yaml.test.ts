@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { AWKWARD_PIECES, awkwardText } from '../testing/awkward-text.ts';
 import { isPrintable, UnprintableError } from './text.ts';
-import { printYaml, YamlMapping, yamlForm, yamlBlank, type YamlValue } from './yaml.ts';
+import { printYaml, YamlMapping, yamlForm, yamlBlank, YamlHosts, type YamlValue } from './yaml.ts';
 
 const encodable = awkwardText().filter((text) => !/\p{Cs}/u.test(text));
 
@@ -125,4 +125,24 @@ describe('yamlForm', () => {
       expect(form([value, value])).toBe(printYaml(documents(value, value)));
     },
   );
+});
+
+it('prints a mapping of hosts like any other mapping', () => {
+  const texts = [
+    'worker-1',
+    'no',
+    '10.0.0.1',
+    '1e-3',
+    'fd00::1',
+    'BLANK_0',
+    'a: BLANK_1',
+    '2001-01-01',
+  ];
+  const entries = texts.flatMap((key, at) => [
+    { key, value: { ip: texts[at + 1], labels: { zone: key }, port: at } },
+    { key: `${key}-b`, value: {} },
+  ]);
+  const printed = (hosts: YamlMapping) => printYaml([{ value: { all: { hosts, after: 1 } } }]);
+  expect(printed(new YamlHosts(entries))).toBe(printed(new YamlMapping(entries)));
+  expect(printed(new YamlHosts([]))).toBe(printed(new YamlMapping([])));
 });

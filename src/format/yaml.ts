@@ -30,6 +30,9 @@ export class YamlMapping {
   }
 }
 
+/** A mapping with an entry for each host. It has no comments, and no texts of several lines. */
+export class YamlHosts extends YamlMapping {}
+
 export interface YamlDocument {
   /** Comments above the document. */
   readonly heading?: readonly string[];
@@ -63,10 +66,58 @@ export function yamlForm(
   const parts = printYaml(documents).split(/(?<=: )BLANK_(\d+)\n/);
   return (values) =>
     parts
-      .map((part, at) =>
-        at % 2 === 0 ? part : printDocument({ value: values[Number(part)] ?? null }),
-      )
+      .map((part, at) => (at % 2 === 0 ? part : printValue(values[Number(part)] ?? '')))
       .join('');
+}
+
+/** A name such as `worker-1`, or an IPv4 address. No reader takes it for anything but a string. */
+const needsNoQuotes = /^(?:[a-z]{2}[a-z\d]{0,30}-[a-z\d-]{1,30}|\d{1,3}(?:\.\d{1,3}){3})$/;
+
+function printValue(value: string): string {
+  return needsNoQuotes.test(value) ? `${value}\n` : printDocument({ value });
+}
+
+/** Entries that differ only in names and addresses share one printing, because most hosts are alike. */
+class HostsNode extends YAMLMap {
+  readonly #lines: string;
+
+  constructor({ entries }: YamlHosts) {
+    super();
+    // An empty mapping would stay on the line of its key.
+    this.items.push(new Pair(null));
+    const forms = new Map<string, readonly string[]>();
+    const print = (entry: YamlEntry): string => {
+      const value = new YamlMapping([entry]);
+      const texts: string[] = [];
+      const shape = withTexts(value, (text) =>
+        needsNoQuotes.test(text) || text.includes('BLANK_')
+          ? yamlBlank(texts.push(text) - 1)
+          : text,
+      );
+      if (texts.some((text) => text.includes('BLANK_'))) return printDocument({ value });
+      const key = JSON.stringify(shape);
+      const form = forms.get(key) ?? printDocument({ value: shape }).split(/BLANK_(\d+)/);
+      forms.set(key, form);
+      return form.map((part, at) => (at % 2 === 0 ? part : texts[Number(part)])).join('');
+    };
+    this.#lines = entries.map(print).join('').trimEnd();
+  }
+
+  override toString(context?: { readonly indent: string }): string {
+    return this.#lines.replaceAll('\n', `\n${context?.indent ?? ''}`);
+  }
+}
+
+/** Replaces all strings of a value, also its keys. */
+function withTexts(value: YamlValue, replace: (text: string) => string): YamlValue {
+  if (typeof value === 'string') return replace(value);
+  if (value === null || typeof value !== 'object') return value;
+  if (isList(value)) return value.map((item) => withTexts(item, replace));
+  return new YamlMapping(
+    entriesOf(value).flatMap(({ key, value: child }) =>
+      child === undefined ? [] : { key: replace(key), value: withTexts(child, replace) },
+    ),
+  );
 }
 
 const { schema } = new Document(undefined, { version: '1.2', compat: 'yaml-1.1' });
@@ -98,6 +149,7 @@ function toNode(value: YamlValue): Node {
     list.items = value.map(toNode);
     return list;
   }
+  if (value instanceof YamlHosts && value.entries.length > 0) return new HostsNode(value);
   const map = new YAMLMap();
   for (const { key, value: child, comment } of entriesOf(value)) {
     if (child === undefined) continue;
