@@ -13,8 +13,8 @@ export interface WholeRun {
 }
 
 export const everyWholeRun: readonly WholeRun[] = [
-  { design: 'pair', plans: ['external-etcd'], plays: ['power-cut'] },
-  { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['replace-load-balancer'] },
+  { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
+  { design: 'one-master', plans: ['pair', 'pair-moved'], plays: [] },
   { design: 'external-etcd', plans: [], plays: ['replace-etcd-member', 'restore', 'no-quorum'] },
   { design: 'vip-on-masters-older', plans: ['vip-on-masters'], plays: ['power-cut'] },
   {
