@@ -88,7 +88,7 @@ export const stage: readonly string[] = [
   '        if [ -e "$1" ]; then',
   '            # Do not print secrets.',
   '            case $2 in',
-  '                *[45]) diff -u -B -I "^[[:space:]]*[#!]" "$1" ".$1" | sed "s/auth_pass .*/auth_pass …/" ;;',
+  '                *[45]) diff -u -B -I "^[[:space:]]*[#!]" "$1" ".$1" | sed "s/auth_pass .*/auth_pass .../" ;;',
   '            esac',
   '        fi',
   '        return 0',
@@ -115,7 +115,7 @@ export const endOfCheck: readonly string[] = [
 ];
 
 export const validateHead: readonly string[] = [
-  ...comments('check PROGRAM …: the program itself must accept its file.'),
+  ...comments('check PROGRAM ...: the program itself must accept its file.'),
   'check() {',
   '    if ! command -v "$1" >/dev/null; then',
   '        [ "$dry_run" = yes ] || die "$1 is not installed"',
