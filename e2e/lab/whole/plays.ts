@@ -170,7 +170,7 @@ async function loseQuorum(stage: WholeStage): Promise<void> {
   const members = stage.design.site.hosts.filter(({ etcd }) => etcd !== undefined);
   const lost = members.slice(0, -1);
   const last = needed(lost[1] && members.at(-1), 'three etcd members');
-  // The chapter installs new hosts for external members. New masters have a chapter of their own.
+  // This chapter installs new external members. “Replace a master” installs new masters.
   const isStacked = last.controlPlane !== undefined;
   await Promise.all(
     lost.map((at) => (isStacked ? stage.hosts.cut(at.name) : bootBareHost(stage.hosts, at))),
