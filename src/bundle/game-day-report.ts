@@ -4,7 +4,7 @@ import { heading, tableBlock, type BlockPart } from '../report/blocks/block.ts';
 import { inlineCode, type Inline } from '../report/blocks/inline.ts';
 import { printMarkdown } from '../report/blocks/print-markdown.ts';
 import { durationText } from '../verdict/analysis/duration-text.ts';
-import { explainScenario } from '../verdict/analysis/scenario/explain-scenario.ts';
+import { explainOutcome } from '../verdict/analysis/scenario/explain-scenario.ts';
 import { describeOpenRecovery, recoveryOf } from '../verdict/analysis/scenario/tell-failure.ts';
 import type { Scenario } from '../verdict/analysis/verdict.ts';
 import { nodeOfStoppedMaster } from './runbook/operation-steps.ts';
@@ -136,7 +136,7 @@ function rowsOf(index: TopologyIndex, drills: readonly Drill[], language: Langua
 
 /** What to expect, and how long it lasts. */
 function resultOf(index: TopologyIndex, scenario: Scenario, language: Language): string[] {
-  const { sentence, sides } = explainScenario(index, scenario);
+  const { sentence, sides } = explainOutcome(index, scenario);
   const times = sides.flatMap(({ moves, interruptions }) =>
     [...moves, ...interruptions].flatMap(({ takes }) => (takes === null ? [] : [takes.max])),
   );

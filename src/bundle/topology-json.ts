@@ -24,12 +24,13 @@ export const topologyJsonExporter: Exporter = {
 };
 
 /** No config file has a URL with a password, so this file must not have one either. */
-function withoutPasswords(topology: Topology): Topology {
+export function withoutPasswords(topology: Topology): Topology {
   const cleaned = (['httpProxy', ...sourceSettings, 'registryMirrors'] as const).flatMap((key) => {
     const value = topology.cluster[key];
     return findSecrets(value).length === 0
       ? []
       : [[key, withoutSecrets(value, ['cluster', key])] as const];
   });
+  if (cleaned.length === 0) return topology;
   return { ...topology, cluster: { ...topology.cluster, ...Object.fromEntries(cleaned) } };
 }

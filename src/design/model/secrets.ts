@@ -1,4 +1,6 @@
+import { oncePerPart } from './once-per-part.ts';
 import { secretsIn, secretUnder, withoutSecretsIn, type SecretKind } from './secret-patterns.ts';
+import type { Topology } from './topology.ts';
 
 type Path = readonly (string | number)[];
 
@@ -32,6 +34,11 @@ export function findSecrets(document: unknown): FoundSecret[] {
   visit(document);
   return found;
 }
+
+/** {@link findSecrets} of a whole design. A rule and the bundle both ask for them. */
+export const secretsOfDesign = oncePerPart((topology: Topology): readonly FoundSecret[] =>
+  findSecrets(topology),
+);
 
 function entriesOf(value: object): Iterable<[string | number, unknown]> {
   return Array.isArray(value) ? value.entries() : Object.entries(value);

@@ -1,6 +1,7 @@
 import { hostnameSlug, identifierSlug, uniqueNames } from '../../format/slug.ts';
 import { nodeAddress, type TopologyIndex } from '../graph/topology-index.ts';
 import { canonicalIp, ipFamily, type IpFamily } from '../model/ip.ts';
+import { oncePerPart } from '../model/once-per-part.ts';
 import type { Component, EtcdCluster, EtcdMember } from '../model/topology.ts';
 import { accessOf, type Access } from './access.ts';
 import type { SiteHost } from './site-host.ts';
@@ -46,7 +47,7 @@ function hostName(text: string): string {
   return DEVICE.test(slug) ? `host-${slug}` : slug;
 }
 
-export function buildSite(index: TopologyIndex): Site {
+export const buildSite = oncePerPart((index: TopologyIndex): Site => {
   const drawn = [...index.hosts.values()];
   const names = uniqueNames(
     drawn.map(({ name }) => name),
@@ -96,7 +97,7 @@ export function buildSite(index: TopologyIndex): Site {
     ),
     endpoint: resolveApiEndpoint(index, hostById),
   };
-}
+});
 
 function firstOf<K extends Component['kind']>(
   components: readonly Component[],

@@ -12,7 +12,7 @@ import { nodesWithoutApi } from './explain/node-proxies.ts';
 import { recoveries } from './explain/recoveries.ts';
 import { sideLocation } from './explain/side-location.ts';
 import { Situation } from './explain/situation.ts';
-import type { ScenarioReport, SideReport } from './scenario-report.ts';
+import type { ScenarioReport, ScenarioOutcome, SideOutcome } from './scenario-report.ts';
 import { scenarioAfter } from './scenario-steps.ts';
 import type { ApiState, Scenario } from '../verdict.ts';
 
@@ -63,9 +63,23 @@ export function* explainSteps(
   }
 }
 
+/** {@link explainScenario} without the consequences, which take a third of the time with many nodes. */
+export function explainOutcome(index: TopologyIndex, scenario: Scenario): ScenarioOutcome {
+  return outcome(intact(index), new Situation(index, scenario, intact(index)));
+}
+
 function report(earlier: Situation, now: Situation): ScenarioReport {
+  const found = outcome(earlier, now);
+  const sides = found.sides.map((side) => ({
+    ...side,
+    consequences: consequences(now, side.state),
+  }));
+  return { ...found, sides };
+}
+
+function outcome(earlier: Situation, now: Situation): ScenarioOutcome {
   const { index } = now;
-  const sides = now.sides.map((state): SideReport => {
+  const sides = now.sides.map((state): SideOutcome => {
     const place = sideLocation(now, state);
     const said = inTurn(texts.sides, [describeState(index, state), ...nodesWithoutApi(now, state)]);
     return {
@@ -75,7 +89,6 @@ function report(earlier: Situation, now: Situation): ScenarioReport {
       moves: addressMoves(earlier, now, state),
       unmoved: unmovedAddresses(now, state),
       interruptions: [...interruptions(earlier, now, state), ...recoveries(earlier, now, state)],
-      consequences: consequences(now, state),
     };
   });
   const heldTwice = splitAddresses(now).map(({ endpoint }) => endpoint);
@@ -90,7 +103,7 @@ function report(earlier: Situation, now: Situation): ScenarioReport {
 
 function wholeSentence(
   index: TopologyIndex,
-  sides: readonly SideReport[],
+  sides: readonly SideOutcome[],
   heldTwice: readonly string[],
 ): Message {
   const parts = sides.slice(0, mostSides).map(({ sentence }) => sentence);

@@ -82,3 +82,9 @@ export interface ScenarioReport {
   /** Ids of what had failed before and works again. The times are those of its return. */
   readonly returned: readonly string[];
 }
+
+export type SideOutcome = Omit<SideReport, 'consequences'>;
+
+export interface ScenarioOutcome extends Omit<ScenarioReport, 'sides'> {
+  readonly sides: readonly SideOutcome[];
+}

@@ -22,7 +22,8 @@ const texts = localizedTexts({
 
 /** The workers on a side that run, but whose proxy does not, although the API works there. */
 function cutWorkers(now: Situation, side: SideState): string[] {
-  if (side.api === 'unavailable') return [];
+  if (side.api === 'unavailable' || nodeProxyOf(now.index.topology.endpoints) === undefined)
+    return [];
   const hosts = new Set(side.hosts);
   return now.index.workers.flatMap((worker) => {
     const { id, host } = worker;

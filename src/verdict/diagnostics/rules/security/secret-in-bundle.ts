@@ -1,10 +1,10 @@
 import type { Command } from '../../../../design/commands/command.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import {
-  findSecrets,
-  type FoundSecret,
   quotedPathText,
   withoutSecrets,
+  secretsOfDesign,
+  type FoundSecret,
 } from '../../../../design/model/secrets.ts';
 import { elementCollections, type Topology } from '../../../../design/model/topology.ts';
 import { type Subject, clusterSettings, networkSettings } from '../../../conditions/condition.ts';
@@ -60,7 +60,7 @@ export const rule = ruleOnDesign({
 
 /** Groups the secrets by kind and by the element that contains them. */
 function groupsOf(topology: Topology): Map<string, [FoundSecret, ...FoundSecret[]]> {
-  return groupBy(findSecrets(topology), (secret) => {
+  return groupBy(secretsOfDesign(topology), (secret) => {
     return `${secret.kind} ${holderOf(topology, secret).id}`;
   });
 }
