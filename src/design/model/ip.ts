@@ -37,7 +37,8 @@ interface ReadAddress {
 
 const parse = remembering((text: string): ReadAddress | undefined => {
   // ipaddr.js also accepts the shorthand of inet_aton (10.1, 0x7f.1), which no config file uses.
-  const dotted = ipaddr.IPv4.isValidFourPartDecimal(text);
+  // It throws inside for each text that is none, which is slow.
+  const dotted = /^[\d.]{7,15}$/.test(text) && ipaddr.IPv4.isValidFourPartDecimal(text);
   const colons = text.includes(':') && !text.includes('%') && ipaddr.IPv6.isValid(text);
   if (!dotted && !colons) return undefined;
   const address = ipaddr.parse(text);

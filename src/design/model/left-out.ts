@@ -7,6 +7,10 @@ const leftOutTexts = localizedTexts({
   host: 'The design lacks {about}.',
   unmatched:
     'No file says whether {about} {count|is a further host|are further hosts} or already in the design.',
+  backend:
+    'A load balancer forwards to {about}, but the list of hosts has no such {count|master|masters}.',
+  port: 'No element has the {count|port|ports} {about}.',
+  page: 'Quorate reads only the configs and tables of a page, not its text and commands. Run collect.sh to import the files of the hosts.',
   file: 'The {count|file was|files were} not read.',
   template: 'The variables of {count|this template|these templates} were not filled in.',
   value: 'No file has the value of {about}.',
@@ -14,7 +18,8 @@ const leftOutTexts = localizedTexts({
   flag: 'Not all masters have the same {about}, so the design has no value for {count|it|them}.',
   include: 'The project uses {about}, but does not contain {count|it|them}.',
   task: 'Quorate cannot tell what the tasks do to {about}. Run collect.sh to import the files of the hosts.',
-  loops: 'Quorate stopped here, because the loops of the project take too many steps.',
+  loops:
+    'Quorate stopped here after too many steps. A loop is too long, or an include or a variable refers to itself.',
   program:
     'Quorate does not run scripts or Vagrantfiles. Run collect.sh to import the files of the hosts.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',

@@ -21,7 +21,8 @@ const program =
  * the files that a script writes. Empty if no reader knows any of them.
  */
 export function piecesOf(text: string, file: string): readonly ConfigPiece[] {
-  if (program.test(file)) return [];
+  // Pictures and programs decode to a text, too.
+  if (program.test(file) || text.includes('\0')) return [];
   const blocks = codeBlocks(text);
   const whole = blocks.length === 0 ? knownIn(text, file) : [];
   if (whole.length > 0) {

@@ -28,6 +28,26 @@ describe('a design is incomplete', () => {
       { 'join.sh': 'for host in master2 master3 master4; do :; done\n' },
       'host master4',
     ],
+    [
+      'a host without an address',
+      { inventory: `${masters()}[front]\nedge\n[nfs]\nfiler\n` },
+      'host edge',
+    ],
+    [
+      'the port of the API in variables',
+      { 'a.tfvars': 'elb_api_port = 9443\ndashboard_port = 8443\n' },
+      'port 9443',
+    ],
+    [
+      'a host in another network',
+      { inventory: `${masters()}[extra]\nfar ansible_host=172.16.0.5\n` },
+      'host far',
+    ],
+    [
+      'workers that only a page lists',
+      { 'README.md': 'It has worker1 (10.0.0.31).\n' },
+      'address 10.0.0.31',
+    ],
     ['a file that no reader knows', { 'lb/haproxy.cfg': 'include it\n' }, 'file lb/haproxy.cfg'],
   ])('with %s', async (_, more, part) => {
     expect((await imported({ ...inventory, ...more })).leftOut).toEqual([part]);
@@ -39,6 +59,12 @@ describe('a design is incomplete', () => {
       'README.md': `# Example\n\n\`\`\`\n${masters('192.0.2')}\`\`\`\n`,
     });
     expect(leftOut).toEqual(expect.arrayContaining(['file inventory', 'address 10.0.0.11']));
+  });
+
+  it('if it comes from a tutorial', async () => {
+    const page = `Run \`kubeadm init\` on the first host.\n\n\`\`\`\n${haproxyFile()}\`\`\`\n`;
+    expect((await imported({ 'guide.md': page })).leftOut).toEqual(['page guide.md']);
+    expect((await imported({ ...withVip, 'guide.md': page })).leftOut).toEqual([]);
   });
 
   it('if the file of one host is empty', async () => {
@@ -70,6 +96,15 @@ describe('a design is complete, and a note lists the address', () => {
   });
 });
 
+it('lacks no host to which another file gives a role', async () => {
+  const design = await imported({
+    inventory: '[masters]\nm1\n[rest]\nm2\nm3\n',
+    'haproxy.cfg': haproxyFile(),
+  });
+  expect(design.masters).toHaveLength(3);
+  expect(design.leftOut).toEqual([]);
+});
+
 it('names the files that no reader knows', async () => {
   const { leftOut, notes } = await imported({ ...inventory, LICENSE: 'Free to use.\n' });
   expect(leftOut).toEqual([]);
@@ -90,6 +125,11 @@ it('changes no problem', async () => {
 describe('a table', () => {
   const table = (head: string, ...cells: string[]): Record<string, string> => ({
     'hosts.csv': `Hostname,IP address,Role,${head}\n${cells.map((cell, at) => `cp-${at + 1},10.20.0.2${at + 1},master,${cell}\n`).join('')}`,
+  });
+
+  it('of pods lists no hosts', async () => {
+    const pods = `NAME  READY  STATUS  RESTARTS  AGE  IP  NODE\n${[1, 2, 3].map((n) => `etcd-master${n}  1/1  Running  0  1d  10.0.0.1${n}  master${n}\n`).join('')}`;
+    await expect(imported({ 'pods.txt': pods })).rejects.toThrow('No known config file');
   });
 
   it('has one location for two spellings', async () => {

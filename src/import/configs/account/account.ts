@@ -11,9 +11,10 @@ import {
   isOfOtherProgram,
   numberedNamesIn,
   statedLines,
+  apiPortsIn,
   type AddressUse,
 } from './mentions.ts';
-import { isAside, unreadFiles } from './unread-files.ts';
+import { isAside, unreadFiles, unreadPages } from './unread-files.ts';
 
 const texts = localizedTexts({
   addresses: 'These addresses seem to be of no host of the cluster, and were not used: {list}.',
@@ -88,6 +89,8 @@ export class Account {
       ...this.#files.flatMap(({ file, leftOut: parts = [] }) => (ofOthers(file) ? [] : parts)),
       ...addresses,
       ...this.#missingNames(sources, own, addresses),
+      ...this.#missingPorts(design.topology, own),
+      ...unreadPages(this.#files, sources, design.topology),
     ];
     const listed = new Set(
       leftOut.flatMap(({ about, place }) => about ?? place.replace(/:\d{1,9}$/, '')),
@@ -102,7 +105,7 @@ export class Account {
     };
     return {
       ...design,
-      topology: withLeftOut(design.topology, leftOut),
+      topology: withLeftOut(withoutFoundHosts(design.topology, addresses), leftOut),
       notes: [...design.notes, ...note('addresses', others), ...note('files', skipped)],
     };
   }
@@ -128,10 +131,14 @@ export class Account {
       const isNear = networks.has(networkOf(address));
       const isLacking = use !== undefined && lacking.has(use);
       const isList = ['ansible', 'table'].includes(this.#readers.get(file) ?? '');
+      // A page lists the workers by name, and mentions examples without one.
+      const isNumbered = /(?:worker|node|minion|agent)[-_ ]?\d/i.test(
+        this.#lines.get(file)?.[line - 1] ?? '',
+      );
       const matters = (): boolean => {
         if (use === 'vip' && !isLacking && explained.has(address)) return false;
         if (isAside(file) && !own.has(file))
-          return isLacking && use !== 'worker' && (isNear || placed.length === 0);
+          return isLacking && (use !== 'worker' || isNumbered) && (isNear || placed.length === 0);
         if (use === undefined) return isNear && (isList || lacking.has('load-balancer'));
         return isNear || (isLacking && use !== 'worker') || (isExample && !isAside(file));
       };
@@ -139,6 +146,26 @@ export class Account {
         found.set(address, { kind: 'address', place: `${file}:${line}`, about: address });
     }
     return [...found.values()];
+  }
+
+  /** Ports that a variable gives to the API or its load balancer, and that no design has. */
+  #missingPorts(topology: Topology, own: ReadonlySet<string>): LeftOut[] {
+    // The port that a reader took from a config outranks any variable.
+    const isStated = this.#sources.some(
+      ({ file, facts }) => own.has(file) && facts.some(statesPort),
+    );
+    if (isStated) return [];
+    const used = new Set([
+      topology.cluster.apiServerPort,
+      ...[...topology.components, ...topology.endpoints].map((each) => each['port']),
+    ]);
+    return [...this.#lines].flatMap(([file, lines]) =>
+      (isAside(file) && !own.has(file)) || isOfOtherProgram(file)
+        ? []
+        : apiPortsIn(lines).flatMap(({ port, line }): LeftOut[] =>
+            used.has(port) ? [] : [{ kind: 'port', place: `${file}:${line}`, about: String(port) }],
+          ),
+    );
   }
 
   /** Names that differ only by their number from those of hosts, such as a third master. */
@@ -169,6 +196,23 @@ export class Account {
     return [...found.values()];
   }
 }
+
+/** A reader lists each host that its file gives no role. Another file can give one, or list its address. */
+function withoutFoundHosts(topology: Topology, addresses: readonly LeftOut[]): Topology {
+  const known = new Set(
+    topology.hosts.flatMap((host) => [host.name, shortName(host.name), ...host.addresses]),
+  );
+  const places = new Set(addresses.map(({ place }) => place));
+  const { leftOut = [], ...checks } = topology.checks;
+  const rest = leftOut.filter(
+    ({ kind, about = '', place }) =>
+      kind !== 'host' || !(known.has(about) || known.has(shortName(about)) || places.has(place)),
+  );
+  return { ...topology, checks: rest.length === 0 ? checks : { ...checks, leftOut: rest } };
+}
+
+const statesPort = (fact: Fact): boolean =>
+  (fact.kind === 'proxy' || fact.kind === 'cloud-balancer') && fact.settings.port !== undefined;
 
 function addressesOf({ hosts, endpoints, cluster }: Topology): string[] {
   return [

@@ -103,3 +103,17 @@ export function numberedNamesIn(lines: readonly string[]): ReadonlyMap<string, n
   }
   return names;
 }
+
+/** Settings such as `api_lb_port = 8443`. The ports of an API end in 443, unlike those of checks. */
+export function apiPortsIn(lines: readonly string[]): { port: number; line: number }[] {
+  return lines.flatMap((line, at) => {
+    const [, key = '', port] =
+      /^[\s-]{0,40}(?:export )?([\w.-]{1,60}port)["']? {0,20}[:=] {0,20}["']?(\d{0,2}443)\b/i.exec(
+        line,
+      ) ?? [];
+    const use = purposeOf(key) ?? (/api|secure/i.test(key) ? 'vip' : 'other');
+    return port === undefined || !['vip', 'load-balancer', 'control-plane'].includes(use)
+      ? []
+      : [{ port: Number(port), line: at + 1 }];
+  });
+}

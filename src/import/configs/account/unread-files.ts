@@ -1,5 +1,6 @@
 import type { LeftOut } from '../../../design/model/left-out.ts';
-import type { GivenConfig } from '../facts.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import type { GivenConfig, Fact } from '../facts.ts';
 import type { ReadSource } from '../read-sources.ts';
 import { programMarks } from '../text/placeholder.ts';
 import { isOfOtherProgram } from './mentions.ts';
@@ -67,3 +68,36 @@ export function unreadFiles(
     return isLost ? [{ kind, place: file }] : [];
   });
 }
+
+/**
+ * Tutorials say much in their text and commands. They count if they gave a host or a VIP of the design, or if
+ * no other file gave its masters.
+ */
+export function unreadPages(
+  files: readonly GivenConfig[],
+  own: readonly ReadSource[],
+  { components }: Topology,
+): LeftOut[] {
+  const quoted = new Set(
+    own.flatMap(({ file, isQuoted, facts }) =>
+      isQuoted && facts.some(drawsSomething) ? [file] : [],
+    ),
+  );
+  const hasMasters = components.some(({ kind }) => kind === 'control-plane');
+  return files.flatMap(({ file, text }): LeftOut[] => {
+    const counts =
+      quoted.has(file) || (!hasMasters && /\.(?:md|markdown|rst|a(?:scii)?doc)$/i.test(file));
+    return counts && installs.test(text) && !/Made by Quorate/.test(text)
+      ? [{ kind: 'page', place: file }]
+      : [];
+  });
+}
+
+const drawsSomething = (fact: Fact): boolean =>
+  fact.kind === 'machine'
+    ? fact.roles.length > 0 && !fact.isPattern
+    : ['proxy', 'virtual-address', 'etcd'].includes(fact.kind) &&
+      !('members' in fact && fact.members.length === 0);
+
+const installs =
+  /\bkubeadm +(?:init|join)\b|\b(?:apt|apt-get|yum|dnf) +(?:-y +)?install\b|\bsystemctl +(?:start|restart|enable)\b|get\.(?:k3s|rke2)\.io|\bdocker +run\b/;

@@ -64,7 +64,8 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
     // order.
     const machines = open.length === 1 ? waiting : waiting.slice(at, at + 1);
     for (const machine of machines) put(machine, proxy);
-    if (machines.length > 0) continue;
+    // A template without its servers is no further load balancer.
+    if (machines.length > 0 || (proxy.backends.length === 0 && found.size > 0)) continue;
     const named = hostOfEndpoint(evidence);
     if (named !== undefined && open.length === 1) {
       put(named, proxy);
@@ -141,6 +142,9 @@ function onMachine(evidence: Evidence, machine: KnownHost, proxy: ProxyFact): Fo
     const master = evidence.machineOf(clue);
     if (!backends.has(master)) backends.set(master, standby);
   }
+  // A template loops over servers that it does not name.
+  const isLoop = proxy.backends.length === 0;
+  if (isLoop) for (const master of evidence.masters) backends.set(master, false);
   const isBound = proxy.boundTo.some((each) => evidence.virtual.has(canonicalIp(each) ?? ''));
   const { mode, faults = [], ...stated } = proxy.settings;
   const settings = {
@@ -151,6 +155,7 @@ function onMachine(evidence: Evidence, machine: KnownHost, proxy: ProxyFact): Fo
     faults: [...faults, ...natBetweenMasters(evidence, machine, proxy)],
   };
   const isOpen =
+    isLoop ||
     Object.values(proxy.settings).includes(undefined) ||
     proxy.backends.some(({ port }) => port === undefined) ||
     // LVS also depends on the routes of the masters.

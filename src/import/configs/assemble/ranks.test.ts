@@ -31,6 +31,47 @@ describe('a lower list', () => {
     expect(design).toMatchObject({ masters: threeMasters, leftOut: ['unmatched host'] });
   });
 
+  it('makes no master of a worker that a load balancer forwards to', async () => {
+    const design = await imported({
+      inventory:
+        '[masters]\nm1 ansible_host=10.0.0.11\nm2 ansible_host=10.0.0.12\n[workers]\nw1 ansible_host=10.0.0.13\n',
+      'haproxy.cfg': haproxyFile({ servers: ['m1 10.0.0.11:6443', 'w1 10.0.0.13:6443'] }),
+    });
+    expect(design).toMatchObject({
+      masters: threeMasters.slice(0, 2),
+      leftOut: ['backend 10.0.0.13'],
+    });
+    expect(design.alarms).toContain('lb/backends-incomplete');
+  });
+
+  it('adds no etcd that runs on the cluster, such as that of the pod network', async () => {
+    const design = await imported({
+      'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+      'calico.yaml': `kind: DaemonSet
+spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-client-urls=http://10.0.0.50:6666"]}]}}}
+`,
+    });
+    expect(design.members).toEqual(threeMasters);
+  });
+
+  it('takes no address for the name of a further host', async () => {
+    const design = await imported({
+      inventory: '[masters]\n10.0.0.11\n',
+      'haproxy.cfg': haproxyFile({ servers: ['10.0.0.11 10.0.0.11:6443;'] }),
+    });
+    expect(design).toMatchObject({ masters: ['master-1 10.0.0.11'], leftOut: [] });
+  });
+
+  it('adds no load balancer for a template without servers', async () => {
+    const design = await imported({
+      inventory: '[masters]\nm1\nm2\nm3\n[lb]\nedge\n',
+      'haproxy.cfg.j2': `${haproxyFile({ servers: [] })}{% for m in all %}\n  server {{ m }} {{ m }}:6443\n{% endfor %}\n`,
+      'other/haproxy.cfg.j2': `${haproxyFile({ servers: [] })}{% for m in all %}\n  server {{ m }} {{ m }}:6443\n{% endfor %}\n`,
+    });
+    expect(design.balancers).toEqual(['edge']);
+    expect(design.alarms).not.toContain('lb/backends-incomplete');
+  });
+
   it('adds the master that a load balancer lacks', async () => {
     const design = await imported({
       'haproxy.cfg': haproxyFile({ servers: ['m1 10.0.0.11:6443', 'm2 10.0.0.12:6443'] }),

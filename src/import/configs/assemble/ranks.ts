@@ -1,9 +1,11 @@
 import { groupBy } from '../../../design/model/group-by.ts';
+import type { LeftOutKind } from '../../../design/model/left-out.ts';
 import type { ConfigNote, Fact, FileLine, HostReference } from '../facts.ts';
 import { leftOutNote } from '../text/notes.ts';
 import type { ConfigRole } from '../text/role-of-name.ts';
 import type { FactSource } from './clusters-apart.ts';
 import { Evidence } from './evidence.ts';
+import { isNameless } from './join-folders.ts';
 import type { KnownHost } from './known-hosts.ts';
 
 /** What names the hosts of a role, the most reliable first. */
@@ -48,6 +50,7 @@ function rankOf(fact: Fact, reader: string): Rank {
 interface Entry {
   readonly clue: HostReference;
   readonly host: KnownHost;
+  readonly role: ConfigRole;
   readonly rank: Rank;
   readonly at: FileLine;
 }
@@ -76,7 +79,10 @@ class Ranking {
   /** Hosts that may be listed ones under another name or address. They get no role at all. */
   readonly #doubles = new Set<KnownHost>();
   readonly #refused: Entry[] = [];
+  readonly #strays = new Map<KnownHost, Entry>();
   readonly #isStacked: boolean;
+  /** Hosts to which a list with masters gives only other roles. No load balancer makes them masters. */
+  readonly #others: ReadonlySet<KnownHost>;
 
   constructor(sources: readonly FactSource[]) {
     this.#given = sources.flatMap(({ facts, reader }) =>
@@ -85,9 +91,22 @@ class Ranking {
     this.#evidence = new Evidence(this.#given.map(([fact]) => fact));
     const placements = this.#evidence.etcd.map(({ placement }) => placement);
     this.#isStacked = placements.includes('stacked') && !placements.includes('external');
+    this.#others = this.#listedAsOthers();
     for (const role of ['control-plane', 'etcd', 'worker'] as const) {
       for (const list of this.#listsOf(role)) this.#take(role, list);
     }
+  }
+
+  #listedAsOthers(): Set<KnownHost> {
+    const listed = this.#given.flatMap(([fact, rank]) =>
+      fact.kind === 'machine' && isBelow('members', rank) && fact.roles.length > 0 ? [fact] : [],
+    );
+    const hostsOf = (isMaster: boolean): KnownHost[] =>
+      listed
+        .filter(({ roles }) => roles.includes('control-plane') === isMaster)
+        .map(({ machine }) => this.#evidence.machineOf(machine));
+    const masters = new Set(hostsOf(true));
+    return new Set(masters.size === 0 ? [] : hostsOf(false).filter((host) => !masters.has(host)));
   }
 
   #cluesOf(fact: Fact, role: ConfigRole): (readonly [HostReference, FileLine])[] {
@@ -103,7 +122,15 @@ class Ranking {
   #listsOf(role: ConfigRole): (readonly Entry[])[] {
     const entries = this.#given.flatMap(([fact, rank]) =>
       this.#cluesOf(fact, role).map(([clue, at]): Entry => {
-        return { clue, at, rank, host: this.#evidence.machineOf(clue) };
+        // `server <ip>:6443` stands for any number of masters.
+        const isPattern = rank === 'backends' && isNameless(clue);
+        return {
+          clue,
+          at,
+          role,
+          rank: isPattern ? 'pattern' : rank,
+          host: this.#evidence.machineOf(clue),
+        };
       }),
     );
     const lists = [
@@ -141,6 +168,10 @@ class Ranking {
     for (const entry of list) {
       const { host, rank } = entry;
       if (hosts.has(host)) continue;
+      if (role === 'control-plane' && rank === 'backends' && this.#others.has(host)) {
+        this.#strays.set(host, this.#strays.get(host) ?? entry);
+        continue;
+      }
       const isKnown = Object.values(this.#hosts).some((each) => each.has(host));
       const isApart = isKnown || (hasAddress(host) ? areAllPlaced : joins);
       const isTaken = (): boolean => {
@@ -202,24 +233,36 @@ class Ranking {
     const free = [...this.#hosts['control-plane'].values()].filter(({ host }) => !named.has(host));
     return backends.flatMap((backend) => {
       if (this.#has('control-plane', backend.machine)) return [backend];
+      if (this.#strays.has(this.#evidence.machineOf(backend.machine))) return [];
       const master = free.shift();
       return master === undefined ? [] : [{ ...backend, machine: master.clue }];
     });
   }
 
   notes(): ConfigNote[] {
+    const planned = new Set(
+      this.#refused.flatMap(({ rank, role, host }) =>
+        rank === 'planned' && role === 'control-plane' ? [host] : [],
+      ),
+    );
+    const arePlannedMore = planned.size > this.#hosts['control-plane'].size;
     const lost = new Map(
       this.#refused
-        .filter(({ rank }) => !guesses.has(rank))
+        .filter(({ rank, host }) => !guesses.has(rank) || (arePlannedMore && planned.has(host)))
         .filter(({ host }) => !Object.values(this.#hosts).some((each) => each.has(host)))
         .toReversed()
         .map((entry) => [entry.host, entry]),
     );
-    return [...lost.values()].toReversed().flatMap(({ host, at }) => {
-      // The rest of a template’s loop can look like a name.
-      const about = host.addresses[0] ?? host.names.find((name) => /[\p{L}\p{N}]/u.test(name));
-      return about === undefined ? [] : [leftOutNote(at, 'unmatched', about)];
-    });
+    const noted = (kind: LeftOutKind, entries: Iterable<Entry>): ConfigNote[] =>
+      [...entries].flatMap(({ host, at }) => {
+        // The rest of a template’s loop can look like a name.
+        const about = host.addresses[0] ?? host.names.find((name) => /^[\p{L}\p{N}]/u.test(name));
+        return about === undefined ? [] : [leftOutNote(at, kind, about)];
+      });
+    return [
+      ...noted('unmatched', [...lost.values()].toReversed()),
+      ...noted('backend', this.#strays.values()),
+    ];
   }
 }
 

@@ -24,6 +24,8 @@ const configFile =
   /^(?:initial-cluster|initial-advertise-peer-urls|advertise-client-urls|listen-client-urls)[ \t]*:/m;
 /** kubeadm's labels for the etcd member on a master. */
 const staticPod = /^kind: Pod$[\s\S]*^ {4}tier: control-plane$/m;
+/** An etcd that runs on the cluster, such as that of Calico, cannot store that cluster. */
+const workload = /^kind: *(?:DaemonSet|Deployment|StatefulSet)\b/m;
 const unit = /^ExecStart=(?:\S*\/)?etcd[ \t]*\r?$/m;
 
 /**
@@ -35,6 +37,7 @@ export const etcdReader: ConfigReader = {
   name: 'etcd',
   canRead: (text) => {
     if (/^[ \t]*```/m.test(text) || /kubeadm\.k8s\.io\//.test(text)) return false;
+    if (workload.test(text) && !staticPod.test(text)) return false;
     if (isMemberList(text) || configFile.test(text) || unit.test(text)) return true;
     return (
       /-urls|_URLS|initial-cluster|INITIAL_CLUSTER/.test(text) && etcdCommands(text).length > 0

@@ -5,15 +5,21 @@ import { isLoopback } from '../text/address-port.ts';
 import { readLiterally } from '../text/literal-reading.ts';
 import { FileNotes, leftOutNote } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
+import type { ConfigRole } from '../text/role-of-name.ts';
 import { hole } from '../text/template.ts';
 import { plainValue, type Inventory } from '../tools/ansible-inventory.ts';
 import { inventoryIn, readInventory, roleOfGroup } from '../tools/ansible.ts';
 import type { PlayedText } from './host-files.ts';
 import { PlayedHosts } from './hosts.ts';
-import { kindsOnHosts } from './played-project.ts';
+import {
+  kindsOnHosts,
+  restOfProject,
+  kindsIn,
+  programsWithoutFiles,
+  type PlayedProject,
+} from './played-project.ts';
 import { Jinja } from './jinja.ts';
 import { DryRun } from './playbooks.ts';
-import { restOfProject, kindsIn, type PlayedProject } from './played-project.ts';
 import { AnsibleProject, folderAround, lastPartOf } from './project.ts';
 import type { FollowedProject } from './projects.ts';
 import { playedRoles } from './roles.ts';
@@ -99,21 +105,20 @@ function resultOf(
   const hasOnlyWorkers =
     ofWorkers.length > 1 &&
     ofWorkers.map(inventory.hostsIn).some((hosts) => hosts.length > 0 && !hosts.some(isMaster));
+  const rolesOf = (name: string): readonly ConfigRole[] => {
+    const own = roles.get(name)?.roles ?? [];
+    if (own.length === 0) return balancers.has(name) ? ['load-balancer'] : [];
+    const isIdle = balancers.size > 0 && !balancers.has(name);
+    return own.filter((role) =>
+      role === 'worker' ? !(hasOnlyWorkers && isMaster(name)) : role !== 'load-balancer' || !isIdle,
+    );
+  };
   const notes = new FileNotes(file);
   const { reading, clues } = readInventory(
     withAddresses(played, rendered, installs),
     file,
     notes,
-    ({ name }) => {
-      const own = roles.get(name)?.roles ?? [];
-      if (own.length === 0) return balancers.has(name) ? ['load-balancer'] : [];
-      const isIdle = balancers.size > 0 && !balancers.has(name);
-      return own.filter((role) =>
-        role === 'worker'
-          ? !(hasOnlyWorkers && isMaster(name))
-          : role !== 'load-balancer' || !isIdle,
-      );
-    },
+    ({ name }) => rolesOf(name),
   );
   const ofMasters = new Set(
     [...clues].flatMap(([host, { addresses }]) => (isMaster(host) ? [addresses[0]] : [])),
@@ -122,11 +127,8 @@ function resultOf(
   if (!isStopped && (!reading.ok || ![...roles.keys()].some(isMaster))) return undefined;
   const unsure = (source: string, about: string): ConfigNote =>
     leftOutNote({ file: source, line: 1 }, 'task', about);
-  const { read, others, unused } = restOfProject(
-    played,
-    new Set(rendered.flatMap(({ kinds }) => kinds)),
-    installs,
-  );
+  const found = new Set(rendered.flatMap(({ kinds }) => kinds));
+  const { read, others, unused } = restOfProject(played, found, installs);
   return {
     title: file,
     inventory: { file, reading },
@@ -140,9 +142,11 @@ function resultOf(
     open: [
       { at: { file, line: 1 }, message: message(texts.followed) },
       ...played.open,
-      // A backend counts as a master, although no task makes this host one.
+      // A backend without a role counts as a master, although no task makes this host one.
       ...[...clues].flatMap(([host, { addresses }]) =>
-        addresses.some((each) => backends.has(each)) && !ofMasters.has(addresses[0])
+        addresses.some((each) => backends.has(each)) &&
+        !ofMasters.has(addresses[0]) &&
+        rolesOf(host).length === 0
           ? unsure(proxies[0]?.source ?? file, host)
           : [],
       ),
@@ -153,7 +157,15 @@ function resultOf(
           ? unsure(source, lastPartOf(path))
           : [],
       ),
-      ...(isStopped ? [] : unused),
+      ...(isStopped
+        ? []
+        : [
+            ...unused,
+            ...programsWithoutFiles(played, [
+              ...found,
+              ...read.flatMap(({ text, file: path }) => kindsIn(text, path)),
+            ]),
+          ]),
     ],
     others,
     isInformative:
@@ -176,7 +188,9 @@ function renderedFiles({ inventory, run }: PlayedProject): {
     const { files = [], commands = [] } = run.modules.onHosts.get(host) ?? {};
     const own = [...new Map(commands.map((each) => [each.text, each])).values()];
     const written = new Set([...files].map(([, { text }]) => text));
-    const lines = own.filter(({ text }) => !written.has(text) && /kubeadm|k3s|<</.test(text));
+    const lines = own.filter(
+      ({ text }) => !written.has(text) && /kubeadm|k3s|kube-vip|<</.test(text),
+    );
     const all = [...files, ...lines.map((each, at) => [`command-${at + 1}`, each] as const)];
     return all.flatMap(([path, placed]): Rendered[] => {
       const file = `${host}/${path.replaceAll(hole, '_')}`.replace(/\/+/g, '/');
@@ -224,6 +238,16 @@ function withAddresses(
   const owners = new Map<string, number>();
   for (const own of addresses.values())
     for (const each of new Set(own.values())) owners.set(each, (owners.get(each) ?? 0) + 1);
+  const isInner = (each: string): boolean => owners.get(each) === 1 && written.has(each);
+  // Workers are in no config, but have their address in the same variable as the masters.
+  const innerNames = new Set(
+    [...addresses.values()].flatMap((own) =>
+      [...own].flatMap(([name, each]) => (isInner(each) ? [name] : [])),
+    ),
+  );
+  const innerOf = (own: ReadonlyMap<string, string>): string | undefined =>
+    [...own.values()].find(isInner) ??
+    [...own].find(([name, each]) => innerNames.has(name) && owners.get(each) === 1)?.[1];
   return {
     ...inventory,
     // The names of other installers' variables mean nothing to a project with its own tasks.
@@ -231,10 +255,9 @@ function withAddresses(
     hosts: inventory.hosts.map((host) => {
       const own = addresses.get(host.name) ?? new Map<string, string>();
       const login = own.get('ansible_host') ?? own.get('ansible_ssh_host');
-      const isInner = (each: string): boolean => owners.get(each) === 1 && written.has(each);
       const given = {
         ansible_host: login,
-        ip: own.get('ip') ?? (owners.size > 1 ? [...own.values()].find(isInner) : undefined),
+        ip: own.get('ip') ?? (owners.size > 1 ? innerOf(own) : undefined),
         k8s_nodename: hosts.hostnameOf(host.name),
       };
       const more = Object.entries(given).flatMap(([name, value]) =>

@@ -15,7 +15,7 @@ import {
   unknownValue,
   type Named,
 } from './values.ts';
-import type { Work } from './work.ts';
+import { TooMuchWork, type Work } from './work.ts';
 
 /** Where a task runs. */
 export interface TaskContext extends TaskVariables {
@@ -40,6 +40,9 @@ const ofControlPlane =
 
 /** Folders that tasks name without a slash at the end. */
 const folders = /\/(?:haproxy|keepalived|nginx|kubernetes|manifests|etcd|system|tmp|root|bin)$/;
+
+/** Templates within each other. More mean that one includes itself. */
+const mostOpenTemplates = 8;
 
 /** The module of a task with its arguments. Undefined if it changes no file and no variable. */
 export function moduleOf(task: Named): readonly [string, unknown] | undefined {
@@ -70,6 +73,7 @@ export class Modules {
   readonly #jinja: Jinja;
   readonly #work: Work;
   readonly #missing: Map<string, string>;
+  #openTemplates = 0;
   #hostWithNames: string | undefined;
 
   constructor(
@@ -102,7 +106,13 @@ export class Modules {
   candidates(folder: string, name: string, { file, role, base }: TaskContext): string[] {
     this.#work.spend(30);
     const places = [`${role}${folder}/`, role, folderAround(file), `${base}${folder}/`, base, ''];
-    const paths = name.startsWith('/') ? [name] : places.map((place) => place + name);
+    // A path on the author's computer ends with the path in the project.
+    const paths = name.startsWith('/')
+      ? name
+          .split('/', 20)
+          .map((_, at, parts) => parts.slice(at).join('/'))
+          .slice(0, -1)
+      : places.map((place) => place + name);
     const [start = '', ...rest] = lastPartOf(name).split(/[*\uFFFC]/);
     if (rest.length === 0) return [this.#project.find(...paths) ?? []].flat();
     const fits = (each: string): boolean =>
@@ -110,7 +120,8 @@ export class Modules {
     return this.#work.weigh(this.#project.below(folderAround(paths[0] ?? ''))).filter(fits);
   }
 
-  run(task: Named, context: TaskContext): void {
+  /** Returns what Ansible registers for the task, if the project tells it. */
+  run(task: Named, context: TaskContext): Named | void {
     const [module = '', raw] = moduleOf(task) ?? [];
     const scope = this.scope(context);
     const fill = (value: unknown): unknown => this.#jinja.fill(value, scope);
@@ -133,7 +144,8 @@ export class Modules {
     if (this.#isRepeated(path, host)) return;
     switch (module) {
       case 'set_fact':
-        return this.#setFacts(options, context);
+        this.#setFacts(options, task['delegate_facts'] ? { ...context, host } : context);
+        return { ansible_facts: options };
       case 'include_vars':
         return this.#includeVariables(printed(options['file'] ?? first()), options, context);
       case 'hostname':
@@ -195,7 +207,10 @@ export class Modules {
     const outer = this.current;
     this.used.add(file);
     this.current = file;
+    if (this.#openTemplates >= mostOpenTemplates) throw new TooMuchWork();
+    this.#openTemplates += 1;
     const rendered = (scope && this.#jinja.render(text, scope)) ?? text;
+    this.#openTemplates -= 1;
     this.current = outer;
     return rendered;
   }

@@ -21,6 +21,9 @@ import { TooMuchWork, type Work } from './work.ts';
 /** Includes and roles within each other. */
 const deepest = 30;
 
+const loopOf = (task: Named): string | undefined =>
+  Object.keys(task).find((each) => /^(?:loop|with_\w+)$/.test(each));
+
 /**
  * Follows playbooks as Ansible would, task by task for all hosts, without touching one. A task
  * whose condition only a running host can answer counts as run.
@@ -183,6 +186,7 @@ export class DryRun {
       this.modules.current = first.file;
       this.#work.spend(5);
       const [module, given] = moduleOf(task) ?? [];
+      const results = new Map<string, unknown[]>();
       if (module !== undefined) {
         const vars = asNamed(task['vars']);
         const chosen = task['run_once'] === true && module !== 'set_fact' ? [first] : outer;
@@ -193,21 +197,42 @@ export class DryRun {
           const all = this.#where(task['when'], rounds);
           this.#tasks([...asList(given), ...asList(task['always'])], all);
         } else if (/^(?:include|import)(?:_tasks|_role)?$/.test(module))
-          this.#includes(module, given, this.#where(task['when'], rounds));
+          this.#includes(module, given, this.#where(task['when'], rounds), rounds[0]);
         else {
           // One round after the other, because a round can use the facts of the one before.
           for (const round of rounds)
-            for (const each of this.#where(task['when'], [round])) this.modules.run(task, each);
+            for (const each of this.#where(task['when'], [round])) {
+              const result = this.modules.run(task, each);
+              if (result && task['when'] === undefined)
+                results.set(each.host, [...(results.get(each.host) ?? []), result]);
+            }
         }
       }
       const { register } = task;
       if (typeof register !== 'string') continue;
       this.#work.spend(outer.length);
-      for (const { host } of outer) this.#hosts.setFact(host, register, unknownValue);
+      for (const { host } of outer) {
+        const own = results.get(host);
+        const result = own && (loopOf(task) === undefined ? own[0] : { results: own });
+        this.#hosts.setFact(host, register, result ?? unknownValue);
+      }
     }
   }
 
-  #includes(module: string, given: unknown, all: readonly TaskContext[]): void {
+  /** @param skipped a context before the condition, to mark a role as turned off */
+  #includes(
+    module: string,
+    given: unknown,
+    all: readonly TaskContext[],
+    skipped: TaskContext | undefined,
+  ): void {
+    if (all.length === 0 && skipped !== undefined && module.endsWith('_role')) {
+      const folder = this.#project.roleFolder(
+        printed(this.#fill(optionsOf(given)['name'], skipped)),
+        skipped.base,
+      );
+      if (folder !== undefined) this.reached.add(folder);
+    }
     const named = all.map((context) => {
       const filled = this.#fill(given, context);
       const options = optionsOf(filled);
@@ -236,7 +261,7 @@ export class DryRun {
   /** One context for each item of the task's loop. */
   #rounds(task: Named, context: TaskContext): TaskContext[] {
     this.#work.spend(5 + context.variables.length / 4);
-    const key = Object.keys(task).find((each) => /^(?:loop|with_\w+)$/.test(each));
+    const key = loopOf(task);
     if (key === undefined) return [context];
     const control = asNamed(task['loop_control']);
     const name = printed(control['loop_var'] ?? 'item');

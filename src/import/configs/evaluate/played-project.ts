@@ -116,3 +116,26 @@ export function restOfProject(
   ];
   return { read, others, unused };
 }
+
+/** Commands that start a part of the front, by the reader of its config. */
+const frontCommands = {
+  haproxy: /\b(?:start|restart|enable|reload)\b.{0,20} haproxy\b/,
+  keepalived: /\b(?:start|restart|enable|reload)\b.{0,20} keepalived\b/,
+  'kube-vip': /\bkube-vip\b/,
+} as const;
+
+/** Notes on programs that a task starts, although no config of theirs was found. */
+export function programsWithoutFiles(
+  { run }: PlayedProject,
+  kinds: readonly string[],
+): ConfigNote[] {
+  const commands = [...run.modules.onHosts.values()].flatMap((each) => each.commands);
+  return Object.entries(frontCommands).flatMap(([kind, starts]) => {
+    const command = kinds.includes(kind)
+      ? undefined
+      : commands.find(({ text }) => starts.test(text));
+    return command === undefined
+      ? []
+      : leftOutNote({ file: command.source, line: 1 }, 'task', kind);
+  });
+}

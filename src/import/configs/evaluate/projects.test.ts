@@ -159,7 +159,78 @@ describe('an Ansible project', () => {
   it('is incomplete if its load balancer forwards to hosts that are no masters', async () => {
     const file = 'roles/balancer/templates/haproxy.cfg.j2';
     const design = await imported({ ...project, [file]: haproxy.replace("'masters'", "'all'") });
-    expect(leftOut(design)).toContain('task edge1');
+    expect(design.masters.toSorted()).toEqual(masters);
+    expect(leftOut(design)).toEqual(['backend 10.0.0.11', 'backend 10.0.0.12']);
+  });
+
+  it('is incomplete if a task starts a program whose config is not found', async () => {
+    const design = await imported({
+      ...project,
+      'roles/etcd/tasks/main.yml': `${project['roles/etcd/tasks/main.yml']}- shell: helm install kube-vip charts/kube-vip\n`,
+    });
+    expect(leftOut(design)).toEqual(['task kube-vip']);
+  });
+
+  it('is incomplete if a template includes itself', async () => {
+    const file = 'roles/balancer/templates/haproxy.cfg.j2';
+    const design = await imported({
+      ...project,
+      [file]: `${haproxy}{% include 'haproxy.cfg.j2' %}`,
+    });
+    expect(leftOut(design)).toContain('loops');
+  });
+
+  it('finds a template by its path on the computer of the author', async () => {
+    const far = project[tasks].replace('src: ', 'src: /home/me/k8s/roles/balancer/templates/');
+    const design = await imported({ ...project, [tasks]: far });
+    expect(portsOf(design)).toEqual([8443, 8443]);
+    expect(leftOut(design)).toEqual([]);
+  });
+
+  it('knows the registered results of set_fact', async () => {
+    const design = await imported({
+      ...project,
+      [tasks]: `- set_fact: {one: "{{ hostvars[item].ansible_host }}"}
+  loop: "{{ groups.masters }}"
+  register: found
+${project[tasks]}`,
+      'roles/balancer/templates/haproxy.cfg.j2': `listen api
+  bind *:6443
+{% for ip in found.results | map(attribute='ansible_facts.one') %}
+  server s{{ loop.index }} {{ ip }}:6443 check
+{% endfor %}
+`,
+    });
+    expect(design.topology.links.filter(({ kind }) => kind === 'forwards')).toHaveLength(6);
+    expect(leftOut(design)).toEqual([]);
+  });
+
+  it('takes the address of a worker from the variable that the masters use', async () => {
+    const design = await imported({
+      ...project,
+      inventory: `${inventory}[workers]\nw1 ansible_host=10.0.0.31\n`.replaceAll(
+        'ansible_host',
+        'lan_ip',
+      ),
+      'roles/balancer/templates/haproxy.cfg.j2': haproxy.replace('ansible_host', 'lan_ip'),
+      'site.yml': '- hosts: front\n  roles: [balancer]\n',
+    });
+    expect(design.workers).toEqual(['w1 10.0.0.31']);
+  });
+
+  it('is complete if a condition turns an included role off', async () => {
+    const design = await imported({
+      ...project,
+      'site.yml': `- hosts: masters
+  tasks: [{include_role: {name: balancer}, when: false}]
+- hosts: etcd
+  roles: [etcd]
+`,
+      inventory: inventory.replace(/edge.*\n/g, ''),
+      'group_vars/all.yml': '',
+    });
+    expect(design.balancers).toEqual([]);
+    expect(leftOut(design)).toEqual([]);
   });
 
   it('gives one design for each inventory', async () => {

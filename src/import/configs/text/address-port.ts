@@ -15,7 +15,7 @@ export function readAddressPort(text: string): AddressPort {
     return { host: plain, port: undefined };
   }
   // The port can be a placeholder such as `<port>`.
-  const [, host = plain, port] = /^(.*):(?:(\d+)|<[^<>]*>)$/.exec(plain) ?? [];
+  const [, host = plain, port] = /^(.*):(?:(\d+);?|<[^<>]*>)$/.exec(plain) ?? [];
   const address = host.replace(/^\[(.*)\]$/, '$1');
   const everywhere = ['', '*', '0.0.0.0', '::', ':'].includes(address);
   return { host: everywhere ? '' : address, port: port === undefined ? undefined : Number(port) };
@@ -34,7 +34,9 @@ export function clueOf(host: string, ...names: readonly string[]): HostReference
   const known = address === undefined && !standsForAddress(host) ? [...names, host] : names;
   return {
     names: [
-      ...new Set(known.filter((name) => name !== '' && name !== address && !hasPlaceholder(name))),
+      ...new Set(
+        known.filter((name) => name !== '' && !canonicalIp(name) && !hasPlaceholder(name)),
+      ),
     ],
     addresses: address === undefined ? [] : [address],
   };

@@ -33,9 +33,11 @@ export function unusedColumns({ heads, rows, fields }: PastedTable): UnusedColum
   );
   return fields.flatMap((field, column): UnusedColumn[] => {
     const cells = rows.map((row) => row[column] ?? '').filter((each) => each !== '');
-    if (field !== null || cells.length === 0) return [];
     const head = heads?.[column] || `#${column + 1}`;
     const word = plainWord(head);
+    if (field !== null || cells.length === 0) return [];
+    // One cluster of a table that was split by this column.
+    if (clusterHeads.test(word) && new Set(cells.map(plainWord)).size === 1) return [];
     const values = new Set(masters.map((row) => plainWord(row[column] ?? '')).filter(Boolean));
     const matters = (): boolean => {
       if (stateHeads.test(word)) return cells.some((each) => !inService.test(plainWord(each)));
