@@ -184,9 +184,13 @@ describe('a bundle of any topology', () => {
           const head = content.split('\n').slice(0, 2).join(' ');
           return !(
             content.endsWith('\n') &&
-            !content.includes('\r') &&
+            // CSV has the line ends of RFC 4180.
+            (path.endsWith('.csv') || !content.includes('\r')) &&
             (isScript ? mode === 0o755 : mode === (path.endsWith('etcd.env') ? 0o640 : 0o644)) &&
-            (syntax === 'json' || head.includes(`from topology ${bundle.hash}.`))
+            // Neither JSON nor CSV has comments.
+            (syntax === 'json' ||
+              path.endsWith('.csv') ||
+              head.includes(`from topology ${bundle.hash}.`))
           );
         });
         expect(unlike).toEqual([]);

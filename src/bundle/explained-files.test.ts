@@ -27,6 +27,7 @@ const files: readonly BundleFile[] = [
     .kubeVip('10.0.0.100')
     .build(),
   topology().stacked(3).externalLoadBalancer().build(),
+  topology().cluster({ installer: 'rke2' }).stacked(3).externalLoadBalancer().build(),
   topology()
     .stacked(3)
     .with((document) => {

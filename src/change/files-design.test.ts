@@ -5,7 +5,7 @@ import { externalDesign, planned, stackedDesign } from '../testing/planned.ts';
 it('has files only for external members, throughout a move to them', () => {
   const from = stackedDesign(2);
   const { plan, titles } = planned(from, externalDesign(3));
-  expect(titles).toContain('Tell kubeadm about the external etcd');
+  expect(titles).toContain('Add the external etcd to the cluster’s settings');
   for (const { topology } of plan.files) {
     const services = buildBundle(topology, { language: 'en' }).files.flatMap(
       ({ path }) => /^hosts\/(.*)\/etc\/etcd\/etcd\.env$/.exec(path)?.[1] ?? [],

@@ -15,6 +15,24 @@ export const arbitraryLikelyDesign = fc.oneof(
   { weight: 1, arbitrary: arbitraryDesign },
 );
 
+/**
+ * Designs as an import finds them: of any installer, and also with LVS or keepalived alone. The
+ * bundle of such a design is another cluster, so tests that read exported files back cannot use it.
+ */
+export function asRunning(designs: fc.Arbitrary<Topology>): fc.Arbitrary<Topology> {
+  const software = fc.constantFrom(undefined, undefined, undefined, 'lvs', 'none');
+  const running = fc
+    .tuple(designs, fc.constantFrom('k3s', 'rke2', ...installerIds), fc.boolean(), software)
+    .map(([design, installer, isChecked, program]): Topology => {
+      const installed = installedBy(installer, isChecked ? design : withTcpChecks(design));
+      const components = installed.components.map((each) =>
+        each.kind === 'load-balancer' ? { ...each, software: program ?? each.software } : each,
+      );
+      return { ...installed, components };
+    });
+  return fc.oneof(designs, running);
+}
+
 export function installedBy(installer: InstallerId, design: Topology): Topology {
   return { ...design, cluster: { ...design.cluster, installer } };
 }

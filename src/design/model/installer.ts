@@ -36,6 +36,8 @@ export interface Installer {
   readonly ports: readonly FurtherPort[];
   /** `external`: a service whose members all API servers use, also if it runs on the masters. */
   readonly etcd?: { readonly placement: 'stacked' | 'external'; readonly folder: string };
+  /** Whether kube-apiserver, the controllers and a stacked etcd member are one process. */
+  readonly isOneProcess?: true;
   /** Whether it saves snapshots of etcd on the masters. */
   readonly savesSnapshots?: true;
   /** Whether etcd always stores Secrets encrypted. */
@@ -91,7 +93,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
   },
   /**
    * Source: k3s-io/k3s, pkg/daemons/control/server.go; docs.k3s.io, “Architecture”, “k3s agent”
-   * (lb-server-port) and “k3s etcd-snapshot”.
+   * (lb-server-port), “k3s etcd-snapshot” and “What is K3s?” (one process).
    */
   k3s: {
     name: 'k3s',
@@ -101,6 +103,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     answersReadyz: false,
     ports: [],
     etcd: { placement: 'stacked', folder: '/var/lib/rancher/k3s/server/db' },
+    isOneProcess: true,
     savesSnapshots: true,
   },
   /**
@@ -194,4 +197,12 @@ export function answersReadyz(cluster: Cluster): boolean | undefined {
 /** The health check of a new load balancer, if the usual one may take every master out of the pool. */
 export function workingCheck(cluster: Cluster): { readonly healthCheck?: 'tcp' } {
   return answersReadyz(cluster) === true ? {} : { healthCheck: 'tcp' };
+}
+
+/**
+ * Whether a load balancer that others run can check /readyz. kubeadm's own probes need it, so a flag
+ * that closes it is a problem of the API servers.
+ */
+export function outsideAsksReadyz(cluster: Cluster): boolean {
+  return installerOf(cluster).usesKubeadm || answersReadyz(cluster) === true;
 }

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
+import { asRunning } from '../../testing/arbitrary-installer.ts';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { pictureDesigns } from '../../testing/picture-designs.ts';
 import { coincide, crosses, overlap, shapesOf, type Area } from '../../testing/picture-shapes.ts';
@@ -191,7 +192,7 @@ it('draws a selection with everything in it, and the numbers of the whole design
 
 it('keeps lines, cards and texts of any small design apart', () => {
   fc.assert(
-    fc.property(arbitraryDesign, (design) => {
+    fc.property(asRunning(arbitraryDesign), (design) => {
       const { lines, cards, texts } = shapesOf(drawPicture(indexTopology(design), english));
       lines.forEach((line, at) => {
         expect(cards.some((card) => crosses(line, card))).toBe(false);

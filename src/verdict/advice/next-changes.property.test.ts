@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
+import { asRunning } from '../../testing/arbitrary-installer.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
 import { availabilityOf } from '../analysis/exact/availability.ts';
@@ -17,7 +18,7 @@ const comparable = (design: Topology): number | undefined =>
 
 it('suggested changes have the promised effect on any design', () => {
   fc.assert(
-    fc.property(fc.oneof(arbitraryDesign, arbitrarySoundDesign), (design) => {
+    fc.property(asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)), (design) => {
       const before = computeVerdict(indexTopology(design));
       for (const change of runToEnd(suggestChanges(indexTopology(design)))) {
         const result = applyCommand(design, {

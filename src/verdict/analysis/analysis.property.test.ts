@@ -2,10 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { devicesOf } from '../../design/model/devices.ts';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
+import { asRunning } from '../../testing/arbitrary-installer.ts';
 import { naiveState, naiveStateAt } from '../../testing/naive/evaluator.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { findIntegrityIssues } from '../../design/model/integrity.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { conditions } from '../conditions/stops.ts';
 import { computeVerdict } from './compute-verdict.ts';
 import { evaluateScenario } from './evaluate.ts';
 import { controlPlaneProcesses } from './structure/units.ts';
@@ -69,7 +71,20 @@ function expectSame(
   expect(states.map(comparable)).toEqual([{ ...naive, share: Number(naive.share.toFixed(12)) }]);
 }
 
-const anyDesign = fc.oneof(arbitraryDesign, arbitrarySoundDesign);
+/** The naive evaluator knows only these problems. The others stop nothing while they are waived. */
+const known = [
+  'lb/external-devices',
+  'lb/imported-fault',
+  'lb/kube-vip-stays',
+  'lb/readyz-anonymous',
+];
+const waivers = Object.keys(conditions).flatMap((rule) =>
+  known.includes(rule) ? [] : { rule, severity: 'off' as const, reason: 'Not about failures' },
+);
+
+const anyDesign = asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)).map(
+  (design): Topology => ({ ...design, checks: { ...design.checks, waivers } }),
+);
 
 describe('evaluateScenario against the naive evaluator', () => {
   it('agrees on every set of failures of small designs', () => {
@@ -84,6 +99,7 @@ describe('evaluateScenario against the naive evaluator', () => {
           expectSame(topology, failed, [...evaluateScenario(index, { failed })]);
         }
       }),
+      { numRuns: Math.max(150, fc.readConfigureGlobal().numRuns ?? 0) },
     );
   });
 
@@ -94,6 +110,8 @@ describe('evaluateScenario against the naive evaluator', () => {
         fc.array(fc.nat(2), { minLength: 12, maxLength: 12 }),
         fc.array(fc.nat(), { maxLength: 3 }),
         (topology, sides, picks) => {
+          // The naive evaluator finds the side of a device only for cuts, which are tested below.
+          fc.pre(topology.endpoints.every(({ kind }) => kind !== 'external-lb'));
           const all = failable(topology);
           const failed = picks.map((pick) => all[pick % all.length]!);
           const group = (side: number): string[] =>
@@ -288,9 +306,11 @@ describe('every design', () => {
             : value,
         ) as Topology;
         const back = new Map(ids.map((id) => [rename(id), id]));
+        const named = (value: string): string =>
+          value.replace(/^[^:]+/, (id) => back.get(id) ?? id);
         const verdict: unknown = JSON.parse(
           JSON.stringify(computeVerdict(indexTopology(renamed))),
-          (_, value: unknown) => (typeof value === 'string' ? (back.get(value) ?? value) : value),
+          (_, value: unknown) => (typeof value === 'string' ? named(value) : value),
         );
         expect(verdict).toEqual(computeVerdict(indexTopology(topology)));
       }),

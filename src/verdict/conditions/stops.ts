@@ -77,6 +77,7 @@ export const conditions = {
   'lb/external-devices': on(externalBalancers, devicesTogether),
   'lb/fd-limit': on(proxies, balancers.lacksFiles),
   'lb/imported-fault': on(faultyElements, importedFaults),
+  'lb/kube-vip-stays': on(endpoints, vips.outlivesMaster),
   'lb/l7-mode': on(proxies, balancers.terminatesTls),
   'lb/port-clash': on(proxies, balancers.portTaken),
   'lb/priority-255': on(proxies, vips.invalidPriority),

@@ -1,15 +1,23 @@
+import { installerOf } from '../../design/model/installer.ts';
 import { softwareNames } from '../../design/model/load-balancer-settings.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { countedKind, numberWord, sameCount } from '../analysis/counted.ts';
 import { describeCause } from '../analysis/describe-cause.ts';
 import { describeSplit, describeStop } from '../analysis/describe-stop.ts';
 import { percentOf } from '../analysis/scenario/outcome-texts.ts';
+import { withSameProcess } from '../analysis/structure/units.ts';
 import type { ClusterState, Verdict } from '../analysis/verdict.ts';
 import type { Stop } from '../conditions/stops.ts';
 import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { groupBy } from '../../design/model/group-by.ts';
-import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
+import {
+  localizedTexts,
+  message,
+  verbatim,
+  type Message,
+  type Localized,
+} from '../../design/model/message.ts';
 import { describeRefusal } from './describe-refusal.ts';
 import { fatalLosses, lossKinds, reasonOfLoss, type FatalLoss } from './fatal-losses.ts';
 
@@ -167,8 +175,9 @@ function describeFatal(
   };
 }
 
-function programOf({ components }: TopologyIndex, { id }: FatalLoss): string | undefined {
-  const component = components.get(id);
+function programOf(index: TopologyIndex, { id }: FatalLoss): string | Localized | undefined {
+  if (withSameProcess(index, [id]).length > 1) return installerOf(index.topology.cluster).name;
+  const component = index.components.get(id);
   return (
     component && programs[component.kind === 'load-balancer' ? component.software : component.kind]
   );

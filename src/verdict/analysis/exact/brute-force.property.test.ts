@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
+import { asRunning } from '../../../testing/arbitrary-installer.ts';
 import { naiveState } from '../../../testing/naive/evaluator.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { stopsOf } from '../../conditions/stops.ts';
@@ -60,7 +61,7 @@ function blockAllBut({ failureDomains: [domain], network }: Topology, allow: str
  */
 const assumedDesign = fc
   .record({
-    design: fc.oneof(arbitraryDesign, arbitrarySoundDesign),
+    design: asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)),
     figures: fc.array(figure, {
       minLength: mostEvents,
       maxLength: mostEvents,

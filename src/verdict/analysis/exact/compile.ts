@@ -230,11 +230,7 @@ export class Compiler {
       case 'vip':
         return this.#vipFails(endpointTarget);
       case 'kube-vip':
-        return this.#every(endpointTarget.targets, ({ master, kubeVip, link }) =>
-          this.#broken.has(link)
-            ? yes
-            : this.#bdds.or(this.#failed(kubeVip), this.#takesNoWrites(master)),
-        );
+        return this.#kubeVipFails(endpointTarget);
       case 'cloud-lb':
         return this.#cloudFails(endpointTarget);
       case 'node-proxy':
@@ -242,6 +238,17 @@ export class Compiler {
       case 'direct':
         return this.#nameFails(endpointTarget);
     }
+  }
+
+  #kubeVipFails({ targets, staysAfterFailure = false }: EndpointPlan): Bdd {
+    let failure = yes;
+    for (const { master, kubeVip, link } of targets.toReversed()) {
+      if (this.#broken.has(link)) continue;
+      const fails = this.#takesNoWrites(master);
+      const held = staysAfterFailure ? fails : this.#bdds.and(fails, failure);
+      failure = this.#bdds.ite(this.#failed(kubeVip), failure, held);
+    }
+    return failure;
   }
 
   #vipFails(endpointTarget: EndpointPlan): Bdd {
@@ -290,10 +297,13 @@ export class Compiler {
     return failure;
   }
 
-  #cloudFails({ homes, targets }: EndpointPlan): Bdd {
+  #cloudFails({ homes, targets, checksPort = false }: EndpointPlan): Bdd {
     const nowhere = homes.length === 0 ? no : this.#every([...homes], (home) => this.#failed(home));
     const nobody = this.#every(targets, (target) => this.#targetServesNothing(target));
-    let some = no;
+    const masters = targets.flatMap(({ master, link }) =>
+      checksPort && master >= 0 && !this.#broken.has(link) ? master : [],
+    );
+    let some = this.#someUpButUnusable(Int32Array.from(masters));
     for (const target of targets) {
       // Only a load balancer can answer some requests and fail others.
       if (target.balancer < 0) continue;

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
+import { asRunning } from '../../../testing/arbitrary-installer.ts';
 import { oracleTopology } from '../../../testing/oracle-models.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
@@ -38,7 +39,7 @@ it.each([
   ['a search, if the diagram is too large', 2],
 ])('finds the first smallest set with %s', (_, mostNodes) => {
   fc.assert(
-    fc.property(fc.oneof(arbitraryDesign, arbitrarySoundDesign), (document) => {
+    fc.property(asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)), (document) => {
       const plan = failureModelOf(indexTopology(document));
       for (const kind of toleranceKinds) {
         const elements = elementsOfKind(plan, kind);

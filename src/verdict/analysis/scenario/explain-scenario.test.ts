@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
+import { asRunning } from '../../../testing/arbitrary-installer.ts';
 import { english, stacked, tell } from '../../../testing/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
@@ -222,7 +223,7 @@ describe('a report', () => {
     });
     fc.assert(
       fc.property(
-        fc.oneof(arbitraryDesign, arbitrarySoundDesign),
+        asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)),
         drawn,
         drawn,
         (document, first, second) => {
@@ -252,7 +253,9 @@ describe('a report', () => {
           for (const { state, moves, interruptions } of report.sides) {
             for (const { endpoint, from, to, takes } of moves) {
               expect(from).not.toBe(to);
-              expect(state.vipHolders).toContainEqual({ endpoint, holder: to });
+              expect(state.vipHolders).toContainEqual(
+                expect.objectContaining({ endpoint, holder: to }),
+              );
               expect(takes === null).toBe(to === null);
             }
             for (const { takes } of [...moves, ...interruptions]) {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign } from '../../../testing/arbitrary-design.ts';
+import { asRunning } from '../../../testing/arbitrary-installer.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import fc from 'fast-check';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
@@ -63,7 +64,7 @@ describe('failureMatrix', () => {
 
   it('shows the same states as the simulation', () => {
     fc.assert(
-      fc.property(arbitraryDesign, (document) => {
+      fc.property(asRunning(arbitraryDesign), (document) => {
         const index = indexTopology(document);
         const { rows } = play(index).matrix;
         for (const { id, how, seenFrom, outcome } of rows) {

@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { InstallerId } from '../../../design/model/installer.ts';
+import { renderMessage } from '../../../design/model/message.ts';
 import { tell } from '../../../testing/tell-scenario.ts';
 import { topology, TopologyBuilder } from '../../../testing/topology-builder.ts';
+import { sayVerdict } from '../../statement/say-verdict.ts';
+import { wholeStatement } from '../../statement/statement.ts';
 
 const by = (installer: InstallerId) => topology().cluster({ installer }).stacked(3).workers(2);
 const told = (builder: TopologyBuilder, ...failed: string[]): string =>
@@ -16,11 +20,26 @@ it('keeps the nodes of k3s working without the endpoint', () => {
   expect(behindOne('kubeadm')).toContain('NotReady');
 });
 
-it('does not promise that kube-vip leaves a stopped server of RKE2', () => {
-  const [stopped] = tell(by('rke2').kubeVip('10.0.0.100'), { failed: ['m1:kube-apiserver'] });
-  expect(stopped?.moves).toEqual([]);
-  expect(stopped?.interrupted.join()).toContain('until you stop it');
-  expect(tell(by('rke2').kubeVip('10.0.0.100'), { failed: ['host-m1'] })[0]?.moves).toHaveLength(1);
+it('loses the VIP of kube-vip with a stopped server of RKE2, but not the nodes', () => {
+  const design = by('rke2').kubeVip('10.0.0.100');
+  for (const stopped of ['m1', 'm1:kube-apiserver']) {
+    expect(told(design, stopped)).toMatch(/The API is unavailable.*The nodes keep working/);
+  }
+  expect(tell(design, { failed: ['host-m1'] })[0]?.moves).toHaveLength(1);
+});
+
+it('stops a server of k3s as a whole', () => {
+  const verdict = (builder: TopologyBuilder): string =>
+    renderMessage(wholeStatement(sayVerdict(indexTopology(builder.build()))), 'en');
+  expect(verdict(by('k3s').nodeProxy())).not.toContain('etcd');
+  expect(verdict(by('rke2').nodeProxy())).toContain('Loses requests if etcd on');
+  expect(told(by('k3s').nodeProxy(), 'm1:kube-apiserver')).toContain('2 of 3 etcd voters');
+});
+
+it('knows that a load balancer of others keeps a master without etcd if /readyz is closed', () => {
+  const without = (installer: InstallerId) => told(by(installer).cloudLoadBalancer(), 'e1');
+  expect(without('talos')).toContain('does not notice');
+  expect(without('kubespray')).not.toContain('does not notice');
 });
 
 it('gives built-in programs no times of others', () => {

@@ -5,6 +5,7 @@ import {
   type TopologyIndex,
 } from '../../../design/graph/topology-index.ts';
 import { devicesOf } from '../../../design/model/devices.ts';
+import { outsideAsksReadyz } from '../../../design/model/installer.ts';
 import { clientsOf } from '../../conditions/api-endpoint.ts';
 import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
 import { partId } from '../../../design/model/ids.ts';
@@ -113,6 +114,7 @@ function planEndpoint(
     homes: none,
     ...(isForOutsiders && { isForOutsiders }),
   };
+  const checksPort = !outsideAsksReadyz(index.topology.cluster);
   /** A part of a VIP that works unless a rule reports otherwise. */
   const unitOf = (name: string): number => {
     const id = partId(endpoint.id, name);
@@ -145,7 +147,8 @@ function planEndpoint(
         const kubeVip = positions.kubeVip.get(id) ?? neverFails;
         return master === undefined ? [] : [{ balancer: -1, master, link: unitOf(id), kubeVip }];
       });
-      return { ...base, kind: 'kube-vip', targets };
+      const staysAfterFailure = isStopped(index, partId(endpoint.id, 'check'));
+      return { ...base, kind: 'kube-vip', targets, staysAfterFailure };
     }
     case 'cloud-lb': {
       units.markMattering(endpoint.id);
@@ -155,6 +158,7 @@ function planEndpoint(
       return {
         ...base,
         kind: 'cloud-lb',
+        checksPort,
         homes: planHomes(index, units, endpoint, linked),
         targets: linked.map(({ target }) => target),
       };
@@ -165,6 +169,7 @@ function planEndpoint(
       return {
         ...base,
         kind: 'cloud-lb',
+        checksPort,
         ...(endpoint.devices.length > 0
           ? { homes: planDevices(index, units, endpoint), hasDevices: true }
           : { homes: homesOf(index, units, linked) }),

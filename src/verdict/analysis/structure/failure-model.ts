@@ -77,6 +77,11 @@ function buildPlan(index: TopologyIndex): FailureModel {
   };
 
   const runKubeVip = new Set(kubeVipMembers(index));
+  const outliving = new Set(
+    index.topology.endpoints.flatMap((each) =>
+      each.kind === 'kube-vip' && isStopped(index, partId(each.id, 'check')) ? each.members : [],
+    ),
+  );
   const kubeVips = new Map<string, number>();
   const inUse = new Set<EtcdCluster>();
   const masters = masterList.map((component): MasterPlan => {
@@ -89,7 +94,8 @@ function buildPlan(index: TopologyIndex): FailureModel {
     const process = (name: string): number => units.onHost(host, [id, partId(id, name)]);
     const controllerManager = process('kube-controller-manager');
     const scheduler = process('kube-scheduler');
-    if (runKubeVip.has(id)) kubeVips.set(id, process('kube-vip'));
+    if (outliving.has(id)) kubeVips.set(id, units.onHost(host, [partId(id, 'kube-vip')]));
+    else if (runKubeVip.has(id)) kubeVips.set(id, process('kube-vip'));
     const access = etcdAccessOf(index, component);
     const controllers = { controllerManager, scheduler };
     if (access === undefined) return { apiserver, cluster: -1, routes: [], ...controllers };

@@ -277,33 +277,48 @@ export class StructureFunction {
     return this.dead[proxy] === 0;
   }
 
-  #enterKubeVip({ targets }: EndpointPlan, at: number): void {
+  #enterKubeVip({ targets, staysAfterFailure = false }: EndpointPlan, at: number): void {
+    const stays = staysAfterFailure && this.#takesAnyWrites();
     for (let i = 0; i < targets.length; i += 1) {
-      if (!this.targetServes(targets[i]!)) continue;
+      const target = targets[i]!;
+      const serves = this.targetServes(target);
+      if (!serves && !(stays && this.isUp(target.kubeVip) && this.isUp(target.link))) continue;
       this.holder[at] = i;
       this.endpointTargetUp[at] = 1;
-      this.endpointTargetServes[at] = 1;
+      this.endpointTargetServes[at] = serves ? 1 : 0;
       return;
     }
   }
 
-  /** The health check is HTTPS /readyz, so only serving targets get requests. */
-  #enterCloud({ homes, targets }: EndpointPlan, at: number): void {
+  /** Whether a lease can be renewed through some master. */
+  #takesAnyWrites(): boolean {
+    return this.structure.masters.some(
+      (each, at) => this.usable[at] === 1 && this.#takesWrites(each),
+    );
+  }
+
+  /** With a check of /readyz, only serving targets get requests. */
+  #enterCloud({ homes, targets, checksPort = false }: EndpointPlan, at: number): void {
     let up = homes.length === 0;
     for (let i = 0; i < homes.length; i += 1) if (this.dead[homes[i]!] === 0) up = true;
     if (!up) return;
     this.endpointTargetUp[at] = 1;
     let size = 0;
     let failing = 0;
+    let unready = 0;
     for (let i = 0; i < targets.length; i += 1) {
       const target = targets[i]!;
-      if (!this.targetServes(target)) continue;
-      size += 1;
-      if (target.balancer >= 0) failing += this.balancerShare[target.balancer]!;
+      const { balancer, master, link } = target;
+      if (this.targetServes(target)) {
+        size += 1;
+        if (balancer >= 0) failing += this.balancerShare[balancer]!;
+      } else if (checksPort && master >= 0 && this.isUp(link)) {
+        if (this.isUp(this.structure.masters[master]!.apiserver)) unready += 1;
+      }
     }
     if (size === 0) return;
     this.endpointTargetServes[at] = 1;
-    this.endpointTargetShare[at] = failing / size;
+    this.endpointTargetShare[at] = (failing + unready) / (size + unready);
   }
 
   /** Nothing checks the health of the targets of a name or an address. */

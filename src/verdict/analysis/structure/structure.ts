@@ -77,13 +77,16 @@ export interface EndpointPlan {
   /** VIP only: what keeps its members from hearing each other if it fails. */
   readonly walls?: readonly Wall[];
   /**
-   * VIP only: the holder keeps the VIP after its proxy has failed, for lack of a suitable check.
+   * The holder keeps the VIP after its proxy has failed, for lack of a suitable check. With kube-vip,
+   * after its kube-apiserver has.
    */
   readonly staysAfterFailure?: boolean;
   /**
    * VIP only: keepalived releases the VIP if its load balancer reports that no master is available.
    */
   readonly checksBackends?: boolean;
+  /** A cloud load balancer only: it cannot ask /readyz, so it keeps a master that has lost etcd. */
+  readonly checksPort?: boolean;
   /**
    * A cloud load balancer is up while one of these locations is. Empty if its location is unknown.
    */

@@ -1,12 +1,7 @@
 import { partId } from '../../../../design/model/ids.ts';
 import { installerOf } from '../../../../design/model/installer.ts';
 import { isStopped } from '../../../conditions/stops.ts';
-import {
-  localizedTexts,
-  message,
-  type Message,
-  type Localized,
-} from '../../../../design/model/message.ts';
+import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import { kubeVipLease, vrrpCheckTimers, vrrpTimers } from '../../../../design/model/timers.ts';
 import { haproxyPace, hasProxy } from '../../../../design/model/load-balancer-settings.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
@@ -23,7 +18,7 @@ import type { SideState } from '../../verdict.ts';
 import { timeToNotice } from './backend-notice.ts';
 import { leaseTakeover } from './lease.ts';
 import { figure, spokenName } from './names.ts';
-import type { Situation } from './situation.ts';
+import type { Situation, HolderChange } from './situation.ts';
 
 const texts = localizedTexts({
   silent:
@@ -55,8 +50,6 @@ const texts = localizedTexts({
     'Clients here reach no master that can renew the lease. The holder gives up the VIP after {deadline} s',
   noMaster: 'Clients here reach no working master at the VIP',
   ownVip: '{installer} moves {endpoint} to {to}. It is not known how long that takes',
-  outlived:
-    'kube-vip on {from} keeps running. As a DaemonSet, it keeps {endpoint} until you stop it, and clients of the VIP get no answer',
   untilMoved: 'the time until {endpoint} moves',
 });
 
@@ -64,7 +57,7 @@ const texts = localizedTexts({
 export function addressMoves(before: Situation, now: Situation, side: SideState): AddressMove[] {
   return now.holderChanges(before, side).flatMap((change): AddressMove[] => {
     const { endpoint, from, stays } = change;
-    if (stays || untimedText(now, change) !== undefined) return [];
+    if (stays || isUntimed(now, change)) return [];
     // A host in another subnet takes the VIP, but no router delivers to it there.
     const isLost = change.to !== null && isStopped(now.index, partId(endpoint.id, change.to));
     const to = isLost ? null : change.to;
@@ -77,32 +70,24 @@ export function addressMoves(before: Situation, now: Situation, side: SideState)
   });
 }
 
-type HolderChange = ReturnType<Situation['holderChanges']>[number];
-
 /** Returns the moves of a VIP on the masters that the lease of kube-vip does not explain. */
 export function untimedMoves(before: Situation, now: Situation, side: SideState): Interruption[] {
   return now.holderChanges(before, side).flatMap((change): Interruption[] => {
-    const text = untimedText(now, change);
-    if (text === undefined) return [];
+    if (!isUntimed(now, change)) return [];
     const data = {
       installer: installerOf(now.index.topology.cluster).name,
       endpoint: spokenName(now.index, change.endpoint.id),
-      ...(change.from !== null && { from: spokenName(now.index, change.from) }),
       ...(change.to !== null && { to: spokenName(now.index, change.to) }),
     };
-    return [{ what: message(text, data), takes: null, unknown: message(texts.untilMoved, data) }];
+    return [
+      { what: message(texts.ownVip, data), takes: null, unknown: message(texts.untilMoved, data) },
+    ];
   });
 }
 
-function untimedText(
-  now: Situation,
-  { endpoint, from, to, stays }: HolderChange,
-): Localized | undefined {
-  if (endpoint.kind !== 'kube-vip' || stays || to === null || to === from) return undefined;
-  const { vip, outlivedByKubeVip } = installerOf(now.index.topology.cluster);
-  if (vip !== undefined) return texts.ownVip;
-  const isAlone = from !== null && now.runs(from, 'kube-vip') && !now.runs(from, 'kube-apiserver');
-  return isAlone && outlivedByKubeVip === true ? texts.outlived : undefined;
+function isUntimed(now: Situation, { endpoint, from, to, stays }: HolderChange): boolean {
+  const moves = endpoint.kind === 'kube-vip' && !stays && to !== null && to !== from;
+  return moves && installerOf(now.index.topology.cluster).vip !== undefined;
 }
 
 /** Returns the VIPs that stay where they are, but would have another holder after a fresh start. */

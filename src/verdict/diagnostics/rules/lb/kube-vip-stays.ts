@@ -1,4 +1,4 @@
-import { installerOf } from '../../../../design/model/installer.ts';
+import { outlivesMaster } from '../../../conditions/vips.ts';
 import { ruleOnEndpoint } from '../../support/rule-on.ts';
 
 export const rule = ruleOnEndpoint({
@@ -11,12 +11,8 @@ export const rule = ruleOnEndpoint({
   },
   why: 'Stopping the service does not stop the other containers. kube-vip then renews its lease through the API servers of the other masters.',
   remedy:
-    'Stop kube-vip on a master before you stop the service there, or put load balancers in front of the masters.',
+    'Put load balancers in front of the masters. If kube-vip uses only the API server on its own host, waive this warning.',
   references: ['kube-vip issue 1786: https://github.com/kube-vip/kube-vip/issues/1786'],
-  wrong: (endpoint, { index }) => {
-    const { name, outlivedByKubeVip } = installerOf(index.topology.cluster);
-    const isShared = endpoint.kind === 'kube-vip' && endpoint.members.length > 1;
-    return isShared && outlivedByKubeVip === true && { data: { installer: name } };
-  },
+  wrong: outlivesMaster,
   fix: null,
 });
