@@ -18,6 +18,8 @@ const leftOutTexts = localizedTexts({
   flag: 'Not all masters have the same {about}, so the design has no value for {count|it|them}.',
   include: 'The project uses {about}, but does not contain {count|it|them}.',
   task: 'Quorate cannot tell what the tasks do to {about}. Run collect.sh to import the files of the hosts.',
+  installers:
+    'The playbooks can install with {about}, and Quorate followed all of them. Import the project without the playbooks that you do not run.',
   loops:
     'Quorate stopped here after too many steps. A loop is too long, or an include or a variable refers to itself.',
   program:

@@ -1,7 +1,8 @@
+import { canonicalIp } from '../../design/model/ip.ts';
 import type { FactSource } from './assemble/clusters-apart.ts';
 import { isNameless } from './assemble/join-folders.ts';
 import { hasKnownInstaller } from './evaluate/projects.ts';
-import type { ConfigReading, GivenConfig } from './facts.ts';
+import type { ConfigReading, GivenConfig, Fact, HostReference } from './facts.ts';
 import { onKnownHost } from './on-host.ts';
 import { piecesOf, type ConfigPiece } from './pieces.ts';
 import { configReaders } from './registry.ts';
@@ -34,7 +35,9 @@ export async function readSources(
   const all: ReadSource[] = [];
   const hosts = new Map(files.map(({ file, host }) => [file, host]));
   const add = (file: string, reader: string, reading: ConfigReading, isQuoted = false): void => {
-    const facts = reading.ok ? onKnownHost(reading.facts, hosts.get(file)) : [];
+    const facts = reading.ok
+      ? onKnownHost(reading.facts.map(withAddressInName), hosts.get(file))
+      : [];
     all.push({ file, reader, reading, facts, isQuoted });
   };
   for (const { file, own } of pieces) {
@@ -60,6 +63,16 @@ export async function readSources(
     reading.line === undefined &&
     all.some((other) => other.file === file && other.reader === reader && other.reading.ok);
   return withoutCopies(all.filter((each) => !isFurtherStep(each)));
+}
+
+/** Some installers name nodes and etcd members by their address. */
+function withAddressInName(fact: Fact): Fact {
+  const whole = <Clue extends HostReference>(clue: Clue): Clue =>
+    clue.addresses.length > 0
+      ? clue
+      : { ...clue, addresses: clue.names.flatMap((name) => canonicalIp(name) ?? []) };
+  if (fact.kind === 'machine') return { ...fact, machine: whole(fact.machine) };
+  return fact.kind === 'etcd' ? { ...fact, members: fact.members.map(whole) } : fact;
 }
 
 /** Endings that editors, package managers and people give to a saved copy. */

@@ -43,11 +43,6 @@ describe('a design is incomplete', () => {
       { inventory: `${masters()}[extra]\nfar ansible_host=172.16.0.5\n` },
       'host far',
     ],
-    [
-      'workers that only a page lists',
-      { 'README.md': 'It has worker1 (10.0.0.31).\n' },
-      'address 10.0.0.31',
-    ],
     ['a file that no reader knows', { 'lb/haproxy.cfg': 'include it\n' }, 'file lb/haproxy.cfg'],
   ])('with %s', async (_, more, part) => {
     expect((await imported({ ...inventory, ...more })).leftOut).toEqual([part]);
@@ -59,6 +54,14 @@ describe('a design is incomplete', () => {
       'README.md': `# Example\n\n\`\`\`\n${masters('192.0.2')}\`\`\`\n`,
     });
     expect(leftOut).toEqual(expect.arrayContaining(['file inventory', 'address 10.0.0.11']));
+  });
+
+  it('if only a page lists the workers, and no inventory lists all hosts', async () => {
+    const page = { 'README.md': 'It has worker1 (10.0.0.31).\n' };
+    expect((await imported({ 'haproxy.cfg': haproxyFile(), ...page })).leftOut).toEqual([
+      'address 10.0.0.31',
+    ]);
+    expect((await imported({ ...withVip, ...page })).leftOut).toEqual([]);
   });
 
   it('if it comes from a tutorial', async () => {
@@ -102,6 +105,11 @@ it('lacks no host to which another file gives a role', async () => {
     'haproxy.cfg': haproxyFile(),
   });
   expect(design.masters).toHaveLength(3);
+  expect(design.leftOut).toEqual([]);
+});
+
+it('lacks no host whose name a script completes', async () => {
+  const design = await imported({ ...inventory, 'a.sh': 'ping "master0${n}"\n' });
   expect(design.leftOut).toEqual([]);
 });
 

@@ -1,6 +1,7 @@
 import { cidrContains, ipFamily } from '../../../design/model/ip.ts';
 import type { LeftOut } from '../../../design/model/left-out.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { oncePerPart } from '../../../design/model/once-per-part.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { ImportedDesign } from '../../importer.ts';
 import { withLeftOut } from '../../left-out.ts';
@@ -22,6 +23,12 @@ const texts = localizedTexts({
 });
 
 const mostListed = 12;
+
+/** A project is accounted for once for each of its inventories. */
+const mentionsOf = oncePerPart(({ text }: GivenConfig) => {
+  const lines = statedLines(text);
+  return { lines, addresses: addressesIn(lines) };
+});
 
 /** What one design was made of. */
 export interface MadeDesign {
@@ -54,7 +61,7 @@ export class Account {
   ) {
     this.#files = files;
     this.#sources = sources;
-    this.#lines = new Map(files.map(({ file, text }) => [file, statedLines(text)]));
+    this.#lines = new Map(files.map((given) => [given.file, mentionsOf(given).lines]));
     this.#readers = new Map(sources.map(({ file, reader }) => [file, reader]));
     const used = new Set(designs.flatMap(({ topology }) => accountedIn(topology)));
     const inner = designs.flatMap(({ topology: { cluster } }) => [
@@ -65,11 +72,11 @@ export class Account {
       /^10\.(?:96|43|233|254)\.0\.\d{1,2}$/.test(address) ||
       inner.some((network) => cidrContains(network, address));
     const near = new Set([...used].map(networkOf));
-    this.#addresses = [...this.#lines].flatMap(([file, lines]) =>
-      addressesIn(lines)
-        .filter(({ address }) => !used.has(address))
+    this.#addresses = files.flatMap((given) =>
+      mentionsOf(given)
+        .addresses.filter(({ address }) => !used.has(address))
         .filter(({ address }) => near.has(networkOf(address)) || !isInner(address))
-        .map((each) => ({ ...each, file })),
+        .map((each) => ({ ...each, file: given.file })),
     );
     this.#names = new Set(
       [
@@ -125,6 +132,9 @@ export class Account {
       ),
     );
     const isExample = sources.every(({ file, facts }) => facts.length === 0 || isAside(file));
+    const hasList = sources.some(
+      ({ reader, facts }) => facts.length > 0 && ['ansible', 'kubectl'].includes(reader),
+    );
     const found = new Map<string, LeftOut>();
     for (const { address, file, line, use } of this.#addresses) {
       if (found.has(address) || use === 'other' || isOfOtherProgram(file)) continue;
@@ -132,9 +142,9 @@ export class Account {
       const isLacking = use !== undefined && lacking.has(use);
       const isList = ['ansible', 'table'].includes(this.#readers.get(file) ?? '');
       // A page lists the workers by name, and mentions examples without one.
-      const isNumbered = /(?:worker|node|minion|agent)[-_ ]?\d/i.test(
-        this.#lines.get(file)?.[line - 1] ?? '',
-      );
+      const isNumbered =
+        !hasList &&
+        /(?:worker|node|minion|agent)[-_ ]?\d/i.test(this.#lines.get(file)?.[line - 1] ?? '');
       const matters = (): boolean => {
         if (use === 'vip' && !isLacking && explained.has(address)) return false;
         if (isAside(file) && !own.has(file))

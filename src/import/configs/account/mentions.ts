@@ -96,7 +96,8 @@ export function isOfOtherProgram(file: string): boolean {
 export function numberedNamesIn(lines: readonly string[]): ReadonlyMap<string, number> {
   const names = new Map<string, number>();
   for (const [at, line] of lines.entries()) {
-    for (const [word] of line.toLowerCase().matchAll(/[\w.-]+/g)) {
+    // In `node0${i}`, the name goes on.
+    for (const [word] of line.toLowerCase().matchAll(/[\w.-]+[#$%{[]?/g)) {
       const [name = ''] = word.split('.');
       if (/\d$/.test(name) && !names.has(name)) names.set(name, at + 1);
     }
@@ -111,7 +112,7 @@ export function apiPortsIn(lines: readonly string[]): { port: number; line: numb
       /^[\s-]{0,40}(?:export )?([\w.-]{1,60}port)["']? {0,20}[:=] {0,20}["']?(\d{0,2}443)\b/i.exec(
         line,
       ) ?? [];
-    const use = purposeOf(key) ?? (/api|secure/i.test(key) ? 'vip' : 'other');
+    const use = purposeOf(key) ?? (/api/i.test(key) ? 'vip' : 'other');
     return port === undefined || !['vip', 'load-balancer', 'control-plane'].includes(use)
       ? []
       : [{ port: Number(port), line: at + 1 }];

@@ -54,6 +54,15 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
     expect(design.members).toEqual(threeMasters);
   });
 
+  it('joins nodes that are named by their address', async () => {
+    const design = await imported({
+      'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION\n${[1, 2, 3].map((n) => `10.0.0.1${n}  Ready  control-plane  1d  v1.35.1\n`).join('')}`,
+      'haproxy.cfg': haproxyFile(),
+    });
+    expect(design.masters).toHaveLength(3);
+    expect(design.leftOut).toEqual([]);
+  });
+
   it('takes no address for the name of a further host', async () => {
     const design = await imported({
       inventory: '[masters]\n10.0.0.11\n',

@@ -168,6 +168,8 @@ class Ranking {
     for (const entry of list) {
       const { host, rank } = entry;
       if (hosts.has(host)) continue;
+      // A master can have the file with which workers join.
+      if (role === 'worker' && rank === 'own' && this.#hosts['control-plane'].has(host)) continue;
       if (role === 'control-plane' && rank === 'backends' && this.#others.has(host)) {
         this.#strays.set(host, this.#strays.get(host) ?? entry);
         continue;

@@ -16,6 +16,8 @@ import {
   restOfProject,
   kindsIn,
   programsWithoutFiles,
+  rivalPlaybooks,
+  kindsOfFile,
   type PlayedProject,
 } from './played-project.ts';
 import { Jinja } from './jinja.ts';
@@ -142,6 +144,7 @@ function resultOf(
     open: [
       { at: { file, line: 1 }, message: message(texts.followed) },
       ...played.open,
+      ...rivalPlaybooks(played),
       // A backend without a role counts as a master, although no task makes this host one.
       ...[...clues].flatMap(([host, { addresses }]) =>
         addresses.some((each) => backends.has(each)) &&
@@ -159,13 +162,7 @@ function resultOf(
       ),
       ...(isStopped
         ? []
-        : [
-            ...unused,
-            ...programsWithoutFiles(played, [
-              ...found,
-              ...read.flatMap(({ text, file: path }) => kindsIn(text, path)),
-            ]),
-          ]),
+        : [...unused, ...programsWithoutFiles(played, [...found, ...read.flatMap(kindsOfFile)])]),
     ],
     others,
     isInformative:

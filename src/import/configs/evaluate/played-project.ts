@@ -1,4 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
+import { oncePerPart } from '../../../design/model/once-per-part.ts';
 import { isAside } from '../account/unread-files.ts';
 import type { ConfigNote, GivenConfig } from '../facts.ts';
 import { piecesOf } from '../pieces.ts';
@@ -53,6 +54,8 @@ export function kindsIn(text: string, file: string): string[] {
   return pieces.flatMap(({ reader, isQuoted }) => (isQuoted ? [] : reader.id));
 }
 
+export const kindsOfFile = oncePerPart(({ text, file }: GivenConfig) => kindsIn(text, file));
+
 /**
  * Sorts the files that no task has put on a host: those to read as they are, and the others.
  * `unused` has the notes on them, and on what the project lacks.
@@ -80,11 +83,13 @@ export function restOfProject(
     (file !== inventory &&
       !/(?:group|host)_vars\//.test(file) &&
       tasks.includes(`src: ${lastPartOf(file)}`));
-  const rest = [...project.texts].flatMap(([file, text]) =>
-    isAccounted(file) ? [] : [{ file, text, kinds: file === inventory ? [] : kindsIn(text, file) }],
-  );
+  const rest = project.files.filter(({ file }) => !isAccounted(file));
+  const kindsOf = (given: GivenConfig): readonly string[] =>
+    given.file === inventory ? [] : kindsOfFile(given);
   const isMissed = (kind: string): boolean => kindsOnHosts.test(kind) && !found.has(kind);
-  const read = rest.filter(({ file, text, kinds }) => {
+  const read = rest.filter((given) => {
+    const { file, text } = given;
+    const kinds = kindsOf(given);
     // Another installer, such as Kubespray, takes its settings from the same variables.
     if (file.startsWith(`${own}group_vars/`)) return !installs && kinds.includes('ansible');
     const isPlain = !/(?:^|\/)roles\/|\.(?:sh|j2)$/.test(file) && templateFault(text) === undefined;
@@ -92,12 +97,14 @@ export function restOfProject(
     return rivals.length === 0 && isPlain && adds && !isAside(file);
   });
   const others = rest.filter((each) => !read.includes(each));
-  const skipped = others.filter(({ kinds }) => kinds.some((kind) => kindsOnHosts.test(kind)));
+  const skipped = others.filter((each) => kindsOf(each).some((kind) => kindsOnHosts.test(kind)));
   const lost = skipped.filter(
-    ({ file, kinds }) =>
-      file.startsWith(folder) &&
-      !isAside(file) &&
-      kinds.some((kind) => isMissed(kind) && /^(?:haproxy|keepalived|kube-vip)$/.test(kind)),
+    (each) =>
+      each.file.startsWith(folder) &&
+      !isAside(each.file) &&
+      kindsOf(each).some(
+        (kind) => isMissed(kind) && /^(?:haproxy|keepalived|kube-vip)$/.test(kind),
+      ),
   );
   const files = skipped.slice(0, mostListed).map(({ file }) => file);
   const unused = [
@@ -138,4 +145,23 @@ export function programsWithoutFiles(
       ? []
       : leftOutNote({ file: command.source, line: 1 }, 'task', kind);
   });
+}
+
+const installCommands = [
+  ['kubeadm', /\bkubeadm +init\b/],
+  ['k3s', /get\.k3s\.io|\bk3s +server\b/],
+  ['RKE2', /get\.rke2\.io|\brke2-server\b/],
+] as const;
+
+/** Notes on playbooks that are alternatives, because they use different installers. */
+export function rivalPlaybooks({ run }: PlayedProject): ConfigNote[] {
+  const commands = [...run.modules.onHosts.values()].flatMap((each) => each.commands);
+  const found = installCommands.flatMap(([name, pattern]) => {
+    const command = commands.find(({ text }) => pattern.test(text));
+    return command === undefined ? [] : [{ name, file: command.playbook }];
+  });
+  const [first, second] = found;
+  return first && second
+    ? found.map(({ name }) => leftOutNote({ file: first.file, line: 1 }, 'installers', name))
+    : [];
 }

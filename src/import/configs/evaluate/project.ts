@@ -22,6 +22,7 @@ const longestYaml = 200_000;
 
 /** The files that a user brought, by path. Nothing outside them can be read. */
 export class AnsibleProject {
+  readonly files: readonly GivenConfig[];
   readonly texts: ReadonlyMap<string, string>;
   /** The files that were asked for as YAML, and are none. */
   readonly invalid = new Set<string>();
@@ -31,6 +32,7 @@ export class AnsibleProject {
   readonly #variables = new Map<string, Named>();
 
   constructor(files: readonly GivenConfig[]) {
+    this.files = files;
     this.texts = new Map(files.map(({ file, text }) => [file, text]));
     for (const file of [...this.texts.keys()].toSorted()) {
       for (let end = file.indexOf('/'); end >= 0; end = file.indexOf('/', end + 1)) {

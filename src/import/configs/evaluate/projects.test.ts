@@ -171,6 +171,16 @@ describe('an Ansible project', () => {
     expect(leftOut(design)).toEqual(['task kube-vip']);
   });
 
+  it('is incomplete if its playbooks use different installers', async () => {
+    const play = (command: string): string => `- hosts: masters\n  tasks: [{shell: ${command}}]\n`;
+    const design = await imported({
+      ...project,
+      'a.yml': play('kubeadm init'),
+      'b.yml': play('k3s server'),
+    });
+    expect(leftOut(design)).toEqual(['installers kubeadm', 'installers k3s']);
+  });
+
   it('is incomplete if a template includes itself', async () => {
     const file = 'roles/balancer/templates/haproxy.cfg.j2';
     const design = await imported({

@@ -146,7 +146,8 @@ function withoutNameless(fact: Fact): Fact {
 }
 
 /** etcd's reader takes the brackets off a placeholder. */
-const isName = (name: string): boolean => !hasPlaceholder(name) && `<${name}>` !== placeholder;
+const isName = (name: string): boolean =>
+  !hasPlaceholder(name) && `<${name.replace('<', '')}>` !== placeholder;
 
 const isOfKnownHost = (fact: Fact): boolean =>
   fact.kind !== 'machine' || fact.machine.names.every(isName) || fact.machine.addresses.length > 0;
