@@ -35,16 +35,17 @@ export async function readSources(
   const all: ReadSource[] = [];
   const hosts = new Map(files.map(({ file, host }) => [file, host]));
   const add = (file: string, reader: string, reading: ConfigReading, isQuoted = false): void => {
-    const facts = reading.ok
-      ? onKnownHost(reading.facts.map(withAddressInName), hosts.get(file))
-      : [];
+    const facts = reading.ok ? onKnownHost(reading.facts, hosts.get(file)) : [];
     all.push({ file, reader, reading, facts, isQuoted });
   };
   for (const { file, own } of pieces) {
     for (const { text, reader, isQuoted } of own) {
       if (!('read' in reader)) continue;
       const reading = isInstaller ? reader.read(text, file) : readLiterally(reader, text, file);
-      add(file, reader.id, reading, isQuoted);
+      const whole = reading.ok
+        ? { ...reading, facts: reading.facts.map(withAddressInName) }
+        : reading;
+      add(file, reader.id, whole, isQuoted);
     }
   }
   for (const reader of configReaders) {
@@ -67,10 +68,10 @@ export async function readSources(
 
 /** Some installers name nodes and etcd members by their address. */
 function withAddressInName(fact: Fact): Fact {
-  const whole = <Clue extends HostReference>(clue: Clue): Clue =>
-    clue.addresses.length > 0
-      ? clue
-      : { ...clue, addresses: clue.names.flatMap((name) => canonicalIp(name) ?? []) };
+  const whole = <Clue extends HostReference>(clue: Clue): Clue => {
+    const addresses = clue.names.flatMap((name) => canonicalIp(name) ?? []);
+    return clue.addresses.length === 0 && addresses.length > 0 ? { ...clue, addresses } : clue;
+  };
   if (fact.kind === 'machine') return { ...fact, machine: whole(fact.machine) };
   return fact.kind === 'etcd' ? { ...fact, members: fact.members.map(whole) } : fact;
 }
