@@ -1,18 +1,29 @@
 import { sameValue } from '../design/diff/same-value.ts';
 import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
-import { withoutFaults } from '../design/model/faults.ts';
+import { withoutFaults, ownBindReason } from '../design/model/faults.ts';
+import { isPlainKubeadm } from '../design/model/installer.ts';
+import { message, type Localized } from '../design/model/message.ts';
 import { oncePerPart } from '../design/model/once-per-part.ts';
 import { etcdTimersOf } from '../design/model/timers.ts';
 import type { Topology } from '../design/model/topology.ts';
+import type { BlockPart } from '../report/blocks/block.ts';
+import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+import { wholeStatement } from '../verdict/statement/statement.ts';
+import type { ExportContext } from './exporter.ts';
 
 /**
  * The design as it runs once its files are installed: without the faults of imported files, in TCP
- * mode, and with timers that etcd accepts. README and `docs/` describe this one.
+ * mode, with API servers on all addresses, and with timers that etcd accepts. README and `docs/` describe this one.
  */
 export const installedDesign = oncePerPart((index: TopologyIndex): TopologyIndex => {
   const topology = withoutFaults(index.topology);
+  const { cluster, checks } = topology;
+  const waivers = checks.waivers.filter(
+    ({ reason }) => reason !== ownBindReason || !isPlainKubeadm(cluster),
+  );
   const installed: Topology = {
     ...topology,
+    checks: { ...checks, waivers },
     components: topology.components.map((each) =>
       each.kind === 'load-balancer' && each.mode === 'http' ? { ...each, mode: undefined } : each,
     ),
@@ -21,3 +32,14 @@ export const installedDesign = oncePerPart((index: TopologyIndex): TopologyIndex
   // The same index keeps its verdict, which takes long for many hosts.
   return sameValue(installed, index.topology) ? index : indexTopology(installed);
 });
+
+const ownVerdict: Localized = {
+  en: 'This is the verdict of these files. That of the design in `topology.json`: {verdict}',
+};
+
+/** For a README: the verdict of the files, and that of the design if the two differ. */
+export function verdictBlocks({ index, source }: ExportContext): BlockPart {
+  const verdict = wholeStatement(sayVerdict(installedDesign(index)));
+  const own = wholeStatement(sayVerdict(index.topology === source ? index : indexTopology(source)));
+  return [verdict, !sameValue(verdict, own) && message(ownVerdict, { verdict: own })];
+}

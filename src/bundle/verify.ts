@@ -1,3 +1,4 @@
+import { isPlainKubeadm } from '../design/model/installer.ts';
 import { comments, script } from '../format/shell.ts';
 import type { Exporter } from './exporter.ts';
 
@@ -5,7 +6,10 @@ import type { Exporter } from './exporter.ts';
 export const verifyExporter: Exporter = {
   id: 'verify',
   title: { en: 'Checks' },
-  export: ({ header }, written) => {
+  export: ({ header, index }, written) => {
+    const hasHosts = written.some(({ path }) => path.startsWith('hosts/'));
+    // The script would end with an error.
+    if (!hasHosts && !isPlainKubeadm(index.topology.cluster)) return { files: [], notes: [] };
     const hasKeepalived = written.some(({ path }) => path.endsWith('/keepalived.conf'));
     const content = verifyScript(header, hasKeepalived);
     return {

@@ -6,6 +6,7 @@ function bundle(hash: string, files: Readonly<Record<string, string>>, mode = 0o
   return {
     hash,
     installer: 'kubeadm',
+    isAlsoForKubeadm: false,
     notes: [],
     absent: [],
     limits: [],

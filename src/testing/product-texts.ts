@@ -50,7 +50,7 @@ export function productTexts(): readonly ProductText[] {
 
 /** Properties that are texts or tables of texts, by folder. */
 const textProperties: Readonly<Record<string, readonly string[]>> = {
-  'src/verdict/diagnostics/': ['title', 'says', 'why', 'remedy', 'safe', 'suggestion'],
+  'src/verdict/diagnostics/': ['title', 'says', 'why', 'remedy', 'remedies', 'safe', 'suggestion'],
   'src/bundle/explanations/': ['about', 'reason'],
   'src/help/glossary/': ['name', 'question', 'what', 'matters', 'lost'],
 };

@@ -82,7 +82,12 @@ export const lengths: readonly {
   { what: 'rule title', file: /\/diagnostics\/rules\//, key: /rule\.title$/, most: 45 },
   { what: 'rule message', file: /\/diagnostics\/rules\//, key: /rule\.says\./, most: 160 },
   { what: 'rationale', file: /\/diagnostics\/rules\//, key: /rule\.why$/, most: 180 },
-  { what: 'remediation', file: /\/diagnostics\/rules\//, key: /rule\.remedy$/, most: 130 },
+  {
+    what: 'remediation',
+    file: /\/diagnostics\/rules\//,
+    key: /rule\.(?:remedy|remedies\.\w+)$/,
+    most: 130,
+  },
   { what: 'menu item', file: /\/action-texts\.ts:/, key: /^actionTexts\.actions\./, most: 30 },
   {
     what: 'notification',

@@ -8,7 +8,10 @@ import {
   targetsLocal,
   terraform,
   variable,
+  targetPortsOf,
+  targetPort,
   type CloudSite,
+  type CloudListener,
 } from './cloud-site.ts';
 
 /**
@@ -18,7 +21,6 @@ import {
 export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
   const { endpoint, name, byInstance, isInternal, targets } = site;
   const zones = [...site.zones.keys()];
-  const targetPorts = [...new Set(targets.map((target) => target.port))];
   return [
     terraform('alicloud', 'aliyun/alicloud', '>= 1.231.0'),
     variable('vpc_id', 'string', 'VPC of the masters'),
@@ -55,48 +57,8 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
         ],
       })),
     ]),
-    resource('alicloud_nlb_server_group', 'api', [
-      { name: 'server_group_name', value: name },
-      { name: 'server_group_type', value: byInstance ? 'Instance' : 'Ip' },
-      { name: 'vpc_id', value: code('var.vpc_id') },
-      { name: 'protocol', value: 'TCP' },
-      { name: 'address_ip_version', value: 'Ipv4' },
-      { name: 'scheduler', value: 'Wrr' },
-      {
-        name: 'preserve_client_ip_enabled',
-        value: false,
-        comment: 'Otherwise a connection sent back to the same master is lost.',
-      },
-      { name: 'connection_drain_enabled', value: true },
-      { name: 'connection_drain_timeout', value: 30 },
-      {
-        type: 'health_check',
-        comment: 'It cannot check HTTPS /readyz.',
-        body: [
-          { name: 'health_check_enabled', value: true },
-          { name: 'health_check_type', value: 'TCP' },
-          { name: 'health_check_interval', value: cloudCheckTimers.checkInterval },
-          { name: 'healthy_threshold', value: 2 },
-          { name: 'unhealthy_threshold', value: cloudCheckTimers.unhealthyThreshold },
-        ],
-      },
-    ]),
-    resource('alicloud_nlb_server_group_server_attachment', 'api', [
-      { name: 'for_each', value: code('local.targets') },
-      { name: 'server_group_id', value: code('alicloud_nlb_server_group.api.id') },
-      { name: 'server_type', value: byInstance ? 'Ecs' : 'Ip' },
-      { name: 'server_id', value: code('each.value.id') },
-      ...(byInstance ? [] : [{ name: 'server_ip', value: code('each.value.id') }]),
-      { name: 'port', value: code('each.value.port') },
-    ]),
-    resource('alicloud_nlb_listener', 'api', [
-      { name: 'load_balancer_id', value: code('alicloud_nlb_load_balancer.api.id') },
-      { name: 'server_group_id', value: code('alicloud_nlb_server_group.api.id') },
-      { name: 'listener_protocol', value: 'TCP' },
-      { name: 'listener_port', value: endpoint.port },
-      { name: 'idle_timeout', value: 900 },
-    ]),
-    ...targetPorts.map((port, at) =>
+    ...site.listeners.flatMap((listener) => listenerBlocks(site, listener)),
+    ...targetPortsOf(site).map((port, at) =>
       resource(
         'alicloud_security_group_rule',
         at === 0 ? 'targets' : `targets_${port}`,
@@ -116,5 +78,55 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
       'Target for the DNS name of the API',
       'alicloud_nlb_load_balancer.api.dns_name',
     ),
+  ];
+}
+
+function listenerBlocks({ byInstance }: CloudSite, listener: CloudListener): HclBlock[] {
+  const { key, name, port, checkedOn } = listener;
+  return [
+    resource('alicloud_nlb_server_group', key, [
+      { name: 'server_group_name', value: name },
+      { name: 'server_group_type', value: byInstance ? 'Instance' : 'Ip' },
+      { name: 'vpc_id', value: code('var.vpc_id') },
+      { name: 'protocol', value: 'TCP' },
+      { name: 'address_ip_version', value: 'Ipv4' },
+      { name: 'scheduler', value: 'Wrr' },
+      {
+        name: 'preserve_client_ip_enabled',
+        value: false,
+        comment: 'Otherwise a connection sent back to the same master is lost.',
+      },
+      { name: 'connection_drain_enabled', value: true },
+      { name: 'connection_drain_timeout', value: 30 },
+      {
+        type: 'health_check',
+        comment: 'It cannot check HTTPS /readyz.',
+        body: [
+          { name: 'health_check_enabled', value: true },
+          { name: 'health_check_type', value: 'TCP' },
+          ...(checkedOn === undefined
+            ? []
+            : [{ name: 'health_check_connect_port', value: checkedOn }]),
+          { name: 'health_check_interval', value: cloudCheckTimers.checkInterval },
+          { name: 'healthy_threshold', value: 2 },
+          { name: 'unhealthy_threshold', value: cloudCheckTimers.unhealthyThreshold },
+        ],
+      },
+    ]),
+    resource('alicloud_nlb_server_group_server_attachment', key, [
+      { name: 'for_each', value: code('local.targets') },
+      { name: 'server_group_id', value: code(`alicloud_nlb_server_group.${key}.id`) },
+      { name: 'server_type', value: byInstance ? 'Ecs' : 'Ip' },
+      { name: 'server_id', value: code('each.value.id') },
+      ...(byInstance ? [] : [{ name: 'server_ip', value: code('each.value.id') }]),
+      { name: 'port', value: targetPort(listener, 'each.value.port') },
+    ]),
+    resource('alicloud_nlb_listener', key, [
+      { name: 'load_balancer_id', value: code('alicloud_nlb_load_balancer.api.id') },
+      { name: 'server_group_id', value: code(`alicloud_nlb_server_group.${key}.id`) },
+      { name: 'listener_protocol', value: 'TCP' },
+      { name: 'listener_port', value: port },
+      { name: 'idle_timeout', value: 900 },
+    ]),
   ];
 }

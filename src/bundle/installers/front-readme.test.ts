@@ -71,11 +71,54 @@ it('names the VIP of Talos, and has nothing that needs ssh', () => {
   expect(file('cluster.mmd')).toContain('VIP api');
 });
 
-it('has the files of Kubespray, and of no other tool', () => {
+it('has the files of Kubespray, and says that those of plain kubeadm are not for its hosts', () => {
   const file = filesOf('kubespray', pair());
   expect(file('README.md')).toContain('ansible-playbook -i');
-  expect([file('inventory/hosts.yaml') === '', file('kubeasz/hosts') === '']).toEqual([
-    false,
-    true,
-  ]);
+  expect(file('README.md')).toContain('Do not use them on hosts of Kubespray');
+  expect(file('RUNBOOK.md')).toContain('Do not follow it on hosts of Kubespray');
+  expect([file('inventory/hosts.yaml'), file('setup.sh'), file('init.yaml')]).not.toContain('');
+});
+
+it('installs nothing of kubeadm with a load balancer on a master of Kubespray', () => {
+  const file = filesOf(
+    'kubespray',
+    topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100'),
+  );
+  expect(file('install.sh')).toContain('haproxy');
+  expect(file('install.sh') + file('README.md')).not.toMatch(/\/etc\/kubernetes|setup\.sh/);
+});
+
+it('lets the nodes of Talos reach each other’s API', () => {
+  expect(filesOf('talos', pair())('firewall.csv')).toMatch(/,50000,TCP[^]*,50001,TCP/);
+});
+
+it.each(['aws', 'gcp', 'azure', 'alibaba', 'tencent'] as const)(
+  'has Terraform for RKE2 at %s, with the further port',
+  (provider) => {
+    const cloud = topology().zones(3).stacked(3).cloudLoadBalancer(provider);
+    const file = filesOf('rke2', cloud);
+    expect(file('main.tf')).toMatch(/(?:port +=|ports +=.*) "?9345/);
+    expect(file('main.tf')).not.toContain('"/readyz"');
+    expect(file('README.md')).toContain(`cloud/${provider}/README.md`);
+    expect(file(`${provider}/README.md`)).not.toContain('kubeadm');
+  },
+);
+
+it('sends clients to the VIP if the nodes have the installer’s proxy', () => {
+  const file = filesOf(
+    'k0s',
+    topology().cluster({ endpoint: '' }).stacked(3).nodeProxy().kubeVip('10.0.0.100'),
+  );
+  expect(file('README.md')).not.toMatch(/Interface of/);
+  expect(file('README.md')).toContain('https://10.0.0.100:6443');
+});
+
+it('gives the verdict of the design too, if that of the files differs', () => {
+  const open = topology()
+    .stacked(3)
+    .loadBalancers(1)
+    .with(({ checks }) => {
+      checks.unknown = [{ fact: 'load-balancers' }];
+    });
+  expect(filesOf('k3s', open)('README.md')).toContain('This is the verdict of these files.');
 });

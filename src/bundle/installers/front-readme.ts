@@ -3,6 +3,7 @@ import {
   installerOf,
   answersReadyz,
   furtherPortNames,
+  outsideAsksReadyz,
   type InstallerId,
 } from '../../design/model/installer.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
@@ -13,12 +14,10 @@ import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { connectionCsv, connectionTable, connectionLimits } from '../../report/connection-table.ts';
 import { generalNoteBlocks, ownedNoteBlocks } from '../../report/note-blocks.ts';
 import { waiversSection } from '../../report/review-problems.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { wholeStatement } from '../../verdict/statement/statement.ts';
 import { zoneFile } from '../cloud/dns.ts';
 import type { Exporter, ExportContext, BundleFile, Note } from '../exporter.ts';
 import { fileAt } from '../files.ts';
-import { installedDesign } from '../installed-design.ts';
+import { verdictBlocks } from '../installed-design.ts';
 import { rolesOn } from '../inventory.ts';
 import { networkTeamPage } from '../load-balancer/network-team.ts';
 import { leftOutSection } from '../runbook/left-out-section.ts';
@@ -31,6 +30,8 @@ const texts = localizedTexts({
     'Installer: {installer}. Quorate sets up the nodes only with kubeadm, so these files have only what is in front of the masters, and the documents.',
   toolScope:
     'Installer: {installer}. These files have its settings, what is in front of the masters, and the documents.',
+  kubeadmToo:
+    '`setup.sh`, `RUNBOOK.md` and the folders of the nodes set up the same design with plain kubeadm. Do not use them on hosts of {installer}.',
   draftTitle: 'This bundle is a draft',
   draft:
     'Nobody has stated the following, so Quorate chose it. Enter the real values in the design, and export again before you install.',
@@ -41,7 +42,8 @@ const texts = localizedTexts({
     'Copy the folder of each load balancer to its host, and run `sh install.sh` there as root: {folders}. With `--dry-run`, the script changes nothing.',
   team: 'Give `network-team.md` to the team that runs the load balancer.',
   cloud:
-    'Create “{name}” at the provider. Forward {port} to {target} of every master, with {check}. The bundle has Terraform files only for kubeadm.',
+    'Create “{name}” at the provider. Forward {port} to {target} of every master, with {check}.',
+  terraform: 'Create the load balancer with Terraform, as {file} describes.',
   readyz: 'an HTTPS check of `/readyz`',
   tcp: 'a TCP check',
   further: 'Also forward {ports} to the same port of the masters, and check them on {target}.',
@@ -64,7 +66,7 @@ const texts = localizedTexts({
     'Health checks must not expect 200 from `/readyz`. Without credentials, {installer} answers 401.',
   builtIn:
     'Each node reaches the masters through its own proxy ({proxy}), also while the API endpoint is down.',
-  data: 'By default, etcd keeps its data in {folder}. These files make no backup.',
+  data: 'By default, etcd keeps its data in {folder}. The steps above set up no backup.',
   topology: '`topology.json` has the design. Open it in Quorate to change it.',
 });
 
@@ -92,10 +94,10 @@ export const frontReadmeExporter: Exporter = {
 };
 
 /** Says what the bundle of another installer is for. */
-export function describeScope(installer: InstallerId): Message {
-  return message(hasHostFile(installer) ? texts.toolScope : texts.scope, {
-    installer: installers[installer].name,
-  });
+export function describeScope(installer: InstallerId, isAlsoForKubeadm = false): Message {
+  const data = { installer: installers[installer].name };
+  const scope = message(hasHostFile(installer) ? texts.toolScope : texts.scope, data);
+  return isAlsoForKubeadm ? spaced(scope, message(texts.kubeadmToo, data)) : scope;
 }
 
 function readme(
@@ -110,8 +112,8 @@ function readme(
     [
       hiddenComment(header),
       heading(1, metadata.name || 'Kubernetes'),
-      describeScope(cluster.installer ?? 'kubeadm'),
-      wholeStatement(sayVerdict(installedDesign(index))),
+      describeScope(cluster.installer ?? 'kubeadm', context.isAlsoForKubeadm),
+      verdictBlocks(context),
       generalNoteBlocks(source),
       errors.length > 0 && [heading(2, texts.errorsTitle), listBlock(errors)],
       chosen.length > 0 && [heading(2, texts.draftTitle), texts.draft, listBlock(chosen)],
@@ -158,12 +160,18 @@ function frontSteps({ index, site }: ExportContext, written: readonly BundleFile
   );
   const target = inlineCode(`tcp/${cluster.apiServerPort}`);
   const ports = furtherPortNames(cluster).map((port) => inlineCode(port));
-  const check = answersReadyz(cluster) === true ? texts.readyz : texts.tcp;
+  const check = outsideAsksReadyz(cluster) ? texts.readyz : texts.tcp;
   return [
     ...(folders.length > 0 ? [message(texts.balancers, { folders })] : []),
     ...(has(networkTeamPage) ? [message(texts.team)] : []),
+    ...written.flatMap(({ path }) =>
+      /^cloud\/[^/]+\/README\.md$/.test(path)
+        ? message(texts.terraform, { file: inlineCode(path) })
+        : [],
+    ),
     ...endpoints
       .filter((each) => each.kind === 'cloud-lb')
+      .filter(({ provider }) => provider === 'other')
       .map(({ name, port }) =>
         spaced(
           message(texts.cloud, { name, port: inlineCode(`tcp/${port}`), target, check }),

@@ -1,11 +1,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import { answersReadyz } from '../../design/model/installer.ts';
+import { cloudProviders } from '../../design/model/schema/endpoints.ts';
 import {
   arbitraryInstaller,
   arbitraryLikelyDesign,
   installedBy,
   kubeadmCommand,
+  asRunning,
+  withTcpChecks,
 } from '../../testing/arbitrary-installer.ts';
 import { exporterFailed } from '../bundle.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
@@ -16,9 +20,10 @@ const isExempt = (path: string): boolean => /(?:collect\.sh|verify\.sh|topology\
 
 it('has no command of kubeadm and no file for a node in the bundle of another installer', () => {
   fc.assert(
-    fc.property(arbitraryInstaller, arbitraryLikelyDesign, (installer, given) => {
+    fc.property(arbitraryInstaller, asRunning(arbitraryLikelyDesign), (installer, given) => {
       const design = installedBy(installer, given);
-      const { files, hosts, notes } = buildDesignBundle(design, 'en');
+      const { files, hosts, notes, isAlsoForKubeadm } = buildDesignBundle(design, 'en');
+      fc.pre(!isAlsoForKubeadm);
       const balancers = indexTopology(design).loadBalancers.map(({ host }) => host);
       expect({
         commands: files.flatMap(({ path, content }) =>
@@ -34,6 +39,31 @@ it('has no command of kubeadm and no file for a node in the bundle of another in
       }).toEqual({ commands: [], nodes: [], failed: [], unexplained: [] });
       expect(files.find(({ path }) => path === 'README.md')?.content).toContain('Installer: ');
     }),
+    { numRuns: 40 },
+  );
+});
+
+it('exports no health check that the installer refuses, unless the design has one', () => {
+  const providers = fc.constantFrom(...cloudProviders);
+  fc.assert(
+    fc.property(
+      arbitraryInstaller,
+      asRunning(arbitraryLikelyDesign),
+      providers,
+      (installer, given, provider) => {
+        const endpoints = given.endpoints.map((each) =>
+          each.kind === 'cloud-lb' ? { ...each, provider } : each,
+        );
+        const design = installedBy(installer, withTcpChecks({ ...given, endpoints }));
+        fc.pre(answersReadyz(design.cluster) !== true);
+        const asking = buildDesignBundle(design, 'en').files.filter(
+          ({ path, content }) =>
+            /(?:haproxy\.cfg|\.tf)$/.test(path) &&
+            /^[^#]*\/readyz/m.test(content.replace(/#.*/g, '')),
+        );
+        expect(asking.map(({ path }) => path)).toEqual([]);
+      },
+    ),
     { numRuns: 40 },
   );
 });

@@ -1,6 +1,7 @@
 import type { DesignDraft } from '../../design/commands/draft.ts';
 import { listenerBeside } from '../../design/graph/listeners.ts';
 import { controlPlaneBackendsOf } from '../../design/graph/topology-index.ts';
+import { workingCheck } from '../../design/model/installer.ts';
 import { hasProxy } from '../../design/model/load-balancer-settings.ts';
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 
@@ -19,9 +20,10 @@ export function addProxies(draft: DesignDraft): Message[] {
   if (first === undefined) return [];
   const isTaken = bare.some((each) => listenerBeside(draft.index, each, first.port) !== undefined);
   const port = isTaken ? besideMaster : first.port;
+  const { healthCheck = 'readyz' } = workingCheck(draft.index.topology.cluster);
   for (const { id, software } of bare) {
     const unset = { checkInterval: undefined, checkFall: undefined, faults: undefined };
-    draft.patch('components', id, { ...unset, software: 'haproxy', healthCheck: 'readyz', port });
+    draft.patch('components', id, { ...unset, software: 'haproxy', healthCheck, port });
     for (const vip of vipsOf.get(id) ?? []) {
       draft.patch('endpoints', vip.id, { check: 'load-balancer', port: undefined });
     }

@@ -42,6 +42,9 @@ export const faultTexts = {
   'nat-between-masters': {
     en: '{place}: LVS forwards by NAT from one master to the others. Their replies bypass it, so only the API server of the VIP holder answers. Use HAProxy, or check kube-apiserver with track_script.',
   },
+  'port-not-forwarded': {
+    en: '{place}: the load balancer does not listen on {about}. The installer needs that port too, or no node can join through it.',
+  },
   'started-by-api': {
     en: '{place}: keepalived runs as a DaemonSet, but the kubelets need its VIP {about} to start it. After all masters were off, no host holds the VIP. Use a static pod or a service.',
   },
@@ -98,3 +101,10 @@ export function withoutFaults(topology: Topology): Topology {
     endpoints: topology.endpoints.map(corrected),
   };
 }
+
+/**
+ * The reason of the waiver with which an import records that each master has its own bind-address.
+ * The design has no property for it, so the files for kubeadm lack it.
+ */
+export const ownBindReason =
+  'kube-apiserver listens only on the address of its host (bind-address).';

@@ -24,6 +24,8 @@ export interface BuiltInProxy {
   readonly followsAdvertised?: true;
 }
 
+type NodeRole = 'masters' | 'nodes';
+
 /** What an installer does unless its settings say otherwise. An absent fact is unknown. */
 export interface Installer {
   readonly name: string | Localized;
@@ -34,14 +36,23 @@ export interface Installer {
   /** Whether the API servers answer /readyz without credentials. */
   readonly answersReadyz?: boolean;
   readonly ports: readonly FurtherPort[];
+  /** TCP ports that nodes use directly, so that firewalls must allow them. */
+  readonly hostPorts?: readonly {
+    readonly port: number;
+    readonly from: NodeRole;
+    readonly to: NodeRole;
+  }[];
   /** `external`: a service whose members all API servers use, also if it runs on the masters. */
-  readonly etcd?: { readonly placement: 'stacked' | 'external'; readonly folder: string };
+  readonly etcd?: {
+    readonly placement: 'stacked' | 'external';
+    readonly folder: string;
+    /** In milliseconds, unless they are etcd's own. */
+    readonly timers?: { readonly heartbeatInterval: number; readonly electionTimeout: number };
+  };
   /** Whether kube-apiserver, the controllers and a stacked etcd member are one process. */
   readonly isOneProcess?: true;
   /** Whether it saves snapshots of etcd on the masters. */
   readonly savesSnapshots?: true;
-  /** Whether etcd always stores Secrets encrypted. */
-  readonly encryptsSecrets?: true;
   /** Its own way to move a VIP between the masters. The design has it as a `kube-vip` endpoint. */
   readonly vip?: string;
   /** Whether kube-vip can keep running, and keep the VIP, when the installer's service is stopped. */
@@ -60,14 +71,18 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     ports: [],
     etcd: { placement: 'stacked', folder: '/var/lib/etcd' },
   },
-  /** Source: kubernetes-sigs/kubespray, roles/kubespray_defaults/defaults/main/main.yml. */
+  /** Source: kubernetes-sigs/kubespray, roles/{kubespray_defaults,etcd_defaults}/defaults. */
   kubespray: {
     name: 'Kubespray',
     usesKubeadm: true,
     networks: { pods: '10.233.64.0/18', services: '10.233.0.0/18' },
     answersReadyz: true,
     ports: [],
-    etcd: { placement: 'external', folder: '/var/lib/etcd' },
+    etcd: {
+      placement: 'external',
+      folder: '/var/lib/etcd',
+      timers: { heartbeatInterval: 250, electionTimeout: 5000 },
+    },
   },
   /** Source: kubesphere/kubekey, builtin/core/roles/defaults/defaults/main/04-{cni,etcd}.yaml. */
   kubekey: {
@@ -76,7 +91,11 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     networks: { pods: '10.233.64.0/18', services: '10.233.0.0/18' },
     answersReadyz: true,
     ports: [],
-    etcd: { placement: 'external', folder: '/var/lib/etcd' },
+    etcd: {
+      placement: 'external',
+      folder: '/var/lib/etcd',
+      timers: { heartbeatInterval: 250, electionTimeout: 5000 },
+    },
   },
   /**
    * Source: easzlab/kubeasz, example/hosts.multi-node, example/config.yml, playbooks/90.setup.yml,
@@ -92,7 +111,8 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     etcd: { placement: 'external', folder: '/var/lib/etcd' },
   },
   /**
-   * Source: k3s-io/k3s, pkg/daemons/control/server.go; docs.k3s.io, “Architecture”, “k3s agent”
+   * Source: k3s-io/k3s, pkg/daemons/control/server.go, pkg/etcd/etcd.go (also for RKE2);
+   * docs.k3s.io, “Architecture”, “k3s agent”
    * (lb-server-port), “k3s etcd-snapshot” and “What is K3s?” (one process).
    */
   k3s: {
@@ -102,15 +122,17 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     proxy: { name: 'k3s agent', port: 6444, isAlways: true, followsAdvertised: true },
     answersReadyz: false,
     ports: [],
-    etcd: { placement: 'stacked', folder: '/var/lib/rancher/k3s/server/db' },
+    etcd: {
+      placement: 'stacked',
+      folder: '/var/lib/rancher/k3s/server/db',
+      timers: { heartbeatInterval: 500, electionTimeout: 5000 },
+    },
     isOneProcess: true,
     savesSnapshots: true,
   },
   /**
    * Source: rancher/rke2-docs, install/ha.md, reference/{server,linux_agent}_config.md,
-   * datastore/backup_restore.md, security/secrets_encryption.md; rancher/rke2 issues 7374
-   * and 9179;
-   * kube-vip issue 1786.
+   * datastore/backup_restore.md; rancher/rke2 issues 7374 and 9179; kube-vip issue 1786.
    */
   rke2: {
     name: 'RKE2',
@@ -119,14 +141,17 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     proxy: { name: 'rke2 agent', port: 6443, isAlways: true, followsAdvertised: true },
     answersReadyz: false,
     ports: [{ port: 9345, service: 'supervisor', isForWorkers: true }],
-    etcd: { placement: 'stacked', folder: '/var/lib/rancher/rke2/server/db' },
+    etcd: {
+      placement: 'stacked',
+      folder: '/var/lib/rancher/rke2/server/db',
+      timers: { heartbeatInterval: 500, electionTimeout: 5000 },
+    },
     savesSnapshots: true,
-    encryptsSecrets: true,
     outlivedByKubeVip: true,
   },
   /**
    * Source: siderolabs/talos, pkg/machinery/constants/constants.go, pkg/machinery/config/types/network,
-   * internal/app/machined/pkg/controllers/k8s/control_plane_final.go.
+   * internal/app/machined/pkg/controllers/k8s/control_plane_final.go; its docs, “Network Connectivity”.
    */
   talos: {
     name: 'Talos',
@@ -135,6 +160,10 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     proxy: { name: 'KubePrism', port: 7445, isAlways: false },
     answersReadyz: false,
     ports: [],
+    hostPorts: [
+      { port: 50_000, from: 'masters', to: 'nodes' },
+      { port: 50_001, from: 'nodes', to: 'masters' },
+    ],
     etcd: { placement: 'stacked', folder: '/var/lib/etcd' },
     vip: 'Layer2VIPConfig',
     isSealed: true,
@@ -174,6 +203,8 @@ export function isPlainKubeadm({ installer = 'kubeadm' }: Pick<Cluster, 'install
   return installer === 'kubeadm';
 }
 
+type ApiSettings = Pick<Cluster, 'installer' | 'apiServerOptions'>;
+
 /** The further ports, as `tcp/9345`. */
 export function furtherPortNames(cluster: Cluster): string[] {
   return installerOf(cluster).ports.map(({ port }) => `tcp/${port}`);
@@ -183,7 +214,7 @@ export function furtherPortNames(cluster: Cluster): string[] {
  * Whether the API servers answer /readyz without credentials, which health checks do not have.
  * Undefined if nobody knows.
  */
-export function answersReadyz(cluster: Cluster): boolean | undefined {
+export function answersReadyz(cluster: ApiSettings): boolean | undefined {
   const { apiServerOptions: options } = cluster;
   const stated = flagValue(optionValue(options, 'anonymous-auth') ?? '');
   if (stated !== undefined) return stated;
@@ -195,7 +226,7 @@ export function answersReadyz(cluster: Cluster): boolean | undefined {
 }
 
 /** The health check of a new load balancer, if the usual one may take every master out of the pool. */
-export function workingCheck(cluster: Cluster): { readonly healthCheck?: 'tcp' } {
+export function workingCheck(cluster: ApiSettings): { readonly healthCheck?: 'tcp' } {
   return answersReadyz(cluster) === true ? {} : { healthCheck: 'tcp' };
 }
 

@@ -40,19 +40,21 @@ export function dnsNameOrIp(text: string): string | undefined {
 /**
  * Returns the API endpoint: the endpoint that clients use, otherwise the load balancers,
  * otherwise the masters. With a proxy on each node, it is always a name: each worker resolves it to
- * its proxy, and each master to itself. Other installers than kubeadm need no such name.
+ * its proxy, and each master to itself. Other installers than kubeadm need no such name, so
+ * theirs is the endpoint for clients outside.
  */
 export function resolveApiEndpoint(
   index: TopologyIndex,
   hostById: ReadonlyMap<string, SiteHost>,
 ): ApiEndpoint {
-  const endpoint = apiEndpointOf(index);
+  const { cluster, endpoints } = index.topology;
+  const used = apiEndpointOf(index);
+  const hasOwnProxy = used?.kind === 'node-proxy' && !isPlainKubeadm(cluster);
+  const endpoint =
+    (hasOwnProxy ? endpoints.find((each) => each.kind !== 'node-proxy') : undefined) ?? used;
   const front = frontOf(index, endpoint, hostById);
   const drawn = front.name ?? front.addresses[0];
-  const read =
-    endpoint?.kind === 'node-proxy' && isPlainKubeadm(index.topology.cluster)
-      ? dnsName
-      : dnsNameOrIp;
+  const read = endpoint?.kind === 'node-proxy' && isPlainKubeadm(cluster) ? dnsName : dnsNameOrIp;
   return {
     host: read(apiNameOf(index)) ?? drawn,
     drawn,

@@ -4,7 +4,7 @@ import type { TopologyIndex } from '../graph/topology-index.ts';
 import { holdersOf, virtualIps } from '../graph/virtual-ips.ts';
 import { isExample, isExampleName } from '../model/examples.ts';
 import { groupBy } from '../model/group-by.ts';
-import { isPlainKubeadm } from '../model/installer.ts';
+import { isPlainKubeadm, installerOf } from '../model/installer.ts';
 import { localizedTexts, message, type Message } from '../model/message.ts';
 import { nodeProxyOf } from '../model/node-proxy.ts';
 import { oncePerPart } from '../model/once-per-part.ts';
@@ -76,7 +76,10 @@ function ofEndpoints({ topology }: TopologyIndex): OpenValue[] {
 
 function ofHosts(index: TopologyIndex): OpenValue[] {
   const { topology, componentsOnHost } = index;
-  const holders = new Set(virtualIps(index).flatMap((vip) => holdersOf(index, vip)));
+  // Without kubeadm, no file sets up a VIP on the masters.
+  const { usesKubeadm } = installerOf(topology.cluster);
+  const vips = virtualIps(index).filter(({ kind }) => kind === 'vip' || usesKubeadm);
+  const holders = new Set(vips.flatMap((vip) => holdersOf(index, vip)));
   return topology.hosts.flatMap((host): OpenValue[] => {
     const { id: element, addresses, interface: device } = host;
     if (!componentsOnHost.has(element)) return [];

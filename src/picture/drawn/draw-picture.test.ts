@@ -220,3 +220,22 @@ it('draws any design, always the same, and never markup from names', () => {
     }),
   );
 });
+
+it('calls keepalived without a proxy no load balancer', () => {
+  const design = topology()
+    .stacked(3)
+    .loadBalancersOnMasters()
+    .vip('10.0.0.100')
+    .with((document) => {
+      const { components, hosts, links } = document;
+      document.links = links.filter(({ from, to }) => from.at(-1) === to.at(-1));
+      for (const each of components) {
+        if (each.kind !== 'load-balancer') continue;
+        each.software = 'none';
+        each.name = hosts.find(({ id }) => id === each.host)!.name;
+      }
+    });
+  const texts = textsOf(design.build());
+  expect(texts).toContain('keepalived');
+  expect(texts.filter((text) => /load balancer|^LB/.test(text))).toEqual([]);
+});

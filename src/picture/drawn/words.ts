@@ -1,8 +1,10 @@
+import { hasProxy, softwareNames } from '../../design/model/load-balancer-settings.ts';
 import { localizedTexts, type Localized } from '../../design/model/message.ts';
 import type {
   ComponentKind,
   EndpointKind,
   FailureDomainKind,
+  Component,
 } from '../../design/model/topology.ts';
 
 /** Names of the rows. Each cluster of etcd has its own name if there are several. */
@@ -115,4 +117,11 @@ export function clientWords(
   return endpoints.every(({ kind }) => kind === 'node-proxy')
     ? [pictureTexts.workers, pictureTexts.oneEach]
     : [pictureTexts.clients, pictureTexts.andWorkers];
+}
+
+/** “keepalived” or “LVS” for a load balancer that runs no proxy, and so is not what its role says. */
+export function programInstead(component: Component): string | undefined {
+  return component.kind === 'load-balancer' && !hasProxy(component)
+    ? softwareNames[component.software]
+    : undefined;
 }

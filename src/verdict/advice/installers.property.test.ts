@@ -1,45 +1,76 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyCommand } from '../../design/commands/apply.ts';
+import type { Command } from '../../design/commands/command.ts';
 import { possibleOffers } from '../../design/commands/offers/offer.ts';
 import { configuredProxies } from '../../design/graph/node-proxy.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { answersReadyz, installers } from '../../design/model/installer.ts';
+import { installers } from '../../design/model/installer.ts';
+import { verbatim } from '../../design/model/message.ts';
 import { asLoadBalancer } from '../../design/model/node-proxy.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { listedUnknown } from '../../design/model/unknown.ts';
 import {
   arbitraryInstaller,
   arbitraryLikelyDesign,
   installedBy,
   withTcpChecks,
+  asRunning,
 } from '../../testing/arbitrary-installer.ts';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { textsOf } from '../diagnostics/render.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
+import { questionOf } from '../unknown/questions.ts';
 import { familiesWithFixes } from './problem-fixes.ts';
+import { remedyOf } from './remedy.ts';
 
+/** Designs whose checks work, of installers that refuse others. Some lack what an import can lack. */
 const designs = fc
-  .tuple(arbitraryInstaller, arbitraryLikelyDesign)
-  .map(([installer, design]) => installedBy(installer, withTcpChecks(design)));
+  .tuple(
+    arbitraryInstaller.filter((id) => installers[id].answersReadyz !== true),
+    asRunning(arbitraryLikelyDesign),
+    fc.subarray(['load-balancers', 'masters', 'zones']),
+  )
+  .map(([installer, design, facts]): Topology => {
+    const checks = { ...design.checks, unknown: facts.map((fact) => ({ fact })) };
+    return installedBy(installer, withTcpChecks({ ...design, checks }));
+  });
 
 const asksReadyz = (index: TopologyIndex): boolean =>
   [...index.loadBalancers, ...configuredProxies(index).map(asLoadBalancer)].some(
-    ({ software, healthCheck }) => software === 'haproxy' && healthCheck === 'readyz',
+    ({ software, healthCheck }) => software !== 'nginx' && healthCheck === 'readyz',
   );
 
-it('offers no change and no fix that takes a master out of the pool', () => {
+/** Every edit that Quorate proposes: offers, fixes, answers and the main button. */
+function proposals(index: TopologyIndex): readonly (readonly [string, readonly Command[]])[] {
+  const offers = familiesWithFixes.flatMap((family) => [...family(index)]);
+  const findings = runDiagnostics(index);
+  return [
+    ...[...possibleOffers(index, offers, () => true)].map(
+      ({ id, commands }) => [id, commands] as const,
+    ),
+    ...findings.map(({ rule, fix }) => [rule, fix?.commands ?? []] as const),
+    ...listedUnknown(index.topology).flatMap((unknown) =>
+      (questionOf(index, unknown)?.answers ?? []).map(
+        ({ commands }) => [unknown.fact, commands] as const,
+      ),
+    ),
+    ['the main button', remedyOf(index, findings)?.commands ?? []],
+  ];
+}
+
+it('proposes nothing that takes a master out of the pool', () => {
   let tried = 0;
   fc.assert(
     fc.property(designs, (design) => {
-      fc.pre(answersReadyz(design.cluster) !== true);
-      const index = indexTopology(design);
-      const offers = familiesWithFixes.flatMap((family) => [...family(index)]);
-      for (const { id, label, commands } of possibleOffers(index, offers, () => true)) {
+      const label = verbatim('');
+      for (const [id, commands] of proposals(indexTopology(design))) {
         const result = applyCommand(design, { type: 'batch', label, commands });
-        tried += 1;
+        tried += commands.length > 0 ? 1 : 0;
         expect([id, result.ok && asksReadyz(indexTopology(result.topology))]).toEqual([id, false]);
       }
     }),
-    { numRuns: 40 },
+    { numRuns: Math.max(40, fc.readConfigureGlobal().numRuns ?? 0) },
   );
   expect(tried).toBeGreaterThan(100);
 });

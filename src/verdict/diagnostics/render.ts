@@ -38,7 +38,7 @@ export function textsOf({ rule: id, messageId, data }: Diagnostic): DiagnosticTe
     title: message(rule.title),
     message: message(text, data),
     rationale: message(rule.why),
-    remediation: message(rule.remedy),
+    remediation: message(rule.remedies?.[messageId] ?? rule.remedy),
     references: rule.references,
   };
 }

@@ -15,6 +15,7 @@ export const loadBalancerFaults = [
   'other-port',
   'open-statistics',
   'nat-between-masters',
+  'port-not-forwarded',
 ] as const;
 
 export const vipFaults = [

@@ -2,8 +2,10 @@ import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { LoadBalancer } from '../../../design/model/topology.ts';
 import type { FactId } from '../../../design/model/unknown.ts';
+import { assumedCheck, unforwardedPorts } from '../distributions/named-installer.ts';
+import { isLoopback } from '../text/address-port.ts';
 import { isOnNode, type Evidence } from './evidence.ts';
-import type { FileLine, ProxyFact } from '../facts.ts';
+import type { FileLine, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { roleOfName } from '../text/role-of-name.ts';
 import { placeText, type KnownHost } from './known-hosts.ts';
 import { natBetweenMasters, directSettings } from './without-proxy.ts';
@@ -25,7 +27,7 @@ const texts = localizedTexts({
 /** A load balancer, with the host that it runs on. */
 export interface FoundBalancer {
   readonly machine: KnownHost;
-  readonly settings: ProxyFact['settings'];
+  readonly settings: Partial<ProxyAnswers>;
   /** Masters behind it, each with its standby flag. */
   readonly backends: ReadonlyMap<KnownHost, boolean>;
   /** Empty if no file describes the load balancer itself. */
@@ -130,6 +132,8 @@ export function unexplainedEndpoints(evidence: Evidence): readonly string[] {
     const address = canonicalIp(endpointAddress ?? settings.endpoint ?? '');
     const isKnown =
       address === undefined ||
+      // Each node has a proxy there.
+      isLoopback(address) ||
       evidence.find(address) !== undefined ||
       evidence.virtual.has(address);
     return isKnown ? [] : [address];
@@ -149,10 +153,15 @@ function onMachine(evidence: Evidence, machine: KnownHost, proxy: ProxyFact): Fo
   const { mode, faults = [], ...stated } = proxy.settings;
   const settings = {
     ...stated,
+    ...(stated.healthCheck === undefined && assumedCheck(evidence, stated.software)),
     port: stated.port ?? usualPort(evidence, machine),
     ...(mode === 'http' && { mode }),
     ...(isBound && { bindTo: 'vip' as const }),
-    faults: [...faults, ...natBetweenMasters(evidence, machine, proxy)],
+    faults: [
+      ...faults,
+      ...natBetweenMasters(evidence, machine, proxy),
+      ...unforwardedPorts(evidence, machine, proxy),
+    ],
   };
   const isOpen =
     isLoop ||
@@ -194,9 +203,13 @@ function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
   const own = evidence.virtualAddresses.find(
     (fact) => fact.machine !== undefined && evidence.machineOf(fact.machine) === machine,
   );
+  const port = evidence.machines.find(
+    (fact) => fact.port !== undefined && evidence.machineOf(fact.machine) === machine,
+  )?.port;
   const settings: Partial<LoadBalancer> = {
     ...(own?.software === undefined ? {} : { software: own.software }),
-    port: usualPort(evidence, machine),
+    ...assumedCheck(evidence, own?.software),
+    port: port ?? usualPort(evidence, machine),
   };
   const backends = new Map([...evidence.masters].map((master) => [master, false]));
   const isChecked = evidence.virtualAddresses.some(({ software }) => software !== undefined);
@@ -204,7 +217,8 @@ function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
   const isImplied =
     evidence.clusters.some(({ endpointPort }) => endpointPort !== undefined) &&
     !(evidence.masters.has(machine) && settings.port === evidence.apiServerPort);
-  const unknown = !isListed && !isChecked ? 'invented' : isImplied ? undefined : 'port';
+  const unknown =
+    !isListed && !isChecked ? 'invented' : isImplied || port !== undefined ? undefined : 'port';
   return { machine, settings, backends, places: [], unknown: unknown ? [unknown] : [] };
 }
 

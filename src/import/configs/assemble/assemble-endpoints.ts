@@ -1,5 +1,6 @@
-import { installers, isPlainKubeadm } from '../../../design/model/installer.ts';
-import { localizedTexts } from '../../../design/model/message.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import { isPlainKubeadm, installerOf } from '../../../design/model/installer.ts';
+import { localizedTexts, type Localized } from '../../../design/model/message.ts';
 import { cloudProviders, type Cluster } from '../../../design/model/topology.ts';
 import { unexplainedEndpoints, type FoundBalancer } from './assemble-balancers.ts';
 import { installerIn, noteInstaller } from '../distributions/named-installer.ts';
@@ -19,6 +20,8 @@ const texts = localizedTexts({
     'the API certificate also includes {names}, but no file gives their addresses. If they are masters, also import an inventory or the load balancer’s config.',
   usual:
     'No file contains {settings}. Common values are used. Correct them in the cluster settings.',
+  ofInstaller:
+    'No file contains {settings}. The defaults of {installer} are used. Correct them in the cluster settings.',
   unseen:
     'The files do not show what responds at {address}. The design shows it as a load balancer run by others. Add its haproxy.cfg and keepalived.conf.',
 });
@@ -56,10 +59,10 @@ export function clusterOf(
     }
   }
   const installer = installerIn(evidence);
+  const { name: installerName, networks } = installerOf({ installer });
   if (installer !== undefined) {
     noteInstaller(evidence, installer);
     // A file that nobody has seen may set other networks, so these stay assumed.
-    const { networks } = installers[installer];
     settings['installer'] = installer;
     if (networks !== undefined) {
       settings['podSubnets'] ??= [networks.pods];
@@ -86,9 +89,16 @@ export function clusterOf(
     evidence.assume(['endpoint'], text, { address: address ?? '' });
   }
   const untold = usualWhereUntold.filter(({ key }) => !told.has(key));
-  if (untold.length > 0) {
-    const facts = untold.map(({ fact }) => fact);
-    evidence.assume(facts, texts.usual, { settings: untold.map(({ keyword }) => keyword) });
+  const textOf = ({ key }: (typeof untold)[number]): Localized =>
+    networks !== undefined && key !== 'kubernetesVersion' ? texts.ofInstaller : texts.usual;
+  for (const [text, alike] of groupBy(untold, textOf)) {
+    const facts = alike.map(({ fact }) => fact);
+    const data = { settings: alike.map(({ keyword }) => keyword) };
+    evidence.assume(
+      facts,
+      text,
+      text === texts.usual ? data : { ...data, installer: installerName },
+    );
   }
   // containerd has one file for each registry.
   const mirrors = evidence.clusters.flatMap((fact) => fact.settings.registryMirrors ?? []);

@@ -32,7 +32,8 @@ it('adds a worker to a master that runs pods, and names etcd like its members', 
   expect(notes).toEqual([
     expect.stringMatching(/etcd version/),
     expect.stringMatching(/controlPlaneEndpoint/),
-    expect.stringMatching(/kubernetesVersion, podSubnet, serviceSubnet/),
+    expect.stringMatching(/kubernetesVersion/),
+    expect.stringMatching(/podSubnet, serviceSubnet. The defaults of Kubespray/),
   ]);
 });
 

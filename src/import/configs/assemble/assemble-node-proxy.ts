@@ -1,7 +1,7 @@
 import { installerOf } from '../../../design/model/installer.ts';
 import type { NodeProxy } from '../../../design/model/topology.ts';
 import { builtInProxyFact } from '../distributions/built-in-proxy.ts';
-import { installerIn } from '../distributions/named-installer.ts';
+import { installerIn, assumedCheck } from '../distributions/named-installer.ts';
 import { isOnNode, type Evidence } from './evidence.ts';
 import type { FileLine, ProxyFact } from '../facts.ts';
 import type { KnownHost } from './known-hosts.ts';
@@ -14,6 +14,8 @@ export interface FoundNodeProxy {
   /** The nodes whose files describe it. */
   readonly machines: readonly KnownHost[];
   readonly places: readonly FileLine[];
+  /** Whether its config does not show a setting that the verdict uses. */
+  readonly isOpen: boolean;
 }
 
 /**
@@ -28,7 +30,8 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
     .toSorted((a, b) => Number(a.backends.length === 0) - Number(b.backends.length === 0));
   const [first] = found;
   if (first === undefined) return undefined;
-  const { software, port, healthCheck, checkInterval, checkFall, idleTimeout } = first.settings;
+  const { software, port, checkInterval, checkFall, idleTimeout } = first.settings;
+  const { healthCheck = assumedCheck(evidence, software).healthCheck } = first.settings;
   const { faults = [] } = first.settings;
   const isUnchecked = faults.some(({ kind }) => kind === 'masters-unchecked');
   const others = faults.filter(({ kind }) => kind !== 'masters-unchecked');
@@ -63,6 +66,12 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
     backends,
     machines,
     places: found.map(({ at }) => at),
+    // An installer's variables name no backends, and leave the port to the API servers.
+    isOpen:
+      first.backends.length > 0 &&
+      [...Object.values(first.settings), ...first.backends.map((each) => each.port)].includes(
+        undefined,
+      ),
   };
 }
 

@@ -1,10 +1,17 @@
+import { ownBindReason } from '../../../design/model/faults.ts';
+import { isPlainKubeadm } from '../../../design/model/installer.ts';
 import { hasProxy, loadBalancerSettings } from '../../../design/model/load-balancer-settings.ts';
+import type { Localized } from '../../../design/model/message.ts';
 import type { FailureDomain, Topology } from '../../../design/model/topology.ts';
 import type { UnknownFact } from '../../../design/model/unknown.ts';
 import { filesFor } from '../../../verdict/diagnostics/support/connections.ts';
 import type { Evidence } from './evidence.ts';
 
 // Facts for which a default of the design would give a false verdict.
+
+const ownBind: Localized = {
+  en: 'each master has its own bind-address. The exported files for kubeadm lack it, so their API servers listen on all addresses.',
+};
 
 interface Settled {
   readonly topology: Topology;
@@ -21,12 +28,14 @@ export function withOutsideFacts(evidence: Evidence, drawn: Topology): Settled {
   };
 }
 
-/** Whoever only connects to etcd does not know its settings. */
+/** An inventory, a list of members or an API server does not show the options of etcd. */
 function openInEtcd({ etcd }: Evidence, { etcdClusters }: Topology): UnknownFact[] {
-  const isOutside = etcd.length > 0 && etcd.every((fact) => fact.isOutside);
+  const hasQuota = etcd.some(
+    ({ hasAllOptions, settings }) => hasAllOptions ?? settings.quotaBackendBytes !== undefined,
+  );
   const isOpen = etcd.some(({ settings }) => Object.values(settings).includes(undefined));
   return etcdClusters.flatMap(({ id: element }) => [
-    ...(isOutside ? [{ fact: 'etcd-quota' as const, element }] : []),
+    ...(hasQuota ? [] : [{ fact: 'etcd-quota' as const, element }]),
     ...(isOpen ? [{ fact: 'settings' as const, element }] : []),
   ]);
 }
@@ -86,9 +95,11 @@ function withFileLimits(topology: Topology): Settled {
  * A load balancer on the VIP can share its port with an API server on the address of the host. The
  * design has no property for that address, so a waiver records it.
  */
-function withOwnBinds({ clusters }: Evidence, topology: Topology): Topology {
-  if (!clusters.some(({ bindsOwnAddress }) => bindsOwnAddress)) return topology;
+function withOwnBinds(evidence: Evidence, topology: Topology): Topology {
+  const bound = evidence.clusters.find(({ bindsOwnAddress }) => bindsOwnAddress);
+  if (bound === undefined) return topology;
   const { components, cluster, checks } = topology;
+  if (isPlainKubeadm(cluster)) evidence.note(bound.at, ownBind);
   const waivers = components
     .filter(
       (each) =>
@@ -101,7 +112,7 @@ function withOwnBinds({ clusters }: Evidence, topology: Topology): Topology {
       rule: 'lb/port-clash',
       element: id,
       severity: 'off' as const,
-      reason: 'kube-apiserver listens only on the address of its host (bind-address).',
+      reason: ownBindReason,
     }));
   return { ...topology, checks: { ...checks, waivers: [...checks.waivers, ...waivers] } };
 }

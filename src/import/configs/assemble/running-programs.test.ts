@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { completeDesign } from '../../../bundle/complete-design.ts';
+import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
 import { assumedValues } from '../../../change/assumed-values.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { installedBy } from '../../../testing/arbitrary-installer.ts';
 import { haproxyFile, imported, keepalivedFile } from '../../../testing/imported.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
@@ -66,6 +69,11 @@ describe('the flags of one host', () => {
     const own = await judged(files((n) => `--bind-address=10.0.0.1${n}`));
     expect(own.alarms).not.toContain('lb/port-clash');
     expect(own.verdict).toMatch(/^Survives/);
+    const forKubeadm = installedBy('kubeadm', own.topology);
+    const errorsOf = (design: Topology): string =>
+      JSON.stringify(buildDesignBundle(design, 'en').errors);
+    expect(errorsOf(own.topology)).not.toContain('"listener"');
+    expect(errorsOf(forKubeadm)).toContain('"listener"');
     const all = await judged(files(() => ''));
     expect(all.verdict).toContain('HAProxy on m1, m2, m3 does not work');
   });

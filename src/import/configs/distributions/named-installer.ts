@@ -1,12 +1,18 @@
-import { installers, type InstallerId } from '../../../design/model/installer.ts';
+import type { Fault } from '../../../design/model/faults.ts';
+import {
+  installers,
+  installerOf,
+  workingCheck,
+  type InstallerId,
+} from '../../../design/model/installer.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
-import { isOnNode, type Evidence } from '../assemble/evidence.ts';
-import { placeText } from '../assemble/known-hosts.ts';
+import type { LoadBalancer } from '../../../design/model/topology.ts';
+import type { Evidence } from '../assemble/evidence.ts';
+import { placeText, type KnownHost } from '../assemble/known-hosts.ts';
+import type { ProxyFact } from '../facts.ts';
 
 const texts = localizedTexts({
   differs: 'this file is of {other}, but {place} of {installer}. The design uses {installer}.',
-  unforwarded:
-    'the load balancer does not listen on {ports}. {installer} needs that too, or no node can join through it.',
 });
 
 /**
@@ -31,9 +37,9 @@ export function installerIn({ clusters }: Evidence): InstallerId | undefined {
   return ranks.find((id) => clusters.some(({ settings }) => settings.installer === id));
 }
 
-/** Adds notes on files of another installer, and on load balancers that lack a further port. */
+/** Adds notes on files of another installer. */
 export function noteInstaller(evidence: Evidence, id: InstallerId): void {
-  const { name: installer, ports } = installers[id];
+  const { name: installer } = installers[id];
   const own = evidence.clusters.find(({ settings }) => settings.installer === id);
   for (const {
     at,
@@ -47,15 +53,31 @@ export function noteInstaller(evidence: Evidence, id: InstallerId): void {
       installer,
     });
   }
-  for (const proxy of evidence.proxies) {
-    const machine = evidence.machineOfProxy(proxy);
-    // On a master, the installer's own program has the port.
-    if (isOnNode(proxy) || (machine !== undefined && evidence.masters.has(machine))) continue;
-    const missing = ports.filter(({ port }) => proxy.openPorts?.includes(port) === false);
-    if (missing.length === 0) continue;
-    evidence.note(proxy.at, texts.unforwarded, {
-      installer,
-      ports: missing.map(({ port }) => `tcp/${port}`),
-    });
-  }
+}
+
+/** The installer's further ports that a load balancer lacks. */
+export function unforwardedPorts(
+  evidence: Evidence,
+  machine: KnownHost,
+  { at, openPorts, settings }: ProxyFact,
+): Fault<'port-not-forwarded'>[] {
+  // On a master, the installer's own program has the port. An unknown port may be the right one.
+  if (evidence.masters.has(machine) || settings.port === undefined) return [];
+  return installerOf({ installer: installerIn(evidence) }).ports.flatMap(({ port }) =>
+    openPorts?.includes(port) === false
+      ? { kind: 'port-not-forwarded' as const, place: placeText(at), about: `tcp/${port}` }
+      : [],
+  );
+}
+
+/** The health check of a load balancer whose config does not show it: one that is no problem. */
+export function assumedCheck(
+  evidence: Evidence,
+  software: LoadBalancer['software'] | undefined,
+): { readonly healthCheck?: 'tcp' } {
+  if (software === 'nginx') return { healthCheck: 'tcp' };
+  const apiServerOptions = evidence.clusters.flatMap(
+    ({ settings }) => settings.apiServerOptions ?? [],
+  );
+  return workingCheck({ installer: installerIn(evidence), apiServerOptions });
 }

@@ -49,7 +49,8 @@ describe('config.yaml of k3s and RKE2', () => {
       'keepalived.conf': keepalivedFile(),
     });
     expect(design.masters).toHaveLength(3);
-    expect(design.alarms).toEqual([]);
+    // The servers join at a port that this HAProxy lacks.
+    expect(design.alarms).toEqual(['port-not-forwarded']);
   });
 
   it('does not guess whether a joining host is a server', async () => {

@@ -67,6 +67,7 @@ export function etcdFacts(
       kind: 'etcd',
       at: { file, line },
       members: members.length === 0 && isKnown ? [self] : members,
+      hasAllOptions: true,
       settings: readEtcdSettings(options),
     },
     // The folder of the file names the host, while etcd only names its member.
@@ -108,7 +109,6 @@ function noteUseless(options: ReadonlyMap<string, GivenOption>, notes: FileNotes
 export function etcdEndpoints(urls: readonly string[]): Omit<EtcdFact, 'at'> {
   return {
     kind: 'etcd',
-    isOutside: true,
     members: urls.map((url) => clueOf(hostOfUrl(url))),
     settings: urls.some((url) => url.startsWith('http:'))
       ? { options: [plainHttp('listen-client-urls', 2379)] }

@@ -30,6 +30,7 @@ ETCD_SNAPSHOT_COUNT=10000
       {
         kind: 'etcd',
         at: { file: 'file', line: 4 },
+        hasAllOptions: true,
         members: three,
         settings: {
           heartbeatInterval: 200,

@@ -142,7 +142,6 @@ function readMemberList(text: string, file: string): ConfigReading {
   const fact: Fact = {
     kind: 'etcd',
     at: { file, line: list?.line ?? 1 },
-    isOutside: true,
     members,
     settings: unreachable.length === 0 ? {} : { options: unreachable },
   };

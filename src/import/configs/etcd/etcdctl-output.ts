@@ -53,7 +53,7 @@ export const etcdctlReader: ConfigReader = {
     const settings = versions.size === 1 && version !== undefined ? { version } : {};
     return {
       ok: true,
-      facts: [{ kind: 'etcd', at: { file, line }, isOutside: true, members, settings }],
+      facts: [{ kind: 'etcd', at: { file, line }, members, settings }],
       notes: notes.all,
     };
   },

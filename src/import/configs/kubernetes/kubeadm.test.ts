@@ -111,7 +111,6 @@ nodeRegistration: { name: NAME }
     expect(of('etcd')).toEqual([
       {
         kind: 'etcd',
-        isOutside: true,
         at: { file: 'file', line: 5 },
         placement: 'external',
         members: [

@@ -101,7 +101,12 @@ export function kubeaszLoadBalancers(
         by: 'keepalived',
         machine,
         peers: balancers.filter((other) => other !== host).map(clueOfHost),
-        settings: { address, ...known({ virtualRouterId: wholeNumber(text('ROUTER_ID')) }) },
+        settings: {
+          ...vrrp,
+          address,
+          virtualRouterId: wholeNumber(text('ROUTER_ID')) ?? 222,
+          initialState: role === 'master' ? 'master' : 'backup',
+        },
         ...known({
           // The priority of the master is fixed. The others get lower ones.
           priority: wholeNumber(text('PRIORITY')) ?? (role === 'master' ? 120 : undefined),
@@ -112,6 +117,17 @@ export function kubeaszLoadBalancers(
     return facts;
   });
 }
+
+/** Source: roles/ex-lb/templates/keepalived-*.conf.j2, and its defaults for the router ID. */
+const vrrp = {
+  unicast: true,
+  preempt: true,
+  vrrpVersion: 2,
+  advertInterval: 3,
+  checkInterval: 3,
+  checkFall: 1,
+  checkWeight: -60,
+} as const;
 
 /** kube-lb and l4lb are builds of NGINX. Source: roles/{kube-lb,ex-lb}/templates. */
 function nginxAt(port: number): ProxyAnswers {

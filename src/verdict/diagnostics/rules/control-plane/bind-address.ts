@@ -26,6 +26,11 @@ export const rule = ruleOnDesign({
   why: 'By default, the API server listens on every address of its host. With bind-address it listens on only one, so kube-vip and local checks can no longer reach it on 127.0.0.1.',
   remedy:
     'Remove bind-address. If a load balancer runs on the same host, give it a different port.',
+  remedies: {
+    shared: 'Remove the flag, or give each master its own address in it.',
+    advertised: 'Remove advertise-address, so that each master advertises its own address.',
+    front: 'Remove advertise-address, so that each master advertises its own address.',
+  },
   references: [
     'kube-apiserver, --bind-address: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/',
     'kube-vip, static pod manifest (host alias kubernetes for 127.0.0.1)',

@@ -19,7 +19,8 @@ export const rule = ruleOnEtcd({
     same: 'initial-advertise-peer-urls gives every member of “{cluster}” the same URL {given}. Each member needs its own.',
   },
   why: 'On its first start, a member looks up its own name and peer URL in initial-cluster. All members must have the same list.',
-  remedy: 'Remove the flag. The bundle generates it from the design.',
+  remedy:
+    'List exactly the members of the design in the flag. With the bundle’s files for etcd, remove the flag.',
   references: [
     references.etcdClustering,
     'Measured: "couldn\'t find local name in the initial cluster configuration" and "--initial-cluster has … but missing from --initial-advertise-peer-urls"',

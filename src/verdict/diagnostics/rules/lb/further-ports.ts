@@ -7,6 +7,7 @@ import { ruleOnEndpoint } from '../../support/rule-on.ts';
 export const rule = ruleOnEndpoint({
   id: 'lb/further-ports',
   severity: 'info',
+  ignoresAnswers: true,
   title: 'The installer needs further ports',
   says: {
     outside: '{installer} also needs {ports} at “{endpoint}”. Without that, no node can join.',

@@ -14,6 +14,7 @@ export const rule = ruleOnFaults({
   apiWorks: {
     'instance-twice': 'keepalived runs the first instance.',
     'nat-between-masters': 'The API server of the VIP holder answers.',
+    'port-not-forwarded': 'Clients of the API endpoint do not use this port.',
     'started-by-api': 'keepalived keeps running while one master does.',
   },
   references: [

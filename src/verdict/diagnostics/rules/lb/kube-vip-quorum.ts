@@ -11,7 +11,7 @@ export const rule = ruleOnEndpoint({
   },
   why: 'kube-vip elects the VIP holder through a Kubernetes Lease. keepalived elects it between the hosts, and keeps the VIP when etcd is down.',
   remedy:
-    'This is expected. Keep direct access to one master (its own address and admin.conf), in case quorum is lost.',
+    'This is expected. Keep direct access to one master (its own address and an admin kubeconfig), in case quorum is lost.',
   references: [
     'kube-vip issue 1176 (no quorum, no address: expected behaviour): https://github.com/kube-vip/kube-vip/issues/1176',
   ],

@@ -24,5 +24,14 @@ ruleTester(rule, {
       ],
       fix: 'suggestion',
     },
+    {
+      name: 'RKE2, whose /readyz needs credentials',
+      topology: topology()
+        .cluster({ installer: 'rke2' })
+        .stacked(3)
+        .loadBalancers(1, { software: 'nginx' }),
+      findings: [{ messageId: 'closed' }],
+      fix: 'safe',
+    },
   ],
 });

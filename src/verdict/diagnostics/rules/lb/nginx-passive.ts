@@ -10,17 +10,25 @@ export const rule = ruleOnLoadBalancer({
   says: {
     passive:
       '“{loadBalancer}” is set to check /readyz, but open-source NGINX has no active health checks. A master that returns errors keeps getting requests.',
+    closed:
+      '“{loadBalancer}” is set to check /readyz, but open-source NGINX has no active health checks, and /readyz can need credentials.',
   },
   why: 'NGINX notices only failed connections. A kube-apiserver that has lost etcd accepts connections and answers them all with errors.',
   remedy:
     'Use HAProxy. If every master uses all members of an external etcd, a TCP check is enough.',
+  remedies: {
+    closed:
+      'Use a TCP check. With HAProxy, a check of /readyz can take every master out of the pool.',
+  },
   references: [
     'Measured: NGINX 1.22 does not know health_check; a kube-apiserver that answered /readyz with 500 kept a third of the requests',
   ],
   wrong: ({ id, software, healthCheck }, { index }) =>
     software === 'nginx' &&
     healthCheck === 'readyz' &&
-    controlPlaneBackendsOf(index, id).length > 1,
+    controlPlaneBackendsOf(index, id).length > 1 && {
+      says: answersReadyz(index.topology.cluster) === true ? 'passive' : 'closed',
+    },
   fix: (_, { index }) =>
     answersReadyz(index.topology.cluster) === true
       ? { suggestion: 'Use HAProxy', patch: { software: 'haproxy' } }

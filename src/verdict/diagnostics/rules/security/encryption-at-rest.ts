@@ -1,5 +1,4 @@
 import { optionValue } from '../../../../design/model/control-plane-timers.ts';
-import { installerOf } from '../../../../design/model/installer.ts';
 import { encryptionOption } from '../../../../design/site/api-server-settings.ts';
 import { apiServerFlags } from '../../support/api-server-flags.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
@@ -21,8 +20,6 @@ export const rule = ruleOnDesign({
     'etcd, Transport security model, FAQ: https://etcd.io/docs/v3.6/op-guide/security/',
   ],
   needs: { flags: apiServerFlags },
-  wrong: ({ topology }, { flags }) =>
-    !installerOf(topology.cluster).encryptsSecrets &&
-    optionValue(flags, encryptionOption) === undefined,
+  wrong: (_, { flags }) => optionValue(flags, encryptionOption) === undefined,
   fix: () => ({ suggestion: 'Encrypt Secrets', cluster: { encryptSecrets: true } }),
 });
