@@ -9,8 +9,8 @@ const { files, notes } = buildBundle(design, { language: 'en' });
 const written = files.filter(({ path }) => path !== 'topology.json');
 
 /** Every match in all files, without repetitions. */
-function found(pattern: RegExp): string[] {
-  return [...new Set(written.flatMap(({ content }) => content.match(pattern) ?? []))];
+function found(pattern: RegExp, among = written): string[] {
+  return [...new Set(among.flatMap(({ content }) => content.match(pattern) ?? []))];
 }
 
 it('needs nothing from its reader', () => {
@@ -68,9 +68,11 @@ it('logs in to every host as the user with sudo, at the port, through the jump h
 });
 
 it('mentions nothing that the design does not have', () => {
+  // collect.sh must also find what runs although the design lacks it.
+  const designed = written.filter(({ path }) => path !== 'tools/collect.sh');
   // cloud-init and its folder are also on virtual machines in a data centre.
   expect(
-    found(/.*\b(?:cloud(?!-init|\/templates)|terraform|keepalived|kube-vip|vips?)\b.*/gi),
+    found(/.*\b(?:cloud(?!-init|\/templates)|terraform|keepalived|kube-vip|vips?)\b.*/gi, designed),
   ).toEqual([]);
 });
 
