@@ -1,4 +1,5 @@
 /** Folders that stand for running hosts, with the programs that `collect.sh` calls. */
+import { kubeadmCommands, type ClusterConfiguration } from '../import/running/kubeadm-flags.ts';
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -138,10 +139,12 @@ export class FolderHosts {
     this.add(address, { '/answers/members': memberList(at, design, site) });
     const init = files['/etc/kubernetes/kubeadm/init.yaml'];
     if (init === undefined) return;
-    const config = parseAllDocuments(init)[1]?.toJS() as ClusterConfiguration;
-    for (const [program, flags] of kubeadmFlags(at, config, design)) {
+    const config = parseAllDocuments(init)[1]?.toJS() as ClusterConfiguration & {
+      kubernetesVersion: string;
+    };
+    for (const command of commandsOf(at, config, design)) {
+      const [program = ''] = command;
       const tag = program === 'etcd' ? '3.6.5-0' : config.kubernetesVersion;
-      const command = [program, ...flags.map((flag) => `--${flag}`)];
       const containers = [{ command, image: `registry.k8s.io/${program}:${tag}`, name: program }];
       const metadata = { labels: { component: program, tier: 'control-plane' }, name: program };
       const pod = { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } };
@@ -159,61 +162,17 @@ export class FolderHosts {
 
 const yaml = (value: unknown): string => stringify(value, { indentSeq: false, lineWidth: 0 });
 
-type Part = { extraArgs?: { name: string; value: string }[] } | undefined;
-
-interface ClusterConfiguration {
-  kubernetesVersion: string;
-  clusterName: string;
-  networking: { serviceSubnet: string; podSubnet: string };
-  apiServer: Part;
-  controllerManager: Part;
-  scheduler: Part;
-  etcd: { local: Part; external?: { endpoints: string[] } };
-}
-
-/** One flag of each kind that kubeadm 1.33 writes. */
-function kubeadmFlags(at: SiteHost, config: ClusterConfiguration, { cluster }: Topology) {
-  const { networking, etcd } = config;
-  const url = `https://${urlHost(at.address ?? '')}`;
-  const pki = '/etc/kubernetes/pki';
-  const services = `service-cluster-ip-range=${networking.serviceSubnet}`;
-  const manager = 'bind-address=127.0.0.1 kubeconfig=/etc/kubernetes/own.conf leader-elect=true';
-  const all: [string, string, Part][] = [
-    [
-      'kube-apiserver',
-      `advertise-address=${at.address} allow-privileged=true authorization-mode=Node,RBAC
-      client-ca-file=${pki}/ca.crt enable-admission-plugins=NodeRestriction
-      enable-bootstrap-token-auth=true etcd-cafile=${pki}/etcd/ca.crt
-      etcd-servers=${etcd.external?.endpoints.join(',') ?? 'https://127.0.0.1:2379'}
-      requestheader-allowed-names=front-proxy-client secure-port=${cluster.apiServerPort}
-      service-account-key-file=${pki}/sa.pub ${services} tls-cert-file=${pki}/apiserver.crt`,
-      config.apiServer,
-    ],
-    [
-      'kube-controller-manager',
-      `${manager} allocate-node-cidrs=true cluster-cidr=${networking.podSubnet} ${services}
-      cluster-name=${config.clusterName} controllers=*,bootstrapsigner,tokencleaner
-      root-ca-file=${pki}/ca.crt use-service-account-credentials=true`,
-      config.controllerManager,
-    ],
-    ['kube-scheduler', manager, config.scheduler],
-    [
-      'etcd',
-      `advertise-client-urls=${url}:2379 cert-file=${pki}/etcd/server.crt client-cert-auth=true
-      data-dir=/var/lib/etcd experimental-initial-corrupt-check=true
-      initial-advertise-peer-urls=${url}:2380 initial-cluster=${at.name}=${url}:2380
-      key-file=${pki}/etcd/server.key listen-client-urls=https://127.0.0.1:2379,${url}:2379
-      listen-peer-urls=${url}:2380 name=${at.name} peer-cert-file=${pki}/etcd/peer.crt
-      peer-client-cert-auth=true snapshot-count=10000 trusted-ca-file=${pki}/etcd/ca.crt`,
-      etcd.local,
-    ],
+/** Adds flags that no design decides, as kubeadm 1.33 writes them. */
+function commandsOf(at: SiteHost, config: ClusterConfiguration, { cluster }: Topology): string[][] {
+  const { name, address } = at;
+  const ofEtcd = [
+    '--experimental-initial-corrupt-check=true',
+    `--initial-cluster=${name}=https://${urlHost(address ?? '')}:2380`,
+    '--snapshot-count=10000',
   ];
-  return all.slice(0, etcd.external === undefined ? 4 : 3).map(([program, own, part]) => {
-    const extra = (part?.extraArgs ?? []).map(({ name, value }) => `${name}=${value}`);
-    const isKept = (flag: string) =>
-      !extra.some((each) => each.startsWith(`${flag.split('=')[0]}=`));
-    return [program, [...own.split(/\s+/).filter(isKept), ...extra]] as const;
-  });
+  return kubeadmCommands(config, { name, address, port: cluster.apiServerPort }).map(
+    ([program = '', ...flags]) => [program, ...(program === 'etcd' ? ofEtcd : []), ...flags],
+  );
 }
 
 function nodeList({ cluster }: Topology, { controlPlanes, workers }: Site): string {

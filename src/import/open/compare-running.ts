@@ -86,7 +86,14 @@ async function asDesigns(programs: readonly ComparedProgram[]): Promise<Topology
       return result?.ok === true ? result.design.topology : undefined;
     }),
   );
-  return before && after ? [before, withIdsOf(after, before, new Set())] : [];
+  if (before === undefined || after === undefined) return [];
+  const aligned = withIdsOf(after, before, new Set());
+  // kubeadm chooses the version of a stacked etcd, so the design's side only assumes one.
+  const etcdClusters = aligned.etcdClusters.map((cluster) => {
+    const designed = before.etcdClusters.find(({ id }) => id === cluster.id);
+    return designed?.placement === 'stacked' ? { ...cluster, version: designed.version } : cluster;
+  });
+  return [before, { ...aligned, etcdClusters }];
 }
 
 /**

@@ -149,6 +149,22 @@ describe('collect.sh of a bundle, and the comparison', () => {
     ]);
   });
 
+  it('see changes of the flags that kubeadm sets on its own', async () => {
+    const [first = ''] = hosts.install(design).controlPlanes.map((at) => at.address);
+    const edit = (pod: string, from: RegExp, to: string): void =>
+      hosts.edit(first, `/etc/kubernetes/manifests/${pod}.yaml`, (text) => text.replace(from, to));
+    edit('kube-apiserver', /Node,RBAC/, 'AlwaysAllow');
+    edit('kube-controller-manager', /.*--controllers.*\n/, '');
+    edit('etcd', /\/var\/lib\/etcd/, '/tmp/etcd');
+    const { files } = collect();
+    expect(await compareRunning(design, files)).toMatchObject({ diff: { elements: [] } });
+    expect((await compared(design, files)).differences).toEqual([
+      expect.stringContaining('--authorization-mode is AlwaysAllow. The design has Node,RBAC.'),
+      expect.stringContaining('--controllers is missing'),
+      expect.stringContaining('--data-dir is /tmp/etcd'),
+    ]);
+  });
+
   it('call a host that was not read “not compared”, never removed', async () => {
     const site = hosts.install(design);
     const [first = '', second = '', third = ''] = site.controlPlanes.map((at) => at.address);

@@ -7,6 +7,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { buildSite, urlHost, type Site, type SiteHost } from '../../design/site/site.ts';
 import type { GivenConfig } from '../configs/facts.ts';
 import { hostNamed } from '../configs/tools/collected.ts';
+import { kubeadmCommands, type ClusterConfiguration } from './kubeadm-flags.ts';
 
 /** What the hosts of a design run after its installation. */
 export interface DesignedFiles {
@@ -16,25 +17,9 @@ export interface DesignedFiles {
   readonly files: readonly GivenConfig[];
 }
 
-type Flags = readonly { readonly name: string; readonly value: string }[];
-type Component = { readonly extraArgs?: Flags } | undefined;
-
-/** The fields of the bundle's ClusterConfiguration from which kubeadm makes flags. */
-interface ClusterConfiguration {
-  readonly clusterName: string;
-  readonly networking?: { readonly serviceSubnet?: string; readonly podSubnet?: string };
-  readonly apiServer: Component;
-  readonly controllerManager: Component;
-  readonly scheduler: Component;
-  readonly etcd?: {
-    readonly local: Component;
-    readonly external?: { readonly endpoints?: readonly string[] };
-  };
-}
-
 /**
  * The files of the bundle, and what kubeadm and the cluster make of them: static pods, the
- * ConfigMap, and the lists of nodes and members. They have only what the design decides.
+ * ConfigMap, and the lists of nodes and members.
  */
 export function designedFiles(design: Topology): DesignedFiles {
   const complete = completeDesign(design);
@@ -96,12 +81,9 @@ function configMap(config: ClusterConfiguration | undefined): string {
 
 function staticPods(at: SiteHost, config: ClusterConfiguration, design: Topology): GivenConfig[] {
   const tag = nodeTag(design.cluster, at.controlPlane?.version);
-  const pod = (name: string, own: Record<string, string | undefined>, more: Component) => {
-    const extra = more?.extraArgs ?? [];
-    const flags = Object.entries(own).flatMap(([flag, value]) =>
-      value === undefined || extra.some((each) => each.name === flag) ? [] : { name: flag, value },
-    );
-    const command = [name, ...[...flags, ...extra].map((each) => `--${each.name}=${each.value}`)];
+  const master = { name: at.name, address: at.address, port: design.cluster.apiServerPort };
+  return kubeadmCommands(config, master).map((command) => {
+    const [name] = command;
     const image = name === 'etcd' ? name : `${name}:${tag}`;
     const metadata = { labels: { tier: 'control-plane' } };
     const text = stringify(
@@ -110,30 +92,7 @@ function staticPods(at: SiteHost, config: ClusterConfiguration, design: Topology
     );
     const file = `${at.folder}/etc/kubernetes/manifests/${name}.yaml`;
     return { file, host: hostNamed(at.name), text };
-  };
-  const { networking, etcd } = config;
-  const services = { 'service-cluster-ip-range': networking?.serviceSubnet };
-  const server = {
-    'advertise-address': at.address,
-    'etcd-servers': etcd?.external?.endpoints?.join(',') ?? 'https://127.0.0.1:2379',
-    'secure-port': String(design.cluster.apiServerPort),
-    ...services,
-  };
-  const manager = {
-    'leader-elect': 'true',
-    'cluster-name': config.clusterName,
-    'cluster-cidr': networking?.podSubnet,
-  };
-  const member = {
-    name: at.name,
-    'initial-advertise-peer-urls': `https://${urlHost(at.address ?? at.name)}:2380`,
-  };
-  return [
-    pod('kube-apiserver', server, config.apiServer),
-    pod('kube-controller-manager', { ...manager, ...services }, config.controllerManager),
-    pod('kube-scheduler', { 'leader-elect': 'true' }, config.scheduler),
-    ...(etcd?.external === undefined ? [pod('etcd', member, etcd?.local)] : []),
-  ];
+  });
 }
 
 function nodeList({ cluster }: Topology, { controlPlanes, workers }: Site): string {

@@ -41,7 +41,7 @@ const changes: readonly Change[] = [
   { file: pod('kube-apiserver'), process: 'kube-apiserver', said: /^kube-apiserver on HOST: The/ },
   {
     file: pod('kube-apiserver'),
-    edit: [/allow-privileged=true/, 'anonymous-auth=false'],
+    edit: [/.*allow-privileged=true/, '$&\n    - --anonymous-auth=false'],
     said: /^kube-apiserver on HOST: --anonymous-auth is false/,
   },
   {

@@ -11,6 +11,7 @@ import type {
   ProxyFact,
   VirtualAddressFact,
 } from '../configs/facts.ts';
+import { podFlags } from './pod-flags.ts';
 
 const texts = localizedTexts({
   backend: 'Backend {host}',
@@ -202,7 +203,17 @@ function ofWholeFile(file: ReadFile, nameOf: HostNaming): HostProgram[] {
     }
   });
   const key = kind === 'kubeadm' ? (source.file.split(/[/\\]/).at(-1) ?? '') : '';
-  return [{ kind, name: kind, key, source, values: new Map(values), faults: [] }];
+  const isExternal = facts.some((fact) => fact.kind === 'etcd' && fact.placement === 'external');
+  const flags = [...podFlags(source, isExternal)].map(([name, raw]): Entry => {
+    const label = `--${name}`;
+    return [label, { label, raw, shown: raw }];
+  });
+  // A pod starts one program, so its flags need no owner.
+  const own =
+    flags.length === 0
+      ? values
+      : values.map(([name, value]): Entry => [name.replace(/^\w+ --/, '--'), value]);
+  return [{ kind, name: kind, key, source, values: new Map([...own, ...flags]), faults: [] }];
 }
 
 function node(fact: Extract<Fact, { kind: 'machine' }>, nameOf: HostNaming): Entry[] {

@@ -1,0 +1,149 @@
+import { ipFamily } from '../../design/model/ip.ts';
+import { urlHost } from '../../design/site/site.ts';
+
+type Component =
+  | { readonly extraArgs?: readonly { readonly name: string; readonly value: string }[] }
+  | undefined;
+
+/** The fields of the bundle's ClusterConfiguration from which kubeadm makes flags. */
+export interface ClusterConfiguration {
+  readonly clusterName: string;
+  readonly certificatesDir?: string;
+  readonly networking?: {
+    readonly serviceSubnet?: string;
+    readonly podSubnet?: string;
+    readonly dnsDomain?: string;
+  };
+  readonly apiServer: Component;
+  readonly controllerManager: Component;
+  readonly scheduler: Component;
+  readonly etcd?: {
+    readonly local?: Component & { readonly dataDir?: string };
+    readonly external?: { readonly endpoints?: readonly string[] };
+  };
+}
+
+interface Master {
+  readonly name: string;
+  readonly address: string | undefined;
+  readonly port: number;
+}
+
+type Flags = Readonly<Record<string, string | undefined>>;
+
+/**
+ * The commands of the static pods that kubeadm writes on a master, without the flags that depend on
+ * its version. `e2e/kubeadm/static-pods.test.ts` compares them with those of the real program.
+ */
+export function kubeadmCommands(config: ClusterConfiguration, master: Master): string[][] {
+  const pki = config.certificatesDir ?? '/etc/kubernetes/pki';
+  const { etcd } = config;
+  return [
+    command('kube-apiserver', apiServerFlags(config, master, pki), config.apiServer),
+    command('kube-controller-manager', managerFlags(config, pki), config.controllerManager),
+    command('kube-scheduler', clientFlags('scheduler'), config.scheduler),
+    ...(etcd?.external ? [] : [command('etcd', etcdFlags(config, master, pki), etcd?.local)]),
+  ];
+}
+
+function command(program: string, own: Flags, component: Component): string[] {
+  const extra = component?.extraArgs ?? [];
+  const given = new Set(extra.map(({ name }) => name));
+  // The API server refuses both flags together, so kubeadm leaves its own out.
+  if (given.has('authorization-config')) given.add('authorization-mode');
+  const flags = Object.entries(own).flatMap(([name, value]) =>
+    value === undefined || given.has(name) ? [] : { name, value },
+  );
+  return [program, ...[...flags, ...extra].map(({ name, value }) => `--${name}=${value}`)];
+}
+
+const loopbackOf = ({ address = '' }: Master): string =>
+  ipFamily(address) === 'IPv6' ? '[::1]' : '127.0.0.1';
+
+function apiServerFlags(config: ClusterConfiguration, master: Master, pki: string): Flags {
+  const { networking, etcd } = config;
+  const local = {
+    'etcd-servers': `https://${loopbackOf(master)}:2379`,
+    'etcd-cafile': `${pki}/etcd/ca.crt`,
+    'etcd-certfile': `${pki}/apiserver-etcd-client.crt`,
+    'etcd-keyfile': `${pki}/apiserver-etcd-client.key`,
+  };
+  return {
+    'advertise-address': master.address,
+    'allow-privileged': 'true',
+    'authorization-mode': 'Node,RBAC',
+    'client-ca-file': `${pki}/ca.crt`,
+    'enable-admission-plugins': 'NodeRestriction',
+    'enable-bootstrap-token-auth': 'true',
+    ...(etcd?.external ? { 'etcd-servers': etcd.external.endpoints?.join(',') } : local),
+    'kubelet-client-certificate': `${pki}/apiserver-kubelet-client.crt`,
+    'kubelet-client-key': `${pki}/apiserver-kubelet-client.key`,
+    'kubelet-preferred-address-types': 'InternalIP,ExternalIP,Hostname',
+    'proxy-client-cert-file': `${pki}/front-proxy-client.crt`,
+    'proxy-client-key-file': `${pki}/front-proxy-client.key`,
+    'requestheader-allowed-names': 'front-proxy-client',
+    'requestheader-client-ca-file': `${pki}/front-proxy-ca.crt`,
+    'requestheader-extra-headers-prefix': 'X-Remote-Extra-',
+    'requestheader-group-headers': 'X-Remote-Group',
+    'requestheader-username-headers': 'X-Remote-User',
+    'secure-port': String(master.port),
+    'service-account-issuer': `https://kubernetes.default.svc.${networking?.dnsDomain ?? 'cluster.local'}`,
+    'service-account-key-file': `${pki}/sa.pub`,
+    'service-account-signing-key-file': `${pki}/sa.key`,
+    'service-cluster-ip-range': networking?.serviceSubnet,
+    'tls-cert-file': `${pki}/apiserver.crt`,
+    'tls-private-key-file': `${pki}/apiserver.key`,
+  };
+}
+
+function clientFlags(name: string): Flags {
+  const kubeconfig = `/etc/kubernetes/${name}.conf`;
+  return {
+    'authentication-kubeconfig': kubeconfig,
+    'authorization-kubeconfig': kubeconfig,
+    'bind-address': '127.0.0.1',
+    kubeconfig,
+    'leader-elect': 'true',
+  };
+}
+
+function managerFlags({ clusterName, networking }: ClusterConfiguration, pki: string): Flags {
+  return {
+    ...clientFlags('controller-manager'),
+    ...(networking?.podSubnet && {
+      'allocate-node-cidrs': 'true',
+      'cluster-cidr': networking.podSubnet,
+      'service-cluster-ip-range': networking.serviceSubnet,
+    }),
+    'client-ca-file': `${pki}/ca.crt`,
+    'cluster-name': clusterName,
+    'cluster-signing-cert-file': `${pki}/ca.crt`,
+    'cluster-signing-key-file': `${pki}/ca.key`,
+    controllers: '*,bootstrapsigner,tokencleaner',
+    'requestheader-client-ca-file': `${pki}/front-proxy-ca.crt`,
+    'root-ca-file': `${pki}/ca.crt`,
+    'service-account-private-key-file': `${pki}/sa.key`,
+    'use-service-account-credentials': 'true',
+  };
+}
+
+function etcdFlags({ etcd }: ClusterConfiguration, master: Master, pki: string): Flags {
+  const url = `https://${urlHost(master.address ?? master.name)}`;
+  return {
+    'advertise-client-urls': `${url}:2379`,
+    'cert-file': `${pki}/etcd/server.crt`,
+    'client-cert-auth': 'true',
+    'data-dir': etcd?.local?.dataDir ?? '/var/lib/etcd',
+    'initial-advertise-peer-urls': `${url}:2380`,
+    'key-file': `${pki}/etcd/server.key`,
+    'listen-client-urls': `https://${loopbackOf(master)}:2379,${url}:2379`,
+    'listen-metrics-urls': `http://${loopbackOf(master)}:2381`,
+    'listen-peer-urls': `${url}:2380`,
+    name: master.name,
+    'peer-cert-file': `${pki}/etcd/peer.crt`,
+    'peer-client-cert-auth': 'true',
+    'peer-key-file': `${pki}/etcd/peer.key`,
+    'peer-trusted-ca-file': `${pki}/etcd/ca.crt`,
+    'trusted-ca-file': `${pki}/etcd/ca.crt`,
+  };
+}

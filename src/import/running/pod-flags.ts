@@ -1,0 +1,39 @@
+import type { GivenConfig } from '../configs/facts.ts';
+import { optionsToKeep } from '../configs/kubernetes/kubernetes-values.ts';
+import { podContainers } from '../configs/kubernetes/pod-containers.ts';
+import { flagsOf } from '../configs/text/command-words.ts';
+import { FileNotes } from '../configs/text/notes.ts';
+import { readYamlFile } from '../configs/text/yaml-file.ts';
+
+/** These are compared as settings, addresses and members. */
+const asFacts =
+  /^(?:advertise-address|secure-port|etcd-servers|service-cluster-ip-range|cluster-(?:cidr|name)|heartbeat-interval|election-timeout|quota-backend-bytes)$/;
+
+/** etcd reads these only at its first start. */
+const atFirstStart = /^(?:name|initial-(?:cluster.*|advertise-peer-urls))$/;
+
+/** Only some versions of kubeadm set these. The readers keep them if they have another value. */
+const ofSomeVersions =
+  /^(?:insecure-port|snapshot-count|feature-gates|(?:experimental-)?(?:initial-corrupt-check|watch-progress-notify-interval))$/;
+
+/** No design says where the certificates for an external etcd are. */
+const forEtcd = /^etcd-(?:ca|cert|key)file$/;
+
+/**
+ * The flags of a static pod by name, also those that an import drops because kubeadm sets them.
+ * Empty for any other file.
+ */
+export function podFlags(
+  { text, file }: GivenConfig,
+  isEtcdExternal: boolean,
+): Map<string, string> {
+  const flags = new Map<string, string>();
+  const read = /\bkind"?: *"?Pod\b/.test(text) && readYamlFile(text, new FileNotes(file));
+  const [container] = read !== false && read.ok ? podContainers(read.documents) : [];
+  const others = [asFacts, atFirstStart, ofSomeVersions, ...(isEtcdExternal ? [forEtcd] : [])];
+  for (const { name, value } of optionsToKeep(flagsOf(container?.words ?? []))) {
+    if (others.some((each) => each.test(name))) continue;
+    flags.set(name, flags.has(name) ? `${flags.get(name)} ${value}` : value);
+  }
+  return flags;
+}
