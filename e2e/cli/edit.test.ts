@@ -19,6 +19,13 @@ async function fresh(template: string, ending = 'json'): Promise<string> {
 }
 
 describe('hosts', () => {
+  it('takes another spelling of a location for the same one', async () => {
+    const file = await fresh('stacked-3-zones');
+    const { out } = await quorate(['edit', file, ...put('master-3 in Zone_A')]);
+    expect(design(file).failureDomains.map(({ name }) => name)).not.toContain('Zone_A');
+    expect(out).toContain('Fails if zone-a is lost');
+  });
+
   it('makes the same cluster whatever their order is', async () => {
     const hosts = [
       'e3 etcd 10.0.0.23 in dc3',

@@ -1,5 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isSkippedInFolder } from '../import/open/folder-files.ts';
 
 /**
  * Files of a folder and its subfolders, sorted by name within each folder. Skips hidden files,
@@ -10,7 +11,7 @@ export async function* filesBelow(folder: string): AsyncGenerator<string> {
   for (let at = open.shift(); at !== undefined; at = open.shift()) {
     const entries = await readdir(at, { withFileTypes: true });
     for (const entry of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
-      if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
+      if (isSkippedInFolder(entry.name)) continue;
       const path = join(at, entry.name);
       if (entry.isDirectory()) open.push(path);
       else if (entry.isFile()) yield path;
