@@ -7,7 +7,7 @@ import { flowchartLimits, type Flowchart } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { fileStem, readDrawing } from '../mermaid/mermaid-file.ts';
 import type { Correction } from '../mermaid/corrections.ts';
-import { withoutLegend } from './own-drawing.ts';
+import { withoutLegend, isGap } from './own-drawing.ts';
 
 const texts = localizedTexts({
   damaged: 'This draw.io drawing is damaged or too large. Open it in draw.io and save it again.',
@@ -58,7 +58,7 @@ export function importDrawio(
     const title = isNamed ? `${file} · ${name}` : file;
     const most = flowchartLimits.vertices;
     if (cells.length > most) return refusal(title, message(texts.tooMany, { most }));
-    const flowchart = drawioFlowchart(withoutLegend(cells));
+    const flowchart = drawioFlowchart(withoutLegend(cells).filter((cell) => !isGap(cell)));
     if (flowchart === undefined || depthOf(flowchart) > flowchartLimits.depth) {
       return refusal(title, message(texts.tooDeep, { most: flowchartLimits.depth }));
     }

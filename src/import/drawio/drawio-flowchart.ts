@@ -7,6 +7,7 @@ import {
 } from '../flowchart.ts';
 import { plainLabel } from '../mermaid/from-mermaid-db.ts';
 import type { Cell } from './drawio-pages.ts';
+import { roleInStyle } from './own-drawing.ts';
 
 /** A shape at its place on the page. */
 interface Shape extends Position {
@@ -68,7 +69,10 @@ export function drawioFlowchart(cells: readonly Cell[]): Flowchart | undefined {
     direction: 'TB',
     vertices: shapes
       .filter((shape) => !boxes.has(shape))
-      .map(({ id, label, style }) => ({ id, label, shape: formOf(style), classes: [] })),
+      .map(({ id, label, style }) => {
+        const role = roleInStyle(style);
+        return { id, label, shape: formOf(style), classes: [], ...(role && { role }) };
+      }),
     subgraphs: shapes
       .filter((shape) => boxes.has(shape))
       .map((box) => {

@@ -27,21 +27,15 @@ it.each([...all, ['odd names', hostileDesign] as const])('%s is not edited', (_,
   expect(isEdited(drawn(design))).toBe(false);
 });
 
-// The shapes of this template give no masters.
-const readable = all.filter(([id]) => id !== 'seed-external-etcd');
-
-it.each(readable)(
-  'the shapes of %s have its masters and members, without the legend',
-  (_, design) => {
-    const count = ({ components }: Topology) =>
-      ['control-plane', 'etcd'].map(
-        (kind) => components.filter((each) => each.kind === kind).length,
-      );
-    expect(count(importDrawio(drawn(design), 'a.drawio')[0]!.result.design!.topology)).toEqual(
-      count(design),
+it.each(all)('the shapes of %s have its components, without the legend', (_, design) => {
+  const count = ({ components }: Topology) =>
+    ['control-plane', 'etcd', 'load-balancer'].map(
+      (kind) => components.filter((each) => each.kind === kind).length,
     );
-  },
-);
+  expect(count(importDrawio(drawn(design), 'a.drawio')[0]!.result.design!.topology)).toEqual(
+    count(design),
+  );
+});
 
 it.each([
   ['a new name', /master-2/, 'cp-2', true],

@@ -1,3 +1,5 @@
+import { componentKinds } from '../../design/model/schema/components.ts';
+import type { ComponentKind } from '../../design/model/topology.ts';
 import { drawioDigest, legendStyle } from '../../format/drawio.ts';
 import { drawioPages, type Cell } from './drawio-pages.ts';
 
@@ -32,3 +34,11 @@ function meaningOf({ id, kind, value, parent, source, target }: Cell) {
   const ends = [source, target].map((end) => (typeof end === 'string' ? end : ''));
   return { id, value, tiedTo: kind === 'line' ? ends : [parent] };
 }
+
+/** Quorate shows the role of a shape by its colour, and names it in the style. */
+export function roleInStyle(style: string): ComponentKind | undefined {
+  return componentKinds.find((kind) => style.includes(`;shows=${kind};`));
+}
+
+/** Whether a shape only says that the design has no endpoint. */
+export const isGap = ({ style }: Cell): boolean => style.includes(';shows=gap;');

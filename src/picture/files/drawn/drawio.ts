@@ -131,8 +131,9 @@ class Converter {
       text,
       bar.state === 'missing',
     );
+    const shows = bar.state === 'missing' ? 'gap' : undefined;
     const label = linesOf(bar.name, [bar.address]);
-    this.#shapes.set(bar, this.#page.shape(bar.box, label, { ...rounded(18), ...look }));
+    this.#shapes.set(bar, this.#page.shape(bar.box, label, { ...rounded(18), ...look, shows }));
   }
 
   #card(card: Card): void {
@@ -147,6 +148,8 @@ class Converter {
       verticalAlign: 'top',
       spacingLeft: 4,
       spacingTop: 2,
+      // Only the colour shows a role, which a reader of the shapes cannot know.
+      shows: kind,
     };
     const shape = this.#page.shape(
       card.box,
@@ -164,6 +167,7 @@ class Converter {
         ...this.#look(colours, colours.ink, part.learner || part.unusable),
         align: 'left',
         spacingLeft: 3,
+        shows: part.kind,
       };
       this.#shapes.set(part, this.#page.shape(area, [{ text: part.text }], look, shape));
     }
