@@ -57,6 +57,17 @@ describe('readDocument', () => {
     expect(result.ok && result.topology.hosts[0]?.name).toBe(name);
   });
 
+  it('takes a key without a value for one that is not there', () => {
+    const start = 'apiVersion: quorate/v1\nkind: Topology\nmetadata:\n';
+    expect(readDocument(`${start}  name: a\n  description:\nscenarios:\n`, 'a.yaml')).toMatchObject(
+      {
+        ok: true,
+        topology: { metadata: { description: '' }, scenarios: [] },
+      },
+    );
+    expect(readDocument(`${start}  name:\n`, 'a.yaml').ok).toBe(false);
+  });
+
   it('names the field, the fault and the number of further ones', () => {
     const broken = { ...small(), hosts: [{ id: 'h', name: 5 }, { id: 'i' }] };
     expect(refusal(JSON.stringify(broken))).toBe(

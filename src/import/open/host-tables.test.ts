@@ -345,3 +345,14 @@ describe('a VIP in a comment of a hosts file', () => {
     expect((await hosts(...lines)).endpoints).toEqual([]);
   });
 });
+
+it.each(['name,ip,role\n', '主机名\tIP\t角色'])(
+  'says that the header %j has no rows',
+  async (text) => {
+    const bytes = new TextEncoder().encode(text);
+    const reading = await readAnyFile(bytes, 'hosts.csv', parseFlowchartInNode);
+    expect(reading.ok || renderMessage(reading.message, 'en')).toContain(
+      'is a table, but has no rows',
+    );
+  },
+);

@@ -1,9 +1,9 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { seen } from '../../testing/imported.ts';
 import { workbook } from '../../testing/workbook.ts';
-import { importConfigs } from '../configs/read-configs.ts';
-import { readVisibleSheets } from './visible-sheets.ts';
+import { readAnyFile, candidatesOf } from './read-any-file.ts';
 
 const Hosts = [
   ['Name', 'Role', 'IP'],
@@ -13,8 +13,9 @@ const styles =
   '<styleSheet><fonts><font/><font><strike/></font></fonts><cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/></cellXfs></styleSheet>';
 
 async function designOf(bytes: Uint8Array) {
-  const read = await readVisibleSheets(bytes, 'hosts.xlsx');
-  return seen(await importConfigs(read.ok ? read.sheets : []));
+  const read = await readAnyFile(bytes, 'hosts.xlsx', parseFlowchartInNode);
+  const [candidate] = read.ok ? await candidatesOf(read, 'hosts.xlsx') : [];
+  return seen(candidate!);
 }
 
 it.each([
