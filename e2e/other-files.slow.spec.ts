@@ -72,3 +72,24 @@ test('a folder with an unused VIP is incomplete, until the user dismisses it', a
   await designer.undoButton().click();
   await expect(sign).toBeVisible();
 });
+
+test('pasted rows on an empty canvas give the same design as their file', async ({ designer }) => {
+  const { page, canvas, verdict } = designer;
+  const content = `name,ip,role\n${[1, 2, 3].map((n) => `m${n},10.0.0.1${n},master\n`).join('')}`;
+  await page.evaluate((text) => navigator.clipboard.writeText(text), content);
+  await page.keyboard.press('Control+v');
+  await page.getByRole('button', named('hosts:paste.apply', { count: 3 })).click();
+  await expect(canvas.shapes('etcd')).toHaveCount(3);
+  await expect(verdict.sentence).toContainText('unless there is a load balancer');
+  const said = (await verdict.sentence.textContent()) ?? '';
+  await designer.undoButton().click();
+  await expect(canvas.shapes('etcd')).toHaveCount(0);
+  await designer.dropFiles({ name: 'hosts.csv', content });
+  await expect(verdict.sentence).toHaveText(said);
+});
+
+test('a folder with too many files is refused, not read in part', async ({ designer }) => {
+  const files = Array.from({ length: 5_001 }, (_, at) => ({ name: `a/${at}`, content: '' }));
+  await designer.dropFiles(...files);
+  await expect(designer.page.getByText('more than 5000 files').first()).toBeVisible();
+});

@@ -4,6 +4,7 @@ import {
   isConfig,
   type GivenConfig,
 } from '../../import/configs/read-configs.ts';
+import { mostFolderFiles } from '../../import/open/folder-files.ts';
 import { wholeCandidate, type ImportCandidate } from '../../import/import-candidate.ts';
 import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -13,6 +14,7 @@ import { isClusterOf } from '../../import/open/same-design.ts';
 import { readForeignText } from '../../design/persistence/read-text.ts';
 import type { ChosenFiles } from '../features/changes/use-sources.ts';
 import { showReading } from '../features/import/show-reading.ts';
+import { filesInChosenFolder } from '../platform/disk/dropped-folder.ts';
 import type { FilesOnDisk } from '../platform/disk/file-pickers.ts';
 import { parseFlowchart } from '../platform/mermaid-parser.ts';
 import type { Origin, Workspace } from '../platform/react/workspace.tsx';
@@ -22,6 +24,7 @@ const texts = localizedTexts({
   tooLarge: '{file} was not opened, because it is larger than 20 MB.',
   unreadable:
     '{file} could not be read. It may have been moved, or you may not have access. Choose it again.',
+  tooMany: 'The folder has more than {most} files, and was not opened. Choose a subfolder.',
   refused: '{first} Also not opened: {files}',
   aside: 'Skipped {count} {count|file|files} in the folder that cannot be opened, such as {file}.',
   running: 'Running cluster',
@@ -51,6 +54,10 @@ export async function openFiles(
   again = false,
 ): Promise<void> {
   const session = workspace.session.getState();
+  if (files.length > mostFolderFiles) {
+    session.notify('error', message(texts.tooMany, { most: mostFolderFiles }));
+    return;
+  }
   const candidates: ImportCandidate[] = [];
   const refused: { readonly file: string; readonly message: Message }[] = [];
   const known: string[] = [];
@@ -79,7 +86,8 @@ export async function openFiles(
   // Files that are no configs alone can be a project together.
   const isProject = files.length > 1 && refused.length === files.length;
   const configs = known.length > 0 || isProject ? await configsIn(files) : [];
-  for (const cluster of configs.length > 0 ? await importClusters(configs) : []) {
+  const clusters = configs.length > 0 ? await importClusters(configs) : [];
+  for (const cluster of clusters) {
     const { title, line, result } = cluster;
     if (result.ok) candidates.push(cluster);
     else if (known.length > 0 || files.some(({ name }) => name.includes('/'))) {
@@ -93,7 +101,8 @@ export async function openFiles(
     file.includes('/') && designs.length + candidates.length > 0;
   const aside = refused.filter(isAside);
   const [example] = aside;
-  if (example !== undefined) {
+  // A design from config files has used some of them, and its notes name the others.
+  if (example !== undefined && !clusters.some(({ result }) => result.ok)) {
     session.notify('info', message(texts.aside, { count: aside.length, file: example.file }));
   }
   const [first, ...others] = refused.filter((each) => !isAside(each));
@@ -126,6 +135,11 @@ export async function openFiles(
   }
   const after = givenState(message(texts.running), running.topology);
   session.compare({ before: now, after, notes: running.notes, openApart: open });
+}
+
+/** Opens the files of a chosen folder like those of a dropped one. */
+export function openChosenFolder(workspace: Workspace, chosen: readonly File[]): Promise<void> {
+  return openFiles(workspace, filesInChosenFolder(chosen));
 }
 
 /** A page can begin with a diagram of the load balancers alone, or of something else. */
@@ -231,9 +245,10 @@ async function configsIn(files: readonly File[]): Promise<GivenConfig[]> {
  * the open design has hosts, or if the user must say what a column means.
  */
 async function startsDesign({ document }: Workspace, file: File): Promise<boolean> {
-  if (document.getState().topology.hosts.length > 0 || file.name === pastedFile) return false;
-  const [{ result }] = await importClusters(await configsIn([file]));
-  if (!result.ok) return false;
+  if (document.getState().topology.hosts.length > 0) return false;
+  const [{ result }, second] = await importClusters(await configsIn([file]));
+  // The preview of pasted rows can show only one cluster.
+  if (!result.ok || (file.name === pastedFile && second === undefined)) return false;
   const { components, checks } = result.design.topology;
   return (
     components.some(({ kind }) => kind === 'control-plane') &&

@@ -4,11 +4,21 @@
  *   files can have any extension or none.
  */
 export function chooseFiles(accept = ''): Promise<File[]> {
+  return choose({ accept, multiple: true });
+}
+
+/** Lets the user choose a folder, and returns all files below it. Empty if the user cancels. */
+export function chooseFolder(): Promise<File[]> {
+  return choose({ webkitdirectory: true });
+}
+
+function choose(settings: {
+  accept?: string;
+  multiple?: true;
+  webkitdirectory?: true;
+}): Promise<File[]> {
   return new Promise((resolve) => {
-    const input = document.createElement('input');
-    input.type = 'file';
-    input.accept = accept;
-    input.multiple = true;
+    const input = Object.assign(document.createElement('input'), { type: 'file' }, settings);
     input.addEventListener('change', () => resolve(Array.from(input.files ?? [])));
     input.addEventListener('cancel', () => resolve([]));
     input.click();

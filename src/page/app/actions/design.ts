@@ -2,6 +2,7 @@ import {
   BookmarkPlus,
   FileInput,
   FilePlus2,
+  FolderInput,
   FolderOpen,
   GitCompareArrows,
   Goal,
@@ -15,7 +16,7 @@ import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { message } from '../../../design/model/message.ts';
 import { writeDocument } from '../../../design/persistence/write-document.ts';
 import { pickFiles } from '../../platform/disk/file-pickers.ts';
-import { chooseFiles, saveFile } from '../../platform/files.ts';
+import { chooseFiles, chooseFolder, saveFile } from '../../platform/files.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { now, type ShownComparison } from '../../store/comparison.ts';
@@ -31,6 +32,11 @@ export const designActions = ({ disk }: Services) =>
   ({
     'new-design': { icon: FilePlus2, run: ({ openDesign }) => openDesign(blankTopology()) },
     'open-file': { icon: FolderOpen, shortcuts: ['Mod+O'], run: openFile },
+    'open-folder': {
+      icon: FolderInput,
+      searchWords: ['collect', 'ansible'],
+      run: openFolder,
+    },
     'import-text': {
       icon: FileInput,
       searchWords: [
@@ -92,13 +98,23 @@ function showsChanges(tab: NonNullable<ShownComparison['tab']>) {
   };
 }
 
-async function openFile(workspace: Workspace): Promise<void> {
+/** Says why, if the browser would not open its file dialog now. */
+function canChoose({ session }: Workspace): boolean {
   // Undefined in browsers without `userActivation`.
   const activation = navigator.userActivation as UserActivation | undefined;
-  if (activation?.isActive === false) {
-    workspace.session.getState().notify('warning', message(noChooser));
-    return;
-  }
+  if (activation?.isActive !== false) return true;
+  session.getState().notify('warning', message(noChooser));
+  return false;
+}
+
+async function openFolder(workspace: Workspace): Promise<void> {
+  if (!canChoose(workspace)) return;
+  const chosen = await chooseFolder();
+  await (await import('../open-files.ts')).openChosenFolder(workspace, chosen);
+}
+
+async function openFile(workspace: Workspace): Promise<void> {
+  if (!canChoose(workspace)) return;
   const picked = await pickFiles();
   const files = picked === undefined ? await chooseFiles() : [...picked.keys()];
   const { openFiles } = await import('../open-files.ts');

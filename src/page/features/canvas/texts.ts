@@ -50,6 +50,7 @@ export const texts = {
       'kubeadm, HAProxy, keepalived, etcd, Ansible or kubectl output. Nothing leaves your browser.',
     collect: 'Get the files with collect.sh',
     open: 'Choose files',
+    folder: 'Choose a folder',
   },
   marks: {
     added: 'would be added',

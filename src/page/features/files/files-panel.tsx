@@ -86,7 +86,10 @@ function Files({ bundle }: { readonly bundle: DesignBundle }): ReactNode {
   return (
     <div className={styles['panel']} data-testid={testIds.configs}>
       <PanelFrame
-        title={t('size', { files: bundle.files.length, hosts: bundle.hosts.length })}
+        title={t(bundle.hosts.length === 0 ? 'sizeAlone' : 'size', {
+          files: bundle.files.length,
+          hosts: bundle.hosts.length,
+        })}
         head={
           <>
             {fitsHead && <ReadinessLine {...about} />}

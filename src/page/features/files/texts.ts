@@ -2,6 +2,7 @@ import type { TextTable } from '../../../locales/text-table.ts';
 
 export const texts = {
   title: 'Files',
+  sizeAlone: '{files} {files|file|files}',
   size: '{files} {files|file|files} for {hosts} {hosts|host|hosts}',
   empty: 'No files yet',
   emptyText:

@@ -1,9 +1,14 @@
 import { useDeferredValue, useMemo, useState, type ReactElement } from 'react';
+import { applyCommand } from '../../../design/commands/apply.ts';
+import type { Command } from '../../../design/commands/command.ts';
+import { commandLabel } from '../../../design/commands/describe-command.ts';
 import { planTable } from '../../../design/commands/table/plan-table.ts';
 import type { ColumnFields } from '../../../design/commands/table/column-fields.ts';
 import { isOwnTable, readTable } from '../../../design/commands/table/read-table.ts';
 import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
+import { blankTopology } from '../../../design/model/blank-topology.ts';
 import type { Topology } from '../../../design/model/topology.ts';
+import { writeDocument } from '../../../design/persistence/write-document.ts';
 import { useDocument, useSession, useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { announce } from '../../ui/announce.ts';
@@ -57,10 +62,23 @@ export function PasteDialog(): ReactElement {
         ? undefined
         : say(reading.message));
 
-  const apply = (): void => {
+  /** Rows on an empty canvas are a new design, which must be that of an imported file. */
+  const asImported = async (edits: Command): Promise<Command | undefined> => {
+    const edited = isBlank(topology) ? applyCommand(topology, edits) : undefined;
+    if (edited?.ok !== true || !table || !fields || !plan) return undefined;
+    const { designOfRows } = await import('../../../import/open/rows-design.ts');
+    const design = await designOfRows(table.rows, fields, plan.rows, edited.topology);
+    const label = commandLabel(topology, edits);
+    const { metadata } = topology;
+    return design && { type: 'restore-version', label, topology: { ...design, metadata } };
+  };
+  const apply = async (): Promise<void> => {
     if (plan?.command === undefined) return;
+    const command = (await asImported(plan.command)) ?? plan.command;
     const { topology: before, dispatch } = document.getState();
-    const result = dispatch(plan.command);
+    // A second click, or the end of the dialog, can come while the import loads.
+    if (before !== topology || session.getState().dialog?.id !== 'paste-rows') return;
+    const result = dispatch(command);
     if (!result.ok) {
       setRefused(say(result.reason));
       return;
@@ -102,7 +120,11 @@ export function PasteDialog(): ReactElement {
             )}
           </output>
           <Button onClick={onClose}>{t('paste.cancel')}</Button>
-          <Button variant="primary" disabled={plan?.command === undefined} onClick={apply}>
+          <Button
+            variant="primary"
+            disabled={plan?.command === undefined}
+            onClick={() => void apply()}
+          >
             {taken === 0 ? t('paste.applyNone') : t('paste.apply', { count: taken })}
           </Button>
         </>
@@ -137,4 +159,10 @@ export function PasteDialog(): ReactElement {
       </div>
     </Dialog>
   );
+}
+
+/** Whether a design has nothing but its name that rows could replace. */
+function isBlank(topology: Topology): boolean {
+  const blank = { ...blankTopology(), metadata: topology.metadata };
+  return writeDocument(topology) === writeDocument(blank);
 }

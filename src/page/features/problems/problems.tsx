@@ -8,6 +8,7 @@ import {
   usePositionFreeIndex,
 } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
+import { cx } from '../../ui/cx.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
@@ -104,7 +105,7 @@ function Content(): ReactNode {
         text={t(assessment.toFill > 0 ? 'noneYetText' : 'noneText')}
       />
     ) : (
-      <div className={styles['problems']}>
+      <div className={cx(styles['problems'], styles['onlyAsked'])} data-scrolls>
         {questions}
         <EmptyState icon={CircleHelp} title={t('noneKnown')} text={t('noneKnownText')} />
       </div>

@@ -1,9 +1,8 @@
-/** Number of files that are read. A folder with more is not a folder of configs. */
-const mostFiles = 500;
+import { isSkippedInFolder, mostFolderFiles } from '../../../import/open/folder-files.ts';
 
 /**
- * Returns the files in a dropped folder and its subfolders, named by their paths. Hidden files and
- * `node_modules` are skipped.
+ * Returns the files in a dropped folder and its subfolders, named by their paths. It stops at one
+ * file more than the limit, so that the caller can refuse the folder.
  */
 export async function filesInFolder(folder: FileSystemDirectoryEntry): Promise<readonly File[]> {
   const files: File[] = [];
@@ -11,13 +10,24 @@ export async function filesInFolder(folder: FileSystemDirectoryEntry): Promise<r
   // The loop also visits the folders that are added while it runs.
   for (const each of open) {
     for (const entry of await entriesOf(each)) {
-      if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
+      if (isSkippedInFolder(entry.name)) continue;
       if (entry.isDirectory) open.push(entry as FileSystemDirectoryEntry);
       else files.push(await fileOf(entry as FileSystemFileEntry));
-      if (files.length >= mostFiles) return files;
+      if (files.length > mostFolderFiles) return files;
     }
   }
   return files;
+}
+
+/** Gives the files of a chosen folder the names and the order of a dropped one. */
+export function filesInChosenFolder(chosen: readonly File[]): readonly File[] {
+  return chosen
+    .map((file) => ({ file, parts: file.webkitRelativePath.split('/') }))
+    .filter(({ parts }) => !parts.slice(1).some(isSkippedInFolder))
+    .toSorted(
+      ({ parts: a }, { parts: b }) => a.length - b.length || (a.join('\0') < b.join('\0') ? -1 : 1),
+    )
+    .map(({ file, parts }) => new File([file], parts.join('/'), { type: file.type }));
 }
 
 /** `readEntries` returns a folder in parts and ends with an empty one. */

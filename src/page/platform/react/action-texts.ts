@@ -4,6 +4,7 @@ export const actionTexts = {
   actions: {
     'new-design': 'New design',
     'open-file': 'Open file…',
+    'open-folder': 'Import folder…',
     'import-text': 'Import…',
     'save-file': 'Save to file',
     'show-starters': 'Templates…',

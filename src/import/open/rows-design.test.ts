@@ -1,0 +1,52 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { ColumnFields } from '../../design/commands/table/column-fields.ts';
+import { planTable } from '../../design/commands/table/plan-table.ts';
+import { readTable } from '../../design/commands/table/read-table.ts';
+import { blankTopology } from '../../design/model/blank-topology.ts';
+import { imported } from '../../testing/imported.ts';
+import { runCommands } from '../../testing/run-commands.ts';
+import { designOfRows } from './rows-design.ts';
+
+async function pasted(text: string, chosen?: ColumnFields) {
+  const reading = readTable(text);
+  if (!reading.ok) throw new Error('no table');
+  const { rows } = reading.table;
+  const fields = chosen ?? reading.table.fields;
+  const plan = planTable(blankTopology(), rows, fields, true);
+  return designOfRows(rows, fields, plan.rows, runCommands(blankTopology(), plan.command!));
+}
+
+it('gives pasted rows the design of an imported file', () => {
+  const row = fc.tuple(
+    fc.constantFrom('master', 'master + etcd', 'etcd', 'worker', 'load balancer', 'master + lb'),
+    fc.constantFrom('zone-a', 'Zone A', 'zone-b'),
+  );
+  return fc.assert(
+    fc.asyncProperty(fc.array(row, { maxLength: 6 }), fc.boolean(), async (rows, hasVip) => {
+      const lines = [['master', 'zone-c'], ...rows].map(
+        (cells, at) => `Host-${at},10.0.0.2${at},${cells.join()}\n`,
+      );
+      const text = `name,ip,role,zone\n${lines.join('')}${hasVip ? 'api,10.0.0.10,VIP,\n' : ''}`;
+      expect(await pasted(text)).toEqual((await imported({ 'hosts.csv': text })).topology);
+    }),
+    { numRuns: 40 },
+  );
+});
+
+it('follows the preview: chosen columns, merged cells and wrong rows', async () => {
+  const text = 'name,ip,role,where\nm1,10.0.0.1,master,a\nm2,10.0.0.2,,\nm3,10.0.0.3,wizard,b\n';
+  const design = await pasted(text, ['name', 'address', 'role', 'zone']);
+  expect(design?.hosts.map(({ name, failureDomain }) => [name, failureDomain])).toEqual([
+    ['m1', 'zone-1'],
+    ['m2', 'zone-1'],
+  ]);
+});
+
+it.each([
+  ['no master', 'name,ip,role\nw1,10.0.0.1,worker\n'],
+  ['an empty zone', 'name,ip,role\nm1,10.0.0.1,master\nzone-b,,zone\n'],
+  ['only names', 'm-1\nm-2\n'],
+])('leaves rows with %s to their edits', async (_, text) => {
+  expect(await pasted(text)).toBeUndefined();
+});
