@@ -66,7 +66,7 @@ export function drawClients(sheet: PictureSheet, endpoints: readonly Bar[]): voi
   const [first, second] = endpoints;
   if (first === undefined) return;
   const middle = first.box.y + first.box.height / 2;
-  const [name, more] = clientWords(endpoints);
+  const [name, more] = clientWords(endpoints, first.isForOutsiders);
   drawLabel(
     sheet,
     middle - 3,

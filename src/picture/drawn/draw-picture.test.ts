@@ -237,5 +237,14 @@ it('calls keepalived without a proxy no load balancer', () => {
     });
   const texts = textsOf(design.build());
   expect(texts).toContain('keepalived');
-  expect(texts.filter((text) => /load balancer|^LB/.test(text))).toEqual([]);
+  expect(texts.filter((text) => /load balancer|^LB/i.test(text))).toEqual([]);
+});
+
+it('does not send the workers of k3s to the endpoint', () => {
+  const design = topology()
+    .cluster({ installer: 'k3s' })
+    .stacked(3)
+    .workers(1)
+    .kubeVip('10.0.0.100');
+  expect(textsOf(design.build())).toContain('not workers');
 });

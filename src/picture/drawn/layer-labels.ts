@@ -7,7 +7,7 @@ import { layerKeyOf, layerOrder, layerWords } from './layers.ts';
 import { pictureName } from './names.ts';
 import { scopeOf } from './scope.ts';
 import type { LayerKey } from './table.ts';
-import { clientWords } from './words.ts';
+import { clientWords, hasUndrawnProxies } from './words.ts';
 
 /** What the margin of the canvas says beside a row. */
 export interface LayerLabel {
@@ -82,11 +82,12 @@ function layersOf(
 }
 
 /** Beside the endpoint, where clients enter. */
-function clientsOf({ topology }: TopologyIndex, layout: Layout, language: Language): Unplaced[] {
+function clientsOf(index: TopologyIndex, layout: Layout, language: Language): Unplaced[] {
+  const { topology } = index;
   const rects = topology.endpoints.flatMap(({ id }) => layout.shapes.get(id)?.rect ?? []);
   const [first] = rects.toSorted((a, b) => a.y - b.y || a.x - b.x);
   if (first === undefined) return [];
-  const [name, needs] = clientWords(topology.endpoints);
+  const [name, needs] = clientWords(topology.endpoints, hasUndrawnProxies(index));
   return [
     {
       key: 'clients',

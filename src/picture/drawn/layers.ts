@@ -7,6 +7,7 @@ import {
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
 import { isDevice } from '../../design/model/devices.ts';
+import { softwareNames } from '../../design/model/load-balancer-settings.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
 import type { Component } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
@@ -72,9 +73,15 @@ export function layerWords(
   const usesOne = count > 1 && onlyKnown(index)?.kind === key;
   const usual = up < count ? pictureTexts.needsNow : pictureTexts.needs;
   const text = usesOne ? pictureTexts.usesOne : usual;
+  const isBare =
+    count > 0 &&
+    standing.every((each) => each.kind === 'load-balancer' && each.software === 'none');
+  const program = isBare ? softwareNames.none : undefined;
   const several = index.clusters.size > 1 && cluster !== undefined;
   return {
-    name: several ? pictureName(cluster) : inLanguage(layerNames[plainKey(key)], language),
+    name: several
+      ? pictureName(cluster)
+      : (program ?? inLanguage(layerNames[plainKey(key)], language)),
     needs: count === 0 ? '' : renderMessage(message(text, { needed, count, up }), language),
     needed,
     count,

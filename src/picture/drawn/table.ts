@@ -126,6 +126,8 @@ export interface CardPart {
 
 /** An API endpoint: a bar above everything that it reaches. */
 export interface Bar extends Boxed {
+  /** Whether the workers do not use it, because of their installer's own proxy. */
+  readonly isForOutsiders: boolean;
   readonly kind: EndpointKind;
   readonly name: string;
   /** With its port. Can be empty. */

@@ -1,5 +1,8 @@
+import { builtInProxyOf } from '../../design/graph/node-proxy.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { hasProxy, softwareNames } from '../../design/model/load-balancer-settings.ts';
 import { localizedTexts, type Localized } from '../../design/model/message.ts';
+import { nodeProxyOf } from '../../design/model/node-proxy.ts';
 import type {
   ComponentKind,
   EndpointKind,
@@ -62,6 +65,7 @@ export const pictureTexts = localizedTexts({
   clients: 'Clients',
   andWorkers: 'and workers',
   workers: 'Workers',
+  notWorkers: 'not workers',
   oneEach: 'one each',
   noZone: 'no zone',
   countedPlaces: '{count}: {names}',
@@ -102,6 +106,7 @@ export const pictureTexts = localizedTexts({
   explainNeeds: '“{needs}”: how many must be up for the API to work',
   explainLearner: 'learner: has a copy of the data, but no vote',
   reach: 'Clients and workers reach {name}{address}.',
+  reachOutside: 'Clients outside the cluster reach {name}{address}.',
   reachOwn: 'Each worker reaches the masters through its own proxy, {name}{address}.',
   rowOfCards: '{row}{needs}: {cards}.',
   note: { en: 'Note: {text}', as: 'remark' },
@@ -113,10 +118,11 @@ export const pictureTexts = localizedTexts({
 /** Who uses the endpoints, in two lines. Only the worker itself reaches its proxy. */
 export function clientWords(
   endpoints: readonly { readonly kind: EndpointKind }[],
+  hasOwnProxies: boolean,
 ): readonly [name: Localized, more: Localized] {
   return endpoints.every(({ kind }) => kind === 'node-proxy')
     ? [pictureTexts.workers, pictureTexts.oneEach]
-    : [pictureTexts.clients, pictureTexts.andWorkers];
+    : [pictureTexts.clients, hasOwnProxies ? pictureTexts.notWorkers : pictureTexts.andWorkers];
 }
 
 /** “keepalived” or “LVS” for a load balancer that runs no proxy, and so is not what its role says. */
@@ -124,4 +130,11 @@ export function programInstead(component: Component): string | undefined {
   return component.kind === 'load-balancer' && !hasProxy(component)
     ? softwareNames[component.software]
     : undefined;
+}
+
+/** Whether the installer gives each worker a proxy that the design does not show. */
+export function hasUndrawnProxies(index: TopologyIndex): boolean {
+  return (
+    builtInProxyOf(index)?.isAlways === true && nodeProxyOf(index.topology.endpoints) === undefined
+  );
 }

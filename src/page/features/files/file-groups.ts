@@ -65,6 +65,8 @@ function rank(path: string): number {
 export function pathToShow(bundle: DesignBundle, chosen: string | null): string {
   const all = [...bundle.files, ...bundle.absent].map(({ path }) => path);
   if (chosen !== null && all.includes(chosen)) return chosen;
+  // The files of a node are for plain kubeadm, which the README explains.
+  if (bundle.isAlsoForKubeadm) return 'README.md';
   const own = all.filter((path) => hostFolderIn(path) === bundle.hosts[0]?.folder);
   return own.toSorted((a, b) => rank(a) - rank(b))[0] ?? 'README.md';
 }

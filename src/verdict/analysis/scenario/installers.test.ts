@@ -48,3 +48,8 @@ it('gives built-in programs no times of others', () => {
   );
   expect(told(by('k3s').nodeProxy(), 'host-m1')).toContain('not known how long requests');
 });
+
+it('blames no load balancer that the clients pass by', () => {
+  const design = topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100', { port: 6443 });
+  expect(told(design, 'm1:kube-apiserver')).toContain('clients reach only the API server on');
+});
