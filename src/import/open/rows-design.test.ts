@@ -34,6 +34,14 @@ it('gives pasted rows the design of an imported file', () => {
   );
 });
 
+it('has the ports and interfaces of the rows', async () => {
+  const text = 'name,ip,role,port,interface\nm1,10.0.0.1,master,,\nlb1,10.0.0.5,lb,8443,ens3\n';
+  const { topology } = await imported({ 'hosts.csv': text });
+  expect(topology.components[0]).toMatchObject({ kind: 'load-balancer', port: 8443 });
+  expect(topology.hosts[0]).toMatchObject({ name: 'lb1', interface: 'ens3' });
+  expect(await pasted(text)).toEqual(topology);
+});
+
 it('follows the preview: chosen columns, merged cells and wrong rows', async () => {
   const text = 'name,ip,role,where\nm1,10.0.0.1,master,a\nm2,10.0.0.2,,\nm3,10.0.0.3,wizard,b\n';
   const design = await pasted(text, ['name', 'address', 'role', 'zone']);
