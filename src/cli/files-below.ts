@@ -1,5 +1,5 @@
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readdir, stat } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { isSkippedInFolder } from '../import/open/folder-files.ts';
 
 /**
@@ -17,4 +17,19 @@ export async function* filesBelow(folder: string): AsyncGenerator<string> {
       else if (entry.isFile()) yield path;
     }
   }
+}
+
+export async function isFolder(path: string): Promise<boolean> {
+  const found = await stat(path).catch(() => undefined);
+  return found?.isDirectory() === true;
+}
+
+const designName = /^(?:.*\.)?topology\.(?:json|ya?ml)$/i;
+
+/** The topology files in a folder and its subfolders. */
+export async function designsBelow(folder: string): Promise<string[]> {
+  const designs = [];
+  for await (const file of filesBelow(folder))
+    if (designName.test(basename(file))) designs.push(file);
+  return designs;
 }

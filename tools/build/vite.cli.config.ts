@@ -45,6 +45,13 @@ export default defineConfig({
     rolldownOptions: {
       output: {
         entryFileNames: 'quorate.js',
+        codeSplitting: {
+          // Node opens and links each file separately, which was a third of the time of a check.
+          groups: [
+            { name: 'start', tags: ['$initial'], priority: 1 },
+            { name: 'check', test: /src[/\\]cli[/\\]commands[/\\]check\.ts$/ },
+          ],
+        },
         banner: (chunk) => (chunk.isEntry ? '#!/usr/bin/env node' : ''),
       },
     },

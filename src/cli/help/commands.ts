@@ -1,0 +1,231 @@
+import type { Localized } from '../../design/model/message.ts';
+
+export interface CommandHelp {
+  readonly job: keyof typeof jobs;
+  /** What follows the name, without the options. */
+  readonly takes: string;
+  readonly summary: Localized;
+  readonly details?: Localized;
+  /** When the exit status is 1. */
+  readonly fails?: Localized;
+  /** A test runs them, after those of the commands before. */
+  readonly examples: readonly [string, string];
+  /** The values of `--format`, the default first. */
+  readonly formats: readonly string[];
+}
+
+export const jobs = {
+  make: { en: 'Make a design' },
+  judge: { en: 'Judge it' },
+  use: { en: 'Get diagrams and files' },
+  run: { en: 'Work with a running cluster' },
+  other: { en: 'Designer, editors and agents' },
+} as const;
+
+const plain = ['text', 'json'] as const;
+
+export const commandHelps = {
+  new: {
+    job: 'make',
+    takes: '',
+    summary: { en: 'Create a design from a template' },
+    examples: ['new --template stacked-3-zones -o prod.topology.yaml', 'new --list'],
+    formats: plain,
+  },
+  design: {
+    job: 'make',
+    takes: '',
+    summary: { en: 'Find the smallest designs that reach a goal' },
+    fails: { en: 'no design reaches the goal' },
+    examples: [
+      'design --zones 3 --survive zone,host --max-hosts 9',
+      'design --zones fra:4,muc:4,ber:1 --survive zone,2hosts -o found.topology.yaml',
+    ],
+    formats: plain,
+  },
+  edit: {
+    job: 'make',
+    takes: 'FILE [CHANGES]',
+    summary: { en: 'Change a design file, or create one' },
+    details: {
+      en: 'The file keeps its comments and key order. CHANGES is a JSON or YAML file with the keys of the tool design. If one change is refused, none is saved.',
+    },
+    examples: [
+      'edit lab.topology.yaml --start single-master',
+      'edit lab.topology.yaml --put "master-2 master+etcd 10.0.0.22" --vip 10.0.0.10',
+    ],
+    formats: plain,
+  },
+  check: {
+    job: 'judge',
+    takes: 'DESIGN…',
+    summary: { en: 'Print the verdict, the problems and what is left to fill in' },
+    details: {
+      en: 'A folder stands for each topology.json, *.topology.json and *.topology.yaml in it. For several designs, the JSON is a list. With --fix, -o names the fixed design.',
+    },
+    fails: { en: 'a design has an error, such as a missed goal or an API that does not work' },
+    examples: ['check prod.topology.yaml', 'check prod.topology.yaml -o review.md'],
+    formats: [...plain, 'sarif', 'markdown'],
+  },
+  analyze: {
+    job: 'judge',
+    takes: 'DESIGN',
+    summary: { en: 'Show the weakest points and the downtime' },
+    fails: { en: 'the API is down without any failure' },
+    examples: ['analyze prod.topology.yaml --changes', 'analyze prod.topology.yaml --verbose'],
+    formats: plain,
+  },
+  simulate: {
+    job: 'judge',
+    takes: 'DESIGN',
+    summary: { en: 'Show what a failure does' },
+    details: {
+      en: 'Use component:NAME/PROCESS for a process, and etcd-cluster:NAME/space for a full etcd. Only --matrix has Markdown and CSV.',
+    },
+    fails: { en: 'the API is down for some clients, or with --matrix, without any failure' },
+    examples: [
+      'simulate prod.topology.yaml --fail zone-a,component:lb-2/keepalived',
+      'simulate prod.topology.yaml --matrix -o failures.csv',
+    ],
+    formats: [...plain, 'markdown', 'csv'],
+  },
+  compare: {
+    job: 'judge',
+    takes: 'DESIGN DESIGN',
+    summary: { en: 'Compare what two designs survive' },
+    fails: { en: 'the second design survives less, or has more downtime or errors' },
+    examples: [
+      'compare lab.topology.yaml prod.topology.yaml',
+      'compare prod.topology.yaml cloud-3-zones --format markdown',
+    ],
+    formats: [...plain, 'markdown'],
+  },
+  rules: {
+    job: 'judge',
+    takes: '[ID]',
+    summary: { en: 'List the rules, or explain one' },
+    examples: ['rules', 'rules etcd/two-members'],
+    formats: plain,
+  },
+  render: {
+    job: 'use',
+    takes: 'DESIGN | PAGE…',
+    summary: { en: 'Draw a diagram, or update those in pages' },
+    details: {
+      en: 'The view canvas is the picture for documents, and connections is the table for a firewall request. The others are Mermaid diagrams.',
+    },
+    fails: { en: '--check finds a diagram that is out of date' },
+    examples: ['render prod.topology.yaml', 'render prod.topology.yaml --view canvas -o prod.svg'],
+    formats: [
+      'mermaid',
+      'markdown',
+      'hugo',
+      'asciidoc',
+      'html',
+      'svg',
+      'png',
+      'pdf',
+      'drawio',
+      'csv',
+      'json',
+    ],
+  },
+  export: {
+    job: 'use',
+    takes: 'DESIGN -o ZIP|FOLDER',
+    summary: { en: 'Write the files that install the cluster' },
+    examples: ['export prod.topology.yaml -o prod.zip', 'export prod.topology.yaml -o prod'],
+    formats: plain,
+  },
+  share: {
+    job: 'use',
+    takes: 'DESIGN',
+    summary: { en: 'Print a link that contains the design' },
+    details: { en: 'Without --base, it prints only the part after the #.' },
+    fails: { en: 'the design contains a secret or is too large' },
+    examples: [
+      'share prod.topology.yaml',
+      'share prod.topology.yaml --base http://localhost:4173/',
+    ],
+    formats: plain,
+  },
+  collect: {
+    job: 'run',
+    takes: '',
+    summary: { en: 'Print a script that copies the config files of running hosts' },
+    details: {
+      en: 'Run “sh collect.sh FOLDER USER@HOST…”, and give the folder to import or diff.',
+    },
+    examples: ['collect -o collect.sh', 'collect'],
+    formats: plain,
+  },
+  import: {
+    job: 'run',
+    takes: 'PATH… -o FILE',
+    summary: { en: 'Make a design from config files, a list of hosts or a diagram' },
+    details: { en: 'Several clusters or diagrams become numbered files.' },
+    examples: [
+      'import prod/hosts -o running.topology.yaml',
+      'import prod/docs/cluster.mmd -o drawn.topology.yaml',
+    ],
+    formats: plain,
+  },
+  diff: {
+    job: 'run',
+    takes: 'DESIGN DESIGN|FOLDER',
+    summary: { en: 'List the differences from another design, or from running hosts' },
+    details: { en: 'The status is 2 if nothing differs, but a host was not compared.' },
+    fails: { en: 'something differs' },
+    examples: ['diff lab.topology.yaml prod.topology.yaml', 'diff prod.topology.yaml prod/hosts'],
+    formats: [...plain, 'markdown'],
+  },
+  plan: {
+    job: 'run',
+    takes: 'RUNNING TARGET',
+    summary: { en: 'List the safe steps from one design to another' },
+    details: {
+      en: '-o with a zip or a folder writes change.sh and its files. The format summary leaves out the commands.',
+    },
+    fails: { en: 'a step stops the API, a change is impossible, or the target has errors' },
+    examples: [
+      'plan prod.topology.yaml prod.topology.yaml --dead master-1 --format summary',
+      'plan lab.topology.yaml prod.topology.yaml -o change.zip',
+    ],
+    formats: ['text', 'summary', 'json', 'markdown'],
+  },
+  open: {
+    job: 'other',
+    takes: 'FILE…',
+    summary: { en: 'Open design files in the designer, and save each edit' },
+    examples: ['open prod.topology.yaml', 'open prod.topology.yaml lab.topology.yaml --port 8080'],
+    formats: plain,
+  },
+  serve: {
+    job: 'other',
+    takes: '',
+    summary: { en: 'Open the designer, for this computer only' },
+    examples: ['serve', 'serve --port 8080'],
+    formats: plain,
+  },
+  schema: {
+    job: 'other',
+    takes: '',
+    summary: { en: 'Print the JSON Schema of design files, for editors' },
+    examples: ['schema -o topology.schema.json', 'schema'],
+    formats: ['json'],
+  },
+  mcp: {
+    job: 'other',
+    takes: '[FOLDER]',
+    summary: { en: 'Give a coding agent its tools' },
+    details: {
+      en: 'The agent starts this Model Context Protocol server. It uses only files in FOLDER, runs no commands and needs no network.',
+    },
+    examples: ['mcp', 'mcp prod'],
+    formats: [],
+  },
+} as const satisfies Record<string, CommandHelp>;
+
+export type CommandName = keyof typeof commandHelps;
+
+export const commandNames = Object.keys(commandHelps) as readonly CommandName[];

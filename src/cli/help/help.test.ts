@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+import { widthOf } from '../../report/blocks/text-table.ts';
+import { allOptions, commands } from '../commands.ts';
+import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { commandHelps, commandNames } from './commands.ts';
+import { optionHelps } from './options.ts';
+
+workInEmptyFolder();
+
+const isExample = (line: string): boolean => line.startsWith('  quorate ');
+
+describe.each(['', ...commandNames])('the help of "%s"', (name) => {
+  it.each(['en', 'zh'])(
+    'begins with two examples, and fits a narrow terminal in %s',
+    async (language) => {
+      const { status, out } = await runHere(`help ${name} --language ${language}`, { columns: 60 });
+      const lines = out.split('\n');
+      expect(status).toBe(0);
+      expect(lines.slice(0, 3).map(isExample)).toEqual([true, true, false]);
+      expect(lines.filter((line) => !isExample(line) && widthOf(line) > 60)).toEqual([]);
+      expect(/\p{Script=Han}/u.test(out)).toBe(language === 'zh');
+      expect((await runHere(`${name} --help --language ${language}`, { columns: 60 })).out).toBe(
+        out,
+      );
+    },
+  );
+});
+
+it('explains exactly the options that exist', async () => {
+  const all = await Promise.all(
+    commandNames.map(async (name) => allOptions(name, await commands[name]())),
+  );
+  expect([...new Set(all.flatMap(Object.keys))].toSorted()).toEqual(
+    Object.keys(optionHelps).toSorted(),
+  );
+});
+
+it('has examples that work, in their order', async () => {
+  // e2e/cli starts the servers.
+  for (const name of commandNames.filter((each) => !['open', 'serve', 'mcp'].includes(each))) {
+    for (const example of commandHelps[name].examples) {
+      const { status, err } = await runHere(example);
+      expect('fails' in commandHelps[name] ? [0, 1] : [0], `${example}\n${err}`).toContain(status);
+    }
+  }
+});
+
+it.each([
+  ['analyse', 'Did you mean analyze?'],
+  ['help exprot', 'Did you mean export?'],
+  ['sim', 'Did you mean simulate?'],
+  ['frobnicate', 'See quorate --help.'],
+  ['check --fial-on none', 'check has no option --fial-on. Did you mean --fail-on?'],
+  ['check --constructor', 'check has no option --constructor. See quorate help check.'],
+  ['check a --profile', '--profile needs a value.'],
+  ['check a --profile --fix', '--profile needs a value.'],
+  ['check a --fix=yes', '--fix takes no value.'],
+])('answers "%s" with "%s"', async (line, answer) => {
+  expect(await runHere(line)).toEqual({
+    status: 2,
+    out: '',
+    err: expect.stringContaining(answer) as string,
+  });
+});

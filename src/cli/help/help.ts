@@ -1,0 +1,98 @@
+import {
+  inLanguage,
+  localizedTexts,
+  message,
+  renderMessage,
+  type Language,
+  type Localized,
+} from '../../design/model/message.ts';
+import type { CliCommand } from '../command.ts';
+import {
+  commandHelps,
+  commandNames,
+  jobs,
+  type CommandHelp,
+  type CommandName,
+} from './commands.ts';
+import { optionHelps } from './options.ts';
+import { wrapped, wrappedRows } from './wrap.ts';
+
+export const helpTexts = localizedTexts({
+  usage: 'Usage: {line}',
+  more: '“quorate help COMMAND” has the examples and options of a command.',
+  design:
+    'DESIGN is a design file (JSON or YAML), an exported zip or picture, a share link, the name of a template, anything that import reads, or - for standard input.',
+  status: 'Exit status: 0 success, 1 a problem in the design, 2 wrong usage or unreadable input.',
+  fails: 'Exits with 1 if {condition}.',
+  formats: 'Formats: {formats}.',
+  sentence: { en: '{what}.', as: 'failure' },
+});
+
+const firstExamples = [commandHelps.new.examples[0], commandHelps.export.examples[0]];
+
+/** Examples are not broken, so that they can be copied. */
+const exampleLines = (examples: readonly string[]): string[] =>
+  examples.map((example) => `  quorate ${example}`);
+
+/** All commands by job, each with what it does. */
+export function generalHelp(language: Language, columns: number): string {
+  const paragraph = (text: Localized): string[] => wrapped('', inLanguage(text, language), columns);
+  const groups = Object.entries(jobs).map(([job, title]) => {
+    const own = commandNames.filter((name) => commandHelps[name].job === job);
+    const rows = own.map(
+      (name) => [name, inLanguage(commandHelps[name].summary, language)] as const,
+    );
+    return [inLanguage(title, language), ...wrappedRows(rows, columns, commandNames)];
+  });
+  return joined([
+    exampleLines(firstExamples),
+    ...groups,
+    [helpTexts.more, helpTexts.design, helpTexts.status].flatMap(paragraph),
+  ]);
+}
+
+/** The examples of a command, how to call it, what it does, and its options. */
+export function commandHelp(
+  name: CommandName,
+  options: CliCommand['options'],
+  language: Language,
+  columns: number,
+): string {
+  const { takes, examples } = commandHelps[name];
+  const line = `quorate ${name} ${takes}`.trim();
+  const rows = Object.keys(options).map((option) => optionRow(option, options, language));
+  return joined([
+    exampleLines(examples),
+    [renderMessage(message(helpTexts.usage, { line }), language)],
+    wrapped('', describeCommand(name, language), columns),
+    wrappedRows(rows, columns),
+  ]);
+}
+
+/** What a command does, when it fails, and its formats. */
+export function describeCommand(name: CommandName, language: Language): string {
+  const { summary, details, fails, formats }: CommandHelp = commandHelps[name];
+  const sentences = [
+    message(helpTexts.sentence, { what: summary }),
+    details && message(details),
+    fails && message(helpTexts.fails, { condition: fails }),
+    formats.length > 2 ? message(helpTexts.formats, { formats }) : undefined,
+  ];
+  return sentences
+    .flatMap((each) => (each === undefined ? [] : renderMessage(each, language)))
+    .join(language === 'zh' ? '' : ' ');
+}
+
+export function optionRow(
+  option: string,
+  options: CliCommand['options'],
+  language: Language,
+): readonly [string, string] {
+  const [value = '', meaning] = optionHelps[option] ?? [];
+  const short = options[option]?.short;
+  const flags = `${short === undefined ? '' : `-${short}, `}--${option} ${value}`;
+  return [flags.trim(), meaning === undefined ? '' : inLanguage(meaning, language)];
+}
+
+const joined = (parts: readonly (readonly string[])[]): string =>
+  `${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`;

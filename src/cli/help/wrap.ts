@@ -1,0 +1,30 @@
+import { widthOf } from '../../report/blocks/text-table.ts';
+
+/** A word with its spaces, or one Chinese character with the signs that must not begin a line. */
+const unbreakable = /\p{Script=Han}[，。、；：）”]* *|[^ \p{Script=Han}]+ *| +/gu;
+
+/** Breaks a text that follows `start`. Further lines begin below the text. */
+export function wrapped(start: string, text: string, columns: number): string[] {
+  const indent = ' '.repeat(widthOf(start));
+  const lines = [start];
+  for (const [part] of text.matchAll(unbreakable)) {
+    const line = lines.pop() ?? '';
+    const fits = widthOf(line) === indent.length || widthOf(line + part.trimEnd()) <= columns;
+    lines.push(...(fits ? [line + part] : [line, indent + part]));
+  }
+  return lines.map((line) => line.trimEnd());
+}
+
+/** Names with their meanings in a column. A name that is too long gets a line of its own. */
+export function wrappedRows(
+  rows: readonly (readonly [string, string])[],
+  columns: number,
+  names: readonly string[] = rows.map(([name]) => name),
+): string[] {
+  const width = Math.min(Math.max(...names.map(({ length }) => length)), Math.floor(columns / 3));
+  return rows.flatMap(([name, meaning]) =>
+    name.length > width
+      ? [`  ${name}`, ...wrapped(' '.repeat(width + 4), meaning, columns)]
+      : wrapped(`  ${name.padEnd(width)}  `, meaning, columns),
+  );
+}

@@ -1,0 +1,101 @@
+import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
+import { sayIncomplete, leftOutLines } from '../design/model/left-out.ts';
+import {
+  localizedTexts,
+  renderMessage,
+  message,
+  type Language,
+  type Message,
+} from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { writeDocument } from '../design/persistence/write-document.ts';
+import { readLink } from '../design/share/read-link.ts';
+import { plainText } from '../format/text.ts';
+import type { ImportCandidate } from '../import/import-candidate.ts';
+import { withKeptNotes } from '../import/kept-notes.ts';
+import { readAnyFile, candidatesOf } from '../import/open/read-any-file.ts';
+import { CliError } from './cli-error.ts';
+import type { CliEnvironment } from './command.ts';
+import { readConfigFiles } from './config-files.ts';
+import { isFolder, designsBelow } from './files-below.ts';
+import { importClusters } from '../import/configs/read-configs.ts';
+import { templates } from '../design/model/templates/registry.ts';
+import { linkedWord, readBytes, readDesign, type ReadDesign } from './files.ts';
+import { parseFlowchartInNode } from './mermaid-parser.ts';
+
+const texts = localizedTexts({
+  several:
+    '{file} contains several designs. Name one, or use quorate import to write each to its own file.',
+  imported: '{file} was imported. quorate import shows how its parts were read.',
+  refused: '{file}: {problem}',
+});
+
+/** Reads a link, a template or a folder. */
+export async function readNamed(
+  name: string,
+  environment: CliEnvironment,
+  language: Language,
+): Promise<ReadDesign> {
+  const word = linkedWord(name);
+  if (word !== undefined) {
+    const linked = readLink(word);
+    if (!linked.ok) throw new CliError(renderMessage(linked.message, language));
+    return withText(linked.topology, 'link');
+  }
+  const template = existsSync(name) ? undefined : templates.find(({ id }) => id === name);
+  if (template !== undefined) return withText(template.build(), 'template');
+  if (!(await isFolder(name)))
+    return readOtherFile(name, await readBytes(name, environment), environment, language);
+  const [design, another] = await designsBelow(name);
+  if (another !== undefined)
+    throw new CliError(renderMessage(message(texts.several, { file: name }), language));
+  if (design !== undefined) return readDesign(design, environment, language);
+  const candidates = await importClusters(await readConfigFiles([name], environment, language));
+  return onlyImport(name, candidates, environment, language);
+}
+
+/** Reads any file but a correct topology in JSON. */
+export async function readOtherFile(
+  file: string,
+  bytes: Uint8Array,
+  environment: CliEnvironment,
+  language: Language,
+): Promise<ReadDesign> {
+  const name = file === '-' ? 'standard input' : basename(file);
+  const path = file === '-' ? name : file;
+  const reading = await readAnyFile(bytes, name, parseFlowchartInNode, { path });
+  if (!reading.ok) throw new CliError(renderMessage(reading.message, language));
+  if (!('topology' in reading))
+    return onlyImport(name, await candidatesOf(reading, name), environment, language);
+  const { topology, text } = reading;
+  if (text === undefined) return withText(topology, 'bundle');
+  return { topology, text, from: file === '-' ? 'standard-input' : 'file' };
+}
+
+const withText = (topology: Topology, from: ReadDesign['from']): ReadDesign => ({
+  topology,
+  text: writeDocument(topology),
+  from,
+});
+
+/** The design of an import. Standard error says that it is one, and what it lacks. */
+function onlyImport(
+  file: string,
+  [first, second]: readonly ImportCandidate[],
+  { log }: CliEnvironment,
+  language: Language,
+): ReadDesign {
+  const say = (text: Message): string => plainText(renderMessage(text, language));
+  if (first === undefined || second !== undefined)
+    throw new CliError(say(message(texts.several, { file })));
+  const { result } = first;
+  if (!result.ok)
+    throw new CliError(say(message(texts.refused, { file, problem: result.failure.message })));
+  const { leftOut } = result.design.topology.checks;
+  const incomplete = sayIncomplete(leftOut);
+  if (incomplete !== undefined) log(say(incomplete));
+  for (const { whole } of leftOutLines(leftOut)) log(`  ${say(whole)}`);
+  log(say(message(texts.imported, { file })));
+  return withText(withKeptNotes(result.design, language), 'import');
+}

@@ -1,0 +1,33 @@
+import { parseTopology } from '../model/parse-topology.ts';
+import type { Topology } from '../model/topology.ts';
+import { isFields } from '../model/values.ts';
+import { migrate } from './migrations/registry.ts';
+import { normalisePlainValue } from './plain-value.ts';
+import { readText } from './read-text.ts';
+
+/** Reads a decoded document of this or an older version. */
+export const readDecoded = (value: unknown): ReturnType<typeof parseTopology> =>
+  parseTopology(isFields(value) ? migrate(value) : value);
+
+/** Longer files take the way that checks all limits. */
+const mostBytes = 5_000_000;
+
+/**
+ * Reads a correct JSON document in UTF-8, without loading a parser. Undefined for all other files,
+ * of which `readDocument` says what is wrong.
+ */
+export function readJsonDocument(
+  bytes: Uint8Array,
+): { topology: Topology; text: string } | undefined {
+  if (bytes[0] !== 0x7b || bytes.length > mostBytes) return undefined;
+  const content = readText(bytes, '');
+  if (!content.ok) return undefined;
+  const { text } = content;
+  try {
+    const value: unknown = JSON.parse(text);
+    const result = normalisePlainValue(value, 20) === undefined ? readDecoded(value) : undefined;
+    return result?.ok === true ? { topology: result.topology, text } : undefined;
+  } catch {
+    return undefined;
+  }
+}
