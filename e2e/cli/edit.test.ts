@@ -80,7 +80,7 @@ describe('hosts', () => {
     expect(design(file).etcdClusters).toMatchObject([{ placement: 'external' }]);
     const { out } = await quorate(['edit', file, '--apply', 'external-load-balancer']);
     expect(design(file).endpoints).toMatchObject([{ kind: 'external-lb' }]);
-    expect(out).toContain('Removed hosts: lb-1, lb-2.');
+    expect(out).toContain('lb-1 – Removed: load balancer\n  lb-2 – Removed: load balancer');
   });
 
   it('gives a further load balancer the settings of its partner', async () => {
@@ -100,6 +100,71 @@ describe('hosts', () => {
     await quorate(['edit', file, '--set', 'etcd-cluster.backupTarget=s3://b']);
     await quorate(['edit', file, ...put('new master+etcd 10.0.0.22'), '--remove', 'master-1']);
     expect(design(file).etcdClusters).toMatchObject([{ backupTarget: 's3://b', members: [{}] }]);
+  });
+});
+
+describe('the answer', () => {
+  it('says first that the API is down, also before the differences of a dry run', async () => {
+    const file = await fresh('stacked-3-zones');
+    for (const name of ['etcd-cluster', 'lb-1 lb-2']) {
+      const removals = name.split(' ').flatMap((each) => ['--remove', each]);
+      const { out } = await quorate(['edit', file, ...removals, '--dry-run']);
+      expect(out).toMatch(/^The API is down after this change\.\n/);
+    }
+    expect((await quorate(['edit', file, '--remove', 'lb-1'])).out).toMatch(/^Before/);
+  });
+
+  it('counts further changes, but names every removal', async () => {
+    const file = await fresh('stacked-3-zones');
+    const workers = Array.from({ length: 40 }, (_, at) => `w${at} worker`);
+    const { out } = await quorate(['edit', file, ...put(...workers), '--remove', 'worker-1']);
+    expect(out).toContain('  worker-1 – Removed: worker\n  and 15 more changes');
+  });
+
+  it('is data with --format json', async () => {
+    const file = await fresh('stacked-3-zones');
+    const changes = ['--remove', 'lb-1', '--remove', 'lb-2', ...put('worker-1 hypervisor=esx 1')];
+    expect(await json(['edit', file, ...changes])).toMatchObject({
+      file,
+      saved: true,
+      changed: true,
+      apiDown: true,
+      before: { state: 'survives' },
+      after: { state: 'down' },
+      changes: expect.arrayContaining([
+        expect.objectContaining({ name: 'lb-2', removed: true }),
+        expect.objectContaining({ values: [{ field: null, before: 'zone-a', after: 'esx 1' }] }),
+      ]),
+      diagnostics: expect.arrayContaining([expect.objectContaining({ rule: 'lb/none' })]),
+    });
+  });
+});
+
+it('writes the result to another file, in the format of its name', async () => {
+  const file = await fresh('stacked-3-zones');
+  const before = read(file);
+  const { err } = await quorate([
+    'edit',
+    file,
+    '--do',
+    'endpoint kind=kube-vip',
+    '-o',
+    'copy.yaml',
+  ]);
+  expect(err).toContain('Wrote copy.yaml');
+  expect(read('copy.yaml')).toContain('kind: kube-vip');
+  expect(read(file)).toBe(before);
+});
+
+it('lists edits, offers and properties', async () => {
+  const file = await fresh('stacked-3-zones');
+  expect((await quorate(['edit', '--list', 'edits'])).out).toContain('waive rule=TEXT reason=TEXT');
+  expect((await quorate(['edit', file, '--list', 'offers'])).out).toContain('apply “more-masters”');
+  expect((await quorate(['edit', file, '--list', 'lb-1'])).out).toContain(
+    'lb-1.port (integer) = 6443',
+  );
+  expect(await quorate(['edit', file, '--list', 'lb-1', '--vip', '10.0.0.9'])).toMatchObject({
+    status: 2,
   });
 });
 

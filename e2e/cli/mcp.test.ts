@@ -9,6 +9,8 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { formatNames } from '../../src/cli/view-arguments.ts';
+import { fileTypeOf } from '../../src/picture/files/registry.ts';
 import { connectAgent } from './agent.ts';
 import { commandLine } from './command-line.ts';
 
@@ -128,6 +130,7 @@ describe('files', () => {
     symlinkSync(path.join(folder, 'new.svg'), path.join(work, 'dangling.svg'));
     mkdirSync(path.join(work, 'out'));
     symlinkSync(folder, path.join(work, 'out/tools'));
+    symlinkSync(path.join(folder, 'new.svg'), path.join(work, 'page.svg'));
     const files = readdirSync(folder);
     const vip = '10.0.0.9';
     const calls: [string, Record<string, unknown>][] = [
@@ -141,6 +144,7 @@ describe('files', () => {
       ['design', { file: 'up/new/b.json', from: 'a.json' }],
       ['export', { file: 'a.json', to: '../bundle' }],
       ['export', { file: 'a.json', to: 'dangling.svg' }],
+      ['export', { file: 'a.json', to: 'page.md', view: 'canvas' }],
       ['export', { file: 'a.json', to: 'out' }],
       ['export', { file: 'a.json', to: 'p', from: 'linked.json' }],
     ];
@@ -165,6 +169,27 @@ describe('files', () => {
     await template('stacked-3-zones', 'a.json');
     expect(await agent.call('export', { file: 'a.json', to })).toMatchObject({ isError: false });
     expect(read(to)).toMatch(content);
+  });
+
+  it.each(formatNames)('writes the format %s of render', async (format) => {
+    await template('stacked-3-zones', 'a.json');
+    const extension = format === 'csv' ? format : fileTypeOf(format).extension;
+    const [to, output] = [`tool/${format}.${extension}`, `render/${format}.${extension}`];
+    const view = { csv: 'connections', drawio: 'canvas' }[format as string] ?? 'etcd';
+    expect(await agent.call('export', { file: 'a.json', to, view, format })).toMatchObject({
+      isError: false,
+    });
+    await quorate([
+      'render',
+      'work/a.json',
+      '--view',
+      view,
+      '--format',
+      format,
+      '-o',
+      `work/${output}`,
+    ]);
+    expect(read(to) === read(output)).toBe(true);
   });
 
   it('replaces no file of the user', async () => {
@@ -216,6 +241,12 @@ it('notices what the user undid or edited', async () => {
   );
 });
 
+it('says first that a change leaves the API down', async () => {
+  await template('stacked-3-zones', 'down.json');
+  const { text } = await agent.call('design', { file: 'down.json', remove: ['lb-1', 'lb-2'] });
+  expect(text).toMatch(/^The API is down after this change\.\nSaved/);
+});
+
 it('keeps a name from posing as lines of the answer', async () => {
   const file = 'named.json';
   await template('single-master', file);
@@ -244,8 +275,10 @@ it('says what a wrong call must be instead', async () => {
     'master',
   );
   expect(await wrong('what_if', { file, fail: ['dc1'] })).toContain('zone-a');
-  expect(await wrong('export', { file, to: 'page.md' })).toContain('.svg');
-  expect(existsSync(path.join(work, 'page.md'))).toBe(false);
+  expect(await wrong('export', { file, to: 'page.txt' })).toContain('.svg');
+  expect(await wrong('export', { file, format: 'png' })).toContain('needs a file');
+  expect(await wrong('export', { file, to: 'a.svg', options: { force: true } })).toContain('theme');
+  expect(existsSync(path.join(work, 'page.txt'))).toBe(false);
 });
 
 it('answers like the other commands, in the folder and the language that it is given', async () => {

@@ -5,6 +5,7 @@ import { templates } from '../../design/model/templates/registry.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
+import { isLink } from '../files.ts';
 import { goalOf } from '../goal-options.ts';
 import { designName } from '../output/numbered.ts';
 import type { RequestedChanges } from './changes.ts';
@@ -42,7 +43,7 @@ async function startOf(
 ): Promise<DesignSource> {
   const { from, hosts = [] } = changes;
   if (from !== undefined) {
-    if (existsSync(from)) return readSource(from, environment, voice);
+    if (existsSync(from) || isLink(from)) return readSource(from, environment, voice);
     const template = templates.find(({ id }) => id === from);
     if (template !== undefined)
       return { topology: template.build(), notes: [voice.say(texts.examples)] };

@@ -4,7 +4,6 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { canHaveNote } from '../../design/model/notes.ts';
 import {
-  ownerOf,
   partNames,
   properties,
   propertyOf,
@@ -12,18 +11,33 @@ import {
   type PropertyOwner,
 } from '../../design/model/properties.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { elementsNamed, knownNames } from '../names.ts';
-import type { Voice } from './voice.ts';
+import { planPlacement } from '../../design/commands/layers/etcd-placement.ts';
+import { devicesIn } from '../../design/model/devices.ts';
+import { knownNames, resolvePlace } from '../names.ts';
+import { idMeant, propertyOwners } from './element-names.ts';
+import { mapTexts, shapeOfProperty, shapeText } from './value-shape.ts';
+import { ownWords, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
   owner: '“{path}”: use NAME.property. NAME is {parts}, or one of {names}.',
   property: '“{path}”: unknown property. Known: {known}.',
+  field: '“{path}”: unknown field “{field}”. Use {shape}.',
   noteOwner: '“{path}”: use NAME.note with the name of a host or a zone, or design.note.',
   noteText: '“{path}”: a note is a text. Put it in quotation marks.',
   several: '“{path}”: several elements have this name. Use an ID: {ids}.',
 });
 
-const parts = Object.keys(partNames) as (keyof typeof partNames)[];
+export const settingParts = Object.keys(partNames) as (keyof typeof partNames)[];
+
+/** Fields that store the id of a location, or of a location or host. Callers know them by name. */
+export const placeFields: ReadonlySet<string> = new Set([
+  'failureDomain',
+  'host',
+  'parent',
+  'zones',
+  'from',
+  'to',
+]);
 
 /**
  * The edit for `cluster.endpoint` or `NAME.property`. The name of a host also stands for what runs
@@ -37,43 +51,62 @@ export function settingOf(
 ): Command {
   const dot = path.lastIndexOf('.');
   const [name, key] = [path.slice(0, Math.max(0, dot)), path.slice(dot + 1)];
-  const part = parts.find((each) => each === name);
+  const valueFor = (owner: PropertyOwner): unknown => {
+    const shape = shapeOfProperty(owner, key);
+    const isLink = owner === 'forwards' || owner === 'stores-in';
+    return mapTexts(valueOf(owner, key, given), key, shape, {
+      change: (field, text) => (placeFields.has(field) && !isLink ? placeId(index, text) : text),
+      stray: (field) =>
+        refuse(texts.field, { path, field, shape: ownWords(shapeText(shape ?? {})) }),
+    });
+  };
+  const part = settingParts.find((each) => each === name);
   if (part !== undefined && propertyOf(part, key) !== undefined) {
-    return { type: 'update-settings', part, patch: { [key]: valueOf(part, key, given) } };
+    return { type: 'update-settings', part, patch: { [key]: valueFor(part) } };
   }
-  const named = elementsNamed(index, name);
+  const owners = propertyOwners(index, name);
+  const devices = [...devicesIn(index.topology).values()].filter((each) => each.name === name);
   if (key === 'note') {
-    const owners = named.filter(({ element }) => canHaveNote(index.topology, element.id));
-    const ids = owners.map(({ element }) => element.id);
+    const all = [...owners.map(({ element }) => element), ...devices];
+    const ids = all.map(({ id }) => id).filter((id) => canHaveNote(index.topology, id));
     if (ids.length > 1) refuse(texts.several, { path, ids });
     if (ids.length === 0 && name !== 'design') refuse(texts.noteOwner, { path });
     if (given !== null && typeof given !== 'string') return refuse(texts.noteText, { path });
     return noteSetting(index.topology, ids[0], given ?? '');
   }
-  const inside = named
-    .flatMap(({ element }) => index.componentsOnHost.get(element.id) ?? [])
-    .filter(({ id }) => !named.some(({ element }) => element.id === id))
-    .map((element) => ({ collection: 'components' as const, element }));
-  const owners = [...named, ...inside].map(({ collection, element }) => ({
-    collection,
-    id: element.id,
-    owner: ownerOf(collection, element),
-  }));
+  const newName = key === 'name' && typeof given === 'string' ? given : undefined;
   const fitting = owners.filter(({ owner }) => key === 'name' || propertyOf(owner, key));
   const [first] = fitting;
   if (first === undefined) {
+    if (devices.length > 0) {
+      if (newName === undefined) return refuse(texts.property, { path, known: ['name', 'note'] });
+      return { type: 'rename', id: idMeant(index, name), name: newName };
+    }
     const kinds = [...(part === undefined ? [] : [part]), ...owners.map(({ owner }) => owner)];
     const known = new Set(kinds.flatMap((owner) => Object.keys(properties[owner].rows)));
     return kinds.length === 0
-      ? refuse(texts.owner, { path, parts, names: knownNames(index) })
+      ? refuse(texts.owner, { path, parts: settingParts, names: knownNames(index) })
       : refuse(texts.property, { path, known: [...known] });
   }
-  const { collection, id, owner } = first;
+  const { collection, owner } = first;
+  const { id } = first.element;
   const alike = fitting.filter((each) => each.collection === collection);
-  if (alike.length > 1) refuse(texts.several, { path, ids: alike.map((each) => each.id) });
-  return key === 'name' && typeof given === 'string'
-    ? { type: 'rename', id, name: given, also: namesakes(index, id) }
-    : { type: 'update-element', collection, id, patch: { [key]: valueOf(owner, key, given) } };
+  if (alike.length > 1) refuse(texts.several, { path, ids: alike.map((each) => each.element.id) });
+  if (newName !== undefined)
+    return { type: 'rename', id, name: newName, also: namesakes(index, id) };
+  const cluster = index.clusters.get(id);
+  // As in the inspector, the members and links follow the placement.
+  if (cluster && key === 'placement' && given !== cluster.placement) {
+    if (given === 'stacked' || given === 'external') return planPlacement(index, cluster, given);
+  }
+  return { type: 'update-element', collection, id, patch: { [key]: valueFor(owner) } };
+}
+
+/** A name wins over an id, because ids such as `zone-1` look like names that people choose. */
+function placeId(index: TopologyIndex, name: string): string {
+  const { failureDomains, hosts } = index.topology;
+  const [only, another] = [...failureDomains, ...hosts].filter((each) => each.name === name);
+  return only !== undefined && another === undefined ? only.id : resolvePlace(index, name);
 }
 
 /** Gives a host, a failure domain or the design this note instead of those that it has. */

@@ -22,6 +22,11 @@ export function shortLine(text: string): string {
     : letters.join('');
 }
 
+/** A text of Quorate's own that is computed and has no translation. Unlike a name, it is not cut. */
+export function ownWords(en: string): Localized {
+  return { en };
+}
+
 /** Renders messages as single lines with short names. */
 export interface Voice {
   readonly language: Language;

@@ -16,7 +16,7 @@ const texts = localizedTexts({
 
 export const designTool = tool({
   description:
-    'Create or change the design of a Kubernetes control plane. Saves it, and returns what it survives and its problems. If one change is refused, none is saved.',
+    'Create or change the design of a Kubernetes control plane. Saves it, and returns the verdict, changes and problems. If one change is refused, none is saved.',
   writes: true,
   input: z.strictObject({
     file: word.check(z.describe('The design, such as prod.topology.json or .yaml')),
@@ -38,6 +38,7 @@ export const designTool = tool({
     if (before !== after) written.set(file, { before, after });
     else if (last !== undefined && !isTouched) written.set(file, last);
     return [
+      ...(edit.warning === undefined ? [] : [edit.warning]),
       ...(isTouched ? [voice.say(isUndone ? texts.undone : texts.edited)] : []),
       voice.say(before === after ? texts.same : texts.saved, { file }),
       ...edit.lines,

@@ -4,6 +4,7 @@ import { z } from '../../design/model/schema/z.ts';
 import { toolVersion } from '../../design/model/version.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
+import { mostEntries } from '../edit/changes.ts';
 import { voiceIn } from '../edit/voice.ts';
 import { designTool } from './design-tool.ts';
 import { exportTool } from './export-tool.ts';
@@ -59,7 +60,16 @@ async function answer(tool: Tool, input: unknown, context: ToolContext): Promise
 /** The small edition of zod does not describe its schemas without being asked. */
 function described(schema: z.ZodMiniType) {
   const asJson = (): Record<string, unknown> => {
-    const { $schema: _, ...rest } = z.toJSONSchema(schema, { io: 'input' });
+    const { $schema: _, ...rest } = z.toJSONSchema(schema, {
+      io: 'input',
+      // Limits that no ordinary call meets are still checked, but not worth an agent's reading.
+      override: ({ jsonSchema }) => {
+        delete jsonSchema.minLength;
+        delete jsonSchema.propertyNames;
+        if (jsonSchema.additionalProperties !== false) delete jsonSchema.additionalProperties;
+        if (jsonSchema.maxItems === mostEntries) delete jsonSchema.maxItems;
+      },
+    });
     return rest;
   };
   return { '~standard': { ...schema['~standard'], jsonSchema: { input: asJson, output: asJson } } };

@@ -153,3 +153,13 @@ function isReordered(before: Topology, after: Topology, placed: ReadonlySet<stri
     return !sameValue(was, is);
   });
 }
+
+/**
+ * Puts added, removed and moved elements first. They decide what a design survives, and a phone has
+ * room for one change.
+ */
+export function structureFirst(changes: readonly Change[]): readonly Change[] {
+  const rank = (change: Change): number =>
+    change.of === 'element' || (change.of === 'property' && change.parts[0]?.place != null) ? 0 : 1;
+  return changes.toSorted((a, b) => rank(a) - rank(b));
+}

@@ -1,4 +1,4 @@
-import { listChanges, type Change } from '../../../design/diff/list-changes.ts';
+import { listChanges, structureFirst, type Change } from '../../../design/diff/list-changes.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { useDocument, useSession } from '../../platform/react/workspace.tsx';
 import type { ShownComparison } from '../../store/comparison.ts';
@@ -29,16 +29,6 @@ export function comparedIn(comparison: ShownComparison, design: Topology): Compa
   const canDecide = comparison.before.topology === null || comparison.after.topology === null;
   const start = comparison.decided?.start ?? before;
   return { comparison, start, before, after, changes, canDecide };
-}
-
-/**
- * Puts added, removed and moved elements first. They decide what a design survives, and a phone has
- * room for one change.
- */
-function structureFirst(changes: readonly Change[]): readonly Change[] {
-  const rank = (change: Change): number =>
-    change.of === 'element' || (change.of === 'property' && change.parts[0]?.place != null) ? 0 : 1;
-  return changes.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** The comparison on the canvas. Null if there is none. */

@@ -1,0 +1,85 @@
+import { describeChanges, type DescribedChange } from '../../design/diff/describe-changes.ts';
+import { listChanges, structureFirst, type Change } from '../../design/diff/list-changes.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { lacksZones } from '../../verdict/analysis/exact/downtime-notes.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { apiLikelyWorks } from '../../verdict/statement/statement.ts';
+import { briefVerdict } from './brief.ts';
+import type { Voice } from './voice.ts';
+
+const texts = localizedTexts({
+  down: 'The API is down after this change.',
+  probablyDown: 'The API is probably down after this change.',
+  before: 'Before: {verdict}',
+  now: 'Now: {verdict}',
+  stays: 'The verdict stays: {verdict}',
+  withZones: 'The downtime now also counts failures of zones.',
+  changes: 'Changes:',
+  more: 'and {count} more {count|change|changes}',
+});
+
+/** Removals are listed however many they are. */
+const mostChanges = 25;
+
+/** The warning for an edit after which the API does not work. A sketch that stays one gets none. */
+export function downWarning(before: Topology | undefined, after: Topology): Message | undefined {
+  const now = sayVerdict(indexTopology(after));
+  if (now.likely === 'down') return message(now.state === 'down' ? texts.down : texts.probablyDown);
+  const isLost =
+    now.likely === 'sketch' && before && apiLikelyWorks(sayVerdict(indexTopology(before)));
+  return isLost ? message(texts.down) : undefined;
+}
+
+export function verdictLines(
+  before: Topology | undefined,
+  after: Topology,
+  { say, tell }: Voice,
+): string[] {
+  const now = briefVerdict(indexTopology(after));
+  if (before === undefined) return [tell(now)];
+  const then = briefVerdict(indexTopology(before));
+  if (tell(then) === tell(now)) return [say(texts.stays, { verdict: now })];
+  return [
+    say(texts.before, { verdict: then }),
+    say(texts.now, { verdict: now }),
+    ...(lacksZones(before) && !lacksZones(after) ? [say(texts.withZones)] : []),
+  ];
+}
+
+export interface ListedChange extends DescribedChange {
+  readonly isRemoval: boolean;
+}
+
+/** The list that the panel Changes shows, in its order. */
+export function listedChanges(before: Topology, after: Topology): readonly ListedChange[] {
+  const changes = structureFirst(listChanges(before, after));
+  return describeChanges(changes, before, after).map((row, at) => ({
+    ...row,
+    isRemoval: isRemoval(changes[at]!),
+  }));
+}
+
+function isRemoval(change: Change): boolean {
+  if (change.of === 'note') return change.note.change === 'removed';
+  if (change.of === 'scenario') return change.scenario.change === 'removed';
+  return change.of === 'element' && change.parts[0]?.change === 'removed';
+}
+
+/** `lb-1 – Removed: load balancer`, `m1 – dc1 → dc2` */
+export function listedLines(changes: readonly ListedChange[], { say, tell }: Voice): string[] {
+  if (changes.length === 0) return [];
+  const shown = changes.filter(({ isRemoval: isGone }, at) => isGone || at < mostChanges);
+  const lines = shown.map(({ name, event, values }) => {
+    const told = values.map(({ field, before, after }) =>
+      [field ? `${tell(field)}:` : [], tell(verbatim(before)), '→', tell(verbatim(after))]
+        .flat()
+        .join(' '),
+    );
+    return `${tell(name)} – ${[...(event ? [tell(event)] : []), ...told].join('; ')}`;
+  });
+  const count = changes.length - shown.length;
+  if (count > 0) lines.push(say(texts.more, { count }));
+  return [say(texts.changes), ...lines.map((line) => `  ${line}`)];
+}

@@ -1,0 +1,45 @@
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import {
+  renderMessage,
+  verbatim,
+  type Language,
+  type MessageValue,
+} from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { renderDiagnostic } from '../../verdict/diagnostics/render.ts';
+import { checkDesign } from '../../verdict/diagnostics/run.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { wholeStatement } from '../../verdict/statement/statement.ts';
+import type { FileEdit } from './edit-file.ts';
+
+/** An edit as data for `--format json`. Unlike the text, it has every change and every problem. */
+export function editData(edit: FileEdit, language: Language, today: string | undefined) {
+  const words = (value: MessageValue): string => renderMessage(verbatim(value), language);
+  const verdict = (topology: Topology) => {
+    const said = sayVerdict(indexTopology(topology));
+    return { verdict: words(wholeStatement(said)), state: said.state };
+  };
+  const { findings } = checkDesign(indexTopology(edit.topology), { today });
+  return {
+    apiDown: edit.warning !== undefined,
+    changed: edit.text !== edit.before?.text,
+    before: edit.start === undefined ? null : verdict(edit.start),
+    after: verdict(edit.topology),
+    changes: edit.changes.map(({ id, name, event, values, isRemoval }) => ({
+      id,
+      name: words(name),
+      event: event && words(event),
+      removed: isRemoval,
+      values: values.map(({ field, before, after }) => ({
+        field: field && words(field),
+        before: words(before),
+        after: words(after),
+      })),
+    })),
+    diagnostics: findings.map((finding) => {
+      const { rule, severity, fixable } = finding;
+      const { message, remediation } = renderDiagnostic(finding, language);
+      return { rule, severity, message, remediation, fixable };
+    }),
+  };
+}

@@ -1,0 +1,41 @@
+import { ownerOf } from '../../design/model/properties.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { elementsNamed, resolveElement, resolveName } from '../names.ts';
+
+/**
+ * The elements with a name. `etcd-cluster` and `endpoint` also name the only one of its kind, because
+ * templates and imports call it differently.
+ */
+export function elementsMeant(
+  index: TopologyIndex,
+  name: string,
+): ReturnType<typeof elementsNamed> {
+  const named = elementsNamed(index, name);
+  if (named.length > 0) return named;
+  const { etcdClusters, endpoints } = index.topology;
+  if (name === 'endpoint')
+    return endpoints.map((element) => ({ collection: 'endpoints', element }));
+  if (name !== 'etcd-cluster') return [];
+  return etcdClusters.map((element) => ({ collection: 'etcdClusters', element }));
+}
+
+/** The id of an element or a device, by its name or as `KIND:NAME`. Throws CliError. */
+export function idMeant(index: TopologyIndex, name: string): string {
+  const [first, another] = elementsMeant(index, name);
+  if (first === undefined) return resolveElement(index, name);
+  return another === undefined ? first.element.id : resolveName(index, name);
+}
+
+/** The elements whose properties a name stands for: a host also stands for what runs on it. */
+export function propertyOwners(index: TopologyIndex, name: string) {
+  const named = elementsMeant(index, name);
+  const inside = named
+    .flatMap(({ element }) => index.componentsOnHost.get(element.id) ?? [])
+    .filter(({ id }) => !named.some(({ element }) => element.id === id))
+    .map((element) => ({ collection: 'components' as const, element }));
+  return [...named, ...inside].map(({ collection, element }) => ({
+    collection,
+    element,
+    owner: ownerOf(collection, element),
+  }));
+}

@@ -1,0 +1,95 @@
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import {
+  inWords,
+  properties,
+  type Property,
+  type PropertyOwner,
+} from '../../design/model/properties.ts';
+import { plainText } from '../../format/text.ts';
+import { knownNames, printedName } from '../names.ts';
+import { propertyOwners } from './element-names.ts';
+import { listOffers } from './offers.ts';
+import { knownRequests, requestUsage } from './requests.ts';
+import { placeFields, settingParts } from './set-property.ts';
+import { mapTexts, shapeOfProperty, shapeText } from './value-shape.ts';
+import { shortLine, type Voice } from './voice.ts';
+
+const texts = localizedTexts({
+  unknown: 'Cannot list “{name}”. Choose edits, offers, {parts}, or one of {names}.',
+  offer: 'apply “{id}”: {label}.',
+  noOffers: 'The design offers no changes.',
+});
+
+/** Each edit that `do` takes, with its fields and what it does. */
+export function editLines({ say }: Voice): string[] {
+  return [...knownRequests()].flatMap(([name, request]) => [
+    requestUsage(name, request),
+    `  ${say(request.about)}`,
+  ]);
+}
+
+/**
+ * What a caller can say about a design, from the tables that the page uses.
+ * @param topic `edits`, `offers`, a part of the settings, or the name of an element
+ */
+export function optionLines(index: TopologyIndex, topic: string, voice: Voice): string[] {
+  const { say, refuse } = voice;
+  if (topic === 'edits') return editLines(voice);
+  if (topic === 'offers') {
+    const lines = listOffers(index).map(({ id, label }) => say(texts.offer, { id, label }));
+    return lines.length > 0 ? lines : [say(texts.noOffers)];
+  }
+  const owners = [
+    ...settingParts
+      .filter((part) => part === topic)
+      .map((part) => ({ owner: part, element: index.topology[part] })),
+    ...propertyOwners(index, topic),
+  ];
+  if (owners.length === 0)
+    refuse(texts.unknown, { name: topic, parts: settingParts, names: knownNames(index) });
+  // `set` gives a property to the first owner that has it.
+  const lines = new Map<string, string>();
+  for (const { owner, element } of owners) {
+    for (const [key, property] of Object.entries<Property>(properties[owner].rows)) {
+      const line = propertyLine(index, { owner, element, key, property }, voice);
+      if (line !== undefined && !lines.has(key)) lines.set(key, `${shortLine(topic)}.${line}`);
+    }
+  }
+  return [...lines.values()];
+}
+
+interface Row {
+  readonly owner: PropertyOwner;
+  readonly element: object;
+  readonly key: string;
+  readonly property: Property;
+}
+
+/** `takeover (number, s) = 3: Takeover time. Seconds until …` */
+function propertyLine(
+  index: TopologyIndex,
+  { owner, element, key, property: { label, help, unit } }: Row,
+  { language }: Voice,
+): string | undefined {
+  const shape = shapeOfProperty(owner, key);
+  // Only an import finds faults.
+  if (shape === undefined || key === 'faults') return undefined;
+  const stored = (element as Readonly<Record<string, unknown>>)[key];
+  const value = mapTexts(stored ?? properties[owner].usual[key], key, shape, {
+    change: (field, text) => shortLine(placeFields.has(field) ? printedName(index, text) : text),
+    stray: () => undefined,
+  });
+  const kind = [shapeText(shape), ...(unit === undefined ? [] : [inWords(unit, language)])];
+  const now = value === undefined ? '' : ` = ${shownValue(value)}`;
+  const words = [label, help ?? []].flat().map((each) => inWords(each, language));
+  return `${key} (${kind.join(', ')})${now}: ${words.join(' – ')}`;
+}
+
+/** `set` replaces a list as a whole, so a caller needs all of it to change one entry. */
+const longestValue = 4_000;
+
+function shownValue(value: unknown): string {
+  const text = JSON.stringify(value);
+  return Array.isArray(value) && text.length <= longestValue ? plainText(text) : shortLine(text);
+}

@@ -1,0 +1,256 @@
+/** Guards that callers without a canvas reach everything that the tables of the core have. */
+import { describe, expect, it, vi } from 'vitest';
+import type { Command, CommandType } from '../../design/commands/command.ts';
+import { possibleOffers } from '../../design/commands/offers/offer.ts';
+import { offerFamilies } from '../../design/commands/offers/registry.ts';
+import { editRequests } from '../../design/commands/requests/registry.ts';
+import { editRequest } from '../../design/commands/requests/request.ts';
+import { apiEndpointOf } from '../../design/graph/endpoint-target.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { componentKindNames } from '../../design/model/kind-names.ts';
+import { properties, type PropertyOwner } from '../../design/model/properties.ts';
+import { endpointKinds } from '../../design/model/schema/endpoints.ts';
+import { failureDomainKinds } from '../../design/model/schema/places.ts';
+import { templates } from '../../design/model/templates/registry.ts';
+import { z } from '../../design/model/schema/z.ts';
+import { checkDesign } from '../../verdict/diagnostics/run.ts';
+import { emptyTopology, type Topology } from '../../design/model/topology.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { changeDesign } from './change-design.ts';
+import {
+  changesSchema,
+  hostRoles,
+  kindOfRole,
+  type HostRole,
+  type RequestedChanges,
+} from './changes.ts';
+import { propertyOwners } from './element-names.ts';
+import { optionLines } from './list-options.ts';
+import { listOffers } from './offers.ts';
+import { knownRequests } from './requests.ts';
+import { settingOf, settingParts } from './set-property.ts';
+import { voiceIn } from './voice.ts';
+
+const applied = vi.hoisted((): Command[] => []);
+vi.mock('../../design/commands/apply.ts', async (original) => {
+  const { applyCommand } = await original<typeof import('../../design/commands/apply.ts')>();
+  const recorded: typeof applyCommand = (design, command) => {
+    const result = applyCommand(design, command);
+    if (result.ok && result.topology !== design) applied.push(command);
+    return result;
+  };
+  return { applyCommand: recorded };
+});
+
+const voice = voiceIn('en');
+const template = (name: string): Topology => templates.find(({ id }) => id === name)!.build();
+const start = template('stacked-3-zones');
+const change = (changes: RequestedChanges, design = start): Topology =>
+  changeDesign(design, changesSchema.parse(changes), voice);
+const edit = (...lines: string[]): Topology => change({ do: lines });
+
+const drill = 'scenario name=Drill action=fail targets=zone-a';
+
+/** A new command does not compile here until a caller can ask for it, or there is a reason why not. */
+const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
+  'add-failure-domain': { do: ['location kind=rack name=r1 in=zone-a'] },
+  'add-host': { hosts: [{ name: 'spare' }] },
+  'copy-host': { do: ['another like=worker-1'] },
+  'add-component': { hosts: [{ name: 'lb-1', roles: ['load-balancer', 'worker'] }] },
+  'add-endpoint': { do: ['endpoint kind=dns add=true'] },
+  'add-device': { do: ['endpoint kind=external-lb devices=a in zone-a,b'] },
+  connect: { do: ['disconnect from=lb-1 to=master-1', 'connect from=lb-1 to=master-1'] },
+  'leave-endpoint': { do: ['disconnect from=lb-1 to=api-vip'] },
+  remove: { remove: ['etcd:etcd-1'] },
+  rename: { set: { 'lb-1.name': 'edge' } },
+  'update-element': { do: ['learner name=master-3'] },
+  'update-settings': { do: ['addresses network=10.20.0.0/24'] },
+  'move-host': { do: ['move name=lb-1 to=zone-c'] },
+  'move-failure-domain': { do: ['move name=zone-c'] },
+  'move-component': { do: ['move name=etcd-1 to=worker-1'] },
+  reorder: { do: ['reorder name=lb-2 before=lb-1'] },
+  'add-scenario': { do: [drill] },
+  'update-scenario': { do: [drill, drill] },
+  'remove-scenario': { do: [drill, 'remove-scenario name=Drill'] },
+  'add-note': { do: ['note on=lb-1 text=On loan'] },
+  'update-note': { do: ['note on=lb-1 text=A'], set: { 'lb-1.note': 'B' } },
+  'remove-note': { do: ['note on=lb-1 text=A'], set: { 'lb-1.note': '' } },
+  'set-layout': 'Places on the canvas mean nothing to the cluster.',
+  paste: 'It needs a clipboard.',
+  'restore-version': 'The versions of a file are in git.',
+  batch: 'Every edit of a file is one.',
+};
+
+const typesIn = (command: Command): CommandType[] =>
+  command.type === 'batch' ? command.commands.flatMap(typesIn) : [command.type];
+
+it.each(
+  Object.entries(ways).flatMap(([type, way]) => (typeof way === 'string' ? [] : { type, way })),
+)('reaches the command $type', ({ type, way }) => {
+  applied.length = 0;
+  change(way);
+  expect(applied.flatMap(typesIn)).toContain(type);
+});
+
+it('takes and lists an edit that only the core has got', () => {
+  const table = editRequests as Record<string, unknown>;
+  table['retire'] = editRequest({
+    about: { en: 'Retires a host.' },
+    needs: { name: 'element' },
+    may: {},
+    edit: (editor, { name }) => editor.run({ type: 'remove', ids: [name] }),
+  });
+  try {
+    expect(edit('retire name=worker-1').hosts).toHaveLength(start.hosts.length - 1);
+    expect(optionLines(indexTopology(start), 'edits', voice)).toContain('retire name=NAME');
+  } finally {
+    delete table['retire'];
+  }
+});
+
+it('names every edit in the description for agents', () => {
+  const described = JSON.stringify(z.toJSONSchema(changesSchema.shape.do));
+  for (const name of knownRequests().keys()) expect(described).toContain(name);
+});
+
+it('has a role for every kind of component', () => {
+  expect(hostRoles.map(kindOfRole).toSorted()).toEqual(Object.keys(componentKindNames).toSorted());
+});
+
+it.each(failureDomainKinds)('puts a host into a %s', (kind) => {
+  const { hosts, failureDomains } = change(
+    { hosts: [{ name: 'new', [kind]: 'there' }] },
+    template('single-master'),
+  );
+  expect(failureDomains.at(-1)).toMatchObject({ kind, id: hosts.at(-1)?.failureDomain });
+});
+
+describe.each(endpointKinds)('an endpoint of the kind %s', (kind) => {
+  const hosts = [1, 2, 3].map((n) => ({
+    name: `m${n}`,
+    roles: ['master' as const, 'etcd' as const],
+  }));
+  const bare = change({ hosts }, emptyTopology(''));
+
+  it.each([
+    ['no endpoint', bare],
+    ...endpointKinds.map((old) => [old, edit(`endpoint kind=${old}`)] as const),
+  ])('replaces %s, and the API works', (_, design) => {
+    const index = indexTopology(change({ do: [`endpoint kind=${kind}`] }, design));
+    expect(index.topology.endpoints).toEqual([apiEndpointOf(index)]);
+    expect(apiEndpointOf(index)?.kind).toBe(kind);
+    expect(sayVerdict(index).likely).not.toBe('down');
+  });
+});
+
+it('sets and lists every property of the table', () => {
+  const designs = [
+    template('external-etcd-3-zones'),
+    ...endpointKinds.map((kind) => edit(`endpoint kind=${kind}`)),
+  ];
+  const reached = new Set<PropertyOwner>();
+  for (const index of designs.map((design) => indexTopology(design))) {
+    const names = [...index.elements.keys()].flatMap((id) =>
+      propertyOwners(index, id)
+        .slice(0, 1)
+        .map(({ owner }) => [id, owner] as const),
+    );
+    for (const [name, owner] of [...settingParts.map((part) => [part, part] as const), ...names]) {
+      if (reached.has(owner)) continue;
+      reached.add(owner);
+      const listed = optionLines(index, name, voice).map((line) => line.split(' ')[0]);
+      for (const key of Object.keys(properties[owner].rows)) {
+        expect(settingOf(index, `${name}.${key}`, '', voice)).toMatchObject({
+          type: expect.any(String),
+        });
+        if (key !== 'faults' && key in properties[owner].shape)
+          expect(listed).toContain(`${name}.${key}`);
+      }
+    }
+  }
+  expect([...reached].toSorted()).toEqual(Object.keys(properties).toSorted());
+});
+
+it.each(['single-master', 'bad-two-zones-2-1'])('applies and lists the offers of %s', (name) => {
+  const design = template(name);
+  const index = indexTopology(design);
+  const listed = listOffers(index).map(({ id }) => id);
+  for (const family of offerFamilies) {
+    const [first] = possibleOffers(index, family(index));
+    if (first === undefined) continue;
+    expect(listed).toContain(first.id);
+    expect(change({ apply: [first.id] }, design)).not.toEqual(design);
+  }
+});
+
+describe('the placement of etcd', () => {
+  const placement = ({ etcdClusters }: Topology) => etcdClusters.map((each) => each.placement);
+  const roles = (prefix: string, ...list: HostRole[]) =>
+    [1, 2, 3].map((n) => ({ name: `${prefix}-${n}`, roles: list }));
+
+  it('follows the roles, there and back', () => {
+    const apart = change({ hosts: [...roles('own', 'etcd'), ...roles('master', 'master')] });
+    const remove = roles('own').map(({ name }) => name);
+    const back = change({ hosts: roles('master', 'master', 'etcd'), remove }, apart);
+    expect([apart, back].flatMap(placement)).toEqual(['external', 'stacked']);
+    for (const design of [apart, back])
+      expect(sayVerdict(indexTopology(design)).likely).toBe('survives');
+  });
+
+  it('moves the members when it is set', () => {
+    const design = change({ set: { 'etcd-cluster.placement': 'external' } });
+    expect(design.hosts).toHaveLength(start.hosts.length + 3);
+  });
+});
+
+it('waives a rule or one of its problems, and removes the waiver', () => {
+  const weak = change({ set: { 'master-1.cpus': 1 } });
+  const rule = checkDesign(indexTopology(weak)).findings.find(
+    ({ severity }) => severity !== 'info',
+  )!.rule;
+  const waived = change({ do: [`waive rule=${rule} on=master-1 reason="A test, cpus=1"`] }, weak);
+  expect(waived.checks.waivers).toEqual([
+    { rule, element: expect.any(String), severity: 'off', reason: 'A test, cpus=1' },
+  ]);
+  expect(checkDesign(indexTopology(waived)).waived).toHaveLength(1);
+  expect(change({ do: [`unwaive rule=${rule}`] }, waived).checks.waivers).toEqual([]);
+  expect(() => change({ do: [`waive rule=${rule} on=lb-1 reason=x`] }, weak)).toThrow(
+    'no problem there',
+  );
+});
+
+it('names, notes and removes a device, and finds the only endpoint and etcd cluster', () => {
+  const design = change(
+    { set: { 'etcd-cluster.name': 'etcd' } },
+    edit('endpoint kind=external-lb'),
+  );
+  const set = {
+    'lb-1.note': 'Rented',
+    'lb-1.name': 'f5',
+    'endpoint.takeover': 3,
+    'etcd-cluster.backupTarget': 'x',
+  };
+  expect(change({ remove: ['lb-2'], set }, design)).toMatchObject({
+    endpoints: [{ devices: [{ name: 'f5' }], takeover: 3 }],
+    etcdClusters: [{ backupTarget: 'x' }],
+    notes: [{ text: 'Rented' }],
+  });
+});
+
+it.each<[RequestedChanges, string]>([
+  [{ do: ['fly'] }, 'Known: endpoint, location'],
+  [{ do: ['constructor'] }, 'Unknown edit'],
+  [{ do: ['move name=lb-1 into=zone-c'] }, 'Unknown field “into”'],
+  [{ do: ['move to=zone-c'] }, '“name” is missing. Use: move name=NAME [to=NAME]'],
+  [{ do: ['endpoint kind=f5'] }, '[add=true]'],
+  [{ do: ['endpoint kind=vip devices=a'] }, 'only with the kind external-lb'],
+  [{ do: ['endpoint kind=vip address=api'] }, 'not an IP address'],
+  [{ do: ['waive rule=audit reason=x'] }, 'security/audit-log-off'],
+  [{ do: ['disconnect from=lb-1 to=worker-1'] }, 'not connected'],
+  [
+    { set: { 'network.hostSubnets': [{ cidr: '10.0.0.0/24', zone: 'zone-a' }] } },
+    'failureDomain: string',
+  ],
+])('says what %j must be instead', (changes, reason) => {
+  expect(() => change(changes)).toThrow(reason);
+});

@@ -1,0 +1,115 @@
+import { refuse } from '../../design/commands/definition.ts';
+import { editRequests } from '../../design/commands/requests/registry.ts';
+import type {
+  EditRequest,
+  RequestEditor,
+  RequestField,
+} from '../../design/commands/requests/request.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import { resolvePlace } from '../names.ts';
+import { idMeant } from './element-names.ts';
+import { ownWords } from './voice.ts';
+import { waiverRequests } from './waiver-requests.ts';
+
+const texts = localizedTexts({
+  unknown: 'Unknown edit. Known: {known}.',
+  key: 'Unknown field “{key}”. Put a value with “=” in quotation marks. Use: {usage}',
+  missing: '“{key}” is missing. Use: {usage}',
+  value: '“{key}” cannot have this value. Use: {usage}',
+  location: '“{name}” is a host. Name a location.',
+});
+
+/** The edits that `do` takes, by name. */
+export function knownRequests(): ReadonlyMap<string, EditRequest> {
+  return new Map(Object.entries({ ...editRequests, ...waiverRequests }));
+}
+
+const placeholders = {
+  text: 'TEXT',
+  flag: 'true',
+  element: 'NAME',
+  elements: 'NAME,…',
+  location: 'LOCATION',
+  placed: 'NAME in LOCATION,…',
+} satisfies Record<Extract<RequestField, string>, string>;
+
+/** `move name=NAME [to=NAME]` */
+export function requestUsage(name: string, { needs, may }: EditRequest): string {
+  const shown = ([key, field]: [string, RequestField]): string =>
+    `${key}=${typeof field === 'string' ? placeholders[field] : field.join('|')}`;
+  const optional = Object.entries(may).map((entry) => `[${shown(entry)}]`);
+  return [name, ...Object.entries(needs).map(shown), ...optional].join(' ');
+}
+
+/** Reads the fields of `on=m1 text=On loan`. A value ends where the next field begins. */
+function readFields(words: readonly string[]): ReadonlyMap<string, string> {
+  const values = new Map<string, string>();
+  let open: string | undefined;
+  for (const word of words) {
+    const sofar = open === undefined ? undefined : values.get(open);
+    const isQuoted = sofar?.startsWith('"') === true && (sofar.length < 2 || !sofar.endsWith('"'));
+    const key = isQuoted ? undefined : /^[\w-]+(?==)/.exec(word)?.[0];
+    if (key !== undefined) values.set((open = key), word.slice(key.length + 1));
+    else if (open !== undefined) values.set(open, `${sofar} ${word}`);
+    else if (word !== '') values.set(word, '');
+  }
+  return new Map([...values].map(([key, text]) => [key, unquoted(text)]));
+}
+
+const unquoted = (text: string): string => text.trim().replace(/^"([^"]*)"$/, '$1');
+
+/** Checks the fields of an edit, turns names into ids, and applies it. Throws `EditRefusal`. */
+export function runRequest(editor: RequestEditor, line: string): void {
+  const [name = '', ...words] = line.trim().split(' ');
+  const request =
+    knownRequests().get(name) ?? refuse(texts.unknown, { known: [...knownRequests().keys()] });
+  const [given, fields] = [readFields(words), { ...request.needs, ...request.may }];
+  const usage = ownWords(requestUsage(name, request));
+  const values = [...given].map(([key, text]) => {
+    if (!Object.hasOwn(fields, key)) refuse(texts.key, { key, usage });
+    const value = fieldValue(editor.index, fields[key]!, text);
+    return [key, value ?? refuse(texts.value, { key, usage })];
+  });
+  const missing = Object.keys(request.needs).find((key) => !given.has(key));
+  if (missing !== undefined) refuse(texts.missing, { key: missing, usage });
+  request.edit(editor, Object.fromEntries(values));
+}
+
+/** Undefined if the text does not fit the field. */
+function fieldValue(index: TopologyIndex, field: RequestField, text: string): unknown {
+  if (text === '') return undefined;
+  const items = text
+    .split(',')
+    .map(unquoted)
+    .filter((item) => item !== '');
+  switch (field) {
+    case 'text':
+      return text;
+    case 'flag':
+      return [true, false].find((each) => String(each) === text);
+    case 'element':
+      return idMeant(index, text);
+    case 'elements':
+      return items.map((item) => idMeant(index, item));
+    case 'location':
+      return locationNamed(index, text);
+    case 'placed':
+      return items.map((item) => placed(index, item));
+    default:
+      return field.find((each) => each === text);
+  }
+}
+
+function placed(index: TopologyIndex, text: string) {
+  const [name = '', ...place] = text.split(' in ');
+  return {
+    name,
+    location: place.length > 0 ? locationNamed(index, place.join(' in ')) : undefined,
+  };
+}
+
+function locationNamed(index: TopologyIndex, name: string): string {
+  const id = resolvePlace(index, name);
+  return index.domains.has(id) ? id : refuse(texts.location, { name });
+}

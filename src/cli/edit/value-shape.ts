@@ -1,0 +1,53 @@
+import { properties, type PropertyOwner } from '../../design/model/properties.ts';
+import { z } from '../../design/model/schema/z.ts';
+
+/** The part of a JSON schema that is read here. */
+export interface ValueShape {
+  readonly type?: string;
+  readonly enum?: readonly unknown[];
+  readonly items?: ValueShape;
+  readonly properties?: Readonly<Record<string, ValueShape>>;
+}
+
+/** Undefined for a row of the table that the schema does not have. */
+export function shapeOfProperty(owner: PropertyOwner, key: string): ValueShape | undefined {
+  const shape: Readonly<Record<string, z.ZodMiniType>> = properties[owner].shape;
+  const schema = Object.hasOwn(shape, key) ? shape[key] : undefined;
+  return schema && (z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as ValueShape);
+}
+
+/** `[{cidr: string, stretched: boolean}]` */
+export function shapeText({
+  type = 'any',
+  enum: choices,
+  items,
+  properties: keys,
+}: ValueShape): string {
+  if (choices !== undefined) return choices.join('|');
+  if (items !== undefined) return `[${shapeText(items)}]`;
+  if (keys === undefined) return type;
+  const fields = Object.entries(keys).map(([key, each]) => `${key}: ${shapeText(each)}`);
+  return `{${fields.join(', ')}}`;
+}
+
+/**
+ * Copies a value, and lets `change` replace each text in it.
+ * @param stray called for a key that the shape does not have
+ */
+export function mapTexts(
+  value: unknown,
+  key: string,
+  shape: ValueShape | undefined,
+  visit: { change(key: string, text: string): string; stray(key: string): void },
+): unknown {
+  if (typeof value === 'string') return visit.change(key, value);
+  if (Array.isArray(value)) return value.map((item) => mapTexts(item, key, shape?.items, visit));
+  const keys = shape?.properties;
+  if (typeof value !== 'object' || value === null || keys === undefined) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([inner, item]) => {
+      if (!Object.hasOwn(keys, inner)) visit.stray(inner);
+      return [inner, mapTexts(item, inner, keys[inner], visit)];
+    }),
+  );
+}

@@ -1,0 +1,62 @@
+import { refuse } from '../../design/commands/definition.ts';
+import { withComponents } from '../../design/commands/requests/registry.ts';
+import { editRequest } from '../../design/commands/requests/request.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { localizedTexts, verbatim } from '../../design/model/message.ts';
+import { waiverSchema } from '../../design/model/schema/checks.ts';
+import { ruleById } from '../../verdict/diagnostics/registry.ts';
+import { checkDesign } from '../../verdict/diagnostics/run.ts';
+import { removeWaiverCommand, waiveCommand } from '../../verdict/diagnostics/waive.ts';
+
+const texts = localizedTexts({
+  noRule: 'Unknown rule “{rule}”. The problems of this design have the rules {rules}.',
+  notThere: '“{rule}” reports no problem there. Leave out “on” to waive the whole rule.',
+  noWaiver: 'The design has no such waiver.',
+});
+
+/** They need the rules, which the list of requests in `design` cannot import. */
+export const waiverRequests = {
+  waive: editRequest({
+    about: { en: 'Waives the problems of a rule, or changes their severity.' },
+    needs: { rule: 'text', reason: 'text' },
+    may: { on: 'element', severity: waiverSchema.shape.severity.options },
+    edit(editor, { rule, reason, on, severity = 'off' }) {
+      const { index } = editor;
+      if (!ruleById.has(rule)) {
+        const rules = [...new Set(problemsOf(index).map((each) => each.rule))];
+        refuse(texts.noRule, { rule, rules });
+      }
+      const about = (id: string): string[] => {
+        const reported = problemsOf(index).flatMap((each) =>
+          each.rule === rule ? each.targets[0].id : [],
+        );
+        const found = withComponents(index, id).filter((each) => reported.includes(each));
+        return found.length > 0 ? found : refuse(texts.notThere, { rule });
+      };
+      for (const element of on === undefined ? [undefined] : about(on)) {
+        const waiver = { rule, ...(element !== undefined && { element }), severity, reason };
+        editor.run(waiveCommand(editor.index.topology, waiver, verbatim(rule)));
+      }
+    },
+  }),
+  unwaive: editRequest({
+    about: { en: 'Removes the waivers of a rule.' },
+    needs: { rule: 'text' },
+    may: { on: 'element' },
+    edit(editor, { rule, on }) {
+      const ids = on === undefined ? undefined : withComponents(editor.index, on);
+      const waivers = editor.index.topology.checks.waivers.filter(
+        (each) => each.rule === rule && (ids?.includes(each.element ?? '') ?? true),
+      );
+      if (waivers.length === 0) refuse(texts.noWaiver);
+      for (const waiver of waivers) {
+        editor.run(removeWaiverCommand(editor.index.topology, waiver, verbatim(rule)));
+      }
+    },
+  }),
+};
+
+function problemsOf(index: TopologyIndex) {
+  const { findings, waived, conditional } = checkDesign(index, {});
+  return [...findings, ...waived, ...conditional];
+}

@@ -1,0 +1,97 @@
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { writeDocument } from '../../design/persistence/write-document.ts';
+import type { CliCommand, OptionValues } from '../command.ts';
+import { briefVerdict } from '../edit/brief.ts';
+import type { Voice } from '../edit/voice.ts';
+import { pictureOfPage } from '../page-files.ts';
+import { formatOfFile, type formatNames } from '../view-arguments.ts';
+import { ownPath } from './own-folder.ts';
+import type { ToolContext } from './tool.ts';
+
+const texts = localizedTexts({
+  wrote: 'Wrote {file}.',
+  option: 'Unknown option “{name}”. Known: {known}.',
+  needsFile: 'A picture needs a file. Name it in “to”.',
+});
+
+export interface ViewRequest {
+  /** Undefined to get the text as the answer. */
+  readonly to: string | undefined;
+  readonly view: string | undefined;
+  readonly format: (typeof formatNames)[number] | undefined;
+  /** Other flags of `render`. */
+  readonly options: Readonly<Record<string, unknown>>;
+}
+
+/** Without a view, these formats show the canvas. */
+const pictures: readonly string[] = ['svg', 'png', 'pdf', 'drawio', 'html'];
+
+/** Flags that choose or replace files, which an agent may not, or that have their own field. */
+const withheld = ['output', 'force', 'update', 'check', 'view', 'format'];
+
+/** Runs `render`, so that each of its views, formats and flags works here, too. */
+export async function exportView(
+  topology: Topology,
+  { to, options: given, ...asked }: ViewRequest,
+  { environment, voice }: ToolContext,
+): Promise<string[]> {
+  const format = asked.format ?? formatOfFile(to);
+  const isPicture = pictures.includes(format ?? '');
+  const view = asked.view ?? (isPicture ? 'canvas' : undefined);
+  if (to === undefined && (isPicture || view === 'canvas')) voice.refuse(texts.needsFile);
+  if (
+    to !== undefined &&
+    view === 'canvas' &&
+    !isPicture &&
+    format !== undefined &&
+    format !== 'csv'
+  ) {
+    // The picture of a page is a second file, which can be in another folder.
+    await ownPath(pictureOfPage(format, to).path, 'write', voice);
+  }
+  // Loads fonts and a DOM, which no other tool needs.
+  const { renderCommand } = await import('../commands/render.ts');
+  const [printed, notes]: [string[], string[]] = [[], []];
+  await renderCommand.run({
+    positionals: ['-'],
+    options: {
+      // The encoded design is long, and an agent may not copy it exactly.
+      ...(to === undefined && view !== 'connections' && format !== 'csv' && { 'no-design': true }),
+      ...flagsOf(given, renderCommand.options, voice),
+      view,
+      format: asked.format,
+      output: to,
+    },
+    language: voice.language,
+    environment: {
+      ...environment,
+      readStandardInput: async () => Buffer.from(writeDocument(topology)),
+      print: (text) => void printed.push(text),
+      log: (text) => void notes.push(text),
+    },
+  });
+  if (to === undefined)
+    return [printed.join('').trimEnd(), ...(notes.length > 0 ? ['', ...notes] : [])];
+  return [
+    voice.say(texts.wrote, { file: to }),
+    voice.tell(briefVerdict(indexTopology(topology))),
+    ...notes.filter((note) => !note.endsWith(` ${to}`)),
+  ];
+}
+
+function flagsOf(
+  given: ViewRequest['options'],
+  all: CliCommand['options'],
+  { refuse }: Voice,
+): OptionValues {
+  const known = Object.keys(all).filter((name) => !withheld.includes(name));
+  const flags = Object.entries(given).map(([name, value]) => {
+    if (!known.includes(name)) refuse(texts.option, { name, known });
+    const { type, multiple } = all[name]!;
+    if (type === 'boolean') return [name, String(value) === 'true' || undefined];
+    return [name, multiple === true ? [value].flat().map(String) : String(value)];
+  });
+  return Object.fromEntries(flags);
+}

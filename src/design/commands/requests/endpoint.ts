@@ -1,0 +1,107 @@
+import { apiEndpointOf } from '../../graph/endpoint-target.ts';
+import { devicesOf } from '../../model/devices.ts';
+import { canonicalIp } from '../../model/ip.ts';
+import { localizedTexts } from '../../model/message.ts';
+import { selfAccessFor } from '../../model/outside-balancer.ts';
+import { cloudProviders, endpointKinds } from '../../model/schema/endpoints.ts';
+import type { Endpoint, EndpointKind } from '../../model/topology.ts';
+import { isUnknown } from '../../model/unknown.ts';
+import { refuse } from '../definition.ts';
+import { DesignDraft } from '../draft.ts';
+import { pointClientsToNew } from '../layers/point-clients-to.ts';
+import { switchEndpoint } from '../layers/switch-endpoint.ts';
+import { editRequest, type RequestEditor } from './request.ts';
+
+const texts = localizedTexts({
+  about:
+    'Sets how clients reach the API, and replaces the load balancers that this kind does not use. external-lb is the company’s own load balancer, such as a pair of F5. With “add”, the other endpoints stay.',
+  address: '“{address}” is not an IP address. Enter one without a prefix length.',
+  only: '“{field}” works only with the kind {kind}.',
+  noEndpoint: '“of” must name an API endpoint.',
+  impossible: 'The design cannot get this kind of API endpoint.',
+});
+
+export const endpointRequest = editRequest({
+  about: texts.about,
+  needs: { kind: endpointKinds },
+  may: {
+    address: 'text',
+    devices: 'placed',
+    provider: cloudProviders,
+    name: 'text',
+    of: 'element',
+    add: 'flag',
+  },
+  edit(editor, { kind, address, devices, provider, name, of, add = false }) {
+    if (devices && kind !== 'external-lb')
+      refuse(texts.only, { field: 'devices', kind: 'external-lb' });
+    if (provider && kind !== 'cloud-lb')
+      refuse(texts.only, { field: 'provider', kind: 'cloud-lb' });
+    const old =
+      of === undefined
+        ? apiEndpointOf(editor.index)
+        : (editor.index.endpoints.get(of) ?? refuse(texts.noEndpoint));
+    const id = add ? addEndpointOf(editor, kind).id : switchTo(editor, old, kind);
+    if (!add && of === undefined) leadClientsTo(editor, id);
+    if (name !== undefined) editor.run({ type: 'rename', id, name });
+    if (provider !== undefined) {
+      const patch = { provider, ...selfAccessFor(provider) };
+      editor.run({ type: 'update-element', collection: 'endpoints', id, patch });
+    }
+    if (address !== undefined) setEndpointAddress(editor, id, address);
+    if (devices === undefined) return;
+    // Devices that stay keep their notes and their steps in scenarios.
+    const own = devicesOf(editor.index.endpoints.get(id)!);
+    for (const device of devices) {
+      const { location: failureDomain } = device;
+      const known = own.find((each) => each.name === device.name);
+      if (known === undefined) {
+        const place = failureDomain !== undefined && { failureDomain };
+        editor.run({ type: 'add-device', endpoint: id, name: device.name, ...place });
+      } else if (failureDomain) editor.run({ type: 'move-host', host: known.id, failureDomain });
+    }
+    const others = own.filter((each) => !devices.some((device) => device.name === each.name));
+    editor.run({ type: 'remove', ids: others.map((each) => each.id) });
+  },
+});
+
+export function addEndpointOf(editor: RequestEditor, kind: EndpointKind, name?: string): Endpoint {
+  editor.run({ type: 'add-endpoint', kind, ...(name !== undefined && { name }) });
+  return editor.index.topology.endpoints.at(-1)!;
+}
+
+/** The same as the choice in the inspector. Returns the id of the endpoint. */
+function switchTo(editor: RequestEditor, old: Endpoint | undefined, kind: EndpointKind): string {
+  if (old?.kind === kind) return old.id;
+  // Only a switch brings the load balancers or devices of a kind.
+  const from = old ?? addEndpointOf(editor, kind === 'direct' ? 'dns' : 'direct');
+  const at = editor.index.topology.endpoints.indexOf(from);
+  editor.run(switchEndpoint(editor.index, from.id, kind) ?? refuse(texts.impossible));
+  return editor.index.topology.endpoints[at]!.id;
+}
+
+/** Makes clients use an endpoint, unless they use one that can fail over. */
+export function leadClientsTo(editor: RequestEditor, id: string): void {
+  const draft = new DesignDraft(editor.index);
+  pointClientsToNew(draft, id);
+  for (const command of draft.commands ?? []) editor.run(command);
+}
+
+/** An endpoint without an address of its own is known by the name in the settings. */
+function setEndpointAddress(editor: RequestEditor, id: string, given: string): void {
+  const endpoint = editor.index.endpoints.get(id)!;
+  if (!('address' in endpoint)) {
+    return editor.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: given } });
+  }
+  const isVip = endpoint.kind === 'vip' || endpoint.kind === 'kube-vip';
+  const address = canonicalIp(given) ?? (isVip ? refuse(texts.address, { address: given }) : given);
+  editor.run({ type: 'update-element', collection: 'endpoints', id, patch: { address } });
+  confirmEndpoint(editor);
+}
+
+/** Whoever names the address of an endpoint says which one clients use. */
+export function confirmEndpoint(editor: RequestEditor): void {
+  if (isUnknown(editor.index.topology, 'endpoint')) {
+    editor.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
+  }
+}

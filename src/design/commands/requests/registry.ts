@@ -1,0 +1,163 @@
+import { withDeviceCards } from '../../graph/device-cards.ts';
+import type { TopologyIndex } from '../../graph/topology-index.ts';
+import { localizedTexts } from '../../model/message.ts';
+import { failureDomainKinds } from '../../model/schema/places.ts';
+import { scenarioStepSchema } from '../../model/topology.ts';
+import type { Command } from '../command.ts';
+import { refuse } from '../definition.ts';
+import { addressGroups, fillAddresses } from '../fill-addresses.ts';
+import { addAnother } from '../layers/count-layer.ts';
+import { moveTo } from '../move-into.ts';
+import { EditRefusal } from '../definition.ts';
+import { endpointRequest } from './endpoint.ts';
+import { editRequest, type EditRequest } from './request.ts';
+
+const texts = localizedTexts({
+  unmovable: 'Only hosts, devices, components and locations can be moved, and not onto a device.',
+  unlinked: 'These two are not connected.',
+  nothingLike: 'Name a device, a component, or a host that has a role.',
+  noMember: 'Name an etcd member or its host.',
+  noGaps: 'No address is missing there.',
+  noScenario: 'Unknown scenario “{name}”. Known: {known}.',
+});
+
+/**
+ * The edits of the page that are neither an offered change nor a property. `quorate edit --do` and
+ * agents take each of them, with the fields that it lists here.
+ */
+export const editRequests: Readonly<Record<string, EditRequest>> = {
+  endpoint: endpointRequest,
+  location: editRequest({
+    about: { en: 'Adds an empty location.' },
+    needs: { kind: failureDomainKinds, name: 'text' },
+    may: { in: 'location' },
+    edit: (editor, { kind, name, in: parent }) =>
+      editor.run({ type: 'add-failure-domain', kind, name, ...(parent && { parent }) }),
+  }),
+  move: editRequest({
+    about: {
+      en: 'Moves a host, a device or a location into a location, or a component to a host.',
+    },
+    needs: { name: 'element' },
+    may: { to: 'element' },
+    edit: (editor, { name, to = null }) =>
+      editor.run(moveTo(editor.index, name, to) ?? refuse(texts.unmovable)),
+  }),
+  another: editRequest({
+    about: { en: 'Adds a host or a device like this one, with an example address.' },
+    needs: { like: 'element' },
+    may: {},
+    edit(editor, { like }) {
+      const { components, componentsOnHost } = withDeviceCards(editor.index);
+      const there = componentsOnHost.get(like) ?? [];
+      const main = there.find(({ kind }) => kind === 'control-plane') ?? there[0];
+      const component = components.get(like) ?? main;
+      editor.run((component && addAnother(editor.index, component)) ?? refuse(texts.nothingLike));
+    },
+  }),
+  connect: editRequest({
+    about: { en: 'Draws a link, or adds a host to a VIP.' },
+    needs: { from: 'element', to: 'element' },
+    may: {},
+    edit: (editor, { from, to }) => editor.run({ type: 'connect', from, to }),
+  }),
+  disconnect: editRequest({
+    about: { en: 'Removes a link, or takes a host out of a VIP.' },
+    needs: { from: 'element', to: 'element' },
+    may: {},
+    edit(editor, { from, to }) {
+      const commands = [...unlink(editor.index, from, to), ...unlink(editor.index, to, from)];
+      if (commands.length === 0) refuse(texts.unlinked);
+      for (const command of commands) editor.run(command);
+    },
+  }),
+  reorder: editRequest({
+    about: {
+      en: 'Puts an element before another. The first device is the active one.',
+    },
+    needs: { name: 'element', before: 'element' },
+    may: {},
+    edit: (editor, { name, before }) =>
+      editor.run({ type: 'reorder', id: name, next: before, side: 'before' }),
+  }),
+  learner: editRequest({
+    about: { en: 'Makes an etcd member a learner, or with “promote” a voter.' },
+    needs: { name: 'element' },
+    may: { promote: 'flag' },
+    edit(editor, { name, promote = false }) {
+      const { clusterOfMember } = editor.index;
+      const id = withComponents(editor.index, name).find((each) => clusterOfMember.has(each));
+      const cluster = clusterOfMember.get(id ?? '') ?? refuse(texts.noMember);
+      const members = cluster.members.map((each) =>
+        each.component === id ? { ...each, learner: !promote } : each,
+      );
+      const patch = { members };
+      editor.run({ type: 'update-element', collection: 'etcdClusters', id: cluster.id, patch });
+    },
+  }),
+  addresses: editRequest({
+    about: { en: 'Fills missing and example addresses from a network, such as 10.0.1.0/24.' },
+    needs: { network: 'text' },
+    may: { from: 'text', in: 'location' },
+    edit(editor, { network, from = '', in: place }) {
+      const groups = addressGroups(editor.index, place !== undefined);
+      const group = groups.find(({ location }) => location === place) ?? refuse(texts.noGaps);
+      const filled = fillAddresses(editor.index, [{ group, network, from }]);
+      const problem = filled.groups[0]?.problem;
+      if (problem !== undefined) throw new EditRefusal(problem.reason);
+      editor.run(filled.command);
+    },
+  }),
+  note: editRequest({
+    about: { en: 'Adds a note to a host, a device, a location or the design.' },
+    needs: { text: 'text' },
+    may: { on: 'element' },
+    edit: (editor, { text, on }) => editor.run({ type: 'add-note', text, ...(on && { on }) }),
+  }),
+  scenario: editRequest({
+    about: { en: 'Adds a step to a saved scenario, or saves a new scenario.' },
+    needs: { name: 'text', action: scenarioStepSchema.shape.action.options, targets: 'elements' },
+    may: {},
+    edit(editor, { name, action, targets }) {
+      const known = editor.index.topology.scenarios.find((each) => each.name === name);
+      const steps = [...(known?.steps ?? []), { action, targets: [...targets] }];
+      editor.run(
+        known
+          ? { type: 'update-scenario', id: known.id, steps }
+          : { type: 'add-scenario', name, steps },
+      );
+    },
+  }),
+  'remove-scenario': editRequest({
+    about: { en: 'Removes a saved scenario.' },
+    needs: { name: 'text' },
+    may: {},
+    edit(editor, { name }) {
+      const { scenarios } = editor.index.topology;
+      const { id } =
+        scenarios.find((each) => each.name === name) ??
+        refuse(texts.noScenario, { name, known: scenarios.map((each) => each.name) });
+      editor.run({ type: 'remove-scenario', id });
+    },
+  }),
+};
+
+/** The name of a host also stands for what runs on it. */
+export function withComponents(index: TopologyIndex, id: string): readonly string[] {
+  return [id, ...(index.componentsOnHost.get(id) ?? []).map((each) => each.id)];
+}
+
+function unlink(index: TopologyIndex, from: string, to: string): Command[] {
+  const [sources, targets] = [withComponents(index, from), withComponents(index, to)];
+  const ids = index.topology.links.flatMap((link) =>
+    sources.includes(link.from) && targets.includes(link.to) ? link.id : [],
+  );
+  const endpoint = index.endpoints.get(from);
+  const members = endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip' ? endpoint.members : [];
+  return [
+    ...(ids.length > 0 ? [{ type: 'remove', ids } as const] : []),
+    ...members
+      .filter((member) => targets.includes(member))
+      .map((member): Command => ({ type: 'leave-endpoint', endpoint: from, member })),
+  ];
+}
