@@ -1,5 +1,5 @@
 name: Quorate
-description: Check designs of Kubernetes control planes, and that their diagrams in Markdown pages are up to date.
+description: Check designs of Kubernetes control planes, compare them with the base branch, and check their diagrams in Markdown.
 branding:
   icon: shield
   color: blue
@@ -14,6 +14,12 @@ inputs:
   fail-on:
     description: The lowest severity that fails the step. One of error, warning, unknown and none.
     default: error
+  fail-on-worse:
+    description: If true, the step also fails if a design is worse than in the base.
+    default: 'false'
+  base:
+    description: The branch or commit to compare with. By default, the base of the pull request or of the merge queue. Empty compares nothing.
+    default: ${{ github.base_ref || github.event.merge_group.base_sha }}
   sarif:
     description: A file to which the problems are written for code scanning.
     default: ''
@@ -21,7 +27,7 @@ inputs:
     description: Language of the output, en or zh.
     default: en
   archive:
-    description: An archive from npm pack. Without it, the action builds one from its own version.
+    description: An archive from npm pack. Without it, the action downloads the archive of its release, or builds one if its ref is not a release.
     default: ''
 
 outputs:
@@ -38,11 +44,24 @@ runs:
       shell: bash
       env:
         ARCHIVE: ${{ inputs.archive }}
+        REPOSITORY: ${{ github.action_repository }}
+        REF: ${{ github.action_ref }}
       run: |
         work=$(mktemp -d "$RUNNER_TEMP/quorate.XXXXXX")
+        version=$(node -p 'require(process.env.GITHUB_ACTION_PATH + "/package.json").version')
+        # Only the tag itself counts. A branch or commit has other code than the release, and inside
+        # another action, the runner can name the repository of that one.
+        download() {
+          [ "$REF" = "v$version" ] && [[ "${GITHUB_ACTION_PATH//\\//}/" == *"/$REPOSITORY/$REF/"* ]] &&
+            curl --fail --silent --show-error --location --retry 3 --max-time 120 --output "$1" \
+              "$GITHUB_SERVER_URL/$REPOSITORY/releases/download/$REF/quorate-$version.tgz"
+        }
         if [ -n "$ARCHIVE" ]; then
           cp -- "$ARCHIVE" "$work/quorate-given.tgz"
+        elif download "$work/download"; then
+          mv "$work/download" "$work/quorate-$version.tgz"
         else
+          echo 'Building Quorate, because no release has an archive for this ref of the action.'
           # In a copy, because the action can be a part of the checked repository.
           mkdir "$work/source"
           tar -C "$GITHUB_ACTION_PATH" --exclude ./.git --exclude ./node_modules -cf - . | tar -C "$work/source" -xf -
@@ -61,6 +80,8 @@ runs:
         DESIGNS: ${{ inputs.designs }}
         PAGES: ${{ inputs.pages }}
         FAIL_ON: ${{ inputs.fail-on }}
+        FAIL_ON_WORSE: ${{ inputs.fail-on-worse }}
+        BASE: ${{ inputs.base }}
         SARIF: ${{ inputs.sarif }}
         OUTPUT_LANGUAGE: ${{ inputs.language }}
       run: |
@@ -73,13 +94,19 @@ runs:
           echo '::error::Name designs or pages to check.'
           exit 2
         fi
+        gate=(--fail-on "$FAIL_ON")
+        case "$FAIL_ON_WORSE" in
+          true) gate+=(--fail-on-worse) ;;
+          false) ;;
+          *) echo '::error::Set fail-on-worse to true or false.' && exit 2 ;;
+        esac
         # Names in a design must not become commands for the runner.
         resume=$(node -p 'crypto.randomUUID()')
         echo "::stop-commands::$resume"
         status=0
-        check() { "$QUORATE" check --language "$OUTPUT_LANGUAGE" "$@" -- "${designs[@]}"; }
+        check() { "$QUORATE" check --language "$OUTPUT_LANGUAGE" --base="$BASE" --fetch "$@" -- "${designs[@]}"; }
         if [ "${#designs[@]}" -gt 0 ]; then
-          check --fail-on "$FAIL_ON" || status=$?
+          check "${gate[@]}" || status=$?
           check --fail-on none --format markdown >>"$GITHUB_STEP_SUMMARY" 2>/dev/null || true
           if [ -n "$SARIF" ]; then check --fail-on none --format sarif >"$SARIF" || status=2; fi
         fi

@@ -39,6 +39,7 @@ jobs:
         with:
           designs: docs/examples
           pages: docs/examples/*.md
+          fail-on-worse: true
 
   image:
     runs-on: ubuntu-latest
@@ -79,3 +80,33 @@ jobs:
           path: dist
       - id: deploy
         uses: actions/deploy-pages@v4
+
+  # The action downloads this archive, so that it need not build Quorate in every run.
+  release:
+    if: github.ref_type == 'tag'
+    needs: [test, action, image]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: npm ci
+      - run: npm pack
+      - name: Attach the archive to the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          # Exists only if the tag names the version.
+          archive="quorate-${GITHUB_REF_NAME#v}.tgz"
+          test -f "$archive"
+          if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
+            gh release upload "$GITHUB_REF_NAME" "$archive" --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" "$archive" --verify-tag --notes 'See CHANGELOG.md.'
+          fi

@@ -1,9 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { marked } from 'marked';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { findProgram, type ProgramName } from '../../tools/check/tools.mjs';
 import { bundledFontFile } from '../../src/cli/picture/font-widths.ts';
+import { templates } from '../../src/design/model/templates/registry.ts';
 import { commandLine } from './command-line.ts';
 
 const { folder, quorate } = commandLine();
@@ -52,6 +54,75 @@ it('writes pages that Hugo builds without a theme, with their pictures', async (
   }
   expect(read('site/public/mermaid/index.html')).toContain('language-mermaid');
   expect(read('site/public/ports/index.html')).toContain('<td>10250</td>');
+});
+
+it.each([
+  ['config.toml', 'title = "t"'],
+  ['config/_default/config.yaml', 'uglyURLs: true'],
+])('lets marked blocks find their pictures in a Hugo site with %s', async (file, settings) => {
+  const site = `site-${path.extname(file).slice(1)}`;
+  write(`${site}/${file}`, `${settings}\n`);
+  for (const layout of ['single', 'list']) write(`${site}/layouts/_default/${layout}.html`, '{{ .Content }}');
+  write(`${site}/prod.json`, (await quorate(['new', '--template', 'stacked-3-zones'])).out);
+  const pages = { 'docs/page': '', 'docs/pixels': 'picture=png', 'bundle/index': '', 'part/_index': '', 'part/page': 'ports' };
+  for (const [page, words] of Object.entries(pages)) {
+    const block = `<!-- quorate: ../../prod.json view=canvas ${words} -->\n<!-- /quorate -->\n`;
+    write(`${site}/content/${page}.md`, `---\ntitle: x\n---\n\n${block}`);
+    expect((await quorate(['render', '--update', `${site}/content/${page}.md`])).status).toBe(0);
+  }
+  await quorate(['render', `${site}/prod.json`, '--view', 'canvas', '-o', `${site}/content/docs/own.md`]);
+  program('hugo', ['--source', site, '--cacheDir', at('cache')]);
+  const shown = readdirSync(at(`${site}/public`), { recursive: true, encoding: 'utf8' })
+    .filter((each) => each.endsWith('.html'))
+    .flatMap((each) => {
+      const source = /<img src="([^"]+)"/.exec(read(`${site}/public/${each}`))?.[1];
+      return source === undefined ? [] : at(path.join(site, 'public', each, '..', source));
+    });
+  expect(shown).toHaveLength(6);
+  expect(shown.filter((picture) => !existsSync(picture))).toEqual([]);
+});
+
+it('writes pages whose comments are valid XML, as Confluence and EPUB need', async () => {
+  write('marked.md', `<!-- quorate: ${design} view=canvas ports -->\n<!-- /quorate -->\n`);
+  expect((await quorate(['render', '--update', 'marked.md'])).status).toBe(0);
+  expect(read('marked.md')).toContain('](design-ports.svg)');
+  const pages = ['marked.md'];
+  // The comment with the design is encoded, so only some designs have two hyphens in a row.
+  for (const { id } of templates) {
+    await quorate(['new', '--template', id, '-o', `${id}.json`]);
+    expect((await quorate(['render', `${id}.json`, '-o', `${id}.md`])).status).toBe(0);
+    expect((await quorate(['diff', `${id}.json`, `${id}.md`])).status).toBe(0);
+    pages.push(`${id}.md`);
+  }
+  expect(pages.some((page) => read(page).includes('-\nquorate1+-'))).toBe(true);
+  write('pages.xml', `<body>${pages.map((page) => marked(read(page), { async: false })).join('')}</body>`.replace(/<img [^>]*/g, '$&/'));
+  expect(program('xmllint', ['--noout', 'pages.xml'])).toBe('');
+});
+
+it.each(['Übersicht', 'cluster(prod)', 'my cluster', 'a[1] {b} 50% #2 & c'])(
+  'writes %s.adoc so that both its PDF and its HTML have the picture',
+  async (page) => {
+    await render('--view', 'canvas', '-o', `${page}.adoc`);
+    const { err } = await quorate(['render', design, '--view', 'canvas', '--ports', '-o', `${page}.adoc`]);
+    const source = /<img src="([^"]+)"/.exec(program('asciidoctor', ['-o', '-', `${page}.adoc`]));
+    expect(err).toBe(`Wrote ${page}.adoc\nWrote ${decodeURIComponent(source?.[1] ?? '')}\n`);
+    program('asciidoctor-pdf', ['-o', 'page.pdf', `${page}.adoc`], { LC_ALL: 'C.UTF-8' });
+    expect(program('pdftotext', ['page.pdf', '-'])).toContain('master-1');
+  },
+);
+
+it('writes “first … last” only for workers whose names are a range', async () => {
+  const cardOf = async (file: string, names: readonly string[]): Promise<string> => {
+    await quorate(['new', '--template', 'single-master', '-o', file]);
+    await quorate(['edit', file, ...names.flatMap((each, n) => ['--put', `${each} worker 10.0.0.${61 + n}`])]);
+    const { out } = await quorate(['render', file, '--view', 'canvas', '--no-design']);
+    return out.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
+  };
+  const mixed = await cardOf('mixed.json', 'web-1 db-1 gpu-7 db-2 cache-3 db-3 gpu-8 db-4 web-9'.split(' '));
+  expect(mixed).toMatch(/\d, …/);
+  expect(mixed).not.toMatch(/\d … [a-z]+-\d/);
+  const range = Array.from({ length: 9 }, (_, n) => `worker-${n + 11}`);
+  expect(await cardOf('range.json', range)).toContain('worker-11 … worker-19');
 });
 
 it('puts the pictures of Antora into the images of the module', async () => {
@@ -119,7 +190,7 @@ it('has shapes in a draw.io file that are read as its hosts, without the legend'
 it('writes the connections as CSV, and keeps them up to date in a page', async () => {
   await render('-o', 'ports.csv');
   expect(read('ports.csv')).toContain('lb-1,10.0.0.11,master-3,10.0.0.23,6443,TCP,');
-  write('ports.md', `<!-- quorate: ${design} --view connections -->\n<!-- /quorate -->\n`);
+  write('ports.md', `<!-- quorate: ${design} view=connections -->\n<!-- /quorate -->\n`);
   expect((await quorate(['render', '--update', 'ports.md'])).status).toBe(0);
   expect(read('ports.md')).toContain('| 2380 | TCP |');
 });

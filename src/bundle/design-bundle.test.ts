@@ -3,6 +3,7 @@ import { templates } from '../design/model/templates/registry.ts';
 import { topology } from '../testing/topology-builder.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildDesignBundle } from './design-bundle.ts';
+import { mostHostsInPicture } from './readme-picture.ts';
 
 describe('buildDesignBundle', () => {
   it('adds the diagrams and the verdict to the configs', () => {
@@ -18,6 +19,21 @@ describe('buildDesignBundle', () => {
     expect(content('docs/verdict.md')).toMatch(/\| Zone \| 99\.9500?% \| assumption/);
     expect(files.some(({ path }) => path.startsWith('hosts/'))).toBe(true);
     expect(content('README.md')).toContain('`docs/`');
+  });
+
+  it.each(['kubeadm', 'rke2'] as const)('shows the picture in the README for %s', (installer) => {
+    const design = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+    design.cluster.installer = installer;
+    const { files } = buildDesignBundle(design, 'en');
+    const content = (path: string) => files.find((file) => file.path === path)?.content ?? '';
+    expect(content('README.md')).toMatch(/^!\[.+\]\(docs\/picture\.svg\)$/m);
+    expect(content('docs/picture.svg')).toMatch(/^<svg .*10\.0\.0\.100/s);
+  });
+
+  it('has neither the picture nor a link to it for a very large design', () => {
+    const design = topology().stacked(3).workers(mostHostsInPicture).build();
+    const { files } = buildDesignBundle(design, 'en');
+    expect(files.filter((file) => `${file.path} ${file.content}`.includes('picture.svg'))).toEqual([]);
   });
 
   it('describes the exported files, not the faults of imported ones', () => {

@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import { explainScenario, explainSteps } from '../verdict/analysis/scenario/explain-scenario.ts';
 import type { PlayedScenario } from '../verdict/analysis/scenario/scenario-report.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
@@ -18,7 +17,7 @@ import { CliError } from './cli-error.ts';
 import type { CliCommand, OptionValues } from './command.ts';
 import { resolveElement } from './names.ts';
 import type { OutputFile } from './output/write-output.ts';
-import { asPage, pictureOfPage } from './page-files.ts';
+import { asPage, needsHugoLink, pictureOfPage } from './page-files.ts';
 import { painter } from './picture/painter.ts';
 import { playedFrom, scenarioOptions } from './scenario-options.ts';
 import { choiceOption, formatNames, formatOfFile } from './view-arguments.ts';
@@ -60,7 +59,8 @@ export function canvasFormat(
   options: OptionValues,
   output: string | undefined,
 ): DrawnFormat | LinkingFormat {
-  const asked = choiceOption(options, 'format', formatNames) ?? formatOfFile(output) ?? 'svg';
+  const ofFile = output !== undefined && needsHugoLink(output) ? 'hugo' : formatOfFile(output);
+  const asked = choiceOption(options, 'format', formatNames) ?? ofFile ?? 'svg';
   const format = [...drawnFormats, ...linkingFormats].find((each) => each === asked);
   if (format !== undefined) return format;
   throw new CliError(
@@ -167,22 +167,4 @@ export async function writePicture(format: DrawnFormat, job: DrawnJob): Promise<
     if (!(error instanceof PictureError)) throw error;
     throw new CliError(renderMessage(error.reason, job.language));
   }
-}
-
-/**
- * Returns the file name of the picture for a block: the name of the design and the options that
- * change the picture.
- */
-export function pictureFileName(design: string, words: readonly string[]): string {
-  const own = basename(design).replace(
-    /(?:\.topology)?\.(?:json|ya?ml|zip|svg|png|pdf|html)$/i,
-    '',
-  );
-  const marks = words
-    .filter((word) => word !== design)
-    .join(' ')
-    .replace(/--(?:view|format)[ =]\S+|--(?:theme|language)(?=[ =])/g, '')
-    .replace(/[^\p{L}\p{N}]+/gu, '-')
-    .replace(/^-|-$/g, '');
-  return `${[own, marks].filter((part) => part !== '').join('-')}.svg`;
 }

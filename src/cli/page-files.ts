@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, parse, relative, resolve, sep } from 'node:path';
 import { asciidocTitle } from '../format/asciidoc.ts';
 import { hugoFrontMatter } from '../format/hugo.ts';
@@ -35,7 +35,9 @@ export function pictureOfPage(
   const { dir, name } = parse(page);
   const pages = format === 'asciidoc' ? antoraPages(page) : undefined;
   if (pages === undefined) {
-    const path = join(dir, `${name}.svg`);
+    // AsciiDoc cannot quote these signs in a way that both browsers and converters to PDF read.
+    const isUnsafe = format === 'asciidoc' && /[[\]{}:#?%&<>"]|^\s|\s\s/.test(name);
+    const path = join(dir, `${isUnsafe ? plainName(name) : name}.svg`);
     return { path, link: pathFrom(format, page, path) };
   }
   // Antora reads the target as an id of its own, not as an address, so it must need no quoting.
@@ -59,8 +61,40 @@ function plainName(name: string): string {
 /** Returns the path from a page to the picture next to it. */
 export function pathFrom(format: FileFormat, page: string, picture: string): string {
   const name = basename(picture);
-  // Hugo publishes each page in its own folder, except index pages.
-  return format === 'hugo' && !/^_?index\./.test(basename(page)) ? `../${name}` : name;
+  return format === 'hugo' && hasOwnFolder(page, hugoSettings(page)) ? `../${name}` : name;
+}
+
+/**
+ * Whether a Markdown page is in a Hugo site that publishes it away from the files next to it. Its
+ * picture then needs Hugo's shortcode, because some themes change the paths of Markdown pictures.
+ */
+export function needsHugoLink(page: string): boolean {
+  const settings = /\.(?:md|markdown)$/i.test(page) ? hugoSettings(page) : undefined;
+  return settings !== undefined && hasOwnFolder(page, settings);
+}
+
+/** Hugo publishes each page in its own folder, except index pages. */
+function hasOwnFolder(page: string, settings = ''): boolean {
+  return !/^_?index\./.test(basename(page)) && !/^[ \t]*"?uglyURLs"? ?[=:] ?true/im.test(settings);
+}
+
+const hugoFiles = ['.', 'config/_default'].flatMap((folder) =>
+  ['hugo', 'config'].flatMap((name) =>
+    ['toml', 'yaml', 'yml', 'json'].map((extension) => join(folder, `${name}.${extension}`)),
+  ),
+);
+
+/** The text of the config file of the Hugo site that has the page in its folder `content`. */
+function hugoSettings(page: string): string | undefined {
+  for (let folder = dirname(resolve(page)); folder !== dirname(folder); folder = dirname(folder)) {
+    if (basename(folder) !== 'content') continue;
+    const file = hugoFiles.map((name) => join(dirname(folder), name)).find(existsSync);
+    if (file === undefined) continue;
+    const text = readFileSync(file, 'utf8');
+    // Zola, too, has `config.toml` and `content`, but no shortcodes of Hugo.
+    return /^base_url\b/m.test(text) ? undefined : text;
+  }
+  return undefined;
 }
 
 /** The folder `modules/NAME/pages` of an Antora component that has the page. */

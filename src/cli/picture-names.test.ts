@@ -18,7 +18,7 @@ afterEach(() => {
 async function namesFor(...designs: string[]): Promise<string[]> {
   const page = join(folder, 'page.md');
   const blocks = designs.map(
-    (each) => `<!-- quorate: ${each} --view canvas -->\n<!-- /quorate -->`,
+    (each) => `<!-- quorate: ${each} view=canvas -->\n<!-- /quorate -->`,
   );
   writeFileSync(page, blocks.join('\n\n'));
   const names = new PictureNames();

@@ -1,8 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { markedBlocks, type MarkedBlock } from '../picture/files/marked-blocks.ts';
-import { readBlockWords } from './block-words.ts';
-import { pictureFileName } from './canvas-view.ts';
+import { markedBlocks } from '../picture/files/marked-blocks.ts';
+import { pictureFileName, readBlockWords, type BlockWords } from './block-words.ts';
 
 /** A picture that the pages of a folder need. */
 interface WantedPicture {
@@ -27,7 +26,7 @@ export class PictureNames {
     const folder = resolve(dirname(page));
     const names = this.#folders.get(folder) ?? wantedPictures(folder).then(chooseNames);
     this.#folders.set(folder, names);
-    const { design, plain } = wantedBy(folder, { words, content: '' });
+    const { design, plain } = wantedBy(folder, readBlockWords(words), '');
     return (await names).get(keyOf(design, plain)) ?? plain;
   }
 }
@@ -44,19 +43,17 @@ async function wantedPictures(folder: string): Promise<WantedPicture[]> {
     const page = markedBlocks(text);
     // A faulty page is reported when somebody updates it.
     for (const block of page.ok ? page.blocks : []) {
-      if (/--view[ =]canvas\b/.test(block.words.join(' '))) wanted.push(wantedBy(folder, block));
+      const words = readable(block.words);
+      if (words?.values.view === 'canvas') wanted.push(wantedBy(folder, words, block.content));
     }
   }
   return wanted;
 }
 
-function wantedBy(
-  folder: string,
-  { words, content }: Pick<MarkedBlock, 'words' | 'content'>,
-): WantedPicture {
-  const named = designIn(words);
+function wantedBy(folder: string, words: BlockWords, content: string): WantedPicture {
+  const [named = ''] = words.positionals;
   const design = relative(folder, resolve(folder, named)).split(sep).join('/');
-  const plain = pictureFileName(named, words);
+  const plain = pictureFileName(words);
   const isShown = [plain, encodeURI(plain)].some((link) =>
     content
       .split(link)
@@ -66,11 +63,11 @@ function wantedBy(
   return { design, plain, isShown };
 }
 
-function designIn(words: readonly string[]): string {
+function readable(words: readonly string[]): BlockWords | undefined {
   try {
-    return readBlockWords(words).positionals[0] ?? '';
+    return readBlockWords(words);
   } catch {
-    return '';
+    return undefined;
   }
 }
 
@@ -118,7 +115,7 @@ function freeName(design: string, plain: string, taken: ReadonlySet<string>): st
     if (!taken.has(name)) return name;
   }
   let number = 2;
-  const numbered = (): string => plain.replace(/\.svg$/, `-${number}.svg`);
+  const numbered = (): string => plain.replace(/\.\w+$/, `-${number}$&`);
   while (taken.has(numbered())) number += 1;
   return numbered();
 }

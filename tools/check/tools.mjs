@@ -39,6 +39,8 @@ export const PROGRAMS = {
   promtool: { apt: ['prometheus'] },
   hugo: { apt: ['hugo'] },
   asciidoctor: { apt: ['asciidoctor'] },
+  'asciidoctor-pdf': { apt: ['ruby-asciidoctor-pdf'] },
+  xmllint: { apt: ['libxml2-utils'] },
   'rsvg-convert': { apt: ['librsvg2-bin'] },
   pdftotext: { apt: ['poppler-utils'] },
   pdffonts: { apt: ['poppler-utils'] },

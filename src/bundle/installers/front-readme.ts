@@ -16,6 +16,7 @@ import { generalNoteBlocks, ownedNoteBlocks } from '../../report/note-blocks.ts'
 import { waiversSection } from '../../report/review-problems.ts';
 import { zoneFile } from '../cloud/dns.ts';
 import type { Exporter, ExportContext, BundleFile, Note } from '../exporter.ts';
+import { pictureBlock } from '../readme-picture.ts';
 import { fileAt } from '../files.ts';
 import { verdictBlocks } from '../installed-design.ts';
 import { rolesOn } from '../inventory.ts';
@@ -115,6 +116,7 @@ function readme(
       describeScope(cluster.installer ?? 'kubeadm', context.isAlsoForKubeadm),
       verdictBlocks(context),
       generalNoteBlocks(source),
+      pictureBlock(written),
       errors.length > 0 && [heading(2, texts.errorsTitle), listBlock(errors)],
       chosen.length > 0 && [heading(2, texts.draftTitle), texts.draft, listBlock(chosen)],
       heading(2, texts.steps),

@@ -38,17 +38,8 @@ describe('sourcePlaces', () => {
     expect(textAt(text, 'network')).toMatch(/^roundTripTimes/);
   });
 
-  it('finds waivers, and nothing that is missing in the text', () => {
-    const waivers: Topology['checks']['waivers'] = [
-      { rule: 'a/b', severity: 'off', reason: 'x' },
-      { rule: 'c/d', severity: 'info', reason: 'y' },
-    ];
-    const text = writeDocument({ ...design, checks: { ...design.checks, waivers } });
-    const places = sourcePlaces(text);
-    const line = text.split('\n').findIndex((each) => each.includes('"c/d"'));
-    expect(places.waiver(1)?.startLine).toBe(line);
-    expect(places.waiver(2)).toBeUndefined();
-    expect(places.element('nothing')).toBeUndefined();
+  it('finds nothing that is missing in the text', () => {
+    expect(sourcePlaces(writeDocument(design)).element('nothing')).toBeUndefined();
     expect(sourcePlaces('apiVersion: quorate/v1').element('network')).toBeUndefined();
     expect(sourcePlaces('{"a').element('a')).toBeUndefined();
   });

@@ -17,8 +17,6 @@ export interface SourcePlaces {
    * Position of an element by its id, or of the settings `cluster` and `network` by these names.
    */
   readonly element: (id: string) => SourceRegion | undefined;
-  /** An entry of `checks.waivers`, by position. */
-  readonly waiver: (position: number) => SourceRegion | undefined;
 }
 
 /** Finds positions in a text that `readDocument` has read. */
@@ -38,8 +36,6 @@ export function sourcePlaces(text: string): SourcePlaces {
   }
   return {
     element: (id) => region(byId.get(id) ?? settings(root, id)),
-    waiver: (position) =>
-      region(root?.children.get('checks')?.children.get('waivers')?.children.get(position)),
   };
 }
 

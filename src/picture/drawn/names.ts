@@ -35,6 +35,8 @@ function follows(name: string, before: string): boolean {
   while (/\d/.test(name[at - 1] ?? '')) at -= 1;
   const [next, last] = [name.slice(at), before.slice(at)];
   const step = Number.parseInt(next, 10) - Number.parseInt(last, 10);
-  const isLetter = next.length === 1 && next.charCodeAt(0) - last.charCodeAt(0) === 1;
-  return step === 1 || isLetter;
+  const hasSameEnd = next.replace(/^\d+/, '') === last.replace(/^\d+/, '');
+  const isLetter =
+    /^[a-z]{2}$/i.test(`${next}${last}`) && next.charCodeAt(0) - last.charCodeAt(0) === 1;
+  return (step === 1 && hasSameEnd) || isLetter;
 }

@@ -13,7 +13,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { withoutDesign } from '../../testing/without-design.ts';
-import { readDesignComment, withDesign } from './design-comment.ts';
+import { designLines, readDesignComment, withDesign } from './design-comment.ts';
 
 function exported(design: Topology, view: ViewId): { plain: Diagram; full: Diagram } {
   const index = indexTopology(design);
@@ -37,6 +37,13 @@ it("restores any design from any view, without changing Mermaid's result", async
       expect(withoutDesign(full.text)).toBe(plain.text);
     }),
   );
+});
+
+it('has no line with two hyphens, which XML forbids in a comment', () => {
+  const index = indexTopology(small);
+  const options = viewOptions(index, viewOf('cluster'), { language: 'en' });
+  const lines = designLines('quorate1:ab---c', { view: 'cluster', options });
+  expect(lines.slice(1)).toEqual(['quorate1:ab-', 'quorate1+-', 'quorate1+-c']);
 });
 
 it('survives indentation, CRLF, quoting and blank lines', () => {

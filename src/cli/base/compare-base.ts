@@ -1,0 +1,181 @@
+import { existsSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { describeDiff } from '../../design/diff/describe-diff.ts';
+import { diffTopologies, isEmptyDiff } from '../../design/diff/diff-topologies.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { changeNames } from '../../design/diff/diff-summary.ts';
+import { labelled } from '../../report/blocks/inline.ts';
+import { changeLine } from '../../report/diff-report.ts';
+import { compareDesigns } from '../../verdict/advice/compare.ts';
+import { compareVerdicts } from '../../verdict/advice/consequences.ts';
+import { measureName } from '../../verdict/advice/describe-comparison.ts';
+import { problemKey, severities, type Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
+import { checkDesign } from '../../verdict/diagnostics/run.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { wholeStatement } from '../../verdict/statement/statement.ts';
+import type { Checked, CheckedDesign, UnreadDesign } from '../check/checked.ts';
+import { designFiles } from '../check/design-files.ts';
+import { textOption, type Invocation } from '../command.ts';
+import { baseFiles, designInBase, pathInRepository, realPath, shownPath, type BaseFiles, type GoneDesign } from './base-files.ts';
+import type { BaseComparison, DesignSinceBase } from './base-report.ts';
+import { findBase, isInBase, rootOf, type BaseCommit } from './git.ts';
+
+const texts = localizedTexts({
+  none: 'No base was named, for example because this is not a pull request.',
+  outside: 'The design is not a file of this repository.',
+  unreadBefore: 'The design in the base cannot be read.',
+  moved: 'Renamed to {file}, which is not checked.',
+  verdict: 'the verdict, or a new error',
+});
+
+/** The designs of a check, and the means to compare them with the base. */
+export interface OpenBase {
+  readonly files: readonly string[];
+  /** @param adjust what the options of the check change in each design */
+  readonly compare: (
+    designs: readonly CheckedDesign[],
+    unread: readonly UnreadDesign[],
+    adjust: (topology: Topology) => Topology,
+  ) => Promise<BaseComparison>;
+}
+
+/** Finds the base that `--base` names. Without one, the comparison has only the reason. */
+export async function openBase(invocation: Invocation): Promise<OpenBase> {
+  const { options, positionals } = invocation;
+  const revision = textOption(options, 'base') ?? '';
+  const base =
+    revision === ''
+      ? message(texts.none)
+      : findBase(folderOf(positionals[0] ?? '.'), revision, options['fetch'] === true);
+  if (!('commit' in base)) {
+    const files = await designFiles(positionals);
+    return { files, compare: async (designs, unread) => ({ revision, missing: base, designs: [...designs.map(notCompared), ...unread.map(notRead)] }) };
+  }
+  const found = await baseFiles(base, invocation);
+  return {
+    files: found.files,
+    compare: async (designs, unread, adjust) => ({
+      revision,
+      commit: base.commit,
+      designs: await compareAll(base, found, { designs, unread, adjust, invocation }),
+    }),
+  };
+}
+
+/** The nearest folder that exists. */
+function folderOf(path: string): string {
+  const real = realPath(path);
+  const isThere = existsSync(real) && statSync(real).isDirectory();
+  return isThere || dirname(real) === real ? real : folderOf(dirname(real));
+}
+
+interface CheckedNow {
+  readonly designs: readonly CheckedDesign[];
+  readonly unread: readonly UnreadDesign[];
+  readonly adjust: (topology: Topology) => Topology;
+  readonly invocation: Invocation;
+}
+
+const nothing = { worseIn: [], changes: [], newProblems: [] } as const;
+
+function notCompared({ file, checked }: CheckedDesign): DesignSinceBase {
+  return { ...nothing, file, checked, state: 'not-compared', after: verdictOf(checked) };
+}
+
+function notRead({ file, problem }: UnreadDesign): DesignSinceBase {
+  return { ...nothing, file, state: 'not-compared', note: problem };
+}
+
+async function compareAll(
+  base: BaseCommit,
+  { files, gone, renamed }: BaseFiles,
+  { designs, unread, adjust, invocation }: CheckedNow,
+): Promise<readonly DesignSinceBase[]> {
+  const paths = new Set(files.map((file) => pathInRepository(base, file)));
+  const left = new Set(gone.filter(({ renamedTo }) => !paths.has(renamedTo ?? '')));
+  const checkedOf = (topology: Topology): Checked => {
+    const index = indexTopology(adjust(topology));
+    return { index, ...checkDesign(index, { today: invocation.environment.today }) };
+  };
+  const compareOne = async (design: CheckedDesign): Promise<DesignSinceBase> => {
+    const { file, source, checked } = design;
+    const now = notCompared(design);
+    const isOwn = source.path !== undefined && folderOf(file) !== realPath(file) && rootOf(folderOf(file)) === base.root;
+    if (!isOwn) return { ...now, note: message(texts.outside) };
+    const path = pathInRepository(base, file);
+    const former = isInBase(base, path)
+      ? path
+      : (renamed.get(path) ?? takeFormer(left, path, checked.index.topology));
+    if (former === undefined) return { ...now, state: 'added', newProblems: checked.findings };
+    const before = await designInBase(base, former, invocation);
+    if (before === undefined) {
+      return { ...now, note: message(texts.unreadBefore) };
+    }
+    const renamedFrom = former === path ? undefined : shownPath(base, former);
+    return { ...now, renamedFrom, ...changeBetween(checkedOf(before), checked) };
+  };
+  const compared: DesignSinceBase[] = [];
+  for (const design of designs) compared.push(await compareOne(design));
+  return [
+    ...compared,
+    ...unread.map(notRead),
+    ...Array.from(left, ({ path, renamedTo, topology }): DesignSinceBase => ({
+      ...nothing,
+      file: shownPath(base, path),
+      before: verdictOf({ index: indexTopology(adjust(topology)) }),
+      ...(renamedTo === undefined
+        ? { state: 'deleted' }
+        : { state: 'not-compared', note: message(texts.moved, { file: shownPath(base, renamedTo) }) }),
+    })),
+  ];
+}
+
+/**
+ * git sees no rename if most lines changed, as from JSON to YAML, or if the new file is not added
+ * yet. The name of the file or of the design then shows which one it was.
+ */
+function takeFormer(left: Set<GoneDesign>, path: string, now: Topology): string | undefined {
+  const stem = (file: string): string => file.replace(/\.\w+$/, '');
+  const deleted = [...left].filter(({ renamedTo }) => renamedTo === undefined);
+  const former =
+    deleted.find((each) => stem(each.path) === stem(path)) ??
+    deleted.find(({ topology }) => topology.metadata.name === now.metadata.name);
+  if (former !== undefined) left.delete(former);
+  return former?.path;
+}
+
+function verdictOf({ index }: Pick<Checked, 'index'>): Message {
+  return wholeStatement(sayVerdict(index));
+}
+
+function changeBetween(before: Checked, after: Checked): Omit<DesignSinceBase, 'file'> {
+  const [a, b] = [before.index.topology, after.index.topology];
+  const diff = diffTopologies(a, b);
+  if (isEmptyDiff(diff)) return { ...nothing, state: 'unchanged', before: verdictOf(before) };
+  const worseIn = compareDesigns(before.index, after.index).regressions.map((measure) =>
+    message(measureName(measure)),
+  );
+  // The figures miss an error that takes the place of another one.
+  if (worseIn.length === 0 && compareVerdicts(a, b).isWorse) worseIn.push(message(texts.verdict));
+  return {
+    state: worseIn.length > 0 ? 'worse' : 'changed',
+    before: verdictOf(before),
+    worseIn,
+    changes: describeDiff(diff, a, b).map((each) => labelled(changeNames[each.change], changeLine(each))),
+    newProblems: newProblems(before.findings, after.findings),
+  };
+}
+
+/** The problems that the base does not have, or has only with a lower severity. */
+function newProblems(before: readonly Diagnostic[], after: readonly Diagnostic[]): Diagnostic[] {
+  const known = new Map<string, number[]>();
+  for (const each of before) {
+    const key = problemKey(each);
+    known.set(key, [...(known.get(key) ?? []), severities.indexOf(each.severity)]);
+  }
+  return after.filter(
+    (each) => (known.get(problemKey(each))?.shift() ?? Infinity) > severities.indexOf(each.severity),
+  );
+}

@@ -1,0 +1,103 @@
+import { spawnSync } from 'node:child_process';
+import { realpathSync } from 'node:fs';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { CliError } from '../cli-error.ts';
+
+const texts = localizedTexts({
+  noRepository: 'git finds no repository here.',
+  notFound: '{revision} is not in this checkout. Check the name, or add --fetch.',
+  notFetched: '{revision} could not be fetched from origin: {reason}',
+  noHistory:
+    'This checkout has no commit in common with {revision}. If the checkout is shallow, add --fetch.',
+});
+
+/** The commit that designs are compared with. */
+export interface BaseCommit {
+  /** The real path of the work tree. */
+  readonly root: string;
+  readonly commit: string;
+}
+
+function git(folder: string, args: readonly string[]) {
+  const { status, stdout, stderr, error } = spawnSync('git', args, {
+    cwd: folder,
+    env: { ...process.env, GIT_TERMINAL_PROMPT: '0' },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    maxBuffer: 64_000_000,
+    timeout: 300_000,
+  });
+  return status === 0
+    ? { out: stdout }
+    : { problem: error?.message ?? stderr.toString().trim().split('\n')[0] ?? '' };
+}
+
+const lineOf = (folder: string, ...args: readonly string[]): string | undefined =>
+  git(folder, args).out?.toString().trimEnd();
+
+/** The work tree that has a folder. */
+export function rootOf(folder: string): string | undefined {
+  const root = lineOf(folder, 'rev-parse', '--show-toplevel');
+  return root === undefined ? undefined : realpathSync.native(root);
+}
+
+/** How many more commits are fetched in each try. The first is enough for most pull requests. */
+const steps = [1, 50, 1_000, 1_000_000];
+
+/**
+ * Finds the last commit that the checkout shares with a revision, so that later changes of the base
+ * branch do not count. Returns the reason if there is none.
+ */
+export function findBase(folder: string, revision: string, fetch: boolean): BaseCommit | Message {
+  // git would read these as an option, or as an order to change a branch.
+  if (/^[-+]|[:*\s]/.test(revision)) {
+    throw new CliError(`--base ${revision}: name a branch, a tag or a commit.`);
+  }
+  const root = rootOf(folder);
+  if (root === undefined) return message(texts.noRepository);
+  const commitOf = (name: string): string | undefined =>
+    lineOf(root, 'rev-parse', '--verify', '--quiet', `${name}^{commit}`);
+  const head = commitOf('HEAD') ?? 'HEAD';
+  const isShallow = lineOf(root, 'rev-parse', '--is-shallow-repository') === 'true';
+  const known = Number(lineOf(root, 'rev-list', '--count', head) ?? 0);
+  const remote = /^HEAD\b/.test(revision) ? head : revision.replace(/^origin\//, '');
+  let reason = message(texts.notFound, { revision });
+  for (const step of fetch && isShallow ? steps : [undefined]) {
+    const depth = step === undefined ? [] : [`--depth=${known + step}`];
+    const get = (name: string) =>
+      git(root, ['fetch', '--quiet', '--no-tags', '--no-recurse-submodules', ...depth, 'origin', name]);
+    const fetched = fetch ? get(remote) : undefined;
+    const newest = fetched?.out && remote !== head ? commitOf('FETCH_HEAD') : undefined;
+    if (step !== undefined && remote !== head) get(head);
+    const tip = newest ?? commitOf(revision) ?? commitOf(`origin/${revision}`);
+    const commit = tip === undefined ? undefined : lineOf(root, 'merge-base', tip, head);
+    if (commit !== undefined) return { root, commit };
+    if (fetched?.problem !== undefined) {
+      return message(texts.notFetched, { revision, reason: fetched.problem });
+    }
+    if (tip !== undefined) reason = message(texts.noHistory, { revision });
+  }
+  return reason;
+}
+
+/** Whether the base has something at a path from the root. */
+export function isInBase({ root, commit }: BaseCommit, path: string): boolean {
+  return lineOf(root, '--literal-pathspecs', 'ls-tree', commit, '--', path) !== '';
+}
+
+/** A file of the base, as a checkout would write it. */
+export function fileInBase({ root, commit }: BaseCommit, path: string): Uint8Array | undefined {
+  return git(root, ['cat-file', '--filters', `${commit}:${path}`]).out;
+}
+
+/** The files of the base that the work tree lacks, each with its new path if git sees a rename. */
+export function goneSince({ root, commit }: BaseCommit): ReadonlyMap<string, string | undefined> {
+  const args = ['diff', '--name-status', '-z', '--find-renames', '--diff-filter=DR', commit, '--'];
+  const { out, problem } = git(root, args);
+  if (out === undefined) throw new CliError(`git cannot compare with ${commit}: ${problem}`);
+  const words = out.toString().split('\0');
+  const gone = new Map<string, string | undefined>();
+  for (let at = 0; at + 1 < words.length; at += words[at] === 'D' ? 2 : 3) {
+    gone.set(words[at + 1] ?? '', words[at] === 'D' ? undefined : words[at + 2]);
+  }
+  return gone;
+}
