@@ -56,7 +56,9 @@ describe('quorate check --base', () => {
     const { status, out } = await check('origin', '--format', 'markdown');
     expect(status).toBe(1);
     expect(out).toMatch(/^# Compared with main \(\w{7}\)\n\n\| Design \| Before \| After/);
-    expect(out.split('\n')[4]).toMatch(/prod.*Survives any one host or zone.*Fails if zone-a.*\*\*Worse/);
+    expect(out.split('\n')[4]).toMatch(
+      /prod.*Survives any one host or zone.*Fails if zone-a.*\*\*Worse/,
+    );
     expect(out).toMatch(/## Changes\n.*master-3.*## New problems\n.*`etcd\/two-zones`/s);
     expect((await check('origin')).out).toMatch(/Worse\n +Before: Survives.*\n +After: Fails/);
     expect((await quorate(['check', prod, '--base', 'main', '--fail-on', 'none'])).status).toBe(0);
@@ -97,7 +99,10 @@ describe('quorate check --base', () => {
       expect(await states(given)).toMatchObject({ '新 name': worse });
     }
     write(prod, 'prod', loseZone);
-    writeFileSync(at('origin/clusters/big.topology.yaml'), stringify(JSON.parse(readFileSync(at(prod), 'utf8'))));
+    writeFileSync(
+      at('origin/clusters/big.topology.yaml'),
+      stringify(JSON.parse(readFileSync(at(prod), 'utf8'))),
+    );
     for (const file of [prod, 'origin/新 name.json']) rmSync(at(file));
     expect(await states('origin')).toEqual({ big: worse, lab: 'unchanged' });
   });
@@ -109,25 +114,34 @@ describe('quorate check --base', () => {
     expect((await check('origin')).status).toBe(2);
     write(prod, 'prod');
     write('outside.json', 'outside');
-    expect(await states(prod, 'outside.json')).toEqual({ prod: 'not-compared', outside: 'not-compared' });
+    expect(await states(prod, 'outside.json')).toEqual({
+      prod: 'not-compared',
+      outside: 'not-compared',
+    });
   });
 
-  it.each(['merge', 'topic'])('fetches what a shallow checkout of %s lacks, and ignores later commits of the base', async (ref) => {
-    write(prod, 'prod', loseZone);
-    for (let n = 0; n < 3; n += 1) commitAll(origin);
-    git(origin, 'checkout', 'main');
-    write('origin/clusters/lab.topology.json', 'lab 2');
-    commitAll(origin);
-    git(origin, 'checkout', '-b', 'merge');
-    git(origin, 'merge', '--no-ff', '--no-edit', 'topic');
-    git(origin, 'checkout', 'main');
-    write('origin/clusters/lab.topology.json', 'lab 3');
-    commitAll(origin);
-    shallowCheckout(origin, ref, at('runner'));
-    expect(await check('runner')).toMatchObject({ status: 0, out: expect.stringContaining('add --fetch') });
-    expect(await states('runner', '--fetch')).toEqual({ prod: 'worse', lab: 'unchanged' });
-    expect(git(at('runner'), 'status', '--porcelain')).toBe('');
-  });
+  it.each(['merge', 'topic'])(
+    'fetches what a shallow checkout of %s lacks, and ignores later commits of the base',
+    async (ref) => {
+      write(prod, 'prod', loseZone);
+      for (let n = 0; n < 3; n += 1) commitAll(origin);
+      git(origin, 'checkout', 'main');
+      write('origin/clusters/lab.topology.json', 'lab 2');
+      commitAll(origin);
+      git(origin, 'checkout', '-b', 'merge');
+      git(origin, 'merge', '--no-ff', '--no-edit', 'topic');
+      git(origin, 'checkout', 'main');
+      write('origin/clusters/lab.topology.json', 'lab 3');
+      commitAll(origin);
+      shallowCheckout(origin, ref, at('runner'));
+      expect(await check('runner')).toMatchObject({
+        status: 0,
+        out: expect.stringContaining('add --fetch'),
+      });
+      expect(await states('runner', '--fetch')).toEqual({ prod: 'worse', lab: 'unchanged' });
+      expect(git(at('runner'), 'status', '--porcelain')).toBe('');
+    },
+  );
 
   it('leaves a whole clone whole', async () => {
     commitAll(origin);
@@ -143,7 +157,14 @@ describe('quorate check --base', () => {
   ])('says that %j gives no base, and checks as without it', async (args, reason) => {
     write(prod, 'prod', loseZone);
     const plain = await quorate(['check', 'origin', '--format', 'markdown']);
-    const { status, out } = await quorate(['check', 'origin', '--format', 'markdown', '--fail-on-worse', ...args]);
+    const { status, out } = await quorate([
+      'check',
+      'origin',
+      '--format',
+      'markdown',
+      '--fail-on-worse',
+      ...args,
+    ]);
     const [first, , ...rest] = out.split('\n');
     expect(first).toContain(`not compared with a base. ${reason}`);
     expect({ status, out: rest.join('\n') }).toEqual({ status: plain.status, out: plain.out });
@@ -154,6 +175,9 @@ describe('quorate check --base', () => {
     [['--base=--all'], 'name a branch'],
     [['--base', 'main:topic', '--fetch'], 'name a branch'],
   ])('refuses %j', async (args, said) => {
-    expect(await quorate(['check', 'origin', ...args])).toMatchObject({ status: 2, err: expect.stringContaining(said) });
+    expect(await quorate(['check', 'origin', ...args])).toMatchObject({
+      status: 2,
+      err: expect.stringContaining(said),
+    });
   });
 });

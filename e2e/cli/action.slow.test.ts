@@ -165,7 +165,10 @@ it('builds its archive, and checks the designs and diagrams of a repository', as
   expect(runStep(install, { archive })).toMatchObject({ status: 0 });
   const release = `server/owner/quorate/releases/download/v${version}`;
   cpSync(archive, inFolder(`${release}/${path.basename(archive)}`));
-  expect(runStep(install)).toMatchObject({ status: 0, log: expect.not.stringContaining('Building') });
+  expect(runStep(install)).toMatchObject({
+    status: 0,
+    log: expect.not.stringContaining('Building'),
+  });
   // Without a base, so that nothing is fetched into this checkout.
   expect(runStep(check, { designs: path.join(root, 'docs/examples'), base: '' })).toMatchObject({
     status: 0,

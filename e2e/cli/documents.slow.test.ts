@@ -62,15 +62,29 @@ it.each([
 ])('lets marked blocks find their pictures in a Hugo site with %s', async (file, settings) => {
   const site = `site-${path.extname(file).slice(1)}`;
   write(`${site}/${file}`, `${settings}\n`);
-  for (const layout of ['single', 'list']) write(`${site}/layouts/_default/${layout}.html`, '{{ .Content }}');
+  for (const layout of ['single', 'list'])
+    write(`${site}/layouts/_default/${layout}.html`, '{{ .Content }}');
   write(`${site}/prod.json`, (await quorate(['new', '--template', 'stacked-3-zones'])).out);
-  const pages = { 'docs/page': '', 'docs/pixels': 'picture=png', 'bundle/index': '', 'part/_index': '', 'part/page': 'ports' };
+  const pages = {
+    'docs/page': '',
+    'docs/pixels': 'picture=png',
+    'bundle/index': '',
+    'part/_index': '',
+    'part/page': 'ports',
+  };
   for (const [page, words] of Object.entries(pages)) {
     const block = `<!-- quorate: ../../prod.json view=canvas ${words} -->\n<!-- /quorate -->\n`;
     write(`${site}/content/${page}.md`, `---\ntitle: x\n---\n\n${block}`);
     expect((await quorate(['render', '--update', `${site}/content/${page}.md`])).status).toBe(0);
   }
-  await quorate(['render', `${site}/prod.json`, '--view', 'canvas', '-o', `${site}/content/docs/own.md`]);
+  await quorate([
+    'render',
+    `${site}/prod.json`,
+    '--view',
+    'canvas',
+    '-o',
+    `${site}/content/docs/own.md`,
+  ]);
   program('hugo', ['--source', site, '--cacheDir', at('cache')]);
   const shown = readdirSync(at(`${site}/public`), { recursive: true, encoding: 'utf8' })
     .filter((each) => each.endsWith('.html'))
@@ -95,7 +109,13 @@ it('writes pages whose comments are valid XML, as Confluence and EPUB need', asy
     pages.push(`${id}.md`);
   }
   expect(pages.some((page) => read(page).includes('-\nquorate1+-'))).toBe(true);
-  write('pages.xml', `<body>${pages.map((page) => marked(read(page), { async: false })).join('')}</body>`.replace(/<img [^>]*/g, '$&/'));
+  write(
+    'pages.xml',
+    `<body>${pages.map((page) => marked(read(page), { async: false })).join('')}</body>`.replace(
+      /<img [^>]*/g,
+      '$&/',
+    ),
+  );
   expect(program('xmllint', ['--noout', 'pages.xml'])).toBe('');
 });
 
@@ -103,7 +123,15 @@ it.each(['Übersicht', 'cluster(prod)', 'my cluster', 'a[1] {b} 50% #2 & c'])(
   'writes %s.adoc so that both its PDF and its HTML have the picture',
   async (page) => {
     await render('--view', 'canvas', '-o', `${page}.adoc`);
-    const { err } = await quorate(['render', design, '--view', 'canvas', '--ports', '-o', `${page}.adoc`]);
+    const { err } = await quorate([
+      'render',
+      design,
+      '--view',
+      'canvas',
+      '--ports',
+      '-o',
+      `${page}.adoc`,
+    ]);
     const source = /<img src="([^"]+)"/.exec(program('asciidoctor', ['-o', '-', `${page}.adoc`]));
     expect(err).toBe(`Wrote ${page}.adoc\nWrote ${decodeURIComponent(source?.[1] ?? '')}\n`);
     program('asciidoctor-pdf', ['-o', 'page.pdf', `${page}.adoc`], { LC_ALL: 'C.UTF-8' });
@@ -114,11 +142,18 @@ it.each(['Übersicht', 'cluster(prod)', 'my cluster', 'a[1] {b} 50% #2 & c'])(
 it('writes “first … last” only for workers whose names are a range', async () => {
   const cardOf = async (file: string, names: readonly string[]): Promise<string> => {
     await quorate(['new', '--template', 'single-master', '-o', file]);
-    await quorate(['edit', file, ...names.flatMap((each, n) => ['--put', `${each} worker 10.0.0.${61 + n}`])]);
+    await quorate([
+      'edit',
+      file,
+      ...names.flatMap((each, n) => ['--put', `${each} worker 10.0.0.${61 + n}`]),
+    ]);
     const { out } = await quorate(['render', file, '--view', 'canvas', '--no-design']);
     return out.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
   };
-  const mixed = await cardOf('mixed.json', 'web-1 db-1 gpu-7 db-2 cache-3 db-3 gpu-8 db-4 web-9'.split(' '));
+  const mixed = await cardOf(
+    'mixed.json',
+    'web-1 db-1 gpu-7 db-2 cache-3 db-3 gpu-8 db-4 web-9'.split(' '),
+  );
   expect(mixed).toMatch(/\d, …/);
   expect(mixed).not.toMatch(/\d … [a-z]+-\d/);
   const range = Array.from({ length: 9 }, (_, n) => `worker-${n + 11}`);

@@ -33,7 +33,9 @@ describe('buildDesignBundle', () => {
   it('has neither the picture nor a link to it for a very large design', () => {
     const design = topology().stacked(3).workers(mostHostsInPicture).build();
     const { files } = buildDesignBundle(design, 'en');
-    expect(files.filter((file) => `${file.path} ${file.content}`.includes('picture.svg'))).toEqual([]);
+    expect(files.filter((file) => `${file.path} ${file.content}`.includes('picture.svg'))).toEqual(
+      [],
+    );
   });
 
   it('describes the exported files, not the faults of imported ones', () => {

@@ -25,7 +25,5 @@ export function pictureFiles(index: TopologyIndex, language: Language): readonly
 
 /** Shows the picture, if the bundle has one. */
 export function pictureBlock(written: readonly BundleFile[]): BlockPart {
-  return (
-    fileAt(path, written) && { kind: 'picture', source: path, alternative: texts.alternative }
-  );
+  return fileAt(path, written) && { kind: 'picture', source: path, alternative: texts.alternative };
 }

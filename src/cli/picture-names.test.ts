@@ -17,9 +17,7 @@ afterEach(() => {
 /** The names for designs that one new page shows, in this order. */
 async function namesFor(...designs: string[]): Promise<string[]> {
   const page = join(folder, 'page.md');
-  const blocks = designs.map(
-    (each) => `<!-- quorate: ${each} view=canvas -->\n<!-- /quorate -->`,
-  );
+  const blocks = designs.map((each) => `<!-- quorate: ${each} view=canvas -->\n<!-- /quorate -->`);
   writeFileSync(page, blocks.join('\n\n'));
   const names = new PictureNames();
   return Promise.all(designs.map((each) => names.nameFor(page, [each, '--view', 'canvas'])));

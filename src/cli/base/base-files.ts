@@ -2,10 +2,11 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, posix, relative, resolve, sep } from 'node:path';
 import type { Topology } from '../../design/model/topology.ts';
 import { designFiles } from '../check/design-files.ts';
-import { designName, designsBelow, isFolder } from '../files-below.ts';
+import { designsBelow, isFolder } from '../files-below.ts';
 import { CliError } from '../cli-error.ts';
 import type { Invocation } from '../command.ts';
 import { readTopology } from '../files.ts';
+import { designName } from '../output/numbered.ts';
 import { fileInBase, goneSince, type BaseCommit } from './git.ts';
 
 /** A design of the base whose file is no longer at its path. */
@@ -77,7 +78,9 @@ export async function baseFiles(base: BaseCommit, invocation: Invocation): Promi
     if (former.length === 0) found.push(argument);
     else if (await isFolder(argument)) found.push(...(await designsBelow(argument)));
     else if (existsSync(argument)) found.push(argument);
-    found.push(...former.flatMap(({ renamedTo: to }) => (to === undefined ? [] : shownPath(base, to))));
+    found.push(
+      ...former.flatMap(({ renamedTo: to }) => (to === undefined ? [] : shownPath(base, to))),
+    );
   }
   return {
     files: await designFiles(found),

@@ -16,7 +16,14 @@ import {
   warningBlock,
   type BlockPart,
 } from '../../report/blocks/block.ts';
-import { inlineCode, labelled, spaced, strongText, withSemicolons, type Inline } from '../../report/blocks/inline.ts';
+import {
+  inlineCode,
+  labelled,
+  spaced,
+  strongText,
+  withSemicolons,
+  type Inline,
+} from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { withRule } from '../../report/review-problems.ts';
@@ -105,7 +112,8 @@ export function withComparison(
 }
 
 function summary(comparison: BaseComparison): BlockPart {
-  if (comparison.missing !== undefined) return warningBlock(spaced(texts.noBase, comparison.missing));
+  if (comparison.missing !== undefined)
+    return warningBlock(spaced(texts.noBase, comparison.missing));
   const designs = inOrder(comparison);
   const part = (title: Localized, linesOf: (design: DesignSinceBase) => readonly Inline[]) => {
     const shown = designs.filter((design) => linesOf(design).length > 0);
@@ -130,7 +138,9 @@ function summary(comparison: BaseComparison): BlockPart {
         design.state === 'worse' ? strongText(states.worse) : states[design.state],
       ]),
     ),
-    listBlock(designs.flatMap((each) => reasonsOf(each).map((why) => labelled(inlineCode(each.file), why)))),
+    listBlock(
+      designs.flatMap((each) => reasonsOf(each).map((why) => labelled(inlineCode(each.file), why))),
+    ),
     part(texts.changes, ({ changes }) => shortened(changes)),
     part(texts.problems, problemLines) || [heading(2, texts.problems), texts.none],
   ];

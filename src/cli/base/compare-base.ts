@@ -18,7 +18,15 @@ import { wholeStatement } from '../../verdict/statement/statement.ts';
 import type { Checked, CheckedDesign, UnreadDesign } from '../check/checked.ts';
 import { designFiles } from '../check/design-files.ts';
 import { textOption, type Invocation } from '../command.ts';
-import { baseFiles, designInBase, pathInRepository, realPath, shownPath, type BaseFiles, type GoneDesign } from './base-files.ts';
+import {
+  baseFiles,
+  designInBase,
+  pathInRepository,
+  realPath,
+  shownPath,
+  type BaseFiles,
+  type GoneDesign,
+} from './base-files.ts';
 import type { BaseComparison, DesignSinceBase } from './base-report.ts';
 import { findBase, isInBase, rootOf, type BaseCommit } from './git.ts';
 
@@ -51,7 +59,14 @@ export async function openBase(invocation: Invocation): Promise<OpenBase> {
       : findBase(folderOf(positionals[0] ?? '.'), revision, options['fetch'] === true);
   if (!('commit' in base)) {
     const files = await designFiles(positionals);
-    return { files, compare: async (designs, unread) => ({ revision, missing: base, designs: [...designs.map(notCompared), ...unread.map(notRead)] }) };
+    return {
+      files,
+      compare: async (designs, unread) => ({
+        revision,
+        missing: base,
+        designs: [...designs.map(notCompared), ...unread.map(notRead)],
+      }),
+    };
   }
   const found = await baseFiles(base, invocation);
   return {
@@ -102,7 +117,10 @@ async function compareAll(
   const compareOne = async (design: CheckedDesign): Promise<DesignSinceBase> => {
     const { file, source, checked } = design;
     const now = notCompared(design);
-    const isOwn = source.path !== undefined && folderOf(file) !== realPath(file) && rootOf(folderOf(file)) === base.root;
+    const isOwn =
+      source.path !== undefined &&
+      folderOf(file) !== realPath(file) &&
+      rootOf(folderOf(file)) === base.root;
     if (!isOwn) return { ...now, note: message(texts.outside) };
     const path = pathInRepository(base, file);
     const former = isInBase(base, path)
@@ -127,7 +145,10 @@ async function compareAll(
       before: verdictOf({ index: indexTopology(adjust(topology)) }),
       ...(renamedTo === undefined
         ? { state: 'deleted' }
-        : { state: 'not-compared', note: message(texts.moved, { file: shownPath(base, renamedTo) }) }),
+        : {
+            state: 'not-compared',
+            note: message(texts.moved, { file: shownPath(base, renamedTo) }),
+          }),
     })),
   ];
 }
@@ -163,7 +184,9 @@ function changeBetween(before: Checked, after: Checked): Omit<DesignSinceBase, '
     state: worseIn.length > 0 ? 'worse' : 'changed',
     before: verdictOf(before),
     worseIn,
-    changes: describeDiff(diff, a, b).map((each) => labelled(changeNames[each.change], changeLine(each))),
+    changes: describeDiff(diff, a, b).map((each) =>
+      labelled(changeNames[each.change], changeLine(each)),
+    ),
     newProblems: newProblems(before.findings, after.findings),
   };
 }
@@ -176,6 +199,7 @@ function newProblems(before: readonly Diagnostic[], after: readonly Diagnostic[]
     known.set(key, [...(known.get(key) ?? []), severities.indexOf(each.severity)]);
   }
   return after.filter(
-    (each) => (known.get(problemKey(each))?.shift() ?? Infinity) > severities.indexOf(each.severity),
+    (each) =>
+      (known.get(problemKey(each))?.shift() ?? Infinity) > severities.indexOf(each.severity),
   );
 }

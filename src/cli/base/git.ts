@@ -64,7 +64,15 @@ export function findBase(folder: string, revision: string, fetch: boolean): Base
   for (const step of fetch && isShallow ? steps : [undefined]) {
     const depth = step === undefined ? [] : [`--depth=${known + step}`];
     const get = (name: string) =>
-      git(root, ['fetch', '--quiet', '--no-tags', '--no-recurse-submodules', ...depth, 'origin', name]);
+      git(root, [
+        'fetch',
+        '--quiet',
+        '--no-tags',
+        '--no-recurse-submodules',
+        ...depth,
+        'origin',
+        name,
+      ]);
     const fetched = fetch ? get(remote) : undefined;
     const newest = fetched?.out && remote !== head ? commitOf('FETCH_HEAD') : undefined;
     if (step !== undefined && remote !== head) get(head);

@@ -3,7 +3,7 @@ import { stringify } from 'yaml';
 import { describe, expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { elementCollections, type Topology } from '../model/topology.ts';
+import { elementCollections } from '../model/topology.ts';
 import { sourcePlaces } from './source-places.ts';
 import { sourceTree, type SourceNode } from './source-tree.ts';
 import { writeDocument } from './write-document.ts';
