@@ -2,7 +2,7 @@ import type { CliCommand } from './command.ts';
 import { commandHelps, type CommandName } from './help/commands.ts';
 
 /** Loads each command when it is used, so that small ones answer at once. */
-export const commands: Readonly<Record<CommandName, () => Promise<CliCommand>>> = {
+export const commandLoaders: Readonly<Record<CommandName, () => Promise<CliCommand>>> = {
   new: async () => (await import('./commands/new.ts')).newCommand,
   design: async () => (await import('./commands/design.ts')).designCommand,
   edit: async () => (await import('./commands/edit.ts')).editCommand,

@@ -45,5 +45,6 @@ it('passes on files of unknown kinds, so that the import can account for them', 
   expect(await read({ 'haproxy.cfg': haproxy, 'notes.txt': 'VIP 10.0.0.10\n' })).toEqual([
     './haproxy.cfg',
     './notes.txt',
+    'Skipped, because these are not known config files: ./notes.txt.',
   ]);
 });

@@ -10,6 +10,7 @@ const read = (file: string): string => readFileSync(file, 'utf8');
 
 beforeAll(async () => {
   await runHere('new --template stacked-3-zones -o prod.topology.yaml');
+  await runHere('new --template single-master -o one/topology.json');
   await runHere('export prod.topology.yaml -o prod');
   await runHere('export prod.topology.yaml -o prod.zip');
   const rows = [1, 2, 3].map((n) => `m${n},10.0.0.1${n},master+etcd\n`);
@@ -24,6 +25,7 @@ describe.each([
   ['a list of hosts', 'hosts.csv'],
   ['a diagram', 'prod/docs/cluster.mmd'],
   ['a template', 'single-master'],
+  ['a folder with one design', 'one'],
 ])('%s', (_, design) => {
   it.each([
     'check D',
@@ -31,6 +33,9 @@ describe.each([
     'simulate D',
     'compare D D',
     'diff D prod.topology.yaml',
+    'diff single-master D',
+    'import D -o each.topology.json',
+    'edit each.topology.yaml --start D --dry-run',
     'plan D D',
     'render D',
     'share D',

@@ -21,7 +21,7 @@ import { readConfigFiles } from './config-files.ts';
 import { isFolder, designsBelow } from './files-below.ts';
 import { importClusters } from '../import/configs/read-configs.ts';
 import { templates } from '../design/model/templates/registry.ts';
-import { linkedWord, readBytes, readDesign, type ReadDesign } from './files.ts';
+import { linkedWord, readBytes, type ReadDesign } from './read-bytes.ts';
 import { parseFlowchartInNode } from './mermaid-parser.ts';
 
 const texts = localizedTexts({
@@ -50,7 +50,7 @@ export async function readNamed(
   const [design, another] = await designsBelow(name);
   if (another !== undefined)
     throw new CliError(renderMessage(message(texts.several, { file: name }), language));
-  if (design !== undefined) return readDesign(design, environment, language);
+  if (design !== undefined) return readNamed(design, environment, language);
   const candidates = await importClusters(await readConfigFiles([name], environment, language));
   return onlyImport(name, candidates, environment, language);
 }

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { designsBelow, isFolder } from '../files-below.ts';
-import { isLink } from '../files.ts';
+import { isLink } from '../read-bytes.ts';
 
 /**
  * The designs that the arguments name, each once. A folder stands for the topology files in it and

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { CliError } from '../cli-error.ts';
 import type { CliCommand } from '../command.ts';
-import { isFolder } from '../config-files.ts';
+import { isFolder } from '../files-below.ts';
 
 export const mcpCommand: CliCommand = {
   name: 'mcp',

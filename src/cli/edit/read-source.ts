@@ -8,9 +8,10 @@ import type { Topology } from '../../design/model/topology.ts';
 import { candidatesOf, readAnyFile } from '../../import/open/read-any-file.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
-import { isFolder, readConfigFiles } from '../config-files.ts';
-import { readBytes } from '../files.ts';
+import { readConfigFiles } from '../config-files.ts';
+import { isFolder } from '../files-below.ts';
 import { parseFlowchartInNode } from '../mermaid-parser.ts';
+import { readBytes } from '../read-bytes.ts';
 import { shortLine, type Voice } from './voice.ts';
 
 const texts = localizedTexts({

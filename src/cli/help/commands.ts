@@ -1,7 +1,7 @@
 import type { Localized } from '../../design/model/message.ts';
 
 export interface CommandHelp {
-  readonly job: keyof typeof jobs;
+  readonly job: keyof typeof commandJobs;
   /** What follows the name, without the options. */
   readonly takes: string;
   readonly summary: Localized;
@@ -14,9 +14,9 @@ export interface CommandHelp {
   readonly formats: readonly string[];
 }
 
-export const jobs = {
+export const commandJobs = {
   make: { en: 'Make a design' },
-  judge: { en: 'Judge it' },
+  judge: { en: 'Check a design' },
   use: { en: 'Get diagrams and files' },
   run: { en: 'Work with a running cluster' },
   other: { en: 'Designer, editors and agents' },
@@ -48,7 +48,7 @@ export const commandHelps = {
     takes: 'FILE [CHANGES]',
     summary: { en: 'Change a design file, or create one' },
     details: {
-      en: 'The file keeps its comments and key order. CHANGES is a JSON or YAML file with the keys of the tool design. If one change is refused, none is saved.',
+      en: 'The file keeps its comments and key order. CHANGES is a JSON or YAML file with the keys of the tool design. If one change is refused, none is saved. With -o, FILE stays as it is, and can be any design.',
     },
     examples: [
       'edit lab.topology.yaml --start single-master',
@@ -61,7 +61,7 @@ export const commandHelps = {
     takes: 'DESIGN…',
     summary: { en: 'Print the verdict, the problems and what is left to fill in' },
     details: {
-      en: 'A folder stands for each topology.json, *.topology.json and *.topology.yaml in it. For several designs, the JSON is a list. With --fix, -o names the fixed design.',
+      en: 'A folder stands for each topology.json, *.topology.json and *.topology.yaml in it. For several designs, the JSON is a list, and with --base an object with the list designs. With --fix, -o names the fixed design.',
     },
     fails: { en: 'a design has an error, such as a missed goal or an API that does not work' },
     examples: ['check prod.topology.yaml', 'check prod.topology.yaml -o review.md'],
@@ -112,7 +112,7 @@ export const commandHelps = {
     takes: 'DESIGN | PAGE…',
     summary: { en: 'Draw a diagram, or update those in pages' },
     details: {
-      en: 'The view canvas is the picture for documents, and connections is the table for a firewall request. The others are Mermaid diagrams.',
+      en: 'The view canvas is the picture for documents, and connections is the table for a firewall request. The others are Mermaid diagrams. --update redraws the blocks from <!-- quorate: FILE view=canvas --> to <!-- /quorate -->.',
     },
     fails: { en: '--check finds a diagram that is out of date' },
     examples: ['render prod.topology.yaml', 'render prod.topology.yaml --view canvas -o prod.svg'],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { widthOf } from '../../report/blocks/text-table.ts';
-import { allOptions, commands } from '../commands.ts';
+import { columnsOf } from '../../report/blocks/text-table.ts';
+import { allOptions, commandLoaders } from '../commands.ts';
 import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
 import { commandHelps, commandNames } from './commands.ts';
 import { optionHelps } from './options.ts';
@@ -17,7 +17,7 @@ describe.each(['', ...commandNames])('the help of "%s"', (name) => {
       const lines = out.split('\n');
       expect(status).toBe(0);
       expect(lines.slice(0, 3).map(isExample)).toEqual([true, true, false]);
-      expect(lines.filter((line) => !isExample(line) && widthOf(line) > 60)).toEqual([]);
+      expect(lines.filter((line) => !isExample(line) && columnsOf(line) > 60)).toEqual([]);
       expect(/\p{Script=Han}/u.test(out)).toBe(language === 'zh');
       expect((await runHere(`${name} --help --language ${language}`, { columns: 60 })).out).toBe(
         out,
@@ -28,11 +28,13 @@ describe.each(['', ...commandNames])('the help of "%s"', (name) => {
 
 it('explains exactly the options that exist', async () => {
   const all = await Promise.all(
-    commandNames.map(async (name) => allOptions(name, await commands[name]())),
+    commandNames.map(async (name) =>
+      Object.keys(allOptions(name, await commandLoaders[name]())).map((option) =>
+        `${name} ${option}` in optionHelps ? `${name} ${option}` : option,
+      ),
+    ),
   );
-  expect([...new Set(all.flatMap(Object.keys))].toSorted()).toEqual(
-    Object.keys(optionHelps).toSorted(),
-  );
+  expect([...new Set(all.flat())].toSorted()).toEqual(Object.keys(optionHelps).toSorted());
 });
 
 it('has examples that work, in their order', async () => {

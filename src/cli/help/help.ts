@@ -10,7 +10,7 @@ import type { CliCommand } from '../command.ts';
 import {
   commandHelps,
   commandNames,
-  jobs,
+  commandJobs,
   type CommandHelp,
   type CommandName,
 } from './commands.ts';
@@ -37,7 +37,7 @@ const exampleLines = (examples: readonly string[]): string[] =>
 /** All commands by job, each with what it does. */
 export function generalHelp(language: Language, columns: number): string {
   const paragraph = (text: Localized): string[] => wrapped('', inLanguage(text, language), columns);
-  const groups = Object.entries(jobs).map(([job, title]) => {
+  const groups = Object.entries(commandJobs).map(([job, title]) => {
     const own = commandNames.filter((name) => commandHelps[name].job === job);
     const rows = own.map(
       (name) => [name, inLanguage(commandHelps[name].summary, language)] as const,
@@ -60,7 +60,7 @@ export function commandHelp(
 ): string {
   const { takes, examples } = commandHelps[name];
   const line = `quorate ${name} ${takes}`.trim();
-  const rows = Object.keys(options).map((option) => optionRow(option, options, language));
+  const rows = Object.keys(options).map((option) => optionRow(name, option, options, language));
   return joined([
     exampleLines(examples),
     [renderMessage(message(helpTexts.usage, { line }), language)],
@@ -84,11 +84,12 @@ export function describeCommand(name: CommandName, language: Language): string {
 }
 
 export function optionRow(
+  name: CommandName,
   option: string,
   options: CliCommand['options'],
   language: Language,
 ): readonly [string, string] {
-  const [value = '', meaning] = optionHelps[option] ?? [];
+  const [value = '', meaning] = optionHelps[`${name} ${option}`] ?? optionHelps[option] ?? [];
   const short = options[option]?.short;
   const flags = `${short === undefined ? '' : `-${short}, `}--${option} ${value}`;
   return [flags.trim(), meaning === undefined ? '' : inLanguage(meaning, language)];

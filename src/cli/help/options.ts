@@ -1,6 +1,6 @@
 import type { Localized } from '../../design/model/message.ts';
 
-/** The value and the meaning of each option. Options with the same name mean the same everywhere. */
+/** The value and the meaning of each option. A key such as `check base` holds only for that command. */
 export const optionHelps: Readonly<Record<string, readonly [value: string, meaning: Localized]>> = {
   all: ['', { en: 'write all designs, not only the recommended one' }],
   apply: ['ID', { en: 'apply a fix, an answer or a recommended change' }],
@@ -12,14 +12,30 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
   block: ['N', { en: 'only the N-th diagram of a page' }],
   changes: ['', { en: 'also list what to change first' }],
   check: ['', { en: 'change nothing, and fail if a page is out of date' }],
+  'check base': [
+    'REVISION',
+    { en: 'compare each design with its state in this git branch or commit' },
+  ],
   cut: ['A,B', { en: 'disconnect two locations or hosts from each other' }],
   dead: ['HOST', { en: 'a host that never returns' }],
   detail: ['LEVEL', { en: 'roles, components or addresses' }],
   direction: ['LR|TD', { en: 'draw from left to right, or from top to bottom' }],
+  do: [
+    'EDIT',
+    { en: 'any other edit of the page, such as “endpoint kind=external-lb address=10.0.0.10”' },
+  ],
   'dry-run': ['', { en: 'write nothing, and print the differences' }],
+  'edit list': [
+    'WHAT',
+    {
+      en: 'edits lists what --do takes, offers what --apply takes, and a name its properties for --set',
+    },
+  ],
   environment: ['NAME', { en: 'where the hosts are, such as on-premises or aws' }],
   fail: ['KIND:NAME', { en: 'let an element fail, such as host:master-1 or zone:zone-a' }],
   'fail-on': ['LEVEL', { en: 'error, warning, unknown (also examples and unknown facts) or none' }],
+  'fail-on-worse': ['', { en: 'fail if a design is worse than in the base' }],
+  fetch: ['', { en: 'fetch the base, and the history that a shallow checkout lacks, from origin' }],
   fix: ['', { en: 'apply all safe fixes, and save the design' }],
   force: ['', { en: 'replace any existing file' }],
   format: ['NAME', { en: 'the format, unless the extension of -o gives it' }],
@@ -47,9 +63,9 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
   'own-load-balancer': ['', { en: 'your company runs a load balancer for the API, such as an F5' }],
   partition: ['A,B|C,D', { en: 'split the network into these groups' }],
   port: ['N', { en: 'the port, by default 4173' }],
-  ports: ['', { en: 'write the port beside each arrow' }],
+  ports: ['', { en: 'write the port next to each arrow' }],
   profile: ['NAME', { en: 'check against learning, production or multi-zone' }],
-  put: ['HOST', { en: 'add or change a host, such as "m2 master+etcd 10.0.0.22 in zone-b"' }],
+  put: ['HOST', { en: 'add or change a host, such as “m2 master+etcd 10.0.0.22 in zone-b”' }],
   remove: ['NAME', { en: 'remove a host, a location or another element' }],
   'round-trip': ['MS', { en: 'milliseconds between two zones and back' }],
   scale: ['1..4', { en: 'size of a PNG' }],

@@ -1,15 +1,16 @@
-import { widthOf } from '../../report/blocks/text-table.ts';
+import { columnsOf } from '../../report/blocks/text-table.ts';
 
-/** A word with its spaces, or one Chinese character with the signs that must not begin a line. */
-const unbreakable = /\p{Script=Han}[，。、；：）”]* *|[^ \p{Script=Han}]+ *| +/gu;
+/** A word or one Chinese character, with its spaces and the signs that must not begin a line. */
+const unbreakable =
+  /(?:[（“]?\p{Script=Han}|[^ ，。、；：）”\p{Script=Han}]+|[ ，。、；：）”])[，。、；：）”]* */gu;
 
 /** Breaks a text that follows `start`. Further lines begin below the text. */
 export function wrapped(start: string, text: string, columns: number): string[] {
-  const indent = ' '.repeat(widthOf(start));
+  const indent = ' '.repeat(columnsOf(start));
   const lines = [start];
   for (const [part] of text.matchAll(unbreakable)) {
     const line = lines.pop() ?? '';
-    const fits = widthOf(line) === indent.length || widthOf(line + part.trimEnd()) <= columns;
+    const fits = columnsOf(line) === indent.length || columnsOf(line + part.trimEnd()) <= columns;
     lines.push(...(fits ? [line + part] : [line, indent + part]));
   }
   return lines.map((line) => line.trimEnd());

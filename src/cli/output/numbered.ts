@@ -2,7 +2,8 @@ import { basename, dirname, join } from 'node:path';
 
 /** Adds a number to the name of a design file: `dir/page.topology.json` → `dir/page-2.topology.json`. */
 export function numbered(output: string, position: number): string {
-  return join(dirname(output), `${designName(output)}-${position}.topology.json`);
+  const [extension = '.json'] = /\.ya?ml$/i.exec(output) ?? [];
+  return join(dirname(output), `${designName(output)}-${position}.topology${extension}`);
 }
 
 /** The name of a file without the endings of designs. */

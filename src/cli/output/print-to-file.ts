@@ -12,7 +12,7 @@ const formatsOfExtensions: Readonly<Record<string, string>> = {
 };
 
 /** The format that the extension of a file asks for, if a command has it. */
-export function formatOfFile(name: CommandName, path: string): string | undefined {
+function formatAskedBy(name: CommandName, path: string): string | undefined {
   const wanted = formatsOfExtensions[extname(path).toLowerCase()];
   const formats: readonly string[] = commandHelps[name].formats;
   return formats.find((each) => each === wanted);
@@ -30,7 +30,7 @@ export async function printToFile(
   const parts: string[] = [];
   const status = await command.run({
     ...invocation,
-    options: { ...options, format: options['format'] ?? formatOfFile(name, path) },
+    options: { ...options, format: options['format'] ?? formatAskedBy(name, path) },
     environment: { ...invocation.environment, print: (text) => void parts.push(text) },
   });
   // Nothing marks a report as Quorate's, so it may be a file of the user.

@@ -1,7 +1,7 @@
 import { canonicalIp } from '../../design/model/ip.ts';
 import type { FactSource } from './assemble/clusters-apart.ts';
 import { isNameless } from './assemble/join-folders.ts';
-import { hasKnownInstaller } from './evaluate/projects.ts';
+import { hasKnownInstaller } from './evaluate/playbook-file.ts';
 import type { ConfigReading, GivenConfig, Fact, HostReference } from './facts.ts';
 import { onKnownHost } from './on-host.ts';
 import { piecesOf, type ConfigPiece } from './pieces.ts';

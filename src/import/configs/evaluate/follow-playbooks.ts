@@ -1,5 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { ConfigNote, GivenConfig, ProxyFact } from '../facts.ts';
+import type { ConfigNote, GivenConfig, ProxyFact, LocatedReading } from '../facts.ts';
 import { piecesOf } from '../pieces.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { readLiterally } from '../text/literal-reading.ts';
@@ -23,9 +23,19 @@ import {
 import { Jinja } from './jinja.ts';
 import { DryRun } from './playbooks.ts';
 import { AnsibleProject, folderAround, lastPartOf } from './project.ts';
-import type { FollowedProject } from './projects.ts';
 import { playedRoles } from './roles.ts';
 import { TooMuchWork, Work } from './work.ts';
+
+/** An Ansible project with one of its inventories, turned into the files that its hosts would have. */
+export interface FollowedProject {
+  readonly title: string;
+  readonly inventory: LocatedReading;
+  readonly files: readonly GivenConfig[];
+  /** Notes on the project, most of them on what was left out. */
+  readonly open: readonly ConfigNote[];
+  /** Files that are not read, but can name an address or a host that the design lacks. */
+  readonly others: readonly GivenConfig[];
+}
 
 const texts = localizedTexts({
   followed:

@@ -7,3 +7,9 @@ export const looksLikePlaybook = ({ file, text }: GivenConfig): boolean =>
     text,
   ) &&
   /^ {0,4}(?:- +)?(?:roles|tasks|(?:ansible\.builtin\.)?import_playbook) ?:/m.test(text);
+
+/** Their readers know what these installers do, which is faster than to follow them. */
+const installers = /(?:^|\/)(?:roles\/kubespray[-_]defaults\/|ezctl$|easzctl$)/;
+
+export const hasKnownInstaller = (files: readonly GivenConfig[]): boolean =>
+  files.some(({ file }) => installers.test(file));

@@ -10,7 +10,7 @@ import type { Inventory } from '../tools/ansible-inventory.ts';
 import type { PlayedHosts } from './hosts.ts';
 import type { DryRun } from './playbooks.ts';
 import { folderAround, lastPartOf, type AnsibleProject } from './project.ts';
-import { notRun } from './projects.ts';
+import { notRun } from './not-run.ts';
 
 const texts = localizedTexts({
   unused:

@@ -55,7 +55,8 @@ export function playedRoles(
     }),
   );
   // A script can do different things on masters and workers.
-  const isSure = ({ isUnsure, text }: PlayedText): boolean => !isUnsure && !/^\s*if /m.test(text);
+  const isSure = ({ isUnsure, text }: PlayedText): boolean =>
+    !isUnsure && !/^[ \t]*if /m.test(text);
   const installer = installs.find(isSure) ?? (called.has('worker') ? undefined : installs[0]);
   const nodes = [...joins, ...placed(/\/(?:kubelet|k3s-(?:agent|node))\.service$/, /./)];
   const isMaster = called.has('control-plane') || installer !== undefined;
