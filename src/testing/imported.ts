@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
 import { runDiagnostics } from '../verdict/diagnostics/run.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { importConfigs } from '../import/configs/read-configs.ts';
@@ -83,4 +85,14 @@ vrrp_instance api {
   }
 }
 `;
+}
+
+/** The texts of all files in a folder, by their paths below it. */
+export function textsInFolder(root: string): Record<string, string> {
+  const names = readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter((name) => statSync(path.join(root, name)).isFile())
+    .toSorted();
+  return Object.fromEntries(
+    names.map((name) => [name, readFileSync(path.join(root, name), 'utf8')]),
+  );
 }

@@ -1,28 +1,18 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
-import { haproxyFile, imported, seen } from '../../testing/imported.ts';
+import { textsInFolder, haproxyFile, imported, seen } from '../../testing/imported.ts';
 import { planned } from '../../testing/planned.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
 
 const fixtures = path.join(import.meta.dirname, '__fixtures__');
 
-function filesIn(folder: string): Record<string, string> {
-  const root = path.join(fixtures, folder);
-  const names = readdirSync(root, { recursive: true, encoding: 'utf8' })
-    .filter((name) => statSync(path.join(root, name)).isFile())
-    .toSorted();
-  return Object.fromEntries(
-    names.map((name) => [name, readFileSync(path.join(root, name), 'utf8')]),
-  );
-}
-
 /** Opens a file, or imports a folder. Each must give one design. */
 async function opened(name: string): Promise<ReturnType<typeof seen>> {
   const file = path.join(fixtures, name);
-  if (statSync(file).isDirectory()) return imported(filesIn(name));
+  if (statSync(file).isDirectory()) return imported(textsInFolder(file));
   const bytes = new Uint8Array(readFileSync(file));
   const reading = await readAnyFile(bytes, path.basename(name), parseFlowchartInNode);
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
@@ -201,7 +191,10 @@ describe('files that people bring', () => {
   it('counts the connection limit of each server against the nodes', async () => {
     const workers = hosts('w', '10.6.0.', 100).map((host) => `${host.replace(' ', ',')},worker`);
     const table = ['name,address,role', ...workers].join('\n');
-    const design = await imported({ ...filesIn('server-maxconn'), 'hosts.csv': table });
+    const design = await imported({
+      ...textsInFolder(path.join(fixtures, 'server-maxconn')),
+      'hosts.csv': table,
+    });
     expect(design.alarms).toContain('lb/maxconn');
     expect(design.notes).toMatch(/750 connections in total, and 500/);
   });

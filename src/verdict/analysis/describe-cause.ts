@@ -1,3 +1,4 @@
+import { nameOf } from '../../design/graph/name-of.ts';
 import { etcdAccessOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import {
   localizedTexts,
@@ -20,6 +21,8 @@ const causeTexts = localizedTexts({
 /** The VIP is up, but nothing works behind it, and keepalived is not set to release it. */
 export const keptByFailed: Localized = { en: 'a failed load balancer still holds the VIP' };
 
+const keptByMaster: Localized = { en: '{name} keeps {vip} without a working API server' };
+
 /** Why the API is unavailable, as a part of a sentence. */
 export function describeCause(
   index: TopologyIndex,
@@ -29,11 +32,25 @@ export function describeCause(
   const twice = cause === 'no-endpoint' ? describeHeldTwice(index, state) : undefined;
   if (twice !== undefined) return twice;
   if (isKeptByFailed(state, cause)) return message(keptByFailed);
+  const kept = cause === 'no-control-plane' ? describeKeptByMaster(index, state) : undefined;
+  if (kept !== undefined) return kept;
   if (cause !== 'no-quorum') return message(causeTexts[cause]);
   const cluster = clusterToName(index, state);
   if (cluster === undefined) return message(causeTexts['no-voters']);
   const { up, voters, quorumSize } = cluster;
   return message(causeTexts['no-quorum'], { up, voters, quorumSize });
+}
+
+/** Other masters work, but the VIP does not move to them, and no load balancer forwards to them. */
+function describeKeptByMaster(index: TopologyIndex, state: ClusterState): Message | undefined {
+  if (state.usableControlPlanes.length === 0) return undefined;
+  for (const { endpoint, holder, unused } of state.vipHolders) {
+    const part = index.components.get(holder ?? '');
+    if (part === undefined || unused === true) continue;
+    if (part.kind === 'load-balancer' && part.software !== 'none') continue;
+    return message(keptByMaster, { name: nameOf(index, part.host), vip: nameOf(index, endpoint) });
+  }
+  return undefined;
 }
 
 export function isKeptByFailed({ vipHolders }: ClusterState, cause: UnavailabilityCause): boolean {

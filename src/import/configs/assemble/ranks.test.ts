@@ -26,6 +26,15 @@ describe('a lower list', () => {
     expect(design.alarms).not.toContain('lb/backends-incomplete');
   });
 
+  it('does not put its address of a host before that of the node', async () => {
+    const { masters, notes } = await imported({
+      'hosts.csv': 'name,ip,role\nm1,192.168.0.11,master\n',
+      'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+    });
+    expect(masters[0]).toBe('m1 10.0.0.11 192.168.0.11');
+    expect(notes).toContain('“m1” is 10.0.0.11 here, but 192.168.0.11 in hosts.csv:2');
+  });
+
   it('wins against an inventory that only has an example', async () => {
     const design = await imported({ inventory: '[masters]\nhost\n', 'haproxy.cfg': haproxyFile() });
     expect(design).toMatchObject({ masters: threeMasters, leftOut: ['unmatched host'] });
@@ -117,6 +126,7 @@ apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 etcd:
   local:
+    serverCertSANs: [10.0.0.3${n}]
     extraArgs:
     - {name: initial-cluster, value: "${members}"}
     - {name: name, value: etcd-${n}}
@@ -129,6 +139,7 @@ etcd:
     leftOut: [],
   });
   expect(design.topology.etcdClusters).toMatchObject([{ placement: 'external' }]);
+  expect(design.topology.cluster.kubeadm).toBeUndefined();
 });
 
 describe('the holders of a VIP', () => {

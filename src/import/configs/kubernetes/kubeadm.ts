@@ -58,10 +58,14 @@ export const kubeadmReader: ConfigReader = {
 
 /** kubeadm can set up only an etcd member. The InitConfiguration then describes no master. */
 function withEtcdHost(facts: readonly Fact[]): readonly Fact[] {
-  const isEtcdOnly = facts.some((fact) => fact.kind === 'etcd' && fact.placement === undefined);
+  const isEtcdOnly = hasOnlyEtcd(facts);
   return facts.map((fact) =>
     isEtcdOnly && fact.kind === 'machine' ? { ...fact, roles: ['etcd'] } : fact,
   );
+}
+
+function hasOnlyEtcd(facts: readonly Fact[]): boolean {
+  return facts.some((fact) => fact.kind === 'etcd' && fact.placement === undefined);
 }
 
 function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
@@ -80,10 +84,12 @@ function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
     return true;
   }
   if (!api.startsWith('kubeadm.k8s.io/')) return false;
+  const before = context.facts.length;
   switch (kind) {
     case 'ClusterConfiguration':
       readClusterConfiguration(document, context);
-      keepForCluster(kind, document, context);
+      // The file of an etcd host has the names of that member, and no setting of the cluster.
+      if (!hasOnlyEtcd(context.facts.slice(before))) keepForCluster(kind, document, context);
       break;
     case 'InitConfiguration':
     case 'JoinConfiguration':

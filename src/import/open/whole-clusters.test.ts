@@ -1,0 +1,136 @@
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { textsInFolder, imported } from '../../testing/imported.ts';
+import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { describeState, describeVerdict } from '../../verdict/analysis/describe.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { wholeStatement } from '../../verdict/statement/statement.ts';
+
+const folder = path.join(import.meta.dirname, '__fixtures__/clusters');
+const opened = (name: string) => imported(textsInFolder(path.join(folder, name)));
+
+const survives = /^Survives any one host\./;
+const needsSecond = /^Fails if lb-1 is lost, unless there is a second load balancer\./;
+const down = (why: string): string => `No request reaches a working API: ${why}.`;
+const by = (installer: string) => ({ topology: { cluster: { installer } } });
+const three = { length: 3 };
+
+/** The verdict, the errors and warnings, and further facts. Most are from public reports. */
+const clusters: Record<string, readonly [RegExp | string, readonly string[], object?]> = {
+  'aws-one-zone': [
+    /^Fails if master-1 is lost/,
+    [
+      'failure-domain/host-not-survived',
+      'failure-domain/zone-not-survived',
+      'lb/cloud-single-zone',
+    ],
+  ],
+  'endpoint-without-port': [
+    /^Fails if kube-apiserver on cp1 stops/,
+    ['control-plane/endpoint-port'],
+  ],
+  'etcd-set-up-by-kubeadm': [
+    needsSecond,
+    [],
+    { members: ['etcd-1 10.0.0.31', 'etcd-2 10.0.0.32', 'etcd-3 10.0.0.33'] },
+  ],
+  'hosts-of-a-plain-kubeadm-cluster': [survives, [], { endpoints: ['kube-vip 10.0.0.10'] }],
+  'k0sctl-external-etcd': [
+    /^Fails if etcd-1 is lost/,
+    ['etcd/single-member', 'failure-domain/host-not-survived'],
+    { members: { length: 1 }, ...by('k0s') },
+  ],
+  'k0sctl-vip': [survives, [], { endpoints: ['kube-vip 10.0.0.10', 'node-proxy'] }],
+  'k3s-agents': [survives, [], { endpoints: ['node-proxy'], ...by('k3s') }],
+  'keepalived-daemonset': [
+    /^Fails if kube-apiserver on cp1 stops/,
+    ['control-plane/support-ended', 'lb/check-missing', 'started-by-api'],
+    { balancers: three, topology: { hosts: { length: 5 } } },
+  ],
+  'kube-vip-other-port': [
+    down('nothing listens on port 8443 of api-vip'),
+    ['control-plane/endpoint-port'],
+  ],
+  'kubespray-external': [/, if a redundant load balancer answers at/, [], by('kubespray')],
+  'kubespray-node-proxy': [
+    survives,
+    [],
+    { topology: { cluster: { serviceSubnets: ['10.233.0.0/18'] } } },
+  ],
+  'lvs-on-masters': [/^Fails if kube-apiserver on cp1 stops/, ['nat-between-masters']],
+  'masters-without-kubeadm': [needsSecond, [], { members: three }],
+  'names-and-addresses': [
+    /^Incomplete/,
+    ['lb/tcp-check'],
+    { leftOut: ['unmatched 10.0.0.21', 'unmatched 10.0.0.22', 'unmatched 10.0.0.23'] },
+  ],
+  'nginx-ends-tls': [
+    down('lb-1 does not work'),
+    ['lb/l7-mode', 'lb/tcp-check', 'lb/timeout-short'],
+  ],
+  'no-track-script': [/^Fails if HAProxy on lb1 stops/, ['lb/check-missing']],
+  'nopreempt-weight': [/^Fails if HAProxy on lb1 stops/, ['lb/nopreempt-weight']],
+  'playbook-with-vip': [
+    /^Fails if HAProxy on edge1 stops/,
+    ['lb/check-missing', 'lb/tcp-check'],
+    { members: three, balancers: { length: 2 }, endpoints: ['vip 10.0.0.10'] },
+  ],
+  'port-in-the-head-line': [
+    needsSecond,
+    ['lb/tcp-check'],
+    { topology: { components: expect.arrayContaining([expect.objectContaining({ port: 8443 })]) } },
+  ],
+  'rke2-advertise-address': [survives, ['control-plane/bind-address']],
+  'rke2-behind-f5': [/, if there is a load balancer in front of the masters\./, [], by('rke2')],
+  'rke2-readyz': [down('the health check of lb1 fails on rs1, rs2, rs3'), ['lb/readyz-anonymous']],
+  'rke2-stopped': [/^Fails if kube-apiserver on srv1 stops/, ['lb/kube-vip-stays']],
+  'rke2-without-endpoint': [/^Survives any one host/, [], { endpoints: ['node-proxy'] }],
+  'second-vip-for-ingress': [
+    survives,
+    ['lb/tcp-check'],
+    { balancers: { length: 2 }, endpoints: ['vip 10.0.0.10'] },
+  ],
+  'talos-without-port': [
+    down('nothing listens on port 443 of api-vip'),
+    ['control-plane/endpoint-port'],
+    by('talos'),
+  ],
+  'two-masters': [
+    /^Fails if cp1 or cp2 is lost, unless etcd runs on other hosts/,
+    [],
+    { masters: { length: 2 } },
+  ],
+  'unseen-endpoint': [/, if a redundant load balancer answers at 10\.30\.0\.10/, []],
+};
+
+it.each(Object.entries(clusters))('judges %s', async (name, [verdict, alarms, facts]) => {
+  const design = await opened(name);
+  const statement = wholeStatement(sayVerdict(indexTopology(design.topology)));
+  expect.soft(renderMessage(statement, 'en')).toMatch(verdict);
+  expect.soft([...new Set(design.alarms)].toSorted()).toEqual(alarms.toSorted());
+  expect(design).toMatchObject({ masters: three, leftOut: [], ...facts });
+});
+
+it('refuses a script that writes the files, and offers collect.sh', async () => {
+  await expect(opened('script-that-copies')).rejects.toThrow('Run collect.sh');
+});
+
+it('has an answer for each folder', () => {
+  expect(readdirSync(folder).filter((name) => !(name in clusters))).toEqual(['script-that-copies']);
+});
+
+it.each([
+  ['endpoint-without-port', 'clients reach only the API server on cp1'],
+  ['keepalived-daemonset', 'cp1 keeps api-vip without a working API server'],
+  ['rke2-stopped', 'srv1 keeps api-vip without a working API server'],
+])('says why one stopped program takes the API of %s down', async (name, reason) => {
+  const index = indexTopology((await opened(name)).topology);
+  const verdict = computeVerdict(index);
+  const state = verdict.tolerates.component?.consequence;
+  expect(state && renderMessage(describeState(index, state), 'en')).toContain(reason);
+  const [{ weakest } = {}] = describeVerdict(index, verdict);
+  expect(weakest && renderMessage(weakest, 'en')).toContain(reason);
+});
