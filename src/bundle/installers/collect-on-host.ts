@@ -45,6 +45,7 @@ const withoutSecrets = String.raw`without_secrets() {
         sed -E -e 's/(stats[[:space:]]+auth[[:space:]]+).*/\1removed:removed/' \
             -e 's/^([[:space:]#]*user[[:space:]].*password[[:space:]]+)[^[:space:]]+/\1removed/' \
             -e 's/((Bearer|Basic)\\? +)[A-Za-z0-9._~+/=-]{8,}/\1removed/g' \
+            -e 's/((ETCDCTL_USER=|(curl|etcdctl)( [^|;]*)? (--user[= ]|-u ))"?[A-Za-z0-9_.@-]+:)[^$" '"'"'][^" '"'"']*/\1removed/g' \
             -e 's#(://[^/:@ ]*:)[^/ ]+@#\1removed@#g'
 }`;
 

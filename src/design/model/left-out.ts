@@ -9,6 +9,7 @@ const leftOutTexts = localizedTexts({
     'No file says whether {about} {count|is a further host|are further hosts} or already in the design.',
   backend:
     'A load balancer forwards to {about}, but the list of hosts has no such {count|master|masters}.',
+  location: 'The files give {about} more than one location. The design has only one.',
   port: 'No element has the {count|port|ports} {about}.',
   page: 'Quorate reads only the configs and tables of a page, not its text and commands. Run collect.sh to import the files of the hosts.',
   file: 'The {count|file was|files were} not read.',

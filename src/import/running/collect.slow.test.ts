@@ -93,8 +93,9 @@ datastore-endpoint: mysql://k3s:${secret}@db/k3s\ntoken-file: /etc/token\n`,
     - --oidc-client-secret=${secret}\n    - --enable-bootstrap-token-auth=true\n`,
       '/etc/haproxy/haproxy.cfg': `stats auth a:${secret}\nuser a insecure-password ${secret} groups b
 http-check send hdr Authorization "Bearer ${secret}"`,
-      [keepalived]: `# auth_pass ${secret}\nscript /a.sh\ninclude /admin.conf\nnotify /b.sh\n`,
+      [keepalived]: `# auth_pass ${secret}\nscript /a.sh\nscript /c.sh\ninclude /admin.conf\nnotify /b.sh\n`,
       '/a.sh': `PASSWORD='${secret} y' run --token ${secret}\nTOKEN=$(cat /t)\n`,
+      '/c.sh': `ETCDCTL_USER=root:${secret}\ncurl -s -u a:${secret} x\ndocker run --user 99:99\n`,
       '/b.sh': `echo '-----BEGIN PRIVATE KEY-----${secret}'\n`,
       '/admin.conf': `client-key-data: ${secret}\n`,
     });
@@ -107,6 +108,7 @@ http-check send hdr Authorization "Bearer ${secret}"`,
     );
     expect(textOf(got, 'vip.yaml')).toContain('token-auth=true');
     expect(textOf(got, 'a.sh')).toBe('PASSWORD=removed run --token removed\nTOKEN=$(cat /t)\n');
+    expect(textOf(got, 'c.sh')).toMatch(/root:removed\n.*-u a:removed x\n.* 99:99\n$/);
     expect(textOf(got, 'haproxy.cfg')).toMatch(/removed groups b\n.*"Bearer removed"$/);
     expect(textOf(got, 'collected.txt')).toContain('unread /b.sh\n');
   });

@@ -35,6 +35,22 @@ describe('a lower list', () => {
     expect(notes).toContain('“m1” is 10.0.0.11 here, but 192.168.0.11 in hosts.csv:2');
   });
 
+  it('does not move a node to another zone, and says so', async () => {
+    const node = {
+      kind: 'Node',
+      metadata: {
+        name: 'm1',
+        labels: { 'node-role.kubernetes.io/control-plane': '', 'topology.kubernetes.io/zone': 'a' },
+      },
+    };
+    const { topology, leftOut } = await imported({
+      'hosts.csv': 'name,ip,role,zone\nm1,10.0.0.11,master,b\n',
+      'nodes.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [node] }),
+    });
+    expect(topology.failureDomains).toMatchObject([{ name: 'a' }]);
+    expect(leftOut).toEqual(['location m1']);
+  });
+
   it('wins against an inventory that only has an example', async () => {
     const design = await imported({ inventory: '[masters]\nhost\n', 'haproxy.cfg': haproxyFile() });
     expect(design).toMatchObject({ masters: threeMasters, leftOut: ['unmatched host'] });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { imported } from '../../../testing/imported.ts';
 import { readConfig } from '../../../testing/read-config.ts';
 import { hostTableReader } from './host-table.ts';
 
@@ -34,4 +35,16 @@ it.each([
   ['YAML', 'nodes:\n  - name: master\n    address: 10.0.0.1'],
 ])('does not take %s for a table of hosts', (_what, text) => {
   expect(hostTableReader.canRead(text, 'file')).toBe(false);
+});
+
+it.each([
+  ['#m4,10.0.0.4,master,c', ['row m4']],
+  ['# m4,10.0.0.4,master,c', ['row m4']],
+  ['m1,10.0.0.1,etcd,b', ['location m1']],
+  ['m1,10.0.0.1,etcd,zone_a', []],
+])('lists a row that is a comment, or that contradicts another: %s', async (row, listed) => {
+  const rows = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master,Zone A\n`).join('');
+  const { masters, leftOut } = await imported({ 'hosts.csv': `name,ip,role,zone\n${rows}${row}` });
+  expect(masters).toHaveLength(3);
+  expect(leftOut).toEqual(listed);
 });

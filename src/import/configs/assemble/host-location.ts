@@ -1,0 +1,22 @@
+import type { HostFact } from '../facts.ts';
+import type { Evidence } from './evidence.ts';
+
+/**
+ * Returns the fact that gives a host its location of one kind. The label of a node wins against a
+ * list. Another location makes the design incomplete, because the verdict depends on it.
+ * @param facts all facts of one host
+ */
+export function locatingFact(
+  evidence: Evidence,
+  facts: readonly HostFact[],
+  kind: 'region' | 'zone' | 'rack' | 'hypervisor',
+): HostFact | undefined {
+  const stating = facts.filter((each) => each[kind] !== undefined);
+  const taken = stating.find(({ isNode }) => isNode) ?? stating[0];
+  const other = stating.find((each) => each[kind] !== taken?.[kind]);
+  if (other !== undefined) {
+    const { names, addresses } = evidence.machineOf(other.machine);
+    evidence.leaveOut(other.at, 'location', names[0] ?? addresses[0]);
+  }
+  return taken;
+}
