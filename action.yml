@@ -107,11 +107,16 @@ runs:
         check() { "$QUORATE" check --language "$OUTPUT_LANGUAGE" --base="$BASE" --fetch "$@" -- "${designs[@]}"; }
         if [ "${#designs[@]}" -gt 0 ]; then
           check "${gate[@]}" || status=$?
-          check --fail-on none --format markdown >>"$GITHUB_STEP_SUMMARY" 2>/dev/null || true
+          # GitHub drops a summary of more than 1 MiB. The comparison comes first, so it is kept.
+          check --fail-on none --format markdown 2>/dev/null | head -c 1000000 >>"$GITHUB_STEP_SUMMARY" || true
           if [ -n "$SARIF" ]; then check --fail-on none --format sarif >"$SARIF" || status=2; fi
         fi
         if [ "${#pages[@]}" -gt 0 ]; then
           "$QUORATE" render --check --language "$OUTPUT_LANGUAGE" -- "${pages[@]}" || status=$(($? > status ? $? : status))
         fi
         echo "::$resume::"
+        # A green job must not hide that the base was not found. The summary then begins with a quote.
+        if [ -n "$BASE" ] && [ "$(head -c 1 "$GITHUB_STEP_SUMMARY")" = '>' ]; then
+          echo '::warning::The designs were not compared with the base. The summary says why.'
+        fi
         exit "$status"

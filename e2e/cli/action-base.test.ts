@@ -13,10 +13,10 @@ const at = (file: string): string => path.join(folder, file);
 const origin = at('origin');
 const prod = 'origin/clusters/prod.topology.json';
 
-function write(file: string, name: string, change = (_: Topology): unknown => undefined): void {
+function write(file: string, name: string, change?: (design: Topology) => void): void {
   const design = templates.find(({ id }) => id === 'stacked-3-zones')!.build();
   design.metadata.name = name;
-  change(design);
+  change?.(design);
   mkdirSync(path.dirname(at(file)), { recursive: true });
   writeFileSync(at(file), writeDocument(design));
 }
@@ -60,6 +60,8 @@ describe('quorate check --base', () => {
       /prod.*Survives any one host or zone.*Fails if zone-a.*\*\*Worse/,
     );
     expect(out).toMatch(/## Changes\n.*master-3.*## New problems\n.*`etcd\/two-zones`/s);
+    expect(out).toContain('- Survives zones: any 1 of 3 → 0 of ');
+    expect(out.match(/^# Design review.*/gm)).toEqual([`# Design review: ${prod}`]);
     expect((await check('origin')).out).toMatch(/Worse\n +Before: Survives.*\n +After: Fails/);
     expect((await quorate(['check', prod, '--base', 'main', '--fail-on', 'none'])).status).toBe(0);
   });
@@ -118,6 +120,18 @@ describe('quorate check --base', () => {
       prod: 'not-compared',
       outside: 'not-compared',
     });
+  });
+
+  it('does not take imported files for designs of the base', async () => {
+    const table = 'name,role,address\nm1,master,10.0.0.1\n';
+    for (const name of ['hosts', 'old']) writeFileSync(at(`origin/${name}.csv`), table);
+    commitAll(origin);
+    git(origin, 'branch', '--force', 'main');
+    rmSync(at('origin/old.csv'));
+    expect(await states('origin/hosts.csv')).toEqual({ hosts: 'not-compared' });
+    expect((await check('origin/hosts.csv', '--format', 'markdown')).out).not.toContain(
+      'No new problems',
+    );
   });
 
   it.each(['merge', 'topic'])(

@@ -158,6 +158,12 @@ it('builds its archive, and checks the designs and diagrams of a repository', as
     summary: expect.stringMatching(/^# Compared with main.*Worse.*## Changes.*## New problems/s),
   });
   expect(runStep(check, { 'fail-on': 'none' }).status).toBe(0);
+  expect(
+    runStep(check, { 'fail-on': 'none', 'fail-on-worse': 'true', base: 'gone' }),
+  ).toMatchObject({
+    status: 0,
+    log: expect.stringMatching(/^::warning::The designs were not compared/m),
+  });
   expect(runStep(check, { 'fail-on-worse': 'yes' }).status).toBe(2);
 
   const work = path.resolve(context.get('steps.install.outputs.quorate') ?? '', '../../..');

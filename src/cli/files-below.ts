@@ -24,12 +24,13 @@ export async function isFolder(path: string): Promise<boolean> {
   return found?.isDirectory() === true;
 }
 
-const designName = /^(?:.*\.)?topology\.(?:json|ya?ml)$/i;
+/** The names of the files that a folder stands for. */
+export const designFilePattern = /^(?:.*\.)?topology\.(?:json|ya?ml)$/i;
 
 /** The topology files in a folder and its subfolders. */
 export async function designsBelow(folder: string): Promise<string[]> {
   const designs = [];
   for await (const file of filesBelow(folder))
-    if (designName.test(basename(file))) designs.push(file);
+    if (designFilePattern.test(basename(file))) designs.push(file);
   return designs;
 }

@@ -22,7 +22,7 @@ export const bundleContents: readonly (readonly [path: string, about: Localized]
     { en: 'What the hosts download, and from where. Read it if they have no Internet access' },
   ],
   ['dns/', { en: 'Records for your DNS servers' }],
-  ['docs/', { en: 'Diagrams (Mermaid), and what the design survives' }],
+  ['docs/', { en: 'Diagrams, and what the design survives' }],
   ['pki/', { en: 'Creates the certificates for the external etcd' }],
   ['checks/verify.sh', { en: 'Checks all files with the real programs' }],
   ['checks/hosts.sh', { en: 'Checks over ssh whether the hosts are ready' }],

@@ -2,11 +2,11 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, posix, relative, resolve, sep } from 'node:path';
 import type { Topology } from '../../design/model/topology.ts';
 import { designFiles } from '../check/design-files.ts';
-import { designsBelow, isFolder } from '../files-below.ts';
+import { designFilePattern, designsBelow, isFolder } from '../files-below.ts';
 import { CliError } from '../cli-error.ts';
 import type { Invocation } from '../command.ts';
-import { readTopology } from '../files.ts';
-import { designName } from '../output/numbered.ts';
+import { readDesign } from '../files.ts';
+import type { ReadDesign } from '../read-bytes.ts';
 import { fileInBase, goneSince, type BaseCommit } from './git.ts';
 
 /** A design of the base whose file is no longer at its path. */
@@ -46,12 +46,12 @@ export async function designInBase(
   base: BaseCommit,
   path: string,
   { environment, language }: Invocation,
-): Promise<Topology | undefined> {
+): Promise<ReadDesign | undefined> {
   const bytes = fileInBase(base, path);
   if (bytes === undefined) return undefined;
   const silent = { ...environment, readStandardInput: async () => bytes, log: () => undefined };
   try {
-    return await readTopology('-', silent, language);
+    return await readDesign('-', silent, language);
   } catch (error) {
     if (error instanceof CliError) return undefined;
     throw error;
@@ -69,8 +69,9 @@ export async function baseFiles(base: BaseCommit, invocation: Invocation): Promi
   const gone: GoneDesign[] = [];
   for (const [path, renamedTo] of missing) {
     if (!given.some((each) => names(each, path) || isAlike(each, path))) continue;
-    const topology = await designInBase(base, path, invocation);
-    if (topology !== undefined) gone.push({ path, renamedTo, topology });
+    const design = await designInBase(base, path, invocation);
+    if (design === undefined || design.from === 'import') continue;
+    gone.push({ path, renamedTo, topology: design.topology });
   }
   const found: string[] = [];
   for (const [at, argument] of positionals.entries()) {
@@ -96,7 +97,9 @@ function names(given: string, path: string): boolean {
     .replace(/\*\*\/|\*+/g, (stars) => (stars === '**/' ? '(?:.*/)?' : '[^/]*'));
   const rest = given === '' ? path : new RegExp(`^${pattern}(?:$|/(.+))`).exec(path)?.[1];
   if (rest === undefined) return new RegExp(`^${pattern}$`).test(path);
-  return designName.test(posix.basename(rest)) && !/(?:^|\/)(?:\.|node_modules\/)/.test(rest);
+  return (
+    designFilePattern.test(posix.basename(rest)) && !/(?:^|\/)(?:\.|node_modules\/)/.test(rest)
+  );
 }
 
 /** The shell expands a pattern to the files that are left, so these must stand for the pattern. */

@@ -21,16 +21,17 @@ import {
   labelled,
   spaced,
   strongText,
-  withSemicolons,
   type Inline,
 } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { withRule } from '../../report/review-problems.ts';
-import type { Diagnostic, Severity } from '../../verdict/diagnostics/diagnostic.ts';
+import type { Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
 import { renderDiagnostic, textsOf } from '../../verdict/diagnostics/render.ts';
 import { checkData } from '../check/check-json.ts';
-import type { Checked } from '../check/checked.ts';
+import { countBySeverity, type Checked } from '../check/checked.ts';
+import { gradeNames } from '../../report/verdict-report.ts';
+import { reviewBlocks } from '../../report/review-report.ts';
 
 /** What has happened to one design since the base. */
 export interface DesignSinceBase {
@@ -44,6 +45,7 @@ export interface DesignSinceBase {
   readonly after?: Message;
   /** Why the design was not compared. */
   readonly note?: Inline;
+  /** Each figure that became worse, with both values. */
   readonly worseIn: readonly Message[];
   readonly changes: readonly Message[];
   readonly newProblems: readonly Diagnostic[];
@@ -62,58 +64,52 @@ const states = {
   worse: { en: 'Worse' },
   'not-compared': { en: 'Not compared' },
   changed: { en: 'Changed, not worse' },
-  added: { en: 'New design' },
+  added: { en: 'New design', as: 'state' },
   deleted: { en: 'Deleted' },
   unchanged: { en: 'Unchanged' },
 } as const satisfies Record<string, Localized>;
-
-const grades: Readonly<Record<Severity, Localized>> = {
-  error: { en: 'Error' },
-  warning: { en: 'Warning' },
-  info: { en: 'Note' },
-};
 
 const texts = localizedTexts({
   title: 'Compared with {revision} ({commit})',
   noBase: 'The designs were checked, but not compared with a base.',
   design: 'Design',
-  before: 'Before',
-  after: 'After',
+  before: { en: 'Before', as: 'change' },
+  after: { en: 'After', as: 'change' },
+  errors: 'Errors',
   result: 'Result',
   renamed: '{file}, renamed from {former}',
-  worseIn: 'Worse in: {list}.',
+  why: 'Why it is worse',
   changes: 'Changes',
   problems: 'New problems',
   none: 'No new problems.',
   more: 'And {count} more.',
 });
 
-/** GitHub drops the summary of a step that is too long, and nobody reads longer lists. */
+/** Nobody reads longer lists. */
 const mostLines = 50;
 
-/** Adds the comparison to what `check` prints: first in a summary, last in the terminal. */
-export function withComparison(
-  printed: string,
+/**
+ * What `check` prints with a base. The comparison is first in a summary, and last in the terminal.
+ * @param alone what `check` prints without a base
+ */
+export async function baseReport(
   comparison: BaseComparison,
-  format: 'text' | 'markdown' | 'json' | 'sarif',
+  format: 'text' | 'markdown' | 'json',
   language: Language,
-): string {
-  const checks = comparison.designs.some(({ checked }) => checked !== undefined) ? [printed] : [];
-  switch (format) {
-    case 'markdown':
-      return [printMarkdown(summary(comparison), language), ...checks].join('\n');
-    case 'text':
-      return [...checks, printTerminal(inTerminal(comparison), language)].join('\n');
-    case 'json':
-      return `${JSON.stringify(asData(comparison, language))}\n`;
-    case 'sarif':
-      return printed;
+  alone: () => Promise<string>,
+): Promise<string> {
+  if (format === 'json') return `${JSON.stringify(asData(comparison, language))}\n`;
+  const { missing, designs } = comparison;
+  const isAnyRead = designs.some(({ checked }) => checked !== undefined);
+  if (format === 'text') {
+    const compared = printTerminal(inTerminal(comparison), language);
+    return isAnyRead ? `${await alone()}\n${compared}` : compared;
   }
+  if (missing === undefined) return printMarkdown(summary(comparison, language), language);
+  return `${printMarkdown(warningBlock(spaced(texts.noBase, missing)), language)}\n${await alone()}`;
 }
 
-function summary(comparison: BaseComparison): BlockPart {
-  if (comparison.missing !== undefined)
-    return warningBlock(spaced(texts.noBase, comparison.missing));
+function summary(comparison: BaseComparison, language: Language): BlockPart {
   const designs = inOrder(comparison);
   const part = (title: Localized, linesOf: (design: DesignSinceBase) => readonly Inline[]) => {
     const shown = designs.filter((design) => linesOf(design).length > 0);
@@ -130,20 +126,39 @@ function summary(comparison: BaseComparison): BlockPart {
   return [
     heading(1, titleOf(comparison)),
     tableBlock(
-      [texts.design, texts.before, texts.after, texts.result],
+      [texts.design, texts.before, texts.after, texts.errors, texts.result],
       designs.map((design) => [
-        nameOf(design),
+        nameOf(design, inlineCode),
         design.before ?? '—',
         design.after ?? '—',
+        errorsOf(design) ?? '—',
         design.state === 'worse' ? strongText(states.worse) : states[design.state],
       ]),
     ),
     listBlock(
-      designs.flatMap((each) => reasonsOf(each).map((why) => labelled(inlineCode(each.file), why))),
+      designs.flatMap(({ file, note }) =>
+        note === undefined ? [] : [labelled(inlineCode(file), note)],
+      ),
     ),
+    part(texts.why, ({ worseIn }) => worseIn),
     part(texts.changes, ({ changes }) => shortened(changes)),
-    part(texts.problems, problemLines) || [heading(2, texts.problems), texts.none],
+    part(texts.problems, ({ newProblems }) => shortened(newProblems.map(withRemedy))) ||
+      (designs.every(({ state }) => state !== 'not-compared') && [
+        heading(2, texts.problems),
+        texts.none,
+      ]),
+    // A repository can have many designs, and the reviewer needs only those that ask for a decision.
+    designs.map(
+      (design) =>
+        design.checked !== undefined &&
+        (design.state !== 'unchanged' || errorsOf(design) !== 0) &&
+        reviewBlocks(design.checked.index, language, design.file),
+    ),
   ];
+}
+
+function errorsOf({ checked }: DesignSinceBase): number | undefined {
+  return checked && countBySeverity(checked.findings).error;
 }
 
 function inTerminal(comparison: BaseComparison): BlockPart {
@@ -154,14 +169,15 @@ function inTerminal(comparison: BaseComparison): BlockPart {
     titleOf(comparison),
     inOrder(comparison).map((design) =>
       groupBlock(
-        labelled(nameOf(design), states[design.state]),
+        labelled(nameOf(design, verbatim), states[design.state]),
         design.state !== 'unchanged' &&
           closeTogether(
             design.before && labelled(texts.before, design.before),
             design.after && labelled(texts.after, design.after),
-            reasonsOf(design).map(verbatim),
+            design.note !== undefined && verbatim(design.note),
+            part(texts.why, design.worseIn),
             part(texts.changes, shortened(design.changes)),
-            part(texts.problems, problemLines(design)),
+            part(texts.problems, shortened(design.newProblems.map(inBrief))),
           ),
       ),
     ),
@@ -177,23 +193,22 @@ function titleOf({ revision, commit = '' }: BaseComparison): Message {
   return message(texts.title, { revision, commit: commit.slice(0, 7) });
 }
 
-function nameOf({ file, renamedFrom }: DesignSinceBase): Message {
+function nameOf({ file, renamedFrom }: DesignSinceBase, write: (path: string) => Message): Message {
   return renamedFrom === undefined
-    ? inlineCode(file)
-    : message(texts.renamed, { file: inlineCode(file), former: inlineCode(renamedFrom) });
+    ? write(file)
+    : message(texts.renamed, { file: write(file), former: write(renamedFrom) });
 }
 
-function reasonsOf({ note, worseIn }: DesignSinceBase): readonly Inline[] {
-  if (note !== undefined) return [note];
-  return worseIn.length === 0 ? [] : [message(texts.worseIn, { list: withSemicolons(worseIn) })];
+function withRemedy(problem: Diagnostic): Message {
+  const { message: says, remediation } = textsOf(problem);
+  return withRule(labelled(gradeNames[problem.severity], spaced(says, remediation)), problem.rule);
 }
 
-function problemLines({ newProblems }: DesignSinceBase): readonly Message[] {
-  return shortened(
-    newProblems.map((each) => {
-      const { message: says, remediation } = textsOf(each);
-      return withRule(labelled(grades[each.severity], spaced(says, remediation)), each.rule);
-    }),
+/** The terminal has printed the remedy above. */
+function inBrief(problem: Diagnostic): Message {
+  return labelled(
+    gradeNames[problem.severity],
+    spaced(textsOf(problem).message, ` [${problem.rule}]`),
   );
 }
 

@@ -10,7 +10,8 @@ import { labelled } from '../../report/blocks/inline.ts';
 import { changeLine } from '../../report/diff-report.ts';
 import { compareDesigns } from '../../verdict/advice/compare.ts';
 import { compareVerdicts } from '../../verdict/advice/consequences.ts';
-import { measureName } from '../../verdict/advice/describe-comparison.ts';
+import type { DesignComparison } from '../../verdict/advice/comparison.ts';
+import { describeRow } from '../../verdict/advice/describe-comparison.ts';
 import { problemKey, severities, type Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
@@ -35,7 +36,9 @@ const texts = localizedTexts({
   outside: 'The design is not a file of this repository.',
   unreadBefore: 'The design in the base cannot be read.',
   moved: 'Renamed to {file}, which is not checked.',
-  verdict: 'the verdict, or a new error',
+  imported: 'Only saved designs are compared, and this one is imported.',
+  verdict: 'The design survives less, or has a new error.',
+  figure: '{name}: {before} → {after}',
 });
 
 /** The designs of a check, and the means to compare them with the base. */
@@ -131,8 +134,9 @@ async function compareAll(
     if (before === undefined) {
       return { ...now, note: message(texts.unreadBefore) };
     }
+    if (before.from === 'import') return { ...now, note: message(texts.imported) };
     const renamedFrom = former === path ? undefined : shownPath(base, former);
-    return { ...now, renamedFrom, ...changeBetween(checkedOf(before), checked) };
+    return { ...now, renamedFrom, ...changeBetween(checkedOf(before.topology), checked) };
   };
   const compared: DesignSinceBase[] = [];
   for (const design of designs) compared.push(await compareOne(design));
@@ -175,9 +179,7 @@ function changeBetween(before: Checked, after: Checked): Omit<DesignSinceBase, '
   const [a, b] = [before.index.topology, after.index.topology];
   const diff = diffTopologies(a, b);
   if (isEmptyDiff(diff)) return { ...nothing, state: 'unchanged', before: verdictOf(before) };
-  const worseIn = compareDesigns(before.index, after.index).regressions.map((measure) =>
-    message(measureName(measure)),
-  );
+  const worseIn = worseFigures(compareDesigns(before.index, after.index));
   // The figures miss an error that takes the place of another one.
   if (worseIn.length === 0 && compareVerdicts(a, b).isWorse) worseIn.push(message(texts.verdict));
   return {
@@ -189,6 +191,18 @@ function changeBetween(before: Checked, after: Checked): Omit<DesignSinceBase, '
     ),
     newProblems: newProblems(before.findings, after.findings),
   };
+}
+
+function worseFigures(comparison: DesignComparison): Message[] {
+  const { regressions } = comparison;
+  // The downtimes of all services mostly change together, so the first one stands for the others.
+  const downtime = regressions.find(({ of }) => of === 'downtime');
+  return regressions
+    .filter((measure) => measure.of !== 'downtime' || measure === downtime)
+    .map((measure) => {
+      const { name, a, b } = describeRow(comparison, { measure, trend: 'worse' });
+      return message(texts.figure, { name, before: a, after: b });
+    });
 }
 
 /** The problems that the base does not have, or has only with a lower severity. */

@@ -36,7 +36,7 @@ const end = /^(?:<!--\s*\/quorate\s*-->|\{\/\*\s*\/quorate\s*\*\/\})\s*$/;
 const longestMarker = 2_000;
 
 /**
- * The marked blocks of a Markdown page: `<!-- quorate: FILE --view NAME … -->` to `<!-- /quorate
+ * The marked blocks of a Markdown page: `<!-- quorate: FILE view=NAME … -->` to `<!-- /quorate
  * -->`, each alone on its line, also in lists, quotes and tabs. MDX pages have no HTML comments and
  * use `{/* … *\/}`. Markers in code are examples and do not count.
  */
