@@ -31,11 +31,15 @@ const texts = localizedTexts({
   refused: '{file}: {problem}',
 });
 
+/** Chooses among the designs that an import found. Throws CliError if it takes none. */
+export type TakeImport = (candidates: readonly ImportCandidate[]) => Promise<Topology>;
+
 /** Reads a link, a template or a folder. */
 export async function readNamed(
   name: string,
   environment: CliEnvironment,
   language: Language,
+  take?: TakeImport,
 ): Promise<ReadDesign> {
   const word = linkedWord(name);
   if (word !== undefined) {
@@ -46,13 +50,13 @@ export async function readNamed(
   const template = existsSync(name) ? undefined : templates.find(({ id }) => id === name);
   if (template !== undefined) return withText(template.build(), 'template');
   if (!(await isFolder(name)))
-    return readOtherFile(name, await readBytes(name, environment), environment, language);
+    return readOtherFile(name, await readBytes(name, environment), environment, language, take);
   const [design, another] = await designsBelow(name);
   if (another !== undefined)
     throw new CliError(renderMessage(message(texts.several, { file: name }), language));
-  if (design !== undefined) return readNamed(design, environment, language);
+  if (design !== undefined) return readNamed(design, environment, language, take);
   const candidates = await importClusters(await readConfigFiles([name], environment, language));
-  return onlyImport(name, candidates, environment, language);
+  return withText(await (take ?? onlyImport(name, environment, language))(candidates), 'import');
 }
 
 /** Reads any file but a correct topology in JSON. */
@@ -61,13 +65,16 @@ export async function readOtherFile(
   bytes: Uint8Array,
   environment: CliEnvironment,
   language: Language,
+  take?: TakeImport,
 ): Promise<ReadDesign> {
   const name = file === '-' ? 'standard input' : basename(file);
   const path = file === '-' ? name : file;
   const reading = await readAnyFile(bytes, name, parseFlowchartInNode, { path });
   if (!reading.ok) throw new CliError(renderMessage(reading.message, language));
-  if (!('topology' in reading))
-    return onlyImport(name, await candidatesOf(reading, name), environment, language);
+  if (!('topology' in reading)) {
+    const candidates = await candidatesOf(reading, name);
+    return withText(await (take ?? onlyImport(name, environment, language))(candidates), 'import');
+  }
   const { topology, text } = reading;
   if (text === undefined) return withText(topology, 'bundle');
   return { topology, text, from: file === '-' ? 'standard-input' : 'file' };
@@ -80,22 +87,19 @@ const withText = (topology: Topology, from: ReadDesign['from']): ReadDesign => (
 });
 
 /** The design of an import. Standard error says that it is one, and what it lacks. */
-function onlyImport(
-  file: string,
-  [first, second]: readonly ImportCandidate[],
-  { log }: CliEnvironment,
-  language: Language,
-): ReadDesign {
+function onlyImport(file: string, { log }: CliEnvironment, language: Language): TakeImport {
   const say = (text: Message): string => plainText(renderMessage(text, language));
-  if (first === undefined || second !== undefined)
-    throw new CliError(say(message(texts.several, { file })));
-  const { result } = first;
-  if (!result.ok)
-    throw new CliError(say(message(texts.refused, { file, problem: result.failure.message })));
-  const { leftOut } = result.design.topology.checks;
-  const incomplete = sayIncomplete(leftOut);
-  if (incomplete !== undefined) log(say(incomplete));
-  for (const { whole } of leftOutLines(leftOut)) log(`  ${say(whole)}`);
-  log(say(message(texts.imported, { file })));
-  return withText(withKeptNotes(result.design, language), 'import');
+  return async ([first, second]) => {
+    if (first === undefined || second !== undefined)
+      throw new CliError(say(message(texts.several, { file })));
+    const { result } = first;
+    if (!result.ok)
+      throw new CliError(say(message(texts.refused, { file, problem: result.failure.message })));
+    const { leftOut } = result.design.topology.checks;
+    const incomplete = sayIncomplete(leftOut);
+    if (incomplete !== undefined) log(say(incomplete));
+    for (const { whole } of leftOutLines(leftOut)) log(`  ${say(whole)}`);
+    log(say(message(texts.imported, { file })));
+    return withKeptNotes(result.design, language);
+  };
 }

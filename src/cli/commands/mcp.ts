@@ -4,10 +4,6 @@ import type { CliCommand } from '../command.ts';
 import { isFolder } from '../files-below.ts';
 
 export const mcpCommand: CliCommand = {
-  name: 'mcp',
-  synopsis: '[FOLDER]',
-  summary:
-    'Give a coding agent the tools design, review, what_if, plan and export. This is a Model Context Protocol server on standard input and output, which the agent starts. It reads and writes only files in FOLDER, by default the current one. It runs no commands and needs no network.',
   options: {},
   mostArguments: 1,
   async run({ positionals: [folder = '.'], language, environment }) {

@@ -36,6 +36,7 @@ export function editData(edit: FileEdit, language: Language, today: string | und
         after: words(after),
       })),
     })),
+    notes: edit.notes,
     diagnostics: findings.map((finding) => {
       const { rule, severity, fixable } = finding;
       const { message, remediation } = renderDiagnostic(finding, language);

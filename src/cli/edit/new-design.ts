@@ -29,11 +29,18 @@ export async function newDesign(
   environment: CliEnvironment,
   voice: Voice,
 ): Promise<DesignSource> {
-  if (!/\.(?:json|ya?ml)$/i.test(file)) voice.refuse(texts.extension, { file });
+  checkDesignName(file, voice);
   const { topology, notes } = await startOf(file, changes, environment, voice);
   const metadata = { ...topology.metadata, name: designName(file) };
   return { topology: { ...topology, metadata }, notes };
 }
+
+/** The extension decides the format. Throws CliError if it names none. */
+export function checkDesignName(file: string, { refuse }: Voice): void {
+  if (!isDesignName(file)) refuse(texts.extension, { file });
+}
+
+export const isDesignName = (file: string): boolean => /\.(?:json|ya?ml)$/i.test(file);
 
 async function startOf(
   file: string,
@@ -43,11 +50,11 @@ async function startOf(
 ): Promise<DesignSource> {
   const { from, hosts = [] } = changes;
   if (from !== undefined) {
-    if (existsSync(from) || isLink(from)) return readSource(from, environment, voice);
-    const template = templates.find(({ id }) => id === from);
-    if (template !== undefined)
-      return { topology: template.build(), notes: [voice.say(texts.examples)] };
-    return voice.refuse(texts.noStart, { path: from, templates: templates.map(({ id }) => id) });
+    const ids = templates.map(({ id }) => id);
+    if (!existsSync(from) && !isLink(from) && ![...ids, '-'].includes(from))
+      voice.refuse(texts.noStart, { path: from, templates: ids });
+    const source = await readSource(from, environment, voice);
+    return source.from === 'template' ? { ...source, notes: [voice.say(texts.examples)] } : source;
   }
   if (isSearch(changes)) return smallestDesign(changes, voice);
   if (hosts.length === 0) voice.refuse(texts.missing, { file });

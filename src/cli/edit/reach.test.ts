@@ -132,7 +132,7 @@ describe.each(endpointKinds)('an endpoint of the kind %s', (kind) => {
   }));
   const bare = change({ hosts }, emptyTopology(''));
 
-  it.each([
+  it.each<readonly [string, Topology]>([
     ['no endpoint', bare],
     ...endpointKinds.map((old) => [old, edit(`endpoint kind=${old}`)] as const),
   ])('replaces %s, and the API works', (_, design) => {
@@ -163,9 +163,11 @@ it('sets and lists every property of the table', () => {
         expect(settingOf(index, `${name}.${key}`, '', voice)).toMatchObject({
           type: expect.any(String),
         });
-        if (key !== 'faults' && key in properties[owner].shape)
-          expect(listed).toContain(`${name}.${key}`);
       }
+      const settable = Object.keys(properties[owner].rows).filter(
+        (key) => key !== 'faults' && key in properties[owner].shape,
+      );
+      expect(listed).toEqual(expect.arrayContaining(settable.map((key) => `${name}.${key}`)));
     }
   }
   expect([...reached].toSorted()).toEqual(Object.keys(properties).toSorted());

@@ -3,7 +3,7 @@ import { z } from '../../design/model/schema/z.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
 import { changesSchema, word } from '../edit/changes.ts';
 import { prepareEdit, saveEdit } from '../edit/edit-file.ts';
-import { ownPath } from './own-folder.ts';
+import { ownPath, ownSource } from './own-folder.ts';
 import { tool } from './tool.ts';
 
 const texts = localizedTexts({
@@ -24,7 +24,7 @@ export const designTool = tool({
   }),
   async run({ file: given, ...changes }, { environment, voice, written }) {
     const file = await ownPath(given, 'write', voice);
-    const from = changes.from && (await ownPath(changes.from, 'read', voice));
+    const from = changes.from && (await ownSource(changes.from, voice));
     const edit = await prepareEdit(file, { ...changes, from }, environment, voice);
     const before = edit.before && writeDocument(edit.before.topology);
     const after = writeDocument(edit.topology);

@@ -11,7 +11,6 @@ import { ownPath } from './own-folder.ts';
 import type { ToolContext } from './tool.ts';
 
 const texts = localizedTexts({
-  wrote: 'Wrote {file}.',
   option: 'Unknown option “{name}”. Known: {known}.',
   needsFile: 'A picture needs a file. Name it in “to”.',
 });
@@ -74,11 +73,7 @@ export async function exportView(
   });
   if (to === undefined)
     return [printed.join('').trimEnd(), ...(notes.length > 0 ? ['', ...notes] : [])];
-  return [
-    voice.say(texts.wrote, { file: to }),
-    voice.tell(briefVerdict(indexTopology(topology))),
-    ...notes.filter((note) => !note.endsWith(` ${to}`)),
-  ];
+  return [...notes, voice.tell(briefVerdict(indexTopology(topology)))];
 }
 
 function flagsOf(

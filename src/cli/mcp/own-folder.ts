@@ -2,6 +2,7 @@ import { lstat, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Voice } from '../edit/voice.ts';
+import { isLink } from '../read-bytes.ts';
 
 const texts = localizedTexts({
   outside: '{path} is outside {folder}. Quorate uses only files in this folder.',
@@ -29,6 +30,11 @@ export async function ownPath(
   if (found?.isFile() === false && !found.isDirectory()) refuse(texts.special, { path });
   // `-` would be standard input, which carries the protocol.
   return way === '-' ? `.${sep}-` : way || '.';
+}
+
+/** As {@link ownPath}, for the source of a design. A share link contains its design, and names no file. */
+export async function ownSource(source: string, voice: Voice): Promise<string> {
+  return isLink(source) ? source : ownPath(source, 'read', voice);
 }
 
 /** Where a path leads, also if its end does not exist yet. Undefined for a link that leads nowhere. */

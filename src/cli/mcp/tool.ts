@@ -2,7 +2,7 @@ import type { z } from '../../design/model/schema/z.ts';
 import type { CliEnvironment } from '../command.ts';
 import { readSource, type DesignSource } from '../edit/read-source.ts';
 import type { Voice } from '../edit/voice.ts';
-import { ownPath } from './own-folder.ts';
+import { ownSource } from './own-folder.ts';
 
 /** What all calls of one connection share. The designs are only in their files. */
 export interface ToolContext {
@@ -25,10 +25,10 @@ export function tool<Input extends z.ZodMiniType>(definition: Tool<Input>): Tool
   return definition;
 }
 
-/** Reads a design, a diagram or a folder of config files below the working folder. */
+/** Reads whatever the commands take as a design. Files must be below the working folder. */
 export async function readOwn(
   path: string,
   { environment, voice }: ToolContext,
 ): Promise<DesignSource> {
-  return readSource(await ownPath(path, 'read', voice), environment, voice);
+  return readSource(await ownSource(path, voice), environment, voice);
 }

@@ -4,11 +4,11 @@ import { localizedTexts } from '../../model/message.ts';
 import { failureDomainKinds } from '../../model/schema/places.ts';
 import { scenarioStepSchema } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
-import { refuse } from '../definition.ts';
+import { refuse, EditRefusal } from '../definition.ts';
 import { addressGroups, fillAddresses } from '../fill-addresses.ts';
 import { addAnother } from '../layers/count-layer.ts';
+import { setLearner } from '../layers/set-learner.ts';
 import { moveTo } from '../move-into.ts';
-import { EditRefusal } from '../definition.ts';
 import { endpointRequest } from './endpoint.ts';
 import { editRequest, type EditRequest } from './request.ts';
 
@@ -88,11 +88,7 @@ export const editRequests: Readonly<Record<string, EditRequest>> = {
       const { clusterOfMember } = editor.index;
       const id = withComponents(editor.index, name).find((each) => clusterOfMember.has(each));
       const cluster = clusterOfMember.get(id ?? '') ?? refuse(texts.noMember);
-      const members = cluster.members.map((each) =>
-        each.component === id ? { ...each, learner: !promote } : each,
-      );
-      const patch = { members };
-      editor.run({ type: 'update-element', collection: 'etcdClusters', id: cluster.id, patch });
+      editor.run(setLearner(cluster, id!, !promote));
     },
   }),
   addresses: editRequest({
