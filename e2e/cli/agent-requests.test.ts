@@ -51,6 +51,7 @@ it('“We have three sites with a subnet each, and two load balancers”', async
     set: { 'network.hostSubnets': subnets },
   });
   expect(first).toContain('lb2 cannot take over api-vip');
+  expect(first).toContain('removes lb1, lb2). Ask the user first.');
   const [, id] = /^Next step: apply “(.*?)”.* Ask the user first\.$/m.exec(first) ?? [];
   const second = await design('sites.json', { apply: [id] });
   expect(second).toMatch(survives);
@@ -144,7 +145,9 @@ it('“We use round-robin DNS. Two sites are in Europe, and each master is in ra
     three.map((n) => ({ name: `cp${n}`, region: n < 3 ? 'eu' : 'us', rack: rack(n) }));
   expect(await agent.call('design', { file, hosts: hosts(() => 'r1') })).toEqual({
     isError: true,
-    text: expect.stringContaining('r1 is in dc1, not in dc2. Give each location its own name'),
+    text: expect.stringContaining(
+      'r1 is in dc1, not in dc2. A location cannot be in both. Give each',
+    ),
   });
   await design(file, { hosts: hosts((n) => `dc${n}-r1`) });
   expect(await call('review', { path: file })).toContain(
@@ -194,4 +197,27 @@ it('“Use our network and our registry, and draw a dark slide in which zone-a i
       /moves from lb-1 to lb-2|zone-a (?:is|fails)/.test(read(name)),
     ),
   ).toEqual([false, true]);
+});
+
+it('“We leave zone-c”', async () => {
+  expect(await design('kept.json', { from, remove: ['zone-c'] })).toContain(
+    'Note: Hosts without a zone: master-3, worker-3.',
+  );
+  const answer = await design('left.json', { from, do: ['remove-all in=zone-c'] });
+  expect(answer).toMatch(/^Now: Fails if /m);
+  expect(answer).toContain('master-3 – Removed: master, etcd member');
+});
+
+it('“Run HAProxy on the masters”', async () => {
+  const hosts = three.map((n) => ({ name: `master-${n}`, roles: [...roles, 'load-balancer'] }));
+  const answer = await design('haproxy.json', { from, hosts, remove: ['lb-1', 'lb-2'] });
+  expect(answer).toMatch(survives);
+  expect(answer).toContain('lb-3 on master-1 – New: load balancer');
+});
+
+it('“What does AWS need in front of the masters?”', async () => {
+  const set = { 'cluster.environment': 'aws' };
+  expect(await design('bare.json', { hosts: routed, set })).toMatch(
+    /apply “lb\/none”: .*new API endpoint: cloud load balancer/i,
+  );
 });

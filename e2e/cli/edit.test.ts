@@ -156,6 +156,23 @@ it('writes the result to another file, in the format of its name', async () => {
   expect(read(file)).toBe(before);
 });
 
+it('changes any design if -o names the result', async () => {
+  const file = await fresh('stacked-3-zones');
+  await quorate(['export', file, '-o', 'any.zip']);
+  const link = (await quorate(['share', file])).out.trim();
+  const vip = ['--vip', '10.0.0.9'];
+  for (const [at, source] of ['any.zip', link, 'stacked-3-zones', '-'].entries()) {
+    const [copy, started] = [`any-${at}.json`, `started-${at}.json`];
+    await quorate(['edit', source, ...vip, '-o', copy], read(file));
+    await quorate(['edit', started, '--start', source, ...vip], read(file));
+    for (const each of [copy, started])
+      expect(design(each).endpoints).toMatchObject([{ address: '10.0.0.9' }]);
+  }
+  expect((await quorate(['edit', 'any.zip', ...vip])).err).toContain('cannot be saved there');
+  expect((await quorate(['edit', file, ...vip, '-o', 'a.svg'])).err).toContain('.json or .yaml');
+  expect((await quorate(['edit', '-', '-', '-o', 'a.json'], '{}')).err).toContain('only once');
+});
+
 it('lists edits, offers and properties', async () => {
   const file = await fresh('stacked-3-zones');
   expect((await quorate(['edit', '--list', 'edits'])).out).toContain('waive rule=TEXT reason=TEXT');

@@ -161,6 +161,24 @@ describe('files', () => {
     expect((await agent.call('export', { file: 'a.json', to: '.git/x' })).text).toContain('hidden');
   });
 
+  it('takes as a design whatever the commands take', async () => {
+    await template('stacked-3-zones', 'a.json');
+    await quorate(['export', 'work/a.json', '-o', 'work/a.zip']);
+    await template('stacked-3-zones', 'folder/prod.topology.yaml');
+    const link = (await quorate(['share', 'work/a.json'])).out.trim();
+    for (const [at, from] of [link, 'a.zip', 'folder', 'stacked-3-zones'].entries()) {
+      for (const [name, input] of [
+        ['review', { path: from }],
+        ['what_if', { file: from }],
+        ['export', { file: from, to: 'any.mmd' }],
+        ['design', { file: `from-${at}.json`, from }],
+      ] as const) {
+        expect((await agent.call(name, input)).text).toContain('Survives any one host or zone');
+      }
+    }
+    expect((await agent.call('review', { path: 'folder' })).text).toContain('no config files');
+  });
+
   it.each([
     ['view.mmd', /^flowchart /m],
     ['view.drawio', /<mxfile/],

@@ -17,6 +17,7 @@ const texts = localizedTexts({
   stays: 'The verdict stays: {verdict}',
   withZones: 'The downtime now also counts failures of zones.',
   changes: 'Changes:',
+  onHost: '{name} on {host}',
   more: 'and {count} more {count|change|changes}',
 });
 
@@ -50,6 +51,8 @@ export function verdictLines(
 
 export interface ListedChange extends DescribedChange {
   readonly isRemoval: boolean;
+  /** For a component that came or went while its host stayed. The page shows it on the canvas. */
+  readonly host: string | undefined;
 }
 
 /** The list that the panel Changes shows, in its order. */
@@ -58,7 +61,15 @@ export function listedChanges(before: Topology, after: Topology): readonly Liste
   return describeChanges(changes, before, after).map((row, at) => ({
     ...row,
     isRemoval: isRemoval(changes[at]!),
+    host: hostName(changes[at]!, before, after),
   }));
+}
+
+function hostName(change: Change, before: Topology, after: Topology): string | undefined {
+  const [part] = change.of === 'element' ? change.parts : [];
+  if (part?.collection !== 'components') return undefined;
+  const id = (part.after ?? part.before)?.['host'];
+  return (part.after === null ? before : after).hosts.find((each) => each.id === id)?.name;
 }
 
 function isRemoval(change: Change): boolean {
@@ -71,13 +82,14 @@ function isRemoval(change: Change): boolean {
 export function listedLines(changes: readonly ListedChange[], { say, tell }: Voice): string[] {
   if (changes.length === 0) return [];
   const shown = changes.filter(({ isRemoval: isGone }, at) => isGone || at < mostChanges);
-  const lines = shown.map(({ name, event, values }) => {
+  const lines = shown.map(({ name, host, event, values }) => {
     const told = values.map(({ field, before, after }) =>
       [field ? `${tell(field)}:` : [], tell(verbatim(before)), '→', tell(verbatim(after))]
         .flat()
         .join(' '),
     );
-    return `${tell(name)} – ${[...(event ? [tell(event)] : []), ...told].join('; ')}`;
+    const who = host === undefined ? tell(name) : say(texts.onHost, { name, host });
+    return `${who} – ${[...(event ? [tell(event)] : []), ...told].join('; ')}`;
   });
   const count = changes.length - shown.length;
   if (count > 0) lines.push(say(texts.more, { count }));

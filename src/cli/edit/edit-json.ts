@@ -25,9 +25,10 @@ export function editData(edit: FileEdit, language: Language, today: string | und
     changed: edit.text !== edit.before?.text,
     before: edit.start === undefined ? null : verdict(edit.start),
     after: verdict(edit.topology),
-    changes: edit.changes.map(({ id, name, event, values, isRemoval }) => ({
+    changes: edit.changes.map(({ id, name, host, event, values, isRemoval }) => ({
       id,
       name: words(name),
+      host: host ?? null,
       event: event && words(event),
       removed: isRemoval,
       values: values.map(({ field, before, after }) => ({

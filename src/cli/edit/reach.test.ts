@@ -145,7 +145,7 @@ describe.each(endpointKinds)('an endpoint of the kind %s', (kind) => {
 
 it('sets and lists every property of the table', () => {
   const designs = [
-    template('external-etcd-3-zones'),
+    template('external-5-5-3-zones'),
     ...endpointKinds.map((kind) => edit(`endpoint kind=${kind}`)),
   ];
   const reached = new Set<PropertyOwner>();
@@ -203,6 +203,19 @@ describe('the placement of etcd', () => {
     const design = change({ set: { 'etcd-cluster.placement': 'external' } });
     expect(design.hosts).toHaveLength(start.hosts.length + 3);
   });
+});
+
+it.each<RequestedChanges>([
+  { hosts: [{ name: 'm4', roles: ['master', 'etcd'] }] },
+  { hosts: [{ name: 'm4', roles: ['master', 'etcd'], zone: 'zone-d' }] },
+  { do: ['location kind=zone name=zone-d', 'move name=master-3 to=zone-d'] },
+])('keeps %j in the only region, which the caller does not see', (changes) => {
+  expect(sayVerdict(indexTopology(change(changes))).likely).toBe('survives');
+});
+
+it('removes a location with its hosts, as the page does', () => {
+  const names = edit('remove-all in=zone-c').hosts.map(({ name }) => name);
+  expect(names).toEqual(['lb-1', 'lb-2', 'master-1', 'master-2', 'worker-1', 'worker-2']);
 });
 
 it('waives a rule or one of its problems, and removes the waiver', () => {

@@ -10,7 +10,7 @@ import type { RequestEditor } from './request.ts';
 
 const texts = localizedTexts({
   elsewhere:
-    '{name} is in {actual}, not in {wanted}. Give each location its own name, or put the hosts in the same one.',
+    '{name} is in {actual}, not in {wanted}. A location cannot be in both. Give each location its own name, or put the hosts in the same one.',
   several: 'Several elements are named “{name}”. Use an ID: {ids}.',
 });
 

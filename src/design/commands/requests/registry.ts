@@ -1,5 +1,6 @@
 import { withDeviceCards } from '../../graph/device-cards.ts';
 import type { TopologyIndex } from '../../graph/topology-index.ts';
+import { onlyRegion } from '../../layout/layout-topology.ts';
 import { localizedTexts } from '../../model/message.ts';
 import { failureDomainKinds } from '../../model/schema/places.ts';
 import { scenarioStepSchema } from '../../model/topology.ts';
@@ -31,8 +32,16 @@ export const editRequests: Readonly<Record<string, EditRequest>> = {
     about: { en: 'Adds an empty location.' },
     needs: { kind: failureDomainKinds, name: 'text' },
     may: { in: 'location' },
-    edit: (editor, { kind, name, in: parent }) =>
-      editor.run({ type: 'add-failure-domain', kind, name, ...(parent && { parent }) }),
+    edit(editor, { kind, name, in: place }) {
+      const parent = place ?? (kind === 'region' ? undefined : onlyRegion(editor.index)?.id);
+      editor.run({ type: 'add-failure-domain', kind, name, ...(parent && { parent }) });
+    },
+  }),
+  'remove-all': editRequest({
+    about: { en: 'Removes a location with all that is in it. A plain removal keeps its hosts.' },
+    needs: { in: 'location' },
+    may: {},
+    edit: (editor, { in: id }) => editor.run({ type: 'remove', ids: [id], contents: true }),
   }),
   move: editRequest({
     about: {
