@@ -11,7 +11,7 @@ import { knownNames, printedName } from '../names.ts';
 import { propertyOwners } from './element-names.ts';
 import { listOffers } from './offers.ts';
 import { knownRequests, requestUsage } from './requests.ts';
-import { placeFields, settingParts } from './set-property.ts';
+import { fieldsWithPlaceIds, settableParts } from './set-property.ts';
 import { mapTexts, shapeOfProperty, shapeText } from './value-shape.ts';
 import { shortLine, type Voice } from './voice.ts';
 
@@ -41,13 +41,13 @@ export function optionLines(index: TopologyIndex, topic: string, voice: Voice): 
     return lines.length > 0 ? lines : [say(texts.noOffers)];
   }
   const owners = [
-    ...settingParts
+    ...settableParts
       .filter((part) => part === topic)
       .map((part) => ({ owner: part, element: index.topology[part] })),
     ...propertyOwners(index, topic),
   ];
   if (owners.length === 0)
-    refuse(texts.unknown, { name: topic, parts: settingParts, names: knownNames(index) });
+    refuse(texts.unknown, { name: topic, parts: settableParts, names: knownNames(index) });
   // `set` gives a property to the first owner that has it.
   const lines = new Map<string, string>();
   for (const { owner, element } of owners) {
@@ -77,7 +77,8 @@ function propertyLine(
   if (shape === undefined || key === 'faults') return undefined;
   const stored = (element as Readonly<Record<string, unknown>>)[key];
   const value = mapTexts(stored ?? properties[owner].usual[key], key, shape, {
-    change: (field, text) => shortLine(placeFields.has(field) ? printedName(index, text) : text),
+    change: (field, text) =>
+      shortLine(fieldsWithPlaceIds.has(field) ? printedName(index, text) : text),
     stray: () => undefined,
   });
   const kind = [shapeText(shape), ...(unit === undefined ? [] : [inWords(unit, language)])];

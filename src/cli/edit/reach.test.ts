@@ -28,7 +28,7 @@ import { propertyOwners } from './element-names.ts';
 import { optionLines } from './list-options.ts';
 import { listOffers } from './offers.ts';
 import { knownRequests } from './requests.ts';
-import { settingOf, settingParts } from './set-property.ts';
+import { settingOf, settableParts } from './set-property.ts';
 import { voiceIn } from './voice.ts';
 
 const applied = vi.hoisted((): Command[] => []);
@@ -151,11 +151,9 @@ it('sets and lists every property of the table', () => {
   const reached = new Set<PropertyOwner>();
   for (const index of designs.map((design) => indexTopology(design))) {
     const names = [...index.elements.keys()].flatMap((id) =>
-      propertyOwners(index, id)
-        .slice(0, 1)
-        .map(({ owner }) => [id, owner] as const),
+      propertyOwners(index, id).map(({ owner }) => [id, owner] as const),
     );
-    for (const [name, owner] of [...settingParts.map((part) => [part, part] as const), ...names]) {
+    for (const [name, owner] of [...settableParts.map((part) => [part, part] as const), ...names]) {
       if (reached.has(owner)) continue;
       reached.add(owner);
       const listed = optionLines(index, name, voice).map((line) => line.split(' ')[0]);

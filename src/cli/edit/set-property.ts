@@ -27,10 +27,10 @@ const texts = localizedTexts({
   several: '“{path}”: several elements have this name. Use an ID: {ids}.',
 });
 
-export const settingParts = Object.keys(partNames) as (keyof typeof partNames)[];
+export const settableParts = Object.keys(partNames) as (keyof typeof partNames)[];
 
 /** Fields that store the id of a location, or of a location or host. Callers know them by name. */
-export const placeFields: ReadonlySet<string> = new Set([
+export const fieldsWithPlaceIds: ReadonlySet<string> = new Set([
   'failureDomain',
   'host',
   'parent',
@@ -55,12 +55,13 @@ export function settingOf(
     const shape = shapeOfProperty(owner, key);
     const isLink = owner === 'forwards' || owner === 'stores-in';
     return mapTexts(valueOf(owner, key, given), key, shape, {
-      change: (field, text) => (placeFields.has(field) && !isLink ? placeId(index, text) : text),
+      change: (field, text) =>
+        fieldsWithPlaceIds.has(field) && !isLink ? placeId(index, text) : text,
       stray: (field) =>
         refuse(texts.field, { path, field, shape: ownWords(shapeText(shape ?? {})) }),
     });
   };
-  const part = settingParts.find((each) => each === name);
+  const part = settableParts.find((each) => each === name);
   if (part !== undefined && propertyOf(part, key) !== undefined) {
     return { type: 'update-settings', part, patch: { [key]: valueFor(part) } };
   }
@@ -85,7 +86,7 @@ export function settingOf(
     const kinds = [...(part === undefined ? [] : [part]), ...owners.map(({ owner }) => owner)];
     const known = new Set(kinds.flatMap((owner) => Object.keys(properties[owner].rows)));
     return kinds.length === 0
-      ? refuse(texts.owner, { path, parts: settingParts, names: knownNames(index) })
+      ? refuse(texts.owner, { path, parts: settableParts, names: knownNames(index) })
       : refuse(texts.property, { path, known: [...known] });
   }
   const { collection, owner } = first;

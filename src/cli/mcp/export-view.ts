@@ -15,7 +15,7 @@ const texts = localizedTexts({
   needsFile: 'A picture needs a file. Name it in “to”.',
 });
 
-export interface ViewRequest {
+export interface AskedView {
   /** Undefined to get the text as the answer. */
   readonly to: string | undefined;
   readonly view: string | undefined;
@@ -33,7 +33,7 @@ const withheld = ['output', 'force', 'update', 'check', 'view', 'format'];
 /** Runs `render`, so that each of its views, formats and flags works here, too. */
 export async function exportView(
   topology: Topology,
-  { to, options: given, ...asked }: ViewRequest,
+  { to, options: given, ...asked }: AskedView,
   { environment, voice }: ToolContext,
 ): Promise<string[]> {
   const format = asked.format ?? formatOfFile(to);
@@ -77,7 +77,7 @@ export async function exportView(
 }
 
 function flagsOf(
-  given: ViewRequest['options'],
+  given: AskedView['options'],
   all: CliCommand['options'],
   { refuse }: Voice,
 ): OptionValues {
