@@ -57,49 +57,54 @@ it('writes pages that Hugo builds without a theme, with their pictures', async (
 });
 
 it.each([
-  ['config.toml', 'title = "t"'],
-  ['config/_default/config.yaml', 'uglyURLs: true'],
-])('lets marked blocks find their pictures in a Hugo site with %s', async (file, settings) => {
-  const site = `site-${path.extname(file).slice(1)}`;
-  write(`${site}/${file}`, `${settings}\n`);
-  for (const layout of ['single', 'list'])
-    write(`${site}/layouts/_default/${layout}.html`, '{{ .Content }}');
-  write(`${site}/prod.json`, (await quorate(['new', '--template', 'stacked-3-zones'])).out);
-  const pages = {
-    'docs/page': '',
-    'docs/pixels': 'picture=png',
-    'bundle/index': '',
-    'part/_index': '',
-    'part/page': 'ports',
-  };
-  for (const [page, words] of Object.entries(pages)) {
-    const block = `<!-- quorate: ../../prod.json view=canvas ${words} -->\n<!-- /quorate -->\n`;
-    write(`${site}/content/${page}.md`, `---\ntitle: x\n---\n\n${block}`);
-    expect((await quorate(['render', '--update', `${site}/content/${page}.md`])).status).toBe(0);
-  }
-  await quorate([
-    'render',
-    `${site}/prod.json`,
-    '--view',
-    'canvas',
-    '-o',
-    `${site}/content/docs/own.md`,
-  ]);
-  program('hugo', ['--source', site, '--cacheDir', at('cache')]);
-  const shown = readdirSync(at(`${site}/public`), { recursive: true, encoding: 'utf8' })
-    .filter((each) => each.endsWith('.html'))
-    .flatMap((each) => {
-      const source = /<img src="([^"]+)"/.exec(read(`${site}/public/${each}`))?.[1];
-      return source === undefined ? [] : at(path.join(site, 'public', each, '..', source));
-    });
-  expect(shown).toHaveLength(6);
-  expect(shown.filter((picture) => !existsSync(picture))).toEqual([]);
-});
+  ['config.toml', 'title = "t"', 'part/_index'],
+  // Old and new versions of Hugo publish a section at different ugly addresses.
+  ['config/_default/config.yaml', 'uglyURLs: true', 'docs/My Bundle/index'],
+])(
+  'lets marked blocks find their pictures in a Hugo site with %s',
+  async (file, settings, other) => {
+    const site = `site-${path.extname(file).slice(1)}`;
+    write(`${site}/${file}`, `${settings}\n`);
+    for (const layout of ['single', 'list'])
+      write(`${site}/layouts/_default/${layout}.html`, '{{ .Content }}');
+    write(`${site}/prod.json`, (await quorate(['new', '--template', 'stacked-3-zones'])).out);
+    const pages = {
+      'docs/page': '',
+      'docs/pixels': 'picture=png',
+      'bundle/index': '',
+      [other]: '',
+      'part/page': 'ports',
+    };
+    for (const [page, words] of Object.entries(pages)) {
+      const block = `<!-- quorate: ${page.replace(/[^/]+/g, '..')}/prod.json view=canvas ${words} -->\n<!-- /quorate -->\n`;
+      write(`${site}/content/${page}.md`, `---\ntitle: x\n---\n\n${block}`);
+      expect((await quorate(['render', '--update', `${site}/content/${page}.md`])).status).toBe(0);
+    }
+    await quorate([
+      'render',
+      `${site}/prod.json`,
+      '--view',
+      'canvas',
+      '-o',
+      `${site}/content/docs/own.md`,
+    ]);
+    program('hugo', ['--source', site, '--cacheDir', at('cache')]);
+    const shown = readdirSync(at(`${site}/public`), { recursive: true, encoding: 'utf8' })
+      .filter((each) => each.endsWith('.html'))
+      .flatMap((each) => {
+        const source = /<img src="([^"]+)"/.exec(read(`${site}/public/${each}`))?.[1];
+        return source === undefined ? [] : at(path.join(site, 'public', each, '..', source));
+      });
+    expect(shown).toHaveLength(6);
+    expect(shown.filter((picture) => !existsSync(picture))).toEqual([]);
+  },
+);
 
 it('writes pages whose comments are valid XML, as Confluence and EPUB need', async () => {
-  write('marked.md', `<!-- quorate: ${design} view=canvas ports -->\n<!-- /quorate -->\n`);
+  await quorate(['new', '--template', 'stacked-3-zones', '-o', 'prod.json']);
+  write('marked.md', '<!-- quorate: prod.json view=canvas ports -->\n<!-- /quorate -->\n');
   expect((await quorate(['render', '--update', 'marked.md'])).status).toBe(0);
-  expect(read('marked.md')).toContain('](design-ports.svg)');
+  expect(read('marked.md')).toContain('](prod-ports.svg)');
   const pages = ['marked.md'];
   // The comment with the design is encoded, so only some designs have two hyphens in a row.
   for (const { id } of templates) {

@@ -61,7 +61,7 @@ function plainName(name: string): string {
 /** Returns the path from a page to the picture next to it. */
 export function pathFrom(format: FileFormat, page: string, picture: string): string {
   const name = basename(picture);
-  return format === 'hugo' && hasOwnFolder(page, hugoSettings(page)) ? `../${name}` : name;
+  return format === 'hugo' ? `${wayToFolder(page, hugoSettings(page))}${name}` : name;
 }
 
 /**
@@ -70,12 +70,20 @@ export function pathFrom(format: FileFormat, page: string, picture: string): str
  */
 export function needsHugoLink(page: string): boolean {
   const settings = /\.(?:md|markdown)$/i.test(page) ? hugoSettings(page) : undefined;
-  return settings !== undefined && hasOwnFolder(page, settings);
+  return settings !== undefined && wayToFolder(page, settings) !== '';
 }
 
-/** Hugo publishes each page in its own folder, except index pages. */
-function hasOwnFolder(page: string, settings = ''): boolean {
-  return !/^_?index\./.test(basename(page)) && !/^[ \t]*"?uglyURLs"? ?[=:] ?true/im.test(settings);
+/**
+ * The way from a published page to the files next to its source. Hugo publishes `a/b.md` as `a/b/`.
+ * With `uglyURLs`, both `a/b.md` and `a/b/index.md` become `a/b.html`.
+ */
+function wayToFolder(page: string, settings = ''): string {
+  const name = basename(page);
+  if (!/^[ \t]*"?uglyURLs"? ?[=:] ?true/im.test(settings))
+    return /^_?index\./.test(name) ? '' : '../';
+  const folder = basename(dirname(resolve(page)));
+  const isBundle = name.startsWith('index.') && folder !== 'content';
+  return isBundle ? `${folder.toLowerCase().replaceAll(' ', '-')}/` : '';
 }
 
 const hugoFiles = ['.', 'config/_default'].flatMap((folder) =>
