@@ -294,6 +294,7 @@ it('says what a wrong call must be instead', async () => {
   );
   expect(await wrong('what_if', { file, fail: ['dc1'] })).toContain('zone-a');
   expect(await wrong('export', { file, to: 'page.txt' })).toContain('.svg');
+  expect(await wrong('export', { file, to: 'a.md', format: 'png' })).toContain('ends in .png');
   expect(await wrong('export', { file, format: 'png' })).toContain('needs a file');
   expect(await wrong('export', { file, to: 'a.svg', options: { force: true } })).toContain('theme');
   expect(existsSync(path.join(work, 'page.txt'))).toBe(false);

@@ -257,6 +257,7 @@ it.each<[RequestedChanges, string]>([
   [{ do: ['move to=zone-c'] }, '“name” is missing. Use: move name=NAME [to=NAME]'],
   [{ do: ['endpoint kind=f5'] }, '[add=true]'],
   [{ do: ['endpoint kind=vip devices=a'] }, 'only with the kind external-lb'],
+  [{ do: ['endpoint kind=external-lb devices=a in dmz'] }, 'with the edit “location”'],
   [{ do: ['endpoint kind=vip address=api'] }, 'not an IP address'],
   [{ do: ['waive rule=audit reason=x'] }, 'security/audit-log-off'],
   [{ do: ['disconnect from=lb-1 to=worker-1'] }, 'not connected'],

@@ -8,7 +8,7 @@ import type {
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { resolvePlace } from '../names.ts';
-import { idMeant } from './element-names.ts';
+import { idMeant, elementsMeant } from './element-names.ts';
 import { ownWords } from './voice.ts';
 import { waiverRequests } from './waiver-requests.ts';
 
@@ -17,6 +17,8 @@ const texts = localizedTexts({
   key: 'Unknown field “{key}”. Put a value with “=” in quotation marks. Use: {usage}',
   missing: '“{key}” is missing. Use: {usage}',
   value: '“{key}” cannot have this value. Use: {usage}',
+  noLocation:
+    'No location is named “{name}”. Add it first with the edit “location”. Known: {known}.',
   location: '“{name}” is a host. Name a location.',
 });
 
@@ -110,6 +112,9 @@ function placed(index: TopologyIndex, text: string) {
 }
 
 function locationNamed(index: TopologyIndex, name: string): string {
+  const { failureDomains } = index.topology;
+  if (elementsMeant(index, name).length === 0 && !name.includes(':'))
+    refuse(texts.noLocation, { name, known: failureDomains.slice(0, 30).map((each) => each.name) });
   const id = resolvePlace(index, name);
   return index.domains.has(id) ? id : refuse(texts.location, { name });
 }

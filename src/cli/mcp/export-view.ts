@@ -2,6 +2,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
+import { fileTypeOf } from '../../picture/files/registry.ts';
 import type { CliCommand, OptionValues } from '../command.ts';
 import { briefVerdict } from '../edit/brief.ts';
 import type { Voice } from '../edit/voice.ts';
@@ -12,6 +13,7 @@ import type { ToolContext } from './tool.ts';
 
 const texts = localizedTexts({
   option: 'Unknown option “{name}”. Known: {known}.',
+  extension: 'The format {format} needs a name that ends in .{extension}.',
   needsFile: 'A picture needs a file. Name it in “to”.',
 });
 
@@ -30,13 +32,19 @@ const pictures: readonly string[] = ['svg', 'png', 'pdf', 'drawio', 'html'];
 /** Flags that choose or replace files, which an agent may not, or that have their own field. */
 const withheld = ['output', 'force', 'update', 'check', 'view', 'format'];
 
+const extensionOf = (format: (typeof formatNames)[number]): string =>
+  format === 'csv' ? format : fileTypeOf(format).extension;
+
 /** Runs `render`, so that each of its views, formats and flags works here, too. */
 export async function exportView(
   topology: Topology,
   { to, options: given, ...asked }: AskedView,
   { environment, voice }: ToolContext,
 ): Promise<string[]> {
-  const format = asked.format ?? formatOfFile(to);
+  const ofName = formatOfFile(to);
+  const format = asked.format ?? ofName;
+  if (format !== undefined && ofName !== undefined && extensionOf(format) !== extensionOf(ofName))
+    voice.refuse(texts.extension, { format, extension: extensionOf(format) });
   const isPicture = pictures.includes(format ?? '');
   const view = asked.view ?? (isPicture ? 'canvas' : undefined);
   if (to === undefined && (isPicture || view === 'canvas')) voice.refuse(texts.needsFile);
