@@ -76,7 +76,11 @@ export async function readOtherFile(
     return withText(await (take ?? onlyImport(name, environment, language))(candidates), 'import');
   }
   const { topology, text } = reading;
-  if (text === undefined) return withText(topology, 'bundle');
+  if (text === undefined) {
+    // A drawing can have been edited since it got its design.
+    logLeftOut(topology, environment, language);
+    return withText(topology, 'bundle');
+  }
   return { topology, text, from: file === '-' ? 'standard-input' : 'file' };
 }
 
@@ -87,7 +91,7 @@ const withText = (topology: Topology, from: ReadDesign['from']): ReadDesign => (
 });
 
 /** The design of an import. Standard error says that it is one, and what it lacks. */
-function onlyImport(file: string, { log }: CliEnvironment, language: Language): TakeImport {
+function onlyImport(file: string, environment: CliEnvironment, language: Language): TakeImport {
   const say = (text: Message): string => plainText(renderMessage(text, language));
   return async ([first, second]) => {
     if (first === undefined || second !== undefined)
@@ -95,11 +99,15 @@ function onlyImport(file: string, { log }: CliEnvironment, language: Language): 
     const { result } = first;
     if (!result.ok)
       throw new CliError(say(message(texts.refused, { file, problem: result.failure.message })));
-    const { leftOut } = result.design.topology.checks;
-    const incomplete = sayIncomplete(leftOut);
-    if (incomplete !== undefined) log(say(incomplete));
-    for (const { whole } of leftOutLines(leftOut)) log(`  ${say(whole)}`);
-    log(say(message(texts.imported, { file })));
+    logLeftOut(result.design.topology, environment, language);
+    environment.log(say(message(texts.imported, { file })));
     return withKeptNotes(result.design, language);
   };
+}
+
+function logLeftOut({ checks }: Topology, { log }: CliEnvironment, language: Language): void {
+  const say = (text: Message): string => plainText(renderMessage(text, language));
+  const incomplete = sayIncomplete(checks.leftOut);
+  if (incomplete !== undefined) log(say(incomplete));
+  for (const { whole } of leftOutLines(checks.leftOut)) log(`  ${say(whole)}`);
 }

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { textsInFolder, imported } from '../../testing/imported.ts';
@@ -116,6 +116,30 @@ it.each(Object.entries(clusters))('judges %s', async (name, [verdict, alarms, fa
 
 it('refuses a script that writes the files, and offers collect.sh', async () => {
   await expect(opened('script-that-copies')).rejects.toThrow('Run collect.sh');
+});
+
+describe('masters whose static pods differ', () => {
+  const files = textsInFolder(path.join(folder, 'hosts-of-a-plain-kubeadm-cluster'));
+  const pod = (host: string, name: string): string =>
+    `${host}/etc/kubernetes/manifests/${name}.yaml`;
+
+  it.each(['etcd', 'kube-vip'])('are incomplete if one lacks %s', async (program) => {
+    const others = Object.entries(files).filter(([file]) => file !== pod('master-3', program));
+    const { topology } = await imported(Object.fromEntries(others));
+    expect(topology.checks.leftOut).toMatchObject([
+      { kind: 'pod', about: program, place: expect.stringMatching(/^master-3\//) },
+    ]);
+  });
+
+  it('hold only the VIP of their own kube-vip', async () => {
+    const file = pod('master-2', 'kube-vip');
+    const other = files[file]!.replace('10.0.0.10', '10.0.0.99');
+    const { topology } = await imported({ ...files, [file]: other });
+    expect(topology.endpoints).toMatchObject([
+      { members: { length: 2 } },
+      { members: { length: 1 } },
+    ]);
+  });
 });
 
 it('has an answer for each folder', () => {
