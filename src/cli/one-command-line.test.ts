@@ -46,11 +46,11 @@ describe.each([
   });
 });
 
-it('says first what an import lacks', async () => {
+it('says what an import lacks', async () => {
   mkdirSync('part');
   writeFileSync('part/hosts.csv', read('hosts.csv'));
   writeFileSync('part/settings.yml', 'vip: 10.0.0.10\n');
-  expect((await runHere('analyze part')).err).toMatch(/^Incomplete.*\n.*10\.0\.0\.10/);
+  expect((await runHere('analyze part')).err).toMatch(/^Skipped.*\nIncomplete.*\n.*10\.0\.0\.10/);
 });
 
 it.each(['new --template single-master', 'design --zones 3', 'import hosts.csv'])(

@@ -1,17 +1,19 @@
-import { chmod } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
 
-/** Makes the built file executable, as `npx quorate` requires. */
+/** Writes the executable file that loads the program. */
 function executable(): Plugin {
   return {
     name: 'executable',
-    async writeBundle({ dir }, bundle) {
-      for (const output of Object.values(bundle)) {
-        if (output.type === 'chunk' && output.isEntry && dir) {
-          await chmod(path.join(dir, output.fileName), 0o755);
-        }
-      }
+    async writeBundle({ dir = '' }, bundle) {
+      const main = Object.values(bundle).find((each) => each.type === 'chunk' && each.isEntry);
+      if (main === undefined) this.error('the command line has no entry');
+      const start = await readFile(path.join(import.meta.dirname, 'start-cli.cjs'), 'utf8');
+      await writeFile(path.join(dir, 'quorate.js'), start.replace('MAIN_FILE', main.fileName), {
+        mode: 0o755,
+      });
+      await writeFile(path.join(dir, 'package.json'), '{ "type": "commonjs" }\n');
     },
   };
 }
@@ -44,7 +46,12 @@ export default defineConfig({
     license: { fileName: 'licenses.txt' },
     rolldownOptions: {
       output: {
-        entryFileNames: 'quorate.js',
+        // Only scripts can run from cached code in Node 20, see start-cli.cjs.
+        format: 'cjs',
+        strict: true,
+        dynamicImportInCjs: false,
+        entryFileNames: 'assets/main-[hash].js',
+        chunkFileNames: 'assets/[name]-[hash].js',
         codeSplitting: {
           // Node opens and links each file separately, which was a third of the time of a check.
           groups: [
@@ -52,7 +59,6 @@ export default defineConfig({
             { name: 'check', test: /src[/\\]cli[/\\]commands[/\\]check\.ts$/ },
           ],
         },
-        banner: (chunk) => (chunk.isEntry ? '#!/usr/bin/env node' : ''),
       },
     },
   },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { columnsOf } from '../../report/blocks/text-table.ts';
+import { printedWidth } from '../../report/blocks/text-table.ts';
 import { allOptions, commandLoaders } from '../commands.ts';
 import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
 import { commandHelps, commandNames } from './commands.ts';
@@ -17,7 +17,7 @@ describe.each(['', ...commandNames])('the help of "%s"', (name) => {
       const lines = out.split('\n');
       expect(status).toBe(0);
       expect(lines.slice(0, 3).map(isExample)).toEqual([true, true, false]);
-      expect(lines.filter((line) => !isExample(line) && columnsOf(line) > 60)).toEqual([]);
+      expect(lines.filter((line) => !isExample(line) && printedWidth(line) > 60)).toEqual([]);
       expect(/\p{Script=Han}/u.test(out)).toBe(language === 'zh');
       expect((await runHere(`${name} --help --language ${language}`, { columns: 60 })).out).toBe(
         out,

@@ -1,4 +1,4 @@
-import { columnsOf } from '../../report/blocks/text-table.ts';
+import { printedWidth } from '../../report/blocks/text-table.ts';
 
 /** A word or one Chinese character, with its spaces and the signs that must not begin a line. */
 const unbreakable =
@@ -6,11 +6,12 @@ const unbreakable =
 
 /** Breaks a text that follows `start`. Further lines begin below the text. */
 export function wrapped(start: string, text: string, columns: number): string[] {
-  const indent = ' '.repeat(columnsOf(start));
+  const indent = ' '.repeat(printedWidth(start));
   const lines = [start];
   for (const [part] of text.matchAll(unbreakable)) {
     const line = lines.pop() ?? '';
-    const fits = columnsOf(line) === indent.length || columnsOf(line + part.trimEnd()) <= columns;
+    const fits =
+      printedWidth(line) === indent.length || printedWidth(line + part.trimEnd()) <= columns;
     lines.push(...(fits ? [line + part] : [line, indent + part]));
   }
   return lines.map((line) => line.trimEnd());

@@ -18,7 +18,7 @@ const types: Readonly<Record<string, string>> = {
 /** The folder with the built designer, in the package of this program. Undefined if it is missing. */
 export function pageFolder(): string | undefined {
   let root = dirname(fileURLToPath(import.meta.url));
-  while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root);
+  while (!existsSync(join(root, 'dist-cli')) && root !== dirname(root)) root = dirname(root);
   const folder = join(root, 'dist');
   return existsSync(join(folder, 'index.html')) ? folder : undefined;
 }

@@ -1,4 +1,3 @@
-import { strFromU8, strToU8 } from 'fflate';
 import { message, type Localized, type Message } from '../model/message.ts';
 
 const notUtf8: Localized = {
@@ -21,7 +20,7 @@ export function readText(bytes: Uint8Array, file: string): TextReading {
   if (first === 0xfe && second === 0xff) return { ok: true, text: fromUtf16(bytes, 0) };
   const marked = first === 0xef && second === 0xbb && bytes[2] === 0xbf;
   const content = marked ? bytes.subarray(3) : bytes;
-  const text = strFromU8(content);
+  const text = new TextDecoder('utf-8').decode(content);
   const line =
     text.includes('\uFFFD') && !bytes.includes(0) ? firstInvalidLine(content) : undefined;
   if (line !== undefined) return { ok: false, message: message(notUtf8, { file, line }) };
@@ -30,6 +29,7 @@ export function readText(bytes: Uint8Array, file: string): TextReading {
 
 /** Of browsers and Node.js. The types of `core` have neither. */
 declare const TextDecoder: new (label: string) => { decode: (bytes: Uint8Array) => string };
+declare const TextEncoder: new () => { encode: (text: string) => Uint8Array };
 
 /**
  * Decodes a text file like {@link readText}, and also one in GBK, as programs on Chinese Windows
@@ -76,7 +76,7 @@ function firstInvalidLine(bytes: Uint8Array): number | undefined {
   for (let line = 1, start = 0; start <= bytes.length; line += 1) {
     const end = bytes.indexOf(10, start);
     const part = bytes.subarray(start, end < 0 ? bytes.length : end);
-    const again = strToU8(strFromU8(part));
+    const again = new TextEncoder().encode(new TextDecoder('utf-8').decode(part));
     if (again.length !== part.length || again.some((byte, at) => byte !== part[at])) return line;
     start += part.length + 1;
   }

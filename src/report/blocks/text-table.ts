@@ -5,12 +5,12 @@
 export function textTable(rows: readonly (readonly string[])[]): string {
   const columns = Math.max(0, ...rows.map((row) => row.length));
   const widths = Array.from({ length: columns }, (_, at) =>
-    Math.max(...rows.map((row) => columnsOf(row[at] ?? ''))),
+    Math.max(...rows.map((row) => printedWidth(row[at] ?? ''))),
   );
   return rows
     .map((row) =>
       row
-        .map((cell, at) => cell + ' '.repeat((widths[at] ?? 0) - columnsOf(cell)))
+        .map((cell, at) => cell + ' '.repeat((widths[at] ?? 0) - printedWidth(cell)))
         .join('  ')
         .trimEnd(),
     )
@@ -22,7 +22,7 @@ const wide =
   /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE30-\uFE4F\uFF00-\uFF60\uFFE0-\uFFE6]|[\u{20000}-\u{3FFFD}]/u;
 
 /** The columns that a text takes in a terminal. */
-export function columnsOf(text: string): number {
+export function printedWidth(text: string): number {
   let width = 0;
   for (const character of text) width += wide.test(character) ? 2 : 1;
   return width;
