@@ -5,10 +5,11 @@ import { settingsIn } from '../design/model/settings.ts';
 import { bankDesign } from './bank-design.ts';
 
 it.each([
-  ['docs/files.md', 'en'],
-  ['docs/files.zh-CN.md', 'zh'],
-] as const)('%s lists every setting', (file, language) => {
-  const rows = readFileSync(file, 'utf8').match(/(?<=^\| )[^|]+(?= \|)/gm) ?? [];
+  ['.md', 'en'],
+  ['.zh-CN.md', 'zh'],
+] as const)('the pages *%s list every setting', (ending, language) => {
+  const pages = ['designs', 'bundle'].map((name) => readFileSync(`docs/${name}${ending}`, 'utf8'));
+  const rows = pages.join('').match(/(?<=^\| )[^|]+(?= \|)/gm) ?? [];
   const listed = rows.flatMap((row) => row.split(/, |、/));
   const labels = settingsIn(bankDesign()).map(({ property }) => inWords(property.label, language));
   expect(labels.filter((label) => !listed.includes(label))).toEqual([]);

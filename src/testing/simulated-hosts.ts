@@ -2,9 +2,11 @@ import { spawnSync } from 'node:child_process';
 import {
   copyFileSync,
   chmodSync,
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -27,15 +29,19 @@ base64 ps sort paste wc`;
 /**
  * Unpacks the bundle of a design next to hosts that are folders. `setup.sh`, `on` and the commands of
  * the steps are real. The scripts and programs that they start on a host are not.
+ * @param exported a folder with the bundle, to use instead of building it
  */
-export function simulatedHosts(design: Topology) {
+export function simulatedHosts(design: Topology, exported?: string) {
   const root = mkdtempSync(path.join(tmpdir(), 'quorate-hosts-'));
   const write = (file: string, content = '', mode = 0o644): void => {
     mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
     writeFileSync(path.join(root, file), content, { mode });
   };
-  const { files } = buildBundle(design, { language: 'en' });
-  for (const file of files) write(`bundle/${file.path}`, file.content, file.mode);
+  const folder = path.join(root, 'bundle');
+  if (exported === undefined) {
+    const { files } = buildBundle(design, { language: 'en' });
+    for (const file of files) write(`bundle/${file.path}`, file.content, file.mode);
+  } else cpSync(exported, folder, { recursive: true });
   write('bundle/pki/gen-certs.sh', 'gen-certs.sh\n');
   write('bundle/checks/hosts.sh', 'echo ready\n');
 
@@ -56,10 +62,26 @@ export function simulatedHosts(design: Topology) {
     if (found !== undefined) symlinkSync(found, path.join(root, 'bin', name));
   }
 
-  const script = files.find((file) => file.path === 'setup.sh')?.content ?? '';
+  const shell = (words: readonly string[], lazy: readonly [string, string] = ['none', 'none']) => {
+    const { status, stdout, stderr } = spawnSync('/bin/sh', words, {
+      cwd: root,
+      encoding: 'utf8',
+      timeout: 540_000,
+      env: {
+        PATH: path.join(root, 'bin'),
+        HOSTS: path.join(root, 'hosts'),
+        API: site.endpoint.addresses.join(' '),
+        LAZY: lazy[0],
+        SKIPS: lazy[1],
+      },
+    });
+    return { status, said: stdout + stderr };
+  };
+
+  const script = readFileSync(path.join(folder, 'setup.sh'), 'utf8');
   return {
     site,
-    folder: path.join(root, 'bundle'),
+    folder,
     steps: Array.from(
       script.matchAll(/^step (\d+) (.*?)( looks)?$/gm),
       ([, number = '', title = '', looks]) => ({
@@ -71,21 +93,10 @@ export function simulatedHosts(design: Topology) {
     /** Notes a fact of `simulated-hosts.sh`, such as `cluster/dns`. */
     happen: (fact: string): void => write(`hosts/${fact}`),
     /** @param lazy a host, and the action that does nothing there although it reports success */
-    setup(words: readonly string[] = [], lazy: readonly [string, string] = ['none', 'none']) {
-      const { status, stdout, stderr } = spawnSync('/bin/sh', ['bundle/setup.sh', ...words], {
-        cwd: root,
-        encoding: 'utf8',
-        timeout: 540_000,
-        env: {
-          PATH: path.join(root, 'bin'),
-          HOSTS: path.join(root, 'hosts'),
-          API: site.endpoint.addresses.join(' '),
-          LAZY: lazy[0],
-          SKIPS: lazy[1],
-        },
-      });
-      return { status, said: stdout + stderr };
-    },
+    setup: (words: readonly string[] = [], lazy?: readonly [string, string]) =>
+      shell(['bundle/setup.sh', ...words], lazy),
+    /** Runs a command of the operator, next to the folder `bundle`. */
+    run: (command: string) => shell(['-c', command]),
     remove: (): void => rmSync(root, { recursive: true, force: true }),
   };
 }

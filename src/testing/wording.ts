@@ -9,7 +9,7 @@ export interface Wording {
 }
 
 /**
- * The part of the glossary in `docs/wording.md` that a test can check: words with hardly any other
+ * The part of the glossary in `docs/development/wording.md` that a test can check: words with hardly any other
  * use.
  */
 export const wordings: Readonly<Record<Language, readonly Wording[]>> = {

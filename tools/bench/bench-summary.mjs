@@ -1,4 +1,4 @@
-/** Measures every figure of docs/performance.md, prints them, and writes them there if asked to. */
+/** Measures every figure of docs/development/performance.md, prints them, and writes them there if asked to. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +6,7 @@ import path from 'node:path';
 import { build } from 'vite';
 import { ROOT, runBenchmark } from './bench-tools.mjs';
 
-const PAGES = ['docs/performance.md', 'docs/performance.zh-CN.md'];
+const PAGES = ['docs/development/performance.md', 'docs/development/performance.zh-CN.md'];
 const MARKS = /(?<=<!-- figures:start -->)[^]*(?=<!-- figures:end -->)/;
 /** A row with a label. The head of the table has none. */
 const ROW = /^\| ([^ |-][^|]*) \|.*$/gm;

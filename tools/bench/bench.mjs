@@ -1,5 +1,5 @@
 /**
- * `npm run bench` measures every figure of docs/performance.md, and writes them there with
+ * `npm run bench` measures every figure of docs/development/performance.md, and writes them there with
  * `--update`. Three parts give details:
  * - `analysis`: time and memory of the exact analysis, with each design in its own process, compared
  *   with SCRAM (Debian package `scram`) on the same fault trees, if it is installed

@@ -10,7 +10,7 @@ const standIns = new Set(['src/testing/no-vitest.ts', 'src/testing/rule-cases.ts
 /** The registry of rules and the build look for these names in many files. */
 const lookedFor = new Set(['rule', 'texts']);
 
-/** Words that the glossary in `docs/wording.md` replaces, and that have no other use in names. */
+/** Words that the glossary in `docs/development/wording.md` replaces, and that have no other use in names. */
 const avoided = new Set(['dead', 'entrance', 'excuse', 'finding', 'machine', 'mend', 'starter']);
 
 const exported = ['src', 'e2e', 'tools']

@@ -1,0 +1,110 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { marked } from 'marked';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { parse } from 'yaml';
+import { templates } from '../../src/design/model/templates/registry.ts';
+import type { Topology } from '../../src/design/model/topology.ts';
+import { writeDocument } from '../../src/design/persistence/write-document.ts';
+import { simulatedHosts } from '../../src/testing/simulated-hosts.ts';
+import { commandLine } from './command-line.ts';
+
+// A reader's walk through the manual: the blocks of its pages, in a shell, in one folder. The
+// Chinese pages have the same blocks. The examples of the reference run with the tests of the help.
+
+const root = path.resolve(import.meta.dirname, '../..');
+const { folder, quorate } = commandLine();
+
+function blocksOf(page: string, language: string): string[] {
+  return marked
+    .lexer(readFileSync(path.join(root, 'docs', `${page}.md`), 'utf8'))
+    .flatMap((token) =>
+      token.type === 'code' && token.lang === language ? `${token.text}\n` : [],
+    );
+}
+
+const read = (file: string): string => readFileSync(path.join(folder, file), 'utf8');
+const save = (file: string, blocks: readonly string[]): void =>
+  writeFileSync(path.join(folder, file), blocks.join(''));
+
+/** Runs blocks with the built program. Each command must succeed. Returns all their output. */
+function typed(blocks: readonly string[]): string {
+  const env = { ...process.env, PATH: `${folder}/bin${path.delimiter}${process.env['PATH']}` };
+  const script = `exec 2>&1\n${blocks.join('')}`;
+  const { status, stdout } = spawnSync('sh', ['-exc', script], {
+    cwd: folder,
+    env,
+    encoding: 'utf8',
+  });
+  expect({ status, stdout }).toEqual({ status: 0, stdout });
+  return stdout;
+}
+
+const walk = blocksOf('first-cluster', 'sh');
+let said = '';
+beforeAll(() => {
+  mkdirSync(path.join(folder, 'bin'));
+  symlinkSync(path.join(root, 'dist-cli/quorate.js'), path.join(folder, 'bin/quorate'));
+  save('hosts.csv', blocksOf('first-cluster', 'csv'));
+  said = typed(walk.filter((block) => block.startsWith('quorate ')));
+});
+
+it('“From hosts to a running cluster” ends with five nodes', () => {
+  const [shown = ''] = blocksOf('first-cluster', 'text');
+  for (const line of shown.trimEnd().split('\n')) expect(said).toContain(line);
+  expect(said).not.toContain('draft');
+
+  const design = JSON.parse(read('prod/topology.json')) as Topology;
+  const hosts = simulatedHosts(design, path.join(folder, 'prod'));
+  onTestFinished(hosts.remove);
+  const [installed, listed, ...more] = walk
+    .filter((block) => !block.startsWith('quorate '))
+    .map((block) => hosts.run(block.replace('prod/', 'bundle/')));
+  expect(installed).toEqual({ ...installed, status: 0 });
+  const ready = ['cp-1', 'cp-2', 'cp-3', 'wk-1', 'wk-2'].map((name) => `${name} Ready\n`);
+  expect([listed, ...more]).toEqual([{ status: 0, said: ready.join('') }]);
+});
+
+it('“Designs” has a sound file, and commands that enter the same things', () => {
+  save('bank.topology.yaml', blocksOf('designs', 'yaml'));
+  expect(typed(blocksOf('designs', 'sh'))).toMatch(/^0 errors, 0 warnings, \d+ notes, 1 waived/m);
+  const { endpoints, failureDomains, network, checks } = parse(
+    read('f5.topology.yaml'),
+  ) as Topology;
+  const idOf = (name: string) => failureDomains.find((each) => each.name === name)?.id;
+  expect(endpoints).toMatchObject([
+    { kind: 'external-lb', devices: [{ name: 'f5-a' }, { name: 'f5-b' }] },
+  ]);
+  expect(failureDomains).toContainEqual(
+    expect.objectContaining({ kind: 'hypervisor', parent: idOf('fra') }),
+  );
+  expect(network.firewalls).toMatchObject([{ failureDomain: idOf('ber') }]);
+  expect(checks.waivers).toMatchObject([{ reason: 'Only test data' }]);
+});
+
+it('“Running clusters” imports all, finds no drift, and plans a change', () => {
+  expect(typed(blocksOf('running-clusters', 'sh'))).not.toContain('Incomplete');
+  expect(read('change/PLAN.md')).toContain('wk-3');
+  expect(read('change/change.sh')).toContain('wk-3');
+});
+
+it('“Diagrams and sharing” keeps a picture in a page', () => {
+  save('architecture.md', blocksOf('diagrams', 'markdown'));
+  typed(blocksOf('diagrams', 'sh'));
+  const [, picture = ''] = /\]\((.+\.svg)\)/.exec(read('architecture.md')) ?? [];
+  expect(read(picture)).toContain('cp-1');
+});
+
+it('the example pages are up to date', async () => {
+  const examples = path.join(root, 'docs/examples');
+  const template = templates.find(({ id }) => id === 'stacked-3-zones');
+  const file = path.join(examples, 'stacked-3-zones.topology.json');
+  const saved = JSON.parse(readFileSync(file, 'utf8')) as Topology;
+  const design = template!.build();
+  // The newest patch release changes too often to rewrite the example each time.
+  design.cluster.kubernetesVersion = saved.cluster.kubernetesVersion;
+  expect(saved).toEqual(JSON.parse(writeDocument(design)));
+  const pages = ['README.md', 'README.zh-CN.md'].map((name) => path.join(examples, name));
+  expect(await quorate(['render', '--check', ...pages])).toEqual({ status: 0, out: '', err: '' });
+});
