@@ -114,6 +114,10 @@ describe('quorate check --base', () => {
     commitAll(origin);
     git(origin, 'branch', '--force', 'main');
     expect((await check('origin')).status).toBe(2);
+    expect(await check(prod, '--format', 'markdown')).toMatchObject({
+      status: 2,
+      out: expect.stringContaining('| Not compared |'),
+    });
     write(prod, 'prod');
     write('outside.json', 'outside');
     expect(await states(prod, 'outside.json')).toEqual({

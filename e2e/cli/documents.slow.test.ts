@@ -208,6 +208,20 @@ it.each([['a.md'], ['a.mdx'], ['a.adoc'], ['h.md', '--format', 'hugo'], ['a.draw
   },
 );
 
+it('answers in JSON with the written files, or with the diagram', async () => {
+  const answer = async (...args: string[]): Promise<unknown> =>
+    JSON.parse((await quorate(['render', design, '--format', 'json', ...args])).out);
+  expect(await answer('--view', 'canvas', '-o', 'answer.md')).toEqual({
+    files: ['answer.md', 'answer.svg'],
+    notes: [],
+  });
+  expect(await answer()).toEqual({
+    files: [],
+    notes: [],
+    content: expect.stringMatching(/^flowchart /),
+  });
+});
+
 it('writes a draw.io file that opens as the design', async () => {
   await render('-o', 'board.drawio');
   expect((await quorate(['diff', design, 'board.drawio'])).out).toBe('No differences\n');

@@ -19,6 +19,7 @@ import { wholeStatement } from '../../verdict/statement/statement.ts';
 import type { Checked, CheckedDesign, UnreadDesign } from '../check/checked.ts';
 import { designFiles } from '../check/design-files.ts';
 import { textOption, type Invocation } from '../command.ts';
+import { isFolder } from '../files-below.ts';
 import {
   baseFiles,
   designInBase,
@@ -120,10 +121,9 @@ async function compareAll(
   const compareOne = async (design: CheckedDesign): Promise<DesignSinceBase> => {
     const { file, source, checked } = design;
     const now = notCompared(design);
-    const isOwn =
-      source.path !== undefined &&
-      folderOf(file) !== realPath(file) &&
-      rootOf(folderOf(file)) === base.root;
+    // A folder that has a design stands for that file, so this one has files of a cluster.
+    if (await isFolder(file)) return { ...now, note: message(texts.imported) };
+    const isOwn = source.path !== undefined && rootOf(folderOf(file)) === base.root;
     if (!isOwn) return { ...now, note: message(texts.outside) };
     const path = pathInRepository(base, file);
     const former = isInBase(base, path)
