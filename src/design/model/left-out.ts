@@ -11,6 +11,9 @@ const leftOutTexts = localizedTexts({
     'A load balancer forwards to {about}, but the list of hosts has no such {count|master|masters}.',
   location: 'The files give {about} more than one location. The design has only one.',
   pod: 'This master lacks the static {count|pod|pods} of {about} that others have. The design assumes {count|it|them}.',
+  etcd: 'etcd is stacked according to this file, but external according to {about}. The design has one stacked etcd with all members.',
+  datastore:
+    'No node of this k3s has the role etcd, so its data may be in SQLite or another database. The design assumes a stacked etcd.',
   port: 'No element has the {count|port|ports} {about}.',
   page: 'Quorate reads only the configs and tables of a page, not its text and commands. Run collect.sh to import the files of the hosts.',
   file: 'The {count|file was|files were} not read.',

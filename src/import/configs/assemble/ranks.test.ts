@@ -233,3 +233,25 @@ it('does not mix a page with files that list the masters', async () => {
   expect(design).toMatchObject({ masters: threeMasters, balancers: [] });
   expect(design.notes).toContain('10.0.0.19');
 });
+
+describe('an etcd that the files do not settle', () => {
+  it('is incomplete if they say both stacked and external', async () => {
+    const { leftOut } = await imported({
+      'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+      [`m1/${manifest}`]: apiServer('10.0.0.11'),
+      [`m2/${manifest}`]: apiServer('10.0.0.12').replace('127.0.0.1', '10.0.0.31'),
+    });
+    expect(leftOut.join()).toContain('etcd');
+  });
+
+  it.each([
+    ['control-plane,master', true],
+    ['control-plane,etcd,master', false],
+  ])('is incomplete for k3s with the roles %s: %s', async (roles, isIncomplete) => {
+    const table = nodes((n) => `10.0.0.1${n}`)
+      .replaceAll('control-plane', roles)
+      .replaceAll('v1.35.1', 'v1.35.1+k3s1');
+    const { leftOut } = await imported({ 'nodes.txt': table });
+    expect(leftOut.join().includes('datastore')).toBe(isIncomplete);
+  });
+});
