@@ -255,3 +255,20 @@ describe('an etcd that the files do not settle', () => {
     expect(leftOut.join().includes('datastore')).toBe(isIncomplete);
   });
 });
+
+it('invents no load balancer if the check asks the VIP at the port of the API servers', async () => {
+  const design = await imported({
+    'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+    ...each((n) => [`m${n}/keepalived.conf`, keepalivedFile({ script: '"/etc/check.sh"' })]),
+    'check.sh':
+      '#!/bin/sh\ncurl -sk https://localhost:6443/ && curl -sk https://10.0.0.100:6443/\n',
+  });
+  const balancers = design.topology.components.filter(({ kind }) => kind === 'load-balancer');
+  expect(balancers).toMatchObject(threeMasters.map(() => ({ software: 'none', port: 6443 })));
+});
+
+it('keeps the hosts of an inventory whose values are left to fill in', async () => {
+  const inventory = '[masters]\nm1 ansible_host=10.0.0.<m1 IP>\n[slaves]\nw1\n';
+  const { topology } = await imported({ inventory });
+  expect(topology.hosts).toMatchObject(['m1', 'w1'].map((name) => ({ name, addresses: [] })));
+});

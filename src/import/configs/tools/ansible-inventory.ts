@@ -109,9 +109,9 @@ export function parseIniInventory(text: string): Inventory | undefined {
   let group = 'ungrouped';
   let kind = 'hosts';
   let sections = 0;
-  // Template expressions become one word, and template commands are ignored.
+  // Template expressions and gaps such as `<your IP>` become one word, and template commands are ignored.
   const lines = text
-    .replace(/\{\{[^{}\n]*\}\}/g, (mark) => mark.replace(/[ ="'#]/g, hidden))
+    .replace(/\{\{[^{}\n]*\}\}|<\w[^<>\n]{0,40}>/g, (mark) => mark.replace(/[ ="'#]/g, hidden))
     .split('\n');
   for (const [at, raw] of lines.entries()) {
     const line = raw.trim();
