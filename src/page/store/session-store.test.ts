@@ -24,6 +24,8 @@ describe('a selection', () => {
     getState().set({ panel: 'hosts' });
     getState().select(['host-2']);
     expect(getState().inspecting).toBe(false);
+    getState().select(['host-3'], { inspect: true });
+    expect(getState()).toMatchObject({ inspecting: true, panel: 'hosts' });
   });
 });
 

@@ -161,8 +161,11 @@ export interface SessionState extends SessionData, SessionCommands {}
 export interface SessionCommands {
   notify(tone: Notice['tone'], message: Message, action?: NoticeAction): void;
   dismissNotice(id: number): void;
-  /** Opens the inspector if no panel is open, unless `inspect` is false, as after a drop. */
-  select(ids: Iterable<string>, options?: { readonly inspect: false }): void;
+  /**
+   * Opens the inspector if no panel is open. `inspect` is false after a drop, and true if the
+   * inspector has replaced its element, which closed it.
+   */
+  select(ids: Iterable<string>, options?: { readonly inspect: boolean }): void;
   requestView(kind: ViewRequest['kind'], ids?: readonly string[]): void;
   /**
    * Shows something else on the canvas. A simulation or comparison closes whatever belongs to
@@ -222,7 +225,7 @@ export function createSessionStore(): SessionStore {
       set(({ panel, inspecting }) => {
         const selection = new Set(ids);
         // A selection in a panel, such as that of a problem, does not hide the panel.
-        const opens = inspecting || (panel === null && options?.inspect !== false);
+        const opens = inspecting || (options?.inspect ?? panel === null);
         return { selection, inspecting: selection.size > 0 && opens };
       }),
     requestView: (kind, ids = []) =>

@@ -52,7 +52,10 @@ export function EndpointChoice({ endpoint }: { endpoint: Endpoint }): ReactEleme
     const result = edit({ type: 'restore-version', label, topology });
     if (!result.ok) return;
     trial.current = { start, result: document.getState().topology, at };
-    select(result.topology.endpoints.slice(at, at + 1).map(({ id }) => id));
+    select(
+      result.topology.endpoints.slice(at, at + 1).map(({ id }) => id),
+      { inspect: true },
+    );
   };
   return (
     <fieldset className={styles['choice']}>

@@ -71,7 +71,7 @@ function Offers({
     leave('preview');
     const result = edit(change.command);
     if (!result.ok) return;
-    select(selectionAfter(topology, result.topology, ids));
+    select(selectionAfter(topology, result.topology, ids), { inspect: true });
   };
   if (changes.length === 0) return <p className={styles['empty']}>{t('empty.changes')}</p>;
   return (
