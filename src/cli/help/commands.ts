@@ -189,7 +189,7 @@ export const commandHelps = {
     fails: { en: 'a step stops the API, a change is impossible, or the target has errors' },
     examples: [
       'plan prod.topology.yaml prod.topology.yaml --dead master-1 --format summary',
-      'plan lab.topology.yaml prod.topology.yaml -o change.zip',
+      'plan prod.topology.yaml prod.topology.yaml --dead lb-1 -o change.zip',
     ],
     formats: ['text', 'summary', 'json', 'markdown'],
   },
