@@ -26,16 +26,18 @@ function product(left: number, right: number): number {
   return sum;
 }
 
+export const checksumOf = (bytes: Uint8Array): number => ~feed(-1, bytes);
+
 /**
  * Returns a function for the CRC-32 of any start followed by `end`. It does not read `end` again, as
  * fflate would for each of a thousand files with the same last lines.
  */
 export function checksumBefore(end: Uint8Array): (start: Uint8Array) => number {
-  const ofEnd = ~feed(-1, end);
+  const ofEnd = checksumOf(end);
   let shift: number | undefined;
   return (start) => {
     if (start.length === 0) return ofEnd;
     shift ??= feed(one, new Uint8Array(end.length));
-    return product(~feed(-1, start), shift) ^ ofEnd;
+    return product(checksumOf(start), shift) ^ ofEnd;
   };
 }

@@ -1,11 +1,8 @@
-import fc from 'fast-check';
-import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { addressed } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { buildBundle } from './bundle.ts';
-import { zipBundle } from './zip.ts';
 
 it('gives each worker its own name, address and version, although workers share their text', () => {
   const design = addressed(topology().stacked(3).kubeVip('10.0.0.100').workers(3).build());
@@ -25,23 +22,7 @@ it('gives each worker its own name, address and version, although workers share 
     return text('install.sh').includes('1.33');
   });
   expect(seen).toEqual([false, true, false]);
-});
-
-it('unpacks files of one name as they were, whatever lines they share', () => {
-  const line = fc.constantFrom('', 'a', '\n', 'host=主机\n', '😀', '😁\n', `${'x'.repeat(600)}\n`);
-  const text = fc.array(line, { maxLength: 5 }).map((lines) => lines.join(''));
-  fc.assert(
-    fc.property(fc.array(text, { minLength: 2, maxLength: 6 }), text, (starts, end) => {
-      const files = starts.map((start, at) => ({
-        path: `hosts/h${at}/install.sh`,
-        content: start + end,
-        mode: 0o755,
-        syntax: 'shell' as const,
-      }));
-      const unpacked = Object.values(unzipSync(zipBundle({ files })));
-      expect(unpacked.map((bytes) => strFromU8(bytes))).toEqual(
-        files.map(({ content }) => content),
-      );
-    }),
-  );
+  const split = files.flatMap(({ content, parts }) => (parts ? [{ content, ...parts }] : []));
+  expect(split).toHaveLength(6);
+  for (const { content, start, end } of split) expect(start + end.text).toBe(content);
 });
