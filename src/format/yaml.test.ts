@@ -3,7 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { AWKWARD_PIECES, awkwardText } from '../testing/awkward-text.ts';
 import { isPrintable, UnprintableError } from './text.ts';
-import { printYaml, YamlMapping, yamlForm, yamlBlank, YamlHosts, type YamlValue } from './yaml.ts';
+import {
+  printYaml,
+  YamlMapping,
+  yamlForm,
+  yamlBlank,
+  printByPackage,
+  type YamlValue,
+} from './yaml.ts';
 
 const encodable = awkwardText().filter((text) => !/\p{Cs}/u.test(text));
 
@@ -127,22 +134,32 @@ describe('yamlForm', () => {
   );
 });
 
-it('prints a mapping of hosts like any other mapping', () => {
-  const texts = [
-    'worker-1',
-    'no',
-    '10.0.0.1',
-    '1e-3',
-    'fd00::1',
-    'BLANK_0',
-    'a: BLANK_1',
-    '2001-01-01',
-  ];
-  const entries = texts.flatMap((key, at) => [
-    { key, value: { ip: texts[at + 1], labels: { zone: key }, port: at } },
-    { key: `${key}-b`, value: {} },
-  ]);
-  const printed = (hosts: YamlMapping) => printYaml([{ value: { all: { hosts, after: 1 } } }]);
-  expect(printed(new YamlHosts(entries))).toBe(printed(new YamlMapping(entries)));
-  expect(printed(new YamlHosts([]))).toBe(printed(new YamlMapping([])));
+it('prints the same text as the package, which it asks only for some values', () => {
+  const text = fc.oneof(
+    encodable,
+    fc.stringMatching(/^[aeEnNoOyY/][-.\d_efnos/]{0,3}$/),
+    fc.constantFrom('worker-1', '10.0.0.1', '10.0.1', 'True', 'NULL', 'yes', 'k'.repeat(1025)),
+    fc.constantFrom('a\n\n b\n\n', ' a\n', '\n', '---', 'a\n---\n'),
+  );
+  const { any } = fc.letrec<{ any: YamlValue }>((tie) => ({
+    any: fc.oneof(
+      { maxDepth: 4 },
+      fc.oneof(text, fc.constantFrom(null, true, 0, -0, 0.5, 1e-7, 6443, 1e21)),
+      fc.array(tie('any'), { maxLength: 3 }),
+      fc
+        .array(
+          fc.record(
+            { key: text, value: fc.option(tie('any'), { nil: undefined }), comment: text },
+            { requiredKeys: ['key', 'value'] },
+          ),
+          { maxLength: 3 },
+        )
+        .map((entries) => new YamlMapping(entries)),
+    ),
+  }));
+  fc.assert(
+    fc.property(any, (each) => {
+      expect(printYaml([{ value: each }])).toBe(`${printByPackage(each, '')}\n`);
+    }),
+  );
 });

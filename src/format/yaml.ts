@@ -1,5 +1,5 @@
 import { Document, Pair, Scalar, YAMLMap, YAMLSeq, type Node } from 'yaml';
-import { commentBlock, decimal, isPrintable, UnprintableError } from './text.ts';
+import { commentBlock, commentLines, decimal, isPrintable, UnprintableError } from './text.ts';
 
 /** Plain data. Keys with the value `undefined` are omitted. */
 export type YamlValue =
@@ -29,9 +29,6 @@ export class YamlMapping {
     this.entries = entries;
   }
 }
-
-/** A mapping with an entry for each host. It has no comments, and no texts of several lines. */
-export class YamlHosts extends YamlMapping {}
 
 export interface YamlDocument {
   /** Comments above the document. */
@@ -66,65 +63,75 @@ export function yamlForm(
   const parts = printYaml(documents).split(/(?<=: )BLANK_(\d+)\n/);
   return (values) =>
     parts
-      .map((part, at) => (at % 2 === 0 ? part : printValue(values[Number(part)] ?? '')))
+      .map((part, at) =>
+        at % 2 === 0 ? part : printDocument({ value: values[Number(part)] ?? '' }),
+      )
       .join('');
 }
 
-/** A name such as `worker-1`, or an IPv4 address. No reader takes it for anything but a string. */
-const needsNoQuotes = /^(?:[a-z]{2}[a-z\d]{0,30}-[a-z\d-]{1,30}|\d{1,3}(?:\.\d{1,3}){3})$/;
-
-function printValue(value: string): string {
-  return needsNoQuotes.test(value) ? `${value}\n` : printDocument({ value });
+function printDocument({ heading = [], value }: YamlDocument): string {
+  const comments = commentBlock(heading, '#').map((line) => `${line}\n`);
+  return `${comments.join('')}${shortForm(value) ?? printBlock(value, '')}\n`;
 }
 
-/** Entries that differ only in names and addresses share one printing, because most hosts are alike. */
-class HostsNode extends YAMLMap {
-  readonly #lines: string;
+/**
+ * Names, paths and IPv4 addresses, which no reader takes for anything but a string. YAML 1.1 reads
+ * `e5` as a number.
+ */
+const needsNoQuotes =
+  /^(?:(?!(?:[yn]|yes|no|on|off|true|false|null|e-?\d+)$)[a-z/][\w./-]*|\d{1,3}(?:\.\d{1,3}){3})$/i;
 
-  constructor({ entries }: YamlHosts) {
-    super();
-    // An empty mapping would stay on the line of its key.
-    this.items.push(new Pair(null));
-    const forms = new Map<string, readonly string[]>();
-    const print = (entry: YamlEntry): string => {
-      const value = new YamlMapping([entry]);
-      const texts: string[] = [];
-      const shape = withTexts(value, (text) =>
-        needsNoQuotes.test(text) || text.includes('BLANK_')
-          ? yamlBlank(texts.push(text) - 1)
-          : text,
-      );
-      if (texts.some((text) => text.includes('BLANK_'))) return printDocument({ value });
-      const key = JSON.stringify(shape);
-      const form = forms.get(key) ?? printDocument({ value: shape }).split(/BLANK_(\d+)/);
-      forms.set(key, form);
-      return form.map((part, at) => (at % 2 === 0 ? part : texts[Number(part)])).join('');
-    };
-    this.#lines = entries.map(print).join('').trimEnd();
-  }
+/** A key of more than 1,024 characters needs another syntax. */
+const isSimple = (text: string): boolean => text.length < 1000 && needsNoQuotes.test(text);
 
-  override toString(context?: { readonly indent: string }): string {
-    return this.#lines.replaceAll('\n', `\n${context?.indent ?? ''}`);
+/** The text of a value that stays on the line of its key, if it is obvious. */
+function shortForm(value: YamlValue): string | undefined {
+  if (typeof value === 'string') return isSimple(value) ? value : undefined;
+  if (typeof value !== 'object' || value === null) {
+    return typeof value === 'number' && !(value > 0 && value < 1e9) ? undefined : String(value);
   }
+  if (isList(value)) return value.length === 0 ? '[]' : undefined;
+  const isEmpty =
+    value instanceof YamlMapping
+      ? value.entries.every((entry) => entry.value === undefined)
+      : Object.values(value).every((child) => child === undefined);
+  return isEmpty ? '{}' : undefined;
 }
 
-/** Replaces all strings of a value, also its keys. */
-function withTexts(value: YamlValue, replace: (text: string) => string): YamlValue {
-  if (typeof value === 'string') return replace(value);
-  if (value === null || typeof value !== 'object') return value;
-  if (isList(value)) return value.map((item) => withTexts(item, replace));
-  return new YamlMapping(
-    entriesOf(value).flatMap(({ key, value: child }) =>
-      child === undefined ? [] : { key: replace(key), value: withTexts(child, replace) },
-    ),
-  );
+/**
+ * Prints a value without a {@link shortForm}. The package `yaml` prints only the parts that may need
+ * quotes, because it takes ten times as long for an inventory of many hosts.
+ * @param indent of all lines but the first
+ */
+function printBlock(value: YamlValue, indent: string): string {
+  if (typeof value !== 'object' || value === null) return printByPackage(value, indent);
+  const inner = `${indent}  `;
+  const lines: string[] = [];
+  if (isList(value)) {
+    for (const item of value) lines.push(`- ${shortForm(item) ?? printBlock(item, inner)}`);
+    return lines.join(`\n${indent}`);
+  }
+  for (const { key, value: child, comment } of entriesOf(value)) {
+    if (child === undefined) continue;
+    if (comment !== undefined) lines.push(...commentLines(comment, '#'));
+    const short = shortForm(child);
+    if (!isSimple(key) || (short === undefined && typeof child !== 'object')) {
+      lines.push(printByPackage(new YamlMapping([{ key, value: child }]), indent));
+    } else if (short === undefined) lines.push(`${key}:\n${inner}${printBlock(child, inner)}`);
+    else lines.push(`${key}: ${short}`);
+  }
+  return lines.join(`\n${indent}`);
 }
 
 const { schema } = new Document(undefined, { version: '1.2', compat: 'yaml-1.1' });
 
-function printDocument(document: YamlDocument): string {
+/** Prints a value with the package `yaml` alone. {@link printYaml} gives the same text. */
+export function printByPackage(value: YamlValue, indent: string): string {
+  // Each list around the value indents it by two spaces.
+  let nested = value;
+  for (let width = 0; width < indent.length; width += 2) nested = [nested];
   const root = new Document(undefined, { schema });
-  root.contents = toNode(document.value) as never;
+  root.contents = toNode(nested) as never;
   const text = root.toString({
     directives: false,
     lineWidth: 0,
@@ -133,8 +140,7 @@ function printDocument(document: YamlDocument): string {
     singleQuote: false,
     indentSeq: true,
   });
-  const heading = commentBlock(document.heading ?? [], '#').map((line) => `${line}\n`);
-  return `${heading.join('')}${escapeUnprintable(text)}`;
+  return escapeUnprintable(text.slice(indent.length, -1));
 }
 
 function toNode(value: YamlValue): Node {
@@ -149,7 +155,6 @@ function toNode(value: YamlValue): Node {
     list.items = value.map(toNode);
     return list;
   }
-  if (value instanceof YamlHosts && value.entries.length > 0) return new HostsNode(value);
   const map = new YAMLMap();
   for (const { key, value: child, comment } of entriesOf(value)) {
     if (child === undefined) continue;

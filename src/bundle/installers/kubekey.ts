@@ -1,13 +1,7 @@
 import { usualAccess, isRoot } from '../../design/site/access.ts';
 import { hostFiles, installCommand } from './host-files.ts';
 import { identifierSlug } from '../../format/slug.ts';
-import {
-  printYaml,
-  YamlMapping,
-  YamlHosts,
-  type YamlEntry,
-  type YamlValue,
-} from '../../format/yaml.ts';
+import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { ipFamily, parseCidr } from '../../design/model/ip.ts';
 import { message, type Message } from '../../design/model/message.ts';
 import { etcdSettings } from '../etcd/settings.ts';
@@ -113,7 +107,7 @@ function inventory({ nodes, controlPlanes, workers, etcd }: NodeGroups): YamlVal
     hosts: members.map(({ name }) => name),
   });
   return {
-    hosts: new YamlHosts(nodes.map((node) => ({ key: node.name, value: host(node) }))),
+    hosts: new YamlMapping(nodes.map((node) => ({ key: node.name, value: host(node) }))),
     groups: {
       k8s_cluster: { groups: ['kube_control_plane', 'kube_worker'] },
       kube_control_plane: group(controlPlanes),

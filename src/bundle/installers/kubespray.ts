@@ -1,13 +1,7 @@
 import { usualAccess, type Access } from '../../design/site/access.ts';
 import { hostFiles, installCommand } from './host-files.ts';
 import { sh } from '../../format/shell.ts';
-import {
-  printYaml,
-  YamlMapping,
-  YamlHosts,
-  type YamlEntry,
-  type YamlValue,
-} from '../../format/yaml.ts';
+import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { canonicalIp, parseCidr, type Cidr, type IpFamily } from '../../design/model/ip.ts';
 import { kubeVipLease } from '../../design/model/timers.ts';
 import type { Cluster } from '../../design/model/topology.ts';
@@ -88,13 +82,13 @@ function inventory(
   const memberNames = new Map(etcd.map(({ node, name }) => [node, name]));
   const kubernetes = new Set([...controlPlanes, ...workers]);
   const members = (hosts: readonly ToolNode[]): YamlValue => ({
-    hosts: new YamlHosts(hosts.map(({ name }) => ({ key: name, value: {} }))),
+    hosts: new YamlMapping(hosts.map(({ name }) => ({ key: name, value: {} }))),
   });
   return [
     {
       key: 'all',
       value: {
-        hosts: new YamlHosts(
+        hosts: new YamlMapping(
           nodes.map((node) => ({
             key: node.name,
             value: hostVariables(node, memberNames.get(node), kubernetes.has(node)),
