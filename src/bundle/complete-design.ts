@@ -72,7 +72,7 @@ export function completeDesign(topology: Topology): CompleteDesign {
     ({ fact }) => ![...asDrawn, 'address', 'endpoint'].includes(fact),
   );
   const index =
-    open.length === 0 && unknown?.length === topology.checks.unknown?.length && filled === topology
+    unknown?.length === topology.checks.unknown?.length && filled === topology
       ? start
       : indexTopology({ ...filled, checks: { ...filled.checks, unknown } });
   const valueOf = (value: OpenValue): string =>

@@ -1,4 +1,5 @@
 import { isPlainKubeadm } from '../design/model/installer.ts';
+import { oncePerPart } from '../design/model/once-per-part.ts';
 import { printNftables, type NftRule, type NftSet } from '../format/nftables.ts';
 import { printSystemdUnit } from '../format/systemd-unit.ts';
 import { vipMembers } from '../design/graph/topology-index.ts';
@@ -51,6 +52,7 @@ function missingRuleNotes(
   remarks: Remarks,
 ): Note[] {
   return context.site.hosts.flatMap((at) => {
+    if ((at.loadBalancer ?? at.etcd) === undefined) return [];
     const paths = pathsOn(at, written);
     const isGuarded =
       ['/etc/keepalived/keepalived.conf', '/etc/etcd/etcd.env'].some((path) => paths.has(path)) ||
@@ -207,11 +209,6 @@ function masterFiles(context: ExportContext, at: SiteHost): BundleFile[] {
   const stacked = clusterEtcd(context).placement === 'stacked';
   const masters = site.controlPlanes.flatMap(({ addresses }) => addresses);
   const subnets = index.topology.network.hostSubnets.map(({ cidr }) => cidr);
-  const inside = [
-    ...subnets,
-    ...index.topology.cluster.podSubnets,
-    ...site.hosts.flatMap(({ addresses }) => addresses.map((address) => ownNetwork(address))),
-  ];
   // Without a host subnet in the design, the rules would block the kubelet port for hosts that are
   // not in the design.
   const guardKubelet = subnets.some((subnet) => parseCidr(subnet) !== undefined);
@@ -223,7 +220,7 @@ function masterFiles(context: ExportContext, at: SiteHost): BundleFile[] {
       'master',
       [
         ...(stacked ? addressSets('masters', masters) : []),
-        ...(guardKubelet ? networkSets('cluster_networks', inside) : []),
+        ...(guardKubelet ? clusterNetworks(context) : []),
       ],
       [
         ...(stacked
@@ -245,6 +242,15 @@ function masterFiles(context: ExportContext, at: SiteHost): BundleFile[] {
     ),
   ];
 }
+
+/** The same for every master, and it takes long for many hosts. */
+const clusterNetworks = oncePerPart(({ index: { topology }, site }: ExportContext) =>
+  networkSets('cluster_networks', [
+    ...topology.network.hostSubnets.map(({ cidr }) => cidr),
+    ...topology.cluster.podSubnets,
+    ...site.hosts.flatMap(({ addresses }) => addresses.map((address) => ownNetwork(address))),
+  ]),
+);
 
 function ownNetwork(address: string): string {
   return `${address}/${address.includes(':') ? 128 : 32}`;

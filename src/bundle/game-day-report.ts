@@ -150,7 +150,6 @@ function resultOf(index: TopologyIndex, scenario: Scenario, language: Language):
 }
 
 function programDrills(index: TopologyIndex): Drill[] {
-  const { hosts } = buildSite(index);
   const unit = (at: SiteHost, name: string, failed: string): Drill => ({
     name: at.name,
     what: texts.program,
@@ -167,7 +166,7 @@ function programDrills(index: TopologyIndex): Drill[] {
     undo: inlineCode(`mv /root/${name}.yaml /etc/kubernetes/manifests/`),
     scenario: { failed: [failed] },
   });
-  return hosts.flatMap((at) => {
+  return drilledHosts(index).flatMap((at) => {
     const { loadBalancer } = at;
     // Other installers start these programs in their own ways.
     const { controlPlane, etcd }: Partial<SiteHost> = isPlainKubeadm(index.topology.cluster)
@@ -193,18 +192,18 @@ function programDrills(index: TopologyIndex): Drill[] {
 }
 
 function hostDrills(index: TopologyIndex): Drill[] {
-  return buildSite(index).hosts.flatMap(({ host, name, loadBalancer, controlPlane, etcd }) =>
-    (loadBalancer ?? controlPlane ?? etcd) === undefined
-      ? []
-      : [
-          {
-            name,
-            what: texts.host,
-            run: texts.powerOff,
-            undo: texts.powerOn,
-            scenario: { failed: [host.id] },
-          },
-        ],
+  return drilledHosts(index).map(({ host, name }) => ({
+    name,
+    what: texts.host,
+    run: texts.powerOff,
+    undo: texts.powerOn,
+    scenario: { failed: [host.id] },
+  }));
+}
+
+function drilledHosts(index: TopologyIndex): SiteHost[] {
+  return buildSite(index).hosts.filter(
+    ({ loadBalancer, controlPlane, etcd }) => (loadBalancer ?? controlPlane ?? etcd) !== undefined,
   );
 }
 

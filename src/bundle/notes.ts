@@ -19,6 +19,7 @@ export function absentFiles(
   notes: readonly Note[],
   written: readonly Pick<BundleFile, 'path'>[],
 ): AbsentFile[] {
+  if (!notes.some((note) => note.absent === true)) return [];
   const there = new Set(written.map(({ path }) => path));
   const reasons = new Map<string, Map<string, Message>>();
   for (const note of notes) {

@@ -1,3 +1,4 @@
+import { oncePerPart } from '../../design/model/once-per-part.ts';
 import { hostFiles } from './host-files.ts';
 import { identifierSlug, uniqueNames } from '../../format/slug.ts';
 import { domainOfKind } from '../../design/graph/topology-index.ts';
@@ -45,7 +46,7 @@ const reserved = new Set(['all', 'ungrouped', 'localhost', 'etcd', 'bastion', 'h
  * Returns the host groups. Undefined without a master that has an address, because then there is
  * nothing to install.
  */
-export function nodeGroups(context: ExportContext): NodeGroups | undefined {
+export const nodeGroups = oncePerPart((context: ExportContext): NodeGroups | undefined => {
   const { site } = context;
   const names = uniqueNames(
     site.hosts.map(({ name }) => name),
@@ -72,7 +73,7 @@ export function nodeGroups(context: ExportContext): NodeGroups | undefined {
   const used = new Set([...controlPlanes, ...workers, ...etcd.map(({ node }) => node)]);
   const nodes = nodesOf(site.hosts).filter((node) => used.has(node));
   return { nodes, controlPlanes, workers, etcd, placement, cluster };
-}
+});
 
 function votersOf(
   { index, site }: ExportContext,

@@ -24,16 +24,18 @@ function canonical(value: unknown, schema: z.core.$ZodType | undefined): unknown
   const object = value as Readonly<Record<string, unknown>>;
   const shape: z.core.$ZodShape = known?.type === 'object' ? known.shape : {};
   const each = known?.type === 'record' ? known.valueType : undefined;
-  const keys = [
-    ...Object.keys(shape).filter((key) => Object.hasOwn(object, key)),
+  const entries: [string, unknown][] = [];
+  for (const key in shape) {
+    if (Object.hasOwn(object, key)) entries.push([key, canonical(object[key], shape[key])]);
+  }
+  const keys = Object.keys(object);
+  if (keys.length > entries.length) {
     // By code unit, so that the order is the same in every locale.
-    ...Object.keys(object)
-      .filter((key) => !Object.hasOwn(shape, key))
-      .toSorted((a, b) => (a < b ? -1 : 1)),
-  ];
-  return Object.fromEntries(
-    keys.map((key) => [key, canonical(object[key], Object.hasOwn(shape, key) ? shape[key] : each)]),
-  );
+    for (const key of keys.toSorted((a, b) => (a < b ? -1 : 1))) {
+      if (!Object.hasOwn(shape, key)) entries.push([key, canonical(object[key], each)]);
+    }
+  }
+  return Object.fromEntries(entries);
 }
 
 function zodDefinition(schema: z.core.$ZodType | undefined): Known {

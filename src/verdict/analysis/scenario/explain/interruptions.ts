@@ -162,9 +162,10 @@ function backendLosses(before: Situation, now: Situation, side: SideState): Inte
     const balancer = now.index.components.get(id);
     if (balancer?.kind !== 'load-balancer') continue;
     const pace = haproxyPace(balancer);
+    const lost = lostBackends(before, now, balancer);
     for (const notice of ['refused', 'silent', 'passive', 'lvs'] as const) {
-      const masters = lostBackends(before, now, balancer, notice);
-      if (masters.length === 0) continue;
+      const masters = lost.get(notice);
+      if (masters === undefined) continue;
       const paceKey = notice === 'passive' ? '' : JSON.stringify(pace);
       const key = [notice, paceKey, ...masters].join(' ');
       const group = groups.get(key) ?? { notice, pace, masters, balancers: [] };
@@ -184,21 +185,23 @@ function backendLosses(before: Situation, now: Situation, side: SideState): Inte
   });
 }
 
+/** The masters that a load balancer has lost, by the way in which it notices that. */
 function lostBackends(
   before: Situation,
   now: Situation,
   balancer: LoadBalancer,
-  notice: FailureDetection,
-): string[] {
-  return controlPlaneBackendsOf(now.index, balancer.id).flatMap(({ component, link }) => {
+): ReadonlyMap<FailureDetection, readonly string[]> {
+  const lost = new Map<FailureDetection, readonly string[]>();
+  for (const { component, link } of controlPlaneBackendsOf(now.index, balancer.id)) {
     const answered = (situation: Situation): boolean =>
       situation.linkUp(link.id) &&
       situation.canReach(balancer.id, component.id) &&
       situation.hostUp(component.host);
-    const worked = answered(before) && before.isUsable(component.id);
-    if (!worked) return [];
-    return noticeOf(now, balancer, component.id, answered(now)) === notice ? [component.id] : [];
-  });
+    if (!answered(before) || !before.isUsable(component.id)) continue;
+    const notice = noticeOf(now, balancer, component.id, answered(now));
+    if (notice !== undefined) lost.set(notice, [...(lost.get(notice) ?? []), component.id]);
+  }
+  return lost;
 }
 
 /**
