@@ -1,7 +1,7 @@
 import { explainScenario, explainSteps } from '../verdict/analysis/scenario/explain-scenario.ts';
 import type { PlayedScenario } from '../verdict/analysis/scenario/scenario-report.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
-import { renderMessage, type Language } from '../design/model/message.ts';
+import { message, localizedTexts, type Language } from '../design/model/message.ts';
 import { pictureThemes } from '../design/model/topology.ts';
 import { scales, type DocFile } from '../picture/files/doc-format.ts';
 import { drawnJob, type DrawnJob, type DrawnOptions } from '../picture/files/drawn/drawn-job.ts';
@@ -20,7 +20,18 @@ import type { OutputFile } from './output/write-output.ts';
 import { asPage, needsHugoLink, pictureOfPage } from './page-files.ts';
 import { painter } from './picture/painter.ts';
 import { playedFrom, scenarioOptions } from './scenario-options.ts';
+import { sharedTexts } from './shared-texts.ts';
 import { choiceOption, formatNames, formatOfFile } from './view-arguments.ts';
+
+const texts = localizedTexts({
+  notForCanvas: '--{other} does not work with --view canvas, which is drawn as on the canvas.',
+  onlyForCanvas: '--{other} works only with --view canvas.',
+  noMermaid:
+    '--view canvas is a picture, so it cannot be Mermaid text. Use --format svg, png, pdf, html, drawio, markdown, asciidoc or hugo, or another view.',
+  needsPage:
+    '--format {format}: the page refers to its picture, which needs a file next to it. Choose the page with -o, for example -o page.{extension}, or use --format svg.',
+  sameName: '{output} is the name of the picture. Choose another name for the page.',
+});
 
 /** Options that only the drawing of the canvas has. */
 export const canvasArguments = {
@@ -48,9 +59,7 @@ export function isCanvasView(options: OptionValues): boolean {
   );
   if (other === undefined) return isCanvas;
   throw new CliError(
-    isCanvas
-      ? `--${other} does not work with --view canvas, which is drawn as on the canvas.`
-      : `--${other} works only with --view canvas.`,
+    isCanvas ? message(texts.notForCanvas, { other }) : message(texts.onlyForCanvas, { other }),
   );
 }
 
@@ -63,9 +72,7 @@ export function canvasFormat(
   const asked = choiceOption(options, 'format', formatNames) ?? ofFile ?? 'svg';
   const format = [...drawnFormats, ...linkingFormats].find((each) => each === asked);
   if (format !== undefined) return format;
-  throw new CliError(
-    '--view canvas is a picture, so it cannot be Mermaid text. Use --format svg, png, pdf, html, drawio, markdown, asciidoc or hugo, or another view.',
-  );
+  throw new CliError(message(texts.noMermaid));
 }
 
 /** Reads the options of a drawing. Throws CliError for unknown values. */
@@ -79,12 +86,10 @@ export function canvasJob(
   const scale = choiceOption(options, 'scale', scales.map(String));
   const pixels = fileTypeOf(format).scale !== undefined;
   if (theme === 'both' && (pixels || format === 'drawio')) {
-    throw new CliError(
-      `--theme both: a ${format} file can have only one theme. Choose light or dark.`,
-    );
+    throw new CliError(message(sharedTexts.oneTheme, { theme, format }));
   }
   if (scale !== undefined && !pixels) {
-    throw new CliError(`--scale ${scale}: works only with png and pdf, not with ${format}.`);
+    throw new CliError(message(sharedTexts.scale, { scale, format }));
   }
   const only = elements(index, options, 'only');
   return drawnJob(
@@ -140,12 +145,12 @@ export async function drawCanvas(
   }
   if (output === undefined) {
     throw new CliError(
-      `--format ${format}: the page refers to its picture, which needs a file beside it. Choose the page with -o, for example -o page.${docFormats[linking].extension}, or use --format svg.`,
+      message(texts.needsPage, { format, extension: docFormats[linking].extension }),
     );
   }
   const { path: picture, link } = pictureOfPage(linking, output);
   if (picture === output) {
-    throw new CliError(`${output} is the name of the picture. Choose another name for the page.`);
+    throw new CliError(message(texts.sameName, { output }));
   }
   const { content, notes } = await writePicture('svg', job);
   return {
@@ -165,6 +170,6 @@ export async function writePicture(format: DrawnFormat, job: DrawnJob): Promise<
     return await writeDrawn(format, job);
   } catch (error) {
     if (!(error instanceof PictureError)) throw error;
-    throw new CliError(renderMessage(error.reason, job.language));
+    throw new CliError(error.reason);
   }
 }

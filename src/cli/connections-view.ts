@@ -1,12 +1,17 @@
 import { tableForPage } from '../report/blocks/print-markdown.ts';
 import { connectionCsv, connectionTable } from '../report/connection-table.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
-import type { Language } from '../design/model/message.ts';
+import { message, localizedTexts, type Language } from '../design/model/message.ts';
 import { linkingFormats } from '../picture/files/drawn/link-picture.ts';
 import { canvasArguments } from './canvas-view.ts';
 import { CliError } from './cli-error.ts';
 import type { OptionValues } from './command.ts';
 import { choiceOption, formatOfFile, viewArguments } from './view-arguments.ts';
+
+const texts = localizedTexts({
+  format: '--view connections is a table, so it cannot be {asked}. Use --format {formats}.',
+  option: '--{other} does not work with --view connections, which is a table.',
+});
 
 const formats = ['csv', ...linkingFormats] as const;
 export type TableFormat = (typeof formats)[number];
@@ -16,9 +21,7 @@ export function tableFormat(options: OptionValues, output: string | undefined): 
   const asked = choiceOption(options, 'format', formats) ?? formatOfFile(output) ?? 'markdown';
   const format = formats.find((each) => each === asked);
   if (format !== undefined) return format;
-  throw new CliError(
-    `--view connections is a table, so it cannot be ${asked}. Use --format ${formats.join(', ')}.`,
-  );
+  throw new CliError(message(texts.format, { asked, formats }));
 }
 
 /** The table of connections. Throws CliError for options of pictures. */
@@ -31,8 +34,7 @@ export function writeConnections(
   const other = Object.keys({ ...viewArguments, ...canvasArguments }).find(
     (name) => name !== 'view' && name !== 'format' && options[name] !== undefined,
   );
-  if (other !== undefined)
-    throw new CliError(`--${other} does not work with --view connections, which is a table.`);
+  if (other !== undefined) throw new CliError(message(texts.option, { other }));
   return format === 'csv'
     ? connectionCsv(index, language)
     : tableForPage(format, connectionTable(index, { language }));

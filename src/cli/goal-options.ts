@@ -1,5 +1,5 @@
 import type { Survival, ZoneKind } from '../design/model/demand.ts';
-import { zoneKinds } from '../design/model/topology.ts';
+import { zoneKinds, environments } from '../design/model/topology.ts';
 import {
   mostGoalHosts,
   mostGoalZones,
@@ -8,11 +8,23 @@ import {
   type Goal,
   type GoalZone,
 } from '../verdict/goal/goal.ts';
-import { renderMessage } from '../design/model/message.ts';
-import { environments } from '../design/model/topology.ts';
+import { message, localizedTexts } from '../design/model/message.ts';
 import { withPastedHosts } from '../verdict/goal/pasted-hosts.ts';
 import { CliError } from './cli-error.ts';
 import { textOption, type OptionValues } from './command.ts';
+import { sharedTexts } from './shared-texts.ts';
+
+const texts = localizedTexts({
+  hosts: '--hosts: {problem}',
+  survive:
+    '--survive {text}: use for example host, 2hosts, zone, zone+host or zone,2hosts, or none. A zone can also be a rack or a region.',
+  oneKind: '--survive {text}: choose either {kind} or {another}.',
+  zoneCount: '--zones {text}: use 1 to {mostGoalZones} zones.',
+  zones:
+    '--zones {text}: use a number, or names with the most hosts there, such as fra:4,muc:4,ber:1.',
+  twice: '--zones {text}: {name} is there twice.',
+  range: '--{name} {text}: use a number from {least} to {most}.',
+});
 
 /** The options that describe what a design must survive, and what there is to build it from. */
 export const goalOptions = {
@@ -36,7 +48,7 @@ export function goalOf(options: OptionValues, list: string | undefined): Goal {
   const { kind, survive } = survivalOption(options);
   const given = optionsOf(options, kind);
   const pasted = list === undefined ? undefined : withPastedHosts(given, list);
-  if (pasted?.ok === false) throw new CliError(`--hosts: ${renderMessage(pasted.message, 'en')}`);
+  if (pasted?.ok === false) throw new CliError(message(texts.hosts, { problem: pasted.message }));
   const goal = pasted?.goal ?? given;
   const usual = { hosts: 1, zones: goal.zones.length > 1 ? 1 : 0, hostToo: false };
   return { ...goal, survive: survive ?? usual };
@@ -57,9 +69,6 @@ function optionsOf(options: OptionValues, kind: ZoneKind): Goal {
   };
 }
 
-const survivalSyntax =
-  'use for example host, 2hosts, zone, zone+host or zone,2hosts, or none. A zone can also be a rack or a region';
-
 function survivalOption(options: OptionValues): {
   readonly kind: ZoneKind;
   readonly survive?: Survival;
@@ -74,7 +83,7 @@ function survivalOption(options: OptionValues): {
     const kind = zoneKinds.find((each) => each === noun);
     const n = count === '' ? 1 : Number(count);
     if (n === 0 || (kind === undefined && (noun !== 'host' || more !== undefined))) {
-      throw new CliError(`--survive ${text}: ${survivalSyntax}.`);
+      throw new CliError(message(texts.survive, { text }));
     }
     if (kind === undefined) survive = { ...survive, hosts: Math.max(survive.hosts, n) };
     else {
@@ -85,7 +94,7 @@ function survivalOption(options: OptionValues): {
   }
   const [kind = 'zone', another] = kinds;
   if (another !== undefined) {
-    throw new CliError(`--survive ${text}: choose either ${kind} or ${another}.`);
+    throw new CliError(message(texts.oneKind, { text, kind, another }));
   }
   return { kind, survive };
 }
@@ -97,19 +106,17 @@ function zonesOption(options: OptionValues, kind: ZoneKind): readonly GoalZone[]
     ? Array.from({ length: Math.min(Number(text), 1_000) }, (_, at) => zoneName(kind, at))
     : text.split(',');
   if (parts.length === 0 || parts.length > mostGoalZones) {
-    throw new CliError(`--zones ${text}: use 1 to ${mostGoalZones} zones.`);
+    throw new CliError(message(texts.zoneCount, { text, mostGoalZones }));
   }
   const zones = parts.map((part): GoalZone => {
     const [, name, room] = /^([^:]+)(?::(\d{1,9}))?$/.exec(part.trim()) ?? [];
     if (name === undefined) {
-      throw new CliError(
-        `--zones ${text}: use a number, or names with the most hosts there, such as fra:4,muc:4,ber:1.`,
-      );
+      throw new CliError(message(texts.zones, { text }));
     }
     return { name, room: Math.min(Number(room ?? mostGoalHosts), mostGoalHosts) };
   });
   const twice = zones.find(({ name }, at) => zones.findIndex((each) => each.name === name) !== at);
-  if (twice !== undefined) throw new CliError(`--zones ${text}: ${twice.name} is there twice.`);
+  if (twice !== undefined) throw new CliError(message(texts.twice, { text, name: twice.name }));
   return zones;
 }
 
@@ -117,7 +124,9 @@ function environmentOption(options: OptionValues): Goal['environment'] {
   const text = textOption(options, 'environment') ?? usualGoal.environment;
   const environment = environments.find((each) => each === text);
   if (environment === undefined) {
-    throw new CliError(`--environment ${text}: choose ${environments.join(', ')}.`);
+    throw new CliError(
+      message(sharedTexts.choose, { name: 'environment', text, known: environments }),
+    );
   }
   return environment;
 }
@@ -148,6 +157,6 @@ function number(
 
 function outside(options: OptionValues, name: string, least: number, most: number): CliError {
   return new CliError(
-    `--${name} ${textOption(options, name)}: use a number from ${least} to ${most}.`,
+    message(texts.range, { name, text: textOption(options, name) ?? '', least, most }),
   );
 }

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { progressBar } from './progress.ts';
@@ -92,11 +92,67 @@ describe.each([
     expect(read(file)).toBe(out);
   });
 
-  it('keeps a file of the user', async () => {
-    writeFileSync('mine.md', 'mine');
-    expect((await runHere(`${line} -o mine.md`)).status).toBe(2);
-    expect(read('mine.md')).toBe('mine');
+  it('writes the same data to a .yaml file', async () => {
+    const file = `${line.split(' ')[0]}.yaml`;
+    await runHere(`${line} -o ${file}`);
+    expect(read(file)).toMatch(/^(?:- |[$\w]+:)/);
+    expect(parse(read(file))).toEqual(JSON.parse((await runHere(`${line} --format json`)).out));
   });
+
+  it('refuses the extension of a format that it lacks, unless --format is given', async () => {
+    expect(await runHere(`${line} -o lacking.pdf`)).toMatchObject({
+      status: 2,
+      err: expect.stringMatching(/^quorate: lacking.pdf: .* formats: .*json.*yaml/) as string,
+    });
+    expect(existsSync('lacking.pdf')).toBe(false);
+    await runHere(`${line} -o chosen.pdf --format json --force`);
+    expect(read('chosen.pdf')).toBe((await runHere(`${line} --format json`)).out);
+  });
+
+  it('keeps a file of the user', async () => {
+    writeFileSync('mine.txt', 'mine');
+    expect((await runHere(`${line} -o mine.txt`)).status).toBe(2);
+    expect(read('mine.txt')).toBe('mine');
+  });
+});
+
+it.each([
+  ['compare prod.zip prod.zip', 'no.csv', 'text, json, markdown, yaml'],
+  ['analyze prod.zip', 'no.sarif', 'text, json, yaml'],
+  ['simulate prod.zip', 'no.csv', 'text, json, yaml'],
+  ['plan prod.zip prod.zip', 'no.html', 'text, summary, json, markdown, yaml, zip, a folder'],
+  ['new --template single-master', 'no.png', 'json, yaml'],
+  ['design', 'no.md', 'json, yaml'],
+  ['import hosts.csv', 'no.zip', 'json, yaml'],
+  ['check prod.zip --fix', 'no.svg', 'json, yaml'],
+  ['export prod.zip --format json', 'no.yaml', 'zip, a folder'],
+  ['render prod.zip', 'no.zip', 'drawio, csv'],
+])('"%s" refuses -o %s, and names its formats', async (line, file, formats) => {
+  const { status, err } = await runHere(`${line} -o ${file}`);
+  expect(err).toContain(`${file}: this output cannot be`);
+  expect(err).toContain(` ${formats}.`);
+  expect([status, existsSync(file)]).toEqual([2, false]);
+});
+
+it('takes a name with a slash at its end for a folder, and .ZIP for a zip', async () => {
+  await runHere('export prod.zip -o site.html/');
+  expect(existsSync('site.html/setup.sh')).toBe(true);
+  await runHere('export prod.zip -o UPPER.ZIP');
+  expect(read('UPPER.ZIP')).toMatch(/^PK/);
+});
+
+it.each(['drawn.json', 'drawn.yaml'])('writes the answer of render to %s', async (file) => {
+  await runHere(`render prod.zip -o ${file}`);
+  expect(parse(read(file))).toMatchObject({ content: (await runHere('render prod.zip')).out });
+});
+
+it('says first that a folder has no design file, and which names those have', async () => {
+  mkdirSync('bare');
+  const said =
+    'quorate: bare has no design file. Design files are named topology.json, *.topology.json or *.topology.yaml.\n';
+  expect(await runHere('check bare')).toMatchObject({ status: 2, err: said });
+  writeFileSync('bare/notes.txt', 'Nothing about hosts.');
+  expect((await runHere('check bare')).err).toContain(`${said}bare: `);
 });
 
 it('lists the files of an export in JSON', async () => {

@@ -5,6 +5,8 @@ import {
   localizedTexts,
   renderMessage,
   message,
+  inTurn,
+  inLanguage,
   type Language,
   type Message,
 } from '../design/model/message.ts';
@@ -16,19 +18,21 @@ import type { ImportCandidate } from '../import/import-candidate.ts';
 import { withKeptNotes } from '../import/kept-notes.ts';
 import { readAnyFile, candidatesOf } from '../import/open/read-any-file.ts';
 import { CliError } from './cli-error.ts';
-import type { CliEnvironment } from './command.ts';
+import { logMessage, type CliEnvironment } from './command.ts';
 import { readConfigFiles } from './config-files.ts';
 import { isFolder, designsBelow } from './files-below.ts';
 import { importClusters } from '../import/configs/read-configs.ts';
 import { templates } from '../design/model/templates/registry.ts';
 import { linkedWord, readBytes, type ReadDesign } from './read-bytes.ts';
 import { parseFlowchartInNode } from './mermaid-parser.ts';
+import { plainMessage, sharedTexts } from './shared-texts.ts';
 
 const texts = localizedTexts({
   several:
     '{file} contains several designs. Name one, or use quorate import to write each to its own file.',
   imported: '{file} was imported. quorate import shows how its parts were read.',
-  refused: '{file}: {problem}',
+  noDesign:
+    '{folder} has no design file. Design files are named topology.json, *.topology.json or *.topology.yaml.',
 });
 
 /** Chooses among the designs that an import found. Throws CliError if it takes none. */
@@ -44,7 +48,7 @@ export async function readNamed(
   const word = linkedWord(name);
   if (word !== undefined) {
     const linked = readLink(word);
-    if (!linked.ok) throw new CliError(renderMessage(linked.message, language));
+    if (!linked.ok) throw new CliError(linked.message);
     return withText(linked.topology, 'link');
   }
   const template = existsSync(name) ? undefined : templates.find(({ id }) => id === name);
@@ -52,11 +56,18 @@ export async function readNamed(
   if (!(await isFolder(name)))
     return readOtherFile(name, await readBytes(name, environment), environment, language, take);
   const [design, another] = await designsBelow(name);
-  if (another !== undefined)
-    throw new CliError(renderMessage(message(texts.several, { file: name }), language));
+  if (another !== undefined) throw new CliError(message(texts.several, { file: name }));
   if (design !== undefined) return readNamed(design, environment, language, take);
-  const candidates = await importClusters(await readConfigFiles([name], environment, language));
-  return withText(await (take ?? onlyImport(name, environment, language))(candidates), 'import');
+  const files = await readConfigFiles([name], environment, language);
+  const noDesign = message(texts.noDesign, { folder: name });
+  if (files.length === 0) throw new CliError(plainMessage(noDesign));
+  const candidates = await importClusters(files);
+  try {
+    return withText(await (take ?? onlyImport(name, environment, language))(candidates), 'import');
+  } catch (error) {
+    if (!(error instanceof CliError) || candidates.some(({ result }) => result.ok)) throw error;
+    throw new CliError(inTurn(sharedTexts.lines, [plainMessage(noDesign), error.reason]));
+  }
 }
 
 /** Reads any file but a correct topology in JSON. */
@@ -67,10 +78,10 @@ export async function readOtherFile(
   language: Language,
   take?: TakeImport,
 ): Promise<ReadDesign> {
-  const name = file === '-' ? 'standard input' : basename(file);
+  const name = file === '-' ? inLanguage(sharedTexts.standardInput, language) : basename(file);
   const path = file === '-' ? name : file;
   const reading = await readAnyFile(bytes, name, parseFlowchartInNode, { path });
-  if (!reading.ok) throw new CliError(renderMessage(reading.message, language));
+  if (!reading.ok) throw new CliError(reading.message);
   if (!('topology' in reading)) {
     const candidates = await candidatesOf(reading, name);
     return withText(await (take ?? onlyImport(name, environment, language))(candidates), 'import');
@@ -92,15 +103,16 @@ const withText = (topology: Topology, from: ReadDesign['from']): ReadDesign => (
 
 /** The design of an import. Standard error says that it is one, and what it lacks. */
 function onlyImport(file: string, environment: CliEnvironment, language: Language): TakeImport {
-  const say = (text: Message): string => plainText(renderMessage(text, language));
   return async ([first, second]) => {
     if (first === undefined || second !== undefined)
-      throw new CliError(say(message(texts.several, { file })));
+      throw new CliError(plainMessage(message(texts.several, { file })));
     const { result } = first;
     if (!result.ok)
-      throw new CliError(say(message(texts.refused, { file, problem: result.failure.message })));
+      throw new CliError(
+        plainMessage(message(sharedTexts.about, { file, problem: result.failure.message })),
+      );
     logLeftOut(result.design.topology, environment, language);
-    environment.log(say(message(texts.imported, { file })));
+    logMessage({ environment, language }, plainMessage(message(texts.imported, { file })));
     return withKeptNotes(result.design, language);
   };
 }

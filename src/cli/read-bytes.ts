@@ -1,9 +1,15 @@
 import { readFile } from 'node:fs/promises';
+import { message, localizedTexts } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { wordOfLink } from '../design/share/word-of-link.ts';
 import { CliError } from './cli-error.ts';
 import type { CliEnvironment } from './command.ts';
 import { fileProblem } from './output/file-problem.ts';
+
+const texts = localizedTexts({
+  unread: '{file} cannot be read: {problem}.',
+  large: '{file} is larger than 64 MB and was not read.',
+});
 
 const maxBytes = 64_000_000;
 
@@ -13,9 +19,9 @@ export async function readBytes(file: string, environment: CliEnvironment): Prom
   try {
     bytes = file === '-' ? await environment.readStandardInput() : await readFile(file);
   } catch (error) {
-    throw new CliError(`${file} cannot be read: ${fileProblem(error)}.`);
+    throw new CliError(message(texts.unread, { file, problem: fileProblem(error) }));
   }
-  if (bytes.length > maxBytes) throw new CliError(`${file} is larger than 64 MB and was not read.`);
+  if (bytes.length > maxBytes) throw new CliError(message(texts.large, { file }));
   return bytes;
 }
 

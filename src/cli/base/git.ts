@@ -9,6 +9,8 @@ const texts = localizedTexts({
   notFetched: '{revision} could not be fetched from origin: {reason}',
   noHistory:
     'This checkout has no commit in common with {revision}. If the checkout is shallow, add --fetch.',
+  revision: '--base {revision}: name a branch, a tag or a commit.',
+  notCompared: 'git cannot compare with {commit}: {problem}',
 });
 
 /** The commit that designs are compared with. */
@@ -50,7 +52,7 @@ const steps = [1, 50, 1_000, 1_000_000];
 export function findBase(folder: string, revision: string, fetch: boolean): BaseCommit | Message {
   // git would read these as an option, or as an order to change a branch.
   if (/^[-+]|[:*\s]/.test(revision)) {
-    throw new CliError(`--base ${revision}: name a branch, a tag or a commit.`);
+    throw new CliError(message(texts.revision, { revision }));
   }
   const root = rootOf(folder);
   if (root === undefined) return message(texts.noRepository);
@@ -100,8 +102,8 @@ export function fileInBase({ root, commit }: BaseCommit, path: string): Uint8Arr
 /** The files of the base that the work tree lacks, each with its new path if git sees a rename. */
 export function goneSince({ root, commit }: BaseCommit): ReadonlyMap<string, string | undefined> {
   const args = ['diff', '--name-status', '-z', '--find-renames', '--diff-filter=DR', commit, '--'];
-  const { out, problem } = git(root, args);
-  if (out === undefined) throw new CliError(`git cannot compare with ${commit}: ${problem}`);
+  const { out, problem = '' } = git(root, args);
+  if (out === undefined) throw new CliError(message(texts.notCompared, { commit, problem }));
   const words = out.toString().split('\0');
   const gone = new Map<string, string | undefined>();
   for (let at = 0; at + 1 < words.length; at += words[at] === 'D' ? 2 : 3) {

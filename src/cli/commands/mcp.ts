@@ -1,23 +1,29 @@
 import { dirname } from 'node:path';
+import { message, localizedTexts } from '../../design/model/message.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliCommand } from '../command.ts';
 import { isFolder } from '../files-below.ts';
+
+const texts = localizedTexts({
+  noFolder: '{folder} is not a folder.',
+  root: 'Name the folder with your designs: quorate mcp FOLDER.',
+});
 
 export const mcpCommand: CliCommand = {
   options: {},
   mostArguments: 1,
   async run({ positionals: [folder = '.'], language, environment }) {
-    if (!(await isFolder(folder))) throw new CliError(`${folder} is not a folder.`);
+    if (!(await isFolder(folder))) throw new CliError(message(texts.noFolder, { folder }));
     process.chdir(folder);
     // Desktop programs start their servers there.
     if (dirname(process.cwd()) === process.cwd()) {
-      throw new CliError('Name the folder with your designs: quorate mcp FOLDER.');
+      throw new CliError(message(texts.root));
     }
     // `quorate --help` loads this command, too.
     const { serveStdio } = await import('@modelcontextprotocol/server/stdio');
     const { agentServer } = await import('../mcp/server.ts');
     serveStdio(() => agentServer(environment, language), {
-      onerror: ({ message }) => environment.log(`quorate: ${message}`),
+      onerror: (error) => environment.log(`quorate: ${error.message}`),
     });
     // The program runs until the agent closes its standard input.
     return 0;

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { answerTo } from '../../verdict/goal/answer.ts';
-import { localizedTexts } from '../../design/model/message.ts';
+import { message, inTurn, localizedTexts } from '../../design/model/message.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { CliError } from '../cli-error.ts';
@@ -8,9 +8,10 @@ import type { CliEnvironment } from '../command.ts';
 import { goalOf } from '../goal-options.ts';
 import { designName } from '../output/numbered.ts';
 import { isLink } from '../read-bytes.ts';
+import { sharedTexts } from '../shared-texts.ts';
 import type { RequestedChanges } from './changes.ts';
 import { readSource, type DesignSource } from './read-source.ts';
-import { shortLine, type Voice } from './voice.ts';
+import { shortLine, shortMessage, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
   missing: '{file} does not exist. To create it, name hosts, a goal, or a design to start from.',
@@ -85,10 +86,9 @@ function smallestDesign(
   const notes = [voice.say(list === undefined ? texts.examples : texts.someExamples)];
   if (recommended !== undefined) return { topology: recommended.design, notes };
   const remedies = impossible?.remedies.map(({ label }) => label) ?? [];
-  throw new CliError(
-    [
-      ...[heading, impossible?.reason ?? []].flat().map(voice.tell),
-      ...(remedies.length > 0 ? [voice.say(texts.helps, { remedies })] : []),
-    ].join('\n'),
-  );
+  const lines = [
+    ...[heading, impossible?.reason ?? []].flat(),
+    ...(remedies.length > 0 ? [message(texts.helps, { remedies })] : []),
+  ];
+  throw new CliError(inTurn(sharedTexts.lines, lines.map(shortMessage)));
 }

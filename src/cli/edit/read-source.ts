@@ -3,12 +3,12 @@ import type { ImportedDesign } from '../../import/importer.ts';
 import { withKeptNotes } from '../../import/kept-notes.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { isFolder } from '../files-below.ts';
 import { readDesign } from '../files.ts';
 import type { TakeImport } from '../other-sources.ts';
 import type { ReadDesign } from '../read-bytes.ts';
+import { sharedTexts } from '../shared-texts.ts';
 import { shortLine, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
@@ -46,7 +46,8 @@ export async function readSource(
       refuse(texts.several, { file: path, titles: candidates.map(({ title }) => title) });
     // A readable file has at least one.
     const { result } = candidates[0]!;
-    if (!result.ok) throw new CliError(`${path}: ${tell(result.failure.message)}`);
+    if (!result.ok)
+      return refuse(sharedTexts.about, { file: path, problem: result.failure.message });
     const { design } = result;
     notes.unshift(...leftOutLines(design.topology.checks.leftOut).map(({ whole }) => tell(whole)));
     notes.push(...design.notes.map(tell));

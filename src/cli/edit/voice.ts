@@ -10,6 +10,7 @@ import {
 import type { BlockPart } from '../../report/blocks/block.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { CliError } from '../cli-error.ts';
+import { plainMessage } from '../shared-texts.ts';
 
 /** Names come from other people's files. An agent must not read a page of orders in one. */
 const longestName = 120;
@@ -46,9 +47,14 @@ export function voiceIn(language: Language): Voice {
     tell: ({ text, data }) => say(text, data),
     lines: (report) => printTerminal(report, language, shortValue).trimEnd().split('\n'),
     refuse(text, data) {
-      throw new CliError(say(text, data));
+      throw new CliError(shortMessage({ text, data: data ?? {} }));
     },
   };
+}
+
+/** A message on one line with short names, as a {@link Voice} tells it. */
+export function shortMessage({ text, data = {} }: Message): Message {
+  return plainMessage({ text, data: shortData(data) });
 }
 
 function shortData(data: MessageData): MessageData {

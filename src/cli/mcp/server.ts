@@ -1,5 +1,5 @@
 import { McpServer, type CallToolResult } from '@modelcontextprotocol/server';
-import type { Language } from '../../design/model/message.ts';
+import { renderMessage, type Language } from '../../design/model/message.ts';
 import { z } from '../../design/model/schema/z.ts';
 import { toolVersion } from '../../design/model/version.ts';
 import { CliError } from '../cli-error.ts';
@@ -52,8 +52,12 @@ async function answer(tool: Tool, input: unknown, context: ToolContext): Promise
   try {
     return { content: [{ type: 'text', text: (await tool.run(input, context)).join('\n') }] };
   } catch (error) {
-    if (!(error instanceof CliError)) context.environment.log(String((error as Error).stack));
-    return { content: [{ type: 'text', text: (error as Error).message }], isError: true };
+    const isRefusal = error instanceof CliError;
+    if (!isRefusal) context.environment.log(String((error as Error).stack));
+    const text = isRefusal
+      ? renderMessage(error.reason, context.voice.language)
+      : (error as Error).message;
+    return { content: [{ type: 'text', text }], isError: true };
   }
 }
 

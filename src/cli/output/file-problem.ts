@@ -1,13 +1,26 @@
-/** Why a file could not be read or written, in a few words. */
-export function fileProblem(error: unknown): string {
-  const { code, message } = error as { code?: string; message?: string };
-  const known: Record<string, string> = {
-    ENOENT: 'no such file',
-    EACCES: 'permission denied',
-    EISDIR: 'it is a folder',
-    ENOTDIR: 'a file has the name of a folder in this path. Choose another output with -o',
-    EROFS: 'the file system is read-only',
-    ENOSPC: 'no space is left on the device',
-  };
-  return (code !== undefined ? known[code] : undefined) ?? message ?? 'unknown reason';
+import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
+import { CliError } from '../cli-error.ts';
+
+const problems: Readonly<Record<string, Localized>> = localizedTexts({
+  ENOENT: 'no such file',
+  EACCES: 'permission denied',
+  EISDIR: 'it is a folder',
+  ENOTDIR: 'a file has the name of a folder in this path. Choose another output with -o',
+  EROFS: 'the file system is read-only',
+  ENOSPC: 'no space is left on the device',
+});
+
+const texts = localizedTexts({
+  unknown: 'unknown reason',
+  notWritten: '{file} cannot be written: {problem}.',
+});
+
+/** Why a file could not be read or written, in a few words. Rare reasons are in those of the system. */
+export function fileProblem(error: unknown): Localized | string {
+  const { code = '', message: ofSystem } = error as { code?: string; message?: string };
+  return problems[code] ?? ofSystem ?? texts.unknown;
+}
+
+export function notWritten(file: string, cause: unknown): CliError {
+  return new CliError(message(texts.notWritten, { file, problem: fileProblem(cause) }), { cause });
 }

@@ -1,40 +1,65 @@
-import { extname } from 'node:path';
-import type { CliCommand, Invocation } from '../command.ts';
-import { commandHelps, type CommandName } from '../help/commands.ts';
+import { localizedTexts, message, type WrittenText } from '../../design/model/message.ts';
+import type { YamlValue } from '../../format/yaml.ts';
+import { CliError } from '../cli-error.ts';
+import { FormatRefused, textOption, type CliCommand, type Invocation } from '../command.ts';
+import { isFolder } from '../files-below.ts';
+import { formatNamedBy } from './extensions.ts';
 import { replaceNothing } from './replace-rules.ts';
 import { outputFile, writeOutput } from './write-output.ts';
 
-const formatsOfExtensions: Readonly<Record<string, string>> = {
-  '.json': 'json',
-  '.md': 'markdown',
-  '.sarif': 'sarif',
-  '.csv': 'csv',
-};
+const texts = localizedTexts({
+  format:
+    '{path}: this output cannot be {format}. Choose a name for one of its formats: {formats}.',
+});
 
-/** The format that the extension of a file asks for, if a command has it. */
-function formatAskedBy(name: CommandName, path: string): string | undefined {
-  const wanted = formatsOfExtensions[extname(path).toLowerCase()];
-  const formats: readonly string[] = commandHelps[name].formats;
-  return formats.find((each) => each === wanted);
-}
-
-/** Runs a command, and writes what it prints to the file of `-o`. */
-export async function printToFile(
-  name: CommandName,
+/** Runs a command that was given `-o`. The extension decides the format, unless `--format` does. */
+export async function runWithOutput(
   command: CliCommand,
   invocation: Invocation,
 ): Promise<0 | 1 | 2> {
+  const { options } = invocation;
+  const isOwn = command.writesOutput?.(options) ?? 'output' in command.options;
+  if (!isOwn) return printToFile(command, invocation);
+  const path = textOption(options, 'output') ?? '';
+  const { writes } = command;
+  const format = formatNamedBy(path);
+  if (writes !== undefined && format !== undefined) {
+    // Any other `--format` is that of the printed answer, and says nothing about the file.
+    const isKnown = writes.some((each) => each === format || each === options['format']);
+    if (!isKnown && !(await isFolder(path))) throw refusal(path, format, writes);
+  }
+  return command.run(invocation);
+}
+
+/** Writes what a command prints to the file of `-o`. */
+async function printToFile(command: CliCommand, invocation: Invocation): Promise<0 | 1 | 2> {
   const path = outputFile(invocation);
   const { output: _, force: __, ...options } = invocation.options;
   if (path === undefined) return command.run({ ...invocation, options });
+  const named = options['format'] === undefined ? formatNamedBy(path) : undefined;
   const parts: string[] = [];
-  const status = await command.run({
-    ...invocation,
-    options: { ...options, format: options['format'] ?? formatAskedBy(name, path) },
-    environment: { ...invocation.environment, print: (text) => void parts.push(text) },
-  });
+  const status = await command
+    .run({
+      ...invocation,
+      options: { ...options, format: options['format'] ?? (named === 'yaml' ? 'json' : named) },
+      environment: { ...invocation.environment, print: (text) => void parts.push(text) },
+    })
+    .catch((error: unknown) => {
+      if (!(error instanceof FormatRefused) || named === undefined) throw error;
+      throw refusal(path, named, [...error.formats, 'yaml', ...(command.writes ?? [])]);
+    });
+  if (parts.length === 0) return status;
+  const content = named === 'yaml' ? await asYaml(parts.join('')) : parts.join('');
   // Nothing marks a report as Quorate's, so it may be a file of the user.
-  if (parts.length > 0)
-    await writeOutput([{ path, content: parts.join('') }], replaceNothing, invocation);
+  await writeOutput([{ path, content }], replaceNothing, invocation);
   return status;
+}
+
+async function asYaml(json: string): Promise<string> {
+  const { printYaml } = await import('../../format/yaml.ts');
+  return printYaml([{ value: JSON.parse(json) as YamlValue }]);
+}
+
+function refusal(path: string, format: string, formats: readonly WrittenText[]): CliError {
+  return new CliError(message(texts.format, { path, format, formats: [...new Set(formats)] }));
 }

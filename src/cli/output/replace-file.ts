@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { access, chmod, constants, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { CliError } from '../cli-error.ts';
-import { fileProblem } from './file-problem.ts';
+import { notWritten } from './file-problem.ts';
 
 /**
  * Replaces a file in one go, so that nobody reads half of it. Throws CliError, with the cause.
@@ -31,6 +30,6 @@ export async function replaceFile(
       await rm(draft, { force: true });
     }
   } catch (cause) {
-    throw new CliError(`${file} cannot be written: ${fileProblem(cause)}.`, { cause });
+    throw notWritten(file, cause);
   }
 }

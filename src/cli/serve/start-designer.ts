@@ -1,14 +1,17 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { inLanguage, localizedTexts, message, renderMessage } from '../../design/model/message.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
 import { CliError } from '../cli-error.ts';
 import { textOption, type Invocation, type OptionValues } from '../command.ts';
+import { fileProblem } from '../output/file-problem.ts';
 import { pageFolder, servePage, type OtherAnswer } from './page-server.ts';
 
 const texts = localizedTexts({
   notBuilt: 'The designer is not built. Run npm run build.',
   portInUse:
     'Port {port} is in use, maybe by Quorate itself. Open {url}, or choose another port with --port. Each port has its own saved designs.',
+  noPort: 'Port {port} cannot be used: {problem}.',
+  port: '--port {text}: use a number up to 65535.',
 });
 
 /** Also the port of `npm start`. Browsers store designs for each port. */
@@ -28,18 +31,19 @@ export interface DesignerOptions {
 
 /** Serves the designer on the port of `--port`. Throws CliError if that is not possible. */
 export async function startDesigner(
-  { options, language }: Invocation,
+  { options }: Invocation,
   { morePorts = 0, other }: DesignerOptions = {},
 ): Promise<Designer> {
   const chosen = portOption(options);
   const folder = pageFolder();
-  if (folder === undefined) throw new CliError(inLanguage(texts.notBuilt, language));
+  if (folder === undefined) throw new CliError(message(texts.notBuilt));
   const listen = (port: number): Promise<Server> =>
     servePage(folder, port, other).catch((error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EADDRINUSE') throw new CliError(`${error.message}.`);
+      if (error.code !== 'EADDRINUSE')
+        throw new CliError(message(texts.noPort, { port, problem: fileProblem(error) }));
       if (chosen === undefined && port < usualPort + morePorts) return listen(port + 1);
       const data = { port, url: addressOf(port) };
-      throw new CliError(renderMessage(message(texts.portInUse, data), language));
+      throw new CliError(message(texts.portInUse, data));
     });
   const server = await listen(chosen ?? usualPort);
   const { port } = server.address() as AddressInfo;
@@ -56,5 +60,5 @@ function portOption(options: OptionValues): number | undefined {
   if (text === undefined) return undefined;
   const port = /^\d{1,5}$/.test(text) ? Number(text) : Number.NaN;
   if (port <= 65_535) return port;
-  throw new CliError(`--port ${text}: use a number up to 65535.`);
+  throw new CliError(message(texts.port, { text }));
 }

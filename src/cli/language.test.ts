@@ -1,0 +1,76 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { beforeAll, expect, it } from 'vitest';
+import { runHere, workInEmptyFolder } from './testing/run-here.ts';
+
+workInEmptyFolder();
+
+const block = (words: string): string => `<!-- quorate: ${words} -->\n<!-- /quorate -->\n`;
+
+beforeAll(async () => {
+  await runHere('new --template stacked-3-zones -o a.json');
+  mkdirSync('bare');
+  writeFileSync('a.mmd', 'flowchart LR\n  lb --> m1\n  lb --> x\n');
+  writeFileSync('page.md', block('a.json'));
+  writeFileSync('option.md', block('a.json --nope'));
+  writeFileSync('missing.md', block('b.json'));
+});
+
+it.each([
+  // Wrong command lines.
+  'nope',
+  'check',
+  'check b.json',
+  'check a.json b.json',
+  'check bare',
+  'check a.json --nope',
+  'check a.json --dry-run',
+  'check a.json --fetch',
+  'check a.json --base=-x',
+  'check a.json --profile x',
+  'check single-master --fix',
+  'analyze a.json --format x',
+  'analyze a.json --max-order 0',
+  'analyze a.json -o a.pdf',
+  'analyze a.json -o bare',
+  'analyze a.json -o a.json',
+  'simulate a.json --fail x',
+  'simulate a.json --fail host:x',
+  'simulate a.json --fail component:lb-1/x',
+  'simulate a.json --cut zone-a',
+  'simulate a.json --scenario x',
+  'simulate a.json --matrix --fail x',
+  'compare a.json',
+  'diff - -',
+  'plan a.json a.json --dead x',
+  'new --template x',
+  'new --template single-master --set x=1',
+  'design --survive x',
+  'design --zones a,a',
+  'design --max-hosts 0',
+  'edit a.json --remove x',
+  'edit a.json --vip x',
+  'import a.mmd',
+  'import a.mmd -o c.json --as lb=x',
+  'import a.mmd -o c.json --block 9',
+  'export a.json',
+  'render a.json --format png',
+  'render a.json --ports',
+  'render a.json --theme dark',
+  'render a.json --view connections --scale 2',
+  'render --update option.md',
+  'render --update missing.md',
+  'share a.json --base x',
+  'rules x',
+  'serve --port x',
+  'open bare',
+  'mcp a.json',
+  // Messages that are no refusals.
+  'render --check page.md',
+  'render --update a.mmd',
+  'export a.json -o a.zip',
+  'plan a.json a.json -o plan.zip',
+])('"%s" answers in Chinese', async (line) => {
+  const lines = (await runHere(`${line} --language zh`)).err.trimEnd().split('\n');
+  const english = /\b(?:the|is|are|has|not|cannot|works|use|choose|no such|and|or|wrote)\b/i;
+  expect(lines.filter((each) => english.test(each) || !/\p{sc=Han}/u.test(each))).toEqual([]);
+});

@@ -1,0 +1,21 @@
+import type { WrittenText } from '../../design/model/message.ts';
+
+/** The formats of Quorate, and others that people expect of a report or a picture. */
+const formatsByExtension: ReadonlyMap<string, string> = new Map([
+  ...'json yaml markdown sarif csv html svg png pdf drawio zip docx xlsx pptx xml jpg jpeg'
+    .split(' ')
+    .map((format) => [format, format] as const),
+  ['yml', 'yaml'],
+  ['md', 'markdown'],
+  ['mdx', 'markdown'],
+  ['mmd', 'mermaid'],
+  ['adoc', 'asciidoc'],
+]);
+
+/** The format that the extension of a file names. A path that ends in a slash is a folder. */
+export function formatNamedBy(path: string): string | undefined {
+  return formatsByExtension.get(/\.(\w+)$/.exec(path)?.[1]?.toLowerCase() ?? '');
+}
+
+/** What `export` and `plan` write. */
+export const bundleOutputs: readonly WrittenText[] = ['zip', { en: 'a folder' }];

@@ -1,0 +1,48 @@
+import { plainPart } from '../format/text.ts';
+import {
+  localizedTexts,
+  message,
+  type Message,
+  type MessageValue,
+} from '../design/model/message.ts';
+
+/** Texts of several commands. */
+export const sharedTexts = localizedTexts({
+  lines: '{one}\n{next}',
+  none: 'none',
+  or: '{first} or {last}',
+  choose: '--{name} {text}: choose {known}.',
+  standardInput: 'standard input',
+  wroteFiles: 'Wrote {count} {count|file|files} to {output}',
+  at: '{file}:{line}: {problem}',
+  about: '{file}: {problem}',
+  oneTheme: '--theme {theme}: a {format} file can have only one theme. Choose light or dark.',
+  scale: '--scale {scale}: works only with png and pdf, not with {format}.',
+  oneInput: 'Only one design can come from standard input.',
+});
+
+/** A name as it is typed in a shell. Each language has the same quotation marks for that. */
+export const inStraightQuotes = (name: string): string => `"${name}"`;
+
+export const listOrNone = (names: readonly string[]): MessageValue =>
+  names.length > 0 ? names : sharedTexts.none;
+
+/** Refuses the value of an option, and names the others: “text, json or csv”. */
+export function chooseAmong(name: string, text: string, values: readonly string[]): Message {
+  const [last = '', ...others] = values.toReversed();
+  const known =
+    others.length === 0 ? last : message(sharedTexts.or, { first: others.toReversed(), last });
+  return message(sharedTexts.choose, { name, text, known });
+}
+
+/** Keeps values from files on one line, so that they cannot pose as lines of the answer. */
+export function plainMessage({ text, data = {} }: Message): Message {
+  const entries = Object.entries(data).map(([key, value]) => [key, plainValue(value)] as const);
+  return { text, data: Object.fromEntries(entries) };
+}
+
+function plainValue(value: MessageValue): MessageValue {
+  if (typeof value === 'string') return plainPart(value);
+  if (typeof value === 'number' || 'en' in value) return value;
+  return 'text' in value ? plainMessage(value) : value.map(plainValue);
+}
