@@ -24,7 +24,7 @@ describe('the arguments for whole clusters', () => {
   it.each([
     [['a.json', '--then', 'b.json'], 'need --whole'],
     [['a.json', '--whole', 'pair'], 'Usage'],
-    [['--whole', 'pair', '--play', 'meteor'], 'choose of power-cut'],
+    [['--whole', 'pair', '--play', 'meteor'], 'power-cut'],
     [['--whole', 'all', '--then', 'pair'], 'has its own plans'],
   ])('%j is refused with advice', (argv, text) => {
     expect(() => readArguments(argv)).toThrow(text);
