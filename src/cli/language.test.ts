@@ -9,6 +9,9 @@ const block = (words: string): string => `<!-- quorate: ${words} -->\n<!-- /quor
 beforeAll(async () => {
   await runHere('new --template stacked-3-zones -o a.json');
   mkdirSync('bare');
+  mkdirSync('other');
+  writeFileSync('other/empty.cfg', '');
+  writeFileSync('other/notes.txt', 'x');
   writeFileSync('a.mmd', 'flowchart LR\n  lb --> m1\n  lb --> x\n');
   writeFileSync('page.md', block('a.json'));
   writeFileSync('option.md', block('a.json --nope'));
@@ -22,6 +25,7 @@ it.each([
   'check b.json',
   'check a.json b.json',
   'check bare',
+  'check other',
   'check a.json --nope',
   'check a.json --dry-run',
   'check a.json --fetch',

@@ -156,7 +156,7 @@ const listIn = (text: string): HostList | undefined =>
 /** The files of installers that list all hosts of a cluster. */
 export const hostListReader: ConfigReader = {
   id: 'host-list',
-  name: 'k0sctl, RKE, talhelper and sealos',
+  name: { en: 'k0sctl, RKE, talhelper and sealos' },
   canRead: (text) => !/^[ \t]*```/m.test(text) && listIn(text) !== undefined,
   read: (text, file) => {
     const notes = new FileNotes(file);

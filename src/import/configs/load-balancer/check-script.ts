@@ -13,7 +13,7 @@ const mostLines = 40;
 /** A script that keepalived runs, such as `check_apiserver.sh` or one that a `notify` names. */
 export const checkScriptReader: ConfigReader = {
   id: 'check-script',
-  name: 'keepalived check',
+  name: { en: 'keepalived check' },
   canRead: (text, file) => {
     const name = file.split(/[/\\]/).at(-1) ?? '';
     const isShell = shellNames.test(name) || shellLine.test(text);
