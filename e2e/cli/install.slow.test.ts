@@ -50,8 +50,10 @@ it('works where it is installed from its archive, outside of its checkout', asyn
   expect(quorate('export', 'a.json', '-o', 'bundle')).toMatchObject({ status: 0 });
   expect(existsSync(path.join(project, 'bundle/RUNBOOK.md'))).toBe(true);
   // These load the packages that are installed beside it.
-  expect(quorate('render', 'a.json', '-o', 'a.png')).toMatchObject({ status: 0, err: '' });
-  expect(quorate('render', 'a.json', '-o', 'a.pdf')).toMatchObject({ status: 0, err: '' });
+  for (const file of ['a.png', 'a.pdf']) {
+    const written = { status: 0, err: `Wrote ${file}\n` };
+    expect(quorate('render', 'a.json', '-o', file)).toMatchObject(written);
+  }
   expect(quorate('import', 'a.png', '-o', 'b.json')).toMatchObject({ status: 0 });
 
   // The variable keeps it from opening a browser.
