@@ -24,6 +24,7 @@ import { FillForm } from './fill-form.tsx';
 import { HostsFooter } from './hosts-footer.tsx';
 import { AddHost, ClusterTable, HostsTable } from './hosts-table.tsx';
 import styles from './hosts.module.css';
+import { KeepUsual } from './keep-usual.tsx';
 import { valuesAssumedIn, cellsByRow, clusterRows, hostRows, nextOpenCell } from './rows.ts';
 import { TableContext, type HostsTableState } from './table-context.ts';
 import { texts } from './texts.ts';
@@ -139,6 +140,7 @@ export function HostsPanel(): ReactElement {
           {rows.length > 0 && <HostsTable rows={rows} scroller={scroller} />}
           <AddHost />
           <ClusterTable rows={clusterRows(index, assumed)} />
+          <KeepUsual />
         </div>
       </TableContext>
     </PanelFrame>

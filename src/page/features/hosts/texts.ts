@@ -17,6 +17,7 @@ export const texts = {
   newZone: 'New zone',
   example: 'An example. Type over it, or press Enter to keep it.',
   exampleName: 'This name exists nowhere. Type your own.',
+  keepUsual: 'A new cluster: keep {count} suggested values',
   columns: {
     name: 'Name',
     runs: 'Runs',
