@@ -256,19 +256,34 @@ describe('an etcd that the files do not settle', () => {
   });
 });
 
-it('invents no load balancer if the check asks the VIP at the port of the API servers', async () => {
+it.each([
+  ['10.0.0.1', 'curl -sk https://localhost:6443/ && curl -sk https://10.0.0.100:6443/'],
+  ['10.0.0.1', 'VIP=10.0.0.100\nPORT="6443"\ncurl -sk https://$VIP:$PORT/'],
+  ['10.0.0.1', 'nc -z 10.0.0.100 6443'],
+  ['fd00::1', 'curl -sk https://[fd00::100]:6443/'],
+])('invents no load balancer on %s… if the check is %j', async (start, check) => {
+  const keepalived = keepalivedFile({ address: `${start}00`, script: '"/etc/check.sh"' });
   const design = await imported({
-    'nodes.txt': nodes((n) => `10.0.0.1${n}`),
-    ...each((n) => [`m${n}/keepalived.conf`, keepalivedFile({ script: '"/etc/check.sh"' })]),
-    'check.sh':
-      '#!/bin/sh\ncurl -sk https://localhost:6443/ && curl -sk https://10.0.0.100:6443/\n',
+    'nodes.txt': nodes((n) => `${start}${n}`),
+    ...each((n) => [`m${n}/keepalived.conf`, keepalived]),
+    'check.sh': `#!/bin/sh\n${check}\n`,
   });
   const balancers = design.topology.components.filter(({ kind }) => kind === 'load-balancer');
   expect(balancers).toMatchObject(threeMasters.map(() => ({ software: 'none', port: 6443 })));
 });
 
-it('keeps the hosts of an inventory whose values are left to fill in', async () => {
-  const inventory = '[masters]\nm1 ansible_host=10.0.0.<m1 IP>\n[slaves]\nw1\n';
-  const { topology } = await imported({ inventory });
-  expect(topology.hosts).toMatchObject(['m1', 'w1'].map((name) => ({ name, addresses: [] })));
+it.each(['10.0.0.<m1 IP>', '<主机 地址>', '[your ip]'])(
+  'keeps the hosts of an inventory with the gap %s',
+  async (gap) => {
+    const inventory = `[masters]\nm1 ansible_host=${gap}\n[slaves]\nw1\n`;
+    const { topology } = await imported({ inventory });
+    expect(topology.hosts).toMatchObject(['m1', 'w1'].map((name) => ({ name, addresses: [] })));
+  },
+);
+
+it('takes the port for logins in a table for no port of a load balancer', async () => {
+  const { topology } = await imported({
+    'hosts.csv': 'name,ip,role,port\nm1,10.0.0.1,master,2222\nlb1,10.0.0.5,lb,2222\n',
+  });
+  expect(topology.components[0]).toMatchObject({ kind: 'load-balancer', port: 6443 });
 });

@@ -111,7 +111,9 @@ export function parseIniInventory(text: string): Inventory | undefined {
   let sections = 0;
   // Template expressions and gaps such as `<your IP>` become one word, and template commands are ignored.
   const lines = text
-    .replace(/\{\{[^{}\n]*\}\}|<\w[^<>\n]{0,40}>/g, (mark) => mark.replace(/[ ="'#]/g, hidden))
+    .replace(/\{\{[^{}\n]*\}\}|<[^\s<>][^<>\n]{0,40}>|(?<==)\[\w[\w ]{0,40}\]/g, (mark) =>
+      mark.replace(/[ ="'#]/g, hidden),
+    )
     .split('\n');
   for (const [at, raw] of lines.entries()) {
     const line = raw.trim();
