@@ -90,7 +90,7 @@ export async function baseFiles(base: BaseCommit, invocation: Invocation): Promi
   };
 }
 
-/** Whether a file, a folder, or a pattern for which the shell found nothing, stands for a path. */
+/** Whether a file, a folder, or a pattern for which the shell found nothing, includes a path. */
 function names(given: string, path: string): boolean {
   const pattern = given
     .replace(/[$()+.?[\\\]^{|}]/g, String.raw`\$&`)
@@ -102,7 +102,7 @@ function names(given: string, path: string): boolean {
   );
 }
 
-/** The shell expands a pattern to the files that are left, so these must stand for the pattern. */
+/** The shell expands a pattern to the files that are left, so a deleted file counts if it is like them. */
 function isAlike(given: string, path: string): boolean {
   return (
     extname(given) !== '' &&

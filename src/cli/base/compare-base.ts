@@ -121,7 +121,7 @@ async function compareAll(
   const compareOne = async (design: CheckedDesign): Promise<DesignSinceBase> => {
     const { file, source, checked } = design;
     const now = notCompared(design);
-    // A folder that has a design stands for that file, so this one has files of a cluster.
+    // A folder with a design was replaced by that file, so this one has files of a cluster.
     if (await isFolder(file)) return { ...now, note: message(texts.imported) };
     const isOwn = source.path !== undefined && rootOf(folderOf(file)) === base.root;
     if (!isOwn) return { ...now, note: message(texts.outside) };
@@ -195,7 +195,7 @@ function changeBetween(before: Checked, after: Checked): Omit<DesignSinceBase, '
 
 function worseFigures(comparison: DesignComparison): Message[] {
   const { regressions } = comparison;
-  // The downtimes of all services mostly change together, so the first one stands for the others.
+  // The downtimes of all services mostly change together, so only the first one is listed.
   const downtime = regressions.find(({ of }) => of === 'downtime');
   return regressions
     .filter((measure) => measure.of !== 'downtime' || measure === downtime)

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { printedWidth } from '../../report/blocks/text-table.ts';
 import { allOptions, commandLoaders } from '../commands.ts';
 import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { formatNames } from '../view-arguments.ts';
 import { commandHelps, commandNames } from './commands.ts';
 import { optionHelps } from './options.ts';
 
@@ -37,12 +38,19 @@ it('explains exactly the options that exist', async () => {
   expect([...new Set(all.flat())].toSorted()).toEqual(Object.keys(optionHelps).toSorted());
 });
 
+it('lists the formats that render has', () => {
+  expect(commandHelps.render.formats.toSorted()).toEqual([...formatNames, 'json'].toSorted());
+});
+
 it('has examples that work, in their order', async () => {
+  // These find an outage, a worse design and differences.
+  const { simulate, compare, diff } = commandHelps;
+  const finding: string[] = [simulate.examples[0], compare.examples[1], diff.examples[0]];
   // e2e/cli starts the servers.
   for (const name of commandNames.filter((each) => !['open', 'serve', 'mcp'].includes(each))) {
     for (const example of commandHelps[name].examples) {
       const { status, err } = await runHere(example);
-      expect('fails' in commandHelps[name] ? [0, 1] : [0], `${example}\n${err}`).toContain(status);
+      expect.soft(status, `${example}\n${err}`).toBe(finding.includes(example) ? 1 : 0);
     }
   }
 });
