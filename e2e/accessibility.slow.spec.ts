@@ -1,7 +1,7 @@
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible, expectAccessibleInBothThemes } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { named, part, startingWith } from './labels.ts';
+import { named, partOfLabel, startingWith } from './labels.ts';
 
 /** What has come up or changed while the rest of the page is as it was. */
 const dialogs = '[role=dialog]';
@@ -21,7 +21,7 @@ test('axe finds no violations in any state of the page', async ({ designer }) =>
   await expectAccessibleInBothThemes(designer, 'design');
 
   await problems.expand('lb/shared-domain');
-  await expect(problems.list).toContainText(part('problems:whatToDo'));
+  await expect(problems.list).toContainText(partOfLabel('problems:whatToDo'));
   await expectAccessible(designer, 'problem with fix', panel);
 
   await designer.openPanel('analysis');
@@ -164,7 +164,9 @@ test('axe finds no violations in dialogs and menus, nor on a narrow page', async
   await expectAccessible(designer, 'narrow');
   const dock = page.getByRole('navigation', named('app:dock.label'));
   for (const sheet of ['problems', 'hosts', 'mermaid', 'files'] as const) {
-    await dock.getByRole('button', { name: part(`app:actions.show-${sheet}`) }).press('Enter');
+    await dock
+      .getByRole('button', { name: partOfLabel(`app:actions.show-${sheet}`) })
+      .press('Enter');
     await expectAccessible(designer, `narrow: ${sheet}`);
   }
 });

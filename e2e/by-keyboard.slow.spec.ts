@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { kindTitle } from '../src/design/model/kind-names.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part } from './labels.ts';
+import { label, named, partOfLabel } from './labels.ts';
 import type { DroppedKind } from './pages/canvas.ts';
 import { readZip } from './zip.ts';
 
@@ -77,9 +77,9 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     const balancer = canvas.shape('load-balancer', 'lb-2');
     const expectLinked = async (): Promise<void> => {
       const names = 'master-1, master-2, master-3';
-      await expect(balancer).toHaveAccessibleName(part('canvas:aria.forwardsTo', { names }));
+      await expect(balancer).toHaveAccessibleName(partOfLabel('canvas:aria.forwardsTo', { names }));
       await expect(balancer).toHaveAccessibleName(
-        part('canvas:aria.mayHold', { names: 'api-vip' }),
+        partOfLabel('canvas:aria.mayHold', { names: 'api-vip' }),
       );
     };
     await expectLinked();
@@ -103,7 +103,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await expect(balancer).toBeFocused();
     await press('Delete');
     await expect(canvas.shape('control-plane', 'master-3')).toHaveAccessibleName(
-      new RegExp(`${part('canvas:aria.reachedFrom', { names: 'lb-1' }).source}(,|$)`),
+      new RegExp(`${partOfLabel('canvas:aria.reachedFrom', { names: 'lb-1' }).source}(,|$)`),
     );
     await press('c');
     await choose('master-3');

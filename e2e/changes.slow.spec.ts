@@ -6,7 +6,7 @@ import { runCommands } from '../src/testing/run-commands.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part } from './labels.ts';
+import { label, named, partOfLabel } from './labels.ts';
 import { asChosenFile, type DesignerPage } from './pages/designer-page.ts';
 
 const mine = topology('payments').zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
@@ -40,7 +40,7 @@ test('a colleague’s file shows its changes, and each is accepted or undone', a
     /lb-2.*10\.0\.0\.77.*survives the same/,
   ]);
   await expect(changes.line).toContainText(/Survives any one host or zone.*Fails if zone-b/);
-  await expect(canvas.shape('host', 'lb-2')).toContainText(part('canvas:was'));
+  await expect(canvas.shape('host', 'lb-2')).toContainText(partOfLabel('canvas:was'));
   await expect(canvas.shape('host', 'master-3')).toHaveCount(2);
   await expectAccessible(designer, 'changes');
 
@@ -117,7 +117,7 @@ test('an edit is compared with the state when opened', async ({ designer }) => {
   await changes.show('meaning');
   const outcomes = [label('changes:outcomes.stops'), label('changes:outcomes.works')];
   await expect(changes.meaning('zone-a')).toHaveText(outcomes);
-  await expect(changes.meaning(part(sharedDomain.title))).toHaveText(['1', /^0/]);
+  await expect(changes.meaning(partOfLabel(sharedDomain.title))).toHaveText(['1', /^0/]);
   await expectAccessible(designer, 'what changes mean');
 
   await changes.root.getByRole('button', named('changes:copy')).click();

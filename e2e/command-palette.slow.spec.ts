@@ -3,7 +3,7 @@ import { rule as sharedDomain } from '../src/verdict/diagnostics/rules/lb/shared
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part, startingWith } from './labels.ts';
+import { label, named, partOfLabel, startingWith } from './labels.ts';
 
 test('the command palette runs actions by keyboard, in either language', async ({ designer }) => {
   const { page, canvas } = designer;
@@ -18,7 +18,7 @@ test('the command palette runs actions by keyboard, in either language', async (
     name: startingWith('app:actions.undo', { step: '' }),
   });
   await expect(undo).toHaveAttribute('aria-disabled', 'true');
-  await expect(undo).toContainText(part(reasons.nothingToUndo));
+  await expect(undo).toContainText(partOfLabel(reasons.nothingToUndo));
   await expectAccessible(designer, 'commands', '[role=dialog]');
 
   await field.fill(label('palette:items.zone.name', {}, 'zh'));

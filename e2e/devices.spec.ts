@@ -1,5 +1,5 @@
 import { expect, test } from './fixtures.ts';
-import { named, part } from './labels.ts';
+import { named, partOfLabel } from './labels.ts';
 import { placedIn } from './pages/canvas.ts';
 
 test('with your own load balancer, the load balancers become devices', async ({ designer }) => {
@@ -44,5 +44,5 @@ test('with your own load balancer, the load balancers become devices', async ({ 
 
   await canvas.select(device);
   await inspector.root.getByRole('button', named('inspector:showIt')).click();
-  await expect(device).toHaveAccessibleName(part('canvas:simulation.why.failed'));
+  await expect(device).toHaveAccessibleName(partOfLabel('canvas:simulation.why.failed'));
 });

@@ -1,6 +1,6 @@
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part } from './labels.ts';
+import { label, named, partOfLabel } from './labels.ts';
 import { pickFromOwnFolder, readOwnFile, writeOwnFile } from './own-folder.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 
@@ -76,7 +76,7 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
     'dialog',
     named('app:diskChanged.title', { file: 'prod.topology.yaml' }),
   );
-  await expect(dialog).toContainText(part('app:diskChanged.text'));
+  await expect(dialog).toContainText(partOfLabel('app:diskChanged.text'));
   await expectAccessible(designer, 'file changed elsewhere', '[role=dialog]');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+S');
@@ -106,7 +106,7 @@ test('a file that is broken for a while is no conflict', async ({ page }) => {
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await broken.click();
   const dialog = page.getByRole('dialog', named('app:diskUnreadable.title', { file }));
-  await expect(dialog).toContainText(part('app:diskUnreadable.text'));
+  await expect(dialog).toContainText(partOfLabel('app:diskUnreadable.text'));
   await writeOwnFile(page, file, yaml.replace('alpha', 'omega'));
   await expect(dialog).toBeHidden();
   await expect(designer.canvas.shape('host', 'omega')).toBeVisible();

@@ -3,7 +3,7 @@ import { loadBalancerExplanations } from '../src/bundle/explanations/load-balanc
 import { localized } from '../src/design/model/message.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { named, part } from './labels.ts';
+import { named, partOfLabel } from './labels.ts';
 import { bytesOf } from './pages/designer-page.ts';
 import { readZip } from './zip.ts';
 
@@ -20,12 +20,12 @@ test('a template is a draft, and its files are explained beside their lines', as
   const path = 'hosts/lb-1/etc/haproxy/haproxy.cfg';
   const explained = loadBalancerExplanations.find((each) => each.path.test(path))!;
   const { reason } = explained.lines.find(({ line }) => line.test('balance leastconn'))!;
-  await expect(files.file(path)).toContainText(part(localized(explained.about)));
+  await expect(files.file(path)).toContainText(partOfLabel(localized(explained.about)));
   const content = files.content(path);
   const line = await content.getByText('balance leastconn').first().boundingBox();
   const note = await content
     .getByRole('note')
-    .filter({ hasText: part(localized(reason)) })
+    .filter({ hasText: partOfLabel(localized(reason)) })
     .boundingBox();
   expect(Math.abs(note!.y - line!.y)).toBeLessThan(6);
   await expect(content.locator('mark')).toContainText(['10.0.0.21', '10.0.0.22', '10.0.0.23']);
@@ -36,7 +36,7 @@ test('a template is a draft, and its files are explained beside their lines', as
   await expect(files.root).toContainText('ansible-playbook -i');
   const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
   await files.open(vars);
-  await expect(files.file(vars)).toContainText(part('files:file.limits'));
+  await expect(files.file(vars)).toContainText(partOfLabel('files:file.limits'));
   await files.root.getByRole('button', named('files:fillIn')).click();
   await expect(designer.panel('hosts')).toBeVisible();
 });
@@ -54,7 +54,7 @@ test('a design without examples is ready, and its setup.sh asks nothing', async 
   await designer.openFiles({ name: 'real.topology.json', content });
   await expect(designer.designName).toHaveValue('real');
   await designer.openPanel('files');
-  await expect(files.state).toContainText(part('files:state.ready'));
+  await expect(files.state).toContainText(partOfLabel('files:state.ready'));
   await expect(files.root).toContainText('sh setup.sh');
   await expectAccessible(designer, 'files');
   const zip = await files.downloadZip();
@@ -75,11 +75,11 @@ test('a design with an error is not to be installed, and a missing file says why
   });
   await expect(designer.designName).toHaveValue('wrong');
   await designer.openPanel('files');
-  await expect(files.state).toContainText(part('files:state.notReady'));
-  await expect(files.root).toContainText(part('files:next.broken'));
+  await expect(files.state).toContainText(partOfLabel('files:state.notReady'));
+  await expect(files.root).toContainText(partOfLabel('files:next.broken'));
   const path = 'hosts/master-2/etc/kubernetes/kubeadm/join.yaml';
   await files.open(path);
-  await expect(files.file(path)).toContainText(part('files:file.absent'));
+  await expect(files.file(path)).toContainText(partOfLabel('files:file.absent'));
   await expect(files.content(path).getByRole('listitem').first()).toContainText('master-2');
 });
 

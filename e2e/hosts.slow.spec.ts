@@ -1,7 +1,7 @@
 import { topology } from '../src/testing/topology-builder.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part } from './labels.ts';
+import { label, named, partOfLabel } from './labels.ts';
 
 test('rows of a spreadsheet are looked at, applied as one step and undone', async ({
   designer,
@@ -20,12 +20,12 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
   await dialog.getByRole('radio', named('hosts:listUse.add')).click();
   await expectAccessible(designer, 'rows to paste', '[role=dialog]');
   await expect(dialog.getByRole('row', { name: /wizard/ })).toContainText(
-    part('hosts:paste.changes.wrong'),
+    partOfLabel('hosts:paste.changes.wrong'),
   );
   await expect(
-    dialog.getByText(part('hosts:paste.counts', { add: 3, change: 0, same: 0 })),
+    dialog.getByText(partOfLabel('hosts:paste.counts', { add: 3, change: 0, same: 0 })),
   ).toBeVisible();
-  await expect(dialog.getByText(part('hosts:paste.leftOut', { count: 1 }))).toBeVisible();
+  await expect(dialog.getByText(partOfLabel('hosts:paste.leftOut', { count: 1 }))).toBeVisible();
   await dialog.getByRole('button', named('hosts:paste.apply', { count: 3 })).click();
   await expect(dialog).toHaveCount(0);
   await expect(names).toHaveCount(3);

@@ -4,7 +4,7 @@ import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { componentSummary } from './pages/dialogs.ts';
 import { placedIn } from './pages/canvas.ts';
-import { named, part } from './labels.ts';
+import { named, partOfLabel } from './labels.ts';
 
 const drawing = [
   'flowchart TB',
@@ -30,7 +30,7 @@ test('a pasted drawing opens with its notes, and its reading is corrected by key
   const source = page.getByRole('dialog', named('import:sourceTitle'));
   await source.getByRole('textbox', named('import:sourceText')).fill('flowchart TB\n a[open');
   await source.getByRole('button', named('import:read')).click();
-  await expect(source).toContainText(part('import:place', { line: 2 }));
+  await expect(source).toContainText(partOfLabel('import:place', { line: 2 }));
   await expectAccessible(designer, 'a text that cannot be read', '[role=dialog]');
   await source.getByRole('textbox', named('import:sourceText')).fill(drawing);
   await source.getByRole('button', named('import:read')).click();

@@ -1,7 +1,7 @@
 import { blankTopology } from '../src/design/model/blank-topology.ts';
 import { storageFault } from '../src/page/platform/storage-fault.ts';
 import { expect, test } from './fixtures.ts';
-import { label, part, whole } from './labels.ts';
+import { label, partOfLabel, wholeLabel } from './labels.ts';
 import { bytesOf, DesignerPage } from './pages/designer-page.ts';
 import { LibraryDriver } from './pages/library.ts';
 
@@ -144,18 +144,18 @@ test('a damaged design is reported, kept, and does not stop the page from openin
   const page = await context.newPage();
   const designer = new DesignerPage(page);
   await designer.open();
-  await expect(designer.toasts).toContainText(part('app:actions.show-library'));
+  await expect(designer.toasts).toContainText(partOfLabel('app:actions.show-library'));
   await expect(designer.designName).toHaveValue('sound');
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);
 
   const library = new LibraryDriver(page);
   await library.open();
   await expect(library.rows).toHaveCount(5);
-  await expect(library.row('half')).toContainText(part('library:damaged'));
+  await expect(library.row('half')).toContainText(partOfLabel('library:damaged'));
   await library.button('rescueNamed', { name: 'half' }).click();
-  await expect(library.note).toHaveText(part('library:notRescued', { name: 'half' }));
+  await expect(library.note).toHaveText(partOfLabel('library:notRescued', { name: 'half' }));
   await expect(library.row(label('library:unnamed')).first()).toContainText(
-    part('library:damaged'),
+    partOfLabel('library:damaged'),
   );
   const download = page.waitForEvent('download');
   await library.button('saveText', { name: 'half' }).click();
@@ -184,15 +184,15 @@ test('a full storage is reported with advice, and saving resumes once there is s
     });
   });
   await designer.designName.fill('no room');
-  await expect(designer.saveState).toHaveText(whole('app:saveState.failed'));
+  await expect(designer.saveState).toHaveText(wholeLabel('app:saveState.failed'));
   await expect(
-    designer.toast(part(storageFault(new DOMException('', 'QuotaExceededError')))),
+    designer.toast(partOfLabel(storageFault(new DOMException('', 'QuotaExceededError')))),
   ).toBeVisible();
   const library = new LibraryDriver(page);
   await library.open();
   await library.button('duplicateNamed', { name: 'single-master' }).click();
   await expect(library.note).toContainText(
-    part(storageFault(new DOMException('', 'QuotaExceededError'))),
+    partOfLabel(storageFault(new DOMException('', 'QuotaExceededError'))),
   );
   await page.keyboard.press('Escape');
 
@@ -218,8 +218,8 @@ test('a newer version in another tab gets the storage, and this tab says what to
   );
   expect(version).toBe(2);
   await designer.designName.fill('by the older one');
-  await expect(designer.saveState).toHaveText(whole('app:saveState.failed'));
+  await expect(designer.saveState).toHaveText(wholeLabel('app:saveState.failed'));
   await expect(
-    designer.toast(part(storageFault(new DOMException('', 'VersionError')))),
+    designer.toast(partOfLabel(storageFault(new DOMException('', 'VersionError')))),
   ).toBeVisible();
 });

@@ -123,33 +123,33 @@ function sourceOf(text: LabelText, data: Data): string {
   const texts = new Set(languages.flatMap((language) => fill(text, data, language)));
   // A value decides whether Chinese text has a space beside it.
   const sources = Array.from(texts, (each) =>
-    escaped(each.trim()).replaceAll(new RegExp(` ?${ANYTHING} ?`, 'g'), '[^]*'),
+    escapeRegExp(each.trim()).replaceAll(new RegExp(` ?${ANYTHING} ?`, 'g'), '[^]*'),
   );
   return `(?:${sources.join('|')})`;
 }
 
-export function escaped(text: string): string {
+export function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 
 /** Matches a text in any language. A placeholder without a value matches anything. */
-export function whole(text: LabelText, data: Data = {}): RegExp {
+export function wholeLabel(text: LabelText, data: Data = {}): RegExp {
   return new RegExp(`^${sourceOf(text, data)}$`);
 }
 
-/** Like {@link whole}, but more may follow, for example a number or a shortcut. */
+/** Like {@link wholeLabel}, but more may follow, for example a number or a shortcut. */
 export function startingWith(text: LabelText, data: Data = {}): RegExp {
   return new RegExp(`^${sourceOf(text, data)}`);
 }
 
-/** Like {@link whole}, but anywhere in a longer text. */
-export function part(text: LabelText, data: Data = {}): RegExp {
+/** Like {@link wholeLabel}, but anywhere in a longer text. */
+export function partOfLabel(text: LabelText, data: Data = {}): RegExp {
   return new RegExp(sourceOf(text, data));
 }
 
 /** Options for `getByRole`: an element with exactly this name. */
 export function named(text: LabelText, data: Data = {}): { name: RegExp } {
-  return { name: whole(text, data) };
+  return { name: wholeLabel(text, data) };
 }
 
 /** All texts of the page in a language, without their placeholders. */
@@ -168,7 +168,9 @@ export function untranslated(): RegExp {
   const english = phrasesIn('en')
     .map((phrase) => phrase.trim())
     .filter((phrase) => /[a-z]{3} [a-z]{3}/i.test(phrase) && !chinese.includes(phrase));
-  return new RegExp(`(?<![\\w-])(?:${[...new Set(english)].map(escaped).join('|')})(?![\\w-])`);
+  return new RegExp(
+    `(?<![\\w-])(?:${[...new Set(english)].map(escapeRegExp).join('|')})(?![\\w-])`,
+  );
 }
 
 /** Matches the text of a problem, whichever of its rule's messages it has. */

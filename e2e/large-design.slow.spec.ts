@@ -5,7 +5,7 @@ import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { placedIn } from './pages/canvas.ts';
-import { named, part, startingWith, whole } from './labels.ts';
+import { named, partOfLabel, startingWith, wholeLabel } from './labels.ts';
 import type { DesignerPage } from './pages/designer-page.ts';
 
 /** Three zones of 140 hosts: seen as a whole it is painted, and few shapes have elements. */
@@ -83,7 +83,7 @@ test('shapes and links of a zoomed-out large design work with the mouse', async 
   await page.mouse.move(frame.x + frame.width - 4, frame.y + frame.height - 4, { steps: 5 });
   await page.mouse.up();
   await page.keyboard.up('Shift');
-  await expect(inspector.title).toHaveText(whole('inspector:several'));
+  await expect(inspector.title).toHaveText(wholeLabel('inspector:several'));
 });
 
 test('its shapes work with Tab, in high contrast mode and in simulations', async ({ designer }) => {
@@ -111,5 +111,5 @@ test('its shapes work with Tab, in high contrast mode and in simulations', async
   const { x, y, height } = (await host.boundingBox())!;
   await page.mouse.click(x + 6, y + height / 8);
   await expect(simulation.answer).toContainText('master-2');
-  await expect(host).toHaveAccessibleName(part('canvas:simulation.why.failed'));
+  await expect(host).toHaveAccessibleName(partOfLabel('canvas:simulation.why.failed'));
 });

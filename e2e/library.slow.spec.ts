@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part } from './labels.ts';
+import { label, named, partOfLabel } from './labels.ts';
 import { bytesOf, type DesignerPage } from './pages/designer-page.ts';
 import { ChangesDriver } from './pages/changes.ts';
 import { LibraryDriver } from './pages/library.ts';
@@ -23,7 +23,7 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   const copy = label('library:copyOf', { name: 'Munich' });
   const secondCopy = label('library:furtherCopyOf', { name: 'Munich', number: 2 });
   await library.open();
-  await expect(library.root).toContainText(part('library:none'));
+  await expect(library.root).toContainText(partOfLabel('library:none'));
   await expectAccessible(designer, 'no designs', '[role=dialog]');
   await page.keyboard.press('Escape');
 
@@ -31,17 +31,19 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await draw(designer, starter, 'Hangzhou 杭州');
   await library.open();
   await expect(library.rows).toHaveCount(2);
-  await expect(library.row('Hangzhou 杭州')).toContainText(part('library:openNow'));
-  await expect(library.row('Hangzhou 杭州')).toContainText(part('library:hosts', { count: 8 }));
+  await expect(library.row('Hangzhou 杭州')).toContainText(partOfLabel('library:openNow'));
+  await expect(library.row('Hangzhou 杭州')).toContainText(
+    partOfLabel('library:hosts', { count: 8 }),
+  );
   await expect(library.row('Hangzhou 杭州').locator('svg rect').first()).toBeVisible();
-  await expect(library.row('Berlin')).toContainText(part('library:hosts', { count: 1 }));
-  await expect(library.root).toContainText(part('library:use'));
+  await expect(library.row('Berlin')).toContainText(partOfLabel('library:hosts', { count: 1 }));
+  await expect(library.root).toContainText(partOfLabel('library:use'));
   await expectAccessible(designer, 'designs', '[role=dialog]');
 
   await library.search.fill('杭州');
   await expect(library.rows).toHaveCount(1);
   await library.search.fill('nowhere');
-  await expect(library.root).toContainText(part('library:notFound', { query: 'nowhere' }));
+  await expect(library.root).toContainText(partOfLabel('library:notFound', { query: 'nowhere' }));
   await library.search.fill('');
 
   // Renamed by keyboard; Escape gives up the name, not the dialog.
@@ -57,15 +59,15 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await library.button('renameNamed', { name: 'Hangzhou 杭州' }).click();
   await page.keyboard.type('Hangzhou');
   await page.keyboard.press('Enter');
-  await expect(library.row('Hangzhou')).toContainText(part('library:openNow'));
+  await expect(library.row('Hangzhou')).toContainText(partOfLabel('library:openNow'));
 
   await library.button('duplicateNamed', { name: 'Munich' }).click();
   await expect(library.row(copy)).toBeVisible();
   await library.button('duplicateNamed', { name: 'Munich' }).click();
-  await expect(library.row(secondCopy)).toContainText(part('library:hosts', { count: 1 }));
+  await expect(library.row(secondCopy)).toContainText(partOfLabel('library:hosts', { count: 1 }));
 
   await library.button('trashNamed', { name: 'Munich' }).click();
-  await expect(library.note).toContainText(part('library:trashed', { name: 'Munich' }));
+  await expect(library.note).toContainText(partOfLabel('library:trashed', { name: 'Munich' }));
   await expect(library.search).toBeFocused();
   await expect(library.row('Munich')).toHaveCount(0);
   await library.button('undo').click();
@@ -83,7 +85,7 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await expect(library.rows).toHaveCount(1);
   await library.button('emptyTrash').click();
   await confirm.getByRole('button', named('library:removeIt')).click();
-  await expect(library.root).toContainText(part('library:noTrash'));
+  await expect(library.root).toContainText(partOfLabel('library:noTrash'));
 
   await library.show('designs');
   await expect(library.rows).toHaveCount(3);
@@ -131,19 +133,19 @@ test('all designs are exported to another browser, and overwrite nothing', async
     'second.topology.json',
     'versions/a-b/1.version.json',
   ]);
-  await expect(library.note).toContainText(part('library:exported', { count: 2 }));
+  await expect(library.note).toContainText(partOfLabel('library:exported', { count: 2 }));
 
   // The same again is known; a design that was edited since stays, and the old state is a copy.
   await library.importZip('all.zip', zip);
-  await expect(library.note).toContainText(part('library:known', { count: 2 }));
+  await expect(library.note).toContainText(partOfLabel('library:known', { count: 2 }));
   await library.button('renameNamed', { name: 'a/b' }).click();
   await page.keyboard.type('renamed');
   await page.keyboard.press('Enter');
   await expect(library.row('renamed')).toBeVisible();
   await library.importZip('all.zip', zip);
-  await expect(library.note).toContainText(part('library:asCopies', { count: 1 }));
+  await expect(library.note).toContainText(partOfLabel('library:asCopies', { count: 1 }));
   await library.importZip('all.zip', zip);
-  await expect(library.note).toContainText(part('library:known', { count: 2 }));
+  await expect(library.note).toContainText(partOfLabel('library:known', { count: 2 }));
   await expect(library.row('renamed')).toBeVisible();
   await expect(library.row('a/b')).toBeVisible();
 
@@ -160,7 +162,7 @@ test('all designs are exported to another browser, and overwrite nothing', async
     'good/topology.json': strToU8(readZip(zip).get('second.topology.json')?.text ?? ''),
   });
   await library.importZip('mixed.zip', Buffer.from(mixed));
-  await expect(library.note).toContainText(part('library:imported', { count: 1 }));
+  await expect(library.note).toContainText(partOfLabel('library:imported', { count: 1 }));
   await expect(library.note).toContainText('bad.topology.json');
   await library.importZip('none.zip', Buffer.from('no zip'));
   await expect(library.note).toContainText('none.zip');
@@ -171,7 +173,7 @@ test('all designs are exported to another browser, and overwrite nothing', async
   const otherLibrary = new LibraryDriver(there);
   await otherLibrary.open();
   await otherLibrary.importZip('all.zip', zip);
-  await expect(otherLibrary.note).toContainText(part('library:imported', { count: 2 }));
+  await expect(otherLibrary.note).toContainText(partOfLabel('library:imported', { count: 2 }));
   await otherLibrary.button('openNamed', { name: 'a/b' }).click();
   await expect(there.getByRole('textbox', named('app:designName'))).toHaveValue('a/b');
   const changes = new ChangesDriver(there);

@@ -3,7 +3,7 @@ import { loadErrorTexts } from '../src/page/app/report-load-errors.ts';
 import { storageFault } from '../src/page/platform/storage-fault.ts';
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expect, test } from './fixtures.ts';
-import { named, part, whole } from './labels.ts';
+import { named, partOfLabel, wholeLabel } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 import { serveBuildBelow } from './static-server.ts';
 
@@ -33,18 +33,18 @@ test('without storage, clipboard and file access the page says so once and works
   const designer = new DesignerPage(page);
   await designer.open();
   const fault = storageFault(new DOMException('', 'SecurityError'));
-  await expect(designer.toast(part(fault))).toBeVisible();
+  await expect(designer.toast(partOfLabel(fault))).toBeVisible();
   await designer.startFrom(starter);
   await expect(designer.verdict.survives('zone')).toBeVisible();
-  await expect(designer.saveState).toHaveText(whole('app:saveState.failed'));
+  await expect(designer.saveState).toHaveText(wholeLabel('app:saveState.failed'));
   // No other message follows.
-  await expect(designer.toasts.filter({ hasNotText: part(fault) })).toHaveCount(0);
+  await expect(designer.toasts.filter({ hasNotText: partOfLabel(fault) })).toHaveCount(0);
   expect((await designer.topology()).hosts).toHaveLength(8);
   await designer.switchTheme();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 
   await page.keyboard.press('Shift+C');
-  await expect(designer.toast(part('app:actions.show-mermaid'))).toBeVisible();
+  await expect(designer.toast(partOfLabel('app:actions.show-mermaid'))).toBeVisible();
 });
 
 test('the main job works without what the oldest supported browsers lack', async ({ page }) => {
@@ -167,7 +167,7 @@ test.describe('without a network for a while', () => {
     await designer.canvas.root.getByTestId(testIds.template(starter)).click();
     await designer.judged();
     await page.route('**/assets/*', (route) => route.abort());
-    const told = designer.toast(part(loadErrorTexts.notLoaded));
+    const told = designer.toast(partOfLabel(loadErrorTexts.notLoaded));
     const heard = async (): Promise<void> => {
       await told.getByRole('button', named('app:toasts.dismiss')).click();
       await expect(told).toHaveCount(0);
@@ -179,8 +179,8 @@ test.describe('without a network for a while', () => {
     await page.keyboard.press('Shift+L');
     await heard();
     await designer.press('show-files');
-    const missing = page.getByRole('alert').filter({ hasText: part('app:crash.notLoaded') });
-    await expect(missing).toContainText(part('app:crash.tryOrReload'));
+    const missing = page.getByRole('alert').filter({ hasText: partOfLabel('app:crash.notLoaded') });
+    await expect(missing).toContainText(partOfLabel('app:crash.tryOrReload'));
     await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
 
     await page.unroute('**/assets/*');
@@ -232,8 +232,8 @@ test('a browser that may delete designs gives advice from time to time', async (
   const designer = new DesignerPage(page);
   await designer.open();
   await designer.startFrom(starter);
-  const hint = designer.toast(part('app:backup.title'));
-  await expect(hint).toContainText(part('app:backup.text'));
+  const hint = designer.toast(partOfLabel('app:backup.title'));
+  await expect(hint).toContainText(partOfLabel('app:backup.text'));
   const download = page.waitForEvent('download');
   await hint.getByRole('button', named('app:backup.save')).click();
   expect((await download).suggestedFilename()).toBe('stacked-3-zones.topology.json');

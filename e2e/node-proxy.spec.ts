@@ -1,6 +1,6 @@
 import { expect, test } from './fixtures.ts';
 import { message } from '../src/design/model/message.ts';
-import { part } from './labels.ts';
+import { partOfLabel } from './labels.ts';
 
 const failProxy = message({ en: 'Fail {what}' }, { what: 'proxy on worker-1' });
 
@@ -31,6 +31,6 @@ test('a proxy on each node replaces the load balancers, and only its own node fa
   await simulation.choose(canvas.shape('worker', 'worker-1'), failProxy);
   await expect(simulation.answer).toHaveAttribute('data-api', 'available');
   await expect(canvas.shape('worker', 'worker-1')).toHaveAccessibleName(
-    part('canvas:simulation.why.processes', { about: 'proxy' }),
+    partOfLabel('canvas:simulation.why.processes', { about: 'proxy' }),
   );
 });

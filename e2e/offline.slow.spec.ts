@@ -15,7 +15,7 @@ import { leavingWorker } from '../tools/build/vite-no-worker.mjs';
 import { writeServiceWorker } from '../tools/build/vite-offline.mjs';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test as base } from './fixtures.ts';
-import { named, part } from './labels.ts';
+import { named, partOfLabel } from './labels.ts';
 import { bytesOf, DesignerPage } from './pages/designer-page.ts';
 import { DIST, serveBuildBelow } from './static-server.ts';
 import { readZip } from './zip.ts';
@@ -148,7 +148,7 @@ test('a new version is offered and loaded without losing the design', async ({
   await designer.startFrom('single-master');
   server.deploy(nextBuild);
   await lookForUpdate(page);
-  const offer = designer.toast(part('app:update.ready'));
+  const offer = designer.toast(partOfLabel('app:update.ready'));
   await expect(offer).toBeVisible();
   await expect(page).toHaveTitle('Quorate');
   await expectAccessible(designer, 'offer of a new version');
@@ -175,7 +175,7 @@ test('a tab with the previous version still works, and offers the new one', asyn
   await other.startFrom('single-master');
   server.deploy(nextBuild);
   await lookForUpdate(designer.page);
-  const offer = designer.toast(part('app:update.ready'));
+  const offer = designer.toast(partOfLabel('app:update.ready'));
   await offer.getByRole('button', named('app:update.reload')).click();
   await expect(designer.page).toHaveTitle('Quorate the next');
 
@@ -185,7 +185,7 @@ test('a tab with the previous version still works, and offers the new one', asyn
   await other.mermaid.show('cluster');
   expect(await cacheNames(other.page)).toHaveLength(2);
 
-  const told = other.toast(part('app:update.ready'));
+  const told = other.toast(partOfLabel('app:update.ready'));
   await expect(told).toHaveCount(1);
   await other.designName.fill('of the other tab');
   await told.getByRole('button', named('app:update.reload')).click();
@@ -203,7 +203,7 @@ test('an update does not reload a design that the browser cannot save', async ({
   await kept(page);
   server.deploy(nextBuild);
   await lookForUpdate(page);
-  const offer = designer.toast(part('app:update.ready'));
+  const offer = designer.toast(partOfLabel('app:update.ready'));
   await expect(offer).toBeVisible();
   await page.evaluate(() => {
     Object.defineProperty(IDBDatabase.prototype, 'transaction', {
@@ -214,7 +214,7 @@ test('an update does not reload a design that the browser cannot save', async ({
   });
   await designer.designName.fill('only here');
   await offer.getByRole('button', named('app:update.reload')).click();
-  await expect(designer.toast(part('app:update.notKept'))).toBeVisible();
+  await expect(designer.toast(partOfLabel('app:update.notKept'))).toBeVisible();
   await expect(page).toHaveTitle('Quorate');
   await expect(designer.designName).toHaveValue('only here');
 });

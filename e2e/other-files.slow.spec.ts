@@ -1,11 +1,11 @@
-import { workbook } from '../src/testing/workbook.ts';
+import { buildWorkbook } from '../src/testing/workbook.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { label, named } from './labels.ts';
 
 test('a workbook shows its rows first, and a column can be reassigned', async ({ designer }) => {
   const { page } = designer;
-  const content = workbook({
+  const content = buildWorkbook({
     Hosts: [
       ['Servers of the new cluster'],
       ['Name', 'Role', 'IP', 'Building'],

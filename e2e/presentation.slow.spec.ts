@@ -6,7 +6,7 @@ import { tellSlide } from '../src/picture/slides/tell-slide.ts';
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, whole } from './labels.ts';
+import { label, named, wholeLabel } from './labels.ts';
 import { readZip } from './zip.ts';
 
 const starter = 'stacked-3-zones';
@@ -19,7 +19,7 @@ function slideOf(id: string): Slide {
 }
 
 const progress = (number: number, of: number): RegExp =>
-  whole('presentation:progress', { number, of });
+  wholeLabel('presentation:progress', { number, of });
 
 const detailsOf = (id: string): string => label(tellSlide(index, slideOf(id)).effect ?? { en: id });
 const titleOf = (id: string): string => label(tellSlide(index, slideOf(id)).title);

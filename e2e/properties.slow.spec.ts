@@ -4,7 +4,7 @@ import { rule as nopreemptWeight } from '../src/verdict/diagnostics/rules/lb/nop
 import { rule as masterMin } from '../src/verdict/diagnostics/rules/sizing/master-min.ts';
 import { expect, test } from './fixtures.ts';
 import { placedIn } from './pages/canvas.ts';
-import { named, part, reportedBy } from './labels.ts';
+import { named, partOfLabel, reportedBy } from './labels.ts';
 
 test.beforeEach(async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
@@ -44,7 +44,7 @@ test('an invalid port is refused, equal priorities are reported, and a VIP has i
   await expect(port).toHaveAccessibleDescription(/65535/);
   await expect(port).toHaveAttribute('aria-invalid', 'true');
   await port.fill('http');
-  await expect(port).toHaveAccessibleDescription(part('inspector:notANumber'));
+  await expect(port).toHaveAccessibleDescription(partOfLabel('inspector:notANumber'));
   await port.blur();
   expect(await designer.saveFile()).toEqual(before);
 
@@ -126,7 +126,7 @@ test('properties of the design: name, profile, networks', async ({ designer }) =
   const pods = inspector.text('cluster.podSubnets');
   await pods.pressSequentially('10.300.0.0/16,');
   await expect(pods).toHaveAccessibleDescription(
-    part('inspector:notACidr', { value: '10.300.0.0/16' }),
+    partOfLabel('inspector:notACidr', { value: '10.300.0.0/16' }),
   );
   await page.keyboard.press('Backspace');
   await pods.fill('');
@@ -153,7 +153,7 @@ test('several selected hosts move together, and an etcd member can be a learner'
   await page.keyboard.down('Shift');
   await canvas.select(canvas.shape('host', 'worker-2'));
   await page.keyboard.up('Shift');
-  await expect(inspector.root).toContainText(part('inspector:several', { count: 2 }));
+  await expect(inspector.root).toContainText(partOfLabel('inspector:several', { count: 2 }));
   await inspector.choose('fields.moveTo', { name: 'zone-c' });
   await expect(canvas.shape('host', 'worker-1')).toHaveAccessibleName(placedIn('zone', 'zone-c'));
   await expect(canvas.shape('host', 'worker-2')).toHaveAccessibleName(placedIn('zone', 'zone-c'));
@@ -161,12 +161,14 @@ test('several selected hosts move together, and an etcd member can be a learner'
   await expect(canvas.shape('host', 'worker-1')).toHaveAccessibleName(placedIn('zone', 'zone-a'));
 
   await canvas.select(canvas.shape('etcd', 'etcd-3'));
-  await expect(inspector.root).toContainText(part('inspector:quorum', { count: 3, quorum: 2 }));
+  await expect(inspector.root).toContainText(
+    partOfLabel('inspector:quorum', { count: 3, quorum: 2 }),
+  );
   await inspector.toggle('fields.learner').click();
   await expect(inspector.root).toContainText(
-    part('inspector:quorum', { count: 2, quorum: 2, tolerated: 0 }),
+    partOfLabel('inspector:quorum', { count: 2, quorum: 2, tolerated: 0 }),
   );
-  await expect(canvas.shape('etcd', 'etcd-3')).toContainText(part('canvas:learner'));
+  await expect(canvas.shape('etcd', 'etcd-3')).toContainText(partOfLabel('canvas:learner'));
   await expect(verdict.fails('')).toBeVisible();
   await expect(designer.undoButton()).toBeEnabled();
   await designer.undoButton().click();
@@ -181,7 +183,7 @@ test('the hardware of several hosts is set once, and reported as too small', asy
   await page.keyboard.down('Shift');
   await canvas.select(canvas.shape('host', 'master-2'));
   await page.keyboard.up('Shift');
-  await expect(inspector.root).toContainText(part('inspector:several', { count: 2 }));
+  await expect(inspector.root).toContainText(partOfLabel('inspector:several', { count: 2 }));
   await inspector.section('hardware').click();
   await inspector.enter(inspector.number('host.cpus'), '1');
   await inspector.choose('host.disk', { value: 'ssd' });

@@ -5,7 +5,7 @@ import { expect, test } from './fixtures.ts';
 import { label, named, type KeyIn } from './labels.ts';
 import { pickFromOwnFolder, readOwnFile, writeOwnFile } from './own-folder.ts';
 import { DesignerPage } from './pages/designer-page.ts';
-import { unreachable } from './unreachable.ts';
+import { unreachableElements } from './unreachable.ts';
 
 const withSafeFixes = topology('prod')
   .zones(2)
@@ -125,7 +125,7 @@ for (const { name, viewport, by } of sizes) {
           await dialogs[id](designer);
           await expect(page.getByRole('dialog')).toBeVisible();
           await expect(page.getByRole('dialog').locator('[aria-busy=true]')).toHaveCount(0);
-          expect.soft(await unreachable(page, by), id).toEqual([]);
+          expect.soft(await unreachableElements(page, by), id).toEqual([]);
           await page.keyboard.press('Escape');
           await expect(page.getByRole('dialog')).toHaveCount(0);
         });
@@ -144,7 +144,7 @@ for (const { name, viewport, by } of sizes) {
         await expect(designer.main.locator('[aria-busy=true]')).toHaveCount(0);
         // While a sheet still moves or fills, the touch can miss the sheet.
         const settled = expect.configure({ soft: true });
-        await settled.poll(() => unreachable(page, by), { message: state }).toEqual([]);
+        await settled.poll(() => unreachableElements(page, by), { message: state }).toEqual([]);
       };
       await check('canvas');
       for (const panel of ['problems', 'hosts', 'mermaid', 'files', 'analysis'] as const) {
@@ -170,7 +170,7 @@ for (const { name, viewport, by } of sizes) {
       await designer.changes.choose('before', /two-zones|two zones/i);
       for (const tab of ['changes', 'meaning', 'steps'] as const) {
         await designer.changes.show(tab);
-        expect.soft(await unreachable(page, by), tab).toEqual([]);
+        expect.soft(await unreachableElements(page, by), tab).toEqual([]);
       }
     });
   });

@@ -4,7 +4,7 @@ import { rule as vridRange } from '../src/verdict/diagnostics/rules/lb/vrid-rang
 import { fixHeading, pageWords } from '../src/help/rule-pages/words.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part } from './labels.ts';
+import { label, named, partOfLabel } from './labels.ts';
 import { inLanguage } from '../src/design/model/message.ts';
 
 const rule = 'lb/shared-domain';
@@ -19,7 +19,7 @@ test('a problem links to the page of its rule, with two pictures, and back', asy
   await problems.of(rule).getByRole('button', named('problems:about')).click();
   await expect(rules.title(sharedDomain.title.en)).toBeVisible();
   await expect(rules.rule(rule)).toHaveAttribute('aria-current', 'page');
-  await expect(rules.page).toContainText(part('rules:here', { count: 1 }));
+  await expect(rules.page).toContainText(partOfLabel('rules:here', { count: 1 }));
   await expect(rules.page).toContainText(fixHeading('suggestion', 'en'));
   await expect(rules.pictures).toHaveCount(2);
   for (const picture of await rules.pictures.all()) {
@@ -64,7 +64,7 @@ test('the list is loaded on demand, searched and walked by keyboard alone', asyn
   await expect(rules.page).toContainText('300 → ');
   await expect(rules.pictures).toHaveCount(2);
   await rules.search.fill('no rule says this');
-  await expect(rules.root).toContainText(part('rules:noMatch'));
+  await expect(rules.root).toContainText(partOfLabel('rules:noMatch'));
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
   await expect(rules.root).toBeHidden();

@@ -3,7 +3,7 @@ import { receivedTexts } from '../src/page/app/receive-design.ts';
 import { readLink } from '../src/design/share/read-link.ts';
 import { wordOfLink } from '../src/design/share/word-of-link.ts';
 import { expect, test, withoutFileAccess } from './fixtures.ts';
-import { label, named, part } from './labels.ts';
+import { label, named, partOfLabel } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 
 function clipboard(page: Page): Promise<string> {
@@ -70,7 +70,7 @@ test('a link does not change the previous design', async ({ designer }) => {
     link.replace('#', '#d='),
   );
   await expect(canvas.shapes('control-plane')).toHaveCount(3);
-  await expect(designer.toast(part(receivedTexts.here))).not.toBeAttached();
+  await expect(designer.toast(partOfLabel(receivedTexts.here))).not.toBeAttached();
   expect(new URL(page.url()).hash).toBe('');
   await designer.openStored('my own work');
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
@@ -82,7 +82,7 @@ test('opening a link twice gives the same copy', async ({ designer }) => {
   const link = await copyLink(designer);
   await designer.saved();
   await page.goto(link);
-  await expect(designer.toast(part(receivedTexts.here))).toBeVisible();
+  await expect(designer.toast(partOfLabel(receivedTexts.here))).toBeVisible();
   await designer.press('new-design');
   await page.goto(link);
   await expect(designer.designName).toHaveValue('single-master');

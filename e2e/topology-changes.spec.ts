@@ -1,6 +1,6 @@
 import { layerNames } from '../src/picture/drawn/words.ts';
 import { expect, test } from './fixtures.ts';
-import { named, part, whole } from './labels.ts';
+import { named, partOfLabel, wholeLabel } from './labels.ts';
 
 test('a layer is changed where it is, as one step, and shown before', async ({ designer }) => {
   const { canvas, inspector, verdict } = designer;
@@ -32,8 +32,8 @@ test('the name of a layer selects it, and a command changes it', async ({ design
   const { canvas, inspector } = designer;
   await designer.startFrom('single-master');
   await canvas.root
-    .getByTitle(whole('canvas:changeLayer'))
-    .filter({ hasText: part(layerNames['control-plane']) })
+    .getByTitle(wholeLabel('canvas:changeLayer'))
+    .filter({ hasText: partOfLabel(layerNames['control-plane']) })
     .click();
   await expect(inspector.section('changes')).toHaveAttribute('aria-expanded', 'true');
   await designer.runCommand('change-more-masters');

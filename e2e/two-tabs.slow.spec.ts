@@ -1,6 +1,6 @@
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part } from './labels.ts';
+import { label, named, partOfLabel } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 import { LibraryDriver } from './pages/library.ts';
 
@@ -57,7 +57,7 @@ for (const choice of ['mine', 'theirs'] as const) {
     await other.designName.fill('mine');
 
     const dialog = page.getByRole('dialog', named('app:parted.title'));
-    await expect(dialog).toContainText(part('app:parted.text'));
+    await expect(dialog).toContainText(partOfLabel('app:parted.text'));
     await expect(dialog.getByRole('button', named('app:parted.mine'))).toBeFocused();
     if (choice === 'mine') await expectAccessible(other, 'two states', '[role=dialog]');
     const library = new LibraryDriver(page);
@@ -67,7 +67,7 @@ for (const choice of ['mine', 'theirs'] as const) {
       await expect(other.designName).toHaveValue(copy);
       await other.saved();
       await library.open();
-      await expect(library.row(copy)).toContainText(part('library:openNow'));
+      await expect(library.row(copy)).toContainText(partOfLabel('library:openNow'));
       await expect(library.row('theirs')).toBeVisible();
     } else {
       await dialog.getByRole('button', named('app:parted.theirs')).click();

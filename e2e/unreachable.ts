@@ -13,7 +13,10 @@ interface Scroller {
  * scrolls, or something else covers them. Shapes on the canvas are left out, because the canvas can
  * be moved.
  */
-export async function unreachable(page: Page, by: 'mouse' | 'touch'): Promise<readonly string[]> {
+export async function unreachableElements(
+  page: Page,
+  by: 'mouse' | 'touch',
+): Promise<readonly string[]> {
   const { hidden, scrollers } = await page.evaluate(findHidden);
   const stuck: string[] = [];
   for (const { at, name, x, y } of scrollers) {

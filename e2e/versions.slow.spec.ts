@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { named, part } from './labels.ts';
+import { named, partOfLabel } from './labels.ts';
 import type { DesignerPage } from './pages/designer-page.ts';
 
 const starter = 'stacked-3-zones';
@@ -29,7 +29,9 @@ test('a version is saved, compared with later changes, and restored', async ({ d
   await expect(changes.state('before')).toContainText('As agreed');
   await expect(changes.root).toContainText('Before the review');
   await expect(changes.rows).toHaveCount(2);
-  await expect(canvas.shape('host', 'lb-2')).toHaveAccessibleName(part('canvas:compared.removed'));
+  await expect(canvas.shape('host', 'lb-2')).toHaveAccessibleName(
+    partOfLabel('canvas:compared.removed'),
+  );
   const moved = changes.rows.getByRole('button', { name: 'lb-1' });
   await moved.click();
   await expect(moved).toHaveAttribute('aria-current', 'true');
@@ -59,7 +61,7 @@ test('two versions are compared, and one is renamed, downloaded, deleted and put
   await edit(designer);
   await changes.saveVersion();
   await changes.open();
-  await changes.root.getByText(part('changes:version.edit')).click();
+  await changes.root.getByText(partOfLabel('changes:version.edit')).click();
   const name = changes.root.getByRole('textbox', named('changes:version.name'));
   await name.fill('Less');
   await name.press('Enter');
@@ -92,7 +94,9 @@ test('if the storage is full, the version is refused and nothing is lost', async
   await page.keyboard.press('Shift+S');
   await changes.saving.getByRole('textbox', named('changes:version.name')).fill('Too much');
   await changes.saving.getByRole('button', named('changes:version.saveIt')).click();
-  await expect(changes.saving.getByRole('alert')).toContainText(part('changes:version.notKept'));
+  await expect(changes.saving.getByRole('alert')).toContainText(
+    partOfLabel('changes:version.notKept'),
+  );
   await page.keyboard.press('Escape');
   await expect(canvas.shape('host', 'lb-2')).toBeVisible();
 });

@@ -2,7 +2,7 @@ import { rule as vridRange } from '../src/verdict/diagnostics/rules/lb/vrid-rang
 import type { Topology } from '../src/design/model/topology.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, part, reportedBy, startingWith, whole } from './labels.ts';
+import { label, named, partOfLabel, reportedBy, startingWith, wholeLabel } from './labels.ts';
 import { bytesOf, type DesignerPage } from './pages/designer-page.ts';
 import { readZip } from './zip.ts';
 
@@ -43,7 +43,7 @@ test('a problem is waived with a reason, no longer counts, and returns after und
   await problems.of(rule).getByRole('button', named('problems:waive')).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', named('problems:waiver.save')).click();
-  await expect(dialog).toContainText(part('problems:waiver.reasonMissing'));
+  await expect(dialog).toContainText(partOfLabel('problems:waiver.reasonMissing'));
   await dialog
     .getByRole('textbox', named('problems:waiver.reason'))
     .fill('A <lab> that is *rebuilt* nightly');
@@ -57,7 +57,7 @@ test('a problem is waived with a reason, no longer counts, and returns after und
   const row = problems.of(rule);
   await expect(row).toContainText('A <lab> that is *rebuilt* nightly');
 
-  await expect(designer.undoButton(part(vridRange.title))).toBeVisible();
+  await expect(designer.undoButton(partOfLabel(vridRange.title))).toBeVisible();
   await page.keyboard.press('Control+z');
   await expect(waived).toHaveCount(0);
   await expect(problems.of(rule)).toHaveCount(1);
@@ -91,7 +91,7 @@ test('the severity of a whole rule is changed, and an unused waiver is reported'
   await open(designer, design);
   await page.getByRole('button', { name: startingWith('problems:waived', { count: 0 }) }).click();
   const unused = problems.of('lb/vrid-collision');
-  await expect(unused).toContainText(part('problems:unused'));
+  await expect(unused).toContainText(partOfLabel('problems:unused'));
   await unused.getByRole('button', named('problems:takeBack')).click();
   await expect(unused).toHaveCount(0);
 
@@ -111,7 +111,7 @@ test('the severity of a whole rule is changed, and an unused waiver is reported'
   await expect(
     problems
       .of('lb/priority-255')
-      .getByTitle(whole('problems:reason', { reason: 'Until the next window' })),
+      .getByTitle(wholeLabel('problems:reason', { reason: 'Until the next window' })),
   ).toHaveCount(2);
 });
 
@@ -122,7 +122,7 @@ test('all safe fixes are previewed, applied and undone as one step', async ({ de
   await page.getByRole('button', named('problems:fixAll.button')).focus();
   await page.keyboard.press('Shift+F');
   const dialog = page.getByRole('dialog', named('problems:fixAll.title'));
-  await expect(dialog).toContainText(part('problems:fixAll.resolved', { count: 6 }));
+  await expect(dialog).toContainText(partOfLabel('problems:fixAll.resolved', { count: 6 }));
   await expect(dialog).toContainText('lb/vrid-range');
   await dialog.getByRole('button', named('problems:files.all')).click();
   await expect(dialog.getByRole('list', named('problems:files.label'))).toContainText('hosts/');
@@ -137,7 +137,7 @@ test('all safe fixes are previewed, applied and undone as one step', async ({ de
     name: startingWith('problems:fixAll.button', { count: 0 }),
   });
   await expect(button).toHaveAttribute('aria-disabled', 'true');
-  await expect(button).toHaveAccessibleName(part('problems:fixAll.nothing'));
+  await expect(button).toHaveAccessibleName(partOfLabel('problems:fixAll.nothing'));
 
   // An open problem keeps its position when others appear above it.
   await problems.expand('etcd/two-zones');
@@ -147,7 +147,7 @@ test('all safe fixes are previewed, applied and undone as one step', async ({ de
   const placed = await place();
   await page.keyboard.press('Control+z');
   await expect(problems.of('lb/vrid-range')).toHaveCount(1);
-  await expect(row).toContainText(part('problems:whatToDo'));
+  await expect(row).toContainText(partOfLabel('problems:whatToDo'));
   expect(Math.abs((await place()) - placed)).toBeLessThanOrEqual(2);
   expect(await designer.saveFile()).toEqual(before);
 });
@@ -171,9 +171,9 @@ test('the list works by keyboard, also for fixes and waivers, and keeps its focu
   await page.keyboard.press('ArrowDown');
   const first = problems.list.getByRole('listitem').first();
   await page.keyboard.press('Enter');
-  await expect(first).toContainText(part('problems:whatToDo'));
+  await expect(first).toContainText(partOfLabel('problems:whatToDo'));
   await page.keyboard.press('Enter');
-  await expect(first).not.toContainText(part('problems:whatToDo'));
+  await expect(first).not.toContainText(partOfLabel('problems:whatToDo'));
 
   const rule = problems.list.getByRole('button', { name: /lb\/vrid-range$/ });
   await rule.focus();
@@ -189,7 +189,7 @@ test('the list works by keyboard, also for fixes and waivers, and keeps its focu
     .first()
     .focus();
   await page.keyboard.press('w');
-  await expect(page.getByRole('dialog')).toContainText(part('problems:waiver.title'));
+  await expect(page.getByRole('dialog')).toContainText(partOfLabel('problems:waiver.title'));
   await page.keyboard.press('Escape');
   await expect(
     problems.list.getByRole('button', { name: /lb\/priority-255$/ }).first(),

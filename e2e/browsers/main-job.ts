@@ -2,7 +2,7 @@ import { readFile, readdir } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { testIds } from '../../src/page/ui/test-ids.ts';
-import { whole } from '../labels.ts';
+import { wholeLabel } from '../labels.ts';
 import { serveBuildBelow } from '../static-server.ts';
 import { ProgramGroup, waitForValue, type Browser } from './browser.ts';
 import { ESCAPE, SHIFT, UserPage } from './page.ts';
@@ -49,7 +49,7 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
   await page.see(canvas, /^etcd-5$/);
 
   await page.click('[data-action="export"]');
-  await page.see(`${byId(testIds.dialog)} img`, whole('export:picture.preview'));
+  await page.see(`${byId(testIds.dialog)} img`, wholeLabel('export:picture.preview'));
   await page.press(ESCAPE);
 
   await page.press(SHIFT, 'E');
@@ -62,7 +62,7 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
 
   await page.press(SHIFT, 'L');
   await page.see(byId(testIds.toast), /^Link copied/);
-  await page.see(byId(testIds.saveState), whole('app:saveState.saved'));
+  await page.see(byId(testIds.saveState), wholeLabel('app:saveState.saved'));
   await page.open(address);
   await page.see(canvas, /^etcd-5$/);
 

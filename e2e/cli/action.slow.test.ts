@@ -4,7 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { describeWith, program } from '../configs/tools.ts';
+import { describeWith, programPath } from '../configs/tools.ts';
 import { commandLine } from './command-line.ts';
 import { unreachableRegistry } from './registry.ts';
 import { commitAll, git, shallowCheckout } from './repository.ts';
@@ -185,8 +185,8 @@ describeWith(['shellcheck'], 'the scripts of the action', () => {
   it.each(action.runs.steps)('pass shellcheck, and contain no expression', ({ run }) => {
     expect(run).not.toContain('${{');
     const args = ['--shell', 'bash', '--exclude', 'SC2153,SC2164', '-'];
-    expect(spawnSync(program('shellcheck'), args, { input: run, encoding: 'utf8' }).stdout).toBe(
-      '',
-    );
+    expect(
+      spawnSync(programPath('shellcheck'), args, { input: run, encoding: 'utf8' }).stdout,
+    ).toBe('');
   });
 });

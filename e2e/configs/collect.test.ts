@@ -4,15 +4,15 @@ import { expect, it } from 'vitest';
 import { collectScript } from '../../src/bundle/installers/collect-script.ts';
 import { compareRunning } from '../../src/import/open/compare-running.ts';
 import { sh } from '../../src/format/shell.ts';
-import { addressed } from '../../src/testing/planned.ts';
+import { withAddressesByName } from '../../src/testing/planned.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
 import { withHosts } from './etcd-hosts.ts';
-import { describeWith, program, runProgram } from './tools.ts';
+import { describeWith, programPath, runProgram } from './tools.ts';
 
 describeWith(['namespaces', 'nsenter'], 'tools/collect.sh', () => {
   it('copies the files of running hosts without passwords, for a comparison', async () => {
-    const design = addressed(
+    const design = withAddressesByName(
       topology().stacked(3).loadBalancers(2).vip('10.0.0.100', { authentication: true }).build(),
     );
     const unpacked = unpackBundle(design);
@@ -73,7 +73,7 @@ find running -type f | sort`,
 describeWith(['shellcheck'], 'collect.sh without a design', () => {
   it('pleases shellcheck', async () => {
     const check = 'printf %s "$1" | "$0" -';
-    const words = ['-c', check, program('shellcheck'), collectScript()];
+    const words = ['-c', check, programPath('shellcheck'), collectScript()];
     expect(await runProgram('sh', words)).toMatchObject({ status: 0, stdout: '' });
   });
 });

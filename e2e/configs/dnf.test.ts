@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { planned } from '../../src/testing/planned.ts';
+import { planWithTexts } from '../../src/testing/planned.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
 import { describeWith, inNetns } from './tools.ts';
@@ -48,7 +48,7 @@ installed() { echo "installed: $(rpm -q --qf '%{name}-%{version} ' containerd.io
 describeWith(['namespaces', 'dnf', 'rpmbuild', 'createrepo_c', 'gpg'], 'a host with dnf', () => {
   it('installs from the mirror, keeps the version, and upgrades from another mirror', async () => {
     const running = design('1.35.2', 'old');
-    const { plan } = planned(running, design('1.36.2', 'new'));
+    const { plan } = planWithTexts(running, design('1.36.2', 'new'));
     const lines = plan.steps.flatMap(({ run }) =>
       run.flatMap((item) => ('commands' in item ? item.commands : [])),
     );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { haproxyFile, imported } from '../../src/testing/imported.ts';
+import { haproxyFile, importFiles } from '../../src/testing/imported.ts';
 import { describeWith, inNetns } from './tools.ts';
 
 /** Like kube-apiserver, Node.js answers HTTP/1.1 without a Host header with 400. */
@@ -42,7 +42,7 @@ describeWith(['namespaces', 'haproxy', 'curl', 'openssl'], 'an imported haproxy.
     { check: 'option httpchk GET /readyz HTTP/1.1\nhttp-check send hdr Host api' },
   ])('has an error exactly if HAProxy serves no client: %j', async (settings) => {
     const real = haproxyFile({ ...settings, bind: '*:8443', servers: ['m1 127.0.0.1:6443'] });
-    const { alarms } = await imported({ 'haproxy.cfg': haproxyFile(settings) });
+    const { alarms } = await importFiles({ 'haproxy.cfg': haproxyFile(settings) });
     expect(alarms.length === 0).toBe(await isServed(real));
   });
 });

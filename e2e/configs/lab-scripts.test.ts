@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { describeWith, program, runProgram } from './tools.ts';
+import { describeWith, programPath, runProgram } from './tools.ts';
 
 describeWith(['shellcheck'], 'the scripts of the lab for whole clusters', () => {
   it('please shellcheck', async () => {
@@ -11,7 +11,7 @@ describeWith(['shellcheck'], 'the scripts of the lab for whole clusters', () => 
       .map((entry) => path.join(entry.parentPath, entry.name))
       .filter((file) => readFileSync(file, 'utf8').startsWith('#!'));
     expect(scripts).toContain(path.join(folder, 'host.sh'));
-    expect(await runProgram(program('shellcheck'), scripts)).toMatchObject({
+    expect(await runProgram(programPath('shellcheck'), scripts)).toMatchObject({
       stdout: '',
       status: 0,
     });

@@ -7,7 +7,7 @@ import { sh } from '../../src/format/shell.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
 import { configDesigns } from './designs.ts';
-import { describeWith, inNetns, program, runProgram } from './tools.ts';
+import { describeWith, inNetns, programPath, runProgram } from './tools.ts';
 
 describeWith(['shellcheck'], 'the blocks in setup.sh of every design', () => {
   it('please shellcheck and sh', async () => {
@@ -25,7 +25,9 @@ describeWith(['shellcheck'], 'the blocks in setup.sh of every design', () => {
     // SC1003 takes a backslash in a quoted name for a mistake.
     // What expands here and what expands there is meant so. Each block defines its functions again.
     const words = ['--shell=sh', '--exclude=SC1003,SC2016,SC2218,SC2317', '-'];
-    expect(await runProgram(program('shellcheck'), words, { stdin })).toMatchObject({ stdout: '' });
+    expect(await runProgram(programPath('shellcheck'), words, { stdin })).toMatchObject({
+      stdout: '',
+    });
     expect(await runProgram('sh', ['-n'], { stdin })).toMatchObject({ status: 0 });
   });
 });

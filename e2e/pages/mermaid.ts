@@ -4,7 +4,7 @@ import { viewOf } from '../../src/picture/mermaid/registry.ts';
 import type { ViewId } from '../../src/picture/mermaid/view.ts';
 import { testIds } from '../../src/page/ui/test-ids.ts';
 import { texts } from '../../src/page/features/mermaid/texts.ts';
-import { named, whole } from '../labels.ts';
+import { named, wholeLabel } from '../labels.ts';
 
 function nameOf(view: ViewId): Localized {
   return view === 'failure-domains' ? { en: texts.zones } : viewOf(view).title;
@@ -42,7 +42,7 @@ export class MermaidDriver {
 
   /** Clicks “Copy” and returns the clipboard text. */
   async copy(): Promise<string> {
-    await this.#page.getByRole('button', { name: whole('mermaid:copy') }).click();
+    await this.#page.getByRole('button', { name: wholeLabel('mermaid:copy') }).click();
     await expect(this.#page.getByRole('button', named('mermaid:copied'))).toBeVisible();
     return this.#page.evaluate(() => navigator.clipboard.readText());
   }

@@ -6,8 +6,8 @@ import { newKubernetesVersion } from '../design/model/releases/newest.ts';
 import { templateById } from '../design/model/templates/registry.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { writeDocument } from '../design/persistence/write-document.ts';
-import { imported } from '../testing/imported.ts';
-import { said } from '../testing/said.ts';
+import { importFiles } from '../testing/imported.ts';
+import { printedVerdict } from '../testing/printed-verdict.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { completeDesign } from './complete-design.ts';
 import { buildDesignBundle } from './design-bundle.ts';
@@ -31,7 +31,7 @@ cp3,master,10.20.0.23
 `;
 
 it('points the nodes of a list of hosts to its VIP, and installs the newest version', async () => {
-  const { topology: listed } = await imported({ 'hosts.csv': hosts });
+  const { topology: listed } = await importFiles({ 'hosts.csv': hosts });
   const { file, chosen } = exported(changeDesign(listed, { vip: '10.20.0.10' }, voiceIn('en')));
   expect(file('init.yaml')).toContain('controlPlaneEndpoint: 10.20.0.10:6443');
   expect(file('init.yaml')).toContain(`kubernetesVersion: v${newKubernetesVersion}`);
@@ -58,12 +58,12 @@ it('does not write the endpoint that an earlier import assumed', () => {
 });
 
 it('gives load balancers the VIP that the verdict takes as likely, and says both verdicts', async () => {
-  const { topology: listed } = await imported({ 'hosts.csv': hosts });
+  const { topology: listed } = await importFiles({ 'hosts.csv': hosts });
   const { file, chosen } = exported(listed);
   expect(file('keepalived.conf')).toContain('192.0.2.10');
   expect(chosen).toContain('The load balancers share a VIP.');
   expect(file('README.md')).toMatch(/^Survives any one host\.$/m);
-  expect(file('README.md')).toContain(said(listed));
+  expect(file('README.md')).toContain(printedVerdict(listed));
 });
 
 it.each([
@@ -132,7 +132,7 @@ it('gives the stated address of the API to the load balancer that clients use', 
     .build();
   const { index } = completeDesign(design);
   expect(index.hosts.get('host-lb1')?.addresses).toEqual(['10.20.0.21']);
-  expect(said(index)).toBe(said(design));
+  expect(printedVerdict(index)).toBe(printedVerdict(design));
 });
 
 it('does not take an example for a sign that a VIP is in the wrong subnet', () => {
@@ -151,7 +151,7 @@ it('does not take an example for a sign that a VIP is in the wrong subnet', () =
       );
     })
     .build();
-  expect(said(completeDesign(design).index)).toBe(said(design));
+  expect(printedVerdict(completeDesign(design).index)).toBe(printedVerdict(design));
 });
 
 it('gives examples of the family of the VIP, so that the draft has the files for it', () => {

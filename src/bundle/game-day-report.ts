@@ -26,7 +26,7 @@ import {
   type Localized,
   type Message,
 } from '../design/model/message.ts';
-import { preempts, vrrpSettings } from '../design/model/vrrp-settings.ts';
+import { isPreempting, vrrpSettings } from '../design/model/vrrp-settings.ts';
 
 /** Maximum number of drills on the page, more than fit into one day. */
 const mostDrills = 60;
@@ -110,7 +110,7 @@ export function gameDayReport(index: TopologyIndex, language: Language): string 
  */
 function movedVips(index: TopologyIndex): Message[] {
   return index.topology.endpoints.flatMap((endpoint) => {
-    if (endpoint.kind !== 'vip' || preempts(vrrpSettings(endpoint))) return [];
+    if (endpoint.kind !== 'vip' || isPreempting(vrrpSettings(endpoint))) return [];
     const [holder, next] = vipMembers(index, endpoint);
     const host = index.hosts.get(holder?.host ?? '');
     if (host === undefined || next === undefined) return [];

@@ -1,5 +1,5 @@
 import { groupBy } from '../design/model/group-by.ts';
-import { sh, command, comments, hereDocument, script } from '../format/shell.ts';
+import { sh, command, shellComments, hereDocument, script } from '../format/shell.ts';
 import type { SiteHost } from '../design/site/site.ts';
 import type { ExportContext, Exporter } from './exporter.ts';
 import { nodeProxyHosts } from './load-balancer/node-proxy.ts';
@@ -82,7 +82,7 @@ function hostChecks(context: ExportContext): string {
     [
       'cd "$(dirname -- "$0")/.."',
       'failed=0',
-      ...comments('check HOSTS DISK [PORT...]'),
+      ...shellComments('check HOSTS DISK [PORT...]'),
       'check() {',
       '    hosts=$1',
       '    shift',

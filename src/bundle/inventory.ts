@@ -1,4 +1,4 @@
-import { comments } from '../format/shell.ts';
+import { shellComments } from '../format/shell.ts';
 import { fileText, plainText } from '../format/text.ts';
 import { domainOfKind } from '../design/graph/topology-index.ts';
 import { message } from '../design/model/message.ts';
@@ -42,7 +42,7 @@ export const inventoryExporter: Exporter = {
         {
           path: 'inventory.txt',
           content: fileText([
-            ...comments(context.header, 'Columns are separated by spaces. - means empty.'),
+            ...shellComments(context.header, 'Columns are separated by spaces. - means empty.'),
             line(head),
             ...rows.map(line),
           ]),

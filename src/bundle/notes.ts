@@ -34,13 +34,13 @@ export function absentFiles(
 }
 
 /** Creates a note on an incomplete file of a host. */
-export function incomplete(at: SiteHost, path: `/${string}`, said: Message): Note {
+export function incompleteFileNote(at: SiteHost, path: `/${string}`, said: Message): Note {
   return { ...said, host: at.host.id, path: `${at.folder}${path}` };
 }
 
 /** A file of a host that is not written, and why. */
-export function absent(at: SiteHost, path: `/${string}`, said: Message): Note {
-  return { ...incomplete(at, path, said), absent: true };
+export function absentFileNote(at: SiteHost, path: `/${string}`, said: Message): Note {
+  return { ...incompleteFileNote(at, path, said), absent: true };
 }
 
 /**
@@ -55,7 +55,7 @@ export function absentWith(
 ): Note[] {
   const path = `${at.folder}${cause}`;
   const reasons = notes.filter((note) => note.absent === true && note.path === path);
-  return paths.flatMap((each) => reasons.map((note) => absent(at, each, note)));
+  return paths.flatMap((each) => reasons.map((note) => absentFileNote(at, each, note)));
 }
 
 /** Text for a host without a valid address, which a file needs. */

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Topology } from '../design/model/topology.ts';
 import { arbitraryDesign } from '../testing/arbitrary-design.ts';
-import { addressed } from '../testing/planned.ts';
+import { withAddressesByName } from '../testing/planned.ts';
 import { simulatedHosts } from '../testing/simulated-hosts.ts';
 import { topology, type TopologyBuilder } from '../testing/topology-builder.ts';
 import { buildBundle } from './bundle.ts';
@@ -48,7 +48,9 @@ function designOf({ endpoint, external, family, masters, workers, sudo }: Shape)
   const bare = topology().cluster(sudo ? { sshUser: 'ops', sshJumpHost: 'jump' } : {});
   const nodes = external ? bare.controlPlanes(masters).externalEtcd(3) : bare.stacked(masters);
   const vip = family === 'IPv6' ? 'fd00::100' : '10.0.0.100';
-  const design = addressed((endpoints[endpoint]?.(nodes.workers(workers), vip) ?? nodes).build());
+  const design = withAddressesByName(
+    (endpoints[endpoint]?.(nodes.workers(workers), vip) ?? nodes).build(),
+  );
   if (family === 'IPv4') return design;
   const both = (four: readonly string[], six: string) => [...(family === 'both' ? four : []), six];
   for (const host of design.hosts) {
@@ -156,7 +158,9 @@ it('refuses a design with errors', () => {
     const script = files.find((file) => file.path === 'setup.sh')?.content ?? '';
     return /^has_errors <<'EOF'\n(.*?)^EOF/ms.exec(script)?.[1];
   };
-  const design = addressed(topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build());
+  const design = withAddressesByName(
+    topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build(),
+  );
   expect(errorsOf(design)).toBeUndefined();
   const apart = structuredClone(design);
   apart.hosts.push(

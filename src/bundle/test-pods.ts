@@ -1,4 +1,4 @@
-import { comments, script } from '../format/shell.ts';
+import { shellComments, script } from '../format/shell.ts';
 import type { BundleFile, Exporter } from './exporter.ts';
 import { kubeadmFolder } from './shell/remote.ts';
 
@@ -51,7 +51,7 @@ spec:
 END`;
 
 const ask = [
-  ...comments(
+  ...shellComments(
     'The image has no shell, so a program of the host asks, with the network and the DNS settings of the pod.',
   ),
   'pod=$(grep -lszx QUORATE_TEST_POD=yes /proc/[0-9]*/environ | head -n 1)',

@@ -1,5 +1,5 @@
 import { isPlainKubeadm } from '../design/model/installer.ts';
-import { comments, script } from '../format/shell.ts';
+import { shellComments, script } from '../format/shell.ts';
 import type { Exporter } from './exporter.ts';
 
 /** `checks/verify.sh`: checks the whole bundle with the programs that read it, on any computer. */
@@ -20,7 +20,7 @@ export const verifyExporter: Exporter = {
 };
 
 const testKeepalived = [
-  ...comments(
+  ...shellComments(
     'keepalived needs the interface and the check scripts of the host. It gets a copy with those of this machine.',
   ),
   '# shellcheck disable=SC2317',
@@ -89,7 +89,7 @@ function verifyScript(header: string, hasKeepalived: boolean): string {
       '        if [ -f "$path" ]; then check "$host" haproxy -c -dW -f "$path"; fi',
       '    done',
       ...(hasKeepalived ? checkKeepalived : []),
-      ...comments('nginx opens its logs and nft talks to the kernel, so both need root.'),
+      ...shellComments('nginx opens its logs and nft talks to the kernel, so both need root.'),
       '    if [ "$(id -u)" -eq 0 ]; then',
       '        for path in "$here"/etc/nginx/nginx.conf "$here"/etc/kubernetes/node-proxy/nginx.conf; do',
       '            if [ -f "$path" ]; then check "$host" nginx -t -c "$path"; fi',

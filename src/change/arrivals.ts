@@ -18,7 +18,7 @@ import {
 } from './evolve.ts';
 import { filesDesign } from './files-design.ts';
 import { canTakeTargetRoles, leaveAsWorker, workersInTheWay } from './host-roles.ts';
-import { missing } from './hosts.ts';
+import { missingComponents } from './hosts.ts';
 import { mainCluster } from './same-things.ts';
 
 /**
@@ -72,15 +72,15 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
     // Only the masters' firewalls list new workers, which join through them.
     workersOnly ? ({ controlPlane }) => controlPlane !== undefined : undefined,
   );
-  const masters = meant(missing(draft, 'control-plane'));
+  const masters = meant(missingComponents(draft, 'control-plane'));
   // The step that adds a master or an etcd member also starts the load balancer of its host.
   const withOthers = new Set(
-    [...masters, ...meant(missing(draft, 'etcd'))].map(({ host }) => host),
+    [...masters, ...meant(missingComponents(draft, 'etcd'))].map(({ host }) => host),
   );
-  for (const balancer of meant(missing(draft, 'load-balancer'))) {
+  for (const balancer of meant(missingComponents(draft, 'load-balancer'))) {
     if (!withOthers.has(balancer.host)) planAddLoadBalancer(draft, balancer, files);
   }
-  for (const member of meant(missing(draft, 'etcd'))) {
+  for (const member of meant(missingComponents(draft, 'etcd'))) {
     if (!draft.pods.has(member.id)) planAddEtcdMember(draft, member, files);
   }
   if (leaveStackedEtcd(draft) && masters.length > 0) {
@@ -103,7 +103,7 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
       planAddEndpoint(draft, endpoint, files);
     }
   }
-  const workers = meant(missing(draft, 'worker'));
+  const workers = meant(missingComponents(draft, 'worker'));
   if (workers.length > 0) planAddWorkers(draft, workers, files);
 }
 

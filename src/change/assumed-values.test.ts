@@ -6,8 +6,8 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import { templateById } from '../design/model/templates/registry.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { openValues } from '../design/site/open-values.ts';
-import { imported } from '../testing/imported.ts';
-import { planned, stackedDesign } from '../testing/planned.ts';
+import { importFiles } from '../testing/imported.ts';
+import { planWithTexts, stackedDesign } from '../testing/planned.ts';
 import { runCommands } from '../testing/run-commands.ts';
 import { topology } from '../testing/topology-builder.ts';
 
@@ -21,8 +21,8 @@ const grown = (design: Topology): Topology => {
 };
 
 it('has no steps while the networks of an import are guesses', async () => {
-  const { topology: running } = await imported({ 'hosts.ini': inventory });
-  const { plan, obstacles } = planned(running, grown(running));
+  const { topology: running } = await importFiles({ 'hosts.ini': inventory });
+  const { plan, obstacles } = planWithTexts(running, grown(running));
   expect(plan.steps).toEqual([]);
   expect(obstacles).toEqual([
     expect.stringMatching(/Kubernetes version, Pod network, Service network/),
@@ -43,7 +43,7 @@ it('does not move clients away from a name that it made up', () => {
     .externalLoadBalancer()
     .cluster({ endpoint: 'api.bank.example' })
     .build();
-  const { plan, obstacles } = planned(running, target);
+  const { plan, obstacles } = planWithTexts(running, target);
   expect(plan.steps).toEqual([]);
   expect(obstacles).toEqual([
     expect.stringContaining('by which name or address the nodes reach the API now'),
@@ -53,16 +53,18 @@ it('does not move clients away from a name that it made up', () => {
 it('does not give a new master of a real cluster an address that it chose', () => {
   const running = stackedDesign(3);
   const target = grown(running);
-  expect(planned(running, target).obstacles).toEqual([
+  expect(planWithTexts(running, target).obstacles).toEqual([
     expect.stringContaining('Address of master-4'),
   ]);
   const [open] = openValues(indexTopology(target));
-  expect(planned(running, runCommands(target, acceptValue(target, open!)!)).obstacles).toEqual([]);
+  expect(
+    planWithTexts(running, runCommands(target, acceptValue(target, open!)!)).obstacles,
+  ).toEqual([]);
 });
 
 it('shows the steps between two templates', () => {
   const template = templateById('stacked-3-zones')!.build();
-  expect(planned(template, grown(template)).obstacles).toEqual([]);
+  expect(planWithTexts(template, grown(template)).obstacles).toEqual([]);
 });
 
 it.each(['eth0', 'ens192'])('takes the interface %s from the running cluster', (device) => {
@@ -74,10 +76,10 @@ it.each(['eth0', 'ens192'])('takes the interface %s from the running cluster', (
       checks: { ...checks, examples },
     };
   };
-  const { plan, obstacles } = planned(design(3, device, []), design(5, 'eth0', ['eth0']));
+  const { plan, obstacles } = planWithTexts(design(3, device, []), design(5, 'eth0', ['eth0']));
   expect(obstacles).toEqual([]);
   expect(plan.goal.hosts.find(({ name }) => name === 'lb-1')?.interface).toBe(device);
-  expect(planned(design(3, 'eth0', ['eth0']), design(5, 'eth0', ['eth0'])).obstacles).toEqual([
-    expect.stringContaining('Interface of lb-1'),
-  ]);
+  expect(planWithTexts(design(3, 'eth0', ['eth0']), design(5, 'eth0', ['eth0'])).obstacles).toEqual(
+    [expect.stringContaining('Interface of lb-1')],
+  );
 });

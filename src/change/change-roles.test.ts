@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { castDesign, type CastRole } from '../testing/cast-design.ts';
-import { planned } from '../testing/planned.ts';
+import { planWithTexts } from '../testing/planned.ts';
 import { replayPlan } from '../testing/replay-plan.ts';
 
 const [M, W, E, L] = ['master', 'worker', 'etcd', 'balancer'] as const;
@@ -22,7 +22,7 @@ it.each<[string, Roles, Roles]>([
     [castDesign(one), castDesign(other)],
     [castDesign(other), castDesign(one)],
   ] as const) {
-    const { plan, obstacles } = planned(from, to);
+    const { plan, obstacles } = planWithTexts(from, to);
     expect(obstacles).toEqual([]);
     expect(plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
     expect(replayPlan(from, plan)).toEqual([]);
@@ -30,7 +30,7 @@ it.each<[string, Roles, Roles]>([
 });
 
 it('drains and resets a worker right before it joins as a master', () => {
-  const { titles, steps } = planned(castDesign([M, W, W, L]), castDesign([M, M, M, L]));
+  const { titles, steps } = planWithTexts(castDesign([M, W, W, L]), castDesign([M, M, M, L]));
   expect(titles.slice(2)).toEqual([
     'Remove 1 worker',
     'Add master host-2',
@@ -43,14 +43,14 @@ it('drains and resets a worker right before it joins as a master', () => {
 });
 
 it('lets a former master join again as a worker', () => {
-  const { titles } = planned(castDesign([M, M, M, L]), castDesign([M, W, W, L]));
+  const { titles } = planWithTexts(castDesign([M, M, M, L]), castDesign([M, W, W, L]));
   expect(titles.slice(1, 3)).toEqual(['Remove master host-2', 'Remove master host-3']);
   expect(titles).toContain('Add 2 workers');
 });
 
 it('moves a member from the pod of a master to a service, before the masters use it', () => {
   const from = castDesign([M, M, M, none, none, L]);
-  const { plan, titles } = planned(from, castDesign([M, M, E, E, E, L]));
+  const { plan, titles } = planWithTexts(from, castDesign([M, M, E, E, E, L]));
   const [left, came, used] = [
     'Remove master host-3',
     'Add etcd member e-3',
@@ -61,7 +61,7 @@ it('moves a member from the pod of a master to a service, before the masters use
 });
 
 it('keeps the data of an etcd service when kubeadm resets its host', () => {
-  const { steps } = planned(castDesign([M, M, E, E, E, L]), castDesign([M, E, E, E, E, L]));
+  const { steps } = planWithTexts(castDesign([M, M, E, E, E, L]), castDesign([M, E, E, E, E, L]));
   expect(steps('remove-master')[0]?.run).toContain(
     'kubeadm reset -f --skip-phases=remove-etcd-member',
   );
@@ -71,7 +71,7 @@ it('says which hosts cannot change, and does not pretend that they have', () => 
   const [from, to] = [castDesign([M, L]), castDesign([M, L])];
   to.etcdClusters[0]!.placement = 'external';
   to.links.push({ kind: 'stores-in', id: 'm1-etcd', from: 'm1', to: 'etcd' });
-  const { plan, obstacles } = planned(from, to);
+  const { plan, obstacles } = planWithTexts(from, to);
   expect(obstacles).toEqual([expect.stringMatching(/^host-1 cannot change now/)]);
   expect(plan.goal.etcdClusters[0]?.placement).toBe('stacked');
 });

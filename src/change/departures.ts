@@ -9,21 +9,21 @@ import { removeLoadBalancer } from './steps/remove-load-balancer.ts';
 import { removeMaster } from './steps/remove-master.ts';
 import { removeWorkers } from './steps/remove-workers.ts';
 import type { PlanDraft } from './draft.ts';
-import { surplus } from './hosts.ts';
+import { surplusComponents } from './hosts.ts';
 
 /** Removes everything on some hosts that the target design does not have, one by one. */
 export function removeAll(draft: PlanDraft, isMeant: (host: string) => boolean): void {
   // Load balancers first, because the old ones do not forward to the new masters.
-  for (const balancer of surplus(draft, 'load-balancer')) {
+  for (const balancer of surplusComponents(draft, 'load-balancer')) {
     if (isMeant(balancer.host)) removeLoadBalancer(draft, balancer);
   }
-  for (const master of surplus(draft, 'control-plane')) {
+  for (const master of surplusComponents(draft, 'control-plane')) {
     if (isMeant(master.host) && draft.index.components.has(master.id)) removeMaster(draft, master);
   }
-  for (const member of surplus(draft, 'etcd')) {
+  for (const member of surplusComponents(draft, 'etcd')) {
     if (isMeant(member.host)) removeEtcdMember(draft, member);
   }
-  const workers = surplus(draft, 'worker').filter(({ host }) => isMeant(host));
+  const workers = surplusComponents(draft, 'worker').filter(({ host }) => isMeant(host));
   if (workers.length > 0) removeWorkers(draft, workers);
 }
 
@@ -43,7 +43,10 @@ export function addRoutes(draft: PlanDraft): void {
   const { now, goal } = draft;
   const known = new Set(now.links.map(({ id }) => id));
   const after = withLinks(now, goal, ({ id, kind }) => kind === 'forwards' && !known.has(id));
-  if (after.links.length === now.links.length || surplus(draft, 'control-plane').length === 0)
+  if (
+    after.links.length === now.links.length ||
+    surplusComponents(draft, 'control-plane').length === 0
+  )
     return;
   installFiles(
     draft,

@@ -1,4 +1,4 @@
-import { patched } from '../design/commands/edit.ts';
+import { applyPatch } from '../design/commands/edit.ts';
 import { domainChain, indexTopology } from '../design/graph/topology-index.ts';
 import type {
   Cluster,
@@ -54,7 +54,7 @@ function withWantedDevices(endpoint: Endpoint, goal: Topology): Endpoint {
   const wanted = goal.endpoints.find(({ id }) => id === endpoint.id);
   if (endpoint.kind !== 'external-lb' || wanted?.kind !== 'external-lb') return endpoint;
   const { devices, takeover } = wanted;
-  return patched(endpoint, { devices, takeover }) as Endpoint;
+  return applyPatch(endpoint, { devices, takeover }) as Endpoint;
 }
 
 /** Returns the settings that affect a running etcd cluster, and its members. */

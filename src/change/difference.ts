@@ -2,7 +2,7 @@ import { diffTopologies } from '../design/diff/diff-topologies.ts';
 import type { Topology } from '../design/model/topology.ts';
 
 /** Whether two designs differ in more than the order of members. */
-export function differ(a: Topology, b: Topology): boolean {
+export function designsDiffer(a: Topology, b: Topology): boolean {
   const { elements, settings } = diffTopologies(inOrder(a), inOrder(b));
   return elements.length + settings.length > 0;
 }
@@ -31,7 +31,7 @@ export function filesDiffer(a: Topology, b: Topology): boolean {
     failureDomains: [],
     hosts: topology.hosts.map((host) => ({ ...host, failureDomain: undefined })),
   });
-  return differ(bare(a), bare(b));
+  return designsDiffer(bare(a), bare(b));
 }
 
 /** Whether the networks of two designs differ in something that config files contain. */

@@ -10,7 +10,7 @@ export function livingMaster(
   const living = livingMasters(draft).filter(
     ({ controlPlane }) => controlPlane === undefined || !except.includes(controlPlane.id),
   );
-  return living.find((at) => stays(draft, at)) ?? living[0];
+  return living.find((at) => staysMaster(draft, at)) ?? living[0];
 }
 
 /** The masters on hosts that are not lost, in design order. */
@@ -30,12 +30,12 @@ export function hasEtcdService({ pods }: PlanDraft, { etcd }: SiteHost): boolean
 }
 
 /** Whether the host is also a master in the target design. */
-export function stays(draft: PlanDraft, { controlPlane }: SiteHost): boolean {
+export function staysMaster(draft: PlanDraft, { controlPlane }: SiteHost): boolean {
   return draft.goal.components.some(({ id }) => id === controlPlane?.id);
 }
 
 /** Returns components of the target design that do not exist yet. */
-export function missing<K extends Component['kind']>(
+export function missingComponents<K extends Component['kind']>(
   draft: PlanDraft,
   kind: K,
 ): Extract<Component, { kind: K }>[] {
@@ -43,7 +43,7 @@ export function missing<K extends Component['kind']>(
 }
 
 /** Returns components that the target design does not have. */
-export function surplus<K extends Component['kind']>(
+export function surplusComponents<K extends Component['kind']>(
   draft: PlanDraft,
   kind: K,
 ): Extract<Component, { kind: K }>[] {

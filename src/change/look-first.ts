@@ -1,4 +1,4 @@
-import { commands, say, showing } from '../bundle/shell/step.ts';
+import { stepCommands, stepText, commandsWithOutput } from '../bundle/shell/step.ts';
 import { parseCidr } from '../design/model/ip.ts';
 import { fieldLines } from '../design/model/kubeadm-fields.ts';
 import { message } from '../design/model/message.ts';
@@ -9,7 +9,7 @@ import { command } from '../format/shell.ts';
 import type { PlanDraft } from './draft.ts';
 import { livingMaster } from './hosts.ts';
 import { livingMember } from './members.ts';
-import { certificates } from './steps/certificates.ts';
+import { createCertificates } from './steps/certificates.ts';
 import { kubeadmSettings, askInstaller } from './steps/install-files.ts';
 
 /**
@@ -52,7 +52,7 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
     ...first,
     check: [
       ...first.check,
-      say(
+      stepText(
         {
           en: 'The cluster has the same settings as the design: Kubernetes {version}, pods in {pods}, services in {services}, DNS domain {domain}. If not, correct the design and plan again, because new masters use these settings.',
         },
@@ -63,23 +63,23 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
           domain: dnsDomain,
         },
       ),
-      commands(`settings=$(${onHost(master, kubeadmSettings)})`, ...stated.map(has)),
+      stepCommands(`settings=$(${onHost(master, kubeadmSettings)})`, ...stated.map(has)),
     ],
     run: [
       ...first.run,
-      say(
+      stepText(
         {
           en: 'This shows kubeadm’s settings. The plan replaces them with those in the design: {settings}. If one is missing there, import this output and plan again.',
         },
         { settings: settings.length === 0 ? message({ en: 'none' }) : settings },
       ),
-      showing(onHost(master, kubeadmSettings)),
+      commandsWithOutput(onHost(master, kubeadmSettings)),
       // install.sh does not run without the certificates of its folder.
-      ...(livingMember(start)?.runs === 'service' ? certificates(start, site, folder) : []),
-      say({
+      ...(livingMember(start)?.runs === 'service' ? createCertificates(start, site, folder) : []),
+      stepText({
         en: 'install.sh replaces whole files. This command shows the differences and changes nothing. If the hosts have settings that you still need, such as other services behind the same load balancer, first add them to the files in every `files-…` folder.',
       }),
-      showing(...hosts.flatMap((at) => askInstaller(at, folder, '--dry-run'))),
+      commandsWithOutput(...hosts.flatMap((at) => askInstaller(at, folder, '--dry-run'))),
     ],
   };
 }

@@ -7,7 +7,7 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import { findIntegrityIssues } from '../design/model/integrity.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { ChangePlan } from './change-plan.ts';
-import { differ } from './difference.ts';
+import { designsDiffer } from './difference.ts';
 import { planChange } from './make-plan.ts';
 import { planReport } from './plan-report.ts';
 
@@ -27,8 +27,9 @@ describe('planChange', () => {
         const plan = planChange(from, to);
         planned += plan.steps.length > 0 ? 1 : 0;
         const last = end(plan) ?? plan.goal;
-        const asWanted = plan.obstacles.length + plan.notes.length > 0 || !differ(plan.goal, to);
-        expect([differ(last, plan.goal), asWanted]).toEqual([false, true]);
+        const asWanted =
+          plan.obstacles.length + plan.notes.length > 0 || !designsDiffer(plan.goal, to);
+        expect([designsDiffer(last, plan.goal), asWanted]).toEqual([false, true]);
         for (const { topology } of plan.steps) expect(findIntegrityIssues(topology)).toEqual([]);
       }),
     );

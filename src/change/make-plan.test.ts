@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { externalDesign, planned, stackedDesign } from '../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 import type { Topology } from '../design/model/topology.ts';
 
 /** Voters and how many of them may fail, after each step. */
-const etcdAfter = ({ plan }: ReturnType<typeof planned>): string[] =>
+const etcdAfter = ({ plan }: ReturnType<typeof planWithTexts>): string[] =>
   plan.steps.map(({ after }) => `${after.etcd?.voters}:${after.spareMembers}`);
 
 describe('planChange', () => {
   it('grows from 1 to 3 masters and warns about the moment with two', () => {
-    const read = planned(stackedDesign(1), stackedDesign(3));
+    const read = planWithTexts(stackedDesign(1), stackedDesign(3));
     expect(read.titles).toEqual([
       'Save a snapshot and check the cluster',
       'Prepare the existing hosts for the new ones',
@@ -24,13 +24,13 @@ describe('planChange', () => {
   });
 
   it('grows from 3 to 5 and back, always tolerating one failure', () => {
-    expect(etcdAfter(planned(stackedDesign(3), stackedDesign(5)))).toEqual([
+    expect(etcdAfter(planWithTexts(stackedDesign(3), stackedDesign(5)))).toEqual([
       '3:1',
       '3:1',
       '4:1',
       '5:2',
     ]);
-    const back = planned(stackedDesign(5), stackedDesign(3));
+    const back = planWithTexts(stackedDesign(5), stackedDesign(3));
     expect(back.titles).toEqual([
       'Save a snapshot and check the cluster',
       'Remove master master-4',
@@ -48,13 +48,13 @@ describe('planChange', () => {
       addresses: ['10.0.0.29'],
     });
     for (const component of to.components) if (component.host === 'host-m3') component.host = 'new';
-    const read = planned(stackedDesign(3), to);
+    const read = planWithTexts(stackedDesign(3), to);
     expect(read.titles.slice(2, 4)).toEqual(['Add master master-9', 'Remove master master-3']);
     expect(etcdAfter(read).slice(2, 4)).toEqual(['4:1', '3:1']);
   });
 
   it('removes a lost master first and adds one with the same name', () => {
-    const read = planned(stackedDesign(3), stackedDesign(3), ['host-m1']);
+    const read = planWithTexts(stackedDesign(3), stackedDesign(3), ['host-m1']);
     expect(read.titles).toEqual([
       'Save a snapshot and check the cluster',
       'Remove the leftovers of master-1',
@@ -71,7 +71,7 @@ describe('planChange', () => {
   it('removes a healthy host first only if the new one needs its name, and warns', () => {
     const to = stackedDesign(3);
     Object.assign(to.hosts.find(({ id }) => id === 'host-m3') ?? {}, { addresses: ['10.0.9.23'] });
-    const read = planned(stackedDesign(3), to);
+    const read = planWithTexts(stackedDesign(3), to);
     expect(read.titles.slice(1, 4)).toEqual([
       'Remove master master-3',
       'Prepare the existing hosts for the new ones',
@@ -82,7 +82,7 @@ describe('planChange', () => {
 
   it('moves from stacked to external etcd without losing the API', () => {
     const to = externalDesign(3);
-    const read = planned(stackedDesign(3), to);
+    const read = planWithTexts(stackedDesign(3), to);
     expect(read.titles.slice(2, -1)).toEqual([
       'Add etcd member etcd-1',
       'Add etcd member etcd-2',
@@ -96,18 +96,18 @@ describe('planChange', () => {
     expect(read.plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
     expect(read.plan.steps.filter(({ noReturn }) => noReturn)).toHaveLength(1);
 
-    const back = planned(to, stackedDesign(3));
+    const back = planWithTexts(to, stackedDesign(3));
     expect(back.obstacles).toEqual([expect.stringContaining('etcd stays on its own hosts')]);
     expect(back.plan.steps).toEqual([]);
   });
 
   it('plans nothing if etcd has no quorum or nothing is running', () => {
-    const dead = planned(stackedDesign(3), stackedDesign(5), ['host-m1', 'host-m2']);
+    const dead = planWithTexts(stackedDesign(3), stackedDesign(5), ['host-m1', 'host-m2']);
     expect([dead.titles, dead.obstacles]).toEqual([
       [],
       [expect.stringContaining('1 of 3 members is up, 2 needed')],
     ]);
-    const empty = planned(topology().build(), stackedDesign(3));
+    const empty = planWithTexts(topology().build(), stackedDesign(3));
     expect([empty.titles, empty.obstacles]).toEqual([[], [expect.stringContaining('README.md')]]);
   });
 
@@ -118,9 +118,9 @@ describe('planChange', () => {
       .replaceAll('"m1"', '"x2"')
       .replaceAll('"e1"', '"x3"');
     const other = JSON.parse(text) as Topology;
-    expect(planned(stackedDesign(3), other).titles).toEqual([]);
+    expect(planWithTexts(stackedDesign(3), other).titles).toEqual([]);
     Object.assign(other.hosts.find(({ id }) => id === 'x1') ?? {}, { name: 'drawn-otherwise' });
-    const read = planned(stackedDesign(3), other);
+    const read = planWithTexts(stackedDesign(3), other);
     expect([read.titles, read.plan.notes.length]).toEqual([[], 1]);
   });
 });

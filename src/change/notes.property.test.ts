@@ -6,7 +6,7 @@ import { arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
 import { arbitraryNotes } from '../testing/arbitrary-notes.ts';
 import { awkwardText } from '../testing/awkward-text.ts';
 import { stackedDesign } from '../testing/planned.ts';
-import { said } from '../testing/said.ts';
+import { printedVerdict } from '../testing/printed-verdict.ts';
 import { planChange } from './make-plan.ts';
 
 const notes = arbitraryNotes(awkwardText());
@@ -18,7 +18,7 @@ it('gives the same verdict and config files with notes', () => {
     buildDesignBundle(design, 'en').files.filter(({ path }) => !forReaders.test(path));
   fc.assert(
     fc.property(arbitrarySoundDesign, notes, (design, withNotes) => {
-      expect(said(withNotes(design))).toBe(said(design));
+      expect(printedVerdict(withNotes(design))).toBe(printedVerdict(design));
       expect(configs(withNotes(design))).toEqual(configs(design));
     }),
     { numRuns: 8 },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { renderMessage } from '../design/model/message.ts';
 import { installedBy, withTcpChecks } from '../testing/arbitrary-installer.ts';
-import { stackedDesign, planned, addressed } from '../testing/planned.ts';
+import { stackedDesign, planWithTexts, withAddressesByName } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { checkedPlan } from './checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';
@@ -9,8 +9,8 @@ import { planBundle } from './plan-bundle.ts';
 const rke2 = (masters: number) => installedBy('rke2', withTcpChecks(stackedDesign(masters)));
 
 it('keeps the order of the steps, and says why they have no commands', () => {
-  const { plan, titles, steps } = planned(rke2(3), rke2(5));
-  expect(titles).toEqual(planned(stackedDesign(3), stackedDesign(5)).titles);
+  const { plan, titles, steps } = planWithTexts(rke2(3), rke2(5));
+  expect(titles).toEqual(planWithTexts(stackedDesign(3), stackedDesign(5)).titles);
   expect(renderMessage(plan.notes[0]!, 'en')).toContain('Installer: RKE2.');
   expect(steps('add-master')[0]?.run).toContain('with the installer, for master-4');
   expect(steps('install-files')[0]?.run).toContain('files-1/hosts/lb-1');
@@ -25,17 +25,19 @@ it('comes with the files of the load balancers, but with no script', () => {
 });
 
 it('has no steps from one installer to another', () => {
-  const { plan, obstacles } = planned(stackedDesign(3), rke2(5));
+  const { plan, obstacles } = planWithTexts(stackedDesign(3), rke2(5));
   expect(plan.steps).toEqual([]);
   expect(obstacles).toEqual([expect.stringContaining('kubeadm, and the target design RKE2')]);
-  expect(planned(stackedDesign(3), installedBy('kubeadm', stackedDesign(3))).obstacles).toEqual([]);
+  expect(
+    planWithTexts(stackedDesign(3), installedBy('kubeadm', stackedDesign(3))).obstacles,
+  ).toEqual([]);
 });
 
 it('names the proxy on each node, and no address that its nodes do not use', () => {
   const nodes = () =>
     topology().cluster({ installer: 'kubespray', endpoint: '' }).stacked(3).workers(1);
   const [from, to] = [nodes().nodeProxy(), nodes().externalLoadBalancer()];
-  expect(planned(addressed(from.build()), addressed(to.build())).titles).toContain(
-    'Move clients from proxy on each node to 10.0.0.100:6443',
-  );
+  expect(
+    planWithTexts(withAddressesByName(from.build()), withAddressesByName(to.build())).titles,
+  ).toContain('Move clients from proxy on each node to 10.0.0.100:6443');
 });

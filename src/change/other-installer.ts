@@ -1,4 +1,4 @@
-import { say } from '../bundle/shell/step.ts';
+import { stepText } from '../bundle/shell/step.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { installerOf } from '../design/model/installer.ts';
 import { endpointKindNames } from '../design/model/kind-names.ts';
@@ -56,8 +56,8 @@ export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
       ...step,
       title: titleOf(step, from, plan.goal),
       run: instructions(step, before, folders),
-      check: [say(texts.check)],
-      undo: [say(undo)],
+      check: [stepText(texts.check)],
+      undo: [stepText(undo)],
     };
   });
   const installer = installerOf(plan.goal.cluster).name;
@@ -105,11 +105,11 @@ function instructions(step: ChangeStep, before: Topology, folders: readonly stri
   const balancers =
     folders.length === 0
       ? []
-      : [say(texts.balancers, { folders: folders.map((each) => inlineCode(each)) })];
-  const usual = hosts.length === 0 ? say(texts.outside) : say(texts.installer, { hosts });
+      : [stepText(texts.balancers, { folders: folders.map((each) => inlineCode(each)) })];
+  const usual = hosts.length === 0 ? stepText(texts.outside) : stepText(texts.installer, { hosts });
   switch (step.kind) {
     case 'prepare':
-      return [say(texts.snapshot)];
+      return [stepText(texts.snapshot)];
     case 'install-files': {
       const nodes = step.topology.components.flatMap(({ kind, host }) =>
         kind === 'load-balancer' ? [] : host,
@@ -117,20 +117,20 @@ function instructions(step: ChangeStep, before: Topology, folders: readonly stri
       const others = namesOf(step.hosts.filter((id) => nodes.includes(id)));
       const items = [
         ...balancers,
-        ...(others.length > 0 ? [say(texts.settings, { hosts: others })] : []),
+        ...(others.length > 0 ? [stepText(texts.settings, { hosts: others })] : []),
       ];
       return items.length > 0 ? items : [usual];
     }
     case 'hand-over-vip':
-      return [...balancers, say(texts.handOver)];
+      return [...balancers, stepText(texts.handOver)];
     case 'remove-load-balancer':
-      return [say(texts.stop, { hosts })];
+      return [stepText(texts.stop, { hosts })];
     case 'remove-dead-host':
     case 'remove-master':
     case 'remove-etcd-member': {
       const members = (design: Topology): number =>
         design.components.filter(({ kind }) => kind === 'etcd').length;
-      return [usual, ...(members(step.topology) < members(before) ? [say(texts.member)] : [])];
+      return [usual, ...(members(step.topology) < members(before) ? [stepText(texts.member)] : [])];
     }
     default:
       return balancers.length > 0 ? balancers : [usual];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planned, stackedDesign } from '../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../testing/planned.ts';
 import { renderMessage } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 
@@ -19,7 +19,7 @@ function bound(masters: number): Topology {
 }
 
 it('does not give the first master’s address to the others', () => {
-  const { plan, titles } = planned(bound(1), bound(3));
+  const { plan, titles } = planWithTexts(bound(1), bound(3));
   expect(titles.at(-1)).toBe('Add master master-3');
   for (const { topology } of plan.files) {
     const { apiServerOptions, controllerManagerOptions, schedulerOptions } = topology.cluster;
@@ -38,5 +38,5 @@ it('does not give the first master’s address to the others', () => {
 it('keeps the address of the only master', () => {
   const to = bound(1);
   to.cluster.kubernetesVersion = '1.35.1';
-  expect(planned(bound(1), to).plan.goal.cluster.schedulerOptions).toHaveLength(1);
+  expect(planWithTexts(bound(1), to).plan.goal.cluster.schedulerOptions).toHaveLength(1);
 });

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import type { Topology } from '../design/model/topology.ts';
-import { addressed, stackedDesign, externalDesign } from '../testing/planned.ts';
+import { withAddressesByName, stackedDesign, externalDesign } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { checkedPlan } from './checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';
 
 it.each(['aws', 'other'] as const)('names only files that it contains (%s)', (provider) => {
-  const to = addressed(topology().stacked(3).cloudLoadBalancer(provider).build());
+  const to = withAddressesByName(topology().stacked(3).cloudLoadBalancer(provider).build());
   const files = planBundle(checkedPlan(stackedDesign(3), to), { from: 'a', to: 'b' }, 'en');
   const [plan] = files;
   const named = plan?.content.match(/files-\d+\/[\w./-]*/g) ?? [];
@@ -36,7 +36,7 @@ it('has a script that asks only before an outage or a step without a way back', 
     );
   expect(asked(stackedDesign(1), stackedDesign(3))).toEqual([]);
   expect(asked(stackedDesign(3), externalDesign(3))).toEqual(['Remove etcd member master-1']);
-  const kubeVip = addressed(topology().stacked(3).kubeVip('10.0.0.100').build());
+  const kubeVip = withAddressesByName(topology().stacked(3).kubeVip('10.0.0.100').build());
   expect(asked(stackedDesign(3), kubeVip)).toEqual(['Hand 10.0.0.100 over to kube-vip']);
   expect(scriptOf(stackedDesign(3), stackedDesign(3))).toBeUndefined();
 });

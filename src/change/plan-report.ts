@@ -10,7 +10,7 @@ import {
   closeTogether,
   type BlockPart,
 } from '../report/blocks/block.ts';
-import { spaced, labelled } from '../report/blocks/inline.ts';
+import { joinWithSpaces, withLabel } from '../report/blocks/inline.ts';
 import { printMarkdown } from '../report/blocks/print-markdown.ts';
 import { printTerminal } from '../report/blocks/print-terminal.ts';
 import type { ChangeStep, CheckedPlan, PlanProblem } from './change-plan.ts';
@@ -86,7 +86,9 @@ export function planBlocks(plan: CheckedPlan, names: PlanNames): BlockPart {
 export function planText(plan: CheckedPlan, language: Language): string {
   const head = [
     plan.obstacles.map((each) => warningBlock(each.message)),
-    plan.problems.map((problem) => warningBlock(spaced(problemText(problem), `(${problem.rule})`))),
+    plan.problems.map((problem) =>
+      warningBlock(joinWithSpaces(problemText(problem), `(${problem.rule})`)),
+    ),
     plan.notes,
     startOf(plan),
   ];
@@ -97,7 +99,7 @@ export function planText(plan: CheckedPlan, language: Language): string {
 }
 
 function startOf({ steps, obstacles, start }: CheckedPlan): BlockPart {
-  if (steps.length > 0) return labelled(planTexts.before, describeStanding(start));
+  if (steps.length > 0) return withLabel(planTexts.before, describeStanding(start));
   return obstacles.length === 0 && planTexts.none;
 }
 
@@ -106,8 +108,8 @@ function effectsOf(step: ChangeStep): BlockPart {
   return [
     [...warnings, ...(noReturn ? [planTexts.noReturn] : [])].map(warningBlock),
     listBlock([
-      ...(hasWorseMoment(step) ? [labelled(planTexts.during, describeStanding(during))] : []),
-      labelled(planTexts.after, describeStanding(after)),
+      ...(hasWorseMoment(step) ? [withLabel(planTexts.during, describeStanding(during))] : []),
+      withLabel(planTexts.after, describeStanding(after)),
     ]),
   ];
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planned, stackedDesign } from '../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../testing/planned.ts';
 
 it('skips what only a new cluster can have, says why, and plans the rest', () => {
   const to = stackedDesign(5);
@@ -7,7 +7,7 @@ it('skips what only a new cluster can have, says why, and plans the rest', () =>
   to.cluster.serviceSubnets = ['10.98.0.0/16'];
   to.cluster.dnsDomain = 'other.local';
   to.cluster.apiServerPort = 7443;
-  const { titles, obstacles, plan } = planned(stackedDesign(3), to);
+  const { titles, obstacles, plan } = planWithTexts(stackedDesign(3), to);
   expect(obstacles.map((each) => each.split(' ').slice(0, 4).join(' '))).toEqual([
     'The pod network stays',
     'The service network stays',
@@ -21,7 +21,7 @@ it('skips what only a new cluster can have, says why, and plans the rest', () =>
 it('refuses to replace the only master', () => {
   const to = stackedDesign(1);
   to.hosts.find(({ name }) => name === 'master-1')!.addresses = ['10.0.9.9'];
-  const { titles, obstacles } = planned(stackedDesign(1), to);
+  const { titles, obstacles } = planWithTexts(stackedDesign(1), to);
   expect([titles, obstacles]).toEqual([
     [],
     [expect.stringContaining('master-1 stays at 10.0.0.21')],
@@ -33,7 +33,7 @@ it('takes no assumed value of the running design for a fact', () => {
   from.checks.unknown = [{ fact: 'pod-network' }, { fact: 'kubernetes-version' }];
   to.cluster.podSubnets = ['10.99.0.0/16'];
   to.cluster.kubernetesVersion = '1.36.1';
-  const { titles, obstacles } = planned(from, to);
+  const { titles, obstacles } = planWithTexts(from, to);
   expect([titles, obstacles]).toEqual([
     [],
     [expect.stringContaining('because the version that runs now is unknown')],
@@ -46,9 +46,9 @@ it('stops a plan whose steps would write an assumed value', () => {
     design.checks.unknown = [{ fact: 'service-network' }];
     return design;
   };
-  expect(planned(assumed(3), assumed(5)).obstacles).toEqual([
+  expect(planWithTexts(assumed(3), assumed(5)).obstacles).toEqual([
     expect.stringMatching(/^There are no steps yet.*Service network/),
   ]);
-  expect(planned(assumed(3), assumed(5)).plan.steps).toEqual([]);
-  expect(planned(assumed(3), assumed(3)).obstacles).toEqual([]);
+  expect(planWithTexts(assumed(3), assumed(5)).plan.steps).toEqual([]);
+  expect(planWithTexts(assumed(3), assumed(3)).obstacles).toEqual([]);
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
 import { arbitraryCast, castDesign } from '../testing/cast-design.ts';
-import { addressed } from '../testing/planned.ts';
+import { withAddressesByName } from '../testing/planned.ts';
 import { replayPlan } from '../testing/replay-plan.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { PlanDraft } from './draft.ts';
@@ -17,7 +17,7 @@ const running: fc.Arbitrary<Topology> = fc
     version: fc.constantFrom('1.35.2', '1.35.2', '1.35.2', '1.36.2'),
   })
   .map(({ design, vip, name, version }) => {
-    const { endpoints, cluster } = addressed(design);
+    const { endpoints, cluster } = withAddressesByName(design);
     for (const endpoint of endpoints) if ('address' in endpoint) endpoint.address = vip;
     cluster.endpoint = name;
     cluster.kubernetesVersion = version;

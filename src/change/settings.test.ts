@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planned, stackedDesign } from '../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 import type { Cluster, Topology } from '../design/model/topology.ts';
 import { treatments, type SettingWith } from './settings.ts';
@@ -49,22 +49,22 @@ function design(cluster: Partial<Cluster> = {}, network: Partial<Topology['netwo
 
 it.each(Object.entries(others))('never ignores a change of %s', (key, value) => {
   const [usual, other] = [design(), design({ [key]: value })];
-  for (const { plan } of [planned(usual, other), planned(other, usual)]) {
+  for (const { plan } of [planWithTexts(usual, other), planWithTexts(other, usual)]) {
     const steps = plan.steps.filter(({ kind }) => kind !== 'prepare');
     expect([...steps, ...plan.obstacles, ...plan.notes]).not.toEqual([]);
   }
 });
 
 it('keeps the authorities, and takes “off” for the same as nothing', () => {
-  const { plan, obstacles } = planned(design(), design({ companyCa: true }));
+  const { plan, obstacles } = planWithTexts(design(), design({ companyCa: true }));
   expect(obstacles).toEqual([expect.stringContaining('The certificate authorities stay')]);
   expect(plan.goal.cluster).not.toHaveProperty('companyCa');
-  expect(planned(design(), design({ companyCa: false })).obstacles).toEqual([]);
+  expect(planWithTexts(design(), design({ companyCa: false })).obstacles).toEqual([]);
 });
 
 it('changes the package source before an upgrade', () => {
   const { packageSource, kubernetesVersion } = others;
-  const { plan, steps } = planned(design(), design({ packageSource, kubernetesVersion }));
+  const { plan, steps } = planWithTexts(design(), design({ packageSource, kubernetesVersion }));
   expect(plan.steps[1]?.kind).toBe('change-package-source');
   expect(steps('change-package-source')[0]).toMatchObject({
     run: expect.stringContaining(`#${packageSource}/core:/stable:/`),
@@ -79,14 +79,16 @@ it('gives workers their mirrors, and removes old ones', () => {
       .stacked(1)
       .workers(1)
       .build();
-  const [step] = planned(withMirror('docker.io'), withMirror('quay.io')).steps('install-files');
+  const [step] = planWithTexts(withMirror('docker.io'), withMirror('quay.io')).steps(
+    'install-files',
+  );
   expect(step?.run).toContain('./worker-1/install.sh');
   expect(step?.run).toContain('rm -f /etc/containerd/certs.d/docker.io/hosts.toml');
 });
 
 it('loads and unloads firewall rules, and installs those of other subnets', () => {
   const kinds = (from: Topology, to: Topology) =>
-    planned(from, to).plan.steps.map(({ kind }) => kind);
+    planWithTexts(from, to).plan.steps.map(({ kind }) => kind);
   const open = design({}, { hostFirewall: false });
   expect(kinds(open, design())).toEqual(['prepare', 'install-files']);
   expect(kinds(design(), open)).toEqual(['prepare', 'remove-firewall', 'install-files']);

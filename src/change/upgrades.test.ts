@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { externalDesign, planned, stackedDesign } from '../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../testing/planned.ts';
 import { newestEtcd } from '../design/model/releases/etcd.ts';
 import type { Cluster, EtcdCluster, Topology } from '../design/model/topology.ts';
 
@@ -22,7 +22,7 @@ describe('an upgrade with etcd on the masters', () => {
     // The etcd versions in these designs mean nothing, because kubeadm chooses them.
     const from = stacked({ kubernetesVersion: '1.33.1' }, { version: '3.5.21' });
     const to = stacked({ kubernetesVersion: '1.34.1' }, { version: '3.6.4' });
-    const { titles, steps } = planned(from, to);
+    const { titles, steps } = planWithTexts(from, to);
     expect(titles.slice(1)).toEqual([
       'Upgrade the masters to Kubernetes 1.33.13',
       'Upgrade the masters to Kubernetes 1.34.1',
@@ -37,7 +37,7 @@ describe('an upgrade with etcd on the masters', () => {
 
   it.each(['1.38.0', '1.73.4'])('warns before %s, which Quorate does not know', (version) => {
     const from = stacked({ kubernetesVersion: '1.37.4' });
-    const { steps } = planned(from, stacked({ kubernetesVersion: version }));
+    const { steps } = planWithTexts(from, stacked({ kubernetesVersion: version }));
     const warnings = steps('upgrade-kubernetes').flatMap((step) => step.warnings);
     expect(warnings).toContainEqual(
       expect.stringContaining('Quorate knows Kubernetes up to 1.37.'),
@@ -46,7 +46,7 @@ describe('an upgrade with etcd on the masters', () => {
 
   it('checks for cgroup v2 before the first version whose kubelet needs it', () => {
     const from = stacked({ kubernetesVersion: '1.34.13' });
-    const { steps } = planned(from, stacked({ kubernetesVersion: '1.36.8' }));
+    const { steps } = planWithTexts(from, stacked({ kubernetesVersion: '1.36.8' }));
     const checks = steps('upgrade-kubernetes').map(({ run }) => run.includes('cgroup.controllers'));
     expect(checks).toEqual([true, false, false, false]);
     expect(steps('upgrade-kubernetes').at(-2)?.run).toContain('containerd 2.2.0 or later');
@@ -54,14 +54,14 @@ describe('an upgrade with etcd on the masters', () => {
 
   it('writes kubeadm’s settings anew, which then lack the gates that it no longer has', () => {
     const from = stacked({ kubernetesVersion: '1.35.12' });
-    const { steps } = planned(from, stacked({ kubernetesVersion: '1.36.8' }));
+    const { steps } = planWithTexts(from, stacked({ kubernetesVersion: '1.36.8' }));
     expect(steps('install-files').at(-1)?.run).toContain('upload-config kubeadm');
   });
 });
 
 describe('an upgrade with external etcd', () => {
   it('passes a patch that the next line needs, and gives etcd its new flags', () => {
-    const { titles } = planned(external('3.5.21'), external('3.7.1'));
+    const { titles } = planWithTexts(external('3.5.21'), external('3.7.1'));
     expect(titles.slice(1)).toEqual([
       `Upgrade etcd to ${newestEtcd(5)}`,
       `Upgrade etcd to ${newestEtcd(6)}`,
@@ -69,13 +69,13 @@ describe('an upgrade with external etcd', () => {
       'Install the files of the target design',
       'Restart etcd with its new settings',
     ]);
-    const [, first] = planned(external('3.6.8'), external('3.7.1')).titles;
+    const [, first] = planWithTexts(external('3.6.8'), external('3.7.1')).titles;
     expect(first).toBe(`Upgrade etcd to ${newestEtcd(6)}`);
   });
 
   it('does not touch the masters for it', () => {
     const from = external('3.6.14', { kubernetesVersion: '1.33.1' });
-    const { titles } = planned(from, external('3.6.14', { kubernetesVersion: '1.34.1' }));
+    const { titles } = planWithTexts(from, external('3.6.14', { kubernetesVersion: '1.34.1' }));
     expect(titles[1]).toBe('Upgrade the masters to Kubernetes 1.34.1');
   });
 });
@@ -103,7 +103,7 @@ describe('an upgrade that a rule forbids', () => {
       'ControlPlaneKubeletLocalMode',
     ],
   ])('is not planned: %s', (_, from, to, reason) => {
-    const { titles, obstacles } = planned(from, to);
+    const { titles, obstacles } = planWithTexts(from, to);
     expect(titles).toEqual([]);
     expect(obstacles).toEqual([expect.stringContaining(reason)]);
     expect(obstacles[0]).toContain('Kubernetes stays');

@@ -6,7 +6,7 @@ import { mainCluster } from './same-things.ts';
 import { withEtcdVersion, withVersions } from './versions.ts';
 
 /** Upgrades one minor version at a time: first external etcd, then Kubernetes. */
-export function upgrade(draft: PlanDraft): void {
+export function upgradeVersions(draft: PlanDraft): void {
   const [now, goal] = [mainCluster(draft.now), mainCluster(draft.goal)];
   if (now?.placement === 'external' && goal !== undefined) {
     for (const release of etcdPath(now.version, goal.version)) {

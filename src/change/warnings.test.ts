@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { addressed, planned, stackedDesign } from '../testing/planned.ts';
+import { withAddressesByName, planWithTexts, stackedDesign } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 
 it('names hosts that the API cannot lose while another one is away', () => {
   const design = () =>
-    addressed(topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build());
+    withAddressesByName(topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build());
   const to = design();
   to.hosts.find(({ name }) => name === 'lb-2')!.failureDomain = 'zone-c';
-  expect(planned(design(), to).steps('carry-host')[0]?.warnings).toEqual([
+  expect(planWithTexts(design(), to).steps('carry-host')[0]?.warnings).toEqual([
     'During this step, the API depends on lb-1.',
   ]);
 });
@@ -15,6 +15,6 @@ it('names hosts that the API cannot lose while another one is away', () => {
 it('names none if hosts are away one at a time', () => {
   const to = stackedDesign(3);
   to.cluster.kubernetesVersion = '1.35.1';
-  const [masters] = planned(stackedDesign(3), to, ['host-m2']).steps('upgrade-kubernetes');
+  const [masters] = planWithTexts(stackedDesign(3), to, ['host-m2']).steps('upgrade-kubernetes');
   expect(masters?.warnings).toEqual([expect.stringMatching(/^One host is down at a time/)]);
 });

@@ -1,5 +1,5 @@
 import { groupBlock, paragraph, closeTogether } from '../report/blocks/block.ts';
-import { spaced } from '../report/blocks/inline.ts';
+import { joinWithSpaces } from '../report/blocks/inline.ts';
 import { printTerminal } from '../report/blocks/print-terminal.ts';
 import type { GoalAnswer } from '../verdict/goal/answer.ts';
 import type { GoalChoice } from '../verdict/goal/choose.ts';
@@ -44,7 +44,7 @@ export function goalText(
       describeParts(choice.layout, goal),
       reasonFor(choice, goal, choices),
       describeAssumption(choice, goal),
-      choice.problems.map(({ rule, text }) => spaced(text, `[${rule}]`)),
+      choice.problems.map(({ rule, text }) => joinWithSpaces(text, `[${rule}]`)),
       describeHosts(choice, goal),
       hostsByZone(choice).map(({ zone, hosts }) =>
         paragraph(zone === null ? hosts.join(', ') : message(texts.zone, { zone, hosts })),

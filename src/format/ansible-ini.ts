@@ -1,4 +1,4 @@
-import { commentBlock, decimal, fileText, matching } from './text.ts';
+import { commentBlock, formatDecimal, fileText, requireMatch } from './text.ts';
 
 /** One variable. Ansible reads values as Jinja templates, so only plain words are allowed. */
 export interface AnsibleVariable {
@@ -42,7 +42,7 @@ export function printAnsibleIni(inventory: AnsibleIni): string {
   for (const section of inventory.sections) {
     if (lines.length > 0) lines.push('');
     lines.push(...commentBlock(section.comment === undefined ? [] : [section.comment], '#'));
-    const group = matching(FORMAT, section.group, GROUP, 'group name');
+    const group = requireMatch(FORMAT, section.group, GROUP, 'group name');
     if ('hosts' in section) {
       lines.push(`[${group}]`, ...section.hosts.map(hostLine));
       continue;
@@ -57,14 +57,14 @@ export function printAnsibleIni(inventory: AnsibleIni): string {
 }
 
 function hostLine({ name, variables = [] }: AnsibleHost): string {
-  const host = matching(FORMAT, name, HOST, 'host name');
+  const host = requireMatch(FORMAT, name, HOST, 'host name');
   return [host, ...variables.map((variable) => assignment(variable, "'"))].join(' ');
 }
 
 function assignment({ name, value }: AnsibleVariable, quote: string): string {
   const text =
     typeof value === 'number'
-      ? decimal(FORMAT, value)
-      : `${quote}${matching(FORMAT, value, WORD, 'plain word')}${quote}`;
-  return `${matching(FORMAT, name, VARIABLE, 'variable name')}=${text}`;
+      ? formatDecimal(FORMAT, value)
+      : `${quote}${requireMatch(FORMAT, value, WORD, 'plain word')}${quote}`;
+  return `${requireMatch(FORMAT, name, VARIABLE, 'variable name')}=${text}`;
 }

@@ -1,4 +1,4 @@
-import { commentBlock, decimal, fileText, matching, printable } from './text.ts';
+import { commentBlock, formatDecimal, fileText, requireMatch, requirePrintable } from './text.ts';
 
 export interface EnvVariable {
   readonly name: string;
@@ -23,7 +23,7 @@ const BARE = /^[A-Za-z0-9_./:@%+=,-]+$/;
  */
 export function envValue(value: string): string {
   if (BARE.test(value)) return value;
-  return `"${printable(FORMAT, value).replace(/["\\`$]/g, '\\$&')}"`;
+  return `"${requirePrintable(FORMAT, value).replace(/["\\`$]/g, '\\$&')}"`;
 }
 
 /**
@@ -34,8 +34,8 @@ export function printEnvFile(file: EnvFile): string {
   const lines = commentBlock(file.heading ?? [], '#');
   for (const { name, value, comment } of file.variables) {
     if (comment !== undefined) lines.push(...commentBlock([comment], '#'));
-    const text = typeof value === 'number' ? decimal(FORMAT, value) : envValue(String(value));
-    lines.push(`${matching(FORMAT, name, NAME, 'variable name')}=${text}`);
+    const text = typeof value === 'number' ? formatDecimal(FORMAT, value) : envValue(String(value));
+    lines.push(`${requireMatch(FORMAT, name, NAME, 'variable name')}=${text}`);
   }
   return fileText(lines);
 }

@@ -1,4 +1,11 @@
-import { commentBlock, decimal, fileText, matching, printable, UnprintableError } from './text.ts';
+import {
+  commentBlock,
+  formatDecimal,
+  fileText,
+  requireMatch,
+  requirePrintable,
+  UnprintableError,
+} from './text.ts';
 
 /** One directive: its keyword and arguments. The comment is printed above it. */
 export interface HaproxyDirective {
@@ -35,10 +42,10 @@ const MAX_WORDS = 64;
  *   stops reading the line
  */
 export function haproxyArgument(value: string | number): string {
-  if (typeof value === 'number') return decimal(FORMAT, value);
+  if (typeof value === 'number') return formatDecimal(FORMAT, value);
   if (BARE.test(value)) return value;
   if (value === '') throw new UnprintableError(FORMAT, value, 'an empty argument');
-  return `'${printable(FORMAT, value).replaceAll("'", "'\\''")}'`;
+  return `'${requirePrintable(FORMAT, value).replaceAll("'", "'\\''")}'`;
 }
 
 /**
@@ -63,7 +70,7 @@ export function printHaproxyCfg(cfg: HaproxyCfg): string {
 
 function sectionLine(section: HaproxySection): string {
   if (section.name === undefined) return section.kind;
-  return `${section.kind} ${matching(FORMAT, section.name, NAME, 'section name')}`;
+  return `${section.kind} ${requireMatch(FORMAT, section.name, NAME, 'section name')}`;
 }
 
 function directiveLine(directive: HaproxyDirective): string {
@@ -71,6 +78,6 @@ function directiveLine(directive: HaproxyDirective): string {
   if (directive.words.length > MAX_WORDS) {
     throw new UnprintableError(FORMAT, keyword, `more than ${MAX_WORDS} words on a line`);
   }
-  matching(FORMAT, keyword, KEYWORD, 'keyword');
+  requireMatch(FORMAT, keyword, KEYWORD, 'keyword');
   return [keyword, ...args.map(haproxyArgument)].join(' ');
 }

@@ -1,4 +1,4 @@
-import { commentBlock, decimal, fileText, matching, printable } from './text.ts';
+import { commentBlock, formatDecimal, fileText, requireMatch, requirePrintable } from './text.ts';
 
 /**
  * An expression written by the program, such as `aws_lb.api.arn`, printed unchanged. User text goes
@@ -109,9 +109,9 @@ function isMap(value: HclValue): value is ReadonlyMap<string, HclValue> {
 
 function inline(value: HclValue): string {
   if (typeof value === 'string') return quoted(value);
-  if (typeof value === 'number') return decimal(FORMAT, value);
+  if (typeof value === 'number') return formatDecimal(FORMAT, value);
   if (typeof value === 'boolean') return String(value);
-  if (value instanceof HclExpression) return printable(FORMAT, value.code);
+  if (value instanceof HclExpression) return requirePrintable(FORMAT, value.code);
   if (isMap(value)) {
     const entries = [...value].map(([key, of]) => `${name(key)} = ${inline(of)}`);
     return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
@@ -121,7 +121,7 @@ function inline(value: HclValue): string {
 
 /** Quotes a string and doubles `${` and `%{`, so that no part of it is read as a template. */
 function quoted(text: string): string {
-  const escaped = printable(FORMAT, text)
+  const escaped = requirePrintable(FORMAT, text)
     .replaceAll('\\', '\\\\')
     .replaceAll('"', '\\"')
     // Functions, because a dollar sign has a meaning in a replacement string.
@@ -131,5 +131,5 @@ function quoted(text: string): string {
 }
 
 function name(text: string): string {
-  return matching(FORMAT, text, NAME, 'name');
+  return requireMatch(FORMAT, text, NAME, 'name');
 }

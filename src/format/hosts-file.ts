@@ -1,5 +1,5 @@
 import { hostnameSlug } from './slug.ts';
-import { commentBlock, fileText, matching, UnprintableError } from './text.ts';
+import { commentBlock, fileText, requireMatch, UnprintableError } from './text.ts';
 
 export interface HostsEntry {
   /** IPv4 or IPv6 without prefix length. The caller has parsed it. */
@@ -24,7 +24,7 @@ export function printHostsFile(heading: readonly string[], entries: readonly Hos
       names.map((name) => hostnameSlug(name, '')).filter((name) => name !== ''),
     );
     if (hosts.size === 0) throw new UnprintableError('hosts', names.join(' '), 'no host name');
-    lines.push([matching('hosts', address, ADDRESS, 'IP address'), ...hosts].join(' '));
+    lines.push([requireMatch('hosts', address, ADDRESS, 'IP address'), ...hosts].join(' '));
   }
   return fileText(lines);
 }

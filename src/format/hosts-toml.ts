@@ -1,4 +1,4 @@
-import { comments } from './shell.ts';
+import { shellComments } from './shell.ts';
 
 /** Writes containerd's `hosts.toml`: the mirrors of one registry, in order. */
 export function printHostsToml(heading: string, urls: readonly string[]): string {
@@ -9,5 +9,5 @@ export function printHostsToml(heading: string, urls: readonly string[]): string
     // Otherwise, containerd adds /v2 at the end.
     ...(url.includes('/v2/') ? ['  override_path = true'] : []),
   ]);
-  return `${[...comments(heading), ...tables].join('\n')}\n`;
+  return `${[...shellComments(heading), ...tables].join('\n')}\n`;
 }

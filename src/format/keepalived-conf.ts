@@ -1,9 +1,9 @@
 import {
   commentBlock,
-  decimal,
+  formatDecimal,
   fileText,
-  matching,
-  printable,
+  requireMatch,
+  requirePrintable,
   UnprintableError,
   utf8Length,
 } from './text.ts';
@@ -41,13 +41,13 @@ const MAX_LINE_BYTES = 1000;
  *   brace (compared after unquoting), a control character, and the empty string
  */
 export function keepalivedArgument(value: string | number): string {
-  if (typeof value === 'number') return decimal(FORMAT, value);
+  if (typeof value === 'number') return formatDecimal(FORMAT, value);
   if (BARE.test(value)) return value;
   if (value === '') throw new UnprintableError(FORMAT, value, 'an empty argument');
   if (/["\\${}]/.test(value)) {
     throw new UnprintableError(FORMAT, value, 'a character that cannot be quoted');
   }
-  return `"${printable(FORMAT, value)}"`;
+  return `"${requirePrintable(FORMAT, value)}"`;
 }
 
 /**
@@ -67,7 +67,7 @@ export function printKeepalivedConf(conf: KeepalivedConf): string {
 function printLine(line: KeepalivedLine, indent: string, lines: string[]): void {
   if (line.comment !== undefined) lines.push(...commentBlock([line.comment], `${indent}!`));
   const [keyword, ...args] = line.words;
-  matching(FORMAT, keyword, FIRST_WORD, 'keyword or address');
+  requireMatch(FORMAT, keyword, FIRST_WORD, 'keyword or address');
   if (keyword === 'include') throw new UnprintableError(FORMAT, keyword, 'files are not included');
   const text = `${indent}${[keyword, ...args.map(keepalivedArgument)].join(' ')}`;
   if (utf8Length(text) > MAX_LINE_BYTES) {

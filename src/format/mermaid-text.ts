@@ -1,6 +1,6 @@
 import { mermaidClassName, printedIds } from './mermaid-id.ts';
 import { bareLabel, mermaidComment, mermaidLabel, quotedLabel } from './mermaid-label.ts';
-import { fileText, matching, UnprintableError } from './text.ts';
+import { fileText, requireMatch, UnprintableError } from './text.ts';
 
 /** Shapes by Mermaid's own names. `cylinder` is `[( )]`, `stadium` is `([ ])`. */
 export type MermaidShape =
@@ -261,8 +261,8 @@ function arrowText(edge: MermaidEdge): string {
 }
 
 function styleText(property: string, value: string): string {
-  matching(FORMAT, property, /^[a-z]+(?:-[a-z]+)*$/, 'style property');
-  matching(FORMAT, value, /^[#A-Za-z0-9. %-]+$/, 'style value');
+  requireMatch(FORMAT, property, /^[a-z]+(?:-[a-z]+)*$/, 'style property');
+  requireMatch(FORMAT, value, /^[#A-Za-z0-9. %-]+$/, 'style value');
   return `${property}:${value}`;
 }
 

@@ -1,4 +1,11 @@
-import { commentBlock, decimal, fileText, matching, plainText, truncateUtf8 } from './text.ts';
+import {
+  commentBlock,
+  formatDecimal,
+  fileText,
+  requireMatch,
+  plainText,
+  truncateUtf8,
+} from './text.ts';
 
 /** A named set. The caller has checked that the elements are addresses, prefixes or ports. */
 export interface NftSet {
@@ -85,7 +92,7 @@ function printChain(chain: NftChain, lines: string[]): void {
   lines.push(`  chain ${name(chain.name)} {`);
   if (chain.base !== undefined) {
     const { hook, priority, policy } = chain.base;
-    const level = decimal(FORMAT, priority);
+    const level = formatDecimal(FORMAT, priority);
     lines.push(`    type filter hook ${hook} priority ${level}; policy ${policy};`);
   }
   for (const rule of chain.rules) {
@@ -103,10 +110,10 @@ function elements(values: readonly (string | number)[]): string {
 }
 
 function plainWord(value: string | number, pattern: RegExp): string {
-  if (typeof value === 'number') return decimal(FORMAT, value);
-  return matching(FORMAT, value, pattern, 'plain word');
+  if (typeof value === 'number') return formatDecimal(FORMAT, value);
+  return requireMatch(FORMAT, value, pattern, 'plain word');
 }
 
 function name(text: string): string {
-  return matching(FORMAT, text, NAME, 'name');
+  return requireMatch(FORMAT, text, NAME, 'name');
 }

@@ -1,9 +1,9 @@
 import {
   commentBlock,
-  decimal,
+  formatDecimal,
   fileText,
-  matching,
-  printable,
+  requireMatch,
+  requirePrintable,
   UnprintableError,
   utf8Length,
 } from './text.ts';
@@ -41,14 +41,14 @@ const MAX_WORD_BYTES = 2000;
  *   no escape for it) or more than 2000 bytes
  */
 export function nginxArgument(value: string | number): string {
-  if (typeof value === 'number') return decimal(FORMAT, value);
+  if (typeof value === 'number') return formatDecimal(FORMAT, value);
   if (value.includes('$')) throw new UnprintableError(FORMAT, value, 'a dollar cannot be escaped');
   if (BARE.test(value) && value.length <= MAX_WORD_BYTES) return value;
-  return quoted(printable(FORMAT, value));
+  return quoted(requirePrintable(FORMAT, value));
 }
 
 function codeArgument(code: string): string {
-  printable(FORMAT, code.replace(/[\n\t]/g, ''));
+  requirePrintable(FORMAT, code.replace(/[\n\t]/g, ''));
   return quoted(code);
 }
 
@@ -81,7 +81,7 @@ function printDirectives(
       lines.push(...commentBlock([directive.comment], `${indent}#`));
     }
     const [keyword, ...args] = directive.words;
-    const words = [matching(FORMAT, keyword, KEYWORD, 'directive')];
+    const words = [requireMatch(FORMAT, keyword, KEYWORD, 'directive')];
     for (const arg of args) {
       words.push(typeof arg === 'object' ? codeArgument(arg.code) : nginxArgument(arg));
     }

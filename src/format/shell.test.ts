@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/awkward-text.ts';
-import { assignment, command, comments, hereDocument, script, sh } from './shell.ts';
+import { assignment, command, shellComments, hereDocument, script, sh } from './shell.ts';
 import { isPrintable, UnprintableError } from './text.ts';
 
 function run(text: string): string {
@@ -27,7 +27,7 @@ describe('sh', () => {
       fc.property(fc.array(awkwardText(), { maxLength: 8 }), awkwardText(), (texts, comment) => {
         const words = texts.filter(isPrintable);
         const lines = [
-          ...comments(comment),
+          ...shellComments(comment),
           assignment('V', words[0] ?? ''),
           command('printf', '%s\\0', ...words, { code: '"$V"' }),
         ];

@@ -1,4 +1,10 @@
-import { commentBlock, fileText, matching, printable, UnprintableError } from './text.ts';
+import {
+  commentBlock,
+  fileText,
+  requireMatch,
+  requirePrintable,
+  UnprintableError,
+} from './text.ts';
 
 /**
  * Shell text written by the program itself, such as `"$1"` or `$(date)`. Never built from user
@@ -28,7 +34,7 @@ const RESERVED = new Set(
  */
 export function sh(text: string): string {
   if (BARE.test(text) && !RESERVED.has(text)) return text;
-  return `'${printable(FORMAT, text).replaceAll("'", "'\\''")}'`;
+  return `'${requirePrintable(FORMAT, text).replaceAll("'", "'\\''")}'`;
 }
 
 /**
@@ -44,11 +50,11 @@ export function command(name: string, ...words: readonly ShellWord[]): string {
  * @throws UnprintableError for a name that a shell would reject
  */
 export function assignment(name: string, value: ShellWord): string {
-  return `${matching(FORMAT, name, NAME, 'variable name')}=${shellWord(value)}`;
+  return `${requireMatch(FORMAT, name, NAME, 'variable name')}=${shellWord(value)}`;
 }
 
 /** Assigns variables for all programs that the script starts. */
-export function exported(variables: readonly { name: string; value: string }[]): string[] {
+export function exportVariables(variables: readonly { name: string; value: string }[]): string[] {
   return variables.map(({ name, value }) => `export ${assignment(name, value)}`);
 }
 
@@ -57,7 +63,7 @@ function shellWord(word: ShellWord): string {
 }
 
 /** Prints comments as wrapped lines. */
-export function comments(...texts: readonly string[]): string[] {
+export function shellComments(...texts: readonly string[]): string[] {
   return commentBlock(texts, '#');
 }
 
@@ -70,8 +76,8 @@ export function comments(...texts: readonly string[]): string[] {
  *   or contains a control character other than LF and tab
  */
 export function hereDocument(commandText: string, content: string, label = 'EOF'): string {
-  matching(FORMAT, label, NAME, 'here-document delimiter');
-  printable(FORMAT, content.replace(/[\n\t]/g, ''));
+  requireMatch(FORMAT, label, NAME, 'here-document delimiter');
+  requirePrintable(FORMAT, content.replace(/[\n\t]/g, ''));
   if (content !== '' && !content.endsWith('\n')) {
     throw new UnprintableError(FORMAT, content, 'a here-document without final line end');
   }
@@ -83,5 +89,5 @@ export function hereDocument(commandText: string, content: string, label = 'EOF'
 
 /** A script for `/bin/sh` that stops at the first error or unset variable, ended by LF. */
 export function script(heading: readonly string[], lines: readonly string[]): string {
-  return fileText(['#!/bin/sh', ...comments(...heading), 'set -eu', ...lines]);
+  return fileText(['#!/bin/sh', ...shellComments(...heading), 'set -eu', ...lines]);
 }

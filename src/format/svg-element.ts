@@ -14,12 +14,14 @@ export function svgElement(
   ...children: readonly (SvgElement | string)[]
 ): SvgElement {
   const told = Object.entries(attributes).flatMap(([key, value]) =>
-    value === undefined ? [] : [[key, typeof value === 'number' ? tenth(value) : value] as const],
+    value === undefined
+      ? []
+      : [[key, typeof value === 'number' ? roundToTenth(value) : value] as const],
   );
   return { name, attributes: Object.fromEntries(told), children };
 }
 
-export function tenth(value: number): number {
+export function roundToTenth(value: number): number {
   // Without a negative zero, which would be a difference.
   return Math.round(value * 10) / 10 || 0;
 }

@@ -1,4 +1,4 @@
-import { commentBlock, decimal, fileText, matching } from './text.ts';
+import { commentBlock, formatDecimal, fileText, requireMatch } from './text.ts';
 
 export interface SysctlSetting {
   /** With dots, for example `net.ipv4.ip_forward`. */
@@ -25,9 +25,9 @@ export function printSysctl(
     if (comment !== undefined) lines.push(...commentBlock([comment], '#'));
     const text =
       typeof value === 'number'
-        ? decimal('sysctl', value)
-        : matching('sysctl', value, VALUE, 'kernel setting');
-    lines.push(`${matching('sysctl', key, KEY, 'kernel setting name')} = ${text}`);
+        ? formatDecimal('sysctl', value)
+        : requireMatch('sysctl', value, VALUE, 'kernel setting');
+    lines.push(`${requireMatch('sysctl', key, KEY, 'kernel setting name')} = ${text}`);
   }
   return fileText(lines);
 }
@@ -39,6 +39,6 @@ export function printSysctl(
 export function printModulesLoad(heading: readonly string[], modules: readonly string[]): string {
   return fileText([
     ...commentBlock(heading, '#'),
-    ...modules.map((name) => matching('modules-load', name, MODULE, 'kernel module')),
+    ...modules.map((name) => requireMatch('modules-load', name, MODULE, 'kernel module')),
   ]);
 }

@@ -1,4 +1,11 @@
-import { commentBlock, decimal, fileText, matching, printable, UnprintableError } from './text.ts';
+import {
+  commentBlock,
+  formatDecimal,
+  fileText,
+  requireMatch,
+  requirePrintable,
+  UnprintableError,
+} from './text.ts';
 
 /**
  * A command line for `ExecStart=` and similar settings: an absolute path, then literal arguments.
@@ -38,7 +45,7 @@ const BARE = /^[A-Za-z0-9_./:=@,+-]+$/;
  *   it) or a final backslash (the next line would become part of the value)
  */
 export function systemdValue(text: string): string {
-  printable(FORMAT, text);
+  requirePrintable(FORMAT, text);
   if (text !== text.trim()) throw new UnprintableError(FORMAT, text, 'white space at an end');
   if (text.endsWith('\\')) throw new UnprintableError(FORMAT, text, 'a final backslash');
   return text.replaceAll('%', '%%');
@@ -51,7 +58,7 @@ export function systemdValue(text: string): string {
  */
 export function systemdArgument(text: string): string {
   if (BARE.test(text)) return text;
-  const escaped = printable(FORMAT, text)
+  const escaped = requirePrintable(FORMAT, text)
     .replace(/["\\]/g, '\\$&')
     .replaceAll('%', '%%')
     .replaceAll('$', '$$$$');
@@ -68,20 +75,20 @@ export function printSystemdUnit(unit: SystemdUnit): string {
   for (const section of unit.sections) {
     if (lines.length > 0) lines.push('');
     if (section.comment !== undefined) lines.push(...commentBlock([section.comment], '#'));
-    lines.push(`[${matching(FORMAT, section.name, NAME, 'section name')}]`);
+    lines.push(`[${requireMatch(FORMAT, section.name, NAME, 'section name')}]`);
     for (const { key, value, comment } of section.entries) {
       if (comment !== undefined) lines.push(...commentBlock([comment], '#'));
-      lines.push(`${matching(FORMAT, key, NAME, 'setting')}=${valueText(value)}`);
+      lines.push(`${requireMatch(FORMAT, key, NAME, 'setting')}=${valueText(value)}`);
     }
   }
   return fileText(lines);
 }
 
 function valueText(value: SystemdEntry['value']): string {
-  if (typeof value === 'number') return decimal(FORMAT, value);
+  if (typeof value === 'number') return formatDecimal(FORMAT, value);
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (typeof value === 'string') return systemdValue(value);
   const [path, ...args] = value.command;
-  matching(FORMAT, path, PATH, 'plain absolute path');
+  requireMatch(FORMAT, path, PATH, 'plain absolute path');
   return `${value.prefix ?? ''}${[path, ...args.map(systemdArgument)].join(' ')}`;
 }

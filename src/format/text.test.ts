@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/awkward-text.ts';
 import {
   commentLines,
-  decimal,
+  formatDecimal,
   isPrintable,
   plainText,
-  printable,
+  requirePrintable,
   truncateUtf8,
   UnprintableError,
   utf8Length,
@@ -32,16 +32,16 @@ describe('plainText', () => {
 
 describe('printable', () => {
   it('throws with the format and the value', () => {
-    expect(() => printable('nginx', 'a\nb')).toThrow(UnprintableError);
-    expect(() => printable('nginx', 'a\nb')).toThrow(
+    expect(() => requirePrintable('nginx', 'a\nb')).toThrow(UnprintableError);
+    expect(() => requirePrintable('nginx', 'a\nb')).toThrow(
       expect.objectContaining({ format: 'nginx', value: 'a\nb' }),
     );
-    expect(printable('nginx', 'a b')).toBe('a b');
+    expect(requirePrintable('nginx', 'a b')).toBe('a b');
   });
 
   it('refuses invalid numbers', () => {
-    expect(decimal('x', 6443)).toBe('6443');
-    expect(() => decimal('x', Number.NaN)).toThrow(UnprintableError);
+    expect(formatDecimal('x', 6443)).toBe('6443');
+    expect(() => formatDecimal('x', Number.NaN)).toThrow(UnprintableError);
   });
 });
 

@@ -57,7 +57,7 @@ export function plainPart(text: string): string {
  * The text itself, if it is printable.
  * @throws UnprintableError otherwise
  */
-export function printable(format: string, text: string): string {
+export function requirePrintable(format: string, text: string): string {
   if (!isPrintable(text)) {
     throw new UnprintableError(format, text, 'a control or invisible character');
   }
@@ -69,7 +69,7 @@ export function printable(format: string, text: string): string {
  * section names) or that a slug has made.
  * @throws UnprintableError otherwise
  */
-export function matching(format: string, text: string, pattern: RegExp, what: string): string {
+export function requireMatch(format: string, text: string, pattern: RegExp, what: string): string {
   if (!pattern.test(text)) throw new UnprintableError(format, text, `not a ${what}`);
   return text;
 }
@@ -78,7 +78,7 @@ export function matching(format: string, text: string, pattern: RegExp, what: st
  * A number as digits.
  * @throws UnprintableError for NaN and the infinities
  */
-export function decimal(format: string, value: number): string {
+export function formatDecimal(format: string, value: number): string {
   if (!Number.isFinite(value)) throw new UnprintableError(format, String(value), 'not a number');
   return String(value);
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
-import { oncePerPart } from '../design/model/once-per-part.ts';
+import { memoizeWeak } from '../design/model/memoize.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { hostFilesOf, importedDesign } from '../testing/host-files.ts';
 import { collectedTables } from '../testing/rule-cases.ts';
@@ -24,7 +24,7 @@ const rejected = collectedTables(rules).flatMap(({ rule, invalid }) =>
 );
 
 /** Undefined if all files together look sound: they show no zones, and exporters correct some faults. */
-const filesWithFault = oncePerPart(async (design: Topology) => {
+const filesWithFault = memoizeWeak(async (design: Topology) => {
   const files = hostFilesOf(design);
   return isGreen(await importedDesign(files)) ? undefined : files;
 });

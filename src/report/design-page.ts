@@ -27,7 +27,7 @@ import {
   type TableBlock,
   type BlockPart,
 } from './blocks/block.ts';
-import { spaced, strongText } from './blocks/inline.ts';
+import { joinWithSpaces, strongText } from './blocks/inline.ts';
 import { connectionLimits, connectionTable } from './connection-table.ts';
 import { generalNoteBlocks, ownedNoteBlocks } from './note-blocks.ts';
 import { sourcesTable } from './download-sources.ts';
@@ -88,7 +88,8 @@ export function designPage(index: TopologyIndex, language: Language): DesignPage
     title: caption.heading,
     lead: blocksOf(
       generalNoteBlocks(index.topology),
-      caption.verdict !== '' && spaced(strongText(caption.verdict), inTurn(texts.sentences, more)),
+      caption.verdict !== '' &&
+        joinWithSpaces(strongText(caption.verdict), inTurn(texts.sentences, more)),
     ),
     picture: pictureOf(index, caption, language),
     diagram: drawShortView(index, firstViewOf(index), { language, components: false }).text,

@@ -10,7 +10,7 @@ import type { Topology } from '../design/model/topology.ts';
 import { describeDiff, type ChangeDescription } from '../design/diff/describe-diff.ts';
 import type { DiffKind, TopologyDiff } from '../design/diff/diff-topologies.ts';
 import { heading, listBlock, groupBlock, closeTogether, type BlockPart } from './blocks/block.ts';
-import { spaced, labelled, withSemicolons } from './blocks/inline.ts';
+import { joinWithSpaces, withLabel, withSemicolons } from './blocks/inline.ts';
 import { printMarkdown } from './blocks/print-markdown.ts';
 import { printTerminal } from './blocks/print-terminal.ts';
 
@@ -72,7 +72,10 @@ export function diffText(compared: ComparedDesigns, language: Language): string 
   const told = describeDiff(compared.diff, compared.before, compared.after);
   const report = [
     byKind(told, (kind, lines) =>
-      groupBlock(changeNames[kind], listBlock(lines.map((line) => spaced(signs[kind], line)))),
+      groupBlock(
+        changeNames[kind],
+        listBlock(lines.map((line) => joinWithSpaces(signs[kind], line))),
+      ),
     ),
     ofHosts(compared, (title, lines) => groupBlock(title, listBlock(lines))),
     summaryOf(told, compared),
@@ -115,5 +118,5 @@ function byKind(
 
 /** One change in one line: `master master-2: from zone zone-a to zone zone-b`. */
 export function changeLine({ title, details }: ChangeDescription): Message {
-  return details.length === 0 ? title : labelled(title, withSemicolons(details));
+  return details.length === 0 ? title : withLabel(title, withSemicolons(details));
 }

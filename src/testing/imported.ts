@@ -11,7 +11,7 @@ import type { ComponentKind } from '../design/model/topology.ts';
  * What a user sees of an imported design. Each host is its name with its addresses.
  * @throws the message of a refusal
  */
-export function seen({ result }: ImportCandidate) {
+export function summarizeImport({ result }: ImportCandidate) {
   if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
   const { topology, notes } = result.design;
   const hostsWith = (kind: ComponentKind): string[] =>
@@ -42,8 +42,10 @@ export function seen({ result }: ImportCandidate) {
 }
 
 /** Imports config files, given by their paths. */
-export async function imported(files: Readonly<Record<string, string>>) {
-  return seen(await importConfigs(Object.entries(files).map(([file, text]) => ({ file, text }))));
+export async function importFiles(files: Readonly<Record<string, string>>) {
+  return summarizeImport(
+    await importConfigs(Object.entries(files).map(([file, text]) => ({ file, text }))),
+  );
 }
 
 /** A haproxy.cfg without problems. */

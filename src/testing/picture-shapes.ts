@@ -76,17 +76,17 @@ function linesOf({ name, attributes }: SvgElement): Area[] {
 }
 
 /** Whether two areas overlap by more than `slack` pixels in both directions. */
-export function overlap(a: Area, b: Area, slack = 1): boolean {
+export function areasOverlap(a: Area, b: Area, slack = 1): boolean {
   return alongX(a, b) > slack && alongY(a, b) > slack;
 }
 
 /** Whether a line runs through an area, more than two pixels inside its edge. */
-export function crosses([x1, y1, x2, y2]: Area, area: Area): boolean {
-  return overlap([x1 - 1, y1 - 1, x2 + 1, y2 + 1], area, 1.9);
+export function lineCrossesArea([x1, y1, x2, y2]: Area, area: Area): boolean {
+  return areasOverlap([x1 - 1, y1 - 1, x2 + 1, y2 + 1], area, 1.9);
 }
 
 /** Whether two parallel lines run side by side with less than three pixels between them. */
-export function coincide(a: Area, b: Area): boolean {
+export function linesCoincide(a: Area, b: Area): boolean {
   const level = a[1] === a[3];
   if (level !== (b[1] === b[3])) return false;
   const [along, aside] = level ? [alongX(a, b), a[1] - b[1]] : [alongY(a, b), a[0] - b[0]];

@@ -14,7 +14,7 @@ import {
   type ReplayState,
 } from './replay-checks.ts';
 import {
-  installed,
+  installedState,
   RunningHosts,
   addressOf,
   type Installed,
@@ -30,13 +30,15 @@ import {
 export function replayPlan(from: Topology, plan: ChangePlan): string[] {
   const { steps, files, goal } = plan;
   const replay = new Replay(from, goal, addressesByName(hostsOfPlan(plan)));
-  const folders = new Map(files.map(({ folder, topology }) => [folder, installed(topology)]));
+  const folders = new Map(files.map(({ folder, topology }) => [folder, installedState(topology)]));
   return [
     ...steps.flatMap((step, at) => {
       const before = steps[at - 1]?.topology ?? from;
       return replay.run(step, before, folders).map((need) => `${step.title.text.en}: ${need}`);
     }),
-    ...(steps.length === 0 ? [] : replay.end(installed(goal)).map((need) => `At the end: ${need}`)),
+    ...(steps.length === 0
+      ? []
+      : replay.end(installedState(goal)).map((need) => `At the end: ${need}`)),
   ];
 }
 
@@ -75,10 +77,10 @@ class Replay {
 
   constructor(from: Topology, goal: Topology, addresses: ReadonlyMap<string, string>) {
     this.#addresses = addresses;
-    this.#start = installed(from);
+    this.#start = installedState(from);
     this.#kubeadm = this.#start;
     this.#programs = new RunningHosts(this.#kubeadm);
-    this.#dns = [this.#kubeadm, installed(goal)].map(({ site }) => site.endpoint);
+    this.#dns = [this.#kubeadm, installedState(goal)].map(({ site }) => site.endpoint);
     const { site, sans } = this.#kubeadm;
     for (const at of [...site.controlPlanes, ...site.workers]) {
       this.#join(from, at, sans, at.controlPlane !== undefined);
@@ -199,7 +201,7 @@ class Replay {
       need(answering(serverOf(site)), `the API answers at ${serverOf(site)}`);
       this.#certified(serverOf(site), need);
     }
-    const at = installed(topology).site.hosts.find((each) => addressOf(each) === next);
+    const at = installedState(topology).site.hosts.find((each) => addressOf(each) === next);
     if (at !== undefined) this.#join(topology, at, this.#kubeadm.sans, isMaster);
     this.#programs.join(next, this.#kubeadm, isMaster, need);
     if (isMaster) this.#programs.startKubeVip(next);
@@ -306,9 +308,9 @@ class Replay {
 
 /** Every `address:port` at which a design has the API. */
 function answeringAt(topology: Topology): ReadonlySet<string> {
-  const { site } = installed(topology);
+  const { site } = installedState(topology);
   const fronts = topology.endpoints.map(
-    (each) => installed({ ...topology, endpoints: [each] }).site,
+    (each) => installedState({ ...topology, endpoints: [each] }).site,
   );
   return new Set([
     ...[site, ...fronts].flatMap(({ endpoint }) =>

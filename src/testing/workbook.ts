@@ -4,7 +4,7 @@ const main = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main';
 const relations = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
 
 /** An Excel workbook with rows by the name of their sheet. Texts are shared, as Excel saves them. */
-export function workbook(
+export function buildWorkbook(
   sheets: Readonly<Record<string, readonly (readonly string[])[]>>,
 ): Uint8Array {
   const all = Object.entries(sheets);

@@ -3,7 +3,7 @@
  * RUNS` opens the designer and the bare page in turns and prints the figures of each visit as JSON.
  */
 import { chromium, type Browser } from '@playwright/test';
-import { serve } from './serve.ts';
+import { serveBuiltPage } from './serve.ts';
 
 const [executablePath = '/usr/bin/chromium', runs = '5'] = process.argv.slice(2);
 
@@ -65,8 +65,8 @@ async function visit(browser: Browser, address: string, usedBy: string): Promise
 }
 
 const pages = {
-  designer: { site: await serve('dist'), usedBy: '[data-testid="palette-load-balancer"]' },
-  bare: { site: await serve('dist-bench/bare-page'), usedBy: '.react-flow__node' },
+  designer: { site: await serveBuiltPage('dist'), usedBy: '[data-testid="palette-load-balancer"]' },
+  bare: { site: await serveBuiltPage('dist-bench/bare-page'), usedBy: '.react-flow__node' },
 };
 const browser = await chromium.launch({
   executablePath,

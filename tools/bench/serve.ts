@@ -11,7 +11,7 @@ const types: Readonly<Record<string, string>> = {
 };
 
 /** A built page on this computer. Its files are compressed once, and kept by the browser. */
-export async function serve(
+export async function serveBuiltPage(
   folder: string,
 ): Promise<{ readonly address: string; close: () => void }> {
   const files = new Map<string, Buffer>();

@@ -61,7 +61,7 @@ export async function writeServiceWorker(folder, onUse = () => false) {
  *   needed. If only this import leads to it, it is cached on first use. Both are module ids.
  * @returns {import('vite').Plugin}
  */
-export function offline(seldom) {
+export function offlinePlugin(seldom) {
   let folder = '';
   /** @type {Set<string>} */
   let seldomUsed = new Set();

@@ -123,7 +123,7 @@ export const making: fc.Arbitrary<Making> = fc.record({
   }),
 });
 
-export async function made({ start, edits, keeps }: Making): Promise<Topology> {
+export async function makeDesign({ start, edits, keeps }: Making): Promise<Topology> {
   let design =
     'template' in start
       ? templates.find(({ id }) => id === start.template)!.build()

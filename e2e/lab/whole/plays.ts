@@ -1,6 +1,6 @@
 /** Failures on a running cluster, and their repair with the chapters of the runbook. */
 import type { SiteHost } from '../../../src/design/site/site.ts';
-import { predict } from '../cases.ts';
+import { predictOutcome } from '../cases.ts';
 import { LabError } from '../lab-error.ts';
 import { repeatUntil, sleep } from '../run.ts';
 import { chapterOf, OperatorShell, type TypedChapter } from './chapters.ts';
@@ -74,7 +74,11 @@ function powerCuts(stage: WholeStage): WholePlay[] {
     const run = async (): Promise<void> => {
       const failed = [at.host.id];
       const cut = { name: at.name, kind: 'host', hosts: failed, scenario: { failed } } as const;
-      const { seen, recovery } = predict(stage.design, cut, await takeVips(stage, at)).outside;
+      const { seen, recovery } = predictOutcome(
+        stage.design,
+        cut,
+        await takeVips(stage, at),
+      ).outside;
       predicted = seen === 'writable' ? recovery : Infinity;
       await stage.hosts.cut(at.name);
       await sleep((recovery + 20) * 1000);

@@ -1,13 +1,13 @@
 import { cloudCheckTimers } from '../../design/model/timers.ts';
 import type { HclBlock } from '../../format/hcl.ts';
 import {
-  code,
+  hclCode,
   objectType,
   outputBlock,
-  resource,
+  terraformResource,
   targetsLocal,
-  terraform,
-  variable,
+  requiredProvider,
+  terraformVariable,
   targetPortsOf,
   targetPort,
   type CloudSite,
@@ -22,19 +22,27 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
   const { endpoint, name, byInstance, isInternal, targets } = site;
   const zones = [...site.zones.keys()];
   return [
-    terraform('alicloud', 'aliyun/alicloud', '>= 1.231.0'),
-    variable('vpc_id', 'string', 'VPC of the masters'),
-    variable('zone_ids', objectType(zones), 'Alibaba Cloud’s name for each zone, at least two'),
-    variable('vswitch_ids', objectType(zones), 'vSwitch of the load balancer in each zone'),
-    variable(
+    requiredProvider('alicloud', 'aliyun/alicloud', '>= 1.231.0'),
+    terraformVariable('vpc_id', 'string', 'VPC of the masters'),
+    terraformVariable(
+      'zone_ids',
+      objectType(zones),
+      'Alibaba Cloud’s name for each zone, at least two',
+    ),
+    terraformVariable(
+      'vswitch_ids',
+      objectType(zones),
+      'vSwitch of the load balancer in each zone',
+    ),
+    terraformVariable(
       'vswitch_cidrs',
       'set(string)',
       'Networks of these vSwitches. The load balancer connects to the masters from there',
     ),
-    variable('security_group_id', 'string', 'Security group of the masters'),
+    terraformVariable('security_group_id', 'string', 'Security group of the masters'),
     ...(byInstance
       ? [
-          variable(
+          terraformVariable(
             'instance_ids',
             objectType(targets.map(({ key }) => key)),
             'ECS instance of each target',
@@ -42,33 +50,33 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
         ]
       : []),
     targetsLocal(site, ({ key }) => `var.instance_ids.${key}`),
-    resource('alicloud_nlb_load_balancer', 'api', [
+    terraformResource('alicloud_nlb_load_balancer', 'api', [
       { name: 'load_balancer_name', value: name },
       { name: 'load_balancer_type', value: 'Network' },
       { name: 'address_type', value: isInternal ? 'Intranet' : 'Internet' },
       { name: 'address_ip_version', value: 'Ipv4' },
-      { name: 'vpc_id', value: code('var.vpc_id') },
+      { name: 'vpc_id', value: hclCode('var.vpc_id') },
       { name: 'cross_zone_enabled', value: endpoint.crossZone ?? true },
       ...zones.map((zone) => ({
         type: 'zone_mappings',
         body: [
-          { name: 'zone_id', value: code(`var.zone_ids.${zone}`) },
-          { name: 'vswitch_id', value: code(`var.vswitch_ids.${zone}`) },
+          { name: 'zone_id', value: hclCode(`var.zone_ids.${zone}`) },
+          { name: 'vswitch_id', value: hclCode(`var.vswitch_ids.${zone}`) },
         ],
       })),
     ]),
     ...site.listeners.flatMap((listener) => listenerBlocks(site, listener)),
     ...targetPortsOf(site).map((port, at) =>
-      resource(
+      terraformResource(
         'alicloud_security_group_rule',
         at === 0 ? 'targets' : `targets_${port}`,
         [
-          { name: 'for_each', value: code('var.vswitch_cidrs') },
-          { name: 'security_group_id', value: code('var.security_group_id') },
+          { name: 'for_each', value: hclCode('var.vswitch_cidrs') },
+          { name: 'security_group_id', value: hclCode('var.security_group_id') },
           { name: 'type', value: 'ingress' },
           { name: 'ip_protocol', value: 'tcp' },
           { name: 'port_range', value: `${port}/${port}` },
-          { name: 'cidr_ip', value: code('each.value') },
+          { name: 'cidr_ip', value: hclCode('each.value') },
         ],
         'Connections and health checks come from the load balancer.',
       ),
@@ -84,10 +92,10 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
 function listenerBlocks({ byInstance }: CloudSite, listener: CloudListener): HclBlock[] {
   const { key, name, port, checkedOn } = listener;
   return [
-    resource('alicloud_nlb_server_group', key, [
+    terraformResource('alicloud_nlb_server_group', key, [
       { name: 'server_group_name', value: name },
       { name: 'server_group_type', value: byInstance ? 'Instance' : 'Ip' },
-      { name: 'vpc_id', value: code('var.vpc_id') },
+      { name: 'vpc_id', value: hclCode('var.vpc_id') },
       { name: 'protocol', value: 'TCP' },
       { name: 'address_ip_version', value: 'Ipv4' },
       { name: 'scheduler', value: 'Wrr' },
@@ -113,17 +121,17 @@ function listenerBlocks({ byInstance }: CloudSite, listener: CloudListener): Hcl
         ],
       },
     ]),
-    resource('alicloud_nlb_server_group_server_attachment', key, [
-      { name: 'for_each', value: code('local.targets') },
-      { name: 'server_group_id', value: code(`alicloud_nlb_server_group.${key}.id`) },
+    terraformResource('alicloud_nlb_server_group_server_attachment', key, [
+      { name: 'for_each', value: hclCode('local.targets') },
+      { name: 'server_group_id', value: hclCode(`alicloud_nlb_server_group.${key}.id`) },
       { name: 'server_type', value: byInstance ? 'Ecs' : 'Ip' },
-      { name: 'server_id', value: code('each.value.id') },
-      ...(byInstance ? [] : [{ name: 'server_ip', value: code('each.value.id') }]),
+      { name: 'server_id', value: hclCode('each.value.id') },
+      ...(byInstance ? [] : [{ name: 'server_ip', value: hclCode('each.value.id') }]),
       { name: 'port', value: targetPort(listener, 'each.value.port') },
     ]),
-    resource('alicloud_nlb_listener', key, [
-      { name: 'load_balancer_id', value: code('alicloud_nlb_load_balancer.api.id') },
-      { name: 'server_group_id', value: code(`alicloud_nlb_server_group.${key}.id`) },
+    terraformResource('alicloud_nlb_listener', key, [
+      { name: 'load_balancer_id', value: hclCode('alicloud_nlb_load_balancer.api.id') },
+      { name: 'server_group_id', value: hclCode(`alicloud_nlb_server_group.${key}.id`) },
       { name: 'listener_protocol', value: 'TCP' },
       { name: 'listener_port', value: port },
       { name: 'idle_timeout', value: 900 },

@@ -1,6 +1,6 @@
 import { proxyVariables } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
-import { comments, exported } from '../../format/shell.ts';
+import { shellComments, exportVariables } from '../../format/shell.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
 import { hostScript } from '../install/host-script.ts';
 import { findContainerd } from './containerd-source.ts';
@@ -79,14 +79,14 @@ function downloadCheck(context: ExportContext): string {
         'these roles needs. Prints a line for each problem. Installs nothing. hosts.sh runs it on every host.',
     ],
     [
-      ...exported(proxyVariables(index, site)),
+      ...exportVariables(proxyVariables(index, site)),
       'failed=0',
       'wrong() { echo "$*"; failed=1; }',
       'work=$(mktemp -d)',
       'trap \'rm -rf "$work"\' EXIT',
       'chmod 755 "$work"',
       ...findContainerd(index.topology.cluster),
-      ...comments('reach OPTIONS URL'),
+      ...shellComments('reach OPTIONS URL'),
       'reach() {',
       '    if ! command -v curl >/dev/null; then',
       '        echo "note: curl is not installed yet, so $2 was not checked"',
@@ -97,7 +97,7 @@ function downloadCheck(context: ExportContext): string {
       ...Object.entries(reaching)
         .filter(([name]) => checks.some((line) => line.includes(name)))
         .flatMap(([name, lines]) => [`${name}() {`, ...lines.map((line) => `    ${line}`), '}']),
-      ...comments('The programs must not read this script as their input.'),
+      ...shellComments('The programs must not read this script as their input.'),
       '{',
       ...[...new Set(checks)].map((line) => `    ${line}`),
       '} </dev/null',

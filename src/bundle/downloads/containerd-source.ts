@@ -1,4 +1,4 @@
-import { assignment, comments } from '../../format/shell.ts';
+import { assignment, shellComments } from '../../format/shell.ts';
 import { containerdFor } from '../../design/model/releases/kubernetes.ts';
 import { parseRelease } from '../../design/model/releases/release.ts';
 import type { Cluster } from '../../design/model/topology.ts';
@@ -34,7 +34,7 @@ export function findContainerd(cluster: Cluster): string[] {
   return [
     assignment('oldest_containerd', oldestContainerd(cluster)),
     "ID='' manager='' docker=''",
-    ...comments('shellcheck source=/dev/null'),
+    ...shellComments('shellcheck source=/dev/null'),
     '. /etc/os-release',
     'if [ "$ID" = debian ] || [ "$ID" = ubuntu ]; then',
     '    manager=apt',
@@ -44,7 +44,7 @@ export function findContainerd(cluster: Cluster): string[] {
     ...(source === undefined
       ? []
       : [
-          ...comments(
+          ...shellComments(
             'Docker has no packages for the systems of the clouds, such as Amazon Linux.',
           ),
           assignment('docker_source', source),
@@ -54,13 +54,15 @@ export function findContainerd(cluster: Cluster): string[] {
           'esac',
         ]),
     `no_containerd="the $manager sources of this host have no containerd $oldest_containerd or later: ${advice}"`,
-    ...comments('Whether the first version in the input is new enough for containerd.'),
+    ...shellComments('Whether the first version in the input is new enough for containerd.'),
     'is_new() {',
     '    found=$(grep -Eo "[0-9]+[.][0-9]+[.][0-9]+" | head -n 1)',
     '    [ -n "$found" ] && printf \'%s\\n\' "$oldest_containerd" "$found" | sort -C -V',
     '}',
     'has_containerd() { containerd --version 2>/dev/null | is_new; }',
-    ...comments('Prints the name of a package in the sources of this host that is new enough.'),
+    ...shellComments(
+      'Prints the name of a package in the sources of this host that is new enough.',
+    ),
     'offered_containerd() {',
     '    for name in containerd.io containerd; do',
     '        if case $manager in',

@@ -1,4 +1,4 @@
-import { comments } from '../../format/shell.ts';
+import { shellComments } from '../../format/shell.ts';
 
 /**
  * Refuses a `$time` that is not about now. It names the new cluster and sets its revision, so an
@@ -27,7 +27,7 @@ export const checkSnapshot: readonly string[] = [
 export function restoreSnapshot(program: 'etcdctl' | 'etcdutl'): string[] {
   return [
     ...(program === 'etcdutl'
-      ? comments('etcdctl 3.6 can no longer restore. It prints its help and reports success.')
+      ? shellComments('etcdctl 3.6 can no longer restore. It prints its help and reports success.')
       : []),
     `command -v ${program} >/dev/null || die "put ${program} into /usr/local/bin first"`,
     'stamp=$(date -u +%Y%m%dT%H%M%SZ)',
@@ -35,9 +35,9 @@ export function restoreSnapshot(program: 'etcdctl' | 'etcdutl'): string[] {
     `set -- ${program} snapshot restore "$snapshot" --name "$name" \\`,
     '    --initial-cluster "$cluster" --initial-cluster-token "restored-$time" \\',
     '    --initial-advertise-peer-urls "$peer" --data-dir "$new"',
-    ...comments('The database of a member has no checksum at its end, unlike a snapshot.'),
+    ...shellComments('The database of a member has no checksum at its end, unlike a snapshot.'),
     'if [ $(($(wc -c <"$snapshot") % 512)) -eq 0 ]; then set -- "$@" --skip-hash-check; fi',
-    ...comments(
+    ...shellComments(
       'Kubernetes waits for revisions above those it has seen. If they went down, as with an older ' +
         'snapshot after a newer one, pods would not start although the API responds. So the new revision ' +
         'comes from the time. It is higher than all earlier ones up to 10,000 writes a second.',
@@ -56,16 +56,16 @@ export function restoreSnapshot(program: 'etcdctl' | 'etcdutl'): string[] {
     '    exit 0',
     'fi',
     'mkdir -p "$data"',
-    ...comments('Leftovers of a failed restore must not fill the disk.'),
+    ...shellComments('Leftovers of a failed restore must not fill the disk.'),
     'trap \'rm -rf "$new"\' EXIT',
-    ...comments('The restore must not use options from the environment.'),
+    ...shellComments('The restore must not use options from the environment.'),
     'env -i PATH="$PATH" "$@"',
   ];
 }
 
 /** Replaces the data with the result of {@link restoreSnapshot}. The old data stays next to it. */
 export const takeRestored: readonly string[] = [
-  ...comments('Stay within one folder, because it may be a separate disk.'),
+  ...shellComments('Stay within one folder, because it may be a separate disk.'),
   'if [ -e "$data/member" ]; then mv "$data/member" "$data/member.before-$stamp"; fi',
   'mv "$new/member" "$data/member"',
 ];

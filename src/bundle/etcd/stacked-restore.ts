@@ -1,4 +1,4 @@
-import { assignment, comments } from '../../format/shell.ts';
+import { assignment, shellComments } from '../../format/shell.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { hostScript } from '../install/host-script.ts';
 import { startMaster, stoppedManifests } from '../procedures/restart.ts';
@@ -49,7 +49,7 @@ export function stackedRestoreScript(header: string, masters: readonly SiteHost[
       'done',
       ...checkSnapshot,
       `manifests=${manifests} stopped=${stoppedManifests} data=/var/lib/etcd`,
-      ...comments('Already moved if this is not the first attempt.'),
+      ...shellComments('Already moved if this is not the first attempt.'),
       'manifest=$manifests/etcd.yaml',
       '[ -e "$manifest" ] || manifest=$stopped/etcd.yaml',
       '[ -r "$manifest" ] || die "$manifests/etcd.yaml is missing: kubeadm runs no etcd here"',
@@ -60,7 +60,7 @@ export function stackedRestoreScript(header: string, masters: readonly SiteHost[
       '    *) die "the member here is $name=$peer, and the new cluster would be $cluster" ;;',
       'esac',
       ...restoreSnapshot('etcdutl'),
-      ...comments('The kubelet stops pods whose manifest is gone.'),
+      ...shellComments('The kubelet stops pods whose manifest is gone.'),
       'mkdir -p "$stopped"',
       'for each in etcd kube-apiserver; do',
       '    if [ -e "$manifests/$each.yaml" ]; then mv "$manifests/$each.yaml" "$stopped/"; fi',

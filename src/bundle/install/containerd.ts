@@ -1,4 +1,4 @@
-import { assignment, comments } from '../../format/shell.ts';
+import { assignment, shellComments } from '../../format/shell.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { proxyFile } from '../../design/site/proxy.ts';
@@ -35,7 +35,7 @@ const networkPlugins: Wanted = {
  */
 const pauseImage = (registry: string): Wanted => ({
   define: [
-    ...comments('The pause image of every pod comes from the registry of the design, too.'),
+    ...shellComments('The pause image of every pod comes from the registry of the design, too.'),
     assignment('registry', registry),
     'pause=$(kubeadm config images list --image-repository "$registry" --kubernetes-version "$release" 2>/dev/null |',
     '    grep /pause:) || pause=',
@@ -76,7 +76,7 @@ export function configureContainerd(
   const inWords = wanted.map((each) => each.inWords).join(' and ');
   const edits = wanted.flatMap((each) => each.edits.map((edit) => `-e "${edit}"`)).join(' ');
   return [
-    ...comments(
+    ...shellComments(
       'containerd must manage cgroups with systemd, as the kubelet does, and find the network plugins.',
     ),
     ...wanted.flatMap(({ define = [] }) => define),
@@ -106,7 +106,7 @@ export function configureContainerd(
     `    has_settings || die "could not set ${inWords} in /etc/containerd/config.toml: edit it, then run this script again"`,
     '    systemctl restart containerd',
     'fi',
-    ...comments('Without this file, crictl tries several addresses and prints warnings.'),
+    ...shellComments('Without this file, crictl tries several addresses and prints warnings.'),
     'if [ "$dry_run" = no ] && [ ! -e /etc/crictl.yaml ]; then',
     '    for kind in runtime image; do',
     '        echo "$kind-endpoint: unix:///run/containerd/containerd.sock"',

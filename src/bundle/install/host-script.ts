@@ -1,14 +1,14 @@
-import { comments, script } from '../../format/shell.ts';
+import { shellComments, script } from '../../format/shell.ts';
 
 /** What makes a script work the same on a company's host as on a bare one. */
 export const hostPreamble: readonly string[] = [
-  ...comments('Hardened hosts have 027 or 077. Then other users could not enter new folders.'),
+  ...shellComments('Hardened hosts have 027 or 077. Then other users could not enter new folders.'),
   'umask 022',
-  ...comments(
+  ...shellComments(
     'kubeadm would pass a proxy on to the API server, and etcdctl and curl would send local requests to it.',
   ),
   'unset http_proxy https_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY ALL_PROXY NO_PROXY',
-  ...comments('Root can lack these folders after su or sudo.'),
+  ...shellComments('Root can lack these folders after su or sudo.'),
   'PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin',
 ];
 

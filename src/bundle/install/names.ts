@@ -1,11 +1,11 @@
-import { comments } from '../../format/shell.ts';
+import { shellComments } from '../../format/shell.ts';
 import { nodeProxyAddress } from '../../design/model/node-proxy.ts';
 import { hostsFragment, joinedHostsFragment } from '../kubernetes/node-settings.ts';
 import { activeNodeProxyManifest } from '../shell/remote.ts';
 
 /** Defines `use_names FILE`, which puts its lines between two markers and leaves all others. */
 export const useNames: readonly string[] = [
-  ...comments(
+  ...shellComments(
     'use_names FILE: puts the names between two markers in /etc/hosts. cloud-init can write that file ' +
       'again from its template at every boot.',
   ),
@@ -51,7 +51,9 @@ export function installNames(own: OwnEndpoint | undefined): string[] {
       : [activeNodeProxyManifest, switchToProxy(own.proxyPort, joined)];
   return [
     ...useNames,
-    ...comments('After this host has joined, it resolves the API endpoint to its own address.'),
+    ...shellComments(
+      'After this host has joined, it resolves the API endpoint to its own address.',
+    ),
     'if [ "$dry_run" = yes ]; then',
     '    :',
     `elif [ -e ${manifest} ]; then`,
@@ -72,7 +74,7 @@ function switchToProxy(port: number, switchNames: string): string[] {
     '    sleep 1',
     'done',
     switchNames,
-    ...comments(
+    ...shellComments(
       'The kubelet connected to a master before the proxy ran, and would stay with that one. Pods keep running.',
     ),
     `if ${kubeletConnections(port)} | grep -qvF " ${proxy} "; then`,

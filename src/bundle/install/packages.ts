@@ -1,5 +1,5 @@
 import { proxyFile } from '../../design/site/proxy.ts';
-import { command, comments } from '../../format/shell.ts';
+import { command, shellComments } from '../../format/shell.ts';
 
 interface Program {
   /** A command that succeeds if the host has the program. */
@@ -59,7 +59,7 @@ export const packageFunctions: readonly string[] = [
   'for name in dnf apt-get; do',
   '    if command -v "$name" >/dev/null; then manager=$name; fi',
   'done',
-  ...comments('package DEB RPM: the name of a package on this system.'),
+  ...shellComments('package DEB RPM: the name of a package on this system.'),
   'package() { if [ "$manager" = dnf ]; then echo "$2"; else echo "$1"; fi; }',
   'install_packages() (',
   '    if [ "$#" -eq 0 ]; then exit 0; fi',
@@ -84,7 +84,7 @@ export const packageFunctions: readonly string[] = [
 ];
 
 const hasService: readonly string[] = [
-  ...comments('has_service NAME: whether the program and its unit are installed.'),
+  ...shellComments('has_service NAME: whether the program and its unit are installed.'),
   'has_service() {',
   '    command -v "$1" >/dev/null || return 1',
   '    for folder in /etc /usr/lib /lib; do',
@@ -95,7 +95,9 @@ const hasService: readonly string[] = [
 ];
 
 const hasStreamModule: readonly string[] = [
-  ...comments('Some packages of NGINX contain the stream module, others need a second package.'),
+  ...shellComments(
+    'Some packages of NGINX contain the stream module, others need a second package.',
+  ),
   'has_stream_module() {',
   '    case "$(nginx -V 2>&1) " in *"--with-stream "*) return 0 ;; esac',
   '    for module in /usr/lib*/nginx/modules/ngx_stream_module.so; do',

@@ -1,4 +1,4 @@
-import { assignment, comments } from '../../format/shell.ts';
+import { assignment, shellComments } from '../../format/shell.ts';
 
 /** The pieces of `install.sh` that every host has, each a list of lines of POSIX sh. */
 
@@ -19,7 +19,7 @@ export const scriptStart: readonly string[] = [
   '    echo "install.sh: $*" >&2',
   '    exit 1',
   '}',
-  ...comments('run COMMAND: everything that changes the host goes through this function.'),
+  ...shellComments('run COMMAND: everything that changes the host goes through this function.'),
   'run() { if [ "$dry_run" = yes ]; then say "would run: $*"; else "$@"; fi; }',
 ];
 
@@ -67,7 +67,7 @@ export const stage: readonly string[] = [
   'forget() { for path in $staged; do rm -f "$path.new"; done; }',
   'trap forget EXIT',
   "trap 'exit 1' HUP INT TERM",
-  ...comments(
+  ...shellComments(
     'settings FILE: the file without comments, descriptions and blank lines. If nothing else differs, ' +
       'no program needs a reload or restart.',
   ),
@@ -76,7 +76,7 @@ export const stage: readonly string[] = [
   '        -e \'s/ comment ".*"$//\' "$1"',
   '}',
   'same_settings() { [ -e "$2" ] && [ "$(settings "$1")" = "$(settings "$2")" ]; }',
-  ...comments(
+  ...shellComments(
     'stage PATH MODE OWNER GROUP: copies a file next to its final path, with its permissions.',
   ),
   'stage() {',
@@ -97,7 +97,7 @@ export const stage: readonly string[] = [
   '    mkdir -p "${1%/*}"',
   '    install -m "$2" -o "$3" -g "$4" ".$1" "$1.new"',
   '}',
-  ...comments('new PATH: the copy to check, or the bundle file in a dry run.'),
+  ...shellComments('new PATH: the copy to check, or the bundle file in a dry run.'),
   'new() { if [ "$dry_run" = yes ]; then echo "$PWD$1"; else echo "$1.new"; fi; }',
 ];
 
@@ -115,7 +115,7 @@ export const endOfCheck: readonly string[] = [
 ];
 
 export const validateHead: readonly string[] = [
-  ...comments('check PROGRAM ...: the program itself must accept its file.'),
+  ...shellComments('check PROGRAM ...: the program itself must accept its file.'),
   'check() {',
   '    if ! command -v "$1" >/dev/null; then',
   '        [ "$dry_run" = yes ] || die "$1 is not installed"',
@@ -127,7 +127,7 @@ export const validateHead: readonly string[] = [
 ];
 
 export const commit: readonly string[] = [
-  ...comments(
+  ...shellComments(
     'All checks passed. Changed files are backed up next to the original and replaced. The list of those ' +
       'with other settings is kept if a run fails halfway, so that the next run still reloads these ' +
       'programs.',

@@ -1,4 +1,4 @@
-import { assignment, command, comments, sh } from '../../format/shell.ts';
+import { assignment, command, shellComments, sh } from '../../format/shell.ts';
 import { firstMinorWithoutCgroupV1 } from '../../design/model/releases/kubernetes.ts';
 import { etcdInstallScript } from '../etcd/programs.ts';
 import { activeNodeProxyManifest, nodeProxyManifest } from '../shell/remote.ts';
@@ -13,7 +13,7 @@ export function checkEtcd(version: string | undefined): string[] {
     'if systemctl is-active --quiet etcd 2>/dev/null && [ ! -d /var/lib/etcd/member ]; then',
     '    die "the etcd that runs here has its data elsewhere than in /var/lib/etcd, and would start empty: move them there first"',
     'fi',
-    ...comments(
+    ...shellComments(
       'Only missing programs are installed. An upgrade needs one member after the other.',
     ),
     `for program in ${etcdPrograms(version).join(' ')}; do`,
@@ -84,7 +84,7 @@ export function checkKeepalived(scripts: readonly string[], otherUser: boolean):
   return [
     ...(otherUser
       ? [
-          ...comments(
+          ...shellComments(
             'keepalived 2.2.7 ends a successful test with SIGTERM (143) if a script has its own user.',
           ),
           'test_keepalived() {',
@@ -96,7 +96,7 @@ export function checkKeepalived(scripts: readonly string[], otherUser: boolean):
           '}',
         ]
       : []),
-    ...comments(
+    ...shellComments(
       'keepalived needs the script at its final path, so that one is installed first. In a first dry run ' +
         'it is not there yet.',
     ),
@@ -128,7 +128,7 @@ export function startFirewall(unit: string): string[] {
 export function noteOtherFirewall(needed: readonly string[]): string[] {
   if (needed.length === 0) return [];
   return [
-    ...comments('These two drop everything that they do not allow.'),
+    ...shellComments('These two drop everything that they do not allow.'),
     'if firewall-cmd --state >/dev/null 2>&1 || ufw status 2>/dev/null | grep -q "^Status: active"; then',
     `    say "note: firewalld or ufw is active. Allow this there for the other hosts: ${needed.join(', ')}, and the ports of your network plugin"`,
     'fi',
@@ -136,7 +136,7 @@ export function noteOtherFirewall(needed: readonly string[]): string[] {
 }
 
 export const applyNodeSettings: readonly string[] = [
-  ...comments('The kubelet does not start with swap on.'),
+  ...shellComments('The kubelet does not start with swap on.'),
   'if [ -n "$(tail -n +2 /proc/swaps)" ]; then say "note: turn swap off, also in /etc/fstab"; fi',
   'run modprobe -a overlay br_netfilter',
   'run sysctl -q -p /etc/sysctl.d/90-k8s.conf',
@@ -144,7 +144,7 @@ export const applyNodeSettings: readonly string[] = [
 
 /** The kubelet starts the proxy again if its manifest has changed. */
 export const updateNodeProxy: readonly string[] = [
-  ...comments('Before the join, the kubelet must find no manifest. join.sh adds it.'),
+  ...shellComments('Before the join, the kubelet must find no manifest. join.sh adds it.'),
   `if [ -e ${activeNodeProxyManifest} ] &&`,
   `    ! same_settings .${nodeProxyManifest} ${activeNodeProxyManifest}; then`,
   `    run cp ${nodeProxyManifest} ${activeNodeProxyManifest}`,
@@ -154,7 +154,7 @@ export const updateNodeProxy: readonly string[] = [
 export function startLoadBalancer(software: 'haproxy' | 'nginx'): string[] {
   const config = software === 'haproxy' ? '/etc/haproxy/haproxy.cfg' : '/etc/nginx/nginx.conf';
   return [
-    ...comments('A reload keeps connections open. Changed unit limits need a restart.'),
+    ...shellComments('A reload keeps connections open. Changed unit limits need a restart.'),
     `run systemctl enable ${software}`,
     `if has_changed /etc/systemd/system/${software}.service.d/; then`,
     `    run systemctl restart ${software}`,
@@ -175,7 +175,7 @@ export function startLoadBalancer(software: 'haproxy' | 'nginx'): string[] {
 }
 
 export const startKeepalived: readonly string[] = [
-  ...comments('Only after the load balancer responds. A reload does not move the VIP.'),
+  ...shellComments('Only after the load balancer responds. A reload does not move the VIP.'),
   'run systemctl enable keepalived',
   'if has_changed /etc/keepalived/; then',
   '    run systemctl reload-or-restart keepalived',
@@ -185,7 +185,7 @@ export const startKeepalived: readonly string[] = [
 ];
 
 export const startEtcd: readonly string[] = [
-  ...comments(
+  ...shellComments(
     'Does not wait, because the first start finishes only when a majority of the members is running. A ' +
       'running member is not restarted here. Restart members one at a time.',
   ),

@@ -1,4 +1,4 @@
-import { command, comments } from '../../format/shell.ts';
+import { command, shellComments } from '../../format/shell.ts';
 import { installMissing } from './packages.ts';
 
 type Service = 'haproxy' | 'nginx' | 'keepalived';
@@ -19,7 +19,7 @@ export function allowInSelinux(services: readonly Service[], ports: readonly num
   if (services.length === 0) return [];
   const type = services.map((name) => policy[name].portType).find((found) => found !== undefined);
   return [
-    ...comments(
+    ...shellComments(
       'By default, SELinux does not let load balancers use the port of the API, nor checks of keepalived connect.',
     ),
     'if command -v getenforce >/dev/null && [ "$(getenforce)" != Disabled ]; then',

@@ -1,4 +1,4 @@
-import { assignment, comments, sh } from '../../format/shell.ts';
+import { assignment, shellComments, sh } from '../../format/shell.ts';
 import { vrrpPasswordFile } from '../shell/remote.ts';
 
 /** Lets a dry run expect the password in the installed keepalived.conf, which the bundle's lacks. */
@@ -19,13 +19,13 @@ export const comparePassword: readonly string[] = [
 export function addVrrpPassword(instances: readonly string[]): string[] {
   const conf = '/etc/keepalived/keepalived.conf.new';
   return [
-    ...comments(
+    ...shellComments(
       'The design uses VRRP authentication, but the bundle contains no password. keepalived uses up ' +
         'to eight characters. All hosts of the VIP need the same password.',
     ),
     assignment('password_file', vrrpPasswordFile),
     'password_help="save the same 1 to 8 letters or digits in $password_file on every host of the VIP (owner root, mode 0600)"',
-    ...comments(
+    ...shellComments(
       'A host that already has a password keeps it. With different passwords, each host would take the VIP.',
     ),
     'if [ "$dry_run" = no ] && [ ! -s "$password_file" ] && [ -r /etc/keepalived/keepalived.conf ]; then',

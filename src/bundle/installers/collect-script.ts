@@ -1,5 +1,5 @@
 import { toolVersion } from '../../design/model/version.ts';
-import { command, comments, hereDocument, script } from '../../format/shell.ts';
+import { command, shellComments, hereDocument, script } from '../../format/shell.ts';
 import { collectOnHost } from './collect-on-host.ts';
 
 /** The file in the folder of a host that says what `collect.sh` found there, and its first line. */
@@ -87,7 +87,7 @@ function common(): string[] {
     '    echo "salt=$salt"',
     hereDocument('cat', collectOnHost),
     '}',
-    ...comments('Reads what a host has printed, and writes it to the folder $to.'),
+    ...shellComments('Reads what a host has printed, and writes it to the folder $to.'),
     ...linesOf(store),
   ];
 }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import type { InstallerId } from '../../design/model/installer.ts';
 import { installedBy, withTcpChecks } from '../../testing/arbitrary-installer.ts';
-import { addressed } from '../../testing/planned.ts';
+import { withAddressesByName } from '../../testing/planned.ts';
 import { TopologyBuilder, topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 
 function filesOf(installer: InstallerId, builder: TopologyBuilder): (path: string) => string {
-  const design = installedBy(installer, withTcpChecks(addressed(builder.build())));
+  const design = installedBy(installer, withTcpChecks(withAddressesByName(builder.build())));
   const { files } = buildDesignBundle(design, 'en');
   return (end) => files.find(({ path }) => path.endsWith(end))?.content ?? '';
 }

@@ -9,7 +9,7 @@ import {
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { hiddenComment, heading, listBlock, tableBlock } from '../../report/blocks/block.ts';
-import { inlineCode, spaced } from '../../report/blocks/inline.ts';
+import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { connectionCsv, connectionTable, connectionLimits } from '../../report/connection-table.ts';
 import { generalNoteBlocks, ownedNoteBlocks } from '../../report/note-blocks.ts';
@@ -98,7 +98,7 @@ export const frontReadmeExporter: Exporter = {
 export function describeScope(installer: InstallerId, isAlsoForKubeadm = false): Message {
   const data = { installer: installers[installer].name };
   const scope = message(hasHostFile(installer) ? texts.toolScope : texts.scope, data);
-  return isAlsoForKubeadm ? spaced(scope, message(texts.kubeadmToo, data)) : scope;
+  return isAlsoForKubeadm ? joinWithSpaces(scope, message(texts.kubeadmToo, data)) : scope;
 }
 
 function readme(
@@ -175,7 +175,7 @@ function frontSteps({ index, site }: ExportContext, written: readonly BundleFile
       .filter((each) => each.kind === 'cloud-lb')
       .filter(({ provider }) => provider === 'other')
       .map(({ name, port }) =>
-        spaced(
+        joinWithSpaces(
           message(texts.cloud, { name, port: inlineCode(`tcp/${port}`), target, check }),
           ...(ports.length > 0 ? [message(texts.further, { ports, target })] : []),
         ),
@@ -203,7 +203,7 @@ function nodeSteps({ index, site }: ExportContext, written: readonly BundleFile[
     return [message(texts.tool, { command, file: inlineCode(hostFiles[installer]) })];
   }
   return [
-    spaced(message(texts.nodes), ...certificate),
+    joinWithSpaces(message(texts.nodes), ...certificate),
     ...endpoints.flatMap((endpoint): Message[] => {
       if (endpoint.kind === 'kube-vip') {
         const data = { address: inlineCode(endpoint.address), feature: inlineCode(vip ?? '') };

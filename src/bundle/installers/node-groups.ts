@@ -1,4 +1,4 @@
-import { oncePerPart } from '../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../design/model/memoize.ts';
 import { hostFiles } from './host-files.ts';
 import { identifierSlug, uniqueNames } from '../../format/slug.ts';
 import { domainOfKind } from '../../design/graph/topology-index.ts';
@@ -46,7 +46,7 @@ const reserved = new Set(['all', 'ungrouped', 'localhost', 'etcd', 'bastion', 'h
  * Returns the host groups. Undefined without a master that has an address, because then there is
  * nothing to install.
  */
-export const nodeGroups = oncePerPart((context: ExportContext): NodeGroups | undefined => {
+export const nodeGroups = memoizeWeak((context: ExportContext): NodeGroups | undefined => {
   const { site } = context;
   const names = uniqueNames(
     site.hosts.map(({ name }) => name),

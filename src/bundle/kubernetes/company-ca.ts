@@ -1,10 +1,10 @@
-import { comments } from '../../format/shell.ts';
+import { shellComments } from '../../format/shell.ts';
 import { caChainFile } from '../../design/site/api-server-settings.ts';
 import type { ExportContext } from '../exporter.ts';
 
 /** Lines of install.sh for a master whose kube-controller-manager reads the chain. */
 export const keepChain: readonly string[] = [
-  ...comments(
+  ...shellComments(
     'kube-controller-manager does not start without the chain. A cluster that was created without one ' +
       'keeps giving its pods the authority alone.',
   ),

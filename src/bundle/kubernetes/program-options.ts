@@ -33,7 +33,7 @@ export function componentOptions(
   const options = cluster[controlPlanePrograms[program].options];
   const written = options.filter(({ value }) => isPrintable(value));
   const named = new Set(written.map(({ name }) => name));
-  const extraArgs = [...own.filter(({ name }) => !named.has(name)), ...written].map(argument);
+  const extraArgs = [...own.filter(({ name }) => !named.has(name)), ...written].map(extraArgument);
   const volumes = extraVolumes(cluster, program).map((volume) => ({ ...volume }));
   return [
     ...(extraArgs.length === 0 ? [] : [{ key: 'extraArgs', value: extraArgs }]),
@@ -41,7 +41,7 @@ export function componentOptions(
   ];
 }
 
-export function argument({ name, value, comment }: Argument): YamlMapping {
+export function extraArgument({ name, value, comment }: Argument): YamlMapping {
   return new YamlMapping([
     { key: 'name', value: name, ...(comment === undefined ? {} : { comment }) },
     { key: 'value', value },

@@ -1,4 +1,4 @@
-import { assignment, command, comments } from '../../format/shell.ts';
+import { assignment, command, shellComments } from '../../format/shell.ts';
 
 /** The lines that init.sh and join.sh share: kubeadm runs once, and outlives the connection. */
 
@@ -39,7 +39,7 @@ export function runKubeadm(
 ): string[] {
   const flags = action === 'init' ? ' --skip-token-print' : '';
   return [
-    ...comments(
+    ...shellComments(
       'kubeadm writes to a file, so that it goes on if the connection to this host breaks. Half a master ' +
         'would have an etcd member, but no role and no taint.',
     ),
@@ -52,7 +52,7 @@ export function runKubeadm(
     'status=0',
     'wait "$running" || status=$?',
     ...pods.map((pod) => `if [ "$status" = 0 ]; then ${command('cp', ...pod)}; fi`),
-    ...comments('Frees the lock, and waits until tail has shown the last lines.'),
+    ...shellComments('Frees the lock, and waits until tail has shown the last lines.'),
     'exec 9>&-',
     'wait',
     'exit "$status"',

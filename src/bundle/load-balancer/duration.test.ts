@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { duration } from './duration.ts';
+import { formatDuration } from './duration.ts';
 
 it.each([
   [14_400, '4h'],
@@ -8,5 +8,5 @@ it.each([
   [0.25, '250ms'],
   [0, '0s'],
 ])('prints %d seconds as %s', (seconds, text) => {
-  expect(duration(seconds)).toBe(text);
+  expect(formatDuration(seconds)).toBe(text);
 });

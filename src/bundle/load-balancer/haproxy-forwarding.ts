@@ -4,7 +4,7 @@ import { haproxyTimers } from '../../design/model/timers.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
 import { urlHost } from '../../design/site/site.ts';
 import type { ApiServer } from './backends.ts';
-import { duration } from './duration.ts';
+import { formatDuration } from './duration.ts';
 import { requirementsFor, type Requirements } from './requirements.ts';
 
 /** What a proxy on a node does in its own way. */
@@ -23,7 +23,7 @@ export function haproxyForwarding(
 ): HaproxySection[] {
   const { idleTimeout } = loadBalancerSettings(loadBalancer);
   const must = requirementsFor({ ...haproxyPace(loadBalancer), idle: idleTimeout, connect });
-  const beforeData = duration(Math.min(3_600, idleTimeout));
+  const beforeData = formatDuration(Math.min(3_600, idleTimeout));
   return [
     {
       kind: 'defaults',
@@ -87,9 +87,9 @@ function healthCheck(loadBalancer: LoadBalancer, must: Requirements): HaproxyDir
   const pace = [
     ...must.interval.haproxy,
     'fastinter',
-    duration(fast),
+    formatDuration(fast),
     'downinter',
-    duration(whileDown),
+    formatDuration(whileDown),
     ...must.rise.haproxy,
     ...must.fall.haproxy,
   ];

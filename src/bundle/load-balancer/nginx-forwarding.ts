@@ -4,7 +4,7 @@ import { nginxTimers } from '../../design/model/timers.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
 import { urlHost } from '../../design/site/site.ts';
 import type { ApiServer } from './backends.ts';
-import { duration } from './duration.ts';
+import { formatDuration } from './duration.ts';
 
 /** NGINX of distributions loads the module for TCP. That of nginx.org contains it. */
 export const loadStreamModule: readonly NginxDirective[] = [
@@ -49,15 +49,15 @@ export function nginxForwarding(
       block: [
         ...listen,
         { words: ['proxy_pass', upstream] },
-        { words: ['proxy_connect_timeout', duration(connect)] },
+        { words: ['proxy_connect_timeout', formatDuration(connect)] },
         {
           words: ['proxy_next_upstream', 'on'],
           comment: 'If a master does not accept the connection, the client does not notice.',
         },
         { words: ['proxy_next_upstream_tries', nginxTimers.nextTries] },
-        { words: ['proxy_next_upstream_timeout', duration(nginxTimers.nextTries * connect)] },
+        { words: ['proxy_next_upstream_timeout', formatDuration(nginxTimers.nextTries * connect)] },
         {
-          words: ['proxy_timeout', duration(idleTimeout)],
+          words: ['proxy_timeout', formatDuration(idleTimeout)],
           comment: 'Idle timeout for watches, exec and logs. The default of 10 min breaks them.',
         },
         { words: ['proxy_socket_keepalive', 'on'] },

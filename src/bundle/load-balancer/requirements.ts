@@ -2,7 +2,7 @@ import { localizedTexts, message, type Localized } from '../../design/model/mess
 import { haproxyTimers } from '../../design/model/timers.ts';
 import type { HaproxyDirective } from '../../format/haproxy-cfg.ts';
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
-import { duration } from './duration.ts';
+import { formatDuration } from './duration.ts';
 
 /** What every load balancer of the API must do, in words and in the syntax of HAProxy. */
 export interface BalancerRequirement {
@@ -57,7 +57,7 @@ const texts = localizedTexts({
   rise: 'Successful checks until it is up again',
 });
 
-const timeInWords = (seconds: number): string => duration(seconds).replace(/(?=[a-z])/, ' ');
+const timeInWords = (seconds: number): string => formatDuration(seconds).replace(/(?=[a-z])/, ' ');
 
 /** The one list from which `haproxy.cfg` and the page for the network team are printed. */
 export function requirementsFor({ idle, connect, interval, rise, fall }: RequiredTimes) {
@@ -84,14 +84,26 @@ export function requirementsFor({ idle, connect, interval, rise, fall }: Require
   return {
     mode: server(texts.mode, texts.passThrough, 'mode', 'tcp'),
     balance: server(texts.balancing, texts.leastConnections, 'balance', 'leastconn'),
-    idle: server(texts.idle, timeInWords(idle), 'timeout', 'tunnel', duration(idle)),
-    connect: server(texts.connect, timeInWords(connect), 'timeout', 'connect', duration(connect)),
+    idle: server(texts.idle, timeInWords(idle), 'timeout', 'tunnel', formatDuration(idle)),
+    connect: server(
+      texts.connect,
+      timeInWords(connect),
+      'timeout',
+      'connect',
+      formatDuration(connect),
+    ),
     down: server(texts.down, texts.close, 'on-marked-down', 'shutdown-sessions'),
     request: check(texts.request, request, 'http-check', ...send),
     status: check(texts.expected, inlineCode('200'), 'http-check', 'expect', 'status', '200'),
     login: check(texts.login, texts.noLogin, 'check-ssl', 'verify', 'none'),
-    interval: check(texts.interval, timeInWords(interval), 'inter', duration(interval)),
-    timeout: check(texts.timeout, timeInWords(timeout), 'timeout', 'check', duration(timeout)),
+    interval: check(texts.interval, timeInWords(interval), 'inter', formatDuration(interval)),
+    timeout: check(
+      texts.timeout,
+      timeInWords(timeout),
+      'timeout',
+      'check',
+      formatDuration(timeout),
+    ),
     fall: check(texts.fall, String(fall), 'fall', fall),
     rise: check(texts.rise, String(rise), 'rise', rise),
   } as const;

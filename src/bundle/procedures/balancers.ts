@@ -4,8 +4,8 @@ import type { LoadBalancer, VipEndpoint } from '../../design/model/topology.ts';
 import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import type { Site } from '../../design/site/site.ts';
-import { onAll, retry, onHost, vrrpPasswordFile, installOn } from '../shell/remote.ts';
-import { byHand, say, commands, type StepText, type StepCommands } from '../shell/step.ts';
+import { onAll, retryCommand, onHost, vrrpPasswordFile, installOn } from '../shell/remote.ts';
+import { byHand, stepText, stepCommands, type StepText, type StepCommands } from '../shell/step.ts';
 
 /** A VIP of keepalived or kube-vip, with the hosts that may hold it. */
 export interface VipHolders {
@@ -26,7 +26,7 @@ export function heldAddresses(index: TopologyIndex, site: Site): VipHolders[] {
 export function untilHeldBy(count: 0 | 1, { address, holders }: VipHolders): string {
   const found = onAll(holders, `ip -o address show to ${address}`);
   const counted = `[ "$(echo "$found" | grep -c ' inet')" -eq ${count} ]`;
-  return `vip_is_right() { found=$(${found}) && ${counted}; } && ${retry('vip_is_right')}`;
+  return `vip_is_right() { found=$(${found}) && ${counted}; } && ${retryCommand('vip_is_right')}`;
 }
 
 /** Fails unless the load balancer on the same host responds. */
@@ -47,7 +47,7 @@ export function stopUnits(at: SiteHost, units: readonly string[]): string {
 }
 
 /** Fails while one of the services runs on a host. */
-export function areStopped(at: SiteHost, units: readonly string[]): string {
+export function balancersStoppedCheck(at: SiteHost, units: readonly string[]): string {
   const stopped = (unit: string): string =>
     `systemctl show -p ActiveState ${unit} | grep -E "=(inactive|failed)$"`;
   return onHost(at, units.map(stopped).join(' && '));
@@ -74,14 +74,14 @@ export function copyVrrpPassword(
           en: 'First save a VRRP password of 1 to 8 letters or digits in `{file}` on {host}, readable only by root.',
         },
         { file: vrrpPasswordFile, host: at.name },
-        commands(onHost(at, `[ -s ${vrrpPasswordFile} ]`)),
+        stepCommands(onHost(at, `[ -s ${vrrpPasswordFile} ]`)),
       ),
     ];
   }
   const write = `mkdir -p /etc/keepalived && umask 077 && cat >${vrrpPasswordFile} && [ -s ${vrrpPasswordFile} ]`;
   return [
-    say({ en: 'It needs the same VRRP password as the others:' }),
-    commands(`${onHost(partner, `cat ${vrrpPasswordFile}`)} | ${onHost(at, write)}`),
+    stepText({ en: 'It needs the same VRRP password as the others:' }),
+    stepCommands(`${onHost(partner, `cat ${vrrpPasswordFile}`)} | ${onHost(at, write)}`),
   ];
 }
 
@@ -108,17 +108,17 @@ export function addBalancer({
 }: NewBalancer): Record<'run' | 'check' | 'undo', (StepText | StepCommands)[]> {
   const hasVip = vips.length > 0;
   return {
-    run: [...copyVrrpPassword(vips, at, partner), commands(...installOn(at, folder))],
+    run: [...copyVrrpPassword(vips, at, partner), stepCommands(...installOn(at, folder))],
     check: [
       hasVip
-        ? say({ en: 'The load balancer responds, and exactly one host has the VIP.' })
-        : say({ en: 'The load balancer responds.' }),
-      commands(
+        ? stepText({ en: 'The load balancer responds, and exactly one host has the VIP.' })
+        : stepText({ en: 'The load balancer responds.' }),
+      stepCommands(
         balancersRespond([at]),
         ...(hasVip ? [onHost(at, 'systemctl is-active keepalived')] : []),
         ...held.map((each) => untilHeldBy(1, each)),
       ),
     ],
-    undo: [commands(stopUnits(at, balancerUnits(balancer, hasVip)))],
+    undo: [stepCommands(stopUnits(at, balancerUnits(balancer, hasVip)))],
   };
 }

@@ -1,8 +1,8 @@
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { assignment, sh } from '../../format/shell.ts';
-import { onHost, chained } from '../shell/remote.ts';
-import { say, commands, type StepCommands, type StepText } from '../shell/step.ts';
+import { onHost, chainCommands } from '../shell/remote.ts';
+import { stepText, stepCommands, type StepCommands, type StepText } from '../shell/step.ts';
 
 /**
  * A chapter of the runbook does not know which host is lost. Its first block sets variables of the
@@ -81,7 +81,7 @@ export function lostHost(
     lost,
     through,
     items: [
-      say(
+      stepText(
         second === undefined
           ? { en: 'Enter the name of the lost host, and type all blocks in this shell:' }
           : {
@@ -89,10 +89,10 @@ export function lostHost(
             },
       ),
       setVariables({ lost: first.name, ...(second && { through: second.name }) }),
-      say({
+      stepText({
         en: 'This fails for a wrong name, or if the lost host still runs. Go on only if it passes:',
       }),
-      commands(
+      stepCommands(
         isOneOf('lost', hosts, known),
         ...(through ? [isOneOf('through', hosts), onHost(through, isInstalled)] : []),
         `if ${stillRuns} 2>/dev/null; then ${failSaying('$lost still runs: switch it off first')}; fi`,
@@ -112,8 +112,8 @@ export function forEachNode(
   lines: (at: SiteHost) => readonly string[],
 ): StepCommands {
   const [first, second] = nodes;
-  if (first === undefined || second === undefined) return commands(...nodes.flatMap(lines));
-  const body = chained(lines(hostInVariable('node', first)));
+  if (first === undefined || second === undefined) return stepCommands(...nodes.flatMap(lines));
+  const body = chainCommands(lines(hostInVariable('node', first)));
   return {
     commands: [
       `(for node in ${nodes.map(({ name }) => sh(name)).join(' ')}; do`,

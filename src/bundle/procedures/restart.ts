@@ -1,5 +1,5 @@
 import type { SiteHost } from '../../design/site/site-host.ts';
-import { untilReady, onAll, retry, askOnce } from '../shell/remote.ts';
+import { untilReady, onAll, retryCommand, askOnce } from '../shell/remote.ts';
 
 const manifests = '/etc/kubernetes/manifests';
 
@@ -45,5 +45,5 @@ export const restartOtherPrograms =
 
 /** Fails unless the API server of every master is ready. */
 export function allApiServersReady(masters: readonly SiteHost[], port: number): string {
-  return retry(onAll(masters, askOnce(`https://localhost:${port}/readyz`)));
+  return retryCommand(onAll(masters, askOnce(`https://localhost:${port}/readyz`)));
 }

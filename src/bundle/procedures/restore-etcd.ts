@@ -2,7 +2,7 @@ import type { SiteHost } from '../../design/site/site-host.ts';
 import { etcdInstallScript } from '../etcd/programs.ts';
 import { restoreScript } from '../etcd/restore.ts';
 import { onHost, askOnce } from '../shell/remote.ts';
-import { commands, type StepCommands } from '../shell/step.ts';
+import { stepCommands, type StepCommands } from '../shell/step.ts';
 import { stopApiServer, apiServerHasEnded, startMaster } from './restart.ts';
 
 /** Folder for snapshots on the host of every member. */
@@ -44,7 +44,7 @@ export function withoutApiServers(masters: OnHosts): string[] {
  */
 export function restoreStacked(masters: OnHosts, names = ''): StepCommands {
   const line = `${restore} ${names}`.trim();
-  return commands(
+  return stepCommands(
     setTime,
     run(masters, `${etcdInstallScript} && ${line} --dry-run`),
     ...withoutApiServers(masters),
@@ -55,7 +55,7 @@ export function restoreStacked(masters: OnHosts, names = ''): StepCommands {
 
 /** Like {@link restoreStacked}, for external members and the masters that use them, if any. */
 export function restoreExternal(members: OnHosts, masters: OnHosts | undefined): StepCommands {
-  return commands(
+  return stepCommands(
     setTime,
     run(members, `${restore} --dry-run`),
     ...(masters

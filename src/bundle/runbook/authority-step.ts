@@ -4,7 +4,7 @@ import { fetchFrom, onHost } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
-import { byHand, commands, say, reminder } from '../shell/step.ts';
+import { byHand, stepCommands, stepText, stepReminder } from '../shell/step.ts';
 import { firstMaster, type MakeStep } from './step.ts';
 
 /** Keys and requests stay here, because `kubeadm reset` empties its own folder. */
@@ -64,10 +64,10 @@ export const authorityStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Certificate authorities' },
     run: [
-      say({
+      stepText({
         en: 'These commands make the keys of the cluster’s authorities on the first master, and fetch a request for each. The keys stay there.',
       }),
-      commands(
+      stepCommands(
         onHost(
           first,
           `umask 077; mkdir -p ${folder} && cd ${folder} && for ca in ${all}; do [ -e $ca.key ] || openssl genrsa -out $ca.key 3072 || exit; openssl req -new -key $ca.key -subj "/CN=$ca-ca" -out $ca.csr || exit; done`,
@@ -83,13 +83,13 @@ export const authorityStep: MakeStep = (context, written) => {
           en: 'Let your company sign them as intermediate authorities (`CA:TRUE`, key usage “certificate signing”). Save each answer here as `NAME.crt` in PEM format, without the certificates of other authorities: the API trusts every authority in the file. Save the company’s root, and all authorities between it and yours, as {chain}.',
         },
         { chain: inlineCode(chain) },
-        commands(...answers.map((file) => `[ -s ${file} ]`)),
+        stepCommands(...answers.map((file) => `[ -s ${file} ]`)),
       ),
-      commands(
+      stepCommands(
         ...answers.map((file) => `${onHost(first, `cat >${folder}/${file}`)} <${file}`),
         ...placeAuthorities(context, first),
       ),
-      reminder(
+      stepReminder(
         {
           en: 'Clients in Python and Node.js need the whole chain of authorities, which every master has in {file}. Pods get it automatically. Put it into every kubeconfig that you make later.',
         },
@@ -98,14 +98,14 @@ export const authorityStep: MakeStep = (context, written) => {
       ...(names.some(([name]) => name === 'etcd')
         ? []
         : [
-            say({
+            stepText({
               en: 'The company does not sign the authority of the external etcd. `pki/gen-certs.sh` makes a self-signed one.',
             }),
           ]),
     ],
     check: [
-      say({ en: 'The cluster’s authority leads to the root of your company.' }),
-      commands(
+      stepText({ en: 'The cluster’s authority leads to the root of your company.' }),
+      stepCommands(
         onHost(
           first,
           `openssl verify -trusted ${folder}/${chain} /etc/kubernetes/pki/ca.crt && test -s ${caChainFile}`,
@@ -113,8 +113,8 @@ export const authorityStep: MakeStep = (context, written) => {
       ),
     ],
     undo: [
-      say({ en: 'Run this only before the cluster exists. It deletes the keys.' }),
-      commands(onHost(first, `rm -r ${folder} /etc/kubernetes/pki`)),
+      stepText({ en: 'Run this only before the cluster exists. It deletes the keys.' }),
+      stepCommands(onHost(first, `rm -r ${folder} /etc/kubernetes/pki`)),
     ],
   };
 };

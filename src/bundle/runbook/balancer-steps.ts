@@ -1,6 +1,6 @@
 import { vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
-import { preempts, vrrpSettings } from '../../design/model/vrrp-settings.ts';
+import { isPreempting, vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import { checkTakeover } from '../../design/model/vrrp-times.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
@@ -18,10 +18,10 @@ import {
   installTogether,
   onAll,
   onHost,
-  retry,
+  retryCommand,
   vrrpPasswordFile,
 } from '../shell/remote.ts';
-import { commands, ifItFails, say, type StepItem } from '../shell/step.ts';
+import { stepCommands, ifItFails, stepText, type StepItem } from '../shell/step.ts';
 import { isInstalled, type MakeStep } from './step.ts';
 
 /** Highest priority first. The first that starts takes the VIP, and keeps it without preemption. */
@@ -52,24 +52,24 @@ export const loadBalancerStep: MakeStep = (context, written) => {
         hosts.filter((at) => usesPassword(at, written)),
       ),
       ...(holder === undefined
-        ? [commands(...installTogether(hosts))]
+        ? [stepCommands(...installTogether(hosts))]
         : [
-            say({
+            stepText({
               en: 'Install the host with the highest priority first, because it takes the VIP. Then wait until the others could have taken the VIP, too.',
             }),
-            commands(...installOn(holder), ...installTogether(others), 'sleep 10'),
+            stepCommands(...installOn(holder), ...installTogether(others), 'sleep 10'),
           ]),
     ],
-    check: [commands(retry(balancersRespond(hosts))), ...vipChecks(context, guarded)],
+    check: [stepCommands(retryCommand(balancersRespond(hosts))), ...vipChecks(context, guarded)],
     undo: [
       ...(holder === undefined
         ? []
         : [
-            say({
+            stepText({
               en: 'Stop the standby first, then the VIP holder. After that, no host holds the VIP.',
             }),
           ]),
-      commands(...hosts.toReversed().flatMap(stop)),
+      stepCommands(...hosts.toReversed().flatMap(stop)),
     ],
   };
 };
@@ -85,18 +85,18 @@ function vipChecks(context: ExportContext, guarded: readonly SiteHost[]): StepIt
     .some((vip) => !['load-balancer', 'none'].includes(vrrpSettings(vip).check));
   if (waitsForApi) {
     return [
-      say({
+      stepText({
         en: 'keepalived runs. Its check fails until a master runs, so the VIP may still be missing.',
       }),
-      commands(onAll(guarded, 'systemctl is-active keepalived')),
+      stepCommands(onAll(guarded, 'systemctl is-active keepalived')),
     ];
   }
   return [
-    say({ en: 'Exactly one host has the VIP.' }),
+    stepText({ en: 'Exactly one host has the VIP.' }),
     ifItFails({
       en: 'If several hosts have the VIP, allow VRRP (IP protocol 112) between them. If none has it, see `journalctl -u keepalived`.',
     }),
-    commands(...oneHolder(context, guarded)),
+    stepCommands(...oneHolder(context, guarded)),
   ];
 }
 
@@ -118,13 +118,13 @@ function passwordItems(index: TopologyIndex, [first, ...others]: readonly SiteHo
   const file = vrrpPasswordFile;
   const random = 'head -c 48 /dev/urandom | base64 | tr -d +/ | cut -c 1-8';
   return [
-    say(
+    stepText(
       {
         en: 'These commands make a VRRP password in `{file}` on {name}, and copy it to the other load balancers. To choose your own, save 1 to 8 letters or digits in that file first. The bundle contains no password.',
       },
       { file, name: first.name },
     ),
-    commands(
+    stepCommands(
       onHost(
         first,
         `mkdir -p /etc/keepalived && umask 077 && { [ -s ${file} ] || ${random} >${file}; }`,
@@ -144,13 +144,13 @@ export const failoverStep: MakeStep = (context, written) => {
   const seconds = vip === undefined ? undefined : failoverSeconds(index, vip);
   if (holder === undefined || next === undefined) return undefined;
   if (vip === undefined || seconds === undefined) return undefined;
-  const returns = preempts(vrrpSettings(vip));
+  const returns = isPreempting(vrrpSettings(vip));
   const start = onHost(holder, `systemctl start ${softwareOf(holder)}`);
   return {
     title: { en: 'Rehearse the failover' },
     rehearsal: true,
     run: [
-      say(
+      stepText(
         returns
           ? {
               en: 'Test a failover now, before the cluster is in use. The VIP leaves {holder} within {seconds} s. It returns when the load balancer is back.',
@@ -160,7 +160,7 @@ export const failoverStep: MakeStep = (context, written) => {
             },
         { holder: holder.name, seconds },
       ),
-      commands(
+      stepCommands(
         onHost(holder, `systemctl stop ${softwareOf(holder)}`),
         `sleep ${seconds + 1}`,
         ...oneHolder(context, guarded.slice(1)),
@@ -169,17 +169,20 @@ export const failoverStep: MakeStep = (context, written) => {
       ...(returns
         ? []
         : [
-            say(
+            stepText(
               {
                 en: 'The VIP stays on {next} (nopreempt). Move it back, because later drills expect {holder} to hold it.',
               },
               { next: next.name, holder: holder.name },
             ),
-            commands('sleep 10', onHost(next, 'systemctl restart keepalived')),
+            stepCommands('sleep 10', onHost(next, 'systemctl restart keepalived')),
           ]),
     ],
-    check: [say({ en: 'Exactly one host has the VIP.' }), commands(...oneHolder(context, guarded))],
-    undo: [commands(start)],
+    check: [
+      stepText({ en: 'Exactly one host has the VIP.' }),
+      stepCommands(...oneHolder(context, guarded)),
+    ],
+    undo: [stepCommands(start)],
   };
 };
 

@@ -4,7 +4,7 @@ import { reachesItself, selfAccessProblem } from '../../design/model/self-access
 import type { CloudLoadBalancer, Cluster } from '../../design/model/topology.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
-import { byHand, say, type StepItem } from '../shell/step.ts';
+import { byHand, stepText, type StepItem } from '../shell/step.ts';
 import { balancerChecks, balancerAccepts } from './network-items.ts';
 import type { MakeStep } from './step.ts';
 
@@ -22,7 +22,7 @@ export const cloudLoadBalancerStep: MakeStep = (context) => {
     run: items,
     check: balancerChecks(context),
     undo: [
-      say({
+      stepText({
         en: 'Only if no cluster uses it: delete the load balancer at the provider, and its DNS record.',
       }),
     ],
@@ -68,7 +68,7 @@ function describe(context: ExportContext, endpoint: CloudLoadBalancer): StepItem
         ]),
     ...(zones.length === 0
       ? []
-      : [say({ en: 'Extend it to each of these zones: {where}.' }, { where: zones })]),
+      : [stepText({ en: 'Extend it to each of these zones: {where}.' }, { where: zones })]),
     ...targets(endpoint),
     ...balancing(endpoint),
     ...selfAccess(cluster, endpoint),
@@ -79,24 +79,24 @@ function targets({ targetType }: CloudLoadBalancer): StepItem[] {
   if (targetType === undefined) return [];
   return targetType === 'ip'
     ? [
-        say({
+        stepText({
           en: 'Use the masters’ IP addresses as targets (`target_type=ip`), without client IP preservation (`preserve_client_ip.enabled=false`).',
         }),
       ]
-    : [say({ en: 'Use the masters’ instances as targets (`target_type=instance`).' })];
+    : [stepText({ en: 'Use the masters’ instances as targets (`target_type=instance`).' })];
 }
 
 function balancing({ crossZone }: CloudLoadBalancer): StepItem[] {
   if (crossZone === undefined) return [];
   return crossZone
-    ? [say({ en: 'Turn on cross-zone balancing.' })]
-    : [say({ en: 'Turn off cross-zone balancing.' })];
+    ? [stepText({ en: 'Turn on cross-zone balancing.' })]
+    : [stepText({ en: 'Turn off cross-zone balancing.' })];
 }
 
 function selfAccess(cluster: Cluster, endpoint: OutsideBalancer): StepItem[] {
   if (reachesItself(cluster, endpoint)) {
     return [
-      say({
+      stepText({
         en: '`/etc/hosts` resolves the API name to the master’s own address: on the first master from the start, on the others after they have joined.',
       }),
     ];
@@ -104,13 +104,13 @@ function selfAccess(cluster: Cluster, endpoint: OutsideBalancer): StepItem[] {
   switch (selfAccessProblem(cluster, endpoint)) {
     case 'no-name':
       return [
-        say({
+        stepText({
           en: '`/etc/hosts` cannot point masters to their own API server, because clients use an IP address, not a name.',
         }),
       ];
     case 'other-port':
       return [
-        say({
+        stepText({
           en: '`/etc/hosts` cannot point masters to their own API server, because the load balancer uses a different port.',
         }),
       ];

@@ -1,10 +1,10 @@
 import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
 import { restartApiServers } from '../procedures/restart.ts';
 import { changeKeys, rewriteSecrets, haveSameKeys } from '../shell/encryption.ts';
-import { onHost, retry, kubectl } from '../shell/remote.ts';
+import { onHost, retryCommand, kubectl } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
-import { commands, say, reminder, type StepItem } from '../shell/step.ts';
+import { stepCommands, stepText, stepReminder, type StepItem } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
 import type { MakeStep } from './step.ts';
 
@@ -20,7 +20,7 @@ export function firstKey(context: ExportContext, at: SiteHost): readonly string[
 export function keyItems(context: ExportContext): readonly StepItem[] {
   return usesKeys(context)
     ? [
-        reminder(
+        stepReminder(
           {
             en: 'The key that encrypts Secrets in etcd is in `{encryptionFile}` on the masters. Store a copy in a safe place, apart from the snapshots. Without the key, nobody can read the Secrets of a snapshot.',
           },
@@ -42,35 +42,35 @@ export const changeKeyStep: MakeStep = (context) => {
     title: chapters.changeKey,
     when: { en: 'somebody who should not may have the key for Secrets' },
     run: [
-      say({
+      stepText({
         en: 'The order matters: an API server that lacks a key cannot read the Secrets of the others. If a command fails, repair the cause, and run the block again before you go on. First, all masters learn to read with a new key:',
       }),
-      commands(
+      stepCommands(
         // Not in a second attempt, when the file has both keys.
         onHost(first, `! { ${hasOneKey}; } || cp -p ${encryptionFile} ${oldKeys}`),
         ...changeKeys(masters, 'add-key'),
         restart,
       ),
-      say({ en: 'Then they write with the new key, and every Secret is written again:' }),
-      commands(...changeKeys(masters, 'use-new-key'), restart, rewriteSecrets(first)),
-      say(
+      stepText({ en: 'Then they write with the new key, and every Secret is written again:' }),
+      stepCommands(...changeKeys(masters, 'use-new-key'), restart, rewriteSecrets(first)),
+      stepText(
         {
           en: 'Remove the old key last. Older snapshots still need it, so copy `{oldKeys}` from {host} to a safe place, and keep it as long as you keep them.',
         },
         { oldKeys, host: first.name },
       ),
-      commands(...changeKeys(masters, 'remove-old-keys'), restart),
+      stepCommands(...changeKeys(masters, 'remove-old-keys'), restart),
     ],
     check: [
-      say({ en: 'All masters have only the new key, and every Secret can be read with it.' }),
-      commands(
+      stepText({ en: 'All masters have only the new key, and every Secret can be read with it.' }),
+      stepCommands(
         onHost(first, `ls ${oldKeys} && ! cmp -s ${oldKeys} ${encryptionFile} && ${hasOneKey}`),
         haveSameKeys(masters),
-        retry(onHost(first, `${kubectl} get secrets --all-namespaces >/dev/null`)),
+        retryCommand(onHost(first, `${kubectl} get secrets --all-namespaces >/dev/null`)),
       ),
     ],
     undo: [
-      say(
+      stepText(
         {
           en: 'Before the old key is removed, nothing needs to be undone: both keys work. Afterwards, put the copy of `{encryptionFile}` back on every master, and restart the API servers.',
         },

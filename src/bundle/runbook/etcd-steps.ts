@@ -18,11 +18,11 @@ import {
   type OnHosts,
 } from '../procedures/restore-etcd.ts';
 import { etcdctlOf, withEtcd, type RunningMember } from '../shell/etcd-members.ts';
-import { askOnce, forgetKey, installOn, onHost, retry, onAll } from '../shell/remote.ts';
+import { askOnce, forgetKey, installOn, onHost, retryCommand, onAll } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
-import { commands, say, type StepItem } from '../shell/step.ts';
+import { stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
 import { replaceMasterStep, certificateItems } from './replace-steps.ts';
 import { externalHosts } from './restore-step.ts';
@@ -47,56 +47,56 @@ export const quorumLostStep: MakeStep = (context, written) => {
   const remaining: OnHosts = (line) => onRemaining(hosts, line);
   const masters = context.site.controlPlanes;
   const port = context.index.topology.cluster.apiServerPort;
-  const waitFor = (remote: string) => (at: SiteHost) => retry(onHost(at, remote));
+  const waitFor = (remote: string) => (at: SiteHost) => retryCommand(onHost(at, remote));
   return {
     title: chapters.quorumLost,
     when: { en: 'most etcd members are down' },
     run: [
-      say(
+      stepText(
         {
           en: 'Workloads keep running. etcd accepts writes again as soon as {quorum} of its {voters} members are up and can reach each other. Bring the hosts and the network back. If a member does not start on a host that runs, run `{restart}` there. Do not remove members or restore a snapshot.',
         },
         { quorum, voters, restart: `systemctl restart ${stacked ? 'kubelet' : 'etcd'}` },
       ),
-      say(
+      stepText(
         {
           en: '**Go on only if fewer than {quorum} members can be recovered.** The commands make a new cluster from the data that is left. Keep the lost hosts switched off. If one of them returned, it would serve old data.',
         },
         { quorum },
       ),
-      say({
+      stepText({
         en: 'Enter the names of all lost hosts and of a member that remains, and type all blocks in this shell:',
       }),
       setVariables({ lost: lost.join(' '), through: last.name }),
-      say({
+      stepText({
         en: 'The remaining members can differ. This prints the raft index of each one. It fails if etcd works, or if `through` is not the one with the highest number, which has the newest data:',
       }),
-      commands(
+      stepCommands(
         `left=$( ${remaining(() => 'printf "%s " "$host"')} )`,
         `indexes=$( ${remaining((at) => `echo "$(${onHost(at, raftIndex)}) $host"`)} )`,
         'echo "$indexes"',
         `{ echo "$indexes" | grep -qxF "$(echo "$indexes" | sort -n | tail -n 1 | cut -d' ' -f1) $through" || ${failSaying('set through to the host with the highest number')}; }`,
         `if ${onHost(through, memberIsHealthy)} 2>/dev/null; then ${failSaying('etcd has its quorum: restore nothing')}; fi`,
       ),
-      say(
+      stepText(
         {
           en: 'Copy the database of that member. Writes that it had not received yet are lost, also confirmed ones. If no member is left, copy the newest snapshot from your backup to `{file}` instead.',
         },
         { file: chosenSnapshot },
       ),
-      commands(chooseSnapshot(through, '/var/lib/etcd/member/snap/db', remaining)),
+      stepCommands(chooseSnapshot(through, '/var/lib/etcd/member/snap/db', remaining)),
       ...(stacked ? onRemainingMasters(remaining) : onNewMembers(context, written, through)),
     ],
     check: [
-      say({ en: 'etcd is healthy, and the API server of every remaining master is ready.' }),
-      commands(
+      stepText({ en: 'etcd is healthy, and the API server of every remaining master is ready.' }),
+      stepCommands(
         onHost(through, isRestored),
-        stacked ? remaining(waitFor(memberIsHealthy)) : retry(onAll(hosts, memberIsHealthy)),
+        stacked ? remaining(waitFor(memberIsHealthy)) : retryCommand(onAll(hosts, memberIsHealthy)),
         onRemaining(masters, waitFor(askOnce(`https://localhost:${port}/readyz`))),
       ),
     ],
     undo: [
-      say(
+      stepText(
         {
           en: 'A restore keeps the previous data next to the new data. {restore} explains how to go back.',
         },
@@ -123,11 +123,14 @@ export function memberOn(context: ExportContext, at: SiteHost): RunningMember {
 
 function onRemainingMasters(remaining: OnHosts): StepItem[] {
   return [
-    say({
+    stepText({
       en: 'Restore it on the remaining masters. The commands first ask each of them, and stop nothing if one is not ready:',
     }),
     restoreStacked(remaining, '$left'),
-    say({ en: 'Then replace each lost master: {replace}.' }, { replace: chapters.replaceMaster }),
+    stepText(
+      { en: 'Then replace each lost master: {replace}.' },
+      { replace: chapters.replaceMaster },
+    ),
   ];
 }
 
@@ -145,25 +148,25 @@ function onNewMembers(
     ...(masters === undefined
       ? []
       : [
-          say({
+          stepText({
             en: 'Stop every kube-apiserver. Otherwise the new members, which are still empty, could become the cluster, and the kubelets would stop all pods.',
           }),
-          commands(...withoutApiServers(masters)),
+          stepCommands(...withoutApiServers(masters)),
         ]),
     ...certificateItems(context, through),
-    say({
+    stepText({
       en: 'Then set up new hosts with the names and addresses of the lost members. Their ssh keys are new:',
     }),
-    commands(onLost(hosts, (at) => [`{ ${forgetKey(at)}; }`, ...installOn(at)].join(' && '))),
-    say({
+    stepCommands(onLost(hosts, (at) => [`{ ${forgetKey(at)}; }`, ...installOn(at)].join(' && '))),
+    stepText({
       en: 'Copy the database to all members, and restore it. The commands first ask every host, and stop nothing if one is not ready:',
     }),
-    commands(chooseSnapshot(through, chosenSnapshot, members)),
+    stepCommands(chooseSnapshot(through, chosenSnapshot, members)),
     restoreExternal(members, masters),
     ...(replaceMasterStep(context, written) === undefined
       ? []
       : [
-          say(
+          stepText(
             { en: 'If masters are lost too, replace them now: {replace}.' },
             { replace: chapters.replaceMaster },
           ),
@@ -184,11 +187,11 @@ export const etcdFullStep: MakeStep = (context) => {
     title: chapters.etcdFull,
     when: { en: 'objects can be read, but not changed (“database space exceeded”)' },
     run: [
-      say({
+      stepText({
         en: 'The database has reached its size limit, so etcd rejects all writes. Enter the hosts of members that are down, if any, and of one that works. Type all blocks in this shell:',
       }),
       setVariables({ lost: '', through: first.name }),
-      say({
+      stepText({
         en: 'Delete the old versions of all objects, and free their space on one member after the other. Each member does not respond for some seconds. Then etcd accepts writes again.',
       }),
       withEtcd(
@@ -199,14 +202,14 @@ export const etcdFullStep: MakeStep = (context) => {
         onRemaining(hosts, defragment),
         'etcd_ctl alarm disarm',
       ),
-      say({
+      stepText({
         en: 'Find out what fills the database, or this happens again. These are the kinds with the most objects:',
       }),
       withEtcd(
         through,
         'etcd_ctl get /registry --prefix --keys-only | cut -d/ -f3 | grep . | sort | uniq -c | sort -n | tail',
       ),
-      say(
+      stepText(
         {
           en: 'Delete what is not needed. If the cluster needs all of it, raise “{quota}” in the design, and let Quorate plan the change.',
         },
@@ -214,7 +217,7 @@ export const etcdFullStep: MakeStep = (context) => {
       ),
     ],
     check: [
-      say({ en: 'etcd accepts a write, and no member has an alarm.' }),
+      stepText({ en: 'etcd accepts a write, and no member has an alarm.' }),
       withEtcd(
         through,
         'etcd_ctl put quorate works',
@@ -222,6 +225,6 @@ export const etcdFullStep: MakeStep = (context) => {
         onRemaining(hosts, (at) => onHost(at, memberIsHealthy)),
       ),
     ],
-    undo: [say({ en: 'Not needed. Only old versions of the objects were deleted.' })],
+    undo: [stepText({ en: 'Not needed. Only old versions of the objects were deleted.' })],
   };
 };

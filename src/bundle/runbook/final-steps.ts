@@ -1,8 +1,14 @@
 import { sh } from '../../format/shell.ts';
 import { fileAt } from '../files.ts';
 import { printKubeconfig } from '../kubernetes/company-ca.ts';
-import { kubectl, onHost, retry, runOnAll } from '../shell/remote.ts';
-import { commands, ifItFails, reminder, say, showing } from '../shell/step.ts';
+import { kubectl, onHost, retryCommand, runOnAll } from '../shell/remote.ts';
+import {
+  stepCommands,
+  ifItFails,
+  stepReminder,
+  stepText,
+  commandsWithOutput,
+} from '../shell/step.ts';
 import { testPods } from '../test-pods.ts';
 import { firstMaster, inGroups, isInstalled, type MakeStep } from './step.ts';
 
@@ -18,21 +24,24 @@ export const testPodsStep: MakeStep = (context, written) => {
   const nodes = [...controlPlanes, ...workers].filter((at) => isInstalled(at, written));
   return {
     title: { en: 'Test pods' },
-    run: [say({ en: 'Start a pod on each node.' }), commands(runOnAll([first], testPods.start))],
+    run: [
+      stepText({ en: 'Start a pod on each node.' }),
+      stepCommands(runOnAll([first], testPods.start)),
+    ],
     check: [
-      say({ en: 'Each pod runs, and resolves the name of a Service.' }),
+      stepText({ en: 'Each pod runs, and resolves the name of a Service.' }),
       ifItFails(
         {
           en: 'If a pod does not start, `kubectl -n kube-system describe pods -l app={name}` shows why. If it cannot resolve the name, allow the traffic of the network plugin between the nodes.',
         },
         { name: testPods.name },
       ),
-      commands(
-        retry(onHost(first, `${inSystem} rollout status --timeout=10s ${daemonSet}`)),
+      stepCommands(
+        retryCommand(onHost(first, `${inSystem} rollout status --timeout=10s ${daemonSet}`)),
         ...inGroups(nodes).map((hosts) => runOnAll(hosts, testPods.ask)),
       ),
     ],
-    undo: [commands(onHost(first, deletePods))],
+    undo: [stepCommands(onHost(first, deletePods))],
   };
 };
 
@@ -44,23 +53,23 @@ export const cleanUpStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Clean up' },
     run: [
-      say({
+      stepText({
         en: 'Remove the test pods, the tokens for joining and the uploaded certificates.',
       }),
-      commands(
+      stepCommands(
         onHost(first, `kubeadm token list | ${expiring} | xargs -r kubeadm token delete`),
         onHost(first, `${inSystem} delete ${objects}`),
       ),
       ...(fileAt('pki/gen-certs.sh', written) === undefined
         ? []
         : [
-            reminder({
+            stepReminder({
               en: 'Store the CA keys offline, then delete `pki/out` and the private keys under `hosts/` on this machine.',
             }),
           ]),
     ],
     check: [
-      commands(
+      stepCommands(
         onHost(
           first,
           `rest=$(${inSystem} get -o name ${objects}) && echo "$rest" && [ -z "$rest" ]`,
@@ -69,7 +78,7 @@ export const cleanUpStep: MakeStep = (context, written) => {
       ),
     ],
     undo: [
-      say({
+      stepText({
         en: 'Not needed. `join-values.sh` creates new tokens and a new certificate key whenever a host joins.',
       }),
     ],
@@ -86,8 +95,11 @@ export const kubeconfigStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Get the kubeconfig' },
     run: [
-      commands(`(umask 077; ${fetch} >${kubeconfig}.new)`, `mv ${kubeconfig}.new ${kubeconfig}`),
-      reminder(
+      stepCommands(
+        `(umask 077; ${fetch} >${kubeconfig}.new)`,
+        `mv ${kubeconfig}.new ${kubeconfig}`,
+      ),
+      stepReminder(
         {
           en: 'Keep the file `kubeconfig` secret, because it gives full access to the cluster. Use it on a machine that reaches {host}: `kubectl --kubeconfig kubeconfig get nodes`.',
         },
@@ -95,10 +107,10 @@ export const kubeconfigStep: MakeStep = (context, written) => {
       ),
     ],
     check: [
-      say({ en: 'The API accepts the file, and lists the nodes.' }),
-      showing(`${onHost(first, withInput)} <${sh(kubeconfig)}`),
+      stepText({ en: 'The API accepts the file, and lists the nodes.' }),
+      commandsWithOutput(`${onHost(first, withInput)} <${sh(kubeconfig)}`),
     ],
-    undo: [commands(`rm -f ${kubeconfig}`)],
+    undo: [stepCommands(`rm -f ${kubeconfig}`)],
   };
 };
 

@@ -6,7 +6,7 @@ import {
   type BlockPart,
   type Block,
 } from '../../report/blocks/block.ts';
-import { inlineCode, spaced } from '../../report/blocks/inline.ts';
+import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import type { BundleFile, Note } from '../exporter.ts';
 import { absentFiles, sameText } from '../notes.ts';
 
@@ -25,7 +25,7 @@ export function leftOutSection(notes: readonly Note[], written: readonly BundleF
   const absent = absentFiles(notes, written);
   const told = new Set(absent.flatMap(({ reasons }) => reasons.map(sameText)));
   const others = notes.filter((note) => !told.has(sameText(note)));
-  const rows = absent.map(({ path, reasons }) => [inlineCode(path), spaced(...reasons)]);
+  const rows = absent.map(({ path, reasons }) => [inlineCode(path), joinWithSpaces(...reasons)]);
   return [
     heading(2, texts.leftOut),
     texts.leftOutIntro,

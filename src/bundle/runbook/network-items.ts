@@ -7,7 +7,13 @@ import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { onAll } from '../shell/remote.ts';
-import { commands, say, reminder, type StepItem, type StepCommands } from '../shell/step.ts';
+import {
+  stepCommands,
+  stepText,
+  stepReminder,
+  type StepItem,
+  type StepCommands,
+} from '../shell/step.ts';
 
 /** Lists necessary settings outside the bundle: firewalls between locations, DHCP. */
 export function networkItems(context: ExportContext): StepItem[] {
@@ -30,7 +36,7 @@ function firewallItems(index: TopologyIndex): StepItem[] {
     const name = firewall.domain.name;
     const list = [...needed].map(inlineCode);
     return [
-      say(
+      stepText(
         {
           en: 'The firewall for “{name}” must allow this traffic between the hosts of this design: {list}.',
         },
@@ -49,7 +55,7 @@ function dhcpItems({ topology }: TopologyIndex): StepItem[] {
     const range = dhcpRanges.find((each) => rangeContains(each, address));
     if (range === undefined) return [];
     const [vip, pool] = [inlineCode(address), inlineCode(range)];
-    return [reminder({ en: 'Exclude {vip} from the DHCP range {pool}.' }, { vip, pool })];
+    return [stepReminder({ en: 'Exclude {vip} from the DHCP range {pool}.' }, { vip, pool })];
   });
 }
 
@@ -74,14 +80,14 @@ export function balancerAccepts(context: ExportContext): StepCommands | undefine
   if (endpoint.host === undefined || controlPlanes.length === 0) return undefined;
   const url = `https://${urlHost(endpoint.host)}:${endpoint.port}/readyz`;
   const ask = `curl -gksS -m 10 -o /dev/null "${url}"; case $? in 0 | 35 | 52 | 55 | 56) ;; *) exit 1 ;; esac`;
-  return commands(...nameResolves(context), onAll(controlPlanes, ask));
+  return stepCommands(...nameResolves(context), onAll(controlPlanes, ask));
 }
 
 /** The check of a step in which others set up a load balancer. */
 export function balancerChecks(context: ExportContext): StepItem[] {
   const accepts = balancerAccepts(context);
   return [
-    say({
+    stepText({
       en: 'The masters can connect to the load balancer. It has no healthy member until the first master runs. If yours refuses connections until then, go on without this check.',
     }),
     ...(accepts === undefined ? [] : [accepts]),

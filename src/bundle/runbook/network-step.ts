@@ -4,9 +4,9 @@ import type { Cluster } from '../../design/model/topology.ts';
 import { fullRegistry, flannelRelease } from '../../design/site/images.ts';
 import { flannelNetwork } from '../downloads/flannel.ts';
 import { untilNodesReady } from '../shell/nodes.ts';
-import { kubectl, onHost, retry } from '../shell/remote.ts';
+import { kubectl, onHost, retryCommand } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { byHand, commands, say, type StepItem } from '../shell/step.ts';
+import { byHand, stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { firstMaster, type MakeStep } from './step.ts';
 
 export const networkStep: MakeStep = (context, written) => {
@@ -16,10 +16,10 @@ export const networkStep: MakeStep = (context, written) => {
     title: { en: 'Pod network' },
     run: installItems(at, context.index.topology.cluster),
     check: [
-      say({ en: 'The node is Ready, and CoreDNS runs, which needs the pod network.' }),
-      commands(
+      stepText({ en: 'The node is Ready, and CoreDNS runs, which needs the pod network.' }),
+      stepCommands(
         untilNodesReady(at, [at]),
-        retry(
+        retryCommand(
           onHost(
             at,
             `${kubectl} -n kube-system wait --for=condition=Available --timeout=0 deployment/coredns`,
@@ -28,7 +28,7 @@ export const networkStep: MakeStep = (context, written) => {
       ),
     ],
     undo: [
-      say({
+      stepText({
         en: 'Run `kubectl delete -f` with the manifest that you installed the plugin from. Then delete the plugin’s files in `/etc/cni/net.d` on every node.',
       }),
     ],
@@ -37,7 +37,7 @@ export const networkStep: MakeStep = (context, written) => {
 
 function installItems(at: SiteHost, cluster: Cluster): StepItem[] {
   const apply = onHost(at, `${kubectl} apply -f -`);
-  const isReady = commands(
+  const isReady = stepCommands(
     onHost(at, `${kubectl} wait --for=condition=Ready --timeout=0 node/${at.name}`),
   );
   const manifest = plainText(cluster.podNetwork ?? '');
@@ -54,10 +54,10 @@ function installItems(at: SiteHost, cluster: Cluster): StepItem[] {
   }
   if (manifest !== '') {
     return [
-      say({
+      stepText({
         en: 'This installs the network plugin of the design. Its manifest must have the pod network in `init.yaml`, and images that the hosts can pull.',
       }),
-      commands(
+      stepCommands(
         /^https?:\/\//i.test(manifest)
           ? `${command('curl', '-fsSL', manifest)} | ${apply}`
           : `${apply} <${sh(manifest)}`,
@@ -79,10 +79,12 @@ function installItems(at: SiteHost, cluster: Cluster): StepItem[] {
   const registry = fullRegistry(cluster);
   const images = registry === undefined ? '' : `sed "s#image: .*/#image: ${registry}/#" | `;
   return [
-    say({
+    stepText({
       en: 'Install one network plugin. This command installs Flannel, the simplest one. It needs UDP port 8472 between all nodes. If you need network policies, install Cilium or Calico instead, with the pod network in `init.yaml`.',
     }),
     // The host need not reach the Internet.
-    commands(`${command('curl', '-fsSL', flannelRelease.manifest)} | ${flannel}${images}${apply}`),
+    stepCommands(
+      `${command('curl', '-fsSL', flannelRelease.manifest)} | ${flannel}${images}${apply}`,
+    ),
   ];
 }

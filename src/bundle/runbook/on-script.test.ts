@@ -7,7 +7,7 @@ import { planBundle } from '../../change/plan-bundle.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
 import { buildSite } from '../../design/site/site.ts';
-import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
 import { buildBundle } from '../bundle.ts';
 import { loginFiles } from './on-script.ts';
 import { onHost } from '../shell/remote.ts';
@@ -129,7 +129,7 @@ it.each(['', 'lb-1,lb-9 true', '-x true', "'' true", 'lb-1,,lb-2 true', 'lb-1 --
 it('is the only file of a bundle or a plan that logs in', () => {
   const filesFor = (login: Partial<Cluster>) => {
     const [from, to] = [withLogin(stackedDesign(5), login), withLogin(externalDesign(3), login)];
-    const plan = { ...planned(from, to).plan, problems: [] };
+    const plan = { ...planWithTexts(from, to).plan, problems: [] };
     return [
       ...buildBundle(from, { language: 'en' }).files,
       ...planBundle(plan, { from: 'a', to: 'b' }, 'en'),

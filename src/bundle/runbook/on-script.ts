@@ -1,6 +1,6 @@
 import { usualAccess, type Access } from '../../design/site/access.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
-import { assignment, comments, script, sh } from '../../format/shell.ts';
+import { assignment, shellComments, script, sh } from '../../format/shell.ts';
 import { fileText } from '../../format/text.ts';
 import type { BundleFile, Exporter } from '../exporter.ts';
 
@@ -61,17 +61,22 @@ const usage = [
 /** A file, because options on the command line do not reach the connection to a jump host. */
 function sshConfig(header: string): string {
   return fileText([
-    ...comments(header, 'The script “on” uses this file. Your own settings come first, and win.'),
+    ...shellComments(
+      header,
+      'The script “on” uses this file. Your own settings come first, and win.',
+    ),
     'Include ~/.ssh/config',
     'Include /etc/ssh/ssh_config',
     'Host *',
     ...[
-      ...comments('Saves the key of an unknown host without a question. Refuses a changed key.'),
+      ...shellComments(
+        'Saves the key of an unknown host without a question. Refuses a changed key.',
+      ),
       'StrictHostKeyChecking accept-new',
-      ...comments('Fails instead of asking for a password. Load your key with ssh-add.'),
+      ...shellComments('Fails instead of asking for a password. Load your key with ssh-add.'),
       'BatchMode yes',
       'ConnectTimeout 10',
-      ...comments('Ends a broken connection after a minute.'),
+      ...shellComments('Ends a broken connection after a minute.'),
       'ServerAliveInterval 15',
       'ServerAliveCountMax 4',
     ].map((line) => `    ${line}`),

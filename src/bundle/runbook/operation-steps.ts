@@ -6,8 +6,8 @@ import type { ExportContext } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
 import { restartApiServer, stoppedManifests, startMaster } from '../procedures/restart.ts';
 import { untilAllReady } from '../shell/nodes.ts';
-import { onHost, untilReady, together, onAll } from '../shell/remote.ts';
-import { commands, say, reminder, type StepItem } from '../shell/step.ts';
+import { onHost, untilReady, runOnHosts, onAll } from '../shell/remote.ts';
+import { stepCommands, stepText, stepReminder, type StepItem } from '../shell/step.ts';
 import { isInstalled, type MakeStep } from './step.ts';
 
 export const backupStep: MakeStep = (context, written) => {
@@ -16,21 +16,21 @@ export const backupStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Backup' },
     run: [
-      reminder({
+      stepReminder({
         en: 'Every day, a timer saves a snapshot to `/var/backups/etcd` on each member’s host. To copy it off the host, write the executable script `/etc/etcd/backup-copy` there. It gets the path of the snapshot as `$1`. Also back up `/etc/kubernetes/pki` of one master.',
       }),
       ...backupTargetItems(context),
-      commands(together(hosts, 'systemctl start etcd-backup.service')),
+      stepCommands(runOnHosts(hosts, 'systemctl start etcd-backup.service')),
     ],
     check: [
-      say({ en: 'Each host has a snapshot, and its timer runs.' }),
-      commands(
+      stepText({ en: 'Each host has a snapshot, and its timer runs.' }),
+      stepCommands(
         onAll(hosts, 'ls -l /var/backups/etcd/etcd-*.db && systemctl is-active etcd-backup.timer'),
       ),
     ],
     undo: [
-      say({ en: 'Stops the timer. Existing snapshots are kept.' }),
-      commands(onAll(hosts, 'systemctl disable --now etcd-backup.timer')),
+      stepText({ en: 'Stops the timer. Existing snapshots are kept.' }),
+      stepCommands(onAll(hosts, 'systemctl disable --now etcd-backup.timer')),
     ],
   };
 };
@@ -40,7 +40,7 @@ function backupTargetItems({ index }: ExportContext): StepItem[] {
   return index.topology.etcdClusters.flatMap(({ name, backupTarget = '' }) => {
     if (backupTarget.trim() === '') return [];
     return [
-      reminder(
+      stepReminder(
         {
           en: 'Backup target of “{cluster}” in the design: {target}. The script must copy the snapshots there.',
         },
@@ -73,35 +73,41 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
     title: { en: 'Drill' },
     rehearsal: true,
     run: [
-      say({
+      stepText({
         en: 'Run one drill at a time, easiest first, with `kubectl get --raw /readyz` in a loop next to it. Compare the result with Quorate’s prediction, and wait until everything is healthy before the next drill.',
       }),
       ...(balancer === undefined
         ? []
         : [
-            commands(
+            stepCommands(
               onHost(balancer, 'systemctl stop keepalived; sleep 30; systemctl start keepalived'),
             ),
           ]),
-      commands(onHost(master, restartApiServer(port, 'sleep 60'))),
+      stepCommands(onHost(master, restartApiServer(port, 'sleep 60'))),
       ...(member === undefined
         ? []
-        : [commands(onHost(member.at, 'systemctl stop etcd; sleep 60; systemctl start etcd'))]),
+        : [stepCommands(onHost(member.at, 'systemctl stop etcd; sleep 60; systemctl start etcd'))]),
       ...(written.some(({ path }) => path === 'docs/game-day.md')
-        ? [say({ en: '`docs/game-day.md` lists every drill with its expected result and time.' })]
+        ? [
+            stepText({
+              en: '`docs/game-day.md` lists every drill with its expected result and time.',
+            }),
+          ]
         : []),
-      say(nodeOfStoppedMaster),
-      say({ en: 'Then stop a whole host, and a whole zone if the design should survive that.' }),
+      stepText(nodeOfStoppedMaster),
+      stepText({
+        en: 'Then stop a whole host, and a whole zone if the design should survive that.',
+      }),
     ],
     check: [
-      say({
+      stepText({
         en: 'After each drill, every node is Ready, the API returns `ok`, and everything you stopped is running again.',
       }),
-      commands(onHost(master, untilReady(port)), untilAllReady(master)),
+      stepCommands(onHost(master, untilReady(port)), untilAllReady(master)),
     ],
     undo: [
-      say({ en: 'Each command restarts what it stopped. If one was interrupted:' }),
-      commands(
+      stepText({ en: 'Each command restarts what it stopped. If one was interrupted:' }),
+      stepCommands(
         ...(balancer === undefined ? [] : [onHost(balancer, 'systemctl start keepalived')]),
         onHost(master, `[ ! -e ${stoppedManifests}/kube-apiserver.yaml ] || ${startMaster}`),
         ...(member === undefined ? [] : [onHost(member.at, 'systemctl start etcd')]),

@@ -5,7 +5,7 @@ import { mirrorPage } from '../downloads/mirror-page.ts';
 import type { ExportContext } from '../exporter.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { onHost } from '../shell/remote.ts';
-import { commands, byHand, type StepItem } from '../shell/step.ts';
+import { stepCommands, byHand, type StepItem } from '../shell/step.ts';
 
 /** Waits until the images are in the registry of the design. The operator may not reach the Internet. */
 export function registryItems({ index, site }: ExportContext): StepItem[] {
@@ -27,7 +27,7 @@ export function registryItems({ index, site }: ExportContext): StepItem[] {
       },
       { registry: inlineCode(registry), page: inlineCode(mirrorPage) },
       // A registry that asks for a token does not say what it has. kubeadm then names a missing image.
-      commands(
+      stepCommands(
         onHost(
           first,
           `for image in ${manifests.join(' ')}; do [ "$(${status})" != 404 ] || { echo "${url} is missing"; exit 1; }; done`,

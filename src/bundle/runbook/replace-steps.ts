@@ -23,9 +23,9 @@ import {
   type RunningMember,
 } from '../shell/etcd-members.ts';
 import { deleteNode } from '../shell/nodes.ts';
-import { forgetKey, kubeadmFolder, onHost, retry } from '../shell/remote.ts';
+import { forgetKey, kubeadmFolder, onHost, retryCommand } from '../shell/remote.ts';
 import { joinNode } from '../shell/join-node.ts';
-import { commands, say, type StepItem } from '../shell/step.ts';
+import { stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { etcdOn } from './cluster-steps.ts';
 import { programItems } from './program-items.ts';
 import { mainExternal } from './restore-step.ts';
@@ -35,10 +35,10 @@ import { chapters } from './chapters.ts';
 /** The first commands for a host that takes the place of a lost one. */
 function newHost(at: SiteHost): StepItem[] {
   return [
-    say({
+    stepText({
       en: 'Set up a new host with the same name and address. Its ssh key is new, so this machine must forget the old one first. Otherwise ssh refuses to connect:',
     }),
-    commands(forgetKey(at)),
+    stepCommands(forgetKey(at)),
   ];
 }
 
@@ -49,7 +49,7 @@ export function certificateItems(context: ExportContext, member: SiteHost): Step
   const authority = authorityFolder(cluster);
   return [
     bringBackAuthority(authority),
-    commands(...hasAuthority(member, authority), 'sh pki/gen-certs.sh'),
+    stepCommands(...hasAuthority(member, authority), 'sh pki/gen-certs.sh'),
   ];
 }
 
@@ -81,7 +81,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
     run: [
       ...(tookQuorum
         ? [
-            say(
+            stepText(
               { en: 'With two etcd members, none can fail. First follow {quorumLost}.' },
               { quorumLost: chapters.quorumLost },
             ),
@@ -89,14 +89,14 @@ export const replaceMasterStep: MakeStep = (context, written) => {
         : []),
       ...(hasService && replaceMemberStep(context, written) !== undefined
         ? [
-            say(
+            stepText(
               { en: 'If the host also had an etcd member, first follow {replaceMember}.' },
               { replaceMember: chapters.replaceMember },
             ),
           ]
         : []),
       ...items,
-      say(
+      stepText(
         stacked
           ? {
               en: 'First remove the failed master from the cluster. Until its etcd member is removed, no other member may fail. If you restored etcd without this member, it is already gone.',
@@ -104,14 +104,14 @@ export const replaceMasterStep: MakeStep = (context, written) => {
           : { en: 'First remove the failed master from the cluster:' },
       ),
       ...(stacked ? [removeMember(pod(through), pod(lost))] : []),
-      commands(retry(deleteNode(through, lost))),
+      stepCommands(retryCommand(deleteNode(through, lost))),
       ...(stacked ? [] : certificateItems(context, through)),
       ...newHost(lost),
       ...programItems(context, [lost]),
       ...copyVrrpPassword(vipsOn(context, lost), lost, through),
       ...join.run,
     ],
-    check: [commands(allApiServersReady([lost], port)), ...join.check],
+    check: [stepCommands(allApiServersReady([lost], port)), ...join.check],
     undo: join.undo,
   };
 };
@@ -135,7 +135,7 @@ export const replaceMemberStep: MakeStep = (context) => {
     when: { en: 'an etcd member is lost' },
     run: [
       ...start.items,
-      say({ en: 'Remove the failed member first, so that the quorum does not count it:' }),
+      stepText({ en: 'Remove the failed member first, so that the quorum does not count it:' }),
       removeMember(through, member),
       ...certificateItems(context, through.at),
       ...newHost(member.at),
@@ -143,8 +143,8 @@ export const replaceMemberStep: MakeStep = (context) => {
       ...run,
     ],
     check: [
-      say({ en: 'The new member has started, and etcd is healthy.' }),
-      commands(onHost(member.at, `${etcdctlOf(member)} endpoint health`)),
+      stepText({ en: 'The new member has started, and etcd is healthy.' }),
+      stepCommands(onHost(member.at, `${etcdctlOf(member)} endpoint health`)),
       ...check,
     ],
     undo,
@@ -173,7 +173,7 @@ export const replaceLoadBalancerStep: MakeStep = (context, written) => {
   return {
     title: chapters.replaceLoadBalancer,
     when: { en: 'a load balancer is lost' },
-    run: [...items, ...newHost(lost), say({ en: 'It needs only its files:' }), ...run],
+    run: [...items, ...newHost(lost), stepText({ en: 'It needs only its files:' }), ...run],
     check,
     undo,
   };

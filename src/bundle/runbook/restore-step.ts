@@ -12,10 +12,10 @@ import {
   memberIsHealthy,
   type OnHosts,
 } from '../procedures/restore-etcd.ts';
-import { onAll, retry } from '../shell/remote.ts';
+import { onAll, retryCommand } from '../shell/remote.ts';
 import type { SiteHost, Site } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
-import { commands, say } from '../shell/step.ts';
+import { stepCommands, stepText } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
 import type { MakeStep } from './step.ts';
 
@@ -55,35 +55,37 @@ export const restoreStep: MakeStep = (context, written) => {
     rehearsal: true,
     when: { en: 'Kubernetes objects were deleted by mistake' },
     run: [
-      say({
+      stepText({
         en: 'Do this in a maintenance window, while the cluster is healthy. The API does not respond for some minutes, and all changes since the snapshot are lost.',
       }),
-      say({
+      stepText({
         en: 'Enter the host that has the snapshot, and its path there. Without a path, the newest snapshot is restored. Type all blocks in this shell:',
       }),
       setVariables({ through: first.name, snapshot: '' }),
-      say({ en: 'Copy it to the hosts of all members:' }),
-      commands(chooseSnapshot(through, newest, members)),
-      say({
+      stepText({ en: 'Copy it to the hosts of all members:' }),
+      stepCommands(chooseSnapshot(through, newest, members)),
+      stepText({
         en: 'These commands first ask every host, and stop nothing if one of them is not ready. Then they stop every kube-apiserver, restore all members, and start everything again. If they end early, repair the cause and run all of them again.',
       }),
       restoring,
     ],
     check: [
-      say({ en: 'The API responds within two minutes and shows the state from the snapshot.' }),
-      commands(
+      stepText({
+        en: 'The API responds within two minutes and shows the state from the snapshot.',
+      }),
+      stepCommands(
         onAll(hosts, isRestored),
-        retry(onAll(hosts, memberIsHealthy)),
+        retryCommand(onAll(hosts, memberIsHealthy)),
         ...(masters.length === 0
           ? []
           : [allApiServersReady(masters, context.index.topology.cluster.apiServerPort)]),
       ),
     ],
     undo: [
-      say({
+      stepText({
         en: 'The script keeps the previous data next to the new data. Restore it like a snapshot. Never move the old folder back: its revisions are lower, so Kubernetes would stop reacting to changes.',
       }),
-      commands(chooseSnapshot(through, previousData, members)),
+      stepCommands(chooseSnapshot(through, previousData, members)),
       restoring,
     ],
   };

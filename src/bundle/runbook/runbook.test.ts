@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addressed } from '../../testing/planned.ts';
+import { withAddressesByName } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { buildBundle } from '../bundle.ts';
@@ -220,7 +220,7 @@ describe('runbook for a running cluster', () => {
   });
 
   it('upgrades kubeadm, then kubelet and kubectl, on every node', () => {
-    const design = addressed(topology().stacked(2).workers(1).build());
+    const design = withAddressesByName(topology().stacked(2).workers(1).build());
     const step = later(design).get('Upgrade') ?? '';
     const lines = Array.from(
       step.matchAll(
@@ -284,7 +284,9 @@ describe('runbook for a running cluster', () => {
   });
 
   it('forgets the ssh key of a lost host before it asks the new one', () => {
-    const design = addressed(topology().controlPlanes(3).externalEtcd(3).loadBalancers(2).build());
+    const design = withAddressesByName(
+      topology().controlPlanes(3).externalEtcd(3).loadBalancers(2).build(),
+    );
     const steps = later(design);
     for (const title of ['Replace a master', 'Replace an etcd member', 'Replace a load balancer']) {
       const step = steps.get(title) ?? '';

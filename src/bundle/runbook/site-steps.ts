@@ -2,10 +2,10 @@ import { canonicalIp } from '../../design/model/ip.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
-import { commands, say, ifItFails } from '../shell/step.ts';
+import { stepCommands, stepText, ifItFails } from '../shell/step.ts';
 import { hasNoNeighbour } from './free-address.ts';
 import { networkItems } from './network-items.ts';
-import { onHost, together } from '../shell/remote.ts';
+import { onHost, runOnHosts } from '../shell/remote.ts';
 import { programItems } from './program-items.ts';
 import { firstMaster, inGroups, type MakeStep } from './step.ts';
 import { registryItems } from './registry-items.ts';
@@ -27,7 +27,7 @@ export const preflightStep: MakeStep = (context) => {
     title: { en: 'Check the hosts' },
     looks: true,
     run: [
-      say({
+      stepText({
         en: 'All commands of this runbook run on your own machine, in the folder of this bundle. `./on HOST COMMAND` runs a command as root on a host.',
       }),
       isRoot(site.access)
@@ -42,19 +42,19 @@ export const preflightStep: MakeStep = (context) => {
       ...networkItems(context),
     ],
     check: [
-      say({ en: 'Every host is “ready”. Otherwise the line says what is wrong.' }),
+      stepText({ en: 'Every host is “ready”. Otherwise the line says what is wrong.' }),
       ifItFails({
         en: 'Ports are in use once the installation has begun. To go on with a new bundle, skip the finished steps with `--from`.',
       }),
-      commands(`sh ${hostChecksPath}`),
+      stepCommands(`sh ${hostChecksPath}`),
       ...(vips.length === 0
         ? []
         : [
-            say({ en: 'No device uses the VIP yet.' }),
-            commands(...vips.map((vip) => onHost(holder, hasNoNeighbour(vip)))),
+            stepText({ en: 'No device uses the VIP yet.' }),
+            stepCommands(...vips.map((vip) => onHost(holder, hasNoNeighbour(vip)))),
           ]),
     ],
-    undo: [say({ en: 'Nothing to roll back.' })],
+    undo: [stepText({ en: 'Nothing to roll back.' })],
   };
 };
 
@@ -68,8 +68,8 @@ export const programsStep: MakeStep = (context, written) => {
     run: groups.flatMap((hosts, place) =>
       programItems(context, hosts).filter((item) => place === 0 || 'commands' in item),
     ),
-    check: [commands(...groups.map((hosts) => together(hosts, versions)))],
-    undo: [say({ en: 'Not needed. The programs do nothing until a host joins the cluster.' })],
+    check: [stepCommands(...groups.map((hosts) => runOnHosts(hosts, versions)))],
+    undo: [stepText({ en: 'Not needed. The programs do nothing until a host joins the cluster.' })],
   };
 };
 
@@ -81,16 +81,16 @@ export const certificatesStep: MakeStep = ({ site }, written) => {
   return {
     title: { en: 'etcd certificates' },
     run: [
-      say({
+      stepText({
         en: 'Run this on your own machine. The CA key stays in `pki/out`. Store it offline afterwards.',
       }),
-      commands('sh pki/gen-certs.sh'),
+      stepCommands('sh pki/gen-certs.sh'),
     ],
     check: [
-      commands(
+      stepCommands(
         ...folders.map((at) => `openssl verify -CAfile ${sh(`${at}/ca.crt`)} ${sh(at)}/*.crt`),
       ),
     ],
-    undo: [commands('rm -r pki/out hosts/*/etc/etcd/pki hosts/*/etc/kubernetes/pki')],
+    undo: [stepCommands('rm -r pki/out hosts/*/etc/etcd/pki hosts/*/etc/kubernetes/pki')],
   };
 };

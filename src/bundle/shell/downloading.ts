@@ -4,6 +4,6 @@ import { proxyFile } from '../../design/site/proxy.ts';
 const loadProxy = `set -a && . ${proxyFile} && set +a`;
 
 /** A command with which a host downloads something, through the proxy if there is one. */
-export function downloading(command: string, proxied: boolean): string {
+export function downloadCommand(command: string, proxied: boolean): string {
   return proxied ? `${loadProxy} && ${command}` : command;
 }

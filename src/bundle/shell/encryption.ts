@@ -1,5 +1,5 @@
 import { encryptionFile } from '../../design/site/api-server-settings.ts';
-import { kubeadmFolder, kubectl, onAll, onHost, retry, sendToEach } from './remote.ts';
+import { kubeadmFolder, kubectl, onAll, onHost, retryCommand, sendToEach } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
 /** Makes and changes {@link encryptionFile} on a master. */
@@ -43,7 +43,7 @@ export function haveSameKeys(masters: readonly SiteHost[]): string {
 export function rewriteSecrets(master: SiteHost): string {
   const get = `${kubectl} get secrets --all-namespaces -o`;
   const rewrite = `${get} json | ${kubectl} replace -f - >/dev/null`;
-  return retry(onHost(master, `names=$(${get} name) && { [ -z "$names" ] || ${rewrite}; }`));
+  return retryCommand(onHost(master, `names=$(${get} name) && { [ -z "$names" ] || ${rewrite}; }`));
 }
 
 /** Arguments of `etcdctl`, and a filter that counts Secrets by how they are stored. */

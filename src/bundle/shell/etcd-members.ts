@@ -7,11 +7,11 @@ import {
   stackedEtcdctl,
   askLocalEtcd,
   onHost,
-  retry,
+  retryCommand,
   installOn,
   fetchFrom,
 } from '../shell/remote.ts';
-import { commands, say, byHand, type StepCommands, type StepText } from '../shell/step.ts';
+import { stepCommands, stepText, byHand, type StepCommands, type StepText } from '../shell/step.ts';
 
 /** An etcd member on its host. Only its peer URL identifies it reliably. */
 export interface RunningMember {
@@ -29,7 +29,7 @@ export function etcdctlOf({ at, runs }: RunningMember): string {
 /** Commands in which `etcd_ctl` is `etcdctl` on the host of a working member. */
 export function withEtcd(through: RunningMember, ...lines: readonly string[]): StepCommands {
   const ask = onHost(through.at, `${etcdctlOf(through)} $words`);
-  return commands(`etcd_ctl() { words=$*; ${ask}; }`, ...lines);
+  return stepCommands(`etcd_ctl() { words=$*; ${ask}; }`, ...lines);
 }
 
 /**
@@ -37,7 +37,7 @@ export function withEtcd(through: RunningMember, ...lines: readonly string[]): S
  * @param isComplete whether all members are up and vote. Otherwise only the quorum is proven
  */
 export function untilEtcdHealthy(isComplete: boolean): string {
-  return retry(`etcd_ctl endpoint health${isComplete ? ' --cluster' : ''}`);
+  return retryCommand(`etcd_ctl endpoint health${isComplete ? ' --cluster' : ''}`);
 }
 
 const peerUrlOf = ({ at }: RunningMember): string =>
@@ -51,7 +51,7 @@ const findId = (member: RunningMember, filter = ''): string =>
 /** A line for {@link withEtcd} that waits until a member has started and has its role. */
 export function untilStarted(member: RunningMember, isLearner = false): string {
   const row = `${rowOf(member)} | grep ", started, .*, ${String(isLearner)}$"`;
-  return `has_started() { ${listMembers} && ${row}; } && ${retry('has_started')}`;
+  return `has_started() { ${listMembers} && ${row}; } && ${retryCommand('has_started')}`;
 }
 
 /** A line for {@link withEtcd} that fails while etcd lists a member. */
@@ -64,7 +64,7 @@ export function isNoMember(member: RunningMember): string {
  * rejects changes of its members, so they are repeated.
  */
 export function removeMember(through: RunningMember, member: RunningMember): StepCommands {
-  const remove = retry('etcd_ctl member remove "$id"');
+  const remove = retryCommand('etcd_ctl member remove "$id"');
   return withEtcd(through, findId(member), `{ [ -z "$id" ] || ${remove}; }`);
 }
 
@@ -75,7 +75,7 @@ export function leaveEtcd(
 ): (StepText | StepCommands)[] {
   const leads = String.raw`etcd_ctl endpoint status -w json | grep -q '"member_id":\([0-9]*\),.*"leader":\1,'`;
   return [
-    say({ en: 'The member gives up the leadership, if it has it, and is then removed:' }),
+    stepText({ en: 'The member gives up the leadership, if it has it, and is then removed:' }),
     withEtcd(leaving, `if ${leads}; then ${findId(through)} && etcd_ctl move-leader "$id"; fi`),
     removeMember(through, leaving),
   ];
@@ -130,10 +130,10 @@ export function addMember({
   const add = command('etcd_ctl', 'member', 'add', member.name, '--learner', '--peer-urls', {
     code: `"${url}"`,
   });
-  const promote = retry('etcd_ctl member promote "$id"');
+  const promote = retryCommand('etcd_ctl member promote "$id"');
   return {
     run: [
-      say({ en: 'For its first start, it must know exactly the members that etcd has now:' }),
+      stepText({ en: 'For its first start, it must know exactly the members that etcd has now:' }),
       // If the installation stops, etcd does not have the member yet. Until then, it does not start.
       withEtcd(
         through,
@@ -144,20 +144,20 @@ export function addMember({
         ...installOn(at, folder),
       ),
       ...whenInstalled,
-      say({ en: 'It joins as a learner, which copies the data but does not vote yet:' }),
+      stepText({ en: 'It joins as a learner, which copies the data but does not vote yet:' }),
       withEtcd(
         through,
         findId(member),
-        `{ [ -n "$id" ] || ${retry(add)}; }`,
+        `{ [ -n "$id" ] || ${retryCommand(add)}; }`,
         onHost(at, 'systemctl start --no-block etcd'),
       ),
       ...(isLearner
         ? []
         : [
-            say({ en: 'Promote it when it has caught up:' }),
+            stepText({ en: 'Promote it when it has caught up:' }),
             withEtcd(through, findId(member, ' | grep "true$"'), `{ [ -z "$id" ] || ${promote}; }`),
           ]),
-      say({ en: 'A restore needs the list of all members in the design, so put it back:' }),
+      stepText({ en: 'A restore needs the list of all members in the design, so put it back:' }),
       withEtcd(
         through,
         untilStarted(member, isLearner),
@@ -167,7 +167,7 @@ export function addMember({
       ),
     ],
     check: [withEtcd(through, untilStarted(member, isLearner))],
-    undo: [removeMember(through, member), commands(stopMember(member))],
+    undo: [removeMember(through, member), stepCommands(stopMember(member))],
   };
 }
 
@@ -212,6 +212,6 @@ export function bringBackAuthority(authority: string): StepText {
       en: 'Copy the etcd CA back from where you stored it: `{authority}` with `ca.crt` and `ca.key`. All members need certificates from the same CA.',
     },
     { authority },
-    commands(command('ls', `${authority}/ca.key`)),
+    stepCommands(command('ls', `${authority}/ca.key`)),
   );
 }

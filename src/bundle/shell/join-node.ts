@@ -1,9 +1,9 @@
 import { withEtcd, untilStarted, removeMember, type RunningMember } from './etcd-members.ts';
 import { resetNode, untilNodesReady, deleteNode } from './nodes.ts';
 import { learnerWarnings } from './programs.ts';
-import { joinThrough, kubectl, onHost, installTogether, together } from './remote.ts';
+import { joinThrough, kubectl, onHost, installTogether, runOnHosts } from './remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { commands, type StepCommands, type StepText } from './step.ts';
+import { stepCommands, type StepCommands, type StepText } from './step.ts';
 
 export interface Join {
   readonly at: SiteHost;
@@ -31,14 +31,14 @@ export function joinNode({
       joinCommands([at], through, folder),
     ],
     check: [
-      commands(
+      stepCommands(
         untilNodesReady(through, [at]),
         ...(role === 'master' ? [onHost(through, `${masters} | grep -x node/${at.name}`)] : []),
       ),
       ...(etcd === 'pod' ? [withEtcd(pod(through), untilStarted(pod(at)))] : []),
     ],
     undo: [
-      commands(resetNode(at, etcd === 'service'), deleteNode(through, at)),
+      stepCommands(resetNode(at, etcd === 'service'), deleteNode(through, at)),
       ...(etcd === 'pod' ? [removeMember(pod(through), pod(at))] : []),
     ],
   };
@@ -56,10 +56,10 @@ export function joinCommands(
   const role = hosts.some((at) => at.controlPlane !== undefined) ? 'master' : 'worker';
   const [only, ...more] = hosts;
   const name = only !== undefined && more.length === 0 ? only.name : '$host';
-  return commands(
+  return stepCommands(
     ...installTogether(hosts, folder),
     joinThrough(through, hosts, role),
     // install.sh detects whether anything changes after the join.
-    together(hosts, `./${name}/install.sh`),
+    runOnHosts(hosts, `./${name}/install.sh`),
   );
 }

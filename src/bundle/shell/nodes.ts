@@ -1,5 +1,5 @@
 import { sh } from '../../format/shell.ts';
-import { kubectl, onHost, retry } from './remote.ts';
+import { kubectl, onHost, retryCommand } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
 /** Commands for the nodes of a cluster, which the runbook and the plan of a change share. */
@@ -8,7 +8,7 @@ import type { SiteHost } from '../../design/site/site-host.ts';
  * Moves all pods off a node. Run it while the API server of a master is up, because the kubelet
  * there asks only this one which pods to end. A pod that must not move yet ends it after a while.
  */
-export function drain(node: string): string {
+export function drainNode(node: string): string {
   return `${kubectl} drain --ignore-daemonsets --delete-emptydir-data --timeout=10m ${node}`;
 }
 
@@ -22,13 +22,13 @@ const listed = (nodes: readonly SiteHost[]): string =>
 
 /** Like {@link deleteNode}, but only after the pods of the node run elsewhere. */
 export function drainAndDelete(master: SiteHost, at: SiteHost): string {
-  const empty = onHost(master, `${listed([at])} && { [ -z "$nodes" ] || ${drain(at.name)}; }`);
+  const empty = onHost(master, `${listed([at])} && { [ -z "$nodes" ] || ${drainNode(at.name)}; }`);
   return `${empty} && ${deleteNode(master, at)}`;
 }
 
 /** Fails while the cluster lists one of the nodes. */
-export function areNoNodes(master: SiteHost, nodes: readonly SiteHost[]): string {
-  return retry(onHost(master, `${listed(nodes)} && echo "$nodes" && [ -z "$nodes" ]`));
+export function nodesAbsentCheck(master: SiteHost, nodes: readonly SiteHost[]): string {
+  return retryCommand(onHost(master, `${listed(nodes)} && echo "$nodes" && [ -z "$nodes" ]`));
 }
 
 /** Removes a worker only after its pods run elsewhere. */
@@ -47,12 +47,16 @@ export function resetNode(at: SiteHost, hasService = false): string {
 /** Waits until nodes are Ready. A node that has just joined is not listed at first. */
 export function untilNodesReady(master: SiteHost, nodes: readonly SiteHost[]): string {
   const names = nodes.map(({ name }) => `node/${name}`).join(' ');
-  return retry(onHost(master, `${kubectl} wait --for=condition=Ready --timeout=10s ${names}`));
+  return retryCommand(
+    onHost(master, `${kubectl} wait --for=condition=Ready --timeout=10s ${names}`),
+  );
 }
 
 /** Waits until every node of the cluster is Ready. */
 export function untilAllReady(master: SiteHost): string {
-  return retry(onHost(master, `${kubectl} wait --for=condition=Ready --timeout=10s nodes --all`));
+  return retryCommand(
+    onHost(master, `${kubectl} wait --for=condition=Ready --timeout=10s nodes --all`),
+  );
 }
 
 /**

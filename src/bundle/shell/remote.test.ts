@@ -1,10 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { addressed, externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
+import {
+  withAddressesByName,
+  externalDesign,
+  planWithTexts,
+  stackedDesign,
+} from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { retry, withRetry } from './remote.ts';
+import { retryCommand, withRetry } from './remote.ts';
 
 const runbookOf = (design: Topology): string =>
   buildBundle(design, { language: 'en' }).files.find(({ path }) => path === 'RUNBOOK.md')
@@ -12,14 +17,16 @@ const runbookOf = (design: Topology): string =>
 
 /** Blocks of commands in the runbook of a design and in plans that change it. */
 function blocks(): string[] {
-  const runbook = runbookOf(addressed(topology().stacked(3).workers(1).loadBalancers(2).build()));
+  const runbook = runbookOf(
+    withAddressesByName(topology().stacked(3).workers(1).loadBalancers(2).build()),
+  );
   const upgraded = stackedDesign(3);
   upgraded.cluster.kubernetesVersion = '1.35.1';
   upgraded.cluster.endpoint = 'new.example';
   const plans = [
-    planned(stackedDesign(3), stackedDesign(5)),
-    planned(stackedDesign(5), externalDesign(3)),
-    planned(stackedDesign(3), upgraded),
+    planWithTexts(stackedDesign(3), stackedDesign(5)),
+    planWithTexts(stackedDesign(5), externalDesign(3)),
+    planWithTexts(stackedDesign(3), upgraded),
   ];
   return [
     ...Array.from(runbook.matchAll(/^```sh\n(.*?)^```/gms), ([, block = '']) => block),
@@ -42,7 +49,7 @@ it('defines in each block what the block uses, and waits for a limited time', ()
 });
 
 it('gives up after 60 attempts, and stops what follows', () => {
-  const [define = ''] = withRetry([retry('false')]);
+  const [define = ''] = withRetry([retryCommand('false')]);
   const count = 'count=0; sleep() { count=$((count + 1)); }';
   const { stdout } = spawnSync(
     'sh',
@@ -75,7 +82,7 @@ it('asks stacked etcd on the loopback address where it listens', () => {
 
 it('drains nodes in the same way everywhere: also with emptyDir data, and for a limited time', () => {
   const design = topology().stacked(3).workers(1).build();
-  const plans = planned(stackedDesign(5), stackedDesign(3))
+  const plans = planWithTexts(stackedDesign(5), stackedDesign(3))
     .steps('remove-master')
     .map(({ run }) => run);
   const drains = [runbookOf(design), ...plans].flatMap((text) =>

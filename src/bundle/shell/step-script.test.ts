@@ -4,9 +4,18 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { verbatim, type Message } from '../../design/model/message.ts';
-import { retry } from './remote.ts';
+import { retryCommand } from './remote.ts';
 import { stepScript, type StepScript } from './step-script.ts';
-import { asking, byHand, commands, say, ifItFails, reminder, showing, type Step } from './step.ts';
+import {
+  interactiveCommands,
+  byHand,
+  stepCommands,
+  stepText,
+  ifItFails,
+  stepReminder,
+  commandsWithOutput,
+  type Step,
+} from './step.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -15,7 +24,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const at = (name: string): string => path.join(folder, name);
-const does = (word: string) => commands(`echo ${word} >>did`);
+const does = (word: string) => stepCommands(`echo ${word} >>did`);
 
 type Part = Partial<Step> & { readonly confirm?: Message };
 
@@ -42,7 +51,7 @@ const scriptOf = (...parts: readonly Part[]) => scriptWith({}, ...parts);
 
 it('runs the commands and checks of each step once, and no roll back', () => {
   const run = scriptOf(
-    { run: [say({ en: 'Read' }), does('a')], check: [does('b')] },
+    { run: [stepText({ en: 'Read' }), does('a')], check: [does('b')] },
     { run: [does('c')] },
   );
   expect(run()).toMatchObject({ status: 0, did: ['a', 'b', 'c'] });
@@ -50,7 +59,7 @@ it('runs the commands and checks of each step once, and no roll back', () => {
 });
 
 it('stops at a failed check with its last lines, and goes on there', () => {
-  const check = commands('echo not ready', '[ -e ready ]', 'echo b >>did');
+  const check = stepCommands('echo not ready', '[ -e ready ]', 'echo b >>did');
   const run = scriptOf({ run: [does('a')], check: [check] }, { run: [does('c')] });
   const first = run();
   expect(first).toMatchObject({ status: 1, did: ['a'] });
@@ -73,7 +82,7 @@ it('waits for a person once, and shows user text as it is', () => {
 
 it('gives its input only to commands that ask', () => {
   const run = scriptOf({
-    run: [commands('cat >>did'), asking('read -r word', 'echo "got $word" >>did')],
+    run: [stepCommands('cat >>did'), interactiveCommands('read -r word', 'echo "got $word" >>did')],
   });
   expect(run([], 'secret\n').did).toEqual(['got secret']);
 });
@@ -88,7 +97,7 @@ it('changes nothing in a dry run', () => {
 it('repeats from a step, and never returns to the steps before it', () => {
   const run = scriptOf(
     { run: [byHand({ en: 'Sign' }), does('a')] },
-    { run: [does('b'), commands('[ -e ready ]'), does('c')] },
+    { run: [does('b'), stepCommands('[ -e ready ]'), does('c')] },
   );
   expect(run(['--from', '1'])).toMatchObject({ status: 1, did: ['b'] });
   writeFileSync(at('ready'), '');
@@ -111,7 +120,7 @@ it('does not start for a draft unless it is told that the examples are right', (
   const example = `Address of $(touch hacked): 192.0.2.10`;
   const run = scriptWith(
     { examples: [verbatim(example)] },
-    { run: [does('a'), commands('false')] },
+    { run: [does('a'), stepCommands('false')] },
   );
   for (const refused of [run(), run(['--from', '0'])]) {
     expect(refused).toMatchObject({ status: 2, did: [] });
@@ -132,7 +141,7 @@ it('does not start for a design with errors', () => {
 });
 
 it('waits until a person has done it, and not at all if it is done already', () => {
-  const signed = commands('echo no signature', '[ -e signed ]');
+  const signed = stepCommands('echo no signature', '[ -e signed ]');
   const run = scriptOf({ run: [byHand({ en: 'Sign' }, {}, signed)] }, { run: [does('a')] });
   expect(run().status).toBe(3);
   const second = run();
@@ -155,7 +164,7 @@ it('asks before a step, and goes on only at “yes”', () => {
 
 it('asks again before it goes on with a step that has failed', () => {
   const confirm = verbatim('The API stops.');
-  const run = scriptOf({ confirm, run: [commands('[ -e ready ]'), does('a')] });
+  const run = scriptOf({ confirm, run: [stepCommands('[ -e ready ]'), does('a')] });
   expect(run([], 'yes\n').status).toBe(1);
   writeFileSync(at('ready'), '');
   expect(run()).toMatchObject({ status: 3, did: [] });
@@ -164,15 +173,21 @@ it('asks again before it goes on with a step that has failed', () => {
 });
 
 it('does not say “Done” from its notes alone if a check shows the result', () => {
-  const run = scriptOf({ run: [commands('touch ready')], check: [showing('ls ready')] });
+  const run = scriptOf({
+    run: [stepCommands('touch ready')],
+    check: [commandsWithOutput('ls ready')],
+  });
   expect(run().status).toBe(0);
   rmSync(at('ready'));
   expect(run().status).toBe(1);
 });
 
 it('stops after a step, and runs a single check once', () => {
-  const check = commands(retry('[ -e ready ]'), 'echo checked >>did');
-  const run = scriptOf({ run: [commands('touch ready')], check: [check] }, { run: [does('b')] });
+  const check = stepCommands(retryCommand('[ -e ready ]'), 'echo checked >>did');
+  const run = scriptOf(
+    { run: [stepCommands('touch ready')], check: [check] },
+    { run: [does('b')] },
+  );
   expect(run(['--check', '0'])).toMatchObject({ status: 1, did: [] });
   expect(run(['--to', '0'])).toMatchObject({ status: 0, did: ['checked'] });
   expect(run(['--check', '0'])).toMatchObject({ status: 0, did: ['checked'] });
@@ -180,19 +195,21 @@ it('stops after a step, and runs a single check once', () => {
 });
 
 it('gives advice at a failure, and shows results and reminders at the end', () => {
-  const texts = [ifItFails({ en: 'Look at the disk.' }), reminder({ en: 'Store the key.' })];
-  const run = scriptOf({ run: [...texts, commands('[ -e ready ]'), showing('echo 3 nodes')] });
+  const texts = [ifItFails({ en: 'Look at the disk.' }), stepReminder({ en: 'Store the key.' })];
+  const run = scriptOf({
+    run: [...texts, stepCommands('[ -e ready ]'), commandsWithOutput('echo 3 nodes')],
+  });
   expect(run().said).toMatch(/has failed\.\nLook at the disk\.\n(?!.*Store)/s);
   writeFileSync(at('ready'), '');
   expect(run().said).toMatch(/^Step 0: part 0\n3 nodes\nDone, after .*\n {2}- Store the key\.\n$/s);
 });
 
 it('does not run twice at the same time', () => {
-  const run = scriptOf({ run: [showing('{ sh setup.sh; echo "status $?"; }')] });
+  const run = scriptOf({ run: [commandsWithOutput('{ sh setup.sh; echo "status $?"; }')] });
   expect(run().said).toMatch(/Another setup\.sh is running .*\nstatus 2\n/);
 });
 
 it('speaks the language of the bundle', () => {
-  const { said } = scriptWith({ language: 'zh' }, { run: [commands('false')] })();
+  const { said } = scriptWith({ language: 'zh' }, { run: [stepCommands('false')] })();
   expect(said).toMatch(/^步骤 0：part 0\n步骤 0 失败/);
 });

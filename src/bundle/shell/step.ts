@@ -4,7 +4,7 @@ import {
   type Message,
   type MessageData,
 } from '../../design/model/message.ts';
-import { chained } from './remote.ts';
+import { chainCommands } from './remote.ts';
 
 /** One kind of step for the runbook, the plan of a change, and the scripts that carry them out. */
 export interface Step {
@@ -37,34 +37,34 @@ export interface StepCommands {
   readonly terminal?: 'asks' | 'shows';
 }
 
-export const say = (said: Localized, data?: MessageData): StepText => ({
+export const stepText = (said: Localized, data?: MessageData): StepText => ({
   text: message(said, data),
 });
 /** @param isDone commands that pass only if the person has done it */
 export const byHand = (said: Localized, data?: MessageData, isDone?: StepCommands): StepText => ({
-  ...say(said, data),
+  ...stepText(said, data),
   byHand: isDone === undefined ? {} : { isDone: isDone.commands },
 });
 /** What to do if the step fails. */
 export const ifItFails = (said: Localized, data?: MessageData): StepText => ({
-  ...say(said, data),
+  ...stepText(said, data),
   shown: 'on-failure',
 });
 /** What a person must do later. A script does not wait for it. */
-export const reminder = (said: Localized, data?: MessageData): StepText => ({
-  ...say(said, data),
+export const stepReminder = (said: Localized, data?: MessageData): StepText => ({
+  ...stepText(said, data),
   shown: 'at-end',
 });
 
 /** Commands of which each runs only if the previous one was successful. */
-export const commands = (...lines: readonly string[]): StepCommands => ({
-  commands: chained(lines),
+export const stepCommands = (...lines: readonly string[]): StepCommands => ({
+  commands: chainCommands(lines),
 });
-export const asking = (...lines: readonly string[]): StepCommands => ({
-  ...commands(...lines),
+export const interactiveCommands = (...lines: readonly string[]): StepCommands => ({
+  ...stepCommands(...lines),
   terminal: 'asks',
 });
-export const showing = (...lines: readonly string[]): StepCommands => ({
-  ...commands(...lines),
+export const commandsWithOutput = (...lines: readonly string[]): StepCommands => ({
+  ...stepCommands(...lines),
   terminal: 'shows',
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { addressed, planned } from '../../testing/planned.ts';
+import { withAddressesByName, planWithTexts } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 const behind = (way: 'vip' | 'kube-vip' | 'cloud' | 'external') => {
@@ -10,11 +10,11 @@ const behind = (way: 'vip' | 'kube-vip' | 'cloud' | 'external') => {
   if (way === 'kube-vip') design.kubeVip('10.0.0.101');
   if (way === 'cloud') design.cloudLoadBalancer();
   if (way === 'external') design.externalLoadBalancer([], { address: '10.0.0.102' });
-  return addressed(design.build());
+  return withAddressesByName(design.build());
 };
 
 it('has the new endpoint working before the old one is removed', () => {
-  const { titles, steps, plan } = planned(behind('vip'), behind('kube-vip'));
+  const { titles, steps, plan } = planWithTexts(behind('vip'), behind('kube-vip'));
   const places = ['Add kube-vip', 'Point api', 'Remove load balancer lb-1'].map((start) =>
     titles.findIndex((title) => title.startsWith(start)),
   );
@@ -27,32 +27,32 @@ it('has the new endpoint working before the old one is removed', () => {
 });
 
 it('refers to the Terraform files for a cloud load balancer', () => {
-  const [step] = planned(behind('vip'), behind('cloud')).steps('add-endpoint');
+  const [step] = planWithTexts(behind('vip'), behind('cloud')).steps('add-endpoint');
   expect(step?.run).toContain('`files-1/cloud/`');
 });
 
 it('names no folder for a load balancer without files', () => {
   const design = behind('cloud');
   for (const each of design.endpoints) if (each.kind === 'cloud-lb') each.provider = 'other';
-  const [step] = planned(behind('vip'), design).steps('add-endpoint');
+  const [step] = planWithTexts(behind('vip'), design).steps('add-endpoint');
   expect(step?.run).toContain('forward TCP 6443 to port 6443');
   expect(step?.run).not.toContain('cloud/');
 });
 
 it('gives the page about an external load balancer to the network team, and leaves it again', () => {
-  const there = planned(behind('vip'), behind('external'));
+  const there = planWithTexts(behind('vip'), behind('external'));
   expect(there.steps('add-endpoint')[0]?.run).toContain('`files-1/network-team.md`');
   expect(there.plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
-  const back = planned(behind('external'), behind('vip'));
+  const back = planWithTexts(behind('external'), behind('vip'));
   expect(back.steps('remove-endpoint')[0]?.run).toContain('Ask the network team to remove');
   expect(back.plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
 });
 
 it('tells the network team which master comes or goes', () => {
   const masters = (count: number) =>
-    addressed(topology().stacked(count).externalLoadBalancer().build());
-  const [joins] = planned(masters(3), masters(5)).steps('add-master');
+    withAddressesByName(topology().stacked(count).externalLoadBalancer().build());
+  const [joins] = planWithTexts(masters(3), masters(5)).steps('add-master');
   expect(joins?.run).toMatch(/add `10\.\S+:6443` to the pool of “f5”/);
-  const [leaves] = planned(masters(5), masters(3)).steps('remove-master');
+  const [leaves] = planWithTexts(masters(5), masters(3)).steps('remove-master');
   expect(leaves?.run).toMatch(/remove `10\.\S+:6443` from the pool of “f5”/);
 });

@@ -1,7 +1,7 @@
 import { kubeVipManifest } from '../../bundle/kubernetes/kube-vip.ts';
 import { untilHeldBy } from '../../bundle/procedures/balancers.ts';
 import { onAll } from '../../bundle/shell/remote.ts';
-import { say, commands } from '../../bundle/shell/step.ts';
+import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { endpointPort } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
@@ -50,8 +50,8 @@ export function planAddEndpoint(
       master === undefined || host === undefined
         ? apiStillResponds(draft)
         : [
-            say({ en: 'The API responds at the new endpoint.' }),
-            commands(
+            stepText({ en: 'The API responds at the new endpoint.' }),
+            stepCommands(
               ...(holders.length > 0 ? [onAll(holders, `ls ${kubeVipManifest}`)] : []),
               ...(address && holders.length > 0 ? [untilHeldBy(1, { address, holders })] : []),
               untilResponds(master, serverOf({ host, port })),

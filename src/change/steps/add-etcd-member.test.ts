@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
 
 it('joins the existing cluster as a learner that is promoted later', () => {
-  const steps = planned(externalDesign(3), externalDesign(5)).steps('add-etcd-member');
+  const steps = planWithTexts(externalDesign(3), externalDesign(5)).steps('add-etcd-member');
   expect(steps.map(({ title }) => title)).toEqual([
     'Add etcd member etcd-4',
     'Add etcd member etcd-5',
@@ -19,16 +19,16 @@ it('joins the existing cluster as a learner that is promoted later', () => {
 });
 
 it('opens the firewalls between members on masters and on separate hosts', () => {
-  const [step] = planned(stackedDesign(3), externalDesign(3)).steps('add-etcd-member');
+  const [step] = planWithTexts(stackedDesign(3), externalDesign(3)).steps('add-etcd-member');
   expect(step?.run).toContain('inet k8s_ha_master masters4');
   expect(step?.run).toContain('10.0.0.21, 10.0.0.22, 10.0.0.23');
   const to = externalDesign(3);
   to.network.hostFirewall = false;
-  expect(planned(stackedDesign(3), to).steps('add-etcd-member')[0]?.run).not.toContain('nft');
+  expect(planWithTexts(stackedDesign(3), to).steps('add-etcd-member')[0]?.run).not.toContain('nft');
 });
 
 it('adds the member only after its host has all programs and files', () => {
-  const [step] = planned(externalDesign(3), externalDesign(5)).steps('add-etcd-member');
+  const [step] = planWithTexts(externalDesign(3), externalDesign(5)).steps('add-etcd-member');
   const order = ['install.sh', 'member add', 'start --no-block etcd', 'member promote'];
   const found = order.map((words) => step?.run.indexOf(words) ?? -1);
   expect(found).toEqual(found.toSorted((a, b) => a - b));

@@ -1,6 +1,6 @@
 import { copyVrrpPassword } from '../../bundle/procedures/balancers.ts';
 import { addMember, withEtcd } from '../../bundle/shell/etcd-members.ts';
-import { commands, say } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
 import type { EtcdMember, Topology } from '../../design/model/topology.ts';
@@ -8,10 +8,10 @@ import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withArrivals } from '../evolve.ts';
-import { missing } from '../hosts.ts';
+import { missingComponents } from '../hosts.ts';
 import { livingMember, runningMember, untilHealthyIn } from '../members.ts';
 import { partnerIn } from './add-load-balancer.ts';
-import { admit, areFiltered } from './firewall-rules.ts';
+import { allowEtcdAccess, hasHostFirewall } from './firewall-rules.ts';
 import { forgetKeyItems } from './forget-key.ts';
 import { withPreparation } from './install-files.ts';
 
@@ -22,7 +22,9 @@ import { withPreparation } from './install-files.ts';
  */
 export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: Topology): void {
   // install.sh also starts the load balancer of the host.
-  const balancers = missing(draft, 'load-balancer').filter(({ host }) => host === member.host);
+  const balancers = missingComponents(draft, 'load-balancer').filter(
+    ({ host }) => host === member.host,
+  );
   const after = withArrivals(
     draft.now,
     draft.goal,
@@ -58,7 +60,7 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
       ...withPreparation(draft, at, files, run),
     ],
     check: [
-      say({ en: 'The new member has started, and etcd is healthy.' }),
+      stepText({ en: 'The new member has started, and etcd is healthy.' }),
       ...check,
       withEtcd(through, untilHealthyIn(draft, after)),
     ],
@@ -72,19 +74,19 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
  * all members are of one kind.
  */
 function openTo(draft: PlanDraft, at: SiteHost): PlanItem[] {
-  if (!areFiltered(draft)) return [];
-  const lines = podHosts(draft).map((master) => admit(master, 'master', 'masters', [at]));
+  if (!hasHostFirewall(draft)) return [];
+  const lines = podHosts(draft).map((master) => allowEtcdAccess(master, 'master', 'masters', [at]));
   return lines.length === 0
     ? []
-    : [say({ en: 'Allow it in the masters’ firewall rules:' }), commands(...lines)];
+    : [stepText({ en: 'Allow it in the masters’ firewall rules:' }), stepCommands(...lines)];
 }
 
 function openFrom(draft: PlanDraft, at: SiteHost): PlanItem[] {
   const masters = podHosts(draft);
-  if (!areFiltered(draft) || masters.length === 0) return [];
+  if (!hasHostFirewall(draft) || masters.length === 0) return [];
   return [
-    say({ en: 'Allow the masters in its own rules:' }),
-    commands(admit(at, 'etcd', 'etcd_members', masters)),
+    stepText({ en: 'Allow the masters in its own rules:' }),
+    stepCommands(allowEtcdAccess(at, 'etcd', 'etcd_members', masters)),
   ];
 }
 

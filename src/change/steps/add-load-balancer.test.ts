@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { planned, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
 
 it('adds the second load balancer after updating the first one', () => {
-  const { titles, steps } = planned(stackedDesign(3, 1), stackedDesign(3));
+  const { titles, steps } = planWithTexts(stackedDesign(3, 1), stackedDesign(3));
   expect(titles.slice(1)).toEqual([
     'Prepare the existing hosts for the new ones',
     'Add load balancer lb-2',
@@ -17,7 +17,7 @@ it('copies the VRRP password to a new load balancer before keepalived starts', (
   const [from, to] = [stackedDesign(3, 1), stackedDesign(3)];
   for (const { endpoints } of [from, to])
     Object.assign(endpoints[0]!, { authentication: true, vrrpVersion: 2 });
-  const [step] = planned(from, to).steps('add-load-balancer');
+  const [step] = planWithTexts(from, to).steps('add-load-balancer');
   expect(step?.run).toMatch(
     /\.\/on lb-1 'cat \S+vrrp-password' \| \.\/on lb-2 .*vrrp-password.*\n[^]*install\.sh/,
   );

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
-import { addressed } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { withAddressesByName } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 it('joins through a running master, with a local etcd member', () => {
-  const [step] = planned(stackedDesign(1), stackedDesign(3)).steps('add-master');
+  const [step] = planWithTexts(stackedDesign(1), stackedDesign(3)).steps('add-master');
   expect(step?.run).toContain('join-values.sh | ./on master-2 /etc/kubernetes/kubeadm/join.sh');
   expect(step?.run).toContain('until the new etcd member has caught up');
   expect(step?.undo).toMatch(
@@ -14,8 +14,10 @@ it('joins through a running master, with a local etcd member', () => {
 
 it('includes the load balancer on the same host', () => {
   const design = (masters: number) =>
-    addressed(topology().stacked(masters).loadBalancersOnMasters().vip('10.0.0.100').build());
-  const { titles } = planned(design(3), design(5));
+    withAddressesByName(
+      topology().stacked(masters).loadBalancersOnMasters().vip('10.0.0.100').build(),
+    );
+  const { titles } = planWithTexts(design(3), design(5));
   expect(titles.filter((title) => title.startsWith('Add'))).toEqual([
     'Add master master-4',
     'Add master master-5',
@@ -27,15 +29,15 @@ it('does not mention etcd if it is external', () => {
   from.components = from.components.filter(({ id }) => id !== 'm3');
   from.hosts = from.hosts.filter(({ id }) => id !== 'host-m3');
   from.links = from.links.filter((link) => link.from !== 'm3' && link.to !== 'm3');
-  const [step] = planned(from, externalDesign(3)).steps('add-master');
+  const [step] = planWithTexts(from, externalDesign(3)).steps('add-master');
   expect(step?.run).not.toContain('etcd member');
   expect(step?.undo).not.toContain('member remove');
 });
 
 it('first installs the programs in the version that the cluster runs', () => {
   const design = (masters: number, kubernetesVersion: string) =>
-    addressed(topology().cluster({ kubernetesVersion }).stacked(masters).build());
-  const { plan, steps } = planned(design(1, '1.36.2'), design(3, '1.37.4'));
+    withAddressesByName(topology().cluster({ kubernetesVersion }).stacked(masters).build());
+  const { plan, steps } = planWithTexts(design(1, '1.36.2'), design(3, '1.37.4'));
   for (const { run } of steps('add-master')) {
     const [, version, folder] =
       /kubectl (\S+), .*`(files-\d+)\/tools\/packages\.sh`/.exec(run) ?? [];

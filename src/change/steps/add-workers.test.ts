@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
-import { addressed, planned } from '../../testing/planned.ts';
+import { withAddressesByName, planWithTexts } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
-const design = (workers: number) => addressed(topology().stacked(3).workers(workers).build());
+const design = (workers: number) =>
+  withAddressesByName(topology().stacked(3).workers(workers).build());
 
 it('adds workers together, after updating only the masters', () => {
-  const { titles, steps } = planned(design(1), design(3));
+  const { titles, steps } = planWithTexts(design(1), design(3));
   expect(titles.slice(1)).toEqual(['Prepare the existing hosts for the new ones', 'Add 2 workers']);
   expect(steps('add-workers')[0]?.run.match(/join-values\.sh --worker/g)).toHaveLength(2);
 });

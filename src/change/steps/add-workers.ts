@@ -1,4 +1,4 @@
-import { commands, say } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology, Worker } from '../../design/model/topology.ts';
 import { untilNodesReady } from '../../bundle/shell/nodes.ts';
@@ -40,10 +40,13 @@ export function planAddWorkers(
     run: [
       ...hosts.flatMap((at) => forgetKeyItems(draft, at)),
       { text: programs.text },
-      commands(programs.command),
+      stepCommands(programs.command),
       ...joins.flatMap(({ run }) => run),
     ],
-    check: [say({ en: 'All nodes are Ready.' }), commands(untilNodesReady(through, hosts))],
+    check: [
+      stepText({ en: 'All nodes are Ready.' }),
+      stepCommands(untilNodesReady(through, hosts)),
+    ],
     undo: joins.flatMap(({ undo }) => undo),
   });
 }

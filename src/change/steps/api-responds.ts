@@ -1,5 +1,5 @@
-import { retry, onHost, askOnce } from '../../bundle/shell/remote.ts';
-import { say, commands } from '../../bundle/shell/step.ts';
+import { retryCommand, onHost, askOnce } from '../../bundle/shell/remote.ts';
+import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { urlHost } from '../../design/site/site.ts';
@@ -14,8 +14,8 @@ export function apiStillResponds(draft: PlanDraft): PlanItem[] {
   if (master === undefined) return [];
   const own = `localhost:${draft.now.cluster.apiServerPort}`;
   return [
-    say({ en: 'The API responds at the endpoint that clients use.' }),
-    commands(untilResponds(master, endpoint.host === undefined ? own : serverOf(endpoint))),
+    stepText({ en: 'The API responds at the endpoint that clients use.' }),
+    stepCommands(untilResponds(master, endpoint.host === undefined ? own : serverOf(endpoint))),
   ];
 }
 
@@ -24,7 +24,7 @@ export function apiStillResponds(draft: PlanDraft): PlanItem[] {
  * @param server `host:port`
  */
 export function untilResponds(master: SiteHost, server: string): string {
-  return retry(onHost(master, askOnce(`https://${server}/readyz`)));
+  return retryCommand(onHost(master, askOnce(`https://${server}/readyz`)));
 }
 
 /** `name:port` as kubeconfigs have it. */

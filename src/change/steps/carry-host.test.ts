@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { addressed, planned } from '../../testing/planned.ts';
+import { withAddressesByName, planWithTexts } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 const design = () =>
-  addressed(topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build());
+  withAddressesByName(topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build());
 
 it('moves a host while its member is away', () => {
   const to = design();
   to.hosts.find(({ name }) => name === 'master-3')!.failureDomain = 'zone-a';
-  const { titles, steps, plan } = planned(design(), to);
+  const { titles, steps, plan } = planWithTexts(design(), to);
   expect(titles.slice(1)).toEqual(['Move master-3 to zone-a']);
   expect(plan.steps[1]).toMatchObject({ during: { spareMembers: 0 }, after: { spareMembers: 1 } });
   expect(steps('carry-host')[0]?.warnings).toHaveLength(1);
@@ -18,5 +18,5 @@ it('moves nothing for a new rack in the same zone', () => {
   const to = design();
   to.failureDomains.push({ id: 'rack', kind: 'rack', name: 'rack', parent: 'zone-a' });
   for (const host of to.hosts) if (host.failureDomain === 'zone-a') host.failureDomain = 'rack';
-  expect(planned(design(), to).titles).toEqual([]);
+  expect(planWithTexts(design(), to).titles).toEqual([]);
 });

@@ -1,9 +1,9 @@
 import { withEtcd } from '../../bundle/shell/etcd-members.ts';
-import { commands, say, byHand } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { message, type Message } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
-import { drain, untilNodesReady } from '../../bundle/shell/nodes.ts';
-import { kubectl, onHost, retry, onAll } from '../../bundle/shell/remote.ts';
+import { drainNode, untilNodesReady } from '../../bundle/shell/nodes.ts';
+import { kubectl, onHost, retryCommand, onAll } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMaster } from '../hosts.ts';
@@ -41,12 +41,12 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
     after,
     away: hosts.map(({ id }) => [id]),
     run: [
-      say({
+      stepText({
         en: 'The host keeps its name, address and disks, so this is the same host. If you use new hardware instead, give it another name and address in the design. It is then added before this one is removed.',
       }),
       ...machines.flatMap((at) => [
-        commands(
-          ...(node === undefined ? [] : [onHost(node, drain(at.name))]),
+        stepCommands(
+          ...(node === undefined ? [] : [onHost(node, drainNode(at.name))]),
           // With a delay, so that the connection ends in order.
           onHost(
             at,
@@ -56,18 +56,20 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
         byHand(
           { en: 'When {host} is off, move it, and start it again.' },
           { host: at.name },
-          commands(onHost(at, hasRestarted)),
+          stepCommands(onHost(at, hasRestarted)),
         ),
-        ...(node ? [commands(retry(onHost(node, `${kubectl} uncordon ${at.name}`)))] : []),
+        ...(node
+          ? [stepCommands(retryCommand(onHost(node, `${kubectl} uncordon ${at.name}`)))]
+          : []),
       ]),
     ],
     check: [
-      say({ en: 'It is back, and everything on it is healthy. Then move the next host.' }),
-      commands(onAll(machines, hasRestarted)),
+      stepText({ en: 'It is back, and everything on it is healthy. Then move the next host.' }),
+      stepCommands(onAll(machines, hasRestarted)),
       ...(member === undefined ? [] : [withEtcd(member, untilHealthyIn(draft))]),
-      ...(node === undefined ? [] : [commands(untilNodesReady(node, machines))]),
+      ...(node === undefined ? [] : [stepCommands(untilNodesReady(node, machines))]),
     ],
-    undo: [say({ en: 'Move it back to where it was.' })],
+    undo: [stepText({ en: 'Move it back to where it was.' })],
   });
 }
 

@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
-import { addressed, planned } from '../../testing/planned.ts';
+import { withAddressesByName, planWithTexts } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 it.each(['aws', 'other'] as const)('keeps the targets of a load balancer of %s', (provider) => {
   const design = (masters: number) =>
-    addressed(topology().stacked(masters).cloudLoadBalancer(provider).build());
-  const [add] = planned(design(3), design(5)).steps('add-master');
+    withAddressesByName(topology().stacked(masters).cloudLoadBalancer(provider).build());
+  const [add] = planWithTexts(design(3), design(5)).steps('add-master');
   expect(add?.run).toMatch(
     /join\.sh.*\n.*install\.sh\nAdd the new master to the targets of .*“cloud”/,
   );
   expect(add?.run.includes('`files-1/cloud/`')).toBe(provider === 'aws');
-  const [remove] = planned(design(5), design(3)).steps('remove-master');
+  const [remove] = planWithTexts(design(5), design(3)).steps('remove-master');
   expect(remove?.run).toMatch(/kubeadm reset[^]*Then delete the master from the targets/);
 });
 
 it('mentions no targets without a cloud load balancer', () => {
   const design = (masters: number) =>
-    addressed(topology().stacked(masters).loadBalancers(2).vip('10.0.0.100').build());
-  expect(planned(design(3), design(5)).steps('add-master')[0]?.run).not.toContain('targets');
+    withAddressesByName(topology().stacked(masters).loadBalancers(2).vip('10.0.0.100').build());
+  expect(planWithTexts(design(3), design(5)).steps('add-master')[0]?.run).not.toContain('targets');
 });

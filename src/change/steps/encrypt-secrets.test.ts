@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planned, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
 
 const own = { name: 'encryption-provider-config', value: '/etc/own/keys.yaml' };
@@ -13,7 +13,7 @@ const install = 'Install the files of the target design';
 const restart = 'Restart the control plane with its new settings';
 
 it('gives every API server the key before one encrypts with it', () => {
-  const { titles, steps } = planned(design(), design({ encryptSecrets: true }));
+  const { titles, steps } = planWithTexts(design(), design({ encryptSecrets: true }));
   expect(titles.slice(1)).toEqual([
     install,
     'Make the key for Secrets',
@@ -30,7 +30,7 @@ it('gives every API server the key before one encrypts with it', () => {
 });
 
 it('writes Secrets in plain text before the API servers lose the key', () => {
-  const { titles, steps } = planned(design({ encryptSecrets: true }), design());
+  const { titles, steps } = planWithTexts(design({ encryptSecrets: true }), design());
   expect(titles.slice(1)).toEqual(['Store Secrets without encryption', install, restart]);
   const run = steps('decrypt-secrets')[0]?.run ?? '';
   expect(run.indexOf('encryption.sh decrypt')).toBeLessThan(run.indexOf('kubectl replace'));
@@ -38,7 +38,7 @@ it('writes Secrets in plain text before the API servers lose the key', () => {
 });
 
 it('keeps Secrets readable when the key moves to another file', () => {
-  const { titles, steps } = planned(
+  const { titles, steps } = planWithTexts(
     design({ apiServerOptions: [own] }),
     design({ encryptSecrets: true }),
   );
@@ -57,7 +57,7 @@ it('says that the API of a single master does not respond for a while', () => {
   const one = stackedDesign(1);
   const to = structuredClone(one);
   to.cluster.encryptSecrets = true;
-  const { plan } = planned(one, to);
+  const { plan } = planWithTexts(one, to);
   const losing = plan.steps.filter(({ losesApi }) => losesApi).map(({ kind }) => kind);
   expect(losing).toEqual(['restart-masters', 'encrypt-secrets']);
 });

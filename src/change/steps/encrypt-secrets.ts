@@ -1,6 +1,6 @@
 import { restartApiServers } from '../../bundle/procedures/restart.ts';
 import { withEtcd, etcdctlOf } from '../../bundle/shell/etcd-members.ts';
-import { commands, say, byHand, reminder } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText, byHand, stepReminder } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
@@ -42,7 +42,7 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
     hosts: masters.map(({ host }) => host.id),
     away: oneApiServerAfterTheOther(masters),
     run: [
-      say({
+      stepText({
         en: 'The next steps take the keys away. Secrets that are still encrypted then would be lost. So all of them are written again in plain text first.',
       }),
       ...(isOwn
@@ -55,19 +55,21 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
               { from },
             ),
           ]),
-      commands(
+      stepCommands(
         ...(isOwn ? changeKeys(masters, 'decrypt') : []),
         restartApiServers(masters, port),
         rewriteSecrets(first),
       ),
     ],
     check: [
-      say({ en: 'No Secret is encrypted. Otherwise do not go on, but run the step again.' }),
+      stepText({ en: 'No Secret is encrypted. Otherwise do not go on, but run the step again.' }),
       ...asked(draft, noneEncrypted),
     ],
     undo: [
-      say({ en: 'Make the encryption provider the first one again, and write all Secrets again.' }),
-      commands(
+      stepText({
+        en: 'Make the encryption provider the first one again, and write all Secrets again.',
+      }),
+      stepCommands(
         ...(isOwn ? changeKeys(masters, 'encrypt') : []),
         restartApiServers(masters, port),
         rewriteSecrets(first),
@@ -85,13 +87,16 @@ export function prepareKeys(draft: PlanDraft, { to }: KeyChange): void {
     title: message({ en: 'Make the key for Secrets' }),
     hosts: masters.map(({ host }) => host.id),
     run: [
-      say({
+      stepText({
         en: 'All masters get the same key. They only read with it at first, because an API server without the key could not read what others write.',
       }),
-      commands(...changeKeys(masters, 'prepare')),
+      stepCommands(...changeKeys(masters, 'prepare')),
     ],
-    check: [say({ en: 'The file is the same on every master.' }), commands(haveSameKeys(masters))],
-    undo: [say({ en: 'Nothing uses the key yet, so it can stay.' })],
+    check: [
+      stepText({ en: 'The file is the same on every master.' }),
+      stepCommands(haveSameKeys(masters)),
+    ],
+    undo: [stepText({ en: 'Nothing uses the key yet, so it can stay.' })],
   });
 }
 
@@ -108,24 +113,27 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
     hosts: masters.map(({ host }) => host.id),
     ...(isOwn && { away: oneApiServerAfterTheOther(masters) }),
     run: [
-      say({
+      stepText({
         en: 'The API servers encrypt only what they write. So every Secret is written again.',
       }),
-      commands(
+      stepCommands(
         ...(isOwn ? [...changeKeys(masters, 'encrypt'), restartApiServers(masters, port)] : []),
         rewriteSecrets(first),
       ),
-      reminder(
+      stepReminder(
         {
           en: 'Store a copy of `{to}` in a safe place, apart from the snapshots. Without the key, nobody can read the Secrets of a snapshot.',
         },
         { to },
       ),
     ],
-    check: [say({ en: 'Every Secret is listed as `k8s:enc`.' }), ...asked(draft, allEncrypted)],
+    check: [
+      stepText({ en: 'Every Secret is listed as `k8s:enc`.' }),
+      ...asked(draft, allEncrypted),
+    ],
     undo: [
-      say({ en: 'Write all Secrets in plain text again.' }),
-      commands(
+      stepText({ en: 'Write all Secrets in plain text again.' }),
+      stepCommands(
         ...(isOwn ? [...changeKeys(masters, 'decrypt'), restartApiServers(masters, port)] : []),
         rewriteSecrets(first),
       ),

@@ -1,6 +1,6 @@
 import { kubeVipFile, kubeVipManifest } from '../../bundle/kubernetes/kube-vip.ts';
 import { onAll } from '../../bundle/shell/remote.ts';
-import { byHand, commands } from '../../bundle/shell/step.ts';
+import { byHand, stepCommands } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { virtualIps, holdersOf } from '../../design/graph/virtual-ips.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -91,5 +91,5 @@ export function stopEndpoint(
 }
 
 function onHolders(holders: readonly SiteHost[], remote: string): PlanItem[] {
-  return holders.length === 0 ? [] : [commands(onAll(holders, remote))];
+  return holders.length === 0 ? [] : [stepCommands(onAll(holders, remote))];
 }

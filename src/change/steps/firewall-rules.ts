@@ -1,4 +1,4 @@
-import { commands, say, byHand } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { onAll, onHost } from '../../bundle/shell/remote.ts';
@@ -15,12 +15,12 @@ const unit = 'k8s-ha-firewall.service';
 const deleteTable = (role: GuardedRole | 'lb'): string =>
   `add table inet ${tableOf(role)}; delete table inet ${tableOf(role)}`;
 
-export function areFiltered({ goal }: PlanDraft): boolean {
+export function hasHostFirewall({ goal }: PlanDraft): boolean {
   return goal.network.hostFirewall !== false;
 }
 
 /** Lets other hosts reach etcd on a host until its rules are loaded again. */
-export function admit(
+export function allowEtcdAccess(
   at: SiteHost,
   role: GuardedRole,
   set: 'masters' | 'etcd_members',
@@ -37,7 +37,7 @@ export function admit(
  */
 export function dropRules(draft: PlanDraft, at: SiteHost, role: GuardedRole): string[] {
   const stays = draft.goal.components.some(({ host }) => host === at.host.id);
-  if (!stays || !areFiltered(draft)) return [];
+  if (!stays || !hasHostFirewall(draft)) return [];
   return [onHost(at, `nft "${deleteTable(role)}"; systemctl disable ${unit}`)];
 }
 
@@ -50,10 +50,10 @@ export function removeFirewall(draft: PlanDraft): void {
     (at) =>
       (at.loadBalancer ?? at.controlPlane ?? at.etcd) !== undefined && !draft.isDead(at.host.id),
   );
-  if (areFiltered(draft) || hosts.length === 0) return;
+  if (hasHostFirewall(draft) || hosts.length === 0) return;
   const tables = (['lb', 'master', 'etcd'] as const).map(deleteTable).join('; ');
   const withRules = (remote: string) =>
-    commands(onAll(hosts, `if [ -e /etc/systemd/system/${unit} ]; then ${remote}; fi`));
+    stepCommands(onAll(hosts, `if [ -e /etc/systemd/system/${unit} ]; then ${remote}; fi`));
   draft.add({
     kind: 'remove-firewall',
     title: message({ en: 'Remove the firewall rules' }),
@@ -63,7 +63,7 @@ export function removeFirewall(draft: PlanDraft): void {
       withRules(`systemctl disable --now ${unit} && nft "${tables}"`),
     ],
     check: [
-      say({ en: 'No host has a table of these rules.' }),
+      stepText({ en: 'No host has a table of these rules.' }),
       withRules('tables=$(nft list tables) && ! echo "$tables" | grep k8s_ha_'),
     ],
     undo: [withRules(`systemctl enable --now ${unit}`)],

@@ -1,4 +1,4 @@
-import { commands, say } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { forgetKey } from '../../bundle/shell/remote.ts';
 import type { PlanItem } from '../change-plan.ts';
@@ -12,12 +12,12 @@ export function forgetKeyItems(draft: PlanDraft, at: SiteHost): PlanItem[] {
   const address = at.address ?? at.name;
   if (!draft.lostAddresses.has(address)) return [];
   return [
-    say(
+    stepText(
       {
         en: '{host} has the address of a lost host, but another ssh key. Remove the old key from this machine:',
       },
       { host: at.name },
     ),
-    commands(forgetKey(at)),
+    stepCommands(forgetKey(at)),
   ];
 }

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { addressed, planned, stackedDesign } from '../../testing/planned.ts';
+import { withAddressesByName, planWithTexts, stackedDesign } from '../../testing/planned.ts';
 import { replayPlan } from '../../testing/replay-plan.ts';
 
 const vip = '10.0.0.100';
 const kubeVip = (masters: number, address = vip): Topology =>
-  addressed(topology().stacked(masters).kubeVip(address).build());
+  withAddressesByName(topology().stacked(masters).kubeVip(address).build());
 const onMasters = (): Topology =>
-  addressed(topology().stacked(3).loadBalancersOnMasters().vip(vip).build());
+  withAddressesByName(topology().stacked(3).loadBalancersOnMasters().vip(vip).build());
 const onPort = (port: number): Topology => {
   const design = stackedDesign(3);
   for (const each of design.components) if (each.kind === 'load-balancer') each.port = port;
@@ -23,21 +23,21 @@ it.each([
   ['one port to another', stackedDesign(3), onPort(8443)],
   ['kube-vip to kube-vip with another address', kubeVip(3), kubeVip(3, '10.0.0.101')],
 ])('loses the API in only one step from %s', (_, from, to) => {
-  const { plan } = planned(from, to);
+  const { plan } = planWithTexts(from, to);
   expect(plan.steps.filter(({ losesApi }) => losesApi)).toMatchObject([{ kind: 'hand-over-vip' }]);
   expect(plan.steps.filter(({ after }) => after.api === 'unavailable')).toEqual([]);
   expect(replayPlan(from, plan)).toEqual([]);
 });
 
 it('moves the clients to the new port before kubeadm needs the API', () => {
-  const [step] = planned(stackedDesign(3), onMasters()).steps('hand-over-vip');
+  const [step] = planWithTexts(stackedDesign(3), onMasters()).steps('hand-over-vip');
   expect(step?.run).toMatch(
     /install\.sh[^]*lb-1,lb-2 'systemctl disable --now keepalived'[^]*admin\.conf[^]*upload-config/,
   );
 });
 
 it('does not count a working VIP as lost because the target design is in a cloud', () => {
-  const to = addressed(topology().stacked(3).cloudLoadBalancer('aws').build());
-  const { steps } = planned(stackedDesign(3), to).plan;
+  const to = withAddressesByName(topology().stacked(3).cloudLoadBalancer('aws').build());
+  const { steps } = planWithTexts(stackedDesign(3), to).plan;
   expect(steps.filter(({ after }) => after.api === 'unavailable')).toEqual([]);
 });

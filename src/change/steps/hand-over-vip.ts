@@ -1,5 +1,5 @@
 import { copyVrrpPassword, untilHeldBy } from '../../bundle/procedures/balancers.ts';
-import { say, commands } from '../../bundle/shell/step.ts';
+import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
@@ -72,18 +72,18 @@ export function handOverVip(
         ? holders.filter(isNew).flatMap((at) => copyVrrpPassword([next], at, partner))
         : []),
       ...installation.run,
-      say({ en: 'The old endpoint gives up the address, and the new one takes it:' }),
+      stepText({ en: 'The old endpoint gives up the address, and the new one takes it:' }),
       ...stopEndpoint(draft, now, old, old.kind === next.kind ? holders : []),
       ...startEndpoint(draft, after, next, draft.folderOf(files)),
-      ...(master ? [commands(untilResponds(master, serverOf(to)))] : []),
+      ...(master ? [stepCommands(untilResponds(master, serverOf(to)))] : []),
       ...(clients?.run ?? []),
       ...installation.record,
       ...(clients?.others ?? []),
     ],
     check: [
-      say({ en: 'Only the new endpoint has the address, and the API responds there.' }),
+      stepText({ en: 'Only the new endpoint has the address, and the API responds there.' }),
       ...installation.check,
-      commands(
+      stepCommands(
         ...(former.length > 0 ? [untilHeldBy(0, { address: oldAddress, holders: former })] : []),
         ...(holders.length > 0 ? [untilHeldBy(1, { address, holders })] : []),
         ...(master ? [untilResponds(master, serverOf(to))] : []),
@@ -91,7 +91,7 @@ export function handOverVip(
       ...(clients?.check ?? []),
     ],
     undo: [
-      say({
+      stepText({
         en: 'Stop the new endpoint, and start the old one. If both use the same hosts, or clients have another port now, also put the files back: install.sh keeps them as `NAME.bak-TIME`.',
       }),
       ...stopEndpoint(draft, after, next),

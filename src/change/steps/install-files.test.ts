@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
-import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
 
 it('updates hosts and kubeadm before new hosts are added', () => {
-  const { plan, steps } = planned(stackedDesign(3), stackedDesign(5));
+  const { plan, steps } = planWithTexts(stackedDesign(3), stackedDesign(5));
   const [step] = steps('install-files');
   expect(step?.run.match(/files-1\/hosts\/\S+/g)).toEqual([
     'files-1/hosts/master-1',
@@ -17,10 +17,10 @@ it('updates hosts and kubeadm before new hosts are added', () => {
 });
 
 it('only copies the certificate authority of an external etcd first', () => {
-  const [step] = planned(externalDesign(3), externalDesign(5)).steps('install-files');
+  const [step] = planWithTexts(externalDesign(3), externalDesign(5)).steps('install-files');
   expect(step?.run).toContain('`pki/out/etcd`');
   expect(step?.run).toContain('cp -a pki/out files-1/pki/');
-  const [moved] = planned(stackedDesign(3), externalDesign(3)).steps('install-files');
+  const [moved] = planWithTexts(stackedDesign(3), externalDesign(3)).steps('install-files');
   expect(moved?.run).toContain("./on master-1 'cat /etc/kubernetes/pki/etcd/ca.crt'");
 });
 
@@ -32,7 +32,7 @@ it('also updates workers if the HTTP proxy changes', () => {
     if (httpProxy !== undefined) design.cluster.httpProxy = httpProxy;
     return design;
   };
-  const { titles, steps } = planned(withProxy(), withProxy('http://proxy.example.com:3128'));
+  const { titles, steps } = planWithTexts(withProxy(), withProxy('http://proxy.example.com:3128'));
   expect(titles).toHaveLength(2);
   expect(steps('install-files')[0]?.run).toContain('files-1/hosts/worker-1');
 });
@@ -40,7 +40,7 @@ it('also updates workers if the HTTP proxy changes', () => {
 it('updates only load balancers if only their settings change', () => {
   const to = stackedDesign(3);
   for (const each of to.components) if (each.kind === 'load-balancer') each.healthCheck = 'tcp';
-  const { titles, steps } = planned(stackedDesign(3), to);
+  const { titles, steps } = planWithTexts(stackedDesign(3), to);
   expect(titles).toHaveLength(2);
   expect(steps('install-files')[0]?.run).not.toContain('master-1');
 });

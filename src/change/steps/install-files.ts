@@ -1,6 +1,6 @@
 import { heldAddresses, untilHeldBy, balancersRespond } from '../../bundle/procedures/balancers.ts';
 import { uploadSettings } from '../../bundle/procedures/upgrade.ts';
-import { commands, say } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 import {
@@ -13,12 +13,19 @@ import { nodeProxyOf } from '../../design/model/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { usesProxy } from '../../design/site/proxy.ts';
 import { mirrorsFile, mirrorsFolder, mirrorsOf } from '../../design/site/registry-mirrors.ts';
-import { kubectl, onAll, onHost, sendTo, installOn, retry } from '../../bundle/shell/remote.ts';
+import {
+  kubectl,
+  onAll,
+  onHost,
+  sendTo,
+  installOn,
+  retryCommand,
+} from '../../bundle/shell/remote.ts';
 import type { Site, SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { networkFilesDiffer } from '../difference.ts';
-import { certificates } from './certificates.ts';
+import { createCertificates } from './certificates.ts';
 
 /**
  * Installs the files of a design on the existing hosts. Firewalls, load balancers and the kubeadm
@@ -53,12 +60,14 @@ export function installFiles(
     after,
     run: [...run, ...(hasApi ? record : [])],
     check: [
-      say({ en: 'Every host has its files, and exactly one host has each VIP.' }),
+      stepText({ en: 'Every host has its files, and exactly one host has each VIP.' }),
       ...check,
-      ...(held.length > 0 && hasApi ? [commands(...held.map((each) => untilHeldBy(1, each)))] : []),
+      ...(held.length > 0 && hasApi
+        ? [stepCommands(...held.map((each) => untilHeldBy(1, each)))]
+        : []),
     ],
     undo: [
-      say({
+      stepText({
         en: 'install.sh saves each replaced file next to the new one as `NAME.bak-TIME`. Put those back and reload the program.',
       }),
     ],
@@ -103,16 +112,16 @@ export function installationOf(
   return {
     hosts,
     run: [
-      say({
+      stepText({
         en: 'Install one host at a time. Files that are already correct are not changed. Connections through load balancers stay open.',
       }),
-      ...certificates(draft, site, folder),
-      commands(...hosts.flatMap((at) => installOn(at, folder))),
+      ...createCertificates(draft, site, folder),
+      stepCommands(...hosts.flatMap((at) => installOn(at, folder))),
       ...mirrors(hosts.filter((at) => (at.controlPlane ?? at.worker) !== undefined)),
     ],
     record: master === undefined ? [] : recordSettings(master, folder),
     check: [
-      commands(
+      stepCommands(
         ...hosts.flatMap((at) => askInstaller(at, folder, '--check')),
         ...(balancers.length === 0 ? [] : [balancersRespond(balancers)]),
       ),
@@ -138,7 +147,7 @@ export function withPreparation(
   if (existing === undefined) return run;
   const folder = draft.folderOf(files);
   return [
-    ...certificates(draft, draft.siteOf(files), folder),
+    ...createCertificates(draft, draft.siteOf(files), folder),
     ...run,
     ...(existing.controlPlane && draft.wouldServe(draft.now)
       ? recordSettings(existing, folder)
@@ -149,15 +158,15 @@ export function withPreparation(
 function recordSettings(master: SiteHost, folder: string): PlanItem[] {
   const before = `/root/kubeadm-config.before-${folder.slice(0, -1)}`;
   return [
-    say(
+    stepText(
       {
         en: 'Then update kubeadm’s configuration, for joining masters and upgrades. Flags that were set manually and are not in the design are lost. `{before}` keeps a copy.',
       },
       { before },
     ),
-    commands(
+    stepCommands(
       // Not over the copy of an earlier attempt, which alone has the old settings.
-      retry(onHost(master, `old=$(${kubeadmSettings}) && echo "$old" >>${before}`)),
+      retryCommand(onHost(master, `old=$(${kubeadmSettings}) && echo "$old" >>${before}`)),
       onHost(master, uploadSettings),
     ),
   ];
@@ -209,11 +218,11 @@ function mirrorItems(known: Topology, files: Topology): (nodes: readonly SiteHos
   return (nodes) => [
     ...(gone.length === 0 || nodes.length === 0
       ? []
-      : [commands(onAll(nodes, command('rm', '-f', ...gone)))]),
+      : [stepCommands(onAll(nodes, command('rm', '-f', ...gone)))]),
     ...(old.size > 0 || wanted.size === 0
       ? []
       : [
-          say(
+          stepText(
             {
               en: 'If install.sh reports that containerd does not use `{folder}`, set it as `config_path` of the registry in `/etc/containerd/config.toml`, and restart containerd. Containers keep running.',
             },

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { addressed, planned, stackedDesign } from '../../testing/planned.ts';
+import { withAddressesByName, planWithTexts, stackedDesign } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -13,7 +13,7 @@ const called = (endpoint: string, address = '10.0.0.100'): Topology => {
 };
 
 it('moves clients to a new name while the old one still works', () => {
-  const { titles, steps } = planned(called('old.example'), called('new.example'));
+  const { titles, steps } = planWithTexts(called('old.example'), called('new.example'));
   expect(titles.slice(1)).toEqual([
     'Add new.example to the API server certificates',
     'Point the cluster’s hosts to the new endpoint',
@@ -24,7 +24,7 @@ it('moves clients to a new name while the old one still works', () => {
 });
 
 it('adds a new address to the certificates before it is used', () => {
-  const { titles, steps } = planned(called('10.0.0.100'), called('10.0.0.101', '10.0.0.101'));
+  const { titles, steps } = planWithTexts(called('10.0.0.100'), called('10.0.0.101', '10.0.0.101'));
   expect(titles.slice(2, 5)).toEqual([
     'Add 10.0.0.101 to the API server certificates',
     'Point the cluster’s hosts to the new endpoint',
@@ -34,7 +34,10 @@ it('adds a new address to the certificates before it is used', () => {
 });
 
 it('keeps the name, changes its target, then removes the old VIP', () => {
-  const { titles, plan } = planned(called('api.example'), called('api.example', '10.0.0.101'));
+  const { titles, plan } = planWithTexts(
+    called('api.example'),
+    called('api.example', '10.0.0.101'),
+  );
   expect(titles.slice(1)).toEqual([
     'Prepare the existing hosts for the new ones',
     'Point the cluster’s hosts to the new endpoint',
@@ -45,7 +48,7 @@ it('keeps the name, changes its target, then removes the old VIP', () => {
 });
 
 it('gives the old and the new VIP different ids', () => {
-  const { plan } = planned(called('api.example'), called('api.example', '10.0.0.101'));
+  const { plan } = planWithTexts(called('api.example'), called('api.example', '10.0.0.101'));
   const ids = plan.steps.map(({ topology }) =>
     topology.endpoints.map((each) => each.kind === 'vip' && each.virtualRouterId),
   );
@@ -54,11 +57,11 @@ it('gives the old and the new VIP different ids', () => {
 });
 
 it('lets masters join through the only one until clients move, and keeps its own API server', () => {
-  const from = addressed(topology().stacked(1).build());
+  const from = withAddressesByName(topology().stacked(1).build());
   from.cluster.endpoint = '';
   const to = stackedDesign(3);
   to.cluster.endpoint = 'api.bank.example';
-  const { titles, steps, plan } = planned(from, to);
+  const { titles, steps, plan } = planWithTexts(from, to);
   expect(titles.slice(1)).toEqual([
     'Prepare the existing hosts for the new ones',
     'Add load balancer lb-1',
@@ -81,7 +84,7 @@ it('lets masters join through the only one until clients move, and keeps its own
 });
 
 it('also moves workers that are not in the design, and continues only when all have moved', () => {
-  const { steps } = planned(called('10.0.0.100'), called('10.0.0.101', '10.0.0.101'));
+  const { steps } = planWithTexts(called('10.0.0.100'), called('10.0.0.101', '10.0.0.101'));
   const [step] = steps('move-clients');
   const change = step?.run.split('\n').find((line) => line.includes('--each "$workers"'));
   expect(change).toMatch(
@@ -91,7 +94,7 @@ it('also moves workers that are not in the design, and continues only when all h
   expect(step?.check).toMatch(
     /--each "\$workers" .*grep -F .*server: https:\/\/10\.0\.0\.101:6443.* \/etc\/kubernetes\/kubelet\.conf/,
   );
-  const [named] = planned(called('api.example'), called('api.example', '10.0.0.101')).steps(
+  const [named] = planWithTexts(called('api.example'), called('api.example', '10.0.0.101')).steps(
     'move-clients',
   );
   expect(named?.check).toMatch(
@@ -101,7 +104,7 @@ it('also moves workers that are not in the design, and continues only when all h
 
 it('replaces an IPv6 address, whose brackets mean something else to sed', () => {
   const [from, to] = [called('fd00::100', 'fd00::100'), called('fd00::101', 'fd00::101')];
-  expect(planned(from, to).steps('move-clients')[0]?.run).toContain(
+  expect(planWithTexts(from, to).steps('move-clients')[0]?.run).toContain(
     String.raw`s#https://\[fd00::100]:6443#https://[fd00::101]:6443#`,
   );
 });
@@ -109,6 +112,6 @@ it('replaces an IPv6 address, whose brackets mean something else to sed', () => 
 it('has the port of a load balancer outside the hosts changed before clients use it', () => {
   const from = topology().stacked(3).externalLoadBalancer().build();
   const to = topology().stacked(3).externalLoadBalancer([], { port: 443 }).build();
-  const [step] = planned(from, to).steps('move-clients');
+  const [step] = planWithTexts(from, to).steps('move-clients');
   expect(step?.run).toMatch(/^Ask the network team to change the port of “f5” to 443 now\./);
 });

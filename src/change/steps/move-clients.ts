@@ -1,11 +1,11 @@
-import { commands, say, byHand } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import { command, sh } from '../../format/shell.ts';
 import { message, type Localized } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { onEveryWorker, untilAllReady } from '../../bundle/shell/nodes.ts';
-import { kubectl, onHost, retry, onAll } from '../../bundle/shell/remote.ts';
+import { kubectl, onHost, retryCommand, onAll } from '../../bundle/shell/remote.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { PlanItem } from '../change-plan.ts';
@@ -74,8 +74,8 @@ export function moveClients(
       check,
       undo: [
         known === ''
-          ? say({ en: 'Restore the old record.' })
-          : say({ en: 'Restore the old record: {known}.' }, { known }),
+          ? stepText({ en: 'Restore the old record.' })
+          : stepText({ en: 'Restore the old record: {known}.' }, { known }),
       ],
     });
     return;
@@ -95,7 +95,7 @@ export function moveClients(
     run: [...(portChanges ? changePortOutside(to) : []), ...run, ...others],
     check,
     undo: [
-      say({
+      stepText({
         en: 'While the old address still responds, run the same commands with the two addresses swapped.',
       }),
     ],
@@ -120,15 +120,19 @@ function newRecord(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): Client
       ),
     ],
     run: [
-      say({ en: 'kube-proxy keeps the `/etc/hosts` with which it started, so start it again:' }),
-      commands(onHost(master, restartKubeProxy)),
+      stepText({
+        en: 'kube-proxy keeps the `/etc/hosts` with which it started, so start it again:',
+      }),
+      stepCommands(onHost(master, restartKubeProxy)),
     ],
     check: [
-      say({
+      stepText({
         en: 'When the old record’s TTL has expired, the DNS no longer has the old address, and every host reaches the API. Continue only then: later steps remove the old address. The list includes workers that are not in the design.',
       }),
-      commands(
-        ...(gone.length === 0 ? [] : [retry(onHost(master, isNotInDns(to.host ?? '', gone)))]),
+      stepCommands(
+        ...(gone.length === 0
+          ? []
+          : [retryCommand(onHost(master, isNotInDns(to.host ?? '', gone)))]),
         onHost(master, asks(to)),
         onEveryWorker(master, asks(to)),
       ),
@@ -186,17 +190,19 @@ function newKubeconfigs(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): C
   const onMaster = (at: SiteHost): string => {
     const own = `${urlHost(at.address ?? at.name)}:${draft.now.cluster.apiServerPort}`;
     const files = ['*admin.conf', ...(old === own ? [] : ['kubelet.conf'])];
-    return retry(onHost(at, change(files.map((file) => `/etc/kubernetes/${file}`).join(' '))));
+    return retryCommand(
+      onHost(at, change(files.map((file) => `/etc/kubernetes/${file}`).join(' '))),
+    );
   };
   const uses = (file: string): string =>
     command('grep', '-F', `server: https://${wanted}`, `/etc/kubernetes/${file}`);
   return {
     hosts: [...masters, ...workers].map(({ host }) => host.id),
     run: [
-      say({
+      stepText({
         en: 'kubeadm has no command for this. First change the kubeconfigs of the masters, then those that the cluster distributes, and last those of the workers:',
       }),
-      commands(
+      stepCommands(
         ...masters.map(onMaster),
         inMap('kube-public', 'cluster-info'),
         inMap('kube-system', 'kube-proxy'),
@@ -210,13 +216,13 @@ function newKubeconfigs(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): C
       }),
     ],
     check: [
-      say(
+      stepText(
         {
           en: 'Every node is Ready, and no worker uses {old}. The controller manager and scheduler of a master use its own address. Continue only then: later steps remove the old address. The list includes workers that are not in the design. If one failed, change it by hand.',
         },
         { old },
       ),
-      commands(
+      stepCommands(
         onAll(masters, uses('admin.conf')),
         onEveryWorker(master, uses('kubelet.conf')),
         untilAllReady(master),

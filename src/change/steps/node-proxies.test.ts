@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planned } from '../../testing/planned.ts';
+import { planWithTexts } from '../../testing/planned.ts';
 import { replayPlan } from '../../testing/replay-plan.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 
@@ -17,7 +17,7 @@ it('tells every proxy about new masters, and about those that go', () => {
     [three!, five!],
     [five!, three!],
   ] as const) {
-    const { plan } = planned(from, to);
+    const { plan } = planWithTexts(from, to);
     expect(replayPlan(from, plan)).toEqual([]);
     expect(plan.obstacles).toEqual([]);
   }
@@ -35,7 +35,7 @@ it.each(
   const [before, after] = [from, to].map((way) =>
     ways[way]!(cluster()).cluster({ endpoint }).build(),
   );
-  const { plan, titles } = planned(before!, after!);
+  const { plan, titles } = planWithTexts(before!, after!);
   expect(replayPlan(before!, plan)).toEqual([]);
   expect(titles.includes('Start a proxy on each node')).toBe(to === 'proxies');
   expect(titles.includes('Remove the old endpoint, node-proxy')).toBe(from === 'proxies');

@@ -1,4 +1,4 @@
-import { commands, say } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { runsNodeProxy } from '../../design/graph/node-proxy.ts';
 import { message } from '../../design/model/message.ts';
 import { nodeProxyAddress } from '../../design/model/node-proxy.ts';
@@ -8,7 +8,7 @@ import {
   askOnce,
   nodeProxyManifest,
   onHost,
-  retry,
+  retryCommand,
   onAll,
 } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
@@ -29,23 +29,23 @@ export function startNodeProxies(draft: PlanDraft): void {
     title: message({ en: 'Start a proxy on each node' }),
     hosts: workers.map(({ host }) => host.id),
     run: [
-      say({
+      stepText({
         en: 'The kubelet starts each proxy. Once it responds, install.sh makes the node resolve the API endpoint to it.',
       }),
-      commands(
+      stepCommands(
         ...workers.flatMap((at) => [
           onHost(at, `cp ${nodeProxyManifest} ${activeNodeProxyManifest}`),
-          retry(onHost(at, askOnce(ready))),
+          retryCommand(onHost(at, askOnce(ready))),
           again(at),
         ]),
       ),
     ],
     check: [
-      say({ en: 'Each proxy returns `ok` from a master.' }),
-      commands(...workers.map((at) => onHost(at, askOnce(ready)))),
+      stepText({ en: 'Each proxy returns `ok` from a master.' }),
+      stepCommands(...workers.map((at) => onHost(at, askOnce(ready)))),
     ],
     undo: [
-      commands(
+      stepCommands(
         ...workers.flatMap((at) => [onHost(at, `rm ${activeNodeProxyManifest}`), again(at)]),
       ),
     ],
@@ -64,20 +64,20 @@ export function stopNodeProxies(draft: PlanDraft, { name }: NodeProxy): void {
     title: message({ en: 'Remove the old endpoint, {name}' }, { name }),
     hosts: workers.map(({ host }) => host.id),
     run: [
-      commands(...workers.map((at) => onHost(at, `rm -f ${activeNodeProxyManifest}`))),
-      say({
+      stepCommands(...workers.map((at) => onHost(at, `rm -f ${activeNodeProxyManifest}`))),
+      stepText({
         en: 'If another tool installed the proxies, delete its manifest in `/etc/kubernetes/manifests` of the workers instead.',
       }),
     ],
     check: [
-      say({ en: 'No worker has the proxy, and each one reaches the API.' }),
-      commands(
+      stepText({ en: 'No worker has the proxy, and each one reaches the API.' }),
+      stepCommands(
         onAll(workers, `[ ! -e ${activeNodeProxyManifest} ]`),
-        retry(onAll(workers, askOnce(`https://${serverOf(draft.site.endpoint)}/readyz`))),
+        retryCommand(onAll(workers, askOnce(`https://${serverOf(draft.site.endpoint)}/readyz`))),
       ),
     ],
     undo: [
-      commands(
+      stepCommands(
         ...workers.map((at) => onHost(at, `cp ${nodeProxyManifest} ${activeNodeProxyManifest}`)),
       ),
     ],

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
 
 it('saves a snapshot through a running member and checks all members', () => {
-  const [step] = planned(stackedDesign(3), stackedDesign(5), ['host-m1']).steps('prepare');
+  const [step] = planWithTexts(stackedDesign(3), stackedDesign(5), ['host-m1']).steps('prepare');
   expect(step?.run).toMatch(/\.\/on master-2 .*\n\$ etcd_ctl snapshot save /);
   expect(step?.check).toContain("node/master-2 node/master-3'");
-  const [other] = planned(externalDesign(3), externalDesign(5)).steps('prepare');
+  const [other] = planWithTexts(externalDesign(3), externalDesign(5)).steps('prepare');
   expect(other?.run).toMatch(/\.\/on etcd-1 .*\n\$ etcd_ctl snapshot save /);
   expect(other?.run).toContain('export `ETCDCTL_CACERT`');
   expect(step?.run).not.toContain('ETCDCTL_CACERT');
@@ -15,7 +15,7 @@ it('saves a snapshot through a running member and checks all members', () => {
 it('asks only for the quorum while a member is lost', () => {
   const healthLine = (dead: readonly string[]): string | undefined =>
     /endpoint health.*/.exec(
-      planned(stackedDesign(3), stackedDesign(5), dead).steps('prepare')[0]?.check ?? '',
+      planWithTexts(stackedDesign(3), stackedDesign(5), dead).steps('prepare')[0]?.check ?? '',
     )?.[0];
   expect(healthLine([])).toBe('endpoint health --cluster');
   expect(healthLine(['host-m1'])).toBe('endpoint health');
@@ -23,13 +23,16 @@ it('asks only for the quorum while a member is lost', () => {
 
 it('shows what would be replaced before anything changes', () => {
   const to = stackedDesign(5);
-  const [step] = planned(stackedDesign(3), to).steps('prepare');
+  const [step] = planWithTexts(stackedDesign(3), to).steps('prepare');
   expect(step?.check).toContain('services in 10.96.0.0/16');
   expect(step?.check).toContain('grep -F -e 10.96.0.0/16');
   expect(step?.run).toContain("./on lb-1 './lb-1/install.sh --dry-run'");
   expect(step?.run).not.toContain('master-4');
   to.cluster.kubernetesVersion = '1.35';
-  const upgrade = planned(to, { ...to, cluster: { ...to.cluster, kubernetesVersion: '1.35.1' } });
+  const upgrade = planWithTexts(to, {
+    ...to,
+    cluster: { ...to.cluster, kubernetesVersion: '1.35.1' },
+  });
   expect(upgrade.steps('prepare')[0]?.run).not.toContain('install.sh');
 });
 
@@ -37,13 +40,14 @@ it('copies the images to a new registry before a host needs them', () => {
   const to = stackedDesign(3);
   to.cluster.imageRegistry = 'registry.example.com/k8s';
   const copied = '"docker://registry.example.com/k8s/${image##*/}"';
-  expect(planned(stackedDesign(3), to).steps('prepare')[0]?.run).toContain(copied);
+  expect(planWithTexts(stackedDesign(3), to).steps('prepare')[0]?.run).toContain(copied);
   expect(
-    planned(to, { ...to, cluster: { ...to.cluster, auditLog: true } }).steps('prepare')[0]?.run,
+    planWithTexts(to, { ...to, cluster: { ...to.cluster, auditLog: true } }).steps('prepare')[0]
+      ?.run,
   ).not.toContain(copied);
 });
 
 it('makes the certificates of an external etcd before install.sh looks for them', () => {
-  const [step] = planned(externalDesign(3), externalDesign(5)).steps('prepare');
+  const [step] = planWithTexts(externalDesign(3), externalDesign(5)).steps('prepare');
   expect(step?.run).toMatch(/cmp - pki\/out\/\S+ca\.crt[^]*gen-certs\.sh[^]*--dry-run/);
 });

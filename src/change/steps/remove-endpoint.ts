@@ -1,5 +1,5 @@
 import { untilHeldBy } from '../../bundle/procedures/balancers.ts';
-import { say, commands } from '../../bundle/shell/step.ts';
+import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
 import type { OutsideBalancer } from '../../design/model/outside-balancer.ts';
@@ -33,7 +33,7 @@ export function removeEndpoint(
     ...(isOutside && { looks: true }),
     run: [
       ...(isOutside
-        ? [say({ en: 'First check in its metrics that no client still uses it.' })]
+        ? [stepText({ en: 'First check in its metrics that no client still uses it.' })]
         : []),
       ...stopEndpoint(draft, now, endpoint),
     ],
@@ -41,14 +41,14 @@ export function removeEndpoint(
       ...(isOutside || address === undefined
         ? []
         : [
-            say({ en: 'No master shows the old VIP.' }),
-            commands(untilHeldBy(0, { address, holders })),
+            stepText({ en: 'No master shows the old VIP.' }),
+            stepCommands(untilHeldBy(0, { address, holders })),
           ]),
       ...apiStillResponds(draft),
     ],
     undo: isOutside
       ? [
-          say({
+          stepText({
             en: 'Create it again from the files of the old design. It may get another address.',
           }),
         ]

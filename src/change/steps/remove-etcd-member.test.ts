@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planned, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
 
 it('moves the leader, removes the member, then stops it', () => {
-  const { plan, steps } = planned(externalDesign(5), externalDesign(3));
+  const { plan, steps } = planWithTexts(externalDesign(5), externalDesign(3));
   const [step] = steps('remove-etcd-member');
   expect(step?.run).toMatch(
     /if etcd_ctl endpoint status .*; then .*move-leader[^]*member remove[^]*disable --now etcd /,
@@ -11,7 +11,7 @@ it('moves the leader, removes the member, then stops it', () => {
 });
 
 it('ends the backups on a master that no longer has a member', () => {
-  const steps = planned(stackedDesign(3), externalDesign(3)).steps('remove-etcd-member');
+  const steps = planWithTexts(stackedDesign(3), externalDesign(3)).steps('remove-etcd-member');
   expect(steps).toHaveLength(3);
   for (const { run } of steps) expect(run).toContain('disable --now etcd-backup.timer');
 });

@@ -1,5 +1,5 @@
 import { leaveEtcd, stopMember, withEtcd, isNoMember } from '../../bundle/shell/etcd-members.ts';
-import { say, commands } from '../../bundle/shell/step.ts';
+import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { EtcdMember } from '../../design/model/topology.ts';
 import type { PlanDraft } from '../draft.ts';
@@ -26,14 +26,14 @@ export function removeEtcdMember(draft: PlanDraft, member: EtcdMember): void {
     noReturn: pod && !draft.steps.some(({ kind }) => kind === 'remove-etcd-member'),
     run: [
       ...leaveEtcd(leaving, through),
-      commands(stopMember(leaving), ...(pod ? [] : dropRules(draft, leaving.at, 'etcd'))),
+      stepCommands(stopMember(leaving), ...(pod ? [] : dropRules(draft, leaving.at, 'etcd'))),
     ],
     check: [
-      say({ en: 'etcd no longer lists the member, and is healthy.' }),
+      stepText({ en: 'etcd no longer lists the member, and is healthy.' }),
       withEtcd(through, isNoMember(leaving), untilHealthyIn(draft, after)),
     ],
     undo: [
-      say({
+      stepText({
         en: 'It can return only as a new member with empty data, because etcd rejects the old data of a removed member.',
       }),
     ],

@@ -1,5 +1,9 @@
-import { balancerUnits, stopUnits, areStopped } from '../../bundle/procedures/balancers.ts';
-import { commands, say } from '../../bundle/shell/step.ts';
+import {
+  balancerUnits,
+  stopUnits,
+  balancersStoppedCheck,
+} from '../../bundle/procedures/balancers.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
@@ -28,18 +32,18 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
     run: [
       ...(hasVip
         ? [
-            say({
+            stepText({
               en: 'Stop keepalived first. If the VIP is here, it moves to another load balancer.',
             }),
           ]
         : []),
-      commands(stopUnits(at, units)),
+      stepCommands(stopUnits(at, units)),
     ],
     check: [
-      say({ en: 'The load balancer has stopped.' }),
-      commands(areStopped(at, units)),
+      stepText({ en: 'The load balancer has stopped.' }),
+      stepCommands(balancersStoppedCheck(at, units)),
       ...(draft.wouldServe(after) ? apiStillResponds(draft) : []),
     ],
-    undo: [commands(onHost(at, `systemctl enable --now ${units.toReversed().join(' ')}`))],
+    undo: [stepCommands(onHost(at, `systemctl enable --now ${units.toReversed().join(' ')}`))],
   });
 }

@@ -1,6 +1,6 @@
 import { removeMember, withEtcd, isNoMember } from '../../bundle/shell/etcd-members.ts';
-import { deleteNode, areNoNodes } from '../../bundle/shell/nodes.ts';
-import { commands, say } from '../../bundle/shell/step.ts';
+import { deleteNode, nodesAbsentCheck } from '../../bundle/shell/nodes.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
 import type { PlanDraft } from '../draft.ts';
@@ -30,7 +30,7 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
   const node = isNode && through && at ? { through, at } : undefined;
   const lines = [
     ...(other ? members.map((member) => removeMember(other, member)) : []),
-    ...(node ? [commands(deleteNode(node.through, node.at))] : []),
+    ...(node ? [stepCommands(deleteNode(node.through, node.at))] : []),
     ...components.flatMap((component) =>
       component.kind === 'control-plane' && at !== undefined
         ? removeTarget(draft.index, component, at)
@@ -48,17 +48,19 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
     after,
     run: [
       members.length === 0
-        ? say({ en: 'Make sure that the host stays off.' })
-        : say({
+        ? stepText({ en: 'Make sure that the host stays off.' })
+        : stepText({
             en: 'Make sure that the host stays off. As long as its etcd member counts, the quorum is higher than necessary.',
           }),
       ...lines,
     ],
     check: [
-      say({ en: 'The cluster no longer lists the host, and etcd is healthy.' }),
-      ...(node ? [commands(areNoNodes(node.through, [node.at]))] : []),
+      stepText({ en: 'The cluster no longer lists the host, and etcd is healthy.' }),
+      ...(node ? [stepCommands(nodesAbsentCheck(node.through, [node.at]))] : []),
       ...(other ? [withEtcd(other, ...members.map(isNoMember), untilHealthyIn(draft, after))] : []),
     ],
-    undo: [say({ en: 'Not needed. The failed host comes back as a new one, with empty disks.' })],
+    undo: [
+      stepText({ en: 'Not needed. The failed host comes back as a new one, with empty disks.' }),
+    ],
   });
 }

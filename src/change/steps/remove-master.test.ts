@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { planned, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
 
 it('drains it while its API server runs, stops that, removes its member, resets it', () => {
-  const [step] = planned(stackedDesign(5), stackedDesign(3)).steps('remove-master');
+  const [step] = planWithTexts(stackedDesign(5), stackedDesign(3)).steps('remove-master');
   const order = [
     'drain',
     'delete node',

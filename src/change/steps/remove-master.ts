@@ -4,10 +4,10 @@ import {
   stoppedManifests,
 } from '../../bundle/procedures/restart.ts';
 import { stopBackup, leaveEtcd, withEtcd, isNoMember } from '../../bundle/shell/etcd-members.ts';
-import { commands, say } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { ControlPlane } from '../../design/model/topology.ts';
-import { resetNode, drainAndDelete, areNoNodes } from '../../bundle/shell/nodes.ts';
+import { resetNode, drainAndDelete, nodesAbsentCheck } from '../../bundle/shell/nodes.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
@@ -40,10 +40,10 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
     after,
     away: [[master.id]],
     run: [
-      say({
+      stepText({
         en: 'Its pods move first, while its API server still runs. Then the API server stops gracefully, so that load balancers remove it before it closes connections.',
       }),
-      commands(
+      stepCommands(
         drainAndDelete(through, at),
         onHost(
           at,
@@ -51,7 +51,7 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
         ),
       ),
       ...(leaving && other ? leaveEtcd(leaving, other) : []),
-      commands(
+      stepCommands(
         resetNode(at, hasEtcdService(draft, at)),
         // A later restore on this host would start it again.
         onHost(at, `rm -rf ${stoppedManifests}`),
@@ -60,14 +60,14 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
       ...removeTarget(draft.index, master, at),
     ],
     check: [
-      say({ en: 'The API responds, and the node and its etcd member are no longer listed.' }),
-      commands(areNoNodes(through, [at])),
+      stepText({ en: 'The API responds, and the node and its etcd member are no longer listed.' }),
+      stepCommands(nodesAbsentCheck(through, [at])),
       ...(leaving && other
         ? [withEtcd(other, isNoMember(leaving), untilHealthyIn(draft, after))]
         : []),
     ],
     undo: [
-      say({
+      stepText({
         en: 'Before the node is deleted, `kubectl uncordon` brings it back. After that, it can only join as a new master. Never start its old etcd data again.',
       }),
     ],

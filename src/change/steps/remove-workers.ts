@@ -1,7 +1,7 @@
-import { commands, say } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Worker } from '../../design/model/topology.ts';
-import { removeWorker, areNoNodes } from '../../bundle/shell/nodes.ts';
+import { removeWorker, nodesAbsentCheck } from '../../bundle/shell/nodes.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
@@ -34,19 +34,22 @@ export function removeWorkers(
     run: [
       ...(isChange
         ? [
-            say({
+            stepText({
               en: 'A node cannot change its role. The host leaves the cluster here and joins again in its new role in the next step.',
             }),
           ]
         : []),
-      say({
+      stepText({
         en: 'Remove one worker at a time. Each step waits until its pods run elsewhere. Data in emptyDir volumes is lost.',
       }),
-      commands(...hosts.map((at) => removeWorker(through, at))),
+      stepCommands(...hosts.map((at) => removeWorker(through, at))),
     ],
-    check: [say({ en: 'The cluster no longer lists them.' }), commands(areNoNodes(through, hosts))],
+    check: [
+      stepText({ en: 'The cluster no longer lists them.' }),
+      stepCommands(nodesAbsentCheck(through, hosts)),
+    ],
     undo: [
-      say({
+      stepText({
         en: 'Until the node is reset, `kubectl uncordon` brings it back. After that, it can only join as a new one.',
       }),
     ],

@@ -1,5 +1,5 @@
 import { restartApiServer, allApiServersReady } from '../../bundle/procedures/restart.ts';
-import { commands, say } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { command, sh } from '../../format/shell.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
@@ -64,10 +64,10 @@ export function renewNames(
     ...(isLikelyThere && { looks: true }),
     away: masters.map(({ controlPlane }) => (controlPlane === undefined ? [] : [controlPlane.id])),
     run: [
-      say({
+      stepText({
         en: 'Clients reject an API server whose certificate does not contain the name they use. Renew one master at a time. Masters whose certificate has the name are skipped. Each line waits until the master is ready again:',
       }),
-      commands(
+      stepCommands(
         ...masters.map((at) =>
           onHost(
             at,
@@ -77,11 +77,11 @@ export function renewNames(
       ),
     ],
     check: [
-      say({ en: 'Every certificate contains the new name.' }),
-      commands(onAll(masters, has), allApiServersReady(masters, port)),
+      stepText({ en: 'Every certificate contains the new name.' }),
+      stepCommands(onAll(masters, has), allApiServersReady(masters, port)),
     ],
     undo: [
-      say({
+      stepText({
         en: 'Put `apiserver.crt` and `apiserver.key` back from `/root/pki.before` and restart the API server in the same way.',
       }),
     ],

@@ -1,5 +1,5 @@
 import { withEtcd } from '../../bundle/shell/etcd-members.ts';
-import { say } from '../../bundle/shell/step.ts';
+import { stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { onHost, onAll } from '../../bundle/shell/remote.ts';
@@ -27,15 +27,17 @@ export function restartEtcd(draft: PlanDraft, after: Topology): void {
     after,
     away: members.map(({ id }) => [id]),
     run: [
-      say({ en: 'Restart one member at a time, and wait each time until all are healthy again.' }),
+      stepText({
+        en: 'Restart one member at a time, and wait each time until all are healthy again.',
+      }),
       withEtcd(through, ...hosts.flatMap((at) => [healthy, onHost(at, 'systemctl restart etcd')])),
     ],
     check: [
-      say({ en: 'Every member has started after its files changed, and etcd is healthy.' }),
+      stepText({ en: 'Every member has started after its files changed, and etcd is healthy.' }),
       withEtcd(through, onAll(hosts, startedAfterItsFiles), healthy),
     ],
     undo: [
-      say({
+      stepText({
         en: 'Put `/etc/etcd/etcd.env.bak-TIME` back and restart the members in the same way.',
       }),
     ],

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { planned, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
 it('restarts one master at a time for new flags, and warns about failures', () => {
   const to = stackedDesign(3);
   to.cluster.apiServerOptions = [{ name: 'profiling', value: 'false' }];
-  const { titles, steps, plan } = planned(stackedDesign(3), to);
+  const { titles, steps, plan } = planWithTexts(stackedDesign(3), to);
   expect(titles.slice(1)).toEqual([
     'Install the files of the target design',
     'Restart the control plane with its new settings',
@@ -21,7 +21,7 @@ it('restarts one master at a time for new flags, and warns about failures', () =
 it('takes the API down if there is only one master', () => {
   const to = stackedDesign(1);
   to.etcdClusters[0]!.heartbeatInterval = 200;
-  const { plan } = planned(stackedDesign(1), to);
+  const { plan } = planWithTexts(stackedDesign(1), to);
   expect(plan.steps.map(({ losesApi }) => losesApi)).toEqual([false, false, true]);
 });
 
@@ -31,7 +31,10 @@ it('gives masters the kubeadm settings that an import kept, if they differ', () 
     design.cluster.kubeadm = { ClusterConfiguration: { encryptionAlgorithm } };
     return design;
   };
-  const { titles, plan, steps } = planned(withAlgorithm('RSA-4096'), withAlgorithm('ECDSA-P256'));
+  const { titles, plan, steps } = planWithTexts(
+    withAlgorithm('RSA-4096'),
+    withAlgorithm('ECDSA-P256'),
+  );
   expect(titles).toEqual([
     'Save a snapshot and check the cluster',
     'Install the files of the target design',
@@ -46,7 +49,7 @@ it('gives masters the kubeadm settings that an import kept, if they differ', () 
 it('turns on the audit log after the policy is on every master', () => {
   const to = stackedDesign(3);
   to.cluster.auditLog = true;
-  expect(planned(stackedDesign(3), to).titles.slice(1)).toEqual([
+  expect(planWithTexts(stackedDesign(3), to).titles.slice(1)).toEqual([
     'Install the files of the target design',
     'Restart the control plane with its new settings',
   ]);
@@ -55,7 +58,7 @@ it('turns on the audit log after the policy is on every master', () => {
 it('pulls images from another registry, also those of an upgrade', () => {
   const to = stackedDesign(3);
   to.cluster.imageRegistry = 'registry.example.com/k8s';
-  const { titles, steps } = planned(stackedDesign(3), to);
+  const { titles, steps } = planWithTexts(stackedDesign(3), to);
   expect(titles.slice(1)).toEqual([
     'Install the files of the target design',
     'Restart the control plane with its new settings',
@@ -64,7 +67,7 @@ it('pulls images from another registry, also those of an upgrade', () => {
   const newer = structuredClone(to);
   to.cluster.kubernetesVersion = '1.33.13';
   newer.cluster.kubernetesVersion = '1.34.9';
-  const upgrade = planned(to, newer).steps('upgrade-kubernetes')[0]?.run ?? '';
+  const upgrade = planWithTexts(to, newer).steps('upgrade-kubernetes')[0]?.run ?? '';
   expect(upgrade).toContain('--kubernetes-version v1.34.9');
   expect(upgrade.indexOf('skopeo copy')).toBeLessThan(upgrade.indexOf('kubeadm upgrade apply'));
 });
@@ -75,9 +78,11 @@ it('names the kubeadm settings that a restart does not apply', () => {
     ClusterConfiguration: { encryptionAlgorithm: 'RSA-4096', dns: { imageTag: 'v1.11.1' } },
     KubeletConfiguration: { maxPods: 200 },
   };
-  const notes = planned(stackedDesign(3), to).plan.notes.map((note) => renderMessage(note, 'en'));
+  const notes = planWithTexts(stackedDesign(3), to).plan.notes.map((note) =>
+    renderMessage(note, 'en'),
+  );
   expect(notes).toEqual([expect.stringContaining('running nodes: dns.imageTag, maxPods. Follow')]);
-  expect(planned(to, to).plan.notes).toEqual([]);
+  expect(planWithTexts(to, to).plan.notes).toEqual([]);
 });
 
 it('applies the patches of each host again', () => {
@@ -92,7 +97,7 @@ it('applies the patches of each host again', () => {
   };
   const to = patched();
   to.cluster.apiServerOptions = [{ name: 'profiling', value: 'false' }];
-  const [step] = planned(patched(), to).steps('restart-masters');
+  const [step] = planWithTexts(patched(), to).steps('restart-masters');
   expect(step?.run.match(/--patches \S+/g)).toEqual(["--patches /etc/kubernetes/patches'"]);
 });
 
@@ -100,7 +105,7 @@ it('checks that a dropped flag is gone, unless kubeadm sets that flag itself', (
   const dropping = (name: string, value: string) => {
     const from = stackedDesign(3);
     from.cluster.schedulerOptions = [{ name, value }];
-    return planned(from, stackedDesign(3));
+    return planWithTexts(from, stackedDesign(3));
   };
   const own = dropping('profiling', 'false');
   expect(own.steps('restart-masters')[0]?.check).toMatch(/! grep -F -e \S*--profiling=false/);
@@ -118,7 +123,7 @@ it('leaves the copying of images to a person, who may need another machine for i
     kubernetesVersion: '1.34.9',
     imageRegistry: 'registry.example.com',
   };
-  const items = planned(from, to).plan.steps.flatMap(({ run }) => run);
+  const items = planWithTexts(from, to).plan.steps.flatMap(({ run }) => run);
   const copying = items.filter((item) => JSON.stringify(item).includes('skopeo copy'));
   expect(copying.map((item) => 'byHand' in item)).toEqual([true, true]);
 });

@@ -4,7 +4,7 @@ import {
   allApiServersReady,
   restartApiServer,
 } from '../../bundle/procedures/restart.ts';
-import { commands, say } from '../../bundle/shell/step.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -54,23 +54,31 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
     after,
     away: masters.map(({ controlPlane }) => (controlPlane === undefined ? [] : [controlPlane.id])),
     run: [
-      say({
+      stepText({
         en: 'Each API server stops, gets the new list, and is ready again before the next one stops:',
       }),
-      commands(restartApiServers(masters, port, set(servers))),
+      stepCommands(restartApiServers(masters, port, set(servers))),
     ],
     check: [
-      say({ en: 'Every API server lists the new members and is ready.' }),
-      commands(
+      stepText({ en: 'Every API server lists the new members and is ready.' }),
+      stepCommands(
         onAll(masters, `sed -n "s/.*--etcd-servers=//p" ${manifest} | grep -xF "${servers}"`),
         allApiServersReady(masters, port),
       ),
     ],
     undo: stacked
       ? [
-          say({ en: 'While the stacked members still exist, run this on one master at a time:' }),
-          commands(...masters.map((at) => onHost(at, restartApiServer(port, set(ownEtcdUrl(at)))))),
+          stepText({
+            en: 'While the stacked members still exist, run this on one master at a time:',
+          }),
+          stepCommands(
+            ...masters.map((at) => onHost(at, restartApiServer(port, set(ownEtcdUrl(at))))),
+          ),
         ]
-      : [say({ en: 'Restore the previous list in the same way, while its members still exist.' })],
+      : [
+          stepText({
+            en: 'Restore the previous list in the same way, while its members still exist.',
+          }),
+        ],
   });
 }

@@ -1,6 +1,6 @@
 import { etcdPatch, etcdInstallScript } from '../../bundle/etcd/programs.ts';
 import { etcdctlOf, withEtcd, type RunningMember } from '../../bundle/shell/etcd-members.ts';
-import { say } from '../../bundle/shell/step.ts';
+import { stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
@@ -42,15 +42,17 @@ export function upgradeEtcd(draft: PlanDraft, release: string, after: Topology):
     away: members.map(({ id }) => [id]),
     noReturn: true,
     run: [
-      say({ en: 'Upgrade one member at a time, and wait each time until all are healthy again:' }),
+      stepText({
+        en: 'Upgrade one member at a time, and wait each time until all are healthy again:',
+      }),
       withEtcd(through, ...hosts.flatMap((at) => [healthy, ...put(at)])),
     ],
     check: [
-      say({ en: 'All members show the new version, and etcd is healthy.' }),
+      stepText({ en: 'All members show the new version, and etcd is healthy.' }),
       withEtcd(through, ...members.map(hasIt), healthy),
     ],
     undo: [
-      say({
+      stepText({
         en: 'While one member still runs the old version, you can put the old binaries back on the others. After that, only the snapshot brings the old version back.',
       }),
     ],

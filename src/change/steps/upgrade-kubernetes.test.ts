@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planned, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
 const running = (kubernetesVersion: string): Topology => {
@@ -9,7 +9,7 @@ const running = (kubernetesVersion: string): Topology => {
 };
 
 it('upgrades one minor version at a time, masters before kubelets', () => {
-  const { titles, steps, plan } = planned(running('1.32.13'), running('1.34.9'));
+  const { titles, steps, plan } = planWithTexts(running('1.32.13'), running('1.34.9'));
   expect(titles.slice(1)).toEqual([
     'Upgrade the masters to Kubernetes 1.33.13',
     'Upgrade the kubelets to 1.33.13',
@@ -28,7 +28,7 @@ it('upgrades one minor version at a time, masters before kubelets', () => {
 });
 
 it('does not downgrade', () => {
-  const { titles, obstacles } = planned(running('1.34.9'), running('1.33.1'));
+  const { titles, obstacles } = planWithTexts(running('1.34.9'), running('1.33.1'));
   expect([titles, obstacles]).toEqual([
     [],
     [expect.stringContaining('Kubernetes stays at 1.34.9')],
@@ -39,7 +39,7 @@ it('upgrades while there are the most masters', () => {
   const small = running('1.34.9');
   const large = stackedDesign(5);
   large.cluster.kubernetesVersion = '1.34.1';
-  const order = planned(large, small).titles.map((title) => title.split(' ')[0]);
+  const order = planWithTexts(large, small).titles.map((title) => title.split(' ')[0]);
   expect(order.slice(1, 4)).toEqual(['Upgrade', 'Upgrade', 'Remove']);
 });
 
@@ -56,7 +56,7 @@ it.each([
 ])(
   'says from %s to %s which containerd is needed, before anything is upgraded',
   (from, to, text) => {
-    const run = planned(running(from), running(to))
+    const run = planWithTexts(running(from), running(to))
       .steps('upgrade-kubernetes')
       .map((step) => step.run);
     const found = run.findLast((each) => each.includes('containerd')) ?? '';
@@ -67,6 +67,6 @@ it.each([
 );
 
 it('is silent about containerd between patches', () => {
-  const [step] = planned(running('1.37.1'), running('1.37.4')).steps('upgrade-kubernetes');
+  const [step] = planWithTexts(running('1.37.1'), running('1.37.4')).steps('upgrade-kubernetes');
   expect(step?.run).not.toContain('containerd');
 });

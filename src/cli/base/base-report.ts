@@ -18,8 +18,8 @@ import {
 } from '../../report/blocks/block.ts';
 import {
   inlineCode,
-  labelled,
-  spaced,
+  withLabel,
+  joinWithSpaces,
   strongText,
   type Inline,
 } from '../../report/blocks/inline.ts';
@@ -106,7 +106,7 @@ export async function baseReport(
     return isAnyRead ? `${await alone()}\n${compared}` : compared;
   }
   if (missing === undefined) return printMarkdown(summary(comparison, language), language);
-  return `${printMarkdown(warningBlock(spaced(texts.noBase, missing)), language)}\n${await alone()}`;
+  return `${printMarkdown(warningBlock(joinWithSpaces(texts.noBase, missing)), language)}\n${await alone()}`;
 }
 
 function summary(comparison: BaseComparison, language: Language): BlockPart {
@@ -137,7 +137,7 @@ function summary(comparison: BaseComparison, language: Language): BlockPart {
     ),
     listBlock(
       designs.flatMap(({ file, note }) =>
-        note === undefined ? [] : [labelled(inlineCode(file), note)],
+        note === undefined ? [] : [withLabel(inlineCode(file), note)],
       ),
     ),
     part(texts.why, ({ worseIn }) => worseIn),
@@ -162,18 +162,18 @@ function errorsOf({ checked }: DesignSinceBase): number | undefined {
 }
 
 function inTerminal(comparison: BaseComparison): BlockPart {
-  if (comparison.missing !== undefined) return spaced(texts.noBase, comparison.missing);
+  if (comparison.missing !== undefined) return joinWithSpaces(texts.noBase, comparison.missing);
   const part = (title: Localized, lines: readonly Inline[]): BlockPart =>
     lines.length > 0 && groupBlock(title, lines.map(verbatim));
   return groupBlock(
     titleOf(comparison),
     inOrder(comparison).map((design) =>
       groupBlock(
-        labelled(nameOf(design, verbatim), states[design.state]),
+        withLabel(nameOf(design, verbatim), states[design.state]),
         design.state !== 'unchanged' &&
           closeTogether(
-            design.before && labelled(texts.before, design.before),
-            design.after && labelled(texts.after, design.after),
+            design.before && withLabel(texts.before, design.before),
+            design.after && withLabel(texts.after, design.after),
             design.note !== undefined && verbatim(design.note),
             part(texts.why, design.worseIn),
             part(texts.changes, shortened(design.changes)),
@@ -201,14 +201,17 @@ function nameOf({ file, renamedFrom }: DesignSinceBase, write: (path: string) =>
 
 function withRemedy(problem: Diagnostic): Message {
   const { message: says, remediation } = textsOf(problem);
-  return withRule(labelled(gradeNames[problem.severity], spaced(says, remediation)), problem.rule);
+  return withRule(
+    withLabel(gradeNames[problem.severity], joinWithSpaces(says, remediation)),
+    problem.rule,
+  );
 }
 
 /** The terminal has printed the remedy above. */
 function inBrief(problem: Diagnostic): Message {
-  return labelled(
+  return withLabel(
     gradeNames[problem.severity],
-    spaced(textsOf(problem).message, ` [${problem.rule}]`),
+    joinWithSpaces(textsOf(problem).message, ` [${problem.rule}]`),
   );
 }
 

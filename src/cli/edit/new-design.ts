@@ -6,7 +6,7 @@ import { emptyTopology } from '../../design/model/topology.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { goalOf } from '../goal-options.ts';
-import { designName } from '../output/numbered.ts';
+import { designName } from '../output/numbered-file-name.ts';
 import { isLink } from '../read-bytes.ts';
 import { sharedTexts } from '../shared-texts.ts';
 import type { RequestedChanges } from './changes.ts';

@@ -1,4 +1,4 @@
-import { refuse } from '../../design/commands/definition.ts';
+import { refuseCommand } from '../../design/commands/definition.ts';
 import { editRequests } from '../../design/commands/requests/registry.ts';
 import type {
   EditRequest,
@@ -65,16 +65,17 @@ const unquoted = (text: string): string => text.trim().replace(/^"([^"]*)"$/, '$
 export function runRequest(editor: RequestEditor, line: string): void {
   const [name = '', ...words] = line.trim().split(' ');
   const request =
-    knownRequests().get(name) ?? refuse(texts.unknown, { known: [...knownRequests().keys()] });
+    knownRequests().get(name) ??
+    refuseCommand(texts.unknown, { known: [...knownRequests().keys()] });
   const [given, fields] = [readFields(words), { ...request.needs, ...request.may }];
   const usage = ownWords(requestUsage(name, request));
   const values = [...given].map(([key, text]) => {
-    if (!Object.hasOwn(fields, key)) refuse(texts.key, { key, usage });
+    if (!Object.hasOwn(fields, key)) refuseCommand(texts.key, { key, usage });
     const value = fieldValue(editor.index, fields[key]!, text);
-    return [key, value ?? refuse(texts.value, { key, usage })];
+    return [key, value ?? refuseCommand(texts.value, { key, usage })];
   });
   const missing = Object.keys(request.needs).find((key) => !given.has(key));
-  if (missing !== undefined) refuse(texts.missing, { key: missing, usage });
+  if (missing !== undefined) refuseCommand(texts.missing, { key: missing, usage });
   request.edit(editor, Object.fromEntries(values));
 }
 
@@ -114,7 +115,10 @@ function placed(index: TopologyIndex, text: string) {
 function locationNamed(index: TopologyIndex, name: string): string {
   const { failureDomains } = index.topology;
   if (elementsMeant(index, name).length === 0 && !name.includes(':'))
-    refuse(texts.noLocation, { name, known: failureDomains.slice(0, 30).map((each) => each.name) });
+    refuseCommand(texts.noLocation, {
+      name,
+      known: failureDomains.slice(0, 30).map((each) => each.name),
+    });
   const id = resolvePlace(index, name);
-  return index.domains.has(id) ? id : refuse(texts.location, { name });
+  return index.domains.has(id) ? id : refuseCommand(texts.location, { name });
 }

@@ -1,5 +1,5 @@
 import type { Command } from '../../design/commands/command.ts';
-import { namesakes } from '../../design/commands/rename.ts';
+import { componentsNamedAfterHost } from '../../design/commands/rename.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { canHaveNote } from '../../design/model/notes.ts';
@@ -94,7 +94,7 @@ export function settingOf(
   const alike = fitting.filter((each) => each.collection === collection);
   if (alike.length > 1) refuse(texts.several, { path, ids: alike.map((each) => each.element.id) });
   if (newName !== undefined)
-    return { type: 'rename', id, name: newName, also: namesakes(index, id) };
+    return { type: 'rename', id, name: newName, also: componentsNamedAfterHost(index, id) };
   const cluster = index.clusters.get(id);
   // As in the inspector, the members and links follow the placement.
   if (cluster && key === 'placement' && given !== cluster.placement) {

@@ -5,7 +5,7 @@ const unbreakable =
   /(?:[（“]?\p{Script=Han}|[^ ，。、；：）”\p{Script=Han}]+|[ ，。、；：）”])[，。、；：）”]* */gu;
 
 /** Breaks a text that follows `start`. Further lines begin below the text. */
-export function wrapped(start: string, text: string, columns: number): string[] {
+export function wrapAfterPrefix(start: string, text: string, columns: number): string[] {
   const indent = ' '.repeat(printedWidth(start));
   const lines = [start];
   for (const [part] of text.matchAll(unbreakable)) {
@@ -26,7 +26,7 @@ export function wrappedRows(
   const width = Math.min(Math.max(...names.map(({ length }) => length)), Math.floor(columns / 3));
   return rows.flatMap(([name, meaning]) =>
     name.length > width
-      ? [`  ${name}`, ...wrapped(' '.repeat(width + 4), meaning, columns)]
-      : wrapped(`  ${name.padEnd(width)}  `, meaning, columns),
+      ? [`  ${name}`, ...wrapAfterPrefix(' '.repeat(width + 4), meaning, columns)]
+      : wrapAfterPrefix(`  ${name.padEnd(width)}  `, meaning, columns),
   );
 }

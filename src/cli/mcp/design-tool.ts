@@ -4,7 +4,7 @@ import { writeDocument } from '../../design/persistence/write-document.ts';
 import { changesSchema, word } from '../edit/changes.ts';
 import { prepareEdit, saveEdit } from '../edit/edit-file.ts';
 import { ownPath, ownSource } from './own-folder.ts';
-import { tool } from './tool.ts';
+import { defineTool } from './tool.ts';
 
 const texts = localizedTexts({
   repeated: 'The user has undone this change, so it was not saved. Ask before you repeat it.',
@@ -14,7 +14,7 @@ const texts = localizedTexts({
   same: '{file} is unchanged.',
 });
 
-export const designTool = tool({
+export const designTool = defineTool({
   description:
     'Create or change the design of a Kubernetes control plane. Saves it, and returns the verdict, changes and problems. If one change is refused, none is saved.',
   writes: true,

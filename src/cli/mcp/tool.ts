@@ -21,7 +21,7 @@ export interface Tool<Input extends z.ZodMiniType = z.ZodMiniType> {
   run(input: z.output<Input>, context: ToolContext): Promise<readonly string[]>;
 }
 
-export function tool<Input extends z.ZodMiniType>(definition: Tool<Input>): Tool {
+export function defineTool<Input extends z.ZodMiniType>(definition: Tool<Input>): Tool {
   return definition;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drop, linksOf, runCommands as run } from '../../testing/run-commands.ts';
+import { dropCommand, linksOf, runCommands as run } from '../../testing/run-commands.ts';
 import { renderMessage } from '../model/message.ts';
 import { emptyTopology } from '../model/topology.ts';
 import type { Command } from './command.ts';
@@ -9,7 +9,7 @@ const empty = emptyTopology('t');
 
 describe('adding components', () => {
   it('creates a host with the name of the component and no address', () => {
-    const topology = run(empty, drop('control-plane'), drop('control-plane'));
+    const topology = run(empty, dropCommand('control-plane'), dropCommand('control-plane'));
     expect(topology.hosts).toMatchObject([
       { id: 'host-1', name: 'master-1', addresses: [] },
       { id: 'host-2', name: 'master-2', addresses: [] },
@@ -21,8 +21,8 @@ describe('adding components', () => {
   });
 
   it('numbers members like the masters on their hosts, in any order', () => {
-    const masters = run(empty, drop('control-plane'), drop('control-plane'));
-    const both = run(masters, drop('etcd', 'host-2'), drop('etcd', 'host-1'));
+    const masters = run(empty, dropCommand('control-plane'), dropCommand('control-plane'));
+    const both = run(masters, dropCommand('etcd', 'host-2'), dropCommand('etcd', 'host-1'));
     expect(both.components.map(({ name }) => name)).toEqual([
       'master-1',
       'master-2',
@@ -32,11 +32,11 @@ describe('adding components', () => {
   });
 
   it('creates a stacked cluster on a master, in any order', () => {
-    const masterFirst = run(empty, drop('control-plane'), drop('etcd', 'host-1'));
+    const masterFirst = run(empty, dropCommand('control-plane'), dropCommand('etcd', 'host-1'));
     expect(masterFirst.etcdClusters).toMatchObject([
       { placement: 'stacked', members: [{ component: 'etcd-1' }] },
     ]);
-    const etcdFirst = run(empty, drop('etcd'), drop('control-plane', 'host-1'));
+    const etcdFirst = run(empty, dropCommand('etcd'), dropCommand('control-plane', 'host-1'));
     expect(etcdFirst.etcdClusters).toMatchObject([
       { placement: 'stacked', members: [{ component: 'etcd-1' }] },
     ]);
@@ -46,10 +46,10 @@ describe('adding components', () => {
   it('creates an external cluster on a new host and connects the masters', () => {
     const topology = run(
       empty,
-      drop('control-plane'),
-      drop('etcd'),
-      drop('etcd'),
-      drop('control-plane'),
+      dropCommand('control-plane'),
+      dropCommand('etcd'),
+      dropCommand('etcd'),
+      dropCommand('control-plane'),
     );
     expect(topology.etcdClusters).toMatchObject([
       { id: 'etcd-cluster-1', placement: 'external', members: [{}, {}] },
@@ -58,22 +58,32 @@ describe('adding components', () => {
   });
 
   it('never creates a second cluster', () => {
-    const external = run(empty, drop('etcd'), drop('control-plane'), drop('etcd', 'host-2'));
+    const external = run(
+      empty,
+      dropCommand('etcd'),
+      dropCommand('control-plane'),
+      dropCommand('etcd', 'host-2'),
+    );
     expect(external.etcdClusters).toHaveLength(1);
-    const stacked = run(empty, drop('control-plane'), drop('etcd', 'host-1'), drop('etcd'));
+    const stacked = run(
+      empty,
+      dropCommand('control-plane'),
+      dropCommand('etcd', 'host-1'),
+      dropCommand('etcd'),
+    );
     expect(stacked.etcdClusters).toMatchObject([{ placement: 'stacked', members: [{}, {}] }]);
   });
 
   it('completes full sets of back ends and leaves custom ones alone', () => {
     const pair = run(
       empty,
-      drop('control-plane'),
-      drop('control-plane'),
-      drop('load-balancer'),
-      drop('load-balancer'),
+      dropCommand('control-plane'),
+      dropCommand('control-plane'),
+      dropCommand('load-balancer'),
+      dropCommand('load-balancer'),
     );
     const chosen = pair.links.find((link) => link.from === 'lb-2' && link.to === 'master-2');
-    const topology = run(pair, { type: 'remove', ids: [chosen!.id] }, drop('control-plane'));
+    const topology = run(pair, { type: 'remove', ids: [chosen!.id] }, dropCommand('control-plane'));
     expect(linksOf(topology)).toEqual([
       'lb-1 > master-1',
       'lb-1 > master-2',
@@ -83,12 +93,12 @@ describe('adding components', () => {
   });
 
   it('connects existing load balancers to the first master, once', () => {
-    const topology = run(empty, drop('load-balancer'), drop('control-plane'), {
+    const topology = run(empty, dropCommand('load-balancer'), dropCommand('control-plane'), {
       type: 'add-endpoint',
       kind: 'dns',
     });
     expect(linksOf(topology)).toEqual(['lb-1 > master-1', 'dns-1 > lb-1']);
-    const more = run(topology, drop('load-balancer'), drop('control-plane'));
+    const more = run(topology, dropCommand('load-balancer'), dropCommand('control-plane'));
     expect(linksOf(more).slice(2)).toEqual([
       'lb-2 > master-1',
       'dns-1 > lb-2',
@@ -98,14 +108,14 @@ describe('adding components', () => {
   });
 
   it('keeps standby links of a load balancer', () => {
-    const one = run(empty, drop('control-plane'), drop('load-balancer'));
+    const one = run(empty, dropCommand('control-plane'), dropCommand('load-balancer'));
     const standby = run(one, {
       type: 'update-element',
       collection: 'links',
       id: 'link-1',
       patch: { mode: 'standby' },
     });
-    expect(linksOf(run(standby, drop('control-plane')))).toEqual([
+    expect(linksOf(run(standby, dropCommand('control-plane')))).toEqual([
       'lb-1 > master-1 standby',
       'lb-1 > master-2 standby',
     ]);
@@ -114,8 +124,8 @@ describe('adding components', () => {
   it('uses port 8443 next to a kube-apiserver, and the settings of its VIP', () => {
     const topology = run(
       empty,
-      drop('control-plane'),
-      drop('load-balancer', 'host-1'),
+      dropCommand('control-plane'),
+      dropCommand('load-balancer', 'host-1'),
       {
         type: 'update-element',
         collection: 'components',
@@ -123,14 +133,14 @@ describe('adding components', () => {
         patch: { software: 'nginx' },
       },
       { type: 'add-endpoint', kind: 'vip' },
-      drop('load-balancer'),
+      dropCommand('load-balancer'),
     );
     expect(topology.components.slice(1)).toMatchObject([
       { id: 'lb-1', port: 8443, priority: 110, software: 'nginx' },
       { id: 'lb-2', port: 8443, priority: 100, software: 'nginx' },
     ]);
     expect(topology.endpoints).toMatchObject([{ members: ['lb-1', 'lb-2'] }]);
-    expect(renderMessage(commandLabel(topology, drop('load-balancer')), 'en')).toBe(
+    expect(renderMessage(commandLabel(topology, dropCommand('load-balancer')), 'en')).toBe(
       'Add load balancer lb-3 to VIP vip-1',
     );
   });
@@ -139,7 +149,7 @@ describe('adding components', () => {
     const master: Command = { type: 'add-component', kind: 'control-plane', target: {} };
     const first = run(empty, { ...master, withEtcd: true });
     expect(first.components).toHaveLength(1);
-    const stacked = run(first, drop('etcd', 'host-1'), { ...master, withEtcd: true });
+    const stacked = run(first, dropCommand('etcd', 'host-1'), { ...master, withEtcd: true });
     expect(stacked.components.map(({ name, host }) => `${name} ${host}`)).toEqual([
       'master-1 host-1',
       'etcd-1 host-1',

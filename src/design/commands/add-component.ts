@@ -4,7 +4,7 @@ import { workerSchema, type ComponentKind, type Topology } from '../model/topolo
 import type { DropTarget } from './command.ts';
 import type { CommandDefinition } from './definition.ts';
 import { dropTargetId, hostForDrop } from './drop-target.ts';
-import { append, checked, idSource } from './edit.ts';
+import { appendElement, parseOrRefuse, idSource } from './edit.ts';
 import { newComponentName } from './names.ts';
 import { nameInLabel } from './references.ts';
 import { addControlPlane } from './wiring/add-control-plane.ts';
@@ -25,10 +25,10 @@ const adders: Readonly<
   'control-plane': addControlPlane,
   etcd: addEtcdMember,
   worker: (topology, host, name) =>
-    append(
+    appendElement(
       topology,
       'components',
-      checked(workerSchema, { id: idSource(topology)('worker'), kind: 'worker', host, name }),
+      parseOrRefuse(workerSchema, { id: idSource(topology)('worker'), kind: 'worker', host, name }),
     ),
 };
 

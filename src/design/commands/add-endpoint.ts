@@ -10,7 +10,7 @@ import {
   type Topology,
 } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
-import { addLinks, append, checked, idSource } from './edit.ts';
+import { addLinks, appendElement, parseOrRefuse, idSource } from './edit.ts';
 import { newEndpointName } from './names.ts';
 
 const added: Localized = { en: 'Add {kind} {name}' };
@@ -24,13 +24,13 @@ const added: Localized = { en: 'Add {kind} {name}' };
 export const addEndpoint: CommandDefinition<'add-endpoint'> = {
   apply(topology, { kind, provider, name }) {
     const index = indexTopology(topology);
-    const endpoint = checked(endpointSchema, {
+    const endpoint = parseOrRefuse(endpointSchema, {
       id: idSource(topology)(kind),
       kind,
       name: name ?? newEndpointName(topology, kind),
       ...propertiesOf(index, kind, provider),
     });
-    const added = append(topology, 'endpoints', endpoint);
+    const added = appendElement(topology, 'endpoints', endpoint);
     return addLinks(
       added,
       targetsOf(index, kind).map((to) => ({ kind: 'forwards' as const, from: endpoint.id, to })),

@@ -3,7 +3,7 @@ import { failureDomainKindNames } from '../model/kind-names.ts';
 import { message, type Localized } from '../model/message.ts';
 import { failureDomainSchema } from '../model/topology.ts';
 import { EditRefusal, type CommandDefinition } from './definition.ts';
-import { append, checked, idSource } from './edit.ts';
+import { appendElement, parseOrRefuse, idSource } from './edit.ts';
 import { newDomainName } from './names.ts';
 import { nestingProblem } from './nesting.ts';
 import { theDomain } from './references.ts';
@@ -18,13 +18,13 @@ export const addFailureDomain: CommandDefinition<'add-failure-domain'> = {
       const problem = nestingProblem(index, kind, parent);
       if (problem !== undefined) throw new EditRefusal(problem);
     }
-    const domain = checked(failureDomainSchema, {
+    const domain = parseOrRefuse(failureDomainSchema, {
       id: idSource(topology)(kind),
       kind,
       name: name ?? newDomainName(topology, kind),
       parent,
     });
-    return append(topology, 'failureDomains', domain);
+    return appendElement(topology, 'failureDomains', domain);
   },
   label(before, { kind, name }) {
     return message(added, {

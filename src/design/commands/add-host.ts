@@ -1,6 +1,6 @@
 import { message } from '../model/message.ts';
 import type { CommandDefinition } from './definition.ts';
-import { append } from './edit.ts';
+import { appendElement } from './edit.ts';
 import { newHostName } from './names.ts';
 import { newHost } from './new-host.ts';
 import { nameInLabel, requireDomain } from './references.ts';
@@ -9,7 +9,7 @@ export const addHost: CommandDefinition<'add-host'> = {
   apply(topology, { failureDomain, name = newHostName(topology), kind, addresses }) {
     if (failureDomain !== undefined) requireDomain(topology, failureDomain);
     const host = newHost(topology, { name, failureDomain, kind, addresses });
-    return append(topology, 'hosts', host);
+    return appendElement(topology, 'hosts', host);
   },
   label(before, { failureDomain, name: given }) {
     const name = given ?? newHostName(before);

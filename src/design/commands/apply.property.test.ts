@@ -14,7 +14,7 @@ import {
 import { applyCommand } from './apply.ts';
 import type { Command, DropTarget } from './command.ts';
 import { commandLabel } from './describe-command.ts';
-import { emptyHistory, record, redo, undo } from './history.ts';
+import { emptyHistory, recordEdit, redo, undo } from './history.ts';
 
 /** A command whose ids are chosen once the document is known. */
 type Draft = (topology: Topology) => Command;
@@ -299,7 +299,7 @@ describe('any sequence of commands', () => {
           const name = commandLabel(topology, command);
           expect(renderMessage(name, 'en')).not.toBe('');
           expect(renderMessage(name, 'zh')).not.toBe('');
-          history = record(history, topology, name);
+          history = recordEdit(history, topology, name);
           topology = result.topology;
           states.push(JSON.stringify(topology));
         }

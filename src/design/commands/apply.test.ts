@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { renderMessage } from '../model/message.ts';
 import { emptyTopology, topologySchema, type Topology } from '../model/topology.ts';
-import { drop, linksOf, runCommands as run } from '../../testing/run-commands.ts';
+import { dropCommand, linksOf, runCommands as run } from '../../testing/run-commands.ts';
 import { applyCommand } from './apply.ts';
 import type { Command } from './command.ts';
 import { checkConnection } from './connection.ts';
@@ -115,10 +115,16 @@ describe('failure domains', () => {
 
 describe('removing', () => {
   it('also removes components, links, memberships and empty clusters', () => {
-    const topology = run(empty, drop('etcd'), drop('control-plane'), drop('load-balancer'), {
-      type: 'add-endpoint',
-      kind: 'vip',
-    });
+    const topology = run(
+      empty,
+      dropCommand('etcd'),
+      dropCommand('control-plane'),
+      dropCommand('load-balancer'),
+      {
+        type: 'add-endpoint',
+        kind: 'vip',
+      },
+    );
     const left = run(topology, { type: 'remove', ids: ['host-1', 'host-3'] });
     expect(left).toMatchObject({
       hosts: [{ id: 'host-2' }],
@@ -130,7 +136,7 @@ describe('removing', () => {
   });
 
   it('takes the members of a removed cluster along', () => {
-    const topology = run(empty, drop('etcd'), drop('etcd'), {
+    const topology = run(empty, dropCommand('etcd'), dropCommand('etcd'), {
       type: 'remove',
       ids: ['etcd-cluster-1'],
     });
@@ -140,7 +146,7 @@ describe('removing', () => {
 });
 
 describe('changing an element', () => {
-  const topology = run(empty, drop('load-balancer'));
+  const topology = run(empty, dropCommand('load-balancer'));
   const change = (patch: Record<string, unknown>): Command => ({
     type: 'update-element',
     collection: 'components',
@@ -194,12 +200,12 @@ describe('changing an element', () => {
 describe('connecting', () => {
   const base = run(
     empty,
-    drop('control-plane'),
-    drop('control-plane'),
-    drop('etcd'),
-    drop('load-balancer'),
-    drop('load-balancer'),
-    drop('worker'),
+    dropCommand('control-plane'),
+    dropCommand('control-plane'),
+    dropCommand('etcd'),
+    dropCommand('load-balancer'),
+    dropCommand('load-balancer'),
+    dropCommand('worker'),
     { type: 'add-endpoint', kind: 'direct' },
     { type: 'add-endpoint', kind: 'kube-vip' },
   );
@@ -252,9 +258,9 @@ describe('connecting', () => {
     expect(reason(direct, 'direct-1', 'master-2')).toContain('only one target');
     const stacked = run(
       empty,
-      drop('control-plane'),
-      drop('etcd', 'host-1'),
-      drop('control-plane'),
+      dropCommand('control-plane'),
+      dropCommand('etcd', 'host-1'),
+      dropCommand('control-plane'),
     );
     expect(reason(stacked, 'master-2', 'etcd-1')).toContain(
       'Drop an etcd member on the master’s host',

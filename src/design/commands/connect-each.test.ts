@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { applyCommand } from './apply.ts';
-import { connectable, connectEach } from './connect-each.ts';
+import { connectableElements, connectEach } from './connect-each.ts';
 
 const design = topology().stacked(3).loadBalancers(2).unlinked().build();
 
 it('offers a load balancer masters and other load balancers', () => {
-  expect(connectable(indexTopology(design), ['lb1'])).toEqual(['m1', 'm2', 'm3', 'lb2']);
-  expect(connectable(indexTopology(design), ['e1'])).toEqual([]);
+  expect(connectableElements(indexTopology(design), ['lb1'])).toEqual(['m1', 'm2', 'm3', 'lb2']);
+  expect(connectableElements(indexTopology(design), ['e1'])).toEqual([]);
 });
 
 it('connects all pairs as one edit, without existing links', () => {

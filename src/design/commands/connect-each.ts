@@ -11,7 +11,10 @@ const several: Localized = { en: 'Draw {count} links' };
  * The components, endpoints and etcd clusters that can be connected to at least one of the
  * elements.
  */
-export function connectable(index: TopologyIndex, from: readonly string[]): readonly string[] {
+export function connectableElements(
+  index: TopologyIndex,
+  from: readonly string[],
+): readonly string[] {
   const { components, endpoints, etcdClusters } = index.topology;
   return [...components, ...endpoints, ...etcdClusters].flatMap(({ id }) =>
     from.some((source) => planWithin(index, source, id).ok) ? [id] : [],

@@ -3,7 +3,7 @@ import { vipEndpointSchema } from '../model/topology.ts';
 import { freeRouterId } from './add-endpoint.ts';
 import { planConnection } from './connection.ts';
 import { EditRefusal, type CommandDefinition } from './definition.ts';
-import { addLinks, addMembers, append, checked, idSource } from './edit.ts';
+import { addLinks, addMembers, appendElement, parseOrRefuse, idSource } from './edit.ts';
 import { newEndpointName } from './names.ts';
 import { nameInLabel } from './references.ts';
 
@@ -18,10 +18,10 @@ export const connect: CommandDefinition<'connect'> = {
       case 'join':
         return addMembers(topology, connection.endpoint, connection.members);
       case 'found-vip':
-        return append(
+        return appendElement(
           topology,
           'endpoints',
-          checked(vipEndpointSchema, {
+          parseOrRefuse(vipEndpointSchema, {
             id: idSource(topology)('vip'),
             kind: 'vip',
             name: newEndpointName(topology, 'vip'),

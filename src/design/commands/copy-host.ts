@@ -2,7 +2,7 @@ import { emptyPart } from '../model/part.ts';
 import type { Host, Topology } from '../model/topology.ts';
 import { addHost } from './add-host.ts';
 import type { CommandDefinition } from './definition.ts';
-import { patched } from './edit.ts';
+import { applyPatch } from './edit.ts';
 import { createCopyNames } from './parts/copy-names.ts';
 import { paste } from './parts/paste.ts';
 import { theHostOf } from './references.ts';
@@ -11,7 +11,11 @@ export const copyHost: CommandDefinition<'copy-host'> = {
   apply(topology, { components: ids, failureDomain, addresses }, edit) {
     const peer = theHostOf(topology, hostIdOf(topology, ids));
     // Faults are in the files of the peer. The new host gets exported files.
-    const host = patched(peer, { addresses, failureDomain: undefined, faults: undefined }) as Host;
+    const host = applyPatch(peer, {
+      addresses,
+      failureDomain: undefined,
+      faults: undefined,
+    }) as Host;
     const components = topology.components.filter(
       (each) => each.host === peer.id && ids.includes(each.id),
     );

@@ -36,6 +36,6 @@ export class EditRefusal extends Error {
   }
 }
 
-export function refuse(text: Localized, data?: MessageData): never {
+export function refuseCommand(text: Localized, data?: MessageData): never {
   throw new EditRefusal(message(text, data));
 }

@@ -1,6 +1,6 @@
 import type { ComponentKind, Topology } from '../model/topology.ts';
 import type { DropTarget } from './command.ts';
-import { append } from './edit.ts';
+import { appendElement } from './edit.ts';
 import { requireDomain, theHostOf } from './references.ts';
 import { hostNameFor } from './names.ts';
 import { newHost } from './new-host.ts';
@@ -23,7 +23,7 @@ export function hostForDrop(
   const name = hostNameFor(topology, hostName);
   const host = newHost(topology, { name, failureDomain: domain, kind });
   return {
-    topology: append(topology, 'hosts', host),
+    topology: appendElement(topology, 'hosts', host),
     host: host.id,
   };
 }

@@ -3,8 +3,8 @@ import { freeName } from '../model/ids.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { deviceSchema } from '../model/schema/endpoints.ts';
 import type { ExternalLoadBalancer, Topology } from '../model/topology.ts';
-import { refuse, type CommandDefinition } from './definition.ts';
-import { checked, patched, replace } from './edit.ts';
+import { refuseCommand, type CommandDefinition } from './definition.ts';
+import { parseOrRefuse, applyPatch, replaceElement } from './edit.ts';
 import { createCopyNames } from './parts/copy-names.ts';
 import { nameInLabel, requireDomain } from './references.ts';
 
@@ -32,15 +32,15 @@ export const addDevice: CommandDefinition<'add-device'> = {
   apply(topology, { endpoint: id, name, failureDomain }) {
     const endpoint = topology.endpoints.find((each) => each.id === id);
     if (endpoint?.kind !== 'external-lb') {
-      return refuse(texts.noDevices, { name: nameInLabel(topology, id) });
+      return refuseCommand(texts.noDevices, { name: nameInLabel(topology, id) });
     }
     if (failureDomain !== undefined) requireDomain(topology, failureDomain);
     const number = devicesOf(endpoint).reduce((most, each) => Math.max(most, each.number), 0) + 1;
-    const device = checked(
+    const device = parseOrRefuse(
       deviceSchema,
-      patched({}, { name: name ?? newDeviceName(topology, id), failureDomain, number }),
+      applyPatch({}, { name: name ?? newDeviceName(topology, id), failureDomain, number }),
     );
-    return replace(topology, 'endpoints', id, () =>
+    return replaceElement(topology, 'endpoints', id, () =>
       withDevices(endpoint, (devices) => [...devices, device]),
     );
   },
@@ -63,10 +63,10 @@ export function patchDevice(
 ): Topology {
   const next = { ...now, ...patch };
   if (next.name === now.name && next.failureDomain === now.failureDomain) return topology;
-  return replace(topology, 'endpoints', endpoint.id, () =>
+  return replaceElement(topology, 'endpoints', endpoint.id, () =>
     withDevices(endpoint, (devices) =>
       devices.map((each) =>
-        each.number === number ? checked(deviceSchema, patched(each, patch)) : each,
+        each.number === number ? parseOrRefuse(deviceSchema, applyPatch(each, patch)) : each,
       ),
     ),
   );
@@ -82,10 +82,10 @@ export function reorderDevice(
   const ids = devicesOf(endpoint).map((each) => each.id);
   if (id === next) return topology;
   const at = ids.filter((each) => each !== id).indexOf(next);
-  if (at < 0) return refuse(texts.otherList, { name: nameInLabel(topology, id) });
+  if (at < 0) return refuseCommand(texts.otherList, { name: nameInLabel(topology, id) });
   const to = side === 'before' ? at : at + 1;
   if (to === ids.indexOf(id)) return topology;
-  return replace(topology, 'endpoints', endpoint.id, () =>
+  return replaceElement(topology, 'endpoints', endpoint.id, () =>
     withDevices(endpoint, (devices) =>
       devices
         .filter((each) => each.number !== number)

@@ -11,7 +11,7 @@ import {
   type Placement,
   type Topology,
 } from '../model/topology.ts';
-import { EditRefusal, refuse } from './definition.ts';
+import { EditRefusal, refuseCommand } from './definition.ts';
 import { toJsonValue } from './json-value.ts';
 
 /** This file has the building blocks of edits. None of them changes its arguments. */
@@ -25,19 +25,19 @@ const texts = localizedTexts({
  * Validates a new or changed part of the document with its schema. Defaults are filled in, and
  * unknown keys are kept. Throws a refusal that names the first invalid field.
  */
-export function checked<S extends z.ZodMiniType>(schema: S, input: unknown): z.output<S> {
+export function parseOrRefuse<S extends z.ZodMiniType>(schema: S, input: unknown): z.output<S> {
   const plain = toJsonValue(input);
-  if (plain === undefined) refuse(texts.notPlain);
+  if (plain === undefined) refuseCommand(texts.notPlain);
   const result = schema.safeParse(plain);
   if (result.success) return result.data;
   const [first] = result.error.issues;
-  if (first === undefined) return refuse(texts.notPlain);
+  if (first === undefined) return refuseCommand(texts.notPlain);
   const { path, message: problem } = describeIssue(first, plain);
   throw new EditRefusal(message(texts.field, { field: path, problem }));
 }
 
 /** Applies a patch to an object. `undefined` removes a property. */
-export function patched(
+export function applyPatch(
   object: Readonly<Record<string, unknown>>,
   patch: Readonly<Record<string, unknown>>,
 ): Record<string, unknown> {
@@ -46,7 +46,7 @@ export function patched(
   );
 }
 
-export function append<K extends ElementCollection>(
+export function appendElement<K extends ElementCollection>(
   topology: Topology,
   collection: K,
   ...elements: Topology[K][number][]
@@ -55,7 +55,7 @@ export function append<K extends ElementCollection>(
 }
 
 /** Replaces the element with the id by `change(element)`. */
-export function replace<K extends ElementCollection>(
+export function replaceElement<K extends ElementCollection>(
   topology: Topology,
   collection: K,
   id: string,
@@ -99,10 +99,10 @@ export function addLinks(topology: Topology, links: readonly NewLink[]): Topolog
   const made = links.map((link): Link => {
     const input = { id: newId('link'), ...link };
     return link.kind === 'forwards'
-      ? checked(forwardsLinkSchema, input)
-      : checked(storesInLinkSchema, input);
+      ? parseOrRefuse(forwardsLinkSchema, input)
+      : parseOrRefuse(storesInLinkSchema, input);
   });
-  return append(topology, 'links', ...made);
+  return appendElement(topology, 'links', ...made);
 }
 
 /** Adds members to a VIP or kube-vip endpoint. */
@@ -111,7 +111,7 @@ export function addMembers(
   endpointId: string,
   members: readonly string[],
 ): Topology {
-  return replace(topology, 'endpoints', endpointId, (endpoint) =>
+  return replaceElement(topology, 'endpoints', endpointId, (endpoint) =>
     endpoint.kind === 'vip' || endpoint.kind === 'kube-vip'
       ? { ...endpoint, members: [...endpoint.members, ...members] }
       : endpoint,
@@ -130,7 +130,7 @@ export function setPlacements(
   const layout = new Map(Object.entries(topology.layout));
   for (const [id, placement] of placements) {
     if (placement === undefined) layout.delete(id);
-    else layout.set(id, checked(placementSchema, placement));
+    else layout.set(id, parseOrRefuse(placementSchema, placement));
   }
   return { ...topology, layout: Object.fromEntries(layout) };
 }

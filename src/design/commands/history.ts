@@ -43,7 +43,7 @@ export function stepStart(history: History, before: Topology, mergeKey?: string)
  * drag) become one step, with the label of the last edit. Undo, redo or another edit in between
  * starts a new step. The redo steps are dropped.
  */
-export function record(
+export function recordEdit(
   history: History,
   before: Topology,
   label: Message,

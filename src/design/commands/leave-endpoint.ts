@@ -1,6 +1,6 @@
 import { localizedTexts, message } from '../model/message.ts';
-import { refuse, type CommandDefinition } from './definition.ts';
-import { replace } from './edit.ts';
+import { refuseCommand, type CommandDefinition } from './definition.ts';
+import { replaceElement } from './edit.ts';
 import { nameInLabel } from './references.ts';
 
 const texts = localizedTexts({
@@ -12,13 +12,13 @@ export const leaveEndpoint: CommandDefinition<'leave-endpoint'> = {
     const endpoint = topology.endpoints.find((each) => each.id === id);
     const held = endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip';
     if (!held || !endpoint.members.includes(member)) {
-      return refuse(texts.notAMember, {
+      return refuseCommand(texts.notAMember, {
         member: nameInLabel(topology, member),
         endpoint: nameInLabel(topology, id),
       });
     }
     const members = endpoint.members.filter((each) => each !== member);
-    return replace(topology, 'endpoints', id, () => ({ ...endpoint, members }));
+    return replaceElement(topology, 'endpoints', id, () => ({ ...endpoint, members }));
   },
   label(before, { endpoint, member }) {
     return message(

@@ -2,7 +2,7 @@ import { componentKindNames } from '../model/kind-names.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import type { CommandDefinition } from './definition.ts';
 import { dropTargetId, hostForDrop } from './drop-target.ts';
-import { replace } from './edit.ts';
+import { replaceElement } from './edit.ts';
 import { nameInLabel, requireComponent } from './references.ts';
 
 const texts = localizedTexts({
@@ -19,7 +19,10 @@ export const moveComponent: CommandDefinition<'move-component'> = {
     const component = requireComponent(topology, id);
     const placed = hostForDrop(topology, target, component.name, component.kind);
     if (placed.host === component.host) return topology;
-    return replace(placed.topology, 'components', id, (each) => ({ ...each, host: placed.host }));
+    return replaceElement(placed.topology, 'components', id, (each) => ({
+      ...each,
+      host: placed.host,
+    }));
   },
   label(before, { component: id, target }) {
     const component = before.components.find((each) => each.id === id);

@@ -2,8 +2,8 @@ import { domainChain, indexTopology } from '../graph/topology-index.ts';
 import { failureDomainKindNames } from '../model/kind-names.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { failureDomainSchema } from '../model/topology.ts';
-import { EditRefusal, refuse, type CommandDefinition } from './definition.ts';
-import { checked, patched, replace, returnedToSlot } from './edit.ts';
+import { EditRefusal, refuseCommand, type CommandDefinition } from './definition.ts';
+import { parseOrRefuse, applyPatch, replaceElement, returnedToSlot } from './edit.ts';
 import { subtreeNestingProblem } from './nesting.ts';
 import { nameInLabel, theDomain } from './references.ts';
 
@@ -20,13 +20,13 @@ export const moveFailureDomain: CommandDefinition<'move-failure-domain'> = {
     const target = parent === null ? undefined : theDomain(index, parent).id;
     if (domain.parent === target) return topology;
     if (domainChain(index, target).some((above) => above.id === id)) {
-      refuse(texts.intoItself, { name: domain.name });
+      refuseCommand(texts.intoItself, { name: domain.name });
     }
     const problem = subtreeNestingProblem(index, id, target);
     if (problem !== undefined) throw new EditRefusal(problem);
-    const moved = checked(failureDomainSchema, patched(domain, { parent: target }));
+    const moved = parseOrRefuse(failureDomainSchema, applyPatch(domain, { parent: target }));
     return returnedToSlot(
-      replace(topology, 'failureDomains', id, () => moved),
+      replaceElement(topology, 'failureDomains', id, () => moved),
       id,
     );
   },

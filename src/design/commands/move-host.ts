@@ -3,7 +3,7 @@ import { message } from '../model/message.ts';
 import { hostSchema } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
 import { patchDevice } from './edit-devices.ts';
-import { checked, patched, replace, returnedToSlot } from './edit.ts';
+import { parseOrRefuse, applyPatch, replaceElement, returnedToSlot } from './edit.ts';
 import { nameInLabel, requireDomain, theHostOf } from './references.ts';
 
 export const moveHost: CommandDefinition<'move-host'> = {
@@ -15,7 +15,9 @@ export const moveHost: CommandDefinition<'move-host'> = {
     const patch = { failureDomain: domain };
     const moved =
       device === undefined
-        ? replace(topology, 'hosts', id, (each) => checked(hostSchema, patched(each, patch)))
+        ? replaceElement(topology, 'hosts', id, (each) =>
+            parseOrRefuse(hostSchema, applyPatch(each, patch)),
+          )
         : patchDevice(topology, device, patch);
     return returnedToSlot(moved, id);
   },

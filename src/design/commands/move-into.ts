@@ -32,7 +32,7 @@ export function moveTo(
 }
 
 /** Returns the elements that are not inside another one of them. The others move along. */
-export function outermost(index: TopologyIndex, ids: readonly string[]): readonly string[] {
+export function outermostElements(index: TopologyIndex, ids: readonly string[]): readonly string[] {
   const all = new Set(ids);
   return ids.filter((id) => {
     const host = index.hosts.get(index.components.get(id)?.host ?? '');
@@ -51,7 +51,7 @@ export function moveInto(
   ids: readonly string[],
   place: string | null,
 ): Command | undefined {
-  const commands = outermost(withDeviceCards(index), ids).flatMap(
+  const commands = outermostElements(withDeviceCards(index), ids).flatMap(
     (id) => moveTo(index, id, place) ?? [],
   );
   return commands.length > 1

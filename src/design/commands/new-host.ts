@@ -1,6 +1,6 @@
 import { domainChain, indexTopology } from '../graph/topology-index.ts';
 import { hostSchema, type ComponentKind, type Host, type Topology } from '../model/topology.ts';
-import { checked, idSource } from './edit.ts';
+import { parseOrRefuse, idSource } from './edit.ts';
 import { addressesAfter } from './parts/free-addresses.ts';
 
 interface Wanted {
@@ -24,7 +24,7 @@ export function newHost(topology: Topology, wanted: Wanted): Host {
   const alike = topology.hosts.toSorted((a, b) => likeness(a) - likeness(b));
   const around = (): string[] =>
     domainChain(indexTopology(topology), failureDomain).map(({ id }) => id);
-  return checked(hostSchema, {
+  return parseOrRefuse(hostSchema, {
     id: idSource(topology)('host'),
     name,
     // The location decides about the subnet, but the kind about the hardware.

@@ -3,8 +3,8 @@ import { localizedTexts, message } from '../model/message.ts';
 import { canHaveNote, descriptionNoteId, withDesignNotes } from '../model/notes.ts';
 import { noteLimits } from '../model/schema/notes.ts';
 import type { DesignNote, Topology } from '../model/topology.ts';
-import { refuse, type CommandDefinition, type Edit } from './definition.ts';
-import { patched } from './edit.ts';
+import { refuseCommand, type CommandDefinition, type Edit } from './definition.ts';
+import { applyPatch } from './edit.ts';
 import { nameInLabel } from './references.ts';
 
 const texts = localizedTexts({
@@ -33,8 +33,8 @@ export const updateNote: CommandDefinition<'update-note'> = {
         : described(topology, description, edit);
     }
     const notes = topology.notes ?? [];
-    const note = notes.find((each) => each.id === id) ?? refuse(texts.gone);
-    const changed = patched(note, {
+    const note = notes.find((each) => each.id === id) ?? refuseCommand(texts.gone);
+    const changed = applyPatch(note, {
       ...(text !== undefined && { text: checkedText(text) }),
       ...(on !== undefined && { on: checkedOwner(topology, on ?? undefined) }),
     }) as DesignNote;
@@ -54,7 +54,9 @@ export const removeNote: CommandDefinition<'remove-note'> = {
     if (id === descriptionNoteId) return described(topology, '', edit);
     const notes = topology.notes ?? [];
     const left = notes.filter((each) => each.id !== id);
-    return left.length === notes.length ? refuse(texts.gone) : withDesignNotes(topology, left);
+    return left.length === notes.length
+      ? refuseCommand(texts.gone)
+      : withDesignNotes(topology, left);
   },
   label: () => message({ en: 'Delete a note' }),
 };
@@ -67,12 +69,12 @@ export function withNewNotes(
   if (added.length === 0) return topology;
   const notes = topology.notes ?? [];
   const { count: limit } = noteLimits;
-  if (notes.length + added.length > limit) refuse(texts.tooMany, { limit });
+  if (notes.length + added.length > limit) refuseCommand(texts.tooMany, { limit });
   const used = new Set(idsIn(notes));
   const made = added.map(({ text, on }) => {
     const id = freeId('note', used);
     used.add(id);
-    return patched({ id, text: checkedText(text) }, { on: checkedOwner(topology, on) });
+    return applyPatch({ id, text: checkedText(text) }, { on: checkedOwner(topology, on) });
   });
   return withDesignNotes(topology, [...notes, ...(made as DesignNote[])]);
 }
@@ -90,11 +92,11 @@ function described(topology: Topology, description: string, edit: Edit): Topolog
 
 function checkedText(text: string): string {
   const trimmed = text.trim();
-  if (trimmed === '') refuse(texts.empty);
+  if (trimmed === '') refuseCommand(texts.empty);
   const { length: limit } = noteLimits;
-  return trimmed.length > limit ? refuse(texts.tooLong, { limit }) : trimmed;
+  return trimmed.length > limit ? refuseCommand(texts.tooLong, { limit }) : trimmed;
 }
 
 function checkedOwner(topology: Topology, id: string | undefined): string | undefined {
-  return id === undefined || canHaveNote(topology, id) ? id : refuse(texts.noOwner, { id });
+  return id === undefined || canHaveNote(topology, id) ? id : refuseCommand(texts.noOwner, { id });
 }

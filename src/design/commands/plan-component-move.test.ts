@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drop, runCommands as run } from '../../testing/run-commands.ts';
+import { dropCommand, runCommands as run } from '../../testing/run-commands.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../model/topology.ts';
 import type { DropTarget } from './command.ts';
@@ -8,8 +8,8 @@ import { planComponentMove } from './plan-component-move.ts';
 const dropped = run(
   emptyTopology('test'),
   { type: 'add-failure-domain', kind: 'zone' },
-  drop('control-plane'),
-  drop('etcd'),
+  dropCommand('control-plane'),
+  dropCommand('etcd'),
 );
 
 function hostsAfter(design: Topology, target: DropTarget): readonly (readonly unknown[])[] {

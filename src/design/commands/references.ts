@@ -2,7 +2,7 @@ import type { TopologyIndex } from '../graph/topology-index.ts';
 import { devicesIn } from '../model/devices.ts';
 import { localizedTexts } from '../model/message.ts';
 import type { Component, FailureDomain, Host, Topology } from '../model/topology.ts';
-import { refuse } from './definition.ts';
+import { refuseCommand } from './definition.ts';
 
 const texts = localizedTexts({
   noDomain: 'The failure domain “{id}” no longer exists. Choose another.',
@@ -11,24 +11,26 @@ const texts = localizedTexts({
 });
 
 export function theDomain(index: TopologyIndex, id: string): FailureDomain {
-  return index.domains.get(id) ?? refuse(texts.noDomain, { id });
+  return index.domains.get(id) ?? refuseCommand(texts.noDomain, { id });
 }
 
 export function requireHost(index: TopologyIndex, id: string): Host {
-  return index.hosts.get(id) ?? refuse(texts.noHost, { id });
+  return index.hosts.get(id) ?? refuseCommand(texts.noHost, { id });
 }
 
 /** Like {@link theDomain}, but without an index, for when many designs are edited in a row. */
 export function requireDomain({ failureDomains }: Topology, id: string): FailureDomain {
-  return failureDomains.find((domain) => domain.id === id) ?? refuse(texts.noDomain, { id });
+  return failureDomains.find((domain) => domain.id === id) ?? refuseCommand(texts.noDomain, { id });
 }
 
 export function theHostOf({ hosts }: Topology, id: string): Host {
-  return hosts.find((host) => host.id === id) ?? refuse(texts.noHost, { id });
+  return hosts.find((host) => host.id === id) ?? refuseCommand(texts.noHost, { id });
 }
 
 export function requireComponent({ components }: Topology, id: string): Component {
-  return components.find((component) => component.id === id) ?? refuse(texts.noComponent, { id });
+  return (
+    components.find((component) => component.id === id) ?? refuseCommand(texts.noComponent, { id })
+  );
 }
 
 /** The name of an element in a label, or its id if it has no name. */

@@ -4,9 +4,9 @@ import { devicesIn, devicesOf, deviceIdOf } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { withLocations } from '../model/outside-balancer.ts';
 import type { Placement, Topology } from '../model/topology.ts';
-import { refuse, type CommandDefinition } from './definition.ts';
+import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { withDevices } from './edit-devices.ts';
-import { patched, storedPlacement } from './edit.ts';
+import { applyPatch, storedPlacement } from './edit.ts';
 import { withoutNotesOn } from './notes.ts';
 import { nameInLabel } from './references.ts';
 import { withoutTargets } from './scenarios.ts';
@@ -28,7 +28,8 @@ export const remove: CommandDefinition<'remove'> = {
     if (ids.length === 0) return topology;
     const index = indexTopology(topology);
     for (const id of ids) {
-      if (!index.elements.has(id) && !devicesIn(topology).has(id)) refuse(texts.gone, { id });
+      if (!index.elements.has(id) && !devicesIn(topology).has(id))
+        refuseCommand(texts.gone, { id });
     }
     if (contents !== true) return without(topology, index, withDependants(index, ids));
     const all = withContents(withDeviceCards(index), ids);
@@ -92,7 +93,7 @@ function without(topology: Topology, index: TopologyIndex, removed: ReadonlySet<
     nearestRemainingDomain(index, id, removed);
   const lift = <T extends { failureDomain?: string | undefined }>(element: T): T =>
     element.failureDomain !== undefined && removed.has(element.failureDomain)
-      ? (patched(element, { failureDomain: up(element.failureDomain) }) as T)
+      ? (applyPatch(element, { failureDomain: up(element.failureDomain) }) as T)
       : element;
   return {
     ...withoutNotesOn(topology, removed),
@@ -100,7 +101,7 @@ function without(topology: Topology, index: TopologyIndex, removed: ReadonlySet<
       .filter(stays)
       .map((domain) =>
         domain.parent !== undefined && removed.has(domain.parent)
-          ? (patched(domain, { parent: up(domain.parent) }) as typeof domain)
+          ? (applyPatch(domain, { parent: up(domain.parent) }) as typeof domain)
           : domain,
       ),
     hosts: topology.hosts.filter(stays).map(lift),

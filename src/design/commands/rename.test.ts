@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { applyCommand } from './apply.ts';
-import { namesakes } from './rename.ts';
+import { componentsNamedAfterHost } from './rename.ts';
 
 it('renames a host and the component with the same name, but no others', () => {
   const design = topology()
@@ -13,7 +13,7 @@ it('renames a host and the component with the same name, but no others', () => {
     })
     .build();
   const id = design.hosts[0]!.id;
-  const also = namesakes(indexTopology(design), id);
+  const also = componentsNamedAfterHost(indexTopology(design), id);
   const result = applyCommand(design, { type: 'rename', id, name: 'cp-a1', also });
   if (!result.ok) throw new Error(result.reason.text.en);
   expect(result.topology.hosts[0]?.name).toBe('cp-a1');
@@ -21,5 +21,5 @@ it('renames a host and the component with the same name, but no others', () => {
     'cp-a1',
     'etcd-1',
   ]);
-  expect(namesakes(indexTopology(design), design.components[0]!.id)).toEqual([]);
+  expect(componentsNamedAfterHost(indexTopology(design), design.components[0]!.id)).toEqual([]);
 });

@@ -2,7 +2,7 @@ import type { TopologyIndex } from '../graph/topology-index.ts';
 import { devicesIn, deviceIdOf } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { elementCollections, type ElementCollection } from '../model/topology.ts';
-import { refuse, type CommandDefinition } from './definition.ts';
+import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { patchDevice } from './edit-devices.ts';
 import { nameInLabel } from './references.ts';
 
@@ -12,7 +12,7 @@ const texts = localizedTexts({
 });
 
 /** Returns the components with the same name as their host. They are renamed together with it. */
-export function namesakes(index: TopologyIndex, id: string): readonly string[] {
+export function componentsNamedAfterHost(index: TopologyIndex, id: string): readonly string[] {
   const name = index.hosts.get(id)?.name;
   const components = index.componentsOnHost.get(id) ?? [];
   return components.flatMap((each) => (each.name === name ? [each.id] : []));
@@ -20,7 +20,7 @@ export function namesakes(index: TopologyIndex, id: string): readonly string[] {
 
 export const rename: CommandDefinition<'rename'> = {
   apply(topology, { id, name, also = [] }, edit) {
-    if (name.trim() === '') return refuse(texts.empty);
+    if (name.trim() === '') return refuseCommand(texts.empty);
     const device = devicesIn(topology).get(deviceIdOf(id) ?? '');
     if (device !== undefined) return patchDevice(topology, device, { name });
     const [next, ...others] = also;
@@ -32,7 +32,7 @@ export const rename: CommandDefinition<'rename'> = {
       (list): list is Exclude<ElementCollection, 'links'> =>
         list !== 'links' && topology[list].some((element) => element.id === id),
     );
-    if (collection === undefined) return refuse(texts.noName, { id });
+    if (collection === undefined) return refuseCommand(texts.noName, { id });
     return edit(topology, { type: 'update-element', collection, id, patch: { name } });
   },
   label(before, { id, name }) {

@@ -1,7 +1,7 @@
 import { devicesIn } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { elementCollections, type Topology } from '../model/topology.ts';
-import { refuse, type CommandDefinition } from './definition.ts';
+import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { reorderDevice } from './edit-devices.ts';
 import { nameInLabel } from './references.ts';
 
@@ -18,12 +18,12 @@ export const reorder: CommandDefinition<'reorder'> = {
     const collection = elementCollections.find((list) =>
       topology[list].some((element) => element.id === id),
     );
-    if (collection === undefined) return refuse(texts.gone, { id });
+    if (collection === undefined) return refuseCommand(texts.gone, { id });
     const list: readonly { readonly id: string }[] = topology[collection];
     if (id === next) return topology;
     const others = list.filter((element) => element.id !== id);
     const at = others.findIndex((element) => element.id === next);
-    if (at < 0) return refuse(texts.otherList, { name: nameInLabel(topology, id) });
+    if (at < 0) return refuseCommand(texts.otherList, { name: nameInLabel(topology, id) });
     const moved = list.filter((element) => element.id === id);
     const ordered = others.toSpliced(side === 'before' ? at : at + 1, 0, ...moved);
     if (ordered.every((element, position) => element === list[position])) return topology;

@@ -1,10 +1,10 @@
 import { topologySchema } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
-import { checked } from './edit.ts';
+import { parseOrRefuse } from './edit.ts';
 
 export const restoreVersion: CommandDefinition<'restore-version'> = {
   apply(topology, { topology: version }) {
-    const restored = checked(topologySchema, version);
+    const restored = parseOrRefuse(topologySchema, version);
     return JSON.stringify(restored) === JSON.stringify(topology) ? topology : restored;
   },
   label: (_before, { label }) => label,

@@ -1,7 +1,7 @@
 import { localizedTexts, message } from '../model/message.ts';
 import { scenarioSchema, type SavedScenario, type ScenarioStep } from '../model/topology.ts';
-import { refuse, type CommandDefinition } from './definition.ts';
-import { checked, idSource } from './edit.ts';
+import { refuseCommand, type CommandDefinition } from './definition.ts';
+import { parseOrRefuse, idSource } from './edit.ts';
 
 const texts = localizedTexts({
   gone: 'This scenario no longer exists.',
@@ -21,7 +21,7 @@ export const updateScenario: CommandDefinition<'update-scenario'> = {
   apply(topology, { id, name, steps }) {
     const at = topology.scenarios.findIndex((each) => each.id === id);
     const scenario = topology.scenarios[at];
-    if (scenario === undefined) return refuse(texts.gone);
+    if (scenario === undefined) return refuseCommand(texts.gone);
     const changed = named({
       ...scenario,
       ...(name === undefined ? {} : { name }),
@@ -42,7 +42,7 @@ export const updateScenario: CommandDefinition<'update-scenario'> = {
 export const removeScenario: CommandDefinition<'remove-scenario'> = {
   apply(topology, { id }) {
     const scenarios = topology.scenarios.filter((each) => each.id !== id);
-    if (scenarios.length === topology.scenarios.length) return refuse(texts.gone);
+    if (scenarios.length === topology.scenarios.length) return refuseCommand(texts.gone);
     return { ...topology, scenarios };
   },
   label: (before, { id }) =>
@@ -73,8 +73,8 @@ export function withoutTargets(
 }
 
 function named(input: Readonly<Record<string, unknown>>): SavedScenario {
-  const scenario = checked(scenarioSchema, input);
-  return scenario.name.trim() === '' ? refuse(texts.unnamed) : scenario;
+  const scenario = parseOrRefuse(scenarioSchema, input);
+  return scenario.name.trim() === '' ? refuseCommand(texts.unnamed) : scenario;
 }
 
 function nameOf(scenarios: readonly SavedScenario[], id: string): string {

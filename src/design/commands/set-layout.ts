@@ -1,7 +1,7 @@
 import { devicesIn } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
-import { refuse, type CommandDefinition } from './definition.ts';
+import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { setPlacements } from './edit.ts';
 import { nameInLabel } from './references.ts';
 
@@ -15,7 +15,7 @@ export const setLayout: CommandDefinition<'set-layout'> = {
     if (entries.length === 0) return topology;
     const placeable = placeableIds(topology);
     for (const [id, placement] of entries) {
-      if (placement !== null && !placeable.has(id)) refuse(texts.notPlaced, { id });
+      if (placement !== null && !placeable.has(id)) refuseCommand(texts.notPlaced, { id });
     }
     return setPlacements(
       topology,

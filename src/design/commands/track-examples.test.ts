@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { runCommands } from '../../testing/run-commands.ts';
-import { said } from '../../testing/said.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildGoalDesign } from '../../verdict/goal/build.ts';
@@ -112,7 +112,7 @@ it('calls no example wrong', () => {
   expect(
     runDiagnostics(indexTopology(moved)).filter(({ severity }) => severity !== 'info'),
   ).toEqual([]);
-  expect(said(moved)).toBe(said(template()));
+  expect(printedVerdict(moved)).toBe(printedVerdict(template()));
 });
 
 it('still sees that a VIP cannot move between the example subnets of two zones', () => {

@@ -12,8 +12,8 @@ import {
   type ElementCollection,
   type Topology,
 } from '../model/topology.ts';
-import { EditRefusal, refuse, type CommandDefinition } from './definition.ts';
-import { checked, patched, returnedToSlot } from './edit.ts';
+import { EditRefusal, refuseCommand, type CommandDefinition } from './definition.ts';
+import { parseOrRefuse, applyPatch, returnedToSlot } from './edit.ts';
 import { refuseBrokenReferences } from './gate.ts';
 import { nestingProblem } from './nesting.ts';
 import { nameInLabel } from './references.ts';
@@ -41,14 +41,14 @@ export const updateElement: CommandDefinition<'update-element'> = {
     const elements: readonly { readonly id: string }[] = topology[collection];
     const at = elements.findIndex((each) => each.id === id);
     const element = elements[at] as Topology[ElementCollection][number] | undefined;
-    if (element === undefined) return refuse(texts.gone, { id });
+    if (element === undefined) return refuseCommand(texts.gone, { id });
     const current = element as Readonly<Record<string, unknown>>;
     for (const field of ['id', 'kind']) {
       if (Object.hasOwn(patch, field) && patch[field] !== current[field]) {
-        refuse(texts.fixed, { field });
+        refuseCommand(texts.fixed, { field });
       }
     }
-    const changed = checked(schemas[collection], patched(current, patch));
+    const changed = parseOrRefuse(schemas[collection], applyPatch(current, patch));
     if (JSON.stringify(changed) === JSON.stringify(element)) return topology;
     const edited: Topology = { ...topology, [collection]: elements.with(at, changed) };
     // The whole document is checked at the end, but the new container must exist before that.

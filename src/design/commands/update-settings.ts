@@ -2,7 +2,7 @@ import { message, type Localized } from '../model/message.ts';
 import { partNames, propertyLabels } from '../model/properties.ts';
 import { topologySchema } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
-import { checked, patched } from './edit.ts';
+import { parseOrRefuse, applyPatch } from './edit.ts';
 
 const changed: Localized = { en: 'Change {part}: {fields}' };
 
@@ -17,7 +17,10 @@ function withNewGoal(
 export const updateSettings: CommandDefinition<'update-settings'> = {
   apply(topology, { part, patch }) {
     const before = topology[part];
-    const after = checked(topologySchema.shape[part], patched(before, withNewGoal(part, patch)));
+    const after = parseOrRefuse(
+      topologySchema.shape[part],
+      applyPatch(before, withNewGoal(part, patch)),
+    );
     return JSON.stringify(after) === JSON.stringify(before)
       ? topology
       : { ...topology, [part]: after };

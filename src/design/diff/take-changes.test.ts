@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drop, linksOf, runCommands } from '../../testing/run-commands.ts';
+import { dropCommand, linksOf, runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage, verbatim } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
@@ -64,7 +64,7 @@ describe('a change', () => {
   });
 
   it('links two new hosts when the second one is taken', () => {
-    const grown = runCommands(mine, drop('load-balancer'), drop('control-plane'));
+    const grown = runCommands(mine, dropCommand('load-balancer'), dropCommand('control-plane'));
     const theirs = runCommands(grown, address('host-m1', '10.0.0.77'));
     const first = take(mine, theirs, /New: load balancer/);
     expect(first.along).toBe(0);
@@ -89,7 +89,7 @@ describe('a change', () => {
   });
 
   it('keeps unknown what nobody has said about a new host', () => {
-    const grown = runCommands(mine, drop('worker'), address('host-m1', '10.0.0.77'));
+    const grown = runCommands(mine, dropCommand('worker'), address('host-m1', '10.0.0.77'));
     const unknown = [{ fact: 'address', element: grown.hosts.at(-1)?.id ?? '' }];
     const theirs = { ...grown, checks: { ...grown.checks, unknown } };
     expect(rows(mine, theirs)).toHaveLength(2);

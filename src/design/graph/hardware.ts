@@ -16,13 +16,13 @@ export const kubeadmLeast = { cpus: 2, memoryMiB: 1700 } as const;
 const MEBIBYTES = 1024;
 
 /** Returns which of kubeadm's requirements for a master the host certainly does not meet. */
-export function belowKubeadmLeast(host: Host): ReturnType<typeof lacking> {
+export function belowKubeadmLeast(host: Host): ReturnType<typeof missingHardware> {
   const memoryGiB = kubeadmLeast.memoryMiB / MEBIBYTES;
-  return lacking(host, { cpus: kubeadmLeast.cpus, memoryGiB });
+  return missingHardware(host, { cpus: kubeadmLeast.cpus, memoryGiB });
 }
 
 /** Returns what the host certainly lacks. Unknown hardware counts as sufficient. */
-export function lacking(
+export function missingHardware(
   { cpus, memoryGiB }: Host,
   needed: Hardware,
 ): 'cpus' | 'memory' | 'both' | undefined {

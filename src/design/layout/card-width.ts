@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
-import { oncePerPart } from '../model/once-per-part.ts';
+import { memoizeWeak } from '../model/memoize.ts';
 import { hostWidth } from './metrics.ts';
 import { widthOf } from './text-size.ts';
 
@@ -17,7 +17,7 @@ const step = 8;
  * The width of all cards of a design: the longest name and its icon fit. A very long name takes two
  * lines.
  */
-export const cardWidthOf = oncePerPart(({ topology, componentsOnHost }: TopologyIndex) => {
+export const cardWidthOf = memoizeWeak(({ topology, componentsOnHost }: TopologyIndex) => {
   let width = leastWidth;
   for (const { id, name } of topology.hosts) {
     if ((componentsOnHost.get(id)?.length ?? 0) > 1) width = Math.max(width, leastWithRows);

@@ -1,5 +1,5 @@
 import type { Layout, Shape, ShapeKind } from './layout-topology.ts';
-import { contains, type Position } from './rect.ts';
+import { containsPoint, type Position } from './rect.ts';
 
 /**
  * Returns the innermost domain at a point of the canvas, or undefined outside all domains. Ignores
@@ -30,7 +30,7 @@ function hit(
 ): string | undefined {
   let found: Shape | undefined;
   for (const shape of layout.shapes.values()) {
-    if (shape.kind !== kind || !contains(shape.rect, point)) continue;
+    if (shape.kind !== kind || !containsPoint(shape.rect, point)) continue;
     if (found !== undefined && found.depth > shape.depth) continue;
     if (!isInsideAny(layout, shape, except)) found = shape;
   }

@@ -1,4 +1,4 @@
-import { overlaps, type Rect } from './rect.ts';
+import { rectsOverlap, type Rect } from './rect.ts';
 import { routeLink, type Anchor, type RouteEnd, type Side } from './route-link.ts';
 import { passesBehind, wayAround } from './way-around.ts';
 
@@ -135,7 +135,7 @@ export function detourOf(
 ): Detour | undefined {
   const usual = spotsOnPath(canvasPath(from, to, kind, lane)[0]);
   // The line between two peers, one above the other, would pass behind both.
-  const isStacked = joinsPeers(kind) && overlaps({ ...from.card, y: to.card.y }, to.card);
+  const isStacked = joinsPeers(kind) && rectsOverlap({ ...from.card, y: to.card.y }, to.card);
   const isInTheWay = (card: Rect): boolean =>
     card === from.card || card === to.card ? isStacked : passesBehind(usual, card);
   if (!avoided.some(isInTheWay)) return undefined;

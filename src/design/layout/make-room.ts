@@ -1,5 +1,5 @@
 import { shapeGap } from './metrics.ts';
-import { overlaps, type Rect } from './rect.ts';
+import { rectsOverlap, type Rect } from './rect.ts';
 
 /** Containers with more siblings than this are not changed, even if shapes overlap. */
 const mostSeparated = 1000;
@@ -41,5 +41,5 @@ function clearOf(rect: Rect, settled: readonly Rect[]): Rect {
 }
 
 function covering(settled: readonly Rect[], rect: Rect): Rect | undefined {
-  return settled.find((other) => overlaps(rect, other));
+  return settled.find((other) => rectsOverlap(rect, other));
 }

@@ -13,7 +13,7 @@ export interface Rect extends Position {
   readonly height: number;
 }
 
-export function contains(rect: Rect, point: Position): boolean {
+export function containsPoint(rect: Rect, point: Position): boolean {
   return (
     point.x >= rect.x &&
     point.x < rect.x + rect.width &&
@@ -23,7 +23,7 @@ export function contains(rect: Rect, point: Position): boolean {
 }
 
 /** Whether two rectangles overlap. Touching is not overlapping. */
-export function overlaps(a: Rect, b: Rect): boolean {
+export function rectsOverlap(a: Rect, b: Rect): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 

@@ -1,6 +1,6 @@
 import { PDFDocument, StandardFonts } from 'pdf-lib';
 import { expect, it } from 'vitest';
-import { widthOf, wrap } from './text-size.ts';
+import { widthOf, wrapToWidth } from './text-size.ts';
 
 const style = { size: 12 };
 
@@ -26,5 +26,5 @@ it.each([
   ['👩‍💻👩‍💻', 31, ['👩‍💻', '👩‍💻']],
   ['  ', 50, []],
 ])('breaks %j', (text, width, lines) => {
-  expect(wrap(text, width, style)).toEqual(lines);
+  expect(wrapToWidth(text, width, style)).toEqual(lines);
 });

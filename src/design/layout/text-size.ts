@@ -61,7 +61,7 @@ export function widestPiece(text: string, style: TextStyle): number {
 const letter = /\p{Regional_Indicator}{2}|[^](?:\p{M}|\p{Emoji_Modifier}|\u200c|\u200d[^])*/gu;
 
 /** Breaks text into lines, inside a word only if the word alone is wider. Nothing is left out. */
-export function wrap(text: string, width: number, style: TextStyle): readonly string[] {
+export function wrapToWidth(text: string, width: number, style: TextStyle): readonly string[] {
   const lines: string[] = [];
   let line = '';
   const add = (part: string): void => {

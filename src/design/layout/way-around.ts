@@ -1,4 +1,4 @@
-import { boundsOf, overlaps, type Position, type Rect } from './rect.ts';
+import { boundsOf, rectsOverlap, type Position, type Rect } from './rect.ts';
 import { anchorAt, type RouteEnd, type Side } from './route-link.ts';
 
 /** No line comes closer to a card. */
@@ -23,7 +23,7 @@ interface Step extends Position {
 
 /** Whether a line through these points touches a card. Slanting parts must be short. */
 export function passesBehind(spots: readonly Position[], card: Rect): boolean {
-  return spots.some((spot, n) => overlaps(between(spots[n - 1] ?? spot, spot), card));
+  return spots.some((spot, n) => rectsOverlap(between(spots[n - 1] ?? spot, spot), card));
 }
 
 /**
@@ -37,7 +37,7 @@ export function wayAround(
   cards: readonly Rect[],
 ): readonly Position[] | undefined {
   const area = grown(boundsOf([from.card, to.card]), reach);
-  const near = cards.filter((card) => overlaps(card, area));
+  const near = cards.filter((card) => rectsOverlap(card, area));
   const blocked = near.map((card) => grown(card, clearance));
   const starts = exitsOf(from, kind, 'bottom');
   const ends = exitsOf(to, kind, 'top');
@@ -64,7 +64,7 @@ export function wayAround(
       const next = stepTo(step, { x, y });
       if (next.cost >= (best.get(keyOf(next))?.cost ?? Infinity)) continue;
       const line = between(step, next);
-      if (blocked.some((card) => overlaps(line, card))) continue;
+      if (blocked.some((card) => rectsOverlap(line, card))) continue;
       best.set(keyOf(next), next);
       open.push(next);
     }

@@ -1,4 +1,4 @@
-import { oncePerPart } from './once-per-part.ts';
+import { memoizeWeak } from './memoize.ts';
 import type { Endpoint, ExternalLoadBalancer, Topology } from './topology.ts';
 
 /**
@@ -22,7 +22,7 @@ export function devicesOf(endpoint: Endpoint): readonly BalancerDevice[] {
   });
 }
 
-const byId = oncePerPart(
+const byId = memoizeWeak(
   (endpoints: readonly Endpoint[]): ReadonlyMap<string, BalancerDevice> =>
     new Map(endpoints.flatMap(devicesOf).map((device) => [device.id, device])),
 );

@@ -1,4 +1,4 @@
-import { oncePerPart } from './once-per-part.ts';
+import { memoizeWeak } from './memoize.ts';
 import type { Topology, Host } from './topology.ts';
 
 // A value is stated, an example or unknown. `unknown.ts` has the unknown ones.
@@ -16,7 +16,7 @@ export function isExampleName(text: string): boolean {
   return exampleName.test(text.trim());
 }
 
-const listed = oncePerPart((values: readonly string[]) => new Set(values));
+const listed = memoizeWeak((values: readonly string[]) => new Set(values));
 
 /** Whether Quorate made up an address, a subnet, an interface or a name. */
 export function isExample({ checks, cluster }: Topology, value: string): boolean {

@@ -1,12 +1,12 @@
 import { devicesIn, deviceIdOf } from './devices.ts';
-import { oncePerPart } from './once-per-part.ts';
+import { memoizeWeak } from './memoize.ts';
 import { elementCollections, type Topology } from './topology.ts';
 
 /** All lists with ids: the elements and the saved scenarios. */
 export const identified = [...elementCollections, 'scenarios'] as const;
 
 /** The ids in a list. */
-export const idsIn: (list: readonly { readonly id: string }[]) => ReadonlySet<string> = oncePerPart(
+export const idsIn: (list: readonly { readonly id: string }[]) => ReadonlySet<string> = memoizeWeak(
   (list) => new Set(list.map(({ id }) => id)),
 );
 

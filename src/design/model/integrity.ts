@@ -1,7 +1,7 @@
 import { devicesOf } from './devices.ts';
 import { identified, idsIn } from './ids.ts';
 import { localizedTexts, message, type Localized, type Message } from './message.ts';
-import { oncePerPart } from './once-per-part.ts';
+import { memoizeWeak } from './memoize.ts';
 import { isOutsideBalancer } from './outside-balancer.ts';
 import type { Component, Topology } from './topology.ts';
 
@@ -177,7 +177,7 @@ export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
   return issues;
 }
 
-const idsOfKind = oncePerPart((components: readonly Component[]) => {
+const idsOfKind = memoizeWeak((components: readonly Component[]) => {
   const found = new Map<string, Set<string>>();
   for (const { id, kind } of components) {
     const ids = found.get(kind) ?? new Set();

@@ -1,4 +1,4 @@
-import { oncePerPart } from './once-per-part.ts';
+import { memoizeWeak } from './memoize.ts';
 import { secretsIn, secretUnder, withoutSecretsIn, type SecretKind } from './secret-patterns.ts';
 import type { Topology } from './topology.ts';
 
@@ -36,7 +36,7 @@ export function findSecrets(document: unknown): FoundSecret[] {
 }
 
 /** {@link findSecrets} of a whole design. A rule and the bundle both ask for them. */
-export const secretsOfDesign = oncePerPart((topology: Topology): readonly FoundSecret[] =>
+export const secretsOfDesign = memoizeWeak((topology: Topology): readonly FoundSecret[] =>
   findSecrets(topology),
 );
 

@@ -1,6 +1,6 @@
 import { withoutExampleAddresses } from './examples.ts';
 import { localizedTexts } from './message.ts';
-import { oncePerPart } from './once-per-part.ts';
+import { memoizeWeak } from './memoize.ts';
 import type { ElementCollection, Topology } from './topology.ts';
 
 /** Something about a design that no file and no person has said. */
@@ -108,7 +108,7 @@ function ownerOf(topology: Topology, { list }: Place, element: string | undefine
 }
 
 /** A design can lack the addresses of thousands of hosts. */
-const byId = oncePerPart(
+const byId = memoizeWeak(
   (elements: readonly { readonly id: string }[]) =>
     new Map(elements.map((each) => [each.id, each])),
 );

@@ -56,7 +56,7 @@ function advertInterval(seconds: number, version: 2 | 3): number {
  * Whether the host with the highest priority takes the VIP back when it recovers. keepalived
  * ignores nopreempt if the initial state is MASTER.
  */
-export function preempts({ preempt, initialState }: VrrpSettings): boolean {
+export function isPreempting({ preempt, initialState }: VrrpSettings): boolean {
   return preempt || initialState === 'master';
 }
 

@@ -1,7 +1,7 @@
 import { hostnameSlug, identifierSlug, uniqueNames } from '../../format/slug.ts';
 import { nodeAddress, type TopologyIndex } from '../graph/topology-index.ts';
 import { canonicalIp, ipFamily, type IpFamily } from '../model/ip.ts';
-import { oncePerPart } from '../model/once-per-part.ts';
+import { memoizeWeak } from '../model/memoize.ts';
 import type { Component, EtcdCluster, EtcdMember } from '../model/topology.ts';
 import { accessOf, type Access } from './access.ts';
 import type { SiteHost } from './site-host.ts';
@@ -47,7 +47,7 @@ function hostName(text: string): string {
   return DEVICE.test(slug) ? `host-${slug}` : slug;
 }
 
-export const buildSite = oncePerPart((index: TopologyIndex): Site => {
+export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
   const drawn = [...index.hosts.values()];
   const names = uniqueNames(
     drawn.map(({ name }) => name),

@@ -6,7 +6,7 @@ import {
   type Block,
   type BlockPart,
 } from '../../report/blocks/block.ts';
-import { linkTo, spaced } from '../../report/blocks/inline.ts';
+import { linkTo, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { parseReference } from '../../verdict/diagnostics/reference.ts';
 import { groupOf, ruleGroups } from '../../verdict/diagnostics/groups.ts';
@@ -104,7 +104,7 @@ export function sourceList(references: readonly string[]): Block {
 
 function navigation(id: string, language: Language): Message {
   const others = inOtherLanguages(language, (other) => pageFile(nameOf(id), other));
-  return spaced(
+  return joinWithSpaces(
     linkTo(`../${indexFile(language)}`, pageWords.all),
     ...others.flatMap((link) => ['·', link]),
   );

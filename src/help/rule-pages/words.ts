@@ -1,5 +1,5 @@
 import { changeNames } from '../../design/diff/diff-summary.ts';
-import { touching } from '../../report/blocks/inline.ts';
+import { concatInline } from '../../report/blocks/inline.ts';
 import type { Severity } from '../../verdict/diagnostics/diagnostic.ts';
 import type { Rule, StricterProfile } from '../../verdict/diagnostics/rule.ts';
 import type { ChangeDescription } from '../../design/diff/describe-diff.ts';
@@ -126,7 +126,7 @@ export function fixHeading(kind: FixKind, language: Language): string {
 /** `Fix (safe): Set the port` */
 export function fixLine(kind: FixKind, label: Message): Message {
   const start = message(fixOfKind, { fix: pageWords.fix, kind: fixNames[kind] });
-  return touching(start, label);
+  return concatInline(start, label);
 }
 
 const changed: Localized = { en: '{kind}: {change}' };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 
@@ -9,7 +9,7 @@ function onMasters(endpoint: string) {
     [`m${n}/haproxy.cfg`, haproxyFile({ bind: '*:8443' })],
     [`m${n}/keepalived.conf`, keepalivedFile({ priority: `10${n}` })],
   ]);
-  return imported({
+  return importFiles({
     ...(Object.fromEntries(files) as Record<string, string>),
     'kubeadm.yaml': `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration

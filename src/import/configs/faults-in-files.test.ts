@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 
 const kubeadm = (lines: string, version = '1.35.2'): string =>
   `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v${version}\n${lines}\n`;
@@ -24,7 +24,7 @@ describe('HAProxy', () => {
     [{ options: 'check check-ssl verify none maxconn 100' }, ['lb/maxconn']],
     [{ bind: '*:6443 ssl crt api.pem', options: 'check ssl verify none' }, []],
   ])('with %j has the problems %j', async (settings, alarms) => {
-    expect((await imported({ 'haproxy.cfg': haproxyFile(settings) })).alarms).toEqual(alarms);
+    expect((await importFiles({ 'haproxy.cfg': haproxyFile(settings) })).alarms).toEqual(alarms);
   });
 
   it.each([
@@ -34,17 +34,17 @@ describe('HAProxy', () => {
     [{ check: 'http-request deny' }, '“http-request” needs “mode http”'],
     [{ servers: ['a 10.0.0.11:6443', 'b 10.0.0.12:6443'] }, 'only 2 masters'],
   ])('with %j gets a note', async (settings, note) => {
-    expect((await imported({ 'haproxy.cfg': haproxyFile(settings) })).notes).toContain(note);
+    expect((await importFiles({ 'haproxy.cfg': haproxyFile(settings) })).notes).toContain(note);
   });
 
   it('is read although a timeout is a mark', async () => {
     const text = haproxyFile({ check: 'timeout server {{ idle }}', options: '' });
-    expect((await imported({ 'haproxy.cfg.j2': text })).alarms).toContain('masters-unchecked');
+    expect((await importFiles({ 'haproxy.cfg.j2': text })).alarms).toContain('masters-unchecked');
   });
 
   it('lacks an etcd member that is named like its other masters', async () => {
     const members = [1, 2, 3].map((n) => `master-${n}=https://10.0.0.1${n}:2380`).join();
-    const { notes } = await imported({
+    const { notes } = await importFiles({
       'haproxy.cfg': haproxyFile({ servers: ['a 10.0.0.11:6443', 'b 10.0.0.12:6443'] }),
       'etcd.env': `ETCD_INITIAL_CLUSTER=${members}\n`,
     });
@@ -57,7 +57,7 @@ describe('NGINX', () => {
     'events { worker_connections 1024; }\nstream {\nupstream api {\nhash $remote_addr;\nserver 10.0.0.11:6443;\nserver 10.0.0.12:6443;\nserver 10.0.0.13:6443;\n}\nserver { listen 6443; proxy_pass api; }\n}\n';
 
   it('serves 511 clients with 1024 connections', async () => {
-    const { topology, alarms } = await imported({ 'nginx.conf': nginx });
+    const { topology, alarms } = await importFiles({ 'nginx.conf': nginx });
     expect(topology.components[0]).toMatchObject({ maxConnections: 511 });
     expect(alarms).not.toContain('lb/maxconn');
   });
@@ -66,7 +66,7 @@ describe('NGINX', () => {
     ['EOF', true],
     ["'EOF'", false],
   ])('loses its variables after <<%s: %s', async (word, isLost) => {
-    const { notes } = await imported({ 'setup.sh': `cat >nginx.conf <<${word}\n${nginx}EOF\n` });
+    const { notes } = await importFiles({ 'setup.sh': `cat >nginx.conf <<${word}\n${nginx}EOF\n` });
     expect(notes.includes('replaces $remote_addr with nothing')).toBe(isLost);
   });
 });
@@ -75,11 +75,13 @@ describe('keepalived', () => {
   const unchecked = keepalivedFile().replace(/track_script \{[^}]*\}/, '');
 
   it('without a check is reported from the file of one host', async () => {
-    expect((await imported({ 'keepalived.conf': unchecked })).alarms).toEqual(['lb/check-missing']);
+    expect((await importFiles({ 'keepalived.conf': unchecked })).alarms).toEqual([
+      'lb/check-missing',
+    ]);
   });
 
   it('has its script in single quotes', async () => {
-    const { notes } = await imported({
+    const { notes } = await importFiles({
       'keepalived.conf': keepalivedFile({ script: "'killall -0 haproxy'" }),
     });
     expect(notes).not.toContain('it is not known');
@@ -90,13 +92,13 @@ describe('keepalived', () => {
     ['6443', false],
   ])('passes port %s to a missing script, which is wrong: %s', async (port, isWrong) => {
     const text = keepalivedFile({ script: `"/etc/keepalived/port.sh ${port}"` });
-    const { notes } = await imported({ 'keepalived.conf': text, 'haproxy.cfg': haproxyFile() });
+    const { notes } = await importFiles({ 'keepalived.conf': text, 'haproxy.cfg': haproxyFile() });
     expect(notes.includes('no load balancer listens on that port')).toBe(isWrong);
   });
 
   it('lists its own address as a peer', async () => {
     const more = 'unicast_src_ip 10.0.0.5\nunicast_peer {\n10.0.0.5\n10.0.0.6\n}';
-    expect((await imported({ 'keepalived.conf': keepalivedFile({ more }) })).notes).toContain(
+    expect((await importFiles({ 'keepalived.conf': keepalivedFile({ more }) })).notes).toContain(
       'own address, 10.0.0.5',
     );
   });
@@ -107,7 +109,7 @@ describe('keepalived', () => {
       'BACKUP',
       'MASTER',
     );
-    const design = await imported({
+    const design = await importFiles({
       ...pair,
       'lb1/keepalived.conf': weighted(first),
       'lb2/keepalived.conf': weighted(keepalivedFile()),
@@ -118,7 +120,7 @@ describe('keepalived', () => {
 
   it('is read if only the values of each host are marks', async () => {
     const more = 'unicast_src_ip ${OWN}\nunicast_peer {\n${OTHER}\n}';
-    const design = await imported({
+    const design = await importFiles({
       'keepalived.conf': keepalivedFile({ priority: '{{ priority }}', more }),
     });
     expect(design).toMatchObject({
@@ -129,7 +131,7 @@ describe('keepalived', () => {
   });
 
   it('is refused as a template if the VIP is a mark', async () => {
-    const refusal = imported({ 'keepalived.conf': keepalivedFile({ address: '{{ vip }}' }) });
+    const refusal = importFiles({ 'keepalived.conf': keepalivedFile({ address: '{{ vip }}' }) });
     await expect(refusal).rejects.toThrow('unrendered template, with {{ vip }}');
   });
 });
@@ -140,7 +142,7 @@ describe('kubeadm', () => {
     ['controlPlaneEndpoint: api.example.com:6443\napiServer: { certSANs: [10.0.0.100] }', []],
     ['controlPlaneEndpoint: 10.0.0.100:6443', []],
   ])('with %j and a VIP has the problems %j', async (lines, alarms) => {
-    expect((await imported({ ...pair, 'kubeadm.yaml': kubeadm(lines) })).alarms).toEqual(alarms);
+    expect((await importFiles({ ...pair, 'kubeadm.yaml': kubeadm(lines) })).alarms).toEqual(alarms);
   });
 
   it.each([
@@ -154,11 +156,11 @@ describe('kubeadm', () => {
     ['etcd:\n  external:\n    endpoints:\n    caFile:', 'etcd.external has no endpoints'],
     ['---\napiVersion: kubeadm.k8s.io/v1beta3\nkind: InitConfiguration', 'the file mixes'],
   ])('with %j gets a note', async (lines, note) => {
-    expect((await imported({ 'kubeadm.yaml': kubeadm(lines) })).notes).toContain(note);
+    expect((await importFiles({ 'kubeadm.yaml': kubeadm(lines) })).notes).toContain(note);
   });
 
   it('of an old cluster is out of support, but not impossible to install', async () => {
-    const { alarms } = await imported({
+    const { alarms } = await importFiles({
       'kubeadm.yaml': kubeadm('controlPlaneEndpoint: 10.0.0.100', '1.23.0'),
     });
     expect(alarms).toEqual(['control-plane/support-ended']);
@@ -168,7 +170,7 @@ describe('kubeadm', () => {
     const text = kubeadm(
       'controlPlaneEndpoint: {{ vip }}\nkubernetesVersion: v1.34.1\napiServer: { timeoutForControlPlane: 4m }',
     );
-    const { notes } = await imported({ 'kubeadm.j2': text, 'haproxy.cfg': haproxyFile() });
+    const { notes } = await importFiles({ 'kubeadm.j2': text, 'haproxy.cfg': haproxyFile() });
     expect(notes).toContain('v1beta4 has no timeout');
   });
 });
@@ -196,7 +198,7 @@ spec:
     ['mode: nftables', []],
   ])('and kube-proxy with %j has the problems %j', async (lines, alarms) => {
     expect(
-      (await imported({ 'kube-vip.yaml': daemonSet, 'kubeadm.yaml': proxy(lines) })).alarms,
+      (await importFiles({ 'kube-vip.yaml': daemonSet, 'kubeadm.yaml': proxy(lines) })).alarms,
     ).toEqual(alarms);
   });
 
@@ -207,19 +209,19 @@ spec:
   controlPlaneEndpoint: { internalLoadbalancer: kube-vip, address: 10.0.0.100 }
   kubernetes: { proxyMode: ipvs }
 `;
-    expect((await imported({ config })).alarms).toContain('shared-ipvs');
+    expect((await importFiles({ config })).alarms).toContain('shared-ipvs');
   });
 });
 
 it('notes a list of etcd members in place of the token', async () => {
   const text =
     'ETCD_NAME=a\nETCD_LISTEN_PEER_URLS=https://10.0.0.1:2380\nETCD_INITIAL_CLUSTER_TOKEN=a=https://10.0.0.1:2380\n';
-  expect((await imported({ 'etcd.env': text })).notes).toContain('belongs in initial-cluster');
+  expect((await importFiles({ 'etcd.env': text })).notes).toContain('belongs in initial-cluster');
 });
 
 it('leaves out the IPv6 networks of kubespray unless they are turned on', async () => {
   const variables = 'kube_pods_subnet: 10.233.64.0/18\nkube_pods_subnet_ipv6: fd00::/112\n';
-  expect((await imported({ 'k8s-cluster.yml': variables })).topology.cluster.podSubnets).toEqual([
-    '10.233.64.0/18',
-  ]);
+  expect((await importFiles({ 'k8s-cluster.yml': variables })).topology.cluster.podSubnets).toEqual(
+    ['10.233.64.0/18'],
+  );
 });

@@ -6,7 +6,7 @@ import { readTable } from '../../design/commands/table/read-table.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { hostFilesOf, importedDesign } from '../../testing/host-files.ts';
-import { haproxyFile, imported, seen } from '../../testing/imported.ts';
+import { haproxyFile, importFiles, summarizeImport } from '../../testing/imported.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importClusters } from './read-configs.ts';
 
@@ -58,7 +58,7 @@ it('never has more masters than the cluster, however its files name them', () =>
         );
         fc.pre(files.length > 0);
         const designs = await importClusters(files.map(([file, text]) => ({ file, text })));
-        expect(designs.map((each) => seen(each).masters.length)).toEqual([count]);
+        expect(designs.map((each) => summarizeImport(each).masters.length)).toEqual([count]);
       },
     ),
   ));
@@ -75,7 +75,7 @@ it('has each master that a file mentions, or is incomplete', () =>
       ),
       async (count, write) => {
         const servers = numbers(count).map((n) => `m${n} ${address(n)}:6443`);
-        const { masters, leftOut } = await imported({
+        const { masters, leftOut } = await importFiles({
           'haproxy.cfg': haproxyFile({ servers }),
           settings: write(numbers(5).map(address)),
         });
@@ -131,7 +131,7 @@ it('gives an imported list the hosts, roles and locations of a pasted one', () =
       const pasted = command && applyCommand(blank, command);
       if (pasted?.ok !== true) throw new Error('not pasted');
       const hasEtcd = rows.some(([role]) => role === 'etcd');
-      const { topology: read } = await imported({ 'hosts.csv': text });
+      const { topology: read } = await importFiles({ 'hosts.csv': text });
       expect(hostsOf(read, hasEtcd)).toEqual(hostsOf(pasted.topology, hasEtcd));
     }),
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 import { applyFix } from '../../verdict/diagnostics/fix.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
@@ -46,7 +46,7 @@ describe.each<[string, string, Record<string, string>]>([
   };
 
   it('is one question, which each answer settles', async () => {
-    const { topology } = await imported(files);
+    const { topology } = await importFiles(files);
     const before = open(topology);
     expect(before).toMatchObject({ isWrong: false, asked: [{ problem: { rule } }] });
     const after = before.asked

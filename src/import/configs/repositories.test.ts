@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile, seen } from '../../testing/imported.ts';
+import {
+  haproxyFile,
+  importFiles,
+  keepalivedFile,
+  summarizeImport,
+} from '../../testing/imported.ts';
 import { importClusters, isConfig } from './read-configs.ts';
 
 const page = (...blocks: string[]): string =>
@@ -21,7 +26,7 @@ describe('a keepalived.conf that is shown twice', () => {
     ['as a saved copy', { 'keepalived.conf': file, 'keepalived.conf.bak': file }],
     ['by an editor', { 'keepalived.conf~': file, 'keepalived.conf': file }],
   ])('%s is no second load balancer', async (_, files) => {
-    const { balancers, unknown } = await imported({ ...haproxy, ...files });
+    const { balancers, unknown } = await importFiles({ ...haproxy, ...files });
     expect(balancers).toHaveLength(1);
     expect(unknown).toContain('load-balancers');
   });
@@ -31,7 +36,7 @@ describe('a keepalived.conf that is shown twice', () => {
     ['another state', file.replace('BACKUP', 'MASTER')],
     ['its own address', keepalivedFile({ more: 'unicast_src_ip 10.0.0.6' })],
   ])('is a second host if it has %s', async (_, other) => {
-    const { balancers } = await imported({ 'README.md': page(haproxyFile(), file, other) });
+    const { balancers } = await importFiles({ 'README.md': page(haproxyFile(), file, other) });
     expect(balancers).toHaveLength(2);
   });
 });
@@ -43,17 +48,20 @@ describe('a guide', () => {
       { file: 'docs/example.md', text: page(inventory('192.0.2')) },
       { file: 'inventory/hosts.ini', text: inventory('10.0.0') },
     ]);
-    expect(all.map((each) => seen(each).masters)).toEqual([['m1 10.0.0.11'], ['m1 192.0.2.11']]);
+    expect(all.map((each) => summarizeImport(each).masters)).toEqual([
+      ['m1 10.0.0.11'],
+      ['m1 192.0.2.11'],
+    ]);
   });
 
   it('can add a section to its haproxy.cfg in a later step', async () => {
     const stats = 'listen stats\n  bind *:8404\n  mode http\n';
-    const { notes } = await imported({ 'README.md': page(haproxyFile(), stats) });
+    const { notes } = await importFiles({ 'README.md': page(haproxyFile(), stats) });
     expect(notes).not.toContain('not part of a control plane');
   });
 
   it('can number the roles in its table', async () => {
-    const { masters, workers, notes } = await imported({
+    const { masters, workers, notes } = await importFiles({
       'README.md': `| Role | Host name | IP |
 |---|---|---|
 | Master 1 | oak | 10.0.0.11 |
@@ -69,7 +77,7 @@ describe('a guide', () => {
   it('has no host in the head of a table in another language', async () => {
     const rows = [1, 2, 3, 4].map((n) => `| m${n} | 10.0.0.1${n} | master |\n`).join('');
     const head = '| Rechner | IP | Aufgabe |\n|---|---|---|\n';
-    const { masters, notes } = await imported({ 'README.md': head + rows });
+    const { masters, notes } = await importFiles({ 'README.md': head + rows });
     expect(masters).toHaveLength(4);
     expect(notes).not.toContain('Rechner');
   });
@@ -78,13 +86,13 @@ describe('a guide', () => {
 describe('the only load balancer', () => {
   it('runs on the host that /etc/hosts has for the API endpoint', async () => {
     const hosts = '127.0.0.1 localhost\n10.0.0.5 gate\n';
-    const { balancers, notes } = await imported({ ...haproxy, 'init.sh': init, hosts });
+    const { balancers, notes } = await importFiles({ ...haproxy, 'init.sh': init, hosts });
     expect(balancers).toEqual(['gate 10.0.0.5']);
     expect(notes).toContain('single point of failure');
   });
 
   it('does not move to a master whose address is the API endpoint', async () => {
-    const { balancers } = await imported({ ...haproxy, 'init.sh': init.replace('.5:', '.11:') });
+    const { balancers } = await importFiles({ ...haproxy, 'init.sh': init.replace('.5:', '.11:') });
     expect(balancers).toEqual(['lb-1']);
   });
 });
@@ -97,13 +105,13 @@ describe('a mark that breaks YAML', () => {
     'is named: %s',
     async (mark) => {
       const script = `cat > kubeadm.yaml <<EOF\n${kubeadm(mark)}EOF\n`;
-      await expect(imported({ 'init.sh': script })).rejects.toThrow(`template, with ${mark}`);
+      await expect(importFiles({ 'init.sh': script })).rejects.toThrow(`template, with ${mark}`);
     },
   );
 
   it('does not excuse an error in another line', async () => {
     const script = `cat > kubeadm.yaml <<EOF\nclusterName: $NAME\n${kubeadm('oops')}EOF\n`;
-    await expect(imported({ 'init.sh': script })).rejects.toThrow('Invalid YAML');
+    await expect(importFiles({ 'init.sh': script })).rejects.toThrow('Invalid YAML');
   });
 });
 
@@ -118,7 +126,7 @@ describe('manifests of applications', () => {
       /api|k8s-masters/g,
       'db',
     );
-    await expect(imported({ 'cache.yaml': `${text}  for i in $(seq 3)\n` })).rejects.toThrow(
+    await expect(importFiles({ 'cache.yaml': `${text}  for i in $(seq 3)\n` })).rejects.toThrow(
       'not part of a control plane',
     );
   });
@@ -127,7 +135,7 @@ describe('manifests of applications', () => {
 describe('a script that adds values later', () => {
   it('is not told that its HAProxy has nothing to do with masters', async () => {
     const script = `cat > haproxy.cfg <<EOF\n${haproxyFile({ servers: [] })}EOF\n`;
-    await expect(imported({ 'install.sh': script })).rejects.toThrow('“api” has no servers');
+    await expect(importFiles({ 'install.sh': script })).rejects.toThrow('“api” has no servers');
   });
 });
 
@@ -135,7 +143,7 @@ describe('values beside the hosts', () => {
   it('name a host that an inventory lists by its address', async () => {
     const text =
       '[masters]\n10.0.0.11 hostname=oak\n10.0.0.12\n10.0.0.13\n[all:vars]\nhostname=x\n';
-    const { masters } = await imported({ 'hosts.ini': text });
+    const { masters } = await importFiles({ 'hosts.ini': text });
     expect(masters).toHaveLength(3);
     expect(masters[0]).toBe('oak 10.0.0.11');
   });
@@ -158,7 +166,7 @@ nodes:
 `,
     ],
   ])('give the networks of %s', async (_, text) => {
-    const { topology } = await imported({ 'cluster.yaml': text });
+    const { topology } = await importFiles({ 'cluster.yaml': text });
     expect(topology.cluster).toMatchObject({
       podSubnets: ['10.8.0.0/16'],
       serviceSubnets: ['10.9.0.0/16'],

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { english } from '../../testing/tell-scenario.ts';
+import { inEnglish } from '../../testing/tell-scenario.ts';
 import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';
 import { renderDiagnostic } from '../../verdict/diagnostics/render.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
@@ -30,7 +30,7 @@ async function judged(edits: readonly Edit[], more: Readonly<Record<string, stri
   }));
   const added = Object.entries(more).map(([file, text]) => ({ file, text }));
   const { result } = await importConfigs([...files, ...added]);
-  if (!result.ok) throw new Error(english(result.failure.message));
+  if (!result.ok) throw new Error(inEnglish(result.failure.message));
   const index = indexTopology(result.design.topology);
   const first = index.loadBalancers.find(({ name }) => name === 'lb1')?.id ?? '';
   const after = (...failed: string[]) => explainScenario(index, { failed });
@@ -45,7 +45,7 @@ async function judged(edits: readonly Edit[], more: Readonly<Record<string, stri
     unknown: unknown.flatMap(({ problem }) =>
       problem === undefined ? [] : [renderDiagnostic(problem, 'en').message],
     ),
-    notes: result.design.notes.map(english),
+    notes: result.design.notes.map(inEnglish),
     hosts: result.design.topology.hosts.map(({ name, addresses }) =>
       [name, ...addresses].join(' '),
     ),
@@ -54,7 +54,7 @@ async function judged(edits: readonly Edit[], more: Readonly<Record<string, stri
     moves: failover.sides.flatMap(({ moves }) => moves).length,
     follows: failover.sides
       .flatMap(({ consequences }) => consequences)
-      .map(english)
+      .map(inEnglish)
       .join(' '),
     hostLost: after(index.components.get(first)?.host ?? ''),
   };
@@ -180,7 +180,7 @@ describe('a health check counts by its result', () => {
     // With a lower priority, the backup still takes over from a host that is silent, but nothing has
     // started its load balancer.
     expect([lowered.hostLost.api, scripted.hostLost.api]).toEqual(['unavailable', 'unavailable']);
-    expect(english(lowered.hostLost.sentence)).toContain(': lb2 does not work.');
+    expect(inEnglish(lowered.hostLost.sentence)).toContain(': lb2 does not work.');
     // Without a weight, no host ever takes the VIP (measured with keepalived 2.2.7).
     expect((await judged([stop, ['keepalived', 'weight -60', 'weight 0']])).now.api).toBe(
       'unavailable',

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { imported, keepalivedFile } from '../../testing/imported.ts';
+import { importFiles, keepalivedFile } from '../../testing/imported.ts';
 
 /** The notes of an import, or its refusal. */
 const said = (text: string): Promise<string> =>
-  imported({ file: text }).then(({ notes }) => notes, String);
+  importFiles({ file: text }).then(({ notes }) => notes, String);
 
 const password = (type: string, word: string): string =>
   keepalivedFile({ more: `authentication {\n auth_type ${type}\n auth_pass ${word}\n}` });

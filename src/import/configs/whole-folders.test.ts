@@ -1,12 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile, seen } from '../../testing/imported.ts';
+import {
+  haproxyFile,
+  importFiles,
+  keepalivedFile,
+  summarizeImport,
+} from '../../testing/imported.ts';
 import { importClusters, isConfig } from './read-configs.ts';
 
 const threeMasters = ['m1 10.0.0.11', 'm2 10.0.0.12', 'm3 10.0.0.13'];
 const inventory = (network: string, more = ''): string =>
   `[kube_control_plane]\n${[1, 2, 3].map((n) => `m${n} ansible_host=${network}.1${n}\n`).join('')}${more}`;
 const clustersIn = async (files: Record<string, string>) =>
-  (await importClusters(Object.entries(files).map(([file, text]) => ({ file, text })))).map(seen);
+  (await importClusters(Object.entries(files).map(([file, text]) => ({ file, text })))).map(
+    summarizeImport,
+  );
 
 describe('files of two clusters', () => {
   const files = {
@@ -27,7 +34,7 @@ describe('files of two clusters', () => {
   });
 
   it('give a question where one design is needed', async () => {
-    await expect(imported(files)).rejects.toThrow('Choose the files of one cluster');
+    await expect(importFiles(files)).rejects.toThrow('Choose the files of one cluster');
   });
 
   it('are told apart by their API endpoints if each file has one host', async () => {
@@ -68,7 +75,7 @@ describe('files of two clusters', () => {
 });
 
 it('takes no values from a neighbouring file, because only a script can say which apply', async () => {
-  const design = await imported({
+  const design = await importFiles({
     '.env': 'M1=10.0.0.11\nM2=10.0.0.12\n',
     'haproxy.cfg': haproxyFile({ servers: ['m1 ${M1}:6443', 'm2 ${M2}:6443'] }),
   });
@@ -94,7 +101,7 @@ describe('/etc/hosts', () => {
     ['clipboard', hosts],
     ['setup.sh', `#!/bin/sh\ncat >>/etc/hosts <<EOF\n${hosts}EOF\n`],
   ])('alone gives the roles of its names: %s', async (file, text) => {
-    const design = await imported({ [file]: text });
+    const design = await importFiles({ [file]: text });
     expect(design).toMatchObject({
       masters: ['k8s-master01 10.0.0.11', 'k8s-master02 10.0.0.12', 'k8s-master03 10.0.0.13'],
       workers: ['k8s-node01 10.0.0.14'],
@@ -106,7 +113,7 @@ describe('/etc/hosts', () => {
   });
 
   it('adds no master to those of another file', async () => {
-    const design = await imported({
+    const design = await importFiles({
       hosts: `${hosts}10.0.0.99 old-master\n`,
       'haproxy.cfg': haproxyFile(),
     });
@@ -116,7 +123,7 @@ describe('/etc/hosts', () => {
 
 describe('load balancers are counted once', () => {
   it('if an inventory lists the hosts of one keepalived.conf', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'hosts.ini': inventory('10.0.0', '[lb]\na ansible_host=10.0.0.5\nb ansible_host=10.0.0.6\n'),
       'keepalived.conf': keepalivedFile(),
       'haproxy.cfg': haproxyFile(),
@@ -126,14 +133,14 @@ describe('load balancers are counted once', () => {
 
   it('if a list has a further VIP', async () => {
     const list = 'name,role,ip\nweb,vip,10.0.0.200\nm1,master,10.0.0.11\n';
-    const design = await imported({ list, 'keepalived.conf': keepalivedFile() });
+    const design = await importFiles({ list, 'keepalived.conf': keepalivedFile() });
     expect(design.endpoints).toEqual(['vip 10.0.0.100']);
   });
 
   it('if a guide shows their file again', async () => {
     const page = `# Guide\n\n\`\`\`\n${haproxyFile()}\`\`\`\n`;
     expect(
-      (await imported({ 'README.md': page, 'haproxy.cfg': haproxyFile() })).balancers,
+      (await importFiles({ 'README.md': page, 'haproxy.cfg': haproxyFile() })).balancers,
     ).toHaveLength(1);
   });
 
@@ -142,13 +149,13 @@ describe('load balancers are counted once', () => {
       [`${host}/haproxy.cfg`, haproxyFile()],
       [`${host}/keepalived.conf`, keepalivedFile({ priority: `10${at}` })],
     ]);
-    expect((await imported(Object.fromEntries(files))).balancers).toEqual(['edge-a', 'edge-b']);
+    expect((await importFiles(Object.fromEntries(files))).balancers).toEqual(['edge-a', 'edge-b']);
   });
 });
 
 it('keeps two masters apart whose servers have the same label', async () => {
   const servers = ['m1 10.0.0.11:6443', 'm2 10.0.0.12:6443', 'm2 10.0.0.13:6443'];
-  expect((await imported({ 'haproxy.cfg': haproxyFile({ servers }) })).masters).toHaveLength(3);
+  expect((await importFiles({ 'haproxy.cfg': haproxyFile({ servers }) })).masters).toHaveLength(3);
 });
 
 describe('tables', () => {
@@ -170,7 +177,7 @@ describe('tables', () => {
       `\u001B[1mNAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\u001B[0m\n${[1, 2, 3].map((n) => `m${n}  \u001B[32mReady\u001B[0m  control-plane  1d  v1.35.1  10.0.0.1${n}\n`).join('')}`,
     ],
   ])('are read with %s', async (_, text) => {
-    expect((await imported({ file: text })).masters).toEqual(threeMasters);
+    expect((await importFiles({ file: text })).masters).toEqual(threeMasters);
   });
 
   it.each([
@@ -180,11 +187,11 @@ describe('tables', () => {
       'name,role,ip\nｍ１,ｍａｓｔｅｒ,10.0.0.11\nm2,master,10.0.0.12\nm3,master,10.0.0.13\n',
     ],
   ])('lose no master because of %s', async (_, text) => {
-    expect((await imported({ file: text })).masters).toEqual(threeMasters);
+    expect((await importFiles({ file: text })).masters).toEqual(threeMasters);
   });
 
   it('leave the number of masters open if a role is unknown', async () => {
-    const design = await imported({
+    const design = await importFiles({
       file: 'name,role,ip\nm1,master,10.0.0.11\nm2,mastr,10.0.0.12\n',
     });
     expect(design).toMatchObject({ masters: ['m1 10.0.0.11'], alarms: [] });
@@ -192,7 +199,7 @@ describe('tables', () => {
   });
 
   it('can have a range of addresses for each role, and a VIP without a name', async () => {
-    const design = await imported({
+    const design = await importFiles({
       file: 'Role,IP range\nmaster,10.0.0.11 - 13\nhaproxy,10.0.0.5-10.0.0.6\nVIP,10.0.0.100\n',
     });
     expect(design).toMatchObject({
@@ -214,7 +221,7 @@ describe('tables', () => {
 
 describe('containers', () => {
   it('give the VIP in the variables of keepalived', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'compose.yaml': `services:
   vip:
     image: osixia/keepalived:2.0.20
@@ -232,8 +239,11 @@ describe('containers', () => {
 
   it('give the port that the host publishes for HAProxy', async () => {
     const compose = 'services:\n  lb:\n    image: haproxy:3.2\n    ports: ["8443:6443"]\n';
-    const { topology } = await imported({ 'compose.yaml': compose, 'haproxy.cfg': haproxyFile() });
+    const { topology } = await importFiles({
+      'compose.yaml': compose,
+      'haproxy.cfg': haproxyFile(),
+    });
     expect(topology.components[0]).toMatchObject({ kind: 'load-balancer', port: 8443 });
-    await expect(imported({ 'compose.yaml': compose })).rejects.toThrow('such as haproxy.cfg');
+    await expect(importFiles({ 'compose.yaml': compose })).rejects.toThrow('such as haproxy.cfg');
   });
 });

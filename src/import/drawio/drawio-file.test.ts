@@ -1,7 +1,7 @@
 import { base64 } from '@scure/base';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { seen } from '../../testing/imported.ts';
+import { summarizeImport } from '../../testing/imported.ts';
 import { withPngText } from '../../format/png-text.ts';
 import { drawioIn, importDrawio } from './drawio-file.ts';
 
@@ -33,7 +33,7 @@ const plain =
 
 function designsIn(content: string | Uint8Array) {
   const xml = drawioIn(typeof content === 'string' ? strToU8(content) : content);
-  return importDrawio(xml ?? '', 'cluster.drawio').map(seen);
+  return importDrawio(xml ?? '', 'cluster.drawio').map(summarizeImport);
 }
 
 const cluster = {

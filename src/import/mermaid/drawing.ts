@@ -1,7 +1,7 @@
 import type { FailureDomainKind } from '../../design/model/topology.ts';
 import type { Flowchart } from '../flowchart.ts';
 import type { Correction } from './corrections.ts';
-import { expanded, type Expansion } from './expand.ts';
+import { expandOutline, type Expansion } from './expand.ts';
 import { outlineOf, type Outline } from './outline.ts';
 import { unread, type ShapeReading } from './reading.ts';
 import { readingsOf } from './readings.ts';
@@ -21,7 +21,7 @@ export interface ReadDiagram {
 export function drawingOf(flowchart: Flowchart, corrections: readonly Correction[]): ReadDiagram {
   const original = outlineOf(flowchart);
   const readings = readingsOf(original, corrections);
-  const expansion = expanded(original, readings);
+  const expansion = expandOutline(original, readings);
   return { original, readings, expansion, outline: outlineOf(expansion.flowchart) };
 }
 

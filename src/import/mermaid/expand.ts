@@ -1,5 +1,5 @@
 import type { Flowchart, FlowchartEdge, FlowchartSubgraph, FlowchartVertex } from '../flowchart.ts';
-import { singular, wholeOf, type LabelRole } from './labels.ts';
+import { singularLabel, wholeOf, type LabelRole } from './labels.ts';
 import type { Outline } from './outline.ts';
 import type { ShapeReading } from './reading.ts';
 import { addressesInLabel, firstLine, groupNamedBy, nameIn, type ShapeRole } from './roles.ts';
@@ -25,7 +25,10 @@ const mostLines = 20_000;
  * lists programs becomes a box with these programs. A host's box with a count becomes that many
  * boxes.
  */
-export function expanded(outline: Outline, readings: ReadonlyMap<string, ShapeReading>): Expansion {
+export function expandOutline(
+  outline: Outline,
+  readings: ReadonlyMap<string, ShapeReading>,
+): Expansion {
   return new Expander(outline, readings).expand();
 }
 
@@ -309,7 +312,7 @@ class Expander implements Expansion {
 
 /** The n-th of several: `Worker nodes (4)` → `Worker node 2`. */
 function numbered(label: string, n: number, address?: string): string {
-  const name = nameIn(firstLine(singular(label))) || nameIn(singular(label));
+  const name = nameIn(firstLine(singularLabel(label))) || nameIn(singularLabel(label));
   const shown = `${name} ${n}`.trim();
   return address === undefined ? shown : `${shown}\n${address}`;
 }

@@ -229,7 +229,7 @@ function bounded(count: number): number {
 }
 
 /** Removes the count and the plural from a label: `Worker nodes (4)` → `Worker node`. */
-export function singular(label: string): string {
+export function singularLabel(label: string): string {
   const [line = '', ...rest] = label.split('\n');
   const one = line
     .replace(

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
-import { said } from '../../testing/said.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { readFlowchart } from './read-flowchart.ts';
@@ -19,7 +19,7 @@ async function checked(text: string) {
   return {
     rules: findings.map(({ rule }) => rule),
     unknown: unknown.map(({ fact }) => fact),
-    verdict: said(index),
+    verdict: printedVerdict(index),
   };
 }
 

@@ -2,21 +2,26 @@ import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
-import { textsInFolder, haproxyFile, imported, seen } from '../../testing/imported.ts';
-import { planned } from '../../testing/planned.ts';
+import {
+  textsInFolder,
+  haproxyFile,
+  importFiles,
+  summarizeImport,
+} from '../../testing/imported.ts';
+import { planWithTexts } from '../../testing/planned.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
 
 const fixtures = path.join(import.meta.dirname, '__fixtures__');
 
 /** Opens a file, or imports a folder. Each must give one design. */
-async function opened(name: string): Promise<ReturnType<typeof seen>> {
+async function opened(name: string): Promise<ReturnType<typeof summarizeImport>> {
   const file = path.join(fixtures, name);
-  if (statSync(file).isDirectory()) return imported(textsInFolder(file));
+  if (statSync(file).isDirectory()) return importFiles(textsInFolder(file));
   const bytes = new Uint8Array(readFileSync(file));
   const reading = await readAnyFile(bytes, path.basename(name), parseFlowchartInNode);
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
-  const [design, second] = (await candidatesOf(reading, name)).map(seen);
+  const [design, second] = (await candidatesOf(reading, name)).map(summarizeImport);
   if (design === undefined || second !== undefined) throw new Error('not one design');
   return design;
 }
@@ -185,13 +190,13 @@ describe('files that people bring', () => {
 
   it('reads a file with a long line of spaces', async () => {
     const text = `${haproxyFile()}${' '.repeat(400_000)}\n`;
-    expect((await imported({ 'haproxy.cfg': text })).masters).toHaveLength(3);
+    expect((await importFiles({ 'haproxy.cfg': text })).masters).toHaveLength(3);
   });
 
   it('counts the connection limit of each server against the nodes', async () => {
     const workers = hosts('w', '10.6.0.', 100).map((host) => `${host.replace(' ', ',')},worker`);
     const table = ['name,address,role', ...workers].join('\n');
-    const design = await imported({
+    const design = await importFiles({
       ...textsInFolder(path.join(fixtures, 'server-maxconn')),
       'hosts.csv': table,
     });
@@ -203,7 +208,10 @@ describe('files that people bring', () => {
 it('plans new certificates before clients use a VIP that the old ones lack', async () => {
   const { topology: running, endpoints } = await opened('vip-not-in-certificate');
   const endpoint = endpoints[0]?.split(' ')[1] ?? '';
-  const { titles } = planned(running, { ...running, cluster: { ...running.cluster, endpoint } });
+  const { titles } = planWithTexts(running, {
+    ...running,
+    cluster: { ...running.cluster, endpoint },
+  });
   const renewal = titles.indexOf(`Add ${endpoint} to the API server certificates`);
   expect(renewal).toBeGreaterThan(-1);
   expect(renewal).toBeLessThan(titles.findIndex((title) => title.startsWith('Move clients')));

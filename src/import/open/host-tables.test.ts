@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
-import { seen } from '../../testing/imported.ts';
+import { summarizeImport } from '../../testing/imported.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { planTable } from '../../design/commands/table/plan-table.ts';
@@ -16,13 +16,16 @@ import { candidatesOf, readAnyFile } from './read-any-file.ts';
 const table = (head: string, ...rows: string[]): string =>
   [head, head.replace(/[^|]+/g, '---'), ...rows].map((row) => `| ${row} |\n`).join('');
 
-async function designs(text: string, name = 'hosts.md'): Promise<ReturnType<typeof seen>[]> {
+async function designs(
+  text: string,
+  name = 'hosts.md',
+): Promise<ReturnType<typeof summarizeImport>[]> {
   const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchartInNode);
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
-  return (await candidatesOf(reading, name)).map(seen);
+  return (await candidatesOf(reading, name)).map(summarizeImport);
 }
 
-async function opened(text: string, name?: string): Promise<ReturnType<typeof seen>> {
+async function opened(text: string, name?: string): Promise<ReturnType<typeof summarizeImport>> {
   const [design, second] = await designs(text, name);
   if (design === undefined || second !== undefined) throw new Error('not one design');
   return design;
@@ -317,7 +320,7 @@ it.each(['NODE', 'Placed at'])('does not take pods for hosts by their column %s'
 });
 
 describe('a VIP in a comment of a hosts file', () => {
-  const hosts = (...lines: string[]): Promise<ReturnType<typeof seen>> =>
+  const hosts = (...lines: string[]): Promise<ReturnType<typeof summarizeImport>> =>
     opened(
       ['127.0.0.1 localhost', '10.0.0.1 master-1', ...lines, '10.0.0.3 node-1'].join('\n'),
       'hosts',

@@ -1,7 +1,7 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { seen } from '../../testing/imported.ts';
-import { workbook } from '../../testing/workbook.ts';
+import { summarizeImport } from '../../testing/imported.ts';
+import { buildWorkbook } from '../../testing/workbook.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { candidatesOf, isKnownText, readAnyFile } from './read-any-file.ts';
 
@@ -9,7 +9,7 @@ import { candidatesOf, isKnownText, readAnyFile } from './read-any-file.ts';
 async function opened(bytes: Uint8Array) {
   const reading = await readAnyFile(bytes, 'file', () => Promise.reject(new Error('not Mermaid')));
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
-  return (await candidatesOf(reading, 'file')).map(seen);
+  return (await candidatesOf(reading, 'file')).map(summarizeImport);
 }
 
 describe('an Excel workbook', () => {
@@ -22,12 +22,12 @@ describe('an Excel workbook', () => {
   ];
 
   it('gives the hosts of the sheet that has them', async () => {
-    const designs = await opened(workbook({ Cover: [['Plan']], Hosts: hosts('10.0.0') }));
+    const designs = await opened(buildWorkbook({ Cover: [['Plan']], Hosts: hosts('10.0.0') }));
     expect(designs).toMatchObject([{ masters: ['m1 10.0.0.11', 'm2 10.0.0.12'] }]);
   });
 
   it.each(['A1048576', 'XFD5000', 'XFD3'])('names a stray cell at %s', async (cell) => {
-    const parts = unzipSync(workbook({ Hosts: hosts('10.0.0') }));
+    const parts = unzipSync(buildWorkbook({ Hosts: hosts('10.0.0') }));
     const path = 'xl/worksheets/sheet0.xml';
     const stray = `<c r="${cell}"><v>1</v></c>`;
     const xml = strFromU8(parts[path]!).replace('<sheetData>', `<dimension ref="A1:${cell}"/>$&`);
@@ -46,19 +46,19 @@ describe('an Excel workbook', () => {
 
   it('says that a list of hosts is too long', async () => {
     const rows = Array.from({ length: 2500 }, (_, at) => [`w${at}`, `10.0.${at >> 8}.${at & 255}`]);
-    const long = workbook({
+    const long = buildWorkbook({
       Hosts: [['name', 'ip', 'role'], ...rows.map((row) => [...row, 'worker'])],
     });
     await expect(opened(long)).rejects.toThrow('more than 2000 rows');
   });
 
   it('gives a design for each sheet with hosts', async () => {
-    const designs = await opened(workbook({ Prod: hosts('10.0.0'), Test: hosts('10.9.0') }));
+    const designs = await opened(buildWorkbook({ Prod: hosts('10.0.0'), Test: hosts('10.9.0') }));
     expect(designs.map(({ masters }) => masters[0])).toEqual(['m1 10.0.0.11', 'm1 10.9.0.11']);
   });
 
   it.each([
-    [workbook({ Costs: [['Item', 'Price']] }), 'No sheet of file lists hosts'],
+    [buildWorkbook({ Costs: [['Item', 'Price']] }), 'No sheet of file lists hosts'],
     [zipSync({ 'xl/workbook.xml': strToU8('<workbook/>') }), 'damaged workbook'],
     [
       zipSync({

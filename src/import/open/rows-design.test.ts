@@ -4,7 +4,7 @@ import type { ColumnFields } from '../../design/commands/table/column-fields.ts'
 import { planTable } from '../../design/commands/table/plan-table.ts';
 import { readTable } from '../../design/commands/table/read-table.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
-import { imported } from '../../testing/imported.ts';
+import { importFiles } from '../../testing/imported.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { designOfRows } from './rows-design.ts';
 
@@ -28,7 +28,7 @@ it('gives pasted rows the design of an imported file', () => {
         (cells, at) => `Host-${at},10.0.0.2${at},${cells.join()}\n`,
       );
       const text = `name,ip,role,zone\n${lines.join('')}${hasVip ? 'api,10.0.0.10,VIP,\n' : ''}`;
-      expect(await pasted(text)).toEqual((await imported({ 'hosts.csv': text })).topology);
+      expect(await pasted(text)).toEqual((await importFiles({ 'hosts.csv': text })).topology);
     }),
     { numRuns: 40 },
   );
@@ -36,7 +36,7 @@ it('gives pasted rows the design of an imported file', () => {
 
 it('has the ports and interfaces of the rows', async () => {
   const text = 'name,ip,role,port,interface\nm1,10.0.0.1,master,,\nlb1,10.0.0.5,lb,8443,ens3\n';
-  const { topology } = await imported({ 'hosts.csv': text });
+  const { topology } = await importFiles({ 'hosts.csv': text });
   expect(topology.components[0]).toMatchObject({ kind: 'load-balancer', port: 8443 });
   expect(topology.hosts[0]).toMatchObject({ name: 'lb1', interface: 'ens3' });
   expect(await pasted(text)).toEqual(topology);

@@ -1,8 +1,8 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
-import { seen } from '../../testing/imported.ts';
-import { workbook } from '../../testing/workbook.ts';
+import { summarizeImport } from '../../testing/imported.ts';
+import { buildWorkbook } from '../../testing/workbook.ts';
 import { readAnyFile, candidatesOf } from './read-any-file.ts';
 
 const Hosts = [
@@ -15,14 +15,14 @@ const styles =
 async function designOf(bytes: Uint8Array) {
   const read = await readAnyFile(bytes, 'hosts.xlsx', parseFlowchartInNode);
   const [candidate] = read.ok ? await candidatesOf(read, 'hosts.xlsx') : [];
-  return seen(candidate!);
+  return summarizeImport(candidate!);
 }
 
 it.each([
   ['hidden', '<row r="3"', ' hidden="1"'],
   ['struck through', '<c r="C3"', ' s="1"'],
 ])('lists a row that is %s, and makes no host of it', async (_, tag, more) => {
-  const parts = unzipSync(workbook({ Hosts }));
+  const parts = unzipSync(buildWorkbook({ Hosts }));
   const path = 'xl/worksheets/sheet0.xml';
   const sheet = strToU8(strFromU8(parts[path]!).replace(tag, tag + more));
   expect(
@@ -34,6 +34,6 @@ it.each([
 });
 
 it('lists a sheet with addresses that is no table of hosts', async () => {
-  const bytes = workbook({ Cover: [['Plan']], Hosts, Network: [['Entry', '10.0.0.10']] });
+  const bytes = buildWorkbook({ Cover: [['Plan']], Hosts, Network: [['Entry', '10.0.0.10']] });
   expect((await designOf(bytes)).leftOut).toEqual(['sheet Network']);
 });

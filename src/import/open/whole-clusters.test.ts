@@ -3,14 +3,14 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { textsInFolder, imported } from '../../testing/imported.ts';
+import { textsInFolder, importFiles } from '../../testing/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { describeState, describeVerdict } from '../../verdict/analysis/describe.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { wholeStatement } from '../../verdict/statement/statement.ts';
 
 const folder = path.join(import.meta.dirname, '__fixtures__/clusters');
-const opened = (name: string) => imported(textsInFolder(path.join(folder, name)));
+const opened = (name: string) => importFiles(textsInFolder(path.join(folder, name)));
 
 const survives = /^Survives any one host\./;
 const needsSecond = /^Fails if lb-1 is lost, unless there is a second load balancer\./;
@@ -125,7 +125,7 @@ describe('masters whose static pods differ', () => {
 
   it.each(['etcd', 'kube-vip'])('are incomplete if one lacks %s', async (program) => {
     const others = Object.entries(files).filter(([file]) => file !== pod('master-3', program));
-    const { topology } = await imported(Object.fromEntries(others));
+    const { topology } = await importFiles(Object.fromEntries(others));
     expect(topology.checks.leftOut).toMatchObject([
       { kind: 'pod', about: program, place: expect.stringMatching(/^master-3\//) },
     ]);
@@ -134,7 +134,7 @@ describe('masters whose static pods differ', () => {
   it('hold only the VIP of their own kube-vip', async () => {
     const file = pod('master-2', 'kube-vip');
     const other = files[file]!.replace('10.0.0.10', '10.0.0.99');
-    const { topology } = await imported({ ...files, [file]: other });
+    const { topology } = await importFiles({ ...files, [file]: other });
     expect(topology.endpoints).toMatchObject([
       { members: { length: 2 } },
       { members: { length: 1 } },

@@ -3,7 +3,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import { type Topology } from '../../design/model/topology.ts';
 import { bankDesign } from '../../testing/bank-design.ts';
 import { FolderHosts, type Collected } from '../../testing/folder-hosts.ts';
-import { addressed } from '../../testing/planned.ts';
+import { withAddressesByName } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
 import { compareRunning } from '../open/compare-running.ts';
@@ -129,7 +129,9 @@ http-check send hdr Authorization "Bearer ${secret}"`,
 });
 
 describe('collect.sh of a bundle, and the comparison', () => {
-  const design = addressed(topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build());
+  const design = withAddressesByName(
+    topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build(),
+  );
   const collect = (): Collected => hosts.collect('tools/collect.sh');
 
   it('see a flag that one master has lost, and static pods that are gone', async () => {
@@ -193,7 +195,9 @@ describe('collect.sh of a bundle, and the comparison', () => {
 
   it('compare the passwords of VRRP with each other, and judge an edited check', async () => {
     const vip = { authentication: true, vrrpVersion: 2 } as const;
-    const guarded = addressed(topology().stacked(1).loadBalancers(2).vip('10.0.0.9', vip).build());
+    const guarded = withAddressesByName(
+      topology().stacked(1).loadBalancers(2).vip('10.0.0.9', vip).build(),
+    );
     const balancers = hosts.install(guarded).loadBalancers.map(({ address = '' }) => address);
     for (const address of balancers) {
       const block = '$&\nauthentication {\nauth_type PASS\nauth_pass same\n}';
@@ -209,7 +213,7 @@ describe('collect.sh of a bundle, and the comparison', () => {
   });
 
   it('know the proxy on each node, and ask etcd with its own certificates', async () => {
-    const proxies = addressed(
+    const proxies = withAddressesByName(
       topology().controlPlanes(2).externalEtcd(1).workers(1).nodeProxy().build(),
     );
     const site = hosts.install(proxies);

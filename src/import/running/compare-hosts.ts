@@ -2,10 +2,15 @@ import { faultyElements } from '../../verdict/conditions/imported-faults.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { labelled } from '../../report/blocks/inline.ts';
+import { withLabel } from '../../report/blocks/inline.ts';
 import type { GivenConfig } from '../configs/facts.ts';
 import { designedFiles } from './designed-files.ts';
-import { difference, differencesOf, isCheckUnknown, type HostDifference } from './differences.ts';
+import {
+  createDifference,
+  differencesOf,
+  isCheckUnknown,
+  type HostDifference,
+} from './differences.ts';
 import { listKinds, type HostProgram } from './programs.ts';
 import { DesignHosts, hostFilesIn, type HostFiles } from './running-hosts.ts';
 
@@ -158,12 +163,12 @@ class Comparison {
       const running = this.#take(left, designed);
       if (running !== undefined) {
         const isStopped = record?.programs.get(running.name)?.runs === false;
-        const stopped = difference(host, running, 'process', message(texts.stopped));
+        const stopped = createDifference(host, running, 'process', message(texts.stopped));
         this.#pair(host, designed, running, scripts, isStopped ? [stopped] : []);
         if (isCheckUnknown(running)) open(message(texts.noScript, { host }));
       } else if (isInput(designed)) continue;
       else if (record !== undefined && isAbsent(designed, given)) {
-        const differences = [difference(host, designed, 'program', message(texts.absent))];
+        const differences = [createDifference(host, designed, 'program', message(texts.absent))];
         this.#programs.push({ host, designed, running, scripts, differences });
       } else unread.push(designed);
     }
@@ -177,7 +182,7 @@ class Comparison {
     if (programs.length > 0) {
       for (const { kind, message: said } of gaps) if (kind !== 'unanswered') open(said);
       for (const each of given.flatMap(({ refused }) => refused)) {
-        open(labelled(each.file, each.message));
+        open(withLabel(each.file, each.message));
       }
     }
     // The bundle for another installer than kubeadm has only the files of the front.
@@ -238,7 +243,7 @@ class Comparison {
     } else if (isInput(running) && text !== texts.stranger) {
       this.#notes.push(message(texts.unplaced, { file: running.source.file }));
     } else {
-      const differences = [difference(host, running, 'program', message(text))];
+      const differences = [createDifference(host, running, 'program', message(text))];
       this.#programs.push({
         host,
         designed: undefined,
@@ -276,7 +281,7 @@ function withPasswords(all: readonly ComparedProgram[]): ComparedProgram[] {
     const other = guarded.find((first) => first.running?.key === running.key);
     if (other?.running?.password === running.password) return each;
     const said = message(texts.password, { other: other?.host ?? '' });
-    const differences = [...each.differences, difference(host, running, 'password', said)];
+    const differences = [...each.differences, createDifference(host, running, 'password', said)];
     return { ...each, differences };
   });
 }

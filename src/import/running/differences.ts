@@ -1,6 +1,6 @@
 import { faultNotes } from '../configs/assemble/merged-notes.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { labelled } from '../../report/blocks/inline.ts';
+import { withLabel } from '../../report/blocks/inline.ts';
 import type { HostProgram } from './programs.ts';
 
 const texts = localizedTexts({
@@ -25,7 +25,7 @@ export interface HostDifference {
   readonly message: Message;
 }
 
-export function difference(
+export function createDifference(
   host: string | undefined,
   { kind, name, key }: HostProgram,
   setting: string,
@@ -36,7 +36,7 @@ export function difference(
   const title = isList
     ? message(texts[kind])
     : message(texts.onHost, { program, host: host ?? '' });
-  return { ...(host !== undefined && { host }), program, setting, message: labelled(title, said) };
+  return { ...(host !== undefined && { host }), program, setting, message: withLabel(title, said) };
 }
 
 /**
@@ -61,7 +61,7 @@ export function differencesOf(
     const data = { designed: wanted?.shown ?? '', running: found?.shown ?? '' };
     return [
       {
-        ...difference(host, running, key, message(text, { setting: either.label, ...data })),
+        ...createDifference(host, running, key, message(text, { setting: either.label, ...data })),
         ...(wanted && { designed: wanted.raw }),
         ...(found && { running: found.raw }),
       },
@@ -76,7 +76,9 @@ export function differencesOf(
   return [
     ...values,
     ...faults.flatMap((fault) =>
-      faultNotes([fault]).map((said) => difference(host, running, `fault ${fault.kind}`, said)),
+      faultNotes([fault]).map((said) =>
+        createDifference(host, running, `fault ${fault.kind}`, said),
+      ),
     ),
   ];
 }

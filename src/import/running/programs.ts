@@ -1,7 +1,7 @@
 import { localizedTexts, message, type MessageValue } from '../../design/model/message.ts';
 import { propertyOf, type PropertyOwner } from '../../design/model/properties.ts';
 import type { Fault } from '../../design/model/faults.ts';
-import { spaced } from '../../report/blocks/inline.ts';
+import { joinWithSpaces } from '../../report/blocks/inline.ts';
 import { isOnNode } from '../configs/assemble/evidence.ts';
 import { judgeFacts, type JudgedCommands } from '../configs/checks/judge-facts.ts';
 import type {
@@ -273,7 +273,7 @@ function settingsOf(owner: PropertyOwner, settings: object): Entry[] {
     }
     const raw = String(value);
     const plain = typeof value === 'boolean' ? texts[value ? 'yes' : 'no'] : raw;
-    const shown = choices?.[raw]?.label ?? (unit === undefined ? plain : spaced(raw, unit));
+    const shown = choices?.[raw]?.label ?? (unit === undefined ? plain : joinWithSpaces(raw, unit));
     return [[key, { label, raw, shown }]];
   });
 }

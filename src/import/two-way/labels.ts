@@ -169,6 +169,6 @@ function planSoftware(
 }
 
 /** Whether an id belongs to an element that still exists. */
-export function stands(plan: TextEdits, id: string): boolean {
+export function elementExists(plan: TextEdits, id: string): boolean {
   return elementCollections.some((list) => plan.topology[list].some((each) => each.id === id));
 }

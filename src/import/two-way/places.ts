@@ -3,7 +3,7 @@ import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { oneLine } from '../mermaid/readings.ts';
 import type { ShapeDifferences, Chart, TextShape } from './comparison.ts';
-import { stands } from './labels.ts';
+import { elementExists } from './labels.ts';
 import type { TextEdits } from './text-edits.ts';
 
 const texts = localizedTexts({
@@ -166,7 +166,7 @@ export function planRemovals({ plan, comparison, old, oldShapes, edited }: Place
       plan.note(texts.partGone, { shape: oneLine(shape.label), owner: component.name });
     }
   }
-  const present = [...ids].filter((id) => stands(plan, id));
+  const present = [...ids].filter((id) => elementExists(plan, id));
   const names = present.length === 1 ? (present[0] ?? '') : String(present.length);
   if (present.length > 0)
     plan.run({ type: 'remove', ids: present }, old.shapes.get(names)?.label ?? names);

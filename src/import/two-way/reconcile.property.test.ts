@@ -13,7 +13,7 @@ import type { Flowchart } from '../flowchart.ts';
 import { verbatim } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { chartOf, type TextShape } from './comparison.ts';
-import { reconcile, type KnownText } from './reconcile.ts';
+import { reconcileTextEdits, type KnownText } from './reconcile.ts';
 
 const design = fc.oneof(arbitraryDesign, arbitrarySoundDesign);
 
@@ -106,7 +106,12 @@ it('gives no commands for an unchanged text', async () => {
   await fc.assert(
     fc.asyncProperty(design, anyView, async (topology, view) => {
       const text = await known(topology, view);
-      const again = reconcile(topology, view, text, await flowchartOf(textOf(text.flowchart)));
+      const again = reconcileTextEdits(
+        topology,
+        view,
+        text,
+        await flowchartOf(textOf(text.flowchart)),
+      );
       expect(again).toMatchObject({ commands: [], notes: [] });
       expect(again.topology).toBe(topology);
     }),
@@ -127,7 +132,7 @@ it('renames the element of a label, and nothing else', async () => {
         vertices: text.flowchart.vertices.map((each) => relabel(each, { label: 'Ünï "x"' })),
         subgraphs: text.flowchart.subgraphs.map((each) => relabel(each, { title: 'Ünï "x"' })),
       };
-      const result = reconcile(topology, view, text, await flowchartOf(textOf(edited)));
+      const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
       expect(result.notes).toEqual([]);
       const expected = made(
         topology,
@@ -147,7 +152,7 @@ it('removes elements that are missing in the text, with their contents', async (
       if (shape === undefined) return;
       const gone = below(text.flowchart, shape.id);
       const edited = without(text.flowchart, gone);
-      const result = reconcile(topology, view, text, await flowchartOf(textOf(edited)));
+      const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
       const ids = [...gone].flatMap((id) => {
         const meaning = text.shapes.get(id);
         return meaning === undefined || meaning.part ? [] : meaning.elements;
@@ -192,7 +197,7 @@ it('moves hosts and domains to their location in the text', async () => {
       };
       // An empty box is a different case.
       if (edited.subgraphs.some(({ members }) => members.length === 0)) return;
-      const result = reconcile(topology, view, text, await flowchartOf(textOf(edited)));
+      const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
       expect(result.notes).toEqual([]);
       const failureDomain = zone?.meaning.elements[0] ?? null;
       const id = host.meaning.elements[0] ?? '';
@@ -227,7 +232,7 @@ it('adds and removes links to match the text, or says why not', async () => {
           edges: [...edges.filter((_, at) => !gone.has(at)), ...more],
         };
         const flowchart = await flowchartOf(textOf(edited));
-        const result = reconcile(topology, view, text, flowchart);
+        const result = reconcileTextEdits(topology, view, text, flowchart);
         expect(made(topology, result.commands)).toEqual(result.topology);
         if (result.notes.length > 0) return;
         const after = await known(result.topology, view);
@@ -257,7 +262,7 @@ it('reverts an edit of the design if the text is reverted', async () => {
       if (!applied.ok) return;
       const before = await known(topology, view);
       const wanted = await known(applied.topology, view);
-      const result = reconcile(topology, view, before, wanted.flowchart);
+      const result = reconcileTextEdits(topology, view, before, wanted.flowchart);
       if (result.notes.length > 0) return;
       expect(saidBy(await known(result.topology, view))).toEqual(saidBy(wanted));
     }),

@@ -37,7 +37,7 @@ export interface Reconciled {
  * stays unchanged. An unchanged text gives no commands.
  * @param base the current design, which may be newer than `known`
  */
-export function reconcile(
+export function reconcileTextEdits(
   base: Topology,
   view: ViewId,
   known: KnownText,

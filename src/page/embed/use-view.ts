@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import type { Position, Size } from '../../design/layout/rect.ts';
-import { moved, viewOfAll, zoomed, type FrameView } from './view.ts';
+import { panView, viewOfAll, zoomView, type FrameView } from './view.ts';
 
 export interface ViewTools {
   /** `null` until the frame is measured. */
@@ -37,12 +37,12 @@ export function useView(
   }, [frame, showAll]);
   const move = useCallback((x: number, y: number): void => {
     touched.current = true;
-    setView((now) => now && moved(now, x, y));
+    setView((now) => now && panView(now, x, y));
   }, []);
   const zoom = useCallback((factor: number, at?: Position): void => {
     touched.current = true;
     const middle = { x: size.current.width / 2, y: size.current.height / 2 };
-    setView((now) => now && zoomed(now, factor, at ?? middle));
+    setView((now) => now && zoomView(now, factor, at ?? middle));
   }, []);
   return { view, move, zoom, showAll };
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { viewOfAll, zoomed } from './view.ts';
+import { viewOfAll, zoomView } from './view.ts';
 
 describe('embedded view', () => {
   it('shows the whole drawing at first', () => {
@@ -27,10 +27,10 @@ describe('embedded view', () => {
   it('zooms around a point and within bounds', () => {
     const view = { x: 10, y: 20, scale: 0.5 };
     const at = { x: 300, y: 200 };
-    const next = zoomed(view, 1.2, at);
+    const next = zoomView(view, 1.2, at);
     expect((at.x - next.x) / next.scale).toBeCloseTo((at.x - view.x) / view.scale);
     expect((at.y - next.y) / next.scale).toBeCloseTo((at.y - view.y) / view.scale);
-    expect(zoomed(view, 1e9, at).scale).toBe(2);
-    expect(zoomed(view, 0, at).scale).toBe(0.05);
+    expect(zoomView(view, 1e9, at).scale).toBe(2);
+    expect(zoomView(view, 0, at).scale).toBe(0.05);
   });
 });

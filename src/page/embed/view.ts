@@ -23,13 +23,13 @@ export function viewOfAll(drawing: Size, { width, height }: Size): FrameView {
 }
 
 /** Changes the scale and keeps the point `at` of the frame in place. */
-export function zoomed({ x, y, scale }: FrameView, factor: number, at: Position): FrameView {
+export function zoomView({ x, y, scale }: FrameView, factor: number, at: Position): FrameView {
   const next = clamp(scale * factor);
   const change = next / scale;
   return { scale: next, x: at.x - (at.x - x) * change, y: at.y - (at.y - y) * change };
 }
 
-export function moved(view: FrameView, x: number, y: number): FrameView {
+export function panView(view: FrameView, x: number, y: number): FrameView {
   return { ...view, x: view.x + x, y: view.y + y };
 }
 

@@ -29,7 +29,7 @@ export function beginSimulation(steps: readonly ScenarioStep[] = []): Simulation
 }
 
 /** Starts a simulation in which one element has failed. */
-export function failing(id: string, example?: ExampleOf): Simulation {
+export function simulationWithFailure(id: string, example?: ExampleOf): Simulation {
   return { ...beginSimulation([{ action: 'fail', targets: [id] }]), example };
 }
 

@@ -2,7 +2,7 @@ import { barWidth, edge, left } from './place-columns.ts';
 import { dashes, type LineOptions, type PictureSheet } from './sheet.ts';
 import { drawLabel, layerLabel } from './draw-labels.ts';
 import { rightOf, type Bar, type DesignTable } from './table.ts';
-import { widthOf, wrap } from '../../design/layout/text-size.ts';
+import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 import { clientWords } from './words.ts';
 import { inLanguage } from '../../design/model/message.ts';
 
@@ -85,8 +85,12 @@ type Words = readonly [text: string, fill: string, options: LineOptions];
 function linesOf({ colours }: PictureSheet, { name, address, box }: Bar): readonly Words[] {
   const room = box.width - 56;
   return [
-    ...wrap(name, room, nameStyle).map((text): Words => [text, colours.text, nameStyle]),
-    ...wrap(address, room, { size: 11 }).map((text): Words => [text, colours.muted, { size: 11 }]),
+    ...wrapToWidth(name, room, nameStyle).map((text): Words => [text, colours.text, nameStyle]),
+    ...wrapToWidth(address, room, { size: 11 }).map((text): Words => [
+      text,
+      colours.muted,
+      { size: 11 },
+    ]),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { tenth } from '../../format/svg-element.ts';
+import { roundToTenth } from '../../format/svg-element.ts';
 import { plainText } from '../../format/text.ts';
 import { widthOf, type TextStyle } from '../../design/layout/text-size.ts';
 import { evenLines } from './even-lines.ts';
@@ -66,10 +66,16 @@ function drawSigns(
     const own = signWidth(sign);
     if (x > start && x + own > width - edge + 1) [x, y] = [start, y + signHeight + signGap];
     sheet.rect('signs', { x, y, width: own, height: signHeight }, signHeight / 2, 'none', colour);
-    sheet.path('signs', `M${tenth(x + 10)} ${tenth(y + 12)}${marks[sign.state]}`, colour, 2, {
-      fill: 'none',
-      'stroke-linecap': 'round',
-    });
+    sheet.path(
+      'signs',
+      `M${roundToTenth(x + 10)} ${roundToTenth(y + 12)}${marks[sign.state]}`,
+      colour,
+      2,
+      {
+        fill: 'none',
+        'stroke-linecap': 'round',
+      },
+    );
     sheet.text('signs', sign.text, x + 25, y + 17, colour, signStyle);
     x += own + signGap;
   }

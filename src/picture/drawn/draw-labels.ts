@@ -1,6 +1,6 @@
 import { edge, margin } from './place-columns.ts';
 import type { PictureSheet } from './sheet.ts';
-import { widthOf, wrap } from '../../design/layout/text-size.ts';
+import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 
 const lineHeight = 14;
 
@@ -17,8 +17,8 @@ export function layerLabel(name: string, needs: string, lacks = false): LayerCap
   // Too long for one line, `needs 2 of 3 · 1 up` breaks in the middle.
   const parts = widthOf(needs, { size: 11 }) > room ? needs.split(' · ') : [needs];
   return {
-    name: wrap(name, room, { size: 12, bold: true }),
-    needs: parts.flatMap((part) => wrap(part, room, { size: 11 })),
+    name: wrapToWidth(name, room, { size: 12, bold: true }),
+    needs: parts.flatMap((part) => wrapToWidth(part, room, { size: 11 })),
     lacks,
   };
 }

@@ -1,5 +1,5 @@
 import { flowPorts } from '../../design/graph/flows.ts';
-import { widthOf, wrap } from '../../design/layout/text-size.ts';
+import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 import {
   message,
   renderMessage,
@@ -44,7 +44,7 @@ export function drawLegend(sheet: PictureSheet, explained: Explained, width: num
       sheet.y += 18;
     }
     drawSample(sheet, item, Math.round(x));
-    wrap(item.words, width - 2 * edge - indent, style).forEach((line, below) => {
+    wrapToWidth(item.words, width - 2 * edge - indent, style).forEach((line, below) => {
       if (below > 0) sheet.y += 14;
       sheet.text('legend', line, x + indent, sheet.y, sheet.colours.muted, style);
     });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { contains, overlaps } from '../../design/layout/rect.ts';
+import { containsPoint, rectsOverlap } from '../../design/layout/rect.ts';
 import { publicNotes } from '../../design/model/public-notes.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { svgMarkup } from '../../format/svg-element.ts';
@@ -38,7 +38,7 @@ it('puts a note into a free cell or below, and names an owner that is far away',
   const [general, zone, near, far] = notes;
   const frame = areas.get('zone-c')!;
   expect(general?.rect.y).toBeLessThan(areas.get('vip')!.y);
-  expect(contains(frame, zone!.rect)).toBe(true);
+  expect(containsPoint(frame, zone!.rect)).toBe(true);
   expect(near?.rect.y).toBeGreaterThan(frame.y + frame.height);
   expect([near?.heading, far?.heading]).toEqual([[], ['lb-1']]);
   expect(descriptionOf(picture)).toContain('Note on master-3: On loan');
@@ -66,7 +66,7 @@ it('draws every note inside the picture, over no card and no other note, and as 
       expect(notes).toHaveLength(publicNotes(withNotes(design)).length);
       notes.forEach(({ rect }, at) => {
         const others = [...cards.map(({ box }) => box), ...notes.slice(0, at).map((n) => n.rect)];
-        expect(others.filter((other) => overlaps(other, rect))).toEqual([]);
+        expect(others.filter((other) => rectsOverlap(other, rect))).toEqual([]);
         expect(rect.x + rect.width).toBeLessThan(Number(picture.attributes['width']));
         expect(rect.y + rect.height).toBeLessThan(Number(picture.attributes['height']));
       });
@@ -88,7 +88,7 @@ it('says nothing against a sketch', () => {
 it('draws the devices of a load balancer in their zones', () => {
   const design = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
   const { areas } = draw(design);
-  expect(contains(areas.get('zone-b')!, areas.get('f5:device-2')!)).toBe(true);
+  expect(containsPoint(areas.get('zone-b')!, areas.get('f5:device-2')!)).toBe(true);
   expect(textsIn(design).filter((text) => text === 'your device')).toHaveLength(2);
   expect(textsIn(design, { failed: ['f5:device-1'] })).toContain('needs 1 of 2 · 1 up');
 });

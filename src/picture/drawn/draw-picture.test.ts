@@ -4,7 +4,13 @@ import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
 import { asRunning } from '../../testing/arbitrary-installer.ts';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { pictureDesigns } from '../../testing/picture-designs.ts';
-import { coincide, crosses, overlap, shapesOf, type Area } from '../../testing/picture-shapes.ts';
+import {
+  linesCoincide,
+  lineCrossesArea,
+  areasOverlap,
+  shapesOf,
+  type Area,
+} from '../../testing/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup, type SvgElement } from '../../format/svg-element.ts';
 import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';
@@ -43,15 +49,15 @@ describe.each(Object.entries(pictureDesigns))('%s', (_, { design, scenario }) =>
 
     it('has no line through a card or a text', () => {
       const hits = lines.flatMap((line) => [
-        ...cards.filter((card) => crosses(line, card)),
-        ...texts.filter(({ area }) => crosses(line, area)).map(({ text }) => text),
+        ...cards.filter((card) => lineCrossesArea(line, card)),
+        ...texts.filter(({ area }) => lineCrossesArea(line, area)).map(({ text }) => text),
       ]);
       expect(hits).toEqual([]);
     });
 
     it('has no two lines on each other', () => {
       const hits = lines.flatMap((line, at) =>
-        lines.slice(at + 1).filter((other) => coincide(line, other)),
+        lines.slice(at + 1).filter((other) => linesCoincide(line, other)),
       );
       expect(hits).toEqual([]);
     });
@@ -62,7 +68,7 @@ describe.each(Object.entries(pictureDesigns))('%s', (_, { design, scenario }) =>
       const hits = texts.flatMap(({ text, area }, at) => [
         ...texts
           .slice(at + 1)
-          .filter((other) => overlap(area, other.area))
+          .filter((other) => areasOverlap(area, other.area))
           .map((other) => [text, other.text]),
         ...(area[0] < whole[0] || area[2] > whole[2] || area[3] > whole[3] ? [text] : []),
       ]);
@@ -195,12 +201,12 @@ it('keeps lines, cards and texts of any small design apart', () => {
     fc.property(asRunning(arbitraryDesign), (design) => {
       const { lines, cards, texts } = shapesOf(drawPicture(indexTopology(design), english));
       lines.forEach((line, at) => {
-        expect(cards.some((card) => crosses(line, card))).toBe(false);
-        expect(texts.some(({ area }) => crosses(line, area))).toBe(false);
-        expect(lines.slice(at + 1).some((other) => coincide(line, other))).toBe(false);
+        expect(cards.some((card) => lineCrossesArea(line, card))).toBe(false);
+        expect(texts.some(({ area }) => lineCrossesArea(line, area))).toBe(false);
+        expect(lines.slice(at + 1).some((other) => linesCoincide(line, other))).toBe(false);
       });
       texts.forEach(({ area }, at) => {
-        expect(texts.slice(at + 1).some((other) => overlap(area, other.area))).toBe(false);
+        expect(texts.slice(at + 1).some((other) => areasOverlap(area, other.area))).toBe(false);
       });
     }),
   );

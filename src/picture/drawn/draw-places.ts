@@ -3,7 +3,7 @@ import { evenLines } from './even-lines.ts';
 import { edge, margin, regionPadding } from './place-columns.ts';
 import type { PictureSheet } from './sheet.ts';
 import type { PictureColumn, DesignTable } from './table.ts';
-import { widthOf, wrap } from '../../design/layout/text-size.ts';
+import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 
 const nameStyle = { size: 12, bold: true };
 
@@ -80,7 +80,7 @@ export function drawPlaces(
       id: region.id,
       x,
       width: right - x,
-      lines: sheet.small ? [] : wrap(pictureName(region), right - x - 12, nameStyle),
+      lines: sheet.small ? [] : wrapToWidth(pictureName(region), right - x - 12, nameStyle),
     };
   });
   const below =

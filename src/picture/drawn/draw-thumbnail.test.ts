@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { pictureDesigns } from '../../testing/picture-designs.ts';
-import { crosses, shapesOf } from '../../testing/picture-shapes.ts';
+import { lineCrossesArea, shapesOf } from '../../testing/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup, type SvgElement } from '../../format/svg-element.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -20,7 +20,7 @@ it.each(Object.entries(pictureDesigns))('draws %s without text', (_, { design })
   const { texts, cards, lines } = shapesOf(drawThumbnail(indexTopology(design), { theme: 'dark' }));
   expect(texts).toEqual([]);
   expect(cards.length).toBeGreaterThan(0);
-  expect(lines.filter((line) => cards.some((card) => crosses(line, card)))).toEqual([]);
+  expect(lines.filter((line) => cards.some((card) => lineCrossesArea(line, card)))).toEqual([]);
 });
 
 it('draws many equal hosts as few cards', () => {

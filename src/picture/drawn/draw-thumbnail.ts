@@ -1,5 +1,5 @@
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
-import { svgElement, tenth, type SvgElement } from '../../format/svg-element.ts';
+import { svgElement, roundToTenth, type SvgElement } from '../../format/svg-element.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { pictureColours } from './colours.ts';
 import { designTable } from './design-table.ts';
@@ -39,5 +39,5 @@ export function drawThumbnail(
   const width = Math.max(usual.width, own.width + 2 * space);
   const height = Math.max(usual.height, own.height + 2 * space);
   const box = [from - (width - own.width) / 2, edge - (height - own.height) / 2, width, height];
-  return svgElement('svg', { viewBox: box.map(tenth).join(' ') }, ...sheet.elements());
+  return svgElement('svg', { viewBox: box.map(roundToTenth).join(' ') }, ...sheet.elements());
 }

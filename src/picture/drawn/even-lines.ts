@@ -1,13 +1,13 @@
-import { widestPiece, wrap, type TextStyle } from '../../design/layout/text-size.ts';
+import { widestPiece, wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
 
 /** Breaks a text into as few lines as `wrap`, but of like length, so that no word is left alone. */
 export function evenLines(text: string, width: number, style: TextStyle): readonly string[] {
-  let best = wrap(text, width, style);
+  let best = wrapToWidth(text, width, style);
   if (best.length < 2) return best;
   let [narrow, wide] = [Math.min(width, widestPiece(text, style)), width];
   while (wide - narrow > 2) {
     const middle = (narrow + wide) / 2;
-    const lines = wrap(text, middle, style);
+    const lines = wrapToWidth(text, middle, style);
     if (lines.length > best.length || brokenWords(lines) > brokenWords(best)) narrow = middle;
     else [best, wide] = [lines, middle];
   }

@@ -1,4 +1,4 @@
-import { svgElement, tenth } from '../../format/svg-element.ts';
+import { svgElement, roundToTenth } from '../../format/svg-element.ts';
 import { groupedBy, type LinkGroup } from './link-groups.ts';
 import { dashes, type PictureSheet } from './sheet.ts';
 import type { Card, LineColour } from './table.ts';
@@ -77,18 +77,21 @@ export class LinkLines {
       const arrow = ends !== undefined && !group.peers;
       sheet.keepFree({ x, y: top, width: 0, height: bottom - top });
       if (arrow) {
-        heads.set(colour, `${heads.get(colour) ?? ''}M${tenth(x)} ${tenth(bottom)}l-4 -7h8z`);
+        heads.set(
+          colour,
+          `${heads.get(colour) ?? ''}M${roundToTenth(x)} ${roundToTenth(bottom)}l-4 -7h8z`,
+        );
       }
-      const d = `M${tenth(x)} ${tenth(top)}V${tenth(bottom - (arrow ? 5 : 0))}`;
+      const d = `M${roundToTenth(x)} ${roundToTenth(top)}V${roundToTenth(bottom - (arrow ? 5 : 0))}`;
       this.#path(sheet, d, colour, dashed);
     }
     for (const level of this.#levels) {
       const { group, y, bus, dashed } = level;
-      const [from, to] = [level.from, level.to].toSorted((a, b) => a - b).map(tenth);
+      const [from, to] = [level.from, level.to].toSorted((a, b) => a - b).map(roundToTenth);
       const gaps = this.#cutsOf(level)
-        .map((x) => `H${tenth(x - cut)}M${tenth(x + cut)} ${tenth(y)}`)
+        .map((x) => `H${roundToTenth(x - cut)}M${roundToTenth(x + cut)} ${roundToTenth(y)}`)
         .join('');
-      const d = `M${from} ${tenth(y)}${gaps}H${to}`;
+      const d = `M${from} ${roundToTenth(y)}${gaps}H${to}`;
       this.#path(sheet, d, sheet.colours[group.colour], dashed, bus ? 3 : undefined);
     }
     for (const [fill, d] of heads) sheet.layers.links.push(svgElement('path', { d, fill }));

@@ -1,4 +1,4 @@
-import { overlaps, type Position, type Rect } from '../../design/layout/rect.ts';
+import { rectsOverlap, type Position, type Rect } from '../../design/layout/rect.ts';
 import { widestPiece } from '../../design/layout/text-size.ts';
 import type { DesignNote } from '../../design/model/topology.ts';
 import { noteMetrics, widthForNote, writeNote, type WrittenNote } from './note-text.ts';
@@ -95,8 +95,8 @@ function inFrame(
   const room = frame.width - 2 * gap;
   if (!breaksNoWord(note, room)) return undefined;
   const written = writeNote(note.text, room);
-  const inner = frames.filter((each) => each.y > frame.y && overlaps(each, frame));
-  const isEmpty = !cards.some((card) => overlaps(card, frame));
+  const inner = frames.filter((each) => each.y > frame.y && rectsOverlap(each, frame));
+  const isEmpty = !cards.some((card) => rectsOverlap(card, frame));
   const inside = { ...frame, y: frame.y + frameHead, height: frame.height - frameHead - gap };
   const rows = [
     ...new Map(cards.map((card) => [card.y, card])).values(),
@@ -108,7 +108,7 @@ function inFrame(
     const y = cell.y + Math.max(-gap / 2, Math.min(13, (cell.height - written.height) / 2));
     const result = placed(note, written, { x: frame.x + (frame.width - written.width) / 2, y });
     const isFree = ![...taken, ...inner].some(
-      (each) => overlaps(each, cell) || overlaps(each, result.rect),
+      (each) => rectsOverlap(each, cell) || rectsOverlap(each, result.rect),
     );
     if (isFree) return result;
   }
@@ -142,9 +142,9 @@ function besideCard(
   const end = Math.min(
     rightOf(area),
     ...frames.flatMap((frame) =>
-      overlaps(frame, row) ? [(frame.x > card.x ? frame.x : rightOf(frame)) - gap] : [],
+      rectsOverlap(frame, row) ? [(frame.x > card.x ? frame.x : rightOf(frame)) - gap] : [],
     ),
-    ...taken.flatMap((each) => (overlaps(each, row) ? [each.x - 2 * gap] : [])),
+    ...taken.flatMap((each) => (rectsOverlap(each, row) ? [each.x - 2 * gap] : [])),
   );
   if (!breaksNoWord(note, end - x) || isCrossed({ ...card, x }, cards)) return undefined;
   const written = writeNote(note.text, Math.min(end - x, widthForNote(note.text)));
@@ -174,7 +174,7 @@ function wayDown(from: Rect, isFrame: boolean, cards: readonly Rect[]): readonly
   const meetsLink =
     !isFrame &&
     Math.abs(x - wanted) < gap &&
-    cards.some((card) => card.y >= y && overlaps(card, { ...from, height: Infinity }));
+    cards.some((card) => card.y >= y && rectsOverlap(card, { ...from, height: Infinity }));
   const start = Math.max(from.x + gap, Math.min(rightOf(from) - gap, meetsLink ? x - 3 * gap : x));
   if (start === x) return [{ x, y }];
   return [

@@ -1,5 +1,5 @@
 import type { Size } from '../../design/layout/rect.ts';
-import { widthOf, wrap } from '../../design/layout/text-size.ts';
+import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 import { plainText } from '../../format/text.ts';
 import { evenLines } from './even-lines.ts';
 
@@ -20,7 +20,7 @@ export function writeNote(text: string, widest: number, owner = ''): WrittenNote
   const { size, line, side, top } = noteMetrics;
   const bold = { size, bold: true };
   const room = widest - 2 * side;
-  const heading = wrap(plainText(owner), room, bold);
+  const heading = wrapToWidth(plainText(owner), room, bold);
   const all = text.split(/\r\n?|\n/).flatMap((each) => evenLines(plainText(each), room, { size }));
   const lines = all.length > mostLines ? [...all.slice(0, mostLines - 1), '…'] : all;
   const widths = [

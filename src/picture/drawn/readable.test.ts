@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { pictureDesigns } from '../../testing/picture-designs.ts';
-import { crosses, overlap, shapesOf } from '../../testing/picture-shapes.ts';
+import { lineCrossesArea, areasOverlap, shapesOf } from '../../testing/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup } from '../../format/svg-element.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -48,9 +48,9 @@ describe.each(Object.entries(pictureDesigns))('%s', (_, { design }) => {
     const ports = texts.filter(({ text, layer }) => layer === 'labels' && /^\d{3,5}$/.test(text));
     const hit = ports.filter(
       (port) =>
-        lines.some((line) => crosses(line, port.area)) ||
-        cards.some((card) => overlap(card, port.area)) ||
-        texts.some((other) => other !== port && overlap(other.area, port.area)),
+        lines.some((line) => lineCrossesArea(line, port.area)) ||
+        cards.some((card) => areasOverlap(card, port.area)) ||
+        texts.some((other) => other !== port && areasOverlap(other.area, port.area)),
     );
     expect(hit).toEqual([]);
   });

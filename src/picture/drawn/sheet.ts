@@ -1,4 +1,4 @@
-import { svgElement, tenth, type SvgElement } from '../../format/svg-element.ts';
+import { svgElement, roundToTenth, type SvgElement } from '../../format/svg-element.ts';
 import { kindStrokes } from '../../design/model/kind-icons.ts';
 import type { Language } from '../../design/model/message.ts';
 import { areaOf, inAnyFont, type PlacedText } from './any-font.ts';
@@ -157,7 +157,7 @@ export class PictureSheet {
 
   icon(kind: keyof typeof kindStrokes, x: number, y: number, size: number, colour: string): void {
     const scale = Math.round((size / 24) * 100) / 100;
-    const transform = `translate(${tenth(x)} ${tenth(y)}) scale(${scale})`;
+    const transform = `translate(${roundToTenth(x)} ${roundToTenth(y)}) scale(${scale})`;
     this.layers.icons.push(svgElement('path', { d: kindStrokes[kind], stroke: colour, transform }));
   }
 
@@ -187,7 +187,7 @@ export class PictureSheet {
 
   /** An arrow head to the right. */
   arrow(layer: SheetLayer, x: number, y: number, fill = this.colours.line): void {
-    const d = `M${tenth(x)} ${tenth(y)}l-7 -4v8z`;
+    const d = `M${roundToTenth(x)} ${roundToTenth(y)}l-7 -4v8z`;
     this.layers[layer].push(svgElement('path', { d, fill }));
   }
 }

@@ -1,5 +1,5 @@
 import type { Position } from '../../design/layout/rect.ts';
-import { tenth } from '../../format/svg-element.ts';
+import { roundToTenth } from '../../format/svg-element.ts';
 import type { ParsedSvgElement } from '../../format/svg-tree.ts';
 
 /** The numbers of a path or of points, in pairs. */
@@ -61,7 +61,7 @@ export function headAt(
   const placed = (x: number, y: number): string => {
     const [dx, dy] = [scale * (x - Number(refX ?? 0)), scale * (y - Number(refY ?? 0))];
     const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-    return `${tenth(end.x + dx * cos - dy * sin)} ${tenth(end.y + dx * sin + dy * cos)}`;
+    return `${roundToTenth(end.x + dx * cos - dy * sin)} ${roundToTenth(end.y + dx * sin + dy * cos)}`;
   };
   const shape = marker.children.find((child) => typeof child !== 'string');
   if (shape === undefined || typeof shape === 'string') return undefined;
@@ -70,7 +70,7 @@ export function headAt(
   if (shape.name === 'circle') {
     const [x, y, radius] = [Number(cx), Number(cy), Number(r)];
     const [size, left, right] = [
-      tenth(scale * radius),
+      roundToTenth(scale * radius),
       placed(x - radius, y),
       placed(x + radius, y),
     ];

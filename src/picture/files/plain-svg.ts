@@ -1,4 +1,4 @@
-import { tenth } from '../../format/svg-element.ts';
+import { roundToTenth } from '../../format/svg-element.ts';
 import { svg, svgText, type SvgAttributes } from '../../format/svg.ts';
 import { parseSvg, svgTextOf, type ParsedSvgElement } from '../../format/svg-tree.ts';
 import { showCodes } from './label-codes.ts';
@@ -103,7 +103,7 @@ class PlainPicture {
     const at = { x: place.x + x, y: place.y + y };
     if (classes.includes('node') || classes.includes('root')) {
       const lines = this.#inside(element, { x: 0, y: 0, part: 'node' });
-      const [dx, dy] = [tenth(at.x), tenth(at.y)];
+      const [dx, dy] = [roundToTenth(at.x), roundToTenth(at.y)];
       if (lines.length === 0 || (dx === 0 && dy === 0)) return lines;
       return [`<g transform="translate(${dx} ${dy})">`, ...lines, '</g>'];
     }
@@ -133,7 +133,7 @@ class PlainPicture {
       const text = showCodes(svgTextOf(row)).replace(/\s+/g, ' ').trim();
       if (text === '') return [];
       const { y, dy } = row.attributes;
-      const x = tenth(place.centre ?? place.x);
+      const x = roundToTenth(place.centre ?? place.x);
       const attributes = {
         x: x === 0 ? undefined : x,
         y: place.y + pixels(y) + pixels(dy),
@@ -166,7 +166,7 @@ class PlainPicture {
         ];
       case 'polygon': {
         const points = pointsOf(attributes['points'] ?? '').map(
-          (point) => `${tenth(point.x + dx)},${tenth(point.y + dy)}`,
+          (point) => `${roundToTenth(point.x + dx)},${roundToTenth(point.y + dy)}`,
         );
         return [svg('polygon', { points: points.join(' '), ...paint }).markup];
       }
@@ -213,7 +213,7 @@ class PlainPicture {
     ].flatMap((head) => {
       if (head === undefined) return [];
       const fill = head.open ? 'none' : stroke;
-      const width = tenth(head.width);
+      const width = roundToTenth(head.width);
       return [svg('path', { d: head.path, transform, fill, stroke, 'stroke-width': width }).markup];
     });
     return [line, ...heads];
@@ -268,7 +268,7 @@ function shiftOf({ attributes }: ParsedSvgElement): { readonly x: number; readon
 }
 
 function translation(x: number, y: number): string | undefined {
-  const [dx, dy] = [tenth(x), tenth(y)];
+  const [dx, dy] = [roundToTenth(x), roundToTenth(y)];
   return dx === 0 && dy === 0 ? undefined : `translate(${dx} ${dy})`;
 }
 
@@ -302,5 +302,7 @@ function pixels(length = '0'): number {
 }
 
 function roundedPath(d: string): string {
-  return d.replace(/-?(?:(?<!\d)\d+)?\.\d+(?:e-?\d+)?/g, (number) => String(tenth(Number(number))));
+  return d.replace(/-?(?:(?<!\d)\d+)?\.\d+(?:e-?\d+)?/g, (number) =>
+    String(roundToTenth(Number(number))),
+  );
 }

@@ -3,7 +3,7 @@ import { backendsOf, vipMembers, type TopologyIndex } from '../../design/graph/t
 import { installerOf } from '../../design/model/installer.ts';
 import type { Localized } from '../../design/model/message.ts';
 import type { Endpoint, ForwardsLink, VipEndpoint } from '../../design/model/topology.ts';
-import { meaningOfElements, vertex, type DiagramWriter, type Fan } from './drawing.ts';
+import { meaningOfElements, mermaidVertex, type DiagramWriter, type Fan } from './drawing.ts';
 
 /** Maps component ids to the shapes that represent them. */
 export type Shapes = ReadonlyMap<string, string>;
@@ -30,7 +30,7 @@ export function drawEndpoint(
   style: Fan['style'] = {},
 ): Fan[] {
   const id = drawing.id(drawing.name(endpoint), meaningOfElements(endpoint));
-  drawing.statements.push(vertex(id, endpointLabel(drawing, index, endpoint), 'round'));
+  drawing.statements.push(mermaidVertex(id, endpointLabel(drawing, index, endpoint), 'round'));
   const shapesOf = (ids: readonly string[]): string[] =>
     ids.flatMap((each) => shapes.get(each) ?? []);
   if (endpoint.kind === 'vip') {

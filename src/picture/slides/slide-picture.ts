@@ -1,4 +1,4 @@
-import { svgElement, tenth, type SvgElement } from '../../format/svg-element.ts';
+import { svgElement, roundToTenth, type SvgElement } from '../../format/svg-element.ts';
 import { plainText } from '../../format/text.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import {
@@ -13,7 +13,7 @@ import {
 import { pictureColours } from '../drawn/colours.ts';
 import { drawPicture, pictureFonts } from '../drawn/draw-picture.ts';
 import { showScenario } from '../drawn/show-scenario.ts';
-import { wrap, type TextStyle } from '../../design/layout/text-size.ts';
+import { wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
 import type { ToldSlide } from './tell-slide.ts';
 
 /** The number of a slide, the number of all slides, and the name of the design. */
@@ -98,7 +98,7 @@ export function slidePicture(
     'svg',
     {
       xmlns: 'http://www.w3.org/2000/svg',
-      viewBox: `0 0 ${usual.width} ${tenth(height)}`,
+      viewBox: `0 0 ${usual.width} ${roundToTenth(height)}`,
       width: usual.width,
       height,
       'font-family': pictureFonts,
@@ -128,7 +128,7 @@ interface Line extends TextStyle {
 /** The first line of a text has more space above it. */
 function linesOf(text: string, width: number, style: TextStyle, fill: string): readonly Line[] {
   const { size } = style;
-  return wrap(plainText(text), width, style).map((each, at) => ({
+  return wrapToWidth(plainText(text), width, style).map((each, at) => ({
     ...style,
     text: each,
     fill,

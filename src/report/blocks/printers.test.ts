@@ -17,7 +17,7 @@ import {
   warningBlock,
   type BlockPart,
 } from './block.ts';
-import { inlineCode, linkTo, linkToHeading, spansOf, touching } from './inline.ts';
+import { inlineCode, linkTo, linkToHeading, spansOf, concatInline } from './inline.ts';
 import { printHtml } from './print-html.ts';
 import { printMarkdown } from './print-markdown.ts';
 import { printTerminal } from './print-terminal.ts';
@@ -95,7 +95,7 @@ describe('the terminal', () => {
 });
 
 it.each(languages)('chooses singular and plural inside markup, in %s', (language) => {
-  const line = touching(
+  const line = concatInline(
     message({ en: '**{count|one|{count} more}**' }, { count: 1 }),
     inlineCode(2),
   );

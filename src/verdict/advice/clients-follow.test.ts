@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { frontWithMasters } from '../../design/commands/offers/families/front.ts';
 import { offersOf } from '../../testing/offered.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
-import { said } from '../../testing/said.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { applyFix } from '../diagnostics/fix.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
@@ -83,5 +83,5 @@ it('names an API endpoint that still points to the first master', () => {
   grown.endpoints.unshift({ kind: 'direct', id: 'old', name: 'k8s-api' });
   grown.links.push({ kind: 'forwards', id: 'old-1', from: 'old', to: 'master-1', mode: 'active' });
   const index = indexTopology(grown);
-  expect(said(index)).toBe('Fails if master-1 is lost: clients know only k8s-api.');
+  expect(printedVerdict(index)).toBe('Fails if master-1 is lost: clients know only k8s-api.');
 });

@@ -9,7 +9,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import {
   mostTouched,
-  replay,
+  replayDraft,
   type Offer,
   type OfferFamily,
 } from '../../design/commands/offers/offer.ts';
@@ -69,7 +69,7 @@ function fixOneProblem(
   return {
     id: `mend:${rule}:${target.id}`,
     label: name === '' ? fix.label : message(texts.one, { fix: fix.label, target: name }),
-    edit: replay(fix),
+    edit: replayDraft(fix),
   };
 }
 
@@ -89,5 +89,5 @@ function fixAllProblems(
   }
   if (label === undefined) return [];
   const data = { fix: label, places: findings.length };
-  return [{ id: `mend:${rule}`, label: message(texts.all, data), edit: replay(draft) }];
+  return [{ id: `mend:${rule}`, label: message(texts.all, data), edit: replayDraft(draft) }];
 }

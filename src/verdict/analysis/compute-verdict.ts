@@ -1,4 +1,4 @@
-import { oncePerPart } from '../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../design/model/memoize.ts';
 import { refusalsOf } from '../conditions/refusals.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { smallestFailure } from './exact/smallest-failure.ts';
@@ -18,7 +18,7 @@ const singleWork = 4_000_000;
  * because its size grows with their square. The `up` lists of a verdict omit elements that do not
  * affect the API: workers, and hosts with nothing else on them.
  */
-export const computeVerdict = oncePerPart((index: TopologyIndex): Verdict => {
+export const computeVerdict = memoizeWeak((index: TopologyIndex): Verdict => {
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, relevantElements(plan));
   const [refusal] = refusalsOf(index);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { said } from '../../testing/said.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -227,7 +227,7 @@ describe.each([
   it.each(cases)('%s', (_name, builder, expected) => {
     const index = indexTopology(builder.build());
     const verdict = computeVerdict(index);
-    expect(said(index)).toMatch(expected);
+    expect(printedVerdict(index)).toMatch(expected);
     expect(explainScenario(index, { failed: [] }).api).toBe(verdict.intact.api);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { said } from '../../testing/said.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology, VipEndpoint } from '../../design/model/topology.ts';
@@ -12,7 +12,7 @@ function sound(): Topology {
 
 function sentenceOf(design: Topology): string {
   const index = indexTopology(design);
-  return said(index);
+  return printedVerdict(index);
 }
 
 const vipOf = ({ endpoints }: Topology): VipEndpoint => endpoints[0] as VipEndpoint;

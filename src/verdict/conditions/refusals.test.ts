@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { said } from '../../testing/said.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { evaluateScenario } from '../analysis/evaluate.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -7,7 +7,7 @@ import type { Topology } from '../../design/model/topology.ts';
 
 const sentenceOf = (design: Topology) => {
   const index = indexTopology(design);
-  return said(index);
+  return printedVerdict(index);
 };
 
 const sound = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');

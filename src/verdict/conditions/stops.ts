@@ -1,7 +1,7 @@
 import { statedIndex } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { virtualIps } from '../../design/graph/virtual-ips.ts';
-import { oncePerPart } from '../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../design/model/memoize.ts';
 import type {
   Endpoint,
   EtcdCluster,
@@ -136,7 +136,7 @@ export function withoutStops(
   return sound;
 }
 
-const stoppedIds = oncePerPart(
+const stoppedIds = memoizeWeak(
   (stops: readonly Stop[]) => new Set(stops.flatMap(({ ids }) => ids)),
 );
 

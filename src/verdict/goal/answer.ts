@@ -1,6 +1,6 @@
 import type { Topology } from '../../design/model/topology.ts';
 import { buildGoalDesign } from './build.ts';
-import { choose, type GoalChoice } from './choose.ts';
+import { chooseDesigns, type GoalChoice } from './choose.ts';
 import { headingOf } from './describe.ts';
 import type { Goal } from './goal.ts';
 import { whyImpossible, type Impossible } from './why-impossible.ts';
@@ -22,7 +22,7 @@ export interface Proof {
 }
 
 export function answerTo(goal: Goal): GoalAnswer {
-  const choices = choose(goal);
+  const choices = chooseDesigns(goal);
   const [recommended] = choices;
   if (recommended !== undefined) {
     return { goal, heading: headingOf(recommended), choices, impossible: undefined };

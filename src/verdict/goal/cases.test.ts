@@ -3,7 +3,7 @@ import { describeSurvival } from '../analysis/describe-demand.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage, type Message } from '../../design/model/message.ts';
-import { choose } from './choose.ts';
+import { chooseDesigns } from './choose.ts';
 import {
   describeDowntime,
   headingOf,
@@ -187,7 +187,7 @@ function told({ front, masters, etcd, balancers }: GoalLayout): string {
 describe('the answer to', () => {
   it.each(cases)('$asks', ({ goal: special, designs = [], reason, remedies }) => {
     const goal = { ...usualGoal, ...special };
-    const choices = choose(goal);
+    const choices = chooseDesigns(goal);
     const answers = choices.map(
       (choice) =>
         `${told(choice.layout)}: ${say(describeSurvival(choice.survives, goal.kind))}, ${say(describeDowntime(choice))}`,
@@ -197,7 +197,7 @@ describe('the answer to', () => {
     expect(impossible && say(impossible.reason)).toBe(reason);
     expect(impossible?.remedies.map(({ label }) => say(label))).toEqual(remedies);
     const changed = impossible?.remedies.flatMap((remedy) => remedy.goal ?? []) ?? [];
-    expect(changed.filter((each) => choose(each).length === 0)).toEqual([]);
+    expect(changed.filter((each) => chooseDesigns(each).length === 0)).toEqual([]);
   });
 });
 
@@ -205,7 +205,7 @@ it('has no problems, except those that were asked for', () => {
   const accepted = ['control-plane/single-master', 'etcd/single-member', 'etcd/multi-region'];
   for (const environment of ['on-premises', 'aws', 'gcp', 'azure', 'alibaba', 'tencent'] as const) {
     for (const { goal } of cases) {
-      for (const { design } of choose({ ...usualGoal, ...goal, environment })) {
+      for (const { design } of chooseDesigns({ ...usualGoal, ...goal, environment })) {
         const problems = runDiagnostics(indexTopology(design));
         const serious = problems.filter(({ severity }) => severity !== 'info');
         expect(serious.filter(({ rule }) => !accepted.includes(rule))).toEqual([]);
@@ -216,7 +216,7 @@ it('has no problems, except those that were asked for', () => {
 
 it('uses hosts that exist, in each zone', () => {
   const { goal } = cases.find(({ asks }) => asks.startsWith('seven hosts'))!;
-  const [recommended] = choose({ ...usualGoal, ...goal });
+  const [recommended] = chooseDesigns({ ...usualGoal, ...goal });
   expect(recommended!.design.hosts.map(({ name }) => name)).toEqual(['ber-01', 'pot-01', 'lej-01']);
 });
 
@@ -226,7 +226,7 @@ it('keeps addresses, and invents none', () => {
     room: 1,
     hosts: [{ name: `${name}-1`, addresses: [`10.4.${at}.7`] }],
   }));
-  const [recommended] = choose({ ...usualGoal, zones: towns });
+  const [recommended] = chooseDesigns({ ...usualGoal, zones: towns });
   const { hosts: used, network, endpoints, checks } = recommended!.design;
   expect(used.map(({ addresses }) => addresses)).toEqual([
     ['10.4.0.7'],
@@ -236,7 +236,7 @@ it('keeps addresses, and invents none', () => {
   expect(network.hostSubnets).toEqual([{ cidr: '10.4.0.0/22', stretched: true }]);
   expect(endpoints[0]).toMatchObject({ kind: 'kube-vip', address: '' });
   expect(checks.unknown).toEqual([{ fact: 'vip-address', element: 'vip-1' }]);
-  const [separate] = choose({ ...usualGoal, zones: towns, sharedNetwork: false });
+  const [separate] = chooseDesigns({ ...usualGoal, zones: towns, sharedNetwork: false });
   expect(separate!.design.network.hostSubnets).toMatchObject([
     { cidr: '10.4.0.0/24' },
     { cidr: '10.4.1.0/24' },
@@ -245,7 +245,7 @@ it('keeps addresses, and invents none', () => {
 });
 
 it('says what is equal in all designs once, and why to choose each', () => {
-  const choices = choose(usualGoal);
+  const choices = chooseDesigns(usualGoal);
   expect(say(headingOf(choices[0]!))).toBe('Three hosts are enough');
   expect(choices.map((choice) => say(choiceTitle(choice, choices)))).toEqual([
     'Three hosts, kube-vip',
@@ -265,7 +265,7 @@ it('says first what a write costs across regions', () => {
 });
 
 it('recommends no design with a warning or a note on size if another has none', () => {
-  const [best, ...others] = choose({ ...usualGoal, nodes: 2000 });
+  const [best, ...others] = chooseDesigns({ ...usualGoal, nodes: 2000 });
   expect(best?.problems).toEqual([]);
   expect(others[0]).toMatchObject({
     offers: ['fewer'],
@@ -274,19 +274,19 @@ it('recommends no design with a warning or a note on size if another has none', 
 });
 
 it('recommends one host if nothing must be survived', () => {
-  expect(choose({ ...usualGoal, survive: hosts(0) })[0]?.hosts).toBe(1);
+  expect(chooseDesigns({ ...usualGoal, survive: hosts(0) })[0]?.hosts).toBe(1);
 });
 
 it.each([
   ['zones that are far apart', { roundTrip: 150 }, 'etcd/rtt-too-high'],
   ['a proxy on each node', { sharedNetwork: false }, 'lb/outside-clients'],
 ])('shows what remains with %s', (_, special, rule) => {
-  expect(choose({ ...usualGoal, ...special })[0]?.problems).toContainEqual(
+  expect(chooseDesigns({ ...usualGoal, ...special })[0]?.problems).toContainEqual(
     expect.objectContaining({ rule }),
   );
 });
 
 it('uses the load balancer of the company, and says what it does not know of it', () => {
-  const [best] = choose({ ...usualGoal, ownBalancer: true });
+  const [best] = chooseDesigns({ ...usualGoal, ownBalancer: true });
   expect(say(best!.verdict.sentence)).toMatch(/, if the devices of “api” are in different zones$/);
 });

@@ -1,6 +1,6 @@
 import { groupBy } from '../../design/model/group-by.ts';
 import type { Message } from '../../design/model/message.ts';
-import { oncePerPart } from '../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../design/model/memoize.ts';
 import type { OwnDowntime } from '../analysis/exact/analysis.ts';
 import { availabilityOf } from '../analysis/exact/availability.ts';
 import type { Severity } from '../diagnostics/diagnostic.ts';
@@ -16,7 +16,7 @@ import type { Survival } from '../../design/model/demand.ts';
 import { hasRealHosts, type Goal } from './goal.ts';
 import { hostTotal, sum, type GoalLayout } from './layout.ts';
 import { survivalOf } from './survival.ts';
-import { survivors, type Survivor } from './survivors.ts';
+import { survivingLayouts, type Survivor } from './survivors.ts';
 
 /** A design that reaches the goal. */
 export interface GoalChoice {
@@ -51,9 +51,9 @@ const mostChoices = 5;
  * that no earlier one does. Less downtime alone is no reason: its figures are assumptions, and a
  * design that halves it always survives more, too.
  */
-export function choose(goal: Goal): readonly GoalChoice[] {
-  const candidates = [...survivors(goal)];
-  const judged = oncePerPart((candidate: Survivor) => judge(goal, candidate));
+export function chooseDesigns(goal: Goal): readonly GoalChoice[] {
+  const candidates = [...survivingLayouts(goal)];
+  const judged = memoizeWeak((candidate: Survivor) => judge(goal, candidate));
   const weight = (choice: GoalChoice): number => weightOf(goal, choice);
   let best: GoalChoice | undefined;
   for (const candidate of candidates) {

@@ -6,7 +6,7 @@ import { ScenarioEvaluator } from '../analysis/evaluate.ts';
 import { failureModelOf } from '../analysis/structure/failure-model.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { buildGoalDesign } from './build.ts';
-import { choose } from './choose.ts';
+import { chooseDesigns } from './choose.ts';
 import type { Survival } from '../../design/model/demand.ts';
 import { usualGoal, zonesNamed, type Goal } from './goal.ts';
 import { hostTotal, sizeOf, sum, type GoalFront, type GoalLayout } from './layout.ts';
@@ -90,7 +90,7 @@ it('finds a design whenever there is one, and the smallest', () => {
           room.every((free, at) => layout.masters[at]! + layout.balancers[at]! <= free),
       );
       const usual = goalWith(room.length);
-      const choices = choose({
+      const choices = chooseDesigns({
         ...usual,
         mostHosts: most,
         survive,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
-import { choose } from './choose.ts';
+import { chooseDesigns } from './choose.ts';
 import { describeHosts } from './describe-hosts.ts';
 import { usualGoal, type Goal } from './goal.ts';
 import { withPastedHosts } from './pasted-hosts.ts';
@@ -27,7 +27,7 @@ it('takes hosts, zones and addresses from copied cells', () => {
     ['BER', 2],
   ]);
   expect(goal.sharedNetwork).toBe(false);
-  const [recommended] = choose(goal);
+  const [recommended] = chooseDesigns(goal);
   const told = describeHosts(recommended!, goal).map((each) => renderMessage(each, 'en'));
   expect(told).toEqual([
     'Masters: fra-1, muc-1, ber-1',
@@ -41,7 +41,7 @@ it('works with names in any script, and with the same name twice', () => {
     ...goalFrom('主机一\n主机二\n主机三\n主机三'),
     survive: { ...usualGoal.survive, zones: 0 },
   };
-  const [recommended] = choose(goal);
+  const [recommended] = chooseDesigns(goal);
   expect(recommended!.design.hosts.map(({ name }) => name)).toEqual(['主机一', '主机二', '主机三']);
 });
 

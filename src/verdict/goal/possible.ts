@@ -3,7 +3,7 @@ import { buildGoalDesign } from './build.ts';
 import { ownDowntimeOf, isTooLong } from './choose.ts';
 import { mostGoalHosts, type Goal } from './goal.ts';
 import type { GoalLayout } from './layout.ts';
-import { survivors } from './survivors.ts';
+import { survivingLayouts } from './survivors.ts';
 
 /** The demands that can be given up, first those that are easiest to change. */
 export const goalParts = ['minutes', 'mostHosts', 'room', 'hosts', 'hostToo', 'zones'] as const;
@@ -28,7 +28,7 @@ export function relaxedGoal(goal: Goal, given: readonly GoalPart[]): Goal {
 
 /** Whether any design reaches a goal. */
 export function isPossible(goal: Goal): boolean {
-  for (const { layout } of survivors(goal)) {
+  for (const { layout } of survivingLayouts(goal)) {
     if (goal.mostMinutes === Infinity || !isTooLong(goal, downtimeOfLayout(goal, layout)))
       return true;
   }

@@ -2,7 +2,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import { mostGoalZones, zoneName, type Goal } from './goal.ts';
 import { hostTotal } from './layout.ts';
 import { downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
-import { survivors } from './survivors.ts';
+import { survivingLayouts } from './survivors.ts';
 import { smallNumberWord, zoneNoun } from '../analysis/words.ts';
 
 /** A change of the goal with which there is a design. */
@@ -56,7 +56,7 @@ function oneZoneMore(goal: Goal): Remedy | undefined {
 
 function moreHosts(goal: Goal): Remedy | undefined {
   const wide = relaxedGoal(goal, ['minutes', 'mostHosts', 'room']);
-  const [smallest] = survivors(wide);
+  const [smallest] = survivingLayouts(wide);
   if (smallest === undefined) return undefined;
   const count = hostTotal(smallest.size);
   const data = { number: smallNumberWord(count), count, zones: zoneNoun(goal.kind, 2) };
@@ -67,7 +67,7 @@ function moreHosts(goal: Goal): Remedy | undefined {
 }
 
 function moreMinutes(goal: Goal): Remedy | undefined {
-  const [smallest] = survivors(relaxedGoal(goal, ['minutes']));
+  const [smallest] = survivingLayouts(relaxedGoal(goal, ['minutes']));
   if (goal.mostMinutes === Infinity || smallest === undefined) return undefined;
   const count = Math.ceil(downtimeOfLayout(goal, smallest.layout)?.minutesPerYear ?? Infinity);
   return {

@@ -3,7 +3,7 @@ import { runDiagnostics } from '../diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { azureRegions, azureRoundTrip } from './azure-regions.ts';
-import { choose } from './choose.ts';
+import { chooseDesigns } from './choose.ts';
 import { warningOn } from './describe.ts';
 import { goalOfDesign } from './goal-of-design.ts';
 import { usualGoal, withKind, zonesNamed, type Goal } from './goal.ts';
@@ -16,7 +16,7 @@ const regions = (environment: Goal['environment'], ...names: string[]): Goal => 
 });
 const warning = (goal: Goal): string => renderMessage(warningOn(goal)!, 'en');
 const trips = (goal: Goal): readonly number[] =>
-  choose(goal)[0]!.design.network.roundTripTimes.map(({ milliseconds }) => milliseconds);
+  chooseDesigns(goal)[0]!.design.network.roundTripTimes.map(({ milliseconds }) => milliseconds);
 
 it('has a figure for every pair of a continent', () => {
   const figures = azureRegions.flatMap((a) =>
@@ -40,13 +40,13 @@ it.each([
 ])('invents no round trip between regions: $environment', (goal) => {
   expect(trips(goal)).toEqual([]);
   expect(warning(goal)).toContain('Enter the round trip');
-  expect(goalOfDesign(choose(goal)[0]!.design).roundTrip).toBeUndefined();
+  expect(goalOfDesign(chooseDesigns(goal)[0]!.design).roundTrip).toBeUndefined();
 });
 
 it.each(['azure', 'on-premises'] as const)(
   'needs neither a VIP nor the load balancer of one region: %s',
   (environment) => {
-    const choices = choose(regions(environment, 'East US', 'Central US', 'West US 2'));
+    const choices = chooseDesigns(regions(environment, 'East US', 'Central US', 'West US 2'));
     expect(choices.map(({ design }) => design.endpoints[0]?.kind)).toEqual([
       'node-proxy',
       'node-proxy',

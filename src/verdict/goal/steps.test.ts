@@ -6,7 +6,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { choose } from './choose.ts';
+import { chooseDesigns } from './choose.ts';
 import { usualGoal, zonesNamed } from './goal.ts';
 import { missingSurvival } from '../analysis/missing-survival.ts';
 import { recommendedChanges } from './recommended-changes.ts';
@@ -48,7 +48,7 @@ describe('the way to a goal', () => {
   it('names the hosts that get no address in a new zone of a cloud', () => {
     const zones = zonesNamed(['zone-a', 'zone-b']);
     const survive = { hosts: 1, zones: 0, hostToo: false };
-    const start = choose({ ...usualGoal, environment: 'aws', zones, survive })[0]!.design;
+    const start = chooseDesigns({ ...usualGoal, environment: 'aws', zones, survive })[0]!.design;
     const steps = runToEnd(
       stepsToGoal({ survive: zone, kind: 'zone' }, limits, indexTopology(start)),
     );

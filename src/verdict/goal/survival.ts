@@ -3,7 +3,7 @@ import type { Survival } from '../../design/model/demand.ts';
 import { sum, type GoalLayout } from './layout.ts';
 
 /** Whether enough hosts of a role remain after the worst failures that must be survived. */
-export function holds(
+export function enoughHostsRemain(
   counts: readonly number[],
   needs: number,
   { hosts, zones, hostToo }: Survival,
@@ -20,9 +20,9 @@ export function isSurvivor(
 ): boolean {
   const voters = sum(etcd) > 0 ? etcd : masters;
   return (
-    holds(voters, quorumSize(sum(voters)), survive) &&
-    holds(masters, 1, survive) &&
-    (front !== 'own-hosts' || holds(balancers, 1, survive))
+    enoughHostsRemain(voters, quorumSize(sum(voters)), survive) &&
+    enoughHostsRemain(masters, 1, survive) &&
+    (front !== 'own-hosts' || enoughHostsRemain(balancers, 1, survive))
   );
 }
 

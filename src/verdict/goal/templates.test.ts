@@ -7,7 +7,7 @@ import { ownDowntimeOf } from './choose.ts';
 import { usualGoal, type Goal } from './goal.ts';
 import { hostTotal, type GoalFront, type HostCounts } from './layout.ts';
 import { survivalIn } from './steps.ts';
-import { survivors } from './survivors.ts';
+import { survivingLayouts } from './survivors.ts';
 
 /** Templates for which the search knows the same parts. Five masters share the load of many nodes. */
 const cases: readonly (readonly [id: string, front: GoalFront, masters: number, nodes: number])[] =
@@ -28,7 +28,7 @@ it.each(cases)('no design beats %s at its own demand', (id, front, masters, node
   const isExternal = template.etcdClusters[0]!.placement === 'external';
   const isAlike = (size: HostCounts): boolean =>
     size.front === front && size.masters === masters && size.etcd > 0 === isExternal;
-  const best = [...survivors(goal)].find(({ size }) => isAlike(size))!;
+  const best = [...survivingLayouts(goal)].find(({ size }) => isAlike(size))!;
   const used = new Set(
     template.components.filter(({ kind }) => kind !== 'worker').map(({ host }) => host),
   );

@@ -10,7 +10,7 @@ import type { Goal } from './goal.ts';
 import { sum } from './layout.ts';
 import { goalParts, downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
 import { remediesFor, type Remedy } from './remedies.ts';
-import { survivors } from './survivors.ts';
+import { survivingLayouts } from './survivors.ts';
 import { firstWord, smallNumberWord, zoneNoun } from '../analysis/words.ts';
 
 /** Why no design reaches a goal, and the smallest changes of the goal that help. */
@@ -86,7 +86,7 @@ function reasonFor(goal: Goal, core: readonly GoalPart[]): Message {
   const open = zones.filter(({ room }) => room > 0).length;
   if (core.includes('zones') && open <= 2 * survive.zones) return splitReason(open, survive, kind);
   // The fewest etcd members that can survive the failures, if there is room for them anywhere.
-  const [smallest] = survivors(relaxedGoal(goal, ['minutes', 'mostHosts', 'room']));
+  const [smallest] = survivingLayouts(relaxedGoal(goal, ['minutes', 'mostHosts', 'room']));
   if (smallest === undefined) {
     if (!survive.hostToo) return message(texts.voters);
     return open === 3
@@ -144,7 +144,7 @@ function lossesIn({ hosts, zones }: Survival, kind: ZoneKind, core: readonly Goa
 
 function minutesReason(goal: Goal, core: readonly GoalPart[]): Message {
   const least = Math.min(
-    ...[...survivors(goal)].map(
+    ...[...survivingLayouts(goal)].map(
       ({ layout }) => downtimeOfLayout(goal, layout)?.minutesPerYear ?? Infinity,
     ),
   );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { imported } from '../../testing/imported.ts';
-import { said } from '../../testing/said.ts';
-import { english } from '../../testing/tell-scenario.ts';
+import { importFiles } from '../../testing/imported.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
+import { inEnglish } from '../../testing/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -28,7 +28,7 @@ const spread = (addresses: readonly [string, string], vip: string, names = ['FRA
 
 const sentence = (design: Topology): string | undefined => {
   const { state, sentence: text } = sayVerdict(indexTopology(design));
-  return state === 'depends' ? `${english(text)}.` : undefined;
+  return state === 'depends' ? `${inEnglish(text)}.` : undefined;
 };
 
 /** The problems and the remaining assumption after an answer, by its label. */
@@ -36,7 +36,7 @@ function answered(design: Topology, label: string) {
   const index = indexTopology(design);
   const [fact] = sayVerdict(index).facts;
   const answers = fact === undefined ? [] : (questionOf(index, fact)?.answers ?? []);
-  const answer = answers.find((each) => english(each.label) === label);
+  const answer = answers.find((each) => inEnglish(each.label) === label);
   const after = answer && applyFix(design, answer);
   if (after === undefined) throw new Error(`no answer ${label}`);
   const { findings, unknown } = checkDesign(indexTopology(after));
@@ -252,7 +252,7 @@ it('asks whether an assumed value is right', () => {
     .build();
   const index = indexTopology(design);
   const question = questionOf(index, { fact: 'kubernetes-version' });
-  expect(question && english(question.text)).toBe('Is 1.34.9 the right Kubernetes version?');
+  expect(question && inEnglish(question.text)).toBe('Is 1.34.9 the right Kubernetes version?');
   const [answer] = question?.answers ?? [];
   const after = answer && applyFix(design, answer);
   expect(after?.cluster).toEqual(design.cluster);
@@ -280,7 +280,7 @@ it.each([
     checkDesign(indexTopology(each)).findings.map((found) => found.rule);
   expect(rulesOf(design)).not.toContain(rule);
   const question = questionOf(indexTopology(design), { fact: fact as 'backup', element });
-  const answer = question?.answers.find((each) => english(each.label) === label);
+  const answer = question?.answers.find((each) => inEnglish(each.label) === label);
   const after = answer && applyFix(design, answer);
   expect(after && rulesOf(after)).toContain(rule);
 });
@@ -359,11 +359,11 @@ it('begins with a loss that is fatal whatever the answer is', () => {
     .with(({ hosts }) => {
       Object.assign(hosts.find(({ id }) => id === 'host-lb2') ?? {}, { addresses: ['10.0.1.12'] });
     });
-  expect(said(design.build())).toMatch(/^Fails if zone-a is lost: .*\. Survives .*, if /);
+  expect(printedVerdict(design.build())).toMatch(/^Fails if zone-a is lost: .*\. Survives .*, if /);
 });
 
 it('offers no imagined partner as the answer to a load balancer that is certainly broken', async () => {
-  const { topology: design, alarms } = await imported({
+  const { topology: design, alarms } = await importFiles({
     'nginx.conf': `events {}
 http {
   upstream api { server 10.0.0.11:6443; server 10.0.0.12:6443; server 10.0.0.13:6443; }

@@ -6,7 +6,7 @@ import { conditionOf, guessOf } from '../unknown/questions.ts';
 import { isSketch } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { inTurn, localizedTexts, type Message } from '../../design/model/message.ts';
-import { oncePerPart } from '../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../design/model/memoize.ts';
 import { factKey, type UnknownFact } from '../../design/model/unknown.ts';
 
 /** A result that depends on unknown facts. The design as it is has the worse one. */
@@ -74,7 +74,7 @@ export function openFacts(index: TopologyIndex): readonly UnknownFact[] {
   return [...new Map(facts.map((fact) => [factKey(fact), fact])).values()];
 }
 
-const casesOf = oncePerPart<TopologyIndex, Map<string, TopologyIndex>>(() => new Map());
+const casesOf = memoizeWeak<TopologyIndex, Map<string, TopologyIndex>>(() => new Map());
 
 /** The design as if these facts had their good answer. */
 export function ifGood(index: TopologyIndex, facts: readonly UnknownFact[]): TopologyIndex {

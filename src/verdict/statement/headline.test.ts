@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { said } from '../../testing/said.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -7,7 +7,7 @@ import type { Topology } from '../../design/model/topology.ts';
 const template = (id: string): Topology | undefined => templateById(id)?.build();
 
 const sentenceOf = (design = topology().build(), language: 'en' | 'zh' = 'en'): string =>
-  said(design, language);
+  printedVerdict(design, language);
 
 it.each([
   ['seed-vrrp-pair', 'No verdict yet: the design has no masters.'],

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
-import { keepalivedFile, imported, haproxyFile } from '../../testing/imported.ts';
+import { keepalivedFile, importFiles, haproxyFile } from '../../testing/imported.ts';
 import { runCommands } from '../../testing/run-commands.ts';
-import { said } from '../../testing/said.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { recommendedChanges } from '../goal/recommended-changes.ts';
@@ -36,11 +36,11 @@ spec:
 const withoutCheck = keepalivedFile().replace(/track_script \{[^}]*\}/, '');
 
 async function judged(files: Readonly<Record<string, string>>) {
-  const { topology: design, alarms } = await imported(files);
+  const { topology: design, alarms } = await importFiles(files);
   const index = indexTopology(design);
   const { conditional } = checkDesign(index);
   return {
-    text: said(index),
+    text: printedVerdict(index),
     alarms,
     conditional: conditional.map(({ rule }) => rule),
     state: sayVerdict(index).state,
@@ -117,7 +117,7 @@ it('says the same of a design whose addresses are missing', () => {
   const sketch = sound()
     .vip('')
     .with(({ hosts }) => hosts.forEach((host) => void (host.addresses = [])));
-  expect(said(sketch.build())).toBe(said(sound().vip('10.0.0.100').build()));
+  expect(printedVerdict(sketch.build())).toBe(printedVerdict(sound().vip('10.0.0.100').build()));
 });
 
 it('recommends no VIP for masters in three subnets, because no address could work', () => {

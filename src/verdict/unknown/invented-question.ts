@@ -2,7 +2,7 @@ import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
 import { listedUnknown, type UnknownFact } from '../../design/model/unknown.ts';
-import { forget } from './as-found.ts';
+import { closeUnknownFact } from './as-found.ts';
 import { answers, type Definition } from './definition.ts';
 
 /** Whether a load balancer exists as an import drew it, although no file shows it. */
@@ -13,7 +13,7 @@ export function inventedQuestion(index: TopologyIndex, unknown: UnknownFact): De
       question: { en: 'Does a redundant load balancer answer at {address}?' },
       condition: { en: 'a redundant load balancer answers at {address}' },
       data: { address: endpoint.address || endpoint.name },
-      yes: [answers.itDoes, (draft) => draft.run(forget(index, unknown))],
+      yes: [answers.itDoes, (draft) => draft.run(closeUnknownFact(index, unknown))],
     };
   }
   const alike = listedUnknown(index.topology).filter(
@@ -26,7 +26,7 @@ export function inventedQuestion(index: TopologyIndex, unknown: UnknownFact): De
     yes: [
       answers.itDoes,
       (draft) => {
-        for (const fact of alike) draft.run(forget(draft.index, fact));
+        for (const fact of alike) draft.run(closeUnknownFact(draft.index, fact));
       },
     ],
   };

@@ -52,7 +52,7 @@ export function* possibleOffers(
 }
 
 /** The edit of an offer whose label needs the result, so that it was drafted already. */
-export function replay({ commands = [] }: Pick<DesignDraft, 'commands'>): Offer['edit'] {
+export function replayDraft({ commands = [] }: Pick<DesignDraft, 'commands'>): Offer['edit'] {
   return (draft) => {
     for (const command of commands) draft.run(command);
   };

@@ -6,7 +6,7 @@ import { selfAccessFor } from '../../model/outside-balancer.ts';
 import { cloudProviders, endpointKinds } from '../../model/schema/endpoints.ts';
 import type { Endpoint, EndpointKind } from '../../model/topology.ts';
 import { isUnknown } from '../../model/unknown.ts';
-import { refuse } from '../definition.ts';
+import { refuseCommand } from '../definition.ts';
 import { DesignDraft } from '../draft.ts';
 import { pointClientsToNew } from '../layers/point-clients-to.ts';
 import { switchEndpoint } from '../layers/switch-endpoint.ts';
@@ -34,13 +34,13 @@ export const endpointRequest = editRequest({
   },
   edit(editor, { kind, address, devices, provider, name, of, add = false }) {
     if (devices && kind !== 'external-lb')
-      refuse(texts.only, { field: 'devices', kind: 'external-lb' });
+      refuseCommand(texts.only, { field: 'devices', kind: 'external-lb' });
     if (provider && kind !== 'cloud-lb')
-      refuse(texts.only, { field: 'provider', kind: 'cloud-lb' });
+      refuseCommand(texts.only, { field: 'provider', kind: 'cloud-lb' });
     const old =
       of === undefined
         ? apiEndpointOf(editor.index)
-        : (editor.index.endpoints.get(of) ?? refuse(texts.noEndpoint));
+        : (editor.index.endpoints.get(of) ?? refuseCommand(texts.noEndpoint));
     const id = add ? addEndpointOf(editor, kind).id : switchTo(editor, old, kind);
     if (!add && of === undefined) leadClientsTo(editor, id);
     if (name !== undefined) editor.run({ type: 'rename', id, name });
@@ -76,7 +76,7 @@ function switchTo(editor: RequestEditor, old: Endpoint | undefined, kind: Endpoi
   // Only a switch brings the load balancers or devices of a kind.
   const from = old ?? addEndpointOf(editor, kind === 'direct' ? 'dns' : 'direct');
   const at = editor.index.topology.endpoints.indexOf(from);
-  editor.run(switchEndpoint(editor.index, from.id, kind) ?? refuse(texts.impossible));
+  editor.run(switchEndpoint(editor.index, from.id, kind) ?? refuseCommand(texts.impossible));
   return editor.index.topology.endpoints[at]!.id;
 }
 
@@ -94,7 +94,8 @@ function setEndpointAddress(editor: RequestEditor, id: string, given: string): v
     return editor.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: given } });
   }
   const isVip = endpoint.kind === 'vip' || endpoint.kind === 'kube-vip';
-  const address = canonicalIp(given) ?? (isVip ? refuse(texts.address, { address: given }) : given);
+  const address =
+    canonicalIp(given) ?? (isVip ? refuseCommand(texts.address, { address: given }) : given);
   editor.run({ type: 'update-element', collection: 'endpoints', id, patch: { address } });
   confirmEndpoint(editor);
 }

@@ -4,7 +4,7 @@ import { isSameLocation } from '../../model/location-name.ts';
 import { localizedTexts } from '../../model/message.ts';
 import { failureDomainKinds } from '../../model/schema/places.ts';
 import type { FailureDomain, FailureDomainKind } from '../../model/topology.ts';
-import { refuse } from '../definition.ts';
+import { refuseCommand } from '../definition.ts';
 import { nestingProblem, subtreeNestingProblem } from '../nesting.ts';
 import type { RequestEditor } from './request.ts';
 
@@ -74,7 +74,7 @@ function findLocation(
       const found = candidates.filter(test);
       const near = found.filter(({ id }) => outer !== undefined && isInside(editor, id, outer));
       const meant = near.length > 0 ? near : found;
-      if (meant.length > 1) refuse(texts.several, { name, ids: meant.map(({ id }) => id) });
+      if (meant.length > 1) refuseCommand(texts.several, { name, ids: meant.map(({ id }) => id) });
       if (meant[0] !== undefined) return meant[0].id;
     }
   }
@@ -108,7 +108,7 @@ function nestIn(editor: RequestEditor, id: string, outer: string): void {
   const { domains } = editor.index;
   const { name, parent = '' } = domains.get(id)!;
   const [actual = '', wanted = ''] = [parent, outer].map((each) => domains.get(each)?.name);
-  refuse(texts.elsewhere, { name, actual, wanted });
+  refuseCommand(texts.elsewhere, { name, actual, wanted });
 }
 
 /** Moves `place`, or a location around it, into `outer`, if it leaves no other location for that. */

@@ -10,7 +10,7 @@ import { applyCommand } from '../apply.ts';
 import type { Command } from '../command.ts';
 import { commandLabel } from '../describe-command.ts';
 import { componentPrefixes } from '../names.ts';
-import { namesakes } from '../rename.ts';
+import { componentsNamedAfterHost } from '../rename.ts';
 import type { TablePlan } from './plan-table.ts';
 import { readRoles } from './words.ts';
 
@@ -50,7 +50,7 @@ export function planNaming(
 
   const renames = new Map<string, Command>();
   for (const [{ name }, { id }] of pairs) {
-    renames.set(name, { type: 'rename', id, name, also: namesakes(ours, id) });
+    renames.set(name, { type: 'rename', id, name, also: componentsNamedAfterHost(ours, id) });
   }
   const before: Command[] = [
     ...(surplus.length > 0 ? [{ type: 'remove', ids: surplus.map(({ id }) => id) } as const] : []),

@@ -1,6 +1,6 @@
 import { etcdAccessOf, indexTopology } from '../../graph/topology-index.ts';
 import { controlPlaneSchema, type EtcdCluster, type Topology } from '../../model/topology.ts';
-import { addLinks, append, checked, idSource, replace } from '../edit.ts';
+import { addLinks, appendElement, parseOrRefuse, idSource, replaceElement } from '../edit.ts';
 import { forwardToNewControlPlane } from './forwarding.ts';
 
 /**
@@ -13,16 +13,16 @@ import { forwardToNewControlPlane } from './forwarding.ts';
  * does not matter.
  */
 export function addControlPlane(topology: Topology, host: string, name: string): Topology {
-  const controlPlane = checked(controlPlaneSchema, {
+  const controlPlane = parseOrRefuse(controlPlaneSchema, {
     id: idSource(topology)('master'),
     kind: 'control-plane',
     host,
     name,
   });
-  let edited = append(topology, 'components', controlPlane);
+  let edited = appendElement(topology, 'components', controlPlane);
   const loneCluster = unusedClusterOn(topology, host);
   if (loneCluster !== undefined) {
-    edited = replace(edited, 'etcdClusters', loneCluster.id, (cluster) => ({
+    edited = replaceElement(edited, 'etcdClusters', loneCluster.id, (cluster) => ({
       ...cluster,
       placement: 'stacked',
     }));

@@ -7,7 +7,7 @@ import {
   type EtcdCluster,
   type Topology,
 } from '../../model/topology.ts';
-import { addLinks, append, checked, idSource, replace } from '../edit.ts';
+import { addLinks, appendElement, parseOrRefuse, idSource, replaceElement } from '../edit.ts';
 
 /**
  * Adds an etcd member. A Kubernetes cluster has one etcd, so the member joins the existing cluster
@@ -22,24 +22,24 @@ import { addLinks, append, checked, idSource, replace } from '../edit.ts';
 export function addEtcdMember(topology: Topology, host: string, name: string): Topology {
   const index = indexTopology(topology);
   const newId = idSource(topology);
-  const member = checked(etcdMemberSchema, { id: newId('etcd'), kind: 'etcd', host, name });
-  const added = append(topology, 'components', member);
+  const member = parseOrRefuse(etcdMemberSchema, { id: newId('etcd'), kind: 'etcd', host, name });
+  const added = appendElement(topology, 'components', member);
   const placement = hasControlPlane(index, host) ? 'stacked' : 'external';
   const cluster = clusterToJoin(topology, placement);
   if (cluster !== undefined) {
-    return replace(added, 'etcdClusters', cluster.id, (each) => ({
+    return replaceElement(added, 'etcdClusters', cluster.id, (each) => ({
       ...each,
       members: [...each.members, { component: member.id, learner: false }],
     }));
   }
-  const founded = checked(etcdClusterSchema, {
+  const founded = parseOrRefuse(etcdClusterSchema, {
     id: newId('etcd-cluster'),
     name: clusterName(topology),
     placement,
     version: newEtcdVersion,
     members: [{ component: member.id }],
   });
-  const withCluster = append(added, 'etcdClusters', founded);
+  const withCluster = appendElement(added, 'etcdClusters', founded);
   if (placement === 'stacked') return withCluster;
   const without = index.controlPlanes.filter((each) => etcdAccessOf(index, each) === undefined);
   return addLinks(

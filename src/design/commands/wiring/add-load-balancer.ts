@@ -6,7 +6,7 @@ import {
   type Topology,
   type VipEndpoint,
 } from '../../model/topology.ts';
-import { addMembers, append, checked, idSource } from '../edit.ts';
+import { addMembers, appendElement, parseOrRefuse, idSource } from '../edit.ts';
 import { forwardFromNewLoadBalancer } from './forwarding.ts';
 
 /**
@@ -24,7 +24,7 @@ export function addLoadBalancer(topology: Topology, host: string, name: string):
   );
   // Faults are in the files of the partner. The new one gets exported files.
   const { faults: _, ...settings } = partner ?? { faults: undefined };
-  const loadBalancer = checked(loadBalancerSchema, {
+  const loadBalancer = parseOrRefuse(loadBalancerSchema, {
     ...settings,
     ...workingCheck(topology.cluster),
     id: idSource(topology)('lb'),
@@ -34,7 +34,7 @@ export function addLoadBalancer(topology: Topology, host: string, name: string):
     priority: nextPriority(index.loadBalancers),
     port: portOn(topology, partner, sharesHost),
   });
-  const added = append(topology, 'components', loadBalancer);
+  const added = appendElement(topology, 'components', loadBalancer);
   const joined = vip === undefined ? added : addMembers(added, vip.id, [loadBalancer.id]);
   return forwardFromNewLoadBalancer(joined, loadBalancer.id);
 }

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile, seen } from '../../../testing/imported.ts';
+import {
+  haproxyFile,
+  importFiles,
+  keepalivedFile,
+  summarizeImport,
+} from '../../../testing/imported.ts';
 import { importClusters } from '../read-configs.ts';
 
 const masters = (network = '10.0.0'): string =>
@@ -45,11 +50,11 @@ describe('a design is incomplete', () => {
     ],
     ['a file that no reader knows', { 'lb/haproxy.cfg': 'include it\n' }, 'file lb/haproxy.cfg'],
   ])('with %s', async (_, more, part) => {
-    expect((await imported({ ...inventory, ...more })).leftOut).toEqual([part]);
+    expect((await importFiles({ ...inventory, ...more })).leftOut).toEqual([part]);
   });
 
   it('if the inventory has a typing error, and a page has an example', async () => {
-    const { leftOut } = await imported({
+    const { leftOut } = await importFiles({
       inventory: masters().replace('[masters]', '[masters'),
       'README.md': `# Example\n\n\`\`\`\n${masters('192.0.2')}\`\`\`\n`,
     });
@@ -58,20 +63,20 @@ describe('a design is incomplete', () => {
 
   it('if only a page lists the workers, and no inventory lists all hosts', async () => {
     const page = { 'README.md': 'It has worker1 (10.0.0.31).\n' };
-    expect((await imported({ 'haproxy.cfg': haproxyFile(), ...page })).leftOut).toEqual([
+    expect((await importFiles({ 'haproxy.cfg': haproxyFile(), ...page })).leftOut).toEqual([
       'address 10.0.0.31',
     ]);
-    expect((await imported({ ...withVip, ...page })).leftOut).toEqual([]);
+    expect((await importFiles({ ...withVip, ...page })).leftOut).toEqual([]);
   });
 
   it('if it comes from a tutorial', async () => {
     const page = `Run \`kubeadm init\` on the first host.\n\n\`\`\`\n${haproxyFile()}\`\`\`\n`;
-    expect((await imported({ 'guide.md': page })).leftOut).toEqual(['page guide.md']);
-    expect((await imported({ ...withVip, 'guide.md': page })).leftOut).toEqual([]);
+    expect((await importFiles({ 'guide.md': page })).leftOut).toEqual(['page guide.md']);
+    expect((await importFiles({ ...withVip, 'guide.md': page })).leftOut).toEqual([]);
   });
 
   it('if the file of one host is empty', async () => {
-    const { leftOut } = await imported({ ...withVip, 'lb-2/keepalived.conf': '' });
+    const { leftOut } = await importFiles({ ...withVip, 'lb-2/keepalived.conf': '' });
     expect(leftOut).toEqual(['file lb-2/keepalived.conf']);
   });
 });
@@ -93,14 +98,14 @@ describe('a design is complete, and a note lists the address', () => {
       '192.168.1.9',
     ],
   ])('of %s', async (_, more, address) => {
-    const { leftOut, notes } = await imported({ ...withVip, ...more });
+    const { leftOut, notes } = await importFiles({ ...withVip, ...more });
     expect(leftOut).toEqual([]);
     expect(notes).toContain(address);
   });
 });
 
 it('lacks no host to which another file gives a role', async () => {
-  const design = await imported({
+  const design = await importFiles({
     inventory: '[masters]\nm1\n[rest]\nm2\nm3\n',
     'haproxy.cfg': haproxyFile(),
   });
@@ -109,12 +114,12 @@ it('lacks no host to which another file gives a role', async () => {
 });
 
 it('lacks no host whose name a script completes', async () => {
-  const design = await imported({ ...inventory, 'a.sh': 'ping "master0${n}"\n' });
+  const design = await importFiles({ ...inventory, 'a.sh': 'ping "master0${n}"\n' });
   expect(design.leftOut).toEqual([]);
 });
 
 it('names the files that no reader knows', async () => {
-  const { leftOut, notes } = await imported({ ...inventory, LICENSE: 'Free to use.\n' });
+  const { leftOut, notes } = await importFiles({ ...inventory, LICENSE: 'Free to use.\n' });
   expect(leftOut).toEqual([]);
   expect(notes).toContain('not known config files: LICENSE');
 });
@@ -122,8 +127,8 @@ it('names the files that no reader knows', async () => {
 it('changes no problem', async () => {
   const files = { ...inventory, 'haproxy.cfg': haproxyFile({ check: 'http-request deny' }) };
   const [whole, part] = [
-    await imported(files),
-    await imported({ ...files, 'a.txt': 'VIP 10.0.0.9' }),
+    await importFiles(files),
+    await importFiles({ ...files, 'a.txt': 'VIP 10.0.0.9' }),
   ];
   expect(part.leftOut).toEqual(['address 10.0.0.9']);
   expect(whole.alarms).not.toEqual([]);
@@ -137,11 +142,11 @@ describe('a table', () => {
 
   it('of pods lists no hosts', async () => {
     const pods = `NAME  READY  STATUS  RESTARTS  AGE  IP  NODE\n${[1, 2, 3].map((n) => `etcd-master${n}  1/1  Running  0  1d  10.0.0.1${n}  master${n}\n`).join('')}`;
-    await expect(imported({ 'pods.txt': pods })).rejects.toThrow('No known config file');
+    await expect(importFiles({ 'pods.txt': pods })).rejects.toThrow('No known config file');
   });
 
   it('has one location for two spellings', async () => {
-    const { topology } = await imported(
+    const { topology } = await importFiles(
       table('Data center', 'Frankfurt 1', 'frankfurt-1', 'Munich'),
     );
     expect(topology.failureDomains.map(({ name }) => name)).toEqual(['Frankfurt 1', 'Munich']);
@@ -153,7 +158,7 @@ describe('a table', () => {
     ['Status', 'active', 'decommissioned', 'planned'],
     ['New IP', '10.30.0.21', '10.30.0.22', '10.30.0.23'],
   ])('is incomplete without its column %s', async (head, ...cells) => {
-    expect((await imported(table(head, ...cells))).leftOut).toContain(`column ${head}`);
+    expect((await importFiles(table(head, ...cells))).leftOut).toContain(`column ${head}`);
   });
 
   it.each([
@@ -161,14 +166,14 @@ describe('a table', () => {
     ['CPU', '4', '4', '8'],
     ['BMC IP', '10.30.0.21', '10.30.0.22', '10.30.0.23'],
   ])('is complete without its column %s, and says so', async (head, ...cells) => {
-    const { leftOut, notes } = await imported(table(head, ...cells));
+    const { leftOut, notes } = await importFiles(table(head, ...cells));
     expect(leftOut).toEqual([]);
     expect(notes).toContain(`the column ${head} was not used`);
   });
 
   it('gives a design for each cluster that a column names', async () => {
     const [[file, text] = ['', '']] = Object.entries(table('Cluster', 'prod', 'prod', 'test'));
-    const designs = (await importClusters([{ file, text }])).map(seen);
+    const designs = (await importClusters([{ file, text }])).map(summarizeImport);
     expect(designs).toMatchObject([
       { masters: ['cp-1 10.20.0.21', 'cp-2 10.20.0.22'], leftOut: [] },
       { masters: ['cp-3 10.20.0.23'], leftOut: [] },
@@ -177,7 +182,7 @@ describe('a table', () => {
 
   it('lists a host whose role is unknown, unless its name gives one', async () => {
     const rows = 'name,ip,role\ncp-1,10.0.0.1,master\ncp-2,10.0.0.2,mastr\noak,10.0.0.3,mastr\n';
-    const { masters: found, leftOut, notes } = await imported({ 'hosts.csv': rows });
+    const { masters: found, leftOut, notes } = await importFiles({ 'hosts.csv': rows });
     expect(found).toEqual(['cp-1 10.0.0.1', 'cp-2 10.0.0.2']);
     expect(leftOut).toEqual(['address 10.0.0.3']);
     expect(notes).not.toContain('skipped');

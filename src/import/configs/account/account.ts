@@ -1,7 +1,7 @@
 import { cidrContains, ipFamily } from '../../../design/model/ip.ts';
 import type { LeftOut } from '../../../design/model/left-out.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
-import { oncePerPart } from '../../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { ImportedDesign } from '../../importer.ts';
 import { withLeftOut } from '../../left-out.ts';
@@ -25,7 +25,7 @@ const texts = localizedTexts({
 const mostListed = 12;
 
 /** A project is accounted for once for each of its inventories. */
-const mentionsOf = oncePerPart(({ text }: GivenConfig) => {
+const mentionsOf = memoizeWeak(({ text }: GivenConfig) => {
   const lines = statedLines(text);
   return { lines, addresses: addressesIn(lines) };
 });

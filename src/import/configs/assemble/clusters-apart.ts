@@ -1,6 +1,6 @@
 import { groupBy } from '../../../design/model/group-by.ts';
 import { canonicalIp, cidrContains } from '../../../design/model/ip.ts';
-import { oncePerPart } from '../../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type { Fact, HostReference } from '../facts.ts';
 import { isLoopback } from '../text/address-port.ts';
 
@@ -128,7 +128,7 @@ const endpointsOf = (group: Group): string[] =>
   factsOf(group).flatMap((fact) => (fact.kind === 'cluster' && fact.settings.endpoint) || []);
 
 /** Lines of /etc/hosts do not count, because several clusters can share that file. */
-const addressesOf = oncePerPart((group: Group): readonly string[] =>
+const addressesOf = memoizeWeak((group: Group): readonly string[] =>
   factsOf(group)
     .flatMap((fact): readonly (string | undefined)[] => {
       switch (fact.kind) {

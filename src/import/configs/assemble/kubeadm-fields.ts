@@ -12,7 +12,7 @@ import { controlPlanePrograms, extraVolumes } from '../../../design/site/extra-v
 import { buildSite } from '../../../design/site/site.ts';
 import { withApiServerSettings } from '../../../design/site/api-server-settings.ts';
 import { proxyException, proxyVariables } from '../../../design/site/proxy.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { differs } from './disagreements.ts';
 import type { Evidence } from './evidence.ts';
 import { placeText } from './known-hosts.ts';
@@ -63,7 +63,7 @@ export function withoutDrawnFields(topology: Topology): {
       ...topology,
       cluster: {
         ...withApiServerSettings(cluster),
-        ...known({
+        ...omitUndefined({
           kubeadm: left,
           noProxy: exceptions?.length === 0 ? undefined : exceptions,
         }),

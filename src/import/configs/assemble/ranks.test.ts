@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile } from '../../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 
 const threeMasters = ['m1 10.0.0.11', 'm2 10.0.0.12', 'm3 10.0.0.13'];
 const each = (make: (n: number) => readonly [string, string]): Record<string, string> =>
@@ -15,7 +15,7 @@ const manifest = 'etc/kubernetes/manifests/kube-apiserver.yaml';
 
 describe('a lower list', () => {
   it('adds no masters that may be those of the inventory, and says so', async () => {
-    const design = await imported({
+    const design = await importFiles({
       inventory: '[masters]\nalpha\nbravo\ncharlie\n',
       'haproxy.cfg': haproxyFile(),
     });
@@ -27,7 +27,7 @@ describe('a lower list', () => {
   });
 
   it('does not put its address of a host before that of the node', async () => {
-    const { masters, notes } = await imported({
+    const { masters, notes } = await importFiles({
       'hosts.csv': 'name,ip,role\nm1,192.168.0.11,master\n',
       'nodes.txt': nodes((n) => `10.0.0.1${n}`),
     });
@@ -43,7 +43,7 @@ describe('a lower list', () => {
         labels: { 'node-role.kubernetes.io/control-plane': '', 'topology.kubernetes.io/zone': 'a' },
       },
     };
-    const { topology, leftOut } = await imported({
+    const { topology, leftOut } = await importFiles({
       'hosts.csv': 'name,ip,role,zone\nm1,10.0.0.11,master,b\n',
       'nodes.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [node] }),
     });
@@ -52,12 +52,15 @@ describe('a lower list', () => {
   });
 
   it('wins against an inventory that only has an example', async () => {
-    const design = await imported({ inventory: '[masters]\nhost\n', 'haproxy.cfg': haproxyFile() });
+    const design = await importFiles({
+      inventory: '[masters]\nhost\n',
+      'haproxy.cfg': haproxyFile(),
+    });
     expect(design).toMatchObject({ masters: threeMasters, leftOut: ['unmatched host'] });
   });
 
   it('makes no master of a worker that a load balancer forwards to', async () => {
-    const design = await imported({
+    const design = await importFiles({
       inventory:
         '[masters]\nm1 ansible_host=10.0.0.11\nm2 ansible_host=10.0.0.12\n[workers]\nw1 ansible_host=10.0.0.13\n',
       'haproxy.cfg': haproxyFile({ servers: ['m1 10.0.0.11:6443', 'w1 10.0.0.13:6443'] }),
@@ -70,7 +73,7 @@ describe('a lower list', () => {
   });
 
   it('adds no etcd that runs on the cluster, such as that of the pod network', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'nodes.txt': nodes((n) => `10.0.0.1${n}`),
       'calico.yaml': `kind: DaemonSet
 spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-client-urls=http://10.0.0.50:6666"]}]}}}
@@ -80,7 +83,7 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
   });
 
   it('joins nodes that are named by their address', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION\n${[1, 2, 3].map((n) => `10.0.0.1${n}  Ready  control-plane  1d  v1.35.1\n`).join('')}`,
       'haproxy.cfg': haproxyFile(),
     });
@@ -89,7 +92,7 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
   });
 
   it('takes no address for the name of a further host', async () => {
-    const design = await imported({
+    const design = await importFiles({
       inventory: '[masters]\n10.0.0.11\n',
       'haproxy.cfg': haproxyFile({ servers: ['10.0.0.11 10.0.0.11:6443;'] }),
     });
@@ -97,7 +100,7 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
   });
 
   it('adds no load balancer for a template without servers', async () => {
-    const design = await imported({
+    const design = await importFiles({
       inventory: '[masters]\nm1\nm2\nm3\n[lb]\nedge\n',
       'haproxy.cfg.j2': `${haproxyFile({ servers: [] })}{% for m in all %}\n  server {{ m }} {{ m }}:6443\n{% endfor %}\n`,
       'other/haproxy.cfg.j2': `${haproxyFile({ servers: [] })}{% for m in all %}\n  server {{ m }} {{ m }}:6443\n{% endfor %}\n`,
@@ -107,7 +110,7 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
   });
 
   it('adds the master that a load balancer lacks', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'haproxy.cfg': haproxyFile({ servers: ['m1 10.0.0.11:6443', 'm2 10.0.0.12:6443'] }),
       ...each((n) => [`m${n}/${manifest}`, apiServer(`10.0.0.1${n}`)]),
     });
@@ -116,7 +119,7 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
   });
 
   it('adds no etcd members for the name under which clients reach them', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'haproxy.cfg': haproxyFile(),
       'etcd.env': `ETCD_NAME=e1\nETCD_INITIAL_CLUSTER=${[1, 2, 3].map((n) => `e${n}=https://10.0.0.3${n}:2380`).join()}\n`,
       'kubeadm.yaml':
@@ -129,7 +132,7 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
 
 it('makes no masters of the hosts on which kubeadm only sets up etcd', async () => {
   const members = [1, 2, 3].map((n) => `etcd-${n}=https://10.0.0.3${n}:2380`).join();
-  const design = await imported({
+  const design = await importFiles({
     'lb-1/haproxy.cfg': haproxyFile(),
     ...each((n) => [
       `etcd-${n}/kubeadmcfg.yaml`,
@@ -179,7 +182,7 @@ describe('the holders of a VIP', () => {
     'are no load balancers of the API if it is that of the ingress',
     async (more) => {
       const files = [...pair('lb', 2, haproxyFile()), ...pair('worker', 4, ingress)];
-      const design = await imported({ ...Object.fromEntries(files), ...more });
+      const design = await importFiles({ ...Object.fromEntries(files), ...more });
       expect(design).toMatchObject({
         balancers: ['lb-1 10.0.0.21', 'lb-2 10.0.0.22'],
         endpoints: ['vip 10.0.0.20'],
@@ -190,7 +193,7 @@ describe('the holders of a VIP', () => {
   );
 
   it('are not named after the folders of an Ansible role', async () => {
-    const { balancers } = await imported({
+    const { balancers } = await importFiles({
       'haproxy.cfg': haproxyFile(),
       'roles/vip/files/keepalived.conf': keepalivedFile(),
       'roles/vip/templates/keepalived.conf': keepalivedFile(),
@@ -199,7 +202,7 @@ describe('the holders of a VIP', () => {
   });
 
   it('are the load balancers of an inventory, whatever their folders are called', async () => {
-    const design = await imported({
+    const design = await importFiles({
       inventory:
         '[masters]\nm1 ansible_host=10.0.0.11\n[lb]\noak ansible_host=10.0.0.5\nelm ansible_host=10.0.0.6\n',
       ...each((n) => [`site${n}/keepalived.conf`, keepalivedFile({ priority: `10${n}` })]),
@@ -211,12 +214,12 @@ describe('the holders of a VIP', () => {
 
 describe('an address that several hosts have', () => {
   it('does not join the nodes of a list', async () => {
-    const { masters } = await imported({ 'nodes.txt': nodes(() => '10.0.2.15') });
+    const { masters } = await importFiles({ 'nodes.txt': nodes(() => '10.0.2.15') });
     expect(masters).toEqual(['m1 10.0.2.15', 'm2 10.0.2.15', 'm3 10.0.2.15']);
   });
 
   it('does not join masters that advertise their load balancer', async () => {
-    const { masters } = await imported({
+    const { masters } = await importFiles({
       'nodes.txt': nodes((n) => `10.0.0.1${n}`),
       ...each((n) => [`m${n}/${manifest}`, apiServer('10.0.0.100')]),
     });
@@ -226,7 +229,7 @@ describe('an address that several hosts have', () => {
 
 it('does not mix a page with files that list the masters', async () => {
   const old = haproxyFile({ servers: ['m1 10.0.0.11:6443', 'old 10.0.0.19:6443'] });
-  const design = await imported({
+  const design = await importFiles({
     'nodes.txt': nodes((n) => `10.0.0.1${n}`),
     'README.md': `# Guide\n\n\`\`\`\n${old}\`\`\`\n`,
   });
@@ -236,7 +239,7 @@ it('does not mix a page with files that list the masters', async () => {
 
 describe('an etcd that the files do not settle', () => {
   it('is incomplete if they say both stacked and external', async () => {
-    const { leftOut } = await imported({
+    const { leftOut } = await importFiles({
       'nodes.txt': nodes((n) => `10.0.0.1${n}`),
       [`m1/${manifest}`]: apiServer('10.0.0.11'),
       [`m2/${manifest}`]: apiServer('10.0.0.12').replace('127.0.0.1', '10.0.0.31'),
@@ -251,7 +254,7 @@ describe('an etcd that the files do not settle', () => {
     const table = nodes((n) => `10.0.0.1${n}`)
       .replaceAll('control-plane', roles)
       .replaceAll('v1.35.1', 'v1.35.1+k3s1');
-    const { leftOut } = await imported({ 'nodes.txt': table });
+    const { leftOut } = await importFiles({ 'nodes.txt': table });
     expect(leftOut.join().includes('datastore')).toBe(isIncomplete);
   });
 });
@@ -263,7 +266,7 @@ it.each([
   ['fd00::1', 'curl -sk https://[fd00::100]:6443/'],
 ])('invents no load balancer on %s… if the check is %j', async (start, check) => {
   const keepalived = keepalivedFile({ address: `${start}00`, script: '"/etc/check.sh"' });
-  const design = await imported({
+  const design = await importFiles({
     'nodes.txt': nodes((n) => `${start}${n}`),
     ...each((n) => [`m${n}/keepalived.conf`, keepalived]),
     'check.sh': `#!/bin/sh\n${check}\n`,
@@ -276,13 +279,13 @@ it.each(['10.0.0.<m1 IP>', '<主机 地址>', '[your ip]'])(
   'keeps the hosts of an inventory with the gap %s',
   async (gap) => {
     const inventory = `[masters]\nm1 ansible_host=${gap}\n[slaves]\nw1\n`;
-    const { topology } = await imported({ inventory });
+    const { topology } = await importFiles({ inventory });
     expect(topology.hosts).toMatchObject(['m1', 'w1'].map((name) => ({ name, addresses: [] })));
   },
 );
 
 it('takes the port for logins in a table for no port of a load balancer', async () => {
-  const { topology } = await imported({
+  const { topology } = await importFiles({
     'hosts.csv': 'name,ip,role,port\nm1,10.0.0.1,master,2222\nlb1,10.0.0.5,lb,2222\n',
   });
   expect(topology.components[0]).toMatchObject({ kind: 'load-balancer', port: 6443 });

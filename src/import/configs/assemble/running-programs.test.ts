@@ -6,7 +6,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { installedBy } from '../../../testing/arbitrary-installer.ts';
-import { haproxyFile, imported, keepalivedFile } from '../../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 
@@ -23,7 +23,7 @@ const unchecked = (n: number): string =>
   keepalivedFile({ priority: `${110 - n}` }).replace(/track_script \{[^}]*\}/, '');
 
 async function judged(files: Readonly<Record<string, string>>) {
-  const found = await imported(files);
+  const found = await importFiles(files);
   const index = indexTopology(found.topology);
   const verdict = renderMessage(sayVerdict(index).sentence, 'en');
   return { ...found, index, verdict, software: index.loadBalancers.map((each) => each.software) };
@@ -92,7 +92,7 @@ etcd:
     extraArgs:
       initial-cluster: ${three.map((each) => `m${each}=https://10.0.0.3${each}:2380`).join()}
 `;
-  const { masters: found, members } = await imported(onEach('kubeadmcfg.yaml', member));
+  const { masters: found, members } = await importFiles(onEach('kubeadmcfg.yaml', member));
   expect([found.length, members.length]).toEqual([0, 3]);
 });
 

@@ -1,6 +1,6 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigNote, Fact, HostReference, HostFact, VirtualAddressFact } from '../facts.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { roleOfName, type ConfigRole } from '../text/role-of-name.ts';
 import { Evidence } from './evidence.ts';
 import { withSharedFlags } from './host-flags.ts';
@@ -32,7 +32,10 @@ function withUsedNetworks(facts: readonly Fact[]): readonly Fact[] {
   return facts.map((fact) => {
     if (fact.kind !== 'cluster' || fact.ipv6 === undefined) return fact;
     const { podSubnets, serviceSubnets, ...others } = fact.settings;
-    const networks = known({ podSubnets: used(podSubnets), serviceSubnets: used(serviceSubnets) });
+    const networks = omitUndefined({
+      podSubnets: used(podSubnets),
+      serviceSubnets: used(serviceSubnets),
+    });
     return { ...fact, settings: { ...others, ...networks } };
   });
 }

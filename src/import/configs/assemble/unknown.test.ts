@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { english } from '../../../testing/tell-scenario.ts';
+import { inEnglish } from '../../../testing/tell-scenario.ts';
 import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
 import { explainScenario } from '../../../verdict/analysis/scenario/explain-scenario.ts';
 import { applyFix } from '../../../verdict/diagnostics/fix.ts';
@@ -16,7 +16,7 @@ async function checked(files: Files) {
   const { result } = await importConfigs(
     Object.entries(files).map(([file, text]) => ({ file, text })),
   );
-  if (!result.ok) throw new Error(english(result.failure.message));
+  if (!result.ok) throw new Error(inEnglish(result.failure.message));
   const index = indexTopology(result.design.topology);
   const { findings, unknown } = checkDesign(index, { today: '2026-12-24' });
   return {
@@ -189,7 +189,7 @@ it.each<[string, Files, string]>([
     sentence,
     facts: [fact],
   } = sayVerdict(index);
-  expect(english(sentence)).toMatch(new RegExp(`^Fails if \\S+ is lost, unless ${condition}$`));
+  expect(inEnglish(sentence)).toMatch(new RegExp(`^Fails if \\S+ is lost, unless ${condition}$`));
   const [yes] = (fact && questionOf(index, fact)?.answers) ?? [];
   const after = yes && applyFix(index.topology, yes);
   const answered = indexTopology(after ?? index.topology);

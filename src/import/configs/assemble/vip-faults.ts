@@ -5,7 +5,7 @@ import type { Evidence } from './evidence.ts';
 import { placeText } from './known-hosts.ts';
 
 /** kubeadm puts only the API endpoint, the master's own names and `certSANs` into the certificate. */
-export function uncertified(
+export function missingCertificateNames(
   { clusters }: Evidence,
   address: string,
 ): Fault<'not-in-certificate'>[] {

@@ -4,8 +4,8 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, HostFact, FileLine } from '../facts.ts';
 import { readKubernetesVersion, subnetsOf } from '../kubernetes/kubernetes-values.ts';
 import { clueOf, readAddressPort } from '../text/address-port.ts';
-import { known } from '../text/known.ts';
-import { standsForAddress } from '../text/placeholder.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
+import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { FileNotes } from '../text/notes.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 import { k0sFacts } from './k0s.ts';
@@ -189,10 +189,10 @@ function factsOf(list: HostList, document: ConfigValue, file: string): Fact[] {
     {
       kind: 'cluster',
       at,
-      settings: known({
+      settings: omitUndefined({
         installer: list.installer,
         kubernetesVersion: readKubernetesVersion(list.version(document)),
-        endpoint: endpoint === '' || standsForAddress(endpoint) ? undefined : endpoint,
+        endpoint: endpoint === '' || isAddressPlaceholder(endpoint) ? undefined : endpoint,
         podSubnets: subnetsOf(pods),
         serviceSubnets: subnetsOf(services),
       }),

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { imported, haproxyFile, keepalivedFile } from '../../../testing/imported.ts';
+import { importFiles, haproxyFile, keepalivedFile } from '../../../testing/imported.ts';
 import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 
 const verdictOf = ({ topology }: { readonly topology: Topology }): string =>
@@ -29,20 +29,20 @@ const nodes = (version: string, system = 'Ubuntu 24.04'): string =>
 
 describe('RKE2', () => {
   it('does not depend on the server at which the others registered', async () => {
-    const design = await imported(servers('10.0.0.11'));
+    const design = await importFiles(servers('10.0.0.11'));
     expect(kindsIn(design)).toEqual(['node-proxy']);
     expect(verdictOf(design)).toMatch(/^Survives any one host/);
     expect(design.unknown).not.toContain('endpoint');
   });
 
   it('assumes its own networks, and does not take them for facts', async () => {
-    const design = await imported(servers('10.0.0.11'));
+    const design = await importFiles(servers('10.0.0.11'));
     expect(design.topology.cluster.serviceSubnets).toEqual(['10.43.0.0/16']);
     expect(design.unknown).toContain('service-network');
   });
 
   const behind = (check: string, options?: string) =>
-    imported({
+    importFiles({
       ...servers('10.0.0.100'),
       'haproxy.cfg': haproxyFile({ check, ...(options && { options }) }),
       'keepalived.conf': keepalivedFile(),
@@ -65,7 +65,7 @@ describe('RKE2', () => {
 
 describe('k0s', () => {
   const k0s = (spec: string) =>
-    imported({
+    importFiles({
       'k0sctl.yaml': `apiVersion: k0sctl.k0sproject.io/v1beta1
 spec:
   hosts:
@@ -112,7 +112,7 @@ it('draws KubePrism if the endpoint is only a master', async () => {
 cluster: {controlPlane: {endpoint: "https://10.0.0.11:6443"}}
 `,
   ];
-  const design = await imported(Object.fromEntries([1, 2, 3].map(file)));
+  const design = await importFiles(Object.fromEntries([1, 2, 3].map(file)));
   expect(kindsIn(design)).toEqual(['node-proxy']);
   expect(design.alarms).toEqual([]);
 });
@@ -128,5 +128,5 @@ it.each([
   ['kubeasz', '[kube_master]\n10.0.0.11\n[ex_lb]\n[all:vars]\nCLUSTER_CIDR="172.20.0.0/16"\n'],
   [undefined, '[masters]\n10.0.0.11\n[all:vars]\nkube_version=1.36.2\n'],
 ])('knows %s by a list of nodes or an inventory', async (installer, text) => {
-  expect((await imported({ hosts: text })).topology.cluster.installer).toBe(installer);
+  expect((await importFiles({ hosts: text })).topology.cluster.installer).toBe(installer);
 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile } from '../../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 
 const server = (n: number, more = 'server: https://10.0.0.100:9345'): string =>
   `${more}\ntoken: hunter2\nnode-name: cp-${n}\nnode-ip: 10.0.0.1${n}\ntls-san: [10.0.0.100, api.example.com]\n`;
 
 describe('config.yaml of k3s and RKE2', () => {
   it('gives one host and its installer, and asks for the others', async () => {
-    const design = await imported({ 'config.yaml': `${server(2)}cluster-cidr: 10.42.0.0/16\n` });
+    const design = await importFiles({ 'config.yaml': `${server(2)}cluster-cidr: 10.42.0.0/16\n` });
     expect(design).toMatchObject({ masters: ['cp-2 10.0.0.12'], alarms: [] });
     expect(design.unknown).toContain('masters');
     expect(design.topology.cluster).toMatchObject({
@@ -18,7 +18,7 @@ describe('config.yaml of k3s and RKE2', () => {
   });
 
   it('gives the cluster from the files of all hosts', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'cp-1/etc/rancher/k3s/config.yaml': server(1, 'cluster-init: true'),
       'cp-2/etc/rancher/k3s/config.yaml': server(2, 'server: https://10.0.0.11:6443'),
       'cp-3/etc/rancher/k3s/config.yaml': server(3, 'server: https://10.0.0.11:6443'),
@@ -33,7 +33,7 @@ describe('config.yaml of k3s and RKE2', () => {
 
   it('keeps servers apart that advertise the address of their load balancer', async () => {
     const file = (n: number): string => `${server(n)}advertise-address: 10.0.0.100\n`;
-    const design = await imported({
+    const design = await importFiles({
       'cp-1/config.yaml': file(1),
       'cp-2/config.yaml': file(2),
       'cp-3/config.yaml': file(3),
@@ -43,7 +43,7 @@ describe('config.yaml of k3s and RKE2', () => {
   });
 
   it('adds no master for a file that all servers share', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'config.yaml': 'server: https://10.0.0.100:9345\ntls-san: [10.0.0.100]\n',
       'haproxy.cfg': haproxyFile({ check: 'option tcp-check' }),
       'keepalived.conf': keepalivedFile(),
@@ -54,7 +54,7 @@ describe('config.yaml of k3s and RKE2', () => {
   });
 
   it('does not guess whether a joining host is a server', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'config.yaml': 'server: https://10.0.0.100:9345\nnode-name: node-2\n',
     });
     expect(design).toMatchObject({ masters: [], workers: [] });
@@ -63,7 +63,7 @@ describe('config.yaml of k3s and RKE2', () => {
 
   it('reads an external etcd, and names another database without its password', async () => {
     const store = (url: string) =>
-      imported({ 'config.yaml': server(1, `datastore-endpoint: ${url}`) });
+      importFiles({ 'config.yaml': server(1, `datastore-endpoint: ${url}`) });
     const etcd = await store(
       'https://10.0.0.31:2379,https://10.0.0.32:2379,https://10.0.0.33:2379',
     );
@@ -75,12 +75,12 @@ describe('config.yaml of k3s and RKE2', () => {
 
   it('refuses a template', async () => {
     const text = 'tls-san:\n{% for name in names %}\n  - {{ name }}\n{% endfor %}\n';
-    await expect(imported({ 'config.yaml.j2': text })).rejects.toThrow('unrendered template');
+    await expect(importFiles({ 'config.yaml.j2': text })).rejects.toThrow('unrendered template');
   });
 });
 
 it('reads the commands that install k3s', async () => {
-  const design = await imported({
+  const design = await importFiles({
     'install.sh': `VIP=10.0.0.100
 curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION=v1.35.1+k3s1 sh -s - server \\
   --cluster-init --node-ip 10.0.0.11 --tls-san $VIP

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile } from '../../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 
 const config = (type: string, network = '{}'): string => `version: v1alpha1
 machine:
@@ -19,7 +19,7 @@ const master = (n: number): string =>
   );
 
 it('reads the hosts of a folder, without the files that they were made from', async () => {
-  const design = await imported({
+  const design = await importFiles({
     'controlplane.yaml': config('controlplane'),
     'worker.yaml': config('worker'),
     'a.yaml': master(1),
@@ -71,7 +71,7 @@ name: 10.0.0.100
 `,
   ],
 ])('takes %s for one master of several', async (_, text) => {
-  const design = await imported({ file: text });
+  const design = await importFiles({ file: text });
   expect(design).toMatchObject({
     masters: ['cp-1 10.0.0.11'],
     endpoints: ['kube-vip 10.0.0.100'],
@@ -84,7 +84,7 @@ it('takes an endpoint without a port as 443, where a load balancer on 6443 does 
   const alarms = async (port: string) => {
     const file = config('controlplane').replace(':6443', port);
     return (
-      await imported({
+      await importFiles({
         'a.yaml': file,
         'haproxy.cfg': haproxyFile(),
         'keepalived.conf': keepalivedFile(),

@@ -10,9 +10,9 @@ import {
 } from '../kubernetes/kubernetes-values.ts';
 import { placeLabels } from '../kubernetes/place-labels.ts';
 import { isLoopback, readAddressPort } from '../text/address-port.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';
-import { hasPlaceholder, standsForAddress } from '../text/placeholder.ts';
+import { hasPlaceholder, isAddressPlaceholder } from '../text/placeholder.ts';
 import { roleOfName } from '../text/role-of-name.ts';
 import { templateFault } from '../text/template.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
@@ -79,7 +79,7 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
   const [own] = ofKind(/^KubeClusterConfig$/);
   const url = textAt(cluster, 'controlPlane', 'endpoint') ?? textAt(own, 'endpoint') ?? '';
   const { host, port } = readAddressPort(url.replace(/\/$/, ''));
-  const isEndpoint = host !== '' && !isLoopback(host) && !standsForAddress(host);
+  const isEndpoint = host !== '' && !isLoopback(host) && !isAddressPlaceholder(host);
   const image =
     textAt(cluster, 'apiServer', 'image') ??
     textAt(ofKind(/^KubeAPIServerConfig$/)[0], 'image') ??
@@ -117,7 +117,7 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
     {
       kind: 'cluster',
       at: { file, line: (cluster ?? own ?? at).line },
-      settings: known({
+      settings: omitUndefined({
         installer: 'talos' as const,
         apiServerOptions: options.length > 0 ? options : undefined,
         encryptSecrets: isEncrypted || undefined,

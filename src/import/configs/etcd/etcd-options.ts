@@ -4,7 +4,7 @@ import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
 import type { EtcdFact, HostReference, HostFact } from '../facts.ts';
 import { optionsToKeep, wholeNumber } from '../kubernetes/kubernetes-values.ts';
 import type { GivenOption } from '../text/command-words.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import type { FileNotes } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
@@ -166,7 +166,7 @@ function selfOf(options: ReadonlyMap<string, GivenOption>): HostReference {
 export function readEtcdSettings(options: ReadonlyMap<string, GivenOption>): EtcdFact['settings'] {
   const number = (name: string): number | undefined => wholeNumber(options.get(name)?.value);
   const kept = [...optionsToKeep([...options.values()].filter(isOfCluster)), ...faults(options)];
-  const settings = known({
+  const settings = omitUndefined({
     heartbeatInterval: number('heartbeat-interval'),
     electionTimeout: number('election-timeout'),
     quotaBackendBytes: number('quota-backend-bytes'),

@@ -6,7 +6,7 @@ import {
   isOpenValue,
   isSameValue,
   memberOf,
-  printed,
+  formatAsPython,
   unknownValue,
   type Named,
 } from './values.ts';
@@ -55,7 +55,9 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       return work.weigh(node.value.map(of));
     case 'ObjectLiteral':
       return work.weigh(
-        Object.fromEntries([...node.value].map(([key, value]) => [printed(of(key)), of(value)])),
+        Object.fromEntries(
+          [...node.value].map(([key, value]) => [formatAsPython(of(key)), of(value)]),
+        ),
       );
     case 'Identifier':
       return constants.has(node.value) ? constants.get(node.value) : scope(node.value);
@@ -64,7 +66,9 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       const owner = of(object);
       if (property.type !== 'SliceExpression')
         return memberOf(owner, computed ? of(property) : nameOf(property));
-      const [from, to] = [property.start, property.stop].map((x) => x && Number(printed(of(x))));
+      const [from, to] = [property.start, property.stop].map(
+        (x) => x && Number(formatAsPython(of(x))),
+      );
       const isPlain = !isOpenValue(owner) && !property.step && ![from, to].includes(NaN);
       const canSlice = Array.isArray(owner) || typeof owner === 'string';
       return isPlain && canSlice ? work.weigh(owner.slice(from, to)) : unknownValue;
@@ -130,7 +134,7 @@ function operate(operator: string, a: unknown, b: unknown, work: Work): unknown 
   const apply = (name: string, ...given: unknown[]): unknown =>
     applyFilter(name, a, given, {}, work);
   if (operator === '~' || (operator === '+' && [a, b].some((each) => typeof each === 'string')))
-    return work.weigh(printed(a) + printed(b));
+    return work.weigh(formatAsPython(a) + formatAsPython(b));
   if (operator === '%' && typeof a === 'string') return apply('format', ...asList(b));
   const areNames = [a, b].every((each) => typeof each === 'symbol' && each !== unknownValue);
   if (!areNames && (isOpenValue(a) || isOpenValue(b))) return unknownValue;

@@ -11,7 +11,7 @@ import {
   LazyMapping,
   memberOf,
   pairsOf,
-  printed,
+  formatAsPython,
   unknownValue,
   type Named,
 } from './values.ts';
@@ -20,8 +20,8 @@ import type { Work } from './work.ts';
 type Filter = (value: unknown, given: readonly unknown[], named: Named, work: Work) => unknown;
 
 const at = (value: unknown, path: unknown): unknown =>
-  path === undefined ? value : printed(path).split('.').reduce(memberOf, value);
-const keyOf = (value: unknown): string => printed(value, true);
+  path === undefined ? value : formatAsPython(path).split('.').reduce(memberOf, value);
+const keyOf = (value: unknown): string => formatAsPython(value, true);
 const unique = (all: readonly unknown[]): unknown[] => [
   ...new Map(all.map((each) => [keyOf(each), each])).values(),
 ];
@@ -30,7 +30,7 @@ const collator = new Intl.Collator('en', { numeric: true });
 const order = (a: unknown, b: unknown): number =>
   typeof a === 'number' && typeof b === 'number'
     ? a - b
-    : Number(printed(a) > printed(b)) - Number(printed(a) < printed(b));
+    : Number(formatAsPython(a) > formatAsPython(b)) - Number(formatAsPython(a) < formatAsPython(b));
 
 const jsonOf = (value: unknown): string =>
   JSON.stringify(value, (_, each: unknown) =>
@@ -41,13 +41,13 @@ const jsonOf = (value: unknown): string =>
 function fits(sign: number, operator: unknown): boolean {
   const names =
     sign < 0 ? '< lt <= le != ne' : sign > 0 ? '> gt >= ge != ne' : '== = eq <= le >= ge';
-  return names.split(' ').includes(printed(operator));
+  return names.split(' ').includes(formatAsPython(operator));
 }
 
 function contains(all: unknown, one: unknown): unknown {
   const isFound =
     typeof all === 'string'
-      ? all.includes(printed(one))
+      ? all.includes(formatAsPython(one))
       : elementsOf(all).some((each) => isSameValue(each, one));
   return isFound || (asList(all).some(isOpenValue) ? unknownValue : false);
 }
@@ -66,7 +66,9 @@ const chosen =
     const results = elementsOf(all).map((each) => {
       const value = byKey ? at(each, given[0]) : each;
       return holdsTrue(
-        test === undefined ? value : applyFilter(`is_${printed(test)}`, value, rest, {}, work),
+        test === undefined
+          ? value
+          : applyFilter(`is_${formatAsPython(test)}`, value, rest, {}, work),
       );
     });
     if (results.includes(undefined)) return unknownValue;
@@ -76,15 +78,15 @@ const chosen =
 const matching =
   (flags: string, use: (expression: RegExp, text: string, other: unknown) => unknown): Filter =>
   (value, [pattern, other], _, work) => {
-    const text = printed(value);
-    const expression = work.expression(printed(pattern), flags, text.length);
-    work.spendOnText(text.length * printed(other ?? '').length);
+    const text = formatAsPython(value);
+    const expression = work.expression(formatAsPython(pattern), flags, text.length);
+    work.spendOnText(text.length * formatAsPython(other ?? '').length);
     return expression === undefined ? unknownValue : use(expression, text, other);
   };
 
 /** Python writes a group of a match as `\1` or `\g<1>`. */
 export const replacementOf = (python: unknown): string =>
-  printed(python ?? '')
+  formatAsPython(python ?? '')
     .replaceAll('$', '$$$$')
     .replace(/\\{1,2}(?:g<(\d)>|(\d))/g, '$$0$1$2');
 
@@ -100,33 +102,33 @@ const changing =
 /** Filters, tests (`is_…`) and Python's methods. All others give an unknown value. */
 const filters: Readonly<Record<string, Filter>> = {
   append: changing((all, one) => Array.isArray(all) && all.push(one)),
-  basename: (path) => printed(path).split('/').at(-1),
-  bool: (value) => /^(?:true|yes|on|1)$/i.test(printed(value)),
+  basename: (path) => formatAsPython(path).split('/').at(-1),
+  bool: (value) => /^(?:true|yes|on|1)$/i.test(formatAsPython(value)),
   combine: (one, others, named) =>
     named['recursive'] === true
       ? others.reduce(merged, one)
       : Object.fromEntries([one, ...others].flatMap(pairsOf)),
-  comment: (text) => printed(text).replace(/^/gm, '# '),
+  comment: (text) => formatAsPython(text).replace(/^/gm, '# '),
   dict2items: (all) => pairsOf(all).map(([key, value]) => ({ key, value })),
   dictsort: (all) => pairsOf(all).toSorted(([a], [b]) => order(a, b)),
   difference: shared(false),
-  dirname: (path) => printed(path).split('/').slice(0, -1).join('/'),
-  endswith: (text, [end]) => printed(text).endsWith(printed(end)),
+  dirname: (path) => formatAsPython(path).split('/').slice(0, -1).join('/'),
+  endswith: (text, [end]) => formatAsPython(text).endsWith(formatAsPython(end)),
   extend: changing((all, more) => Array.isArray(all) && all.push(...asList(more))),
   extract: (key, [from, path]) => [key, ...asList(path)].reduce(memberOf, from),
-  find: (text, [part]) => printed(text).indexOf(printed(part)),
+  find: (text, [part]) => formatAsPython(text).indexOf(formatAsPython(part)),
   first: (all) => elementsOf(all)[0],
   flatten: (all) => elementsOf(all).flat(9),
   float: (value) => Number(value) || 0,
   format: (text, given) => {
     const rest = [...given];
-    return printed(text).replace(/%(?:0(\d))?[sd]|\{\}/g, (_, width?: string) =>
-      printed(rest.shift()).padStart(whole(width), '0'),
+    return formatAsPython(text).replace(/%(?:0(\d))?[sd]|\{\}/g, (_, width?: string) =>
+      formatAsPython(rest.shift()).padStart(whole(width), '0'),
     );
   },
   get: (all, [key, otherwise = null]) => memberOf(all, key) ?? otherwise,
   indent: (text, [given], { width = given ?? 4 }) =>
-    printed(text).replace(/\n(?=.)/g, `\n${' '.repeat(Math.abs(whole(width)) % 40)}`),
+    formatAsPython(text).replace(/\n(?=.)/g, `\n${' '.repeat(Math.abs(whole(width)) % 40)}`),
   index: (all, [one]) => {
     const found = elementsOf(all).findIndex((each) => isSameValue(each, one));
     return found < 0 ? unknownValue : found;
@@ -134,28 +136,28 @@ const filters: Readonly<Record<string, Filter>> = {
   int: whole,
   intersect: shared(true),
   ipaddr: (value, [query = 'address']) =>
-    (query === 'address' && canonicalIp(printed(value).split('/')[0] ?? '')) || unknownValue,
-  ipwrap: (value) => (printed(value).includes(':') ? `[${printed(value)}]` : value),
+    (query === 'address' && canonicalIp(formatAsPython(value).split('/')[0] ?? '')) || unknownValue,
+  ipwrap: (value) => (formatAsPython(value).includes(':') ? `[${formatAsPython(value)}]` : value),
   items: pairsOf,
   join: (value, [other = ''], { attribute }, work) => {
     // `','.join(list)` in Python, `list | join(',')` in Jinja.
     const [all, between] = Array.isArray(other) ? [other, value] : [value, other];
-    work.spendOnText(elementsOf(all).length * printed(between).length);
+    work.spendOnText(elementsOf(all).length * formatAsPython(between).length);
     return elementsOf(all)
-      .map((each) => printed(at(each, attribute)))
-      .join(printed(between));
+      .map((each) => formatAsPython(at(each, attribute)))
+      .join(formatAsPython(between));
   },
   keys: elementsOf,
   last: (all) => elementsOf(all).at(-1),
   length: (all) => elementsOf(all).length,
   list: (all) => [...elementsOf(all)],
-  lower: (text) => printed(text).toLowerCase(),
+  lower: (text) => formatAsPython(text).toLowerCase(),
   mandatory: (value) => value,
   map: (all, [name, ...rest], named, work) =>
     elementsOf(all).map((each) =>
       name === undefined
         ? (at(each, named['attribute']) ?? named['default'])
-        : applyFilter(printed(name), each, rest, named, work),
+        : applyFilter(formatAsPython(name), each, rest, named, work),
     ),
   product: (all, [other], _, work) =>
     elementsOf(all).flatMap((a) => work.weigh(elementsOf(other).map((b) => [a, b]))),
@@ -166,9 +168,9 @@ const filters: Readonly<Record<string, Filter>> = {
   reject: chosen(false, false),
   rejectattr: chosen(false, true),
   replace: (text, [from, to], _, work) => {
-    const parts = printed(text).split(printed(from));
-    work.spendOnText(parts.length * printed(to).length);
-    return parts.join(printed(to));
+    const parts = formatAsPython(text).split(formatAsPython(from));
+    work.spendOnText(parts.length * formatAsPython(to).length);
+    return parts.join(formatAsPython(to));
   },
   reverse: (all) => elementsOf(all).toReversed(),
   select: chosen(true, false),
@@ -176,9 +178,9 @@ const filters: Readonly<Record<string, Filter>> = {
   sort: (all, _, { attribute }) =>
     elementsOf(all).toSorted((a, b) => order(at(a, attribute), at(b, attribute))),
   split: (text, [by]) =>
-    by ? printed(text).split(printed(by)) : printed(text).trim().split(/\s+/),
-  startswith: (text, [start]) => printed(text).startsWith(printed(start)),
-  string: (value) => printed(value),
+    by ? formatAsPython(text).split(formatAsPython(by)) : formatAsPython(text).trim().split(/\s+/),
+  startswith: (text, [start]) => formatAsPython(text).startsWith(formatAsPython(start)),
+  string: (value) => formatAsPython(value),
   ternary: (test, [yes, no]) => (holdsTrue(test) ? yes : no),
   to_json: jsonOf,
   to_yaml: (value, _, __, work) => {
@@ -186,13 +188,13 @@ const filters: Readonly<Record<string, Filter>> = {
     work.spend(json.length);
     return stringify(JSON.parse(json), { lineWidth: 0 });
   },
-  trim: (text) => printed(text).trim(),
+  trim: (text) => formatAsPython(text).trim(),
   union: (all, [other]) => unique([...elementsOf(all), ...elementsOf(other)]),
   unique: (all) => unique(elementsOf(all)),
   update: changing((all, more) => {
     for (const [key, value] of pairsOf(more)) setMember(all, key, value);
   }),
-  upper: (text) => printed(text).toUpperCase(),
+  upper: (text) => formatAsPython(text).toUpperCase(),
   values: (all) => pairsOf(all).map(([, value]) => value),
   zip: (all, [other]) => {
     const others = elementsOf(other);
@@ -214,7 +216,10 @@ const filters: Readonly<Record<string, Filter>> = {
   is_string: (value) => typeof value === 'string',
   is_true: (value) => value === true,
   is_version: (a, [b, given], { operator = given ?? '==' }) =>
-    fits(collator.compare(printed(a).replace(/^v/, ''), printed(b).replace(/^v/, '')), operator),
+    fits(
+      collator.compare(formatAsPython(a).replace(/^v/, ''), formatAsPython(b).replace(/^v/, '')),
+      operator,
+    ),
 };
 
 const aliases: Readonly<Record<string, string>> = {
@@ -265,7 +270,7 @@ export function applyFilter(
   }
   if (called === 'is_defined' || called === 'is_undefined')
     return (value === undefined) === (called === 'is_undefined');
-  const name = printed(memberOf(aliases, called) ?? called);
+  const name = formatAsPython(memberOf(aliases, called) ?? called);
   const filter = Object.hasOwn(filters, name) ? filters[name] : undefined;
   const isOpen = takeOpenValues.test(name)
     ? value === undefined || (name === 'ternary' && isOpenValue(value))

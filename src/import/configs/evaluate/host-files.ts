@@ -1,7 +1,7 @@
 import { hole } from '../text/template.ts';
 import { replacementOf } from './filters.ts';
 import { lastPartOf } from './project.ts';
-import { isOpenValue, printed, type Named } from './values.ts';
+import { isOpenValue, formatAsPython, type Named } from './values.ts';
 import { TooMuchWork, type Work } from './work.ts';
 
 /** Where a file or a command comes from. */
@@ -61,12 +61,12 @@ export class PlayedFiles {
     const lines = before?.text.trimEnd().split('\n') ?? [];
     this.#work.weigh(lines);
     const pattern = options['regexp'] ?? options['regex'];
-    const fresh = printed(options['line'] ?? options['block'] ?? options['content'] ?? '');
+    const fresh = formatAsPython(options['line'] ?? options['block'] ?? options['content'] ?? '');
     let isUnsure = origin.isUnsure || before?.isUnsure === true;
     const expressionFor = (source: unknown, line: string): RegExp | undefined => {
       const made = isOpenValue(source)
         ? undefined
-        : this.#work.expression(printed(source), 'g', line.length);
+        : this.#work.expression(formatAsPython(source), 'g', line.length);
       if (made === undefined) isUnsure = true;
       this.#work.spend(5);
       return made;

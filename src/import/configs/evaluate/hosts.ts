@@ -10,7 +10,7 @@ import {
   asList,
   asNamed,
   LazyMapping,
-  printed,
+  formatAsPython,
   unknownValue,
   unknownNameOf,
   type Named,
@@ -114,7 +114,7 @@ export class PlayedHosts {
   matching(pattern: unknown): string[] | undefined {
     let found: string[] | undefined;
     const parts = asList(pattern).flatMap(
-      (each) => printed(each).match(/(?:\[[^[\]]*\]|[^:, [])+/g) ?? [],
+      (each) => formatAsPython(each).match(/(?:\[[^[\]]*\]|[^:, [])+/g) ?? [],
     );
     for (const part of parts) {
       this.#work.spend(this.#hosts.size + this.#groups.size);
@@ -144,7 +144,7 @@ export class PlayedHosts {
     );
     return new Map(
       names.flatMap((name) => {
-        const address = canonicalIp(printed(scope(name)));
+        const address = canonicalIp(formatAsPython(scope(name)));
         return address === undefined || isLoopback(address) ? [] : [[name, address] as const];
       }),
     );
@@ -229,7 +229,9 @@ export class PlayedHosts {
     }
     const own = this.#ownVariables(host, base);
     const valuesFor = (...names: string[]): string[] =>
-      names.filter((each) => Object.hasOwn(own, each)).map((each) => printed(of(host)(each)));
+      names
+        .filter((each) => Object.hasOwn(own, each))
+        .map((each) => formatAsPython(of(host)(each)));
     const logins = [...valuesFor('ansible_host', 'ansible_ssh_host'), host];
     if (/^ansible_(?:ssh_)?host$/.test(name)) return logins[0];
     const address =

@@ -11,7 +11,7 @@ import {
   LazyMapping,
   memberOf,
   pairsOf,
-  printed,
+  formatAsPython,
   unknownValue,
 } from './values.ts';
 import { TooMuchWork, type Work } from './work.ts';
@@ -138,7 +138,7 @@ export class Jinja {
         return '';
       }
       default:
-        return this.#work.weigh(printed(this.#value(node, scope)));
+        return this.#work.weigh(formatAsPython(this.#value(node, scope)));
     }
   }
 

@@ -11,7 +11,7 @@ import {
   isOpenValue,
   isSameValue,
   pairsOf,
-  printed,
+  formatAsPython,
   unknownValue,
   type Named,
 } from './values.ts';
@@ -53,7 +53,7 @@ export function moduleOf(task: Named): readonly [string, unknown] | undefined {
 /** Arguments can also be a text: `src=a.j2 dest="/etc/a"`. */
 export function optionsOf(given: unknown): Named {
   if (isDictionary(given)) return given;
-  const pairs = printed(given).matchAll(
+  const pairs = formatAsPython(given).matchAll(
     /(?<!\S)(\w+)=(?:"([^"]*)"|'([^']*)'|((?:\{\{[^{}]*\}\}|\S)*))/g,
   );
   return Object.fromEntries(
@@ -92,9 +92,9 @@ export class Modules {
 
   scope(context: TaskContext): JinjaScope {
     const lookup: JinjaFunction = ([plugin, name], named, scope) => {
-      if (plugin === 'vars') return scope(printed(name)) ?? named['default'];
+      if (plugin === 'vars') return scope(formatAsPython(name)) ?? named['default'];
       if ((plugin !== 'template' && plugin !== 'file') || isOpenValue(name)) return unknownValue;
-      const [file] = this.candidates(`${plugin}s`, printed(name), context);
+      const [file] = this.candidates(`${plugin}s`, formatAsPython(name), context);
       return (
         (file && this.#textOf(file, plugin === 'template' ? scope : undefined)) ?? unknownValue
       );
@@ -125,40 +125,41 @@ export class Modules {
     const [module = '', raw] = moduleOf(task) ?? [];
     const scope = this.scope(context);
     const fill = (value: unknown): unknown => this.#jinja.fill(value, scope);
-    const host = printed(fill(task['delegate_to']) ?? context.host);
+    const host = formatAsPython(fill(task['delegate_to']) ?? context.host);
     const origin = { source: context.file, playbook: context.playbook, isUnsure: context.isUnsure };
     if (/^(?:shell|command|raw)$/.test(module)) {
       const line = isDictionary(raw) ? (raw['cmd'] ?? raw['argv']) : raw;
-      const words = asList(fill(line)).map((each) => printed(each));
+      const words = asList(fill(line)).map((each) => formatAsPython(each));
       // The command to join is a secret of the first master, so only its name tells what it does.
-      const isJoin = words[0]?.trim().startsWith(hole) && /join/i.test(printed(line));
+      const isJoin = words[0]?.trim().startsWith(hole) && /join/i.test(formatAsPython(line));
       const text = `${isJoin ? 'kubeadm join ' : ''}${words.join(' ').trim()}`;
       return this.#on(host).run({ ...origin, text });
     }
     const options = asNamed(fill({ ...asNamed(task['args']), ...optionsOf(raw) }));
     const first = (): string =>
-      printed(
+      formatAsPython(
         isDictionary(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : fill(raw),
       ).split(' ')[0] ?? '';
-    const path = printed(options['dest'] ?? options['path'] ?? options['name']);
+    const path = formatAsPython(options['dest'] ?? options['path'] ?? options['name']);
     if (this.#isRepeated(path, host)) return;
     switch (module) {
       case 'set_fact':
         this.#setFacts(options, task['delegate_facts'] ? { ...context, host } : context);
         return { ansible_facts: options };
       case 'include_vars':
-        return this.#includeVariables(printed(options['file'] ?? first()), options, context);
+        return this.#includeVariables(formatAsPython(options['file'] ?? first()), options, context);
       case 'hostname':
         if (!isOpenValue(path)) this.#hosts.setFact(host, 'ansible_hostname', path);
         return;
       case 'group_by':
-        return this.#hosts.join(printed(options['key']), context.host);
+        return this.#hosts.join(formatAsPython(options['key']), context.host);
       case 'add_host': {
         const { name: given, hostname: name = given, group, groups = group, ...rest } = options;
         if (isOpenValue(name)) return;
-        for (const each of printed(groups).match(/[\w-]+/g) ?? [])
-          this.#hosts.join(each, printed(name));
-        for (const [key, value] of pairsOf(rest)) this.#hosts.setFact(printed(name), key, value);
+        for (const each of formatAsPython(groups).match(/[\w-]+/g) ?? [])
+          this.#hosts.join(each, formatAsPython(name));
+        for (const [key, value] of pairsOf(rest))
+          this.#hosts.setFact(formatAsPython(name), key, value);
         return;
       }
       case 'script': {
@@ -222,8 +223,9 @@ export class Modules {
     context: TaskContext,
     scope: JinjaScope,
   ): (readonly [string, string, string])[] {
-    if (options['src'] === undefined) return [['', printed(options['content']), context.file]];
-    const name = printed(options['src']);
+    if (options['src'] === undefined)
+      return [['', formatAsPython(options['content']), context.file]];
+    const name = formatAsPython(options['src']);
     const from = options['remote_src'] ? context.host : 'localhost';
     const made = this.onHosts.get(from)?.files.get(name);
     if (made !== undefined) return [[lastPartOf(name), made.text, made.source]];

@@ -12,7 +12,7 @@ import {
   isOpenValue,
   memberOf,
   pairsOf,
-  printed,
+  formatAsPython,
   unknownValue,
   type Named,
 } from './values.ts';
@@ -54,7 +54,7 @@ export class DryRun {
     for (const play of asList(this.#project.yaml(file)).map(asNamed)) {
       this.#work.spend(20);
       const prompts = asList(play['vars_prompt']).map((each) => ({
-        [printed(memberOf(each, 'name'))]: memberOf(each, 'default') ?? unknownValue,
+        [formatAsPython(memberOf(each, 'name'))]: memberOf(each, 'default') ?? unknownValue,
       }));
       const variables = [asNamed(play['vars']), ...prompts, ...given];
       const start: TaskContext = {
@@ -68,7 +68,7 @@ export class DryRun {
       };
       if (includedPlaybook(play) === undefined) this.#onePlay(play, start);
       else if (this.#where(play['when'], [start]).length > 0) {
-        const name = printed(this.#fill(includedPlaybook(play), start));
+        const name = formatAsPython(this.#fill(includedPlaybook(play), start));
         const inner = this.#project.find(base + name, name);
         if (inner === undefined) this.missing.set(name, file);
         else if (!isForLater(inner)) this.play(inner, playbook, depth + 1, variables);
@@ -79,7 +79,7 @@ export class DryRun {
   #onePlay(play: Named, start: TaskContext): void {
     const withFiles = (context: TaskContext): TaskContext => {
       const files = asList(play['vars_files']).map((name) => {
-        const path = printed(asList(this.#fill(name, context))[0]);
+        const path = formatAsPython(asList(this.#fill(name, context))[0]);
         return this.#project.variablesIn(path.startsWith('/') ? path : start.base + path);
       });
       return { ...context, variables: [...context.variables, ...files] };
@@ -115,7 +115,7 @@ export class DryRun {
 
   #folderOf(role: unknown, context: TaskContext): string | undefined {
     const given = isDictionary(role) ? (role['role'] ?? role['name']) : role;
-    const name = printed(this.#fill(given, context));
+    const name = formatAsPython(this.#fill(given, context));
     this.#work.spend(10);
     const folder = this.#project.roleFolder(name, context.base);
     if (folder === undefined) this.missing.set(name, context.file);
@@ -139,7 +139,7 @@ export class DryRun {
     if (entered.some(({ depth }) => depth > deepest)) throw new TooMuchWork();
     const all = this.#where(when, entered);
     for (const each of asList(inRole('meta/main')['dependencies'])) this.#role(each, all, start);
-    const file = this.#project.find(`${role}tasks/${printed(first)}`);
+    const file = this.#project.find(`${role}tasks/${formatAsPython(first)}`);
     if (file !== undefined) this.#include(file, all);
   }
 
@@ -170,7 +170,7 @@ export class DryRun {
         const value = this.#jinja.fill(test, scope);
         const isText = typeof each === 'string' && each.includes('{{') && typeof value === 'string';
         const result = isText ? this.#jinja.fill(`{{ ${value} }}`, scope) : value;
-        const holds = /^(?:false|no)$/i.test(printed(result)) ? false : holdsTrue(result);
+        const holds = /^(?:false|no)$/i.test(formatAsPython(result)) ? false : holdsTrue(result);
         if (holds === false) return [];
         isUndecided ||= holds === undefined;
         isUnsure ||= holds === undefined && choosesHosts;
@@ -228,7 +228,7 @@ export class DryRun {
   ): void {
     if (all.length === 0 && skipped !== undefined && module.endsWith('_role')) {
       const folder = this.#project.roleFolder(
-        printed(this.#fill(optionsOf(given)['name'], skipped)),
+        formatAsPython(this.#fill(optionsOf(given)['name'], skipped)),
         skipped.base,
       );
       if (folder !== undefined) this.reached.add(folder);
@@ -236,8 +236,8 @@ export class DryRun {
     const named = all.map((context) => {
       const filled = this.#fill(given, context);
       const options = optionsOf(filled);
-      const first = isDictionary(filled) ? options['file'] : printed(filled).split(' ')[0];
-      const name = printed(module.endsWith('_role') ? options['name'] : first);
+      const first = isDictionary(filled) ? options['file'] : formatAsPython(filled).split(' ')[0];
+      const name = formatAsPython(module.endsWith('_role') ? options['name'] : first);
       const own = isDictionary(filled) ? [] : [options];
       return { name, options, context: { ...context, variables: [...context.variables, ...own] } };
     });
@@ -264,10 +264,10 @@ export class DryRun {
     const key = loopOf(task);
     if (key === undefined) return [context];
     const control = asNamed(task['loop_control']);
-    const name = printed(control['loop_var'] ?? 'item');
+    const name = formatAsPython(control['loop_var'] ?? 'item');
     return this.#itemsOf(key, this.#fill(task[key], context), context).map((item, at) => {
       this.#work.spend(10 + context.parameters.length / 4);
-      const own = { [printed(control['index_var'])]: at, [name]: item };
+      const own = { [formatAsPython(control['index_var'])]: at, [name]: item };
       return { ...context, parameters: [...context.parameters, own] };
     });
   }
@@ -296,7 +296,7 @@ export class DryRun {
         );
       case 'with_fileglob':
         return list
-          .flatMap((glob) => this.modules.candidates('files', printed(glob), context))
+          .flatMap((glob) => this.modules.candidates('files', formatAsPython(glob), context))
           .map((file) => `/${file}`);
       default:
         return [unknownValue];

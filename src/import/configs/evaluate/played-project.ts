@@ -1,5 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import { oncePerPart } from '../../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../../design/model/memoize.ts';
 import { isAside } from '../account/unread-files.ts';
 import type { ConfigNote, GivenConfig } from '../facts.ts';
 import { piecesOf } from '../pieces.ts';
@@ -54,7 +54,7 @@ export function kindsIn(text: string, file: string): string[] {
   return pieces.flatMap(({ reader, isQuoted }) => (isQuoted ? [] : reader.id));
 }
 
-export const kindsOfFile = oncePerPart(({ text, file }: GivenConfig) => kindsIn(text, file));
+export const kindsOfFile = memoizeWeak(({ text, file }: GivenConfig) => kindsIn(text, file));
 
 /**
  * Sorts the files that no task has put on a host: those to read as they are, and the others.

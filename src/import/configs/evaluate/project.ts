@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 import type { GivenConfig } from '../facts.ts';
 import { looksLikePlaybook } from './playbook-file.ts';
-import { asList, asNamed, isDictionary, pairsOf, printed, type Named } from './values.ts';
+import { asList, asNamed, isDictionary, pairsOf, formatAsPython, type Named } from './values.ts';
 
 /** The folder of a file, with its slash. */
 export const folderAround = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
@@ -107,7 +107,7 @@ export class AnsibleProject {
     const included = new Set(
       all.flatMap((file) =>
         asList(this.yaml(file)).map((play) =>
-          this.find(folderAround(file) + printed(includedPlaybook(play))),
+          this.find(folderAround(file) + formatAsPython(includedPlaybook(play))),
         ),
       ),
     );

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { imported } from '../../../testing/imported.ts';
+import { importFiles } from '../../../testing/imported.ts';
 
 const cluster = fc.record({
   masters: fc.integer({ min: 1, max: 5 }),
@@ -33,7 +33,7 @@ it('gives the design of a project, or says that it is incomplete', async () => {
         const variables = Object.entries({ port, vip: '10.0.0.100' }).filter(
           ([name]) => name !== unset,
         );
-        const design = await imported({
+        const design = await importFiles({
           'hosts.ini': `[${group}]\n${listed(ofMasters)}\n[edge]\n${listed(ofBalancers)}\n`,
           [place]: variables.map(([name, value]) => `${name}: ${value}\n`).join(''),
           'site.yml': `- hosts: edge

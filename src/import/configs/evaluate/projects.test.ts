@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, imported, keepalivedFile, seen } from '../../../testing/imported.ts';
+import {
+  haproxyFile,
+  importFiles,
+  keepalivedFile,
+  summarizeImport,
+} from '../../../testing/imported.ts';
 import { importClusters } from '../read-configs.ts';
 
 const inventory = `[first]
@@ -50,7 +55,7 @@ const masters = ['cp1 10.0.0.21', 'cp2 10.0.0.22', 'cp3 10.0.0.23'];
 const balancers = ['edge1 10.0.0.11', 'edge2 10.0.0.12'];
 const tasks = 'roles/balancer/tasks/main.yml';
 
-type Seen = ReturnType<typeof seen>;
+type Seen = ReturnType<typeof summarizeImport>;
 const portsOf = ({ topology }: Seen): unknown[] =>
   topology.components.flatMap((each) => (each.kind === 'load-balancer' ? [each.port] : []));
 const leftOut = ({ topology }: Seen): string[] =>
@@ -58,7 +63,7 @@ const leftOut = ({ topology }: Seen): string[] =>
 
 describe('an Ansible project', () => {
   it('gives the hosts, the VIP, the port and the faults of its templates', async () => {
-    const design = await imported(project);
+    const design = await importFiles(project);
     expect(design.masters.toSorted()).toEqual(masters);
     expect(design.members.toSorted()).toEqual(masters);
     expect(design).toMatchObject({ balancers, endpoints: ['vip 10.0.0.10'] });
@@ -89,11 +94,11 @@ describe('an Ansible project', () => {
       6,
     ],
   ])('gives %s the precedence that Ansible gives', async (_, more, port) => {
-    expect(portsOf(await imported({ ...project, ...more }))).toEqual([port, port]);
+    expect(portsOf(await importFiles({ ...project, ...more }))).toEqual([port, port]);
   });
 
   it('runs each task on all hosts before the next, so that hosts see each other’s facts', async () => {
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       'site.yml': `- hosts: all
   tasks:
@@ -108,7 +113,7 @@ describe('an Ansible project', () => {
   });
 
   it('takes the roles from the commands, whatever the groups are called', async () => {
-    const design = await imported({
+    const design = await importFiles({
       hosts: '[red]\n10.0.0.21\n10.0.0.22\n[blue]\n10.0.0.31\n',
       'site.yml': `- hosts: red[0]
   tasks:
@@ -128,7 +133,7 @@ describe('an Ansible project', () => {
   });
 
   it('follows the tasks of a few workers for hundreds', async () => {
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       inventory: `${inventory}[fleet]\nw[1:400]\n`,
       'join.yml':
@@ -139,7 +144,7 @@ describe('an Ansible project', () => {
   });
 
   it('makes no masters of a group such as not_masters', async () => {
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       inventory: `${inventory}[not_masters]\nw1 ansible_host=10.0.0.31\n`,
       'join.yml': '- hosts: not_masters\n  tasks:\n  - command: kubeadm join\n',
@@ -149,7 +154,7 @@ describe('an Ansible project', () => {
 
   it('finds a variable in `vars`', async () => {
     const file = 'roles/balancer/templates/keepalived.conf.j2';
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       [file]: keepalived.replace('api.vip', 'vars.api.vip'),
     });
@@ -158,13 +163,13 @@ describe('an Ansible project', () => {
 
   it('is incomplete if its load balancer forwards to hosts that are no masters', async () => {
     const file = 'roles/balancer/templates/haproxy.cfg.j2';
-    const design = await imported({ ...project, [file]: haproxy.replace("'masters'", "'all'") });
+    const design = await importFiles({ ...project, [file]: haproxy.replace("'masters'", "'all'") });
     expect(design.masters.toSorted()).toEqual(masters);
     expect(leftOut(design)).toEqual(['backend 10.0.0.11', 'backend 10.0.0.12']);
   });
 
   it('is incomplete if a task starts a program whose config is not found', async () => {
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       'roles/etcd/tasks/main.yml': `${project['roles/etcd/tasks/main.yml']}- shell: helm install kube-vip charts/kube-vip\n`,
     });
@@ -173,7 +178,7 @@ describe('an Ansible project', () => {
 
   it('is incomplete if its playbooks use different installers', async () => {
     const play = (command: string): string => `- hosts: masters\n  tasks: [{shell: ${command}}]\n`;
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       'a.yml': play('kubeadm init'),
       'b.yml': play('k3s server'),
@@ -183,7 +188,7 @@ describe('an Ansible project', () => {
 
   it('is incomplete if a template includes itself', async () => {
     const file = 'roles/balancer/templates/haproxy.cfg.j2';
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       [file]: `${haproxy}{% include 'haproxy.cfg.j2' %}`,
     });
@@ -192,13 +197,13 @@ describe('an Ansible project', () => {
 
   it('finds a template by its path on the computer of the author', async () => {
     const far = project[tasks].replace('src: ', 'src: /home/me/k8s/roles/balancer/templates/');
-    const design = await imported({ ...project, [tasks]: far });
+    const design = await importFiles({ ...project, [tasks]: far });
     expect(portsOf(design)).toEqual([8443, 8443]);
     expect(leftOut(design)).toEqual([]);
   });
 
   it('knows the registered results of set_fact', async () => {
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       [tasks]: `- set_fact: {one: "{{ hostvars[item].ansible_host }}"}
   loop: "{{ groups.masters }}"
@@ -216,7 +221,7 @@ ${project[tasks]}`,
   });
 
   it('takes the address of a worker from the variable that the masters use', async () => {
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       inventory: `${inventory}[workers]\nw1 ansible_host=10.0.0.31\n`.replaceAll(
         'ansible_host',
@@ -229,7 +234,7 @@ ${project[tasks]}`,
   });
 
   it('is complete if a condition turns an included role off', async () => {
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       'site.yml': `- hosts: masters
   tasks: [{include_role: {name: balancer}, when: false}]
@@ -251,14 +256,14 @@ ${project[tasks]}`,
       'stage/hosts': inventory.replaceAll('.0.0.', '.1.0.'),
     };
     const all = await importClusters(Object.entries(files).map(([file, text]) => ({ file, text })));
-    expect(all.map((each) => seen(each).balancers[0])).toEqual([
+    expect(all.map((each) => summarizeImport(each).balancers[0])).toEqual([
       'edge1 10.0.0.11',
       'edge1 10.1.0.11',
     ]);
   });
 
   it('has no load balancer if a variable turns the role off', async () => {
-    const design = await imported({
+    const design = await importFiles({
       ...project,
       'site.yml': project['site.yml'].replace(
         '[balancer]',
@@ -316,7 +321,7 @@ ${project[tasks]}`,
       'loops',
     ],
   ])('is incomplete with %s', async (_, more, entry) => {
-    const design = await imported({ ...project, ...more });
+    const design = await importFiles({ ...project, ...more });
     expect(design.masters).toHaveLength(3);
     expect(leftOut(design)).toContain(entry);
   });
@@ -324,7 +329,7 @@ ${project[tasks]}`,
 
 describe('an inventory', () => {
   it('can name one host twice, once for each role', async () => {
-    const design = await imported({
+    const design = await importFiles({
       hosts: `[kubernetes-master]\nmaster1 ansible_host=10.0.0.21\n[etcd]\netcd1 ansible_host=10.0.0.21\n`,
     });
     expect(design).toMatchObject({
@@ -336,7 +341,7 @@ describe('an inventory', () => {
 
 describe('a template without its project', () => {
   it('gives its literal facts as an incomplete design', async () => {
-    const design = await imported({
+    const design = await importFiles({
       'haproxy.cfg.j2': haproxyFile({
         bind: '{{ vip }}:8443',
         servers: ['m1 {{ a }}:6443', 'm2 10.0.0.12:6443'],
@@ -352,7 +357,7 @@ describe('a template without its project', () => {
   });
 
   it('makes no host of a loop', async () => {
-    const design = await imported({
+    const design = await importFiles({
       inventory,
       'haproxy.cfg.j2': haproxy,
       'etcd.conf.j2': project['roles/etcd/templates/etcd.conf.j2'],
@@ -371,9 +376,9 @@ describe('a project that Quorate does not run', () => {
     ['setup.sh', script],
     ['Vagrantfile', vagrant],
   ])('offers collect.sh: %s', async (file, text) => {
-    expect(leftOut(await imported({ [file]: text, 'haproxy.cfg': haproxyFile() }))).toContain(
+    expect(leftOut(await importFiles({ [file]: text, 'haproxy.cfg': haproxyFile() }))).toContain(
       'program',
     );
-    await expect(imported({ [file]: text })).rejects.toThrow('collect.sh');
+    await expect(importFiles({ [file]: text })).rejects.toThrow('collect.sh');
   });
 });

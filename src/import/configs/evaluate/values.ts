@@ -37,9 +37,9 @@ export const isOpenValue = (value: unknown): boolean =>
   (typeof value === 'string' && value.includes(hole));
 
 export function memberOf(owner: unknown, key: unknown): unknown {
-  if (owner instanceof LazyMapping) return owner.get(printed(key));
+  if (owner instanceof LazyMapping) return owner.get(formatAsPython(key));
   if (typeof owner === 'symbol' || isOpenValue(key)) return unknownValue;
-  const name = printed(key);
+  const name = formatAsPython(key);
   if (Array.isArray(owner) || typeof owner === 'string')
     return /^-?\d+$/.test(name) ? owner.at(Number(name)) : undefined;
   return isDictionary(owner) && Object.hasOwn(owner, name) ? owner[name] : undefined;
@@ -52,7 +52,9 @@ export function elementsOf(value: unknown): unknown[] {
 }
 
 export const pairsOf = (value: unknown): [string, unknown][] =>
-  isDictionary(value) ? elementsOf(value).map((key) => [printed(key), memberOf(value, key)]) : [];
+  isDictionary(value)
+    ? elementsOf(value).map((key) => [formatAsPython(key), memberOf(value, key)])
+    : [];
 
 /** Ansible takes one value for a list with that value. */
 export const asList = (value: unknown): unknown[] => [value ?? []].flat();
@@ -69,16 +71,18 @@ export function holdsTrue(value: unknown): boolean | undefined {
 }
 
 /** As Python prints it. */
-export function printed(value: unknown, isInner = false): string {
+export function formatAsPython(value: unknown, isInner = false): string {
   if (typeof value === 'string') return isInner ? `'${value}'` : value;
   if (typeof value === 'number') return String(value);
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   if (value === null) return isInner ? 'None' : '';
-  if (Array.isArray(value)) return `[${value.map((each) => printed(each, true)).join(', ')}]`;
+  if (Array.isArray(value))
+    return `[${value.map((each) => formatAsPython(each, true)).join(', ')}]`;
   if (!isDictionary(value) || value instanceof LazyMapping) return hole;
-  const pairs = pairsOf(value).map(([key, each]) => `'${key}': ${printed(each, true)}`);
+  const pairs = pairsOf(value).map(([key, each]) => `'${key}': ${formatAsPython(each, true)}`);
   return `{${pairs.join(', ')}}`;
 }
 
 export const isSameValue = (a: unknown, b: unknown): boolean =>
-  a === b || (typeof a === 'object' && typeof b === 'object' && printed(a) === printed(b));
+  a === b ||
+  (typeof a === 'object' && typeof b === 'object' && formatAsPython(a) === formatAsPython(b));

@@ -1,7 +1,7 @@
 import { message, type Localized } from '../../../design/model/message.ts';
 import type { Cluster } from '../../../design/model/topology.ts';
 import type { ConfigReader } from '../facts.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';
 import { registryOfPause } from '../tools/kubeasz.ts';
 import { mirrorsIn, mirrorTable } from './containerd-mirrors.ts';
@@ -40,7 +40,7 @@ export const containerdReader: ConfigReader = {
     const exceptions = values.get('no_proxy')?.split(',').filter(Boolean) ?? [];
     const notes = new FileNotes(file);
     const mirrors = mirrorsIn(text, file, notes);
-    const settings: Partial<Cluster> = known({
+    const settings: Partial<Cluster> = omitUndefined({
       imageRegistry: registryOfPause(pauseImage.exec(text)?.[1]),
       registryMirrors: mirrors.length === 0 ? undefined : mirrors,
       httpProxy: url || undefined,

@@ -3,7 +3,7 @@ import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { commandWords, flagsOf, type GivenOption } from '../text/command-words.ts';
 import { etcdEndpoints } from '../etcd/etcd-options.ts';
 import type { ConfigReader, Fact } from '../facts.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { readKubernetesVersion, optionsToKeep, readPort, subnetsOf } from './kubernetes-values.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { FileNotes } from '../text/notes.ts';
@@ -78,7 +78,7 @@ function factsOf(options: readonly GivenOption[], image: string | undefined, fil
       kind: 'cluster',
       at: { file, line },
       ofHost: hostOfPath(file) ?? clueOf(''),
-      settings: known({
+      settings: omitUndefined({
         kubernetesVersion: readKubernetesVersion(/:(v?1\.[\d.]+)/.exec(image ?? '')?.[1]),
         installer: image === undefined ? ('manual' as const) : undefined,
         serviceSubnets: subnetsOf(option('service-cluster-ip-range')?.value),

@@ -3,7 +3,7 @@ import { clueOf } from '../text/address-port.ts';
 import { commandWords, flagsOf, type CommandWord } from '../text/command-words.ts';
 import type { ClusterFact, ConfigReader } from '../facts.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { optionsToKeep, subnetsOf, filledText } from './kubernetes-values.ts';
 import { FileNotes } from '../text/notes.ts';
 import { podContainers } from './pod-containers.ts';
@@ -72,7 +72,7 @@ function factOf(words: readonly CommandWord[], file: string): ClusterFact[] {
       kind: 'cluster',
       at: { file, line: words[start]?.line ?? 1 },
       ofHost: hostOfPath(file) ?? clueOf(''),
-      settings: known({
+      settings: omitUndefined({
         clusterName: filledText(value('cluster-name')),
         podSubnets: subnetsOf(value('cluster-cidr')),
         serviceSubnets: subnetsOf(value('service-cluster-ip-range')),

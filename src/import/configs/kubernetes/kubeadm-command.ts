@@ -2,8 +2,8 @@ import type { ConfigReader, Fact } from '../facts.ts';
 import { clueOf, readAddressPort } from '../text/address-port.ts';
 import { flagsOf } from '../text/command-words.ts';
 import { commandsIn } from '../text/commands-in.ts';
-import { known } from '../text/known.ts';
-import { hasPlaceholder, standsForAddress } from '../text/placeholder.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
+import { hasPlaceholder, isAddressPlaceholder } from '../text/placeholder.ts';
 import { readKubernetesVersion, subnetsOf } from './kubernetes-values.ts';
 
 function factsIn(text: string, file: string): Fact[] {
@@ -13,8 +13,8 @@ function factsIn(text: string, file: string): Fact[] {
       flags.find((flag) => flag.name === name)?.value;
     const at = { file, line: words[0]?.line ?? 1 };
     const { host, port } = readAddressPort(value('control-plane-endpoint') ?? '');
-    const settings = known({
-      endpoint: host === '' || standsForAddress(host) ? undefined : host,
+    const settings = omitUndefined({
+      endpoint: host === '' || isAddressPlaceholder(host) ? undefined : host,
       kubernetesVersion: readKubernetesVersion(value('kubernetes-version')),
       podSubnets: subnetsOf(value('pod-network-cidr')),
       serviceSubnets: subnetsOf(value('service-cidr')),
@@ -23,7 +23,7 @@ function factsIn(text: string, file: string): Fact[] {
     const { addresses } = clueOf(readAddressPort(value('apiserver-advertise-address') ?? '').host);
     const machine = { names: [], addresses };
     return [
-      { kind: 'cluster', at, settings, ...known({ endpointPort: port }) },
+      { kind: 'cluster', at, settings, ...omitUndefined({ endpointPort: port }) },
       ...(addresses.length === 0
         ? []
         : [{ kind: 'machine', at, machine, roles: ['control-plane'], isOnlyOwn: true } as const]),

@@ -2,7 +2,7 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { Cluster } from '../../../design/model/topology.ts';
 import { clueOf } from '../text/address-port.ts';
 import type { ConfigReader, Fact, HostFact } from '../facts.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
 import { isNodeTable, readNodeTable } from './kubectl-table.ts';
 import { FileNotes } from '../text/notes.ts';
@@ -57,7 +57,7 @@ export const kubectlNodesReader: ConfigReader = {
       {
         kind: 'cluster',
         at: { file, line: first.line },
-        settings: known({
+        settings: omitUndefined({
           kubernetesVersion: oldestRelease(
             (masters.length > 0 ? masters : machines).map(({ version }) => version),
           ),
@@ -98,11 +98,13 @@ function machineOf(node: ConfigValue, file: string, notes: FileNotes): HostFact 
     machine: { names: [name], addresses },
     roles: rolesOf(node, labels),
     isNode: true,
-    settings: known({
+    settings: omitUndefined({
       cpus,
       memoryGiB: memory === undefined ? undefined : Math.round(memory / 2 ** 30),
     }),
-    ...known({ version: readKubernetesVersion(status?.at('nodeInfo', 'kubeletVersion')?.text()) }),
+    ...omitUndefined({
+      version: readKubernetesVersion(status?.at('nodeInfo', 'kubeletVersion')?.text()),
+    }),
     ...placeLabels(labels),
   };
 }

@@ -1,7 +1,7 @@
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { ConfigReading, HostFact } from '../facts.ts';
 import { clueOf } from '../text/address-port.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import type { FileNotes } from '../text/notes.ts';
 import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
 
@@ -42,7 +42,7 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
       machine: { names: [name], addresses: clueOf(cell('INTERNAL-IP') ?? '').addresses },
       roles: rolesIn(cell('ROLES')),
       isNode: true,
-      ...known({
+      ...omitUndefined({
         version: readKubernetesVersion(cell('VERSION')),
         region: cell('REGION'),
         zone: cell('ZONE'),
@@ -54,7 +54,7 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
   if (masters.length === 0) notes.add(line, texts.noMasters);
   notes.add(line, texts.less);
   const running = (masters.length > 0 ? masters : machines).map(({ version }) => version);
-  const settings = known({ kubernetesVersion: oldestRelease(running) });
+  const settings = omitUndefined({ kubernetesVersion: oldestRelease(running) });
   const facts = [...machines, { kind: 'cluster', at: { file, line }, settings } as const];
   return { ok: true, facts, notes: notes.all };
 }

@@ -1,5 +1,5 @@
 import type { HostFact } from '../facts.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
 /** Returns the location of a host from its node labels. There is no standard label for racks. */
@@ -9,7 +9,7 @@ export function placeLabels(
   const entries = labels?.entries() ?? [];
   const label = (pattern: RegExp): string | undefined =>
     entries.find(([key]) => pattern.test(key))?.[1].text();
-  return known({
+  return omitUndefined({
     region: label(/^(?:topology|failure-domain\.beta)\.kubernetes\.io\/region$/),
     zone: label(/^(?:topology|failure-domain\.beta)\.kubernetes\.io\/zone$/),
     rack: label(/(?:^|\/)rack$/),

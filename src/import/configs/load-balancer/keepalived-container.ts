@@ -3,7 +3,7 @@ import type { ConfigReader, Fact, HostReference, FileLine, VrrpAnswers } from '.
 import { readPort, wholeNumber } from '../kubernetes/kubernetes-values.ts';
 import { podContainers } from '../kubernetes/pod-containers.ts';
 import { clueOf } from '../text/address-port.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { FileNotes } from '../text/notes.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
@@ -40,7 +40,7 @@ export const keepalivedContainerReader: ConfigReader = {
     const facts: Fact[] = [
       ...(seesHost || !image.test(text)
         ? []
-        : [{ kind: 'isolated-keepalived', at, ...known({ machine }) } as const]),
+        : [{ kind: 'isolated-keepalived', at, ...omitUndefined({ machine }) } as const]),
       ...variables.flatMap((each) => virtualAddress(each, at, machine, isOnMasters(documents))),
       ...services.flatMap(([, service]) => publishedPorts(service, file)),
     ];
@@ -104,7 +104,7 @@ function virtualAddress(
         initialState: undefined,
         vrrpVersion: undefined,
       } satisfies VrrpAnswers,
-      ...known({ priority: wholeNumber(value('PRIORITY')), interface: value('INTERFACE') }),
+      ...omitUndefined({ priority: wholeNumber(value('PRIORITY')), interface: value('INTERFACE') }),
     },
   ];
 }

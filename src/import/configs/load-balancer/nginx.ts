@@ -4,10 +4,10 @@ import { clueOf, readAddressPort, type AddressPort } from '../text/address-port.
 import { leadsToApiServers } from './api-server.ts';
 import type { ConfigReader, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';
 import { parseNginx } from './nginx-syntax.ts';
-import { seconds } from './seconds.ts';
+import { parseSeconds } from './seconds.ts';
 import { allOf, lastOf, statementNumber, valueOf, type Statement } from './statements.ts';
 import { isExpanded, withoutScript } from '../text/shell-text.ts';
 import { templateFault } from '../text/template.ts';
@@ -158,8 +158,8 @@ function factOf(
     at: { file, line: server.line },
     ...(machine === undefined ? {} : { machine }),
     ...(ports.size > 0 ? { otherPorts: [...ports] } : {}),
-    ...known({
-      connectTimeout: seconds(
+    ...omitUndefined({
+      connectTimeout: parseSeconds(
         valueOf(server.block, 'proxy_connect_timeout') ?? valueOf(stream, 'proxy_connect_timeout'),
         's',
       ),
@@ -173,7 +173,7 @@ function factOf(
       // NGINX has no active health checks. It only notices failed connections.
       healthCheck: 'tcp',
       // NGINX's defaults: ten minutes, or one minute in `http`.
-      ...known({ idleTimeout: seconds(timeout ?? (isHttp ? '60s' : '10m'), 's') }),
+      ...omitUndefined({ idleTimeout: parseSeconds(timeout ?? (isHttp ? '60s' : '10m'), 's') }),
       ...(connections === undefined
         ? {}
         : {

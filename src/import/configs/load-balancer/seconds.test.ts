@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { seconds } from './seconds.ts';
+import { parseSeconds } from './seconds.ts';
 
 it.each([
   ['50000', 'ms', 50],
@@ -13,5 +13,5 @@ it.each([
   [`1${'0'.repeat(5_000)}x`, 'ms', undefined],
   [`${'1m'.repeat(5_000)}x`, 'ms', undefined],
 ] as const)('reads “%.20s” as a duration', (text, unit, result) => {
-  expect(seconds(text, unit)).toBe(result);
+  expect(parseSeconds(text, unit)).toBe(result);
 });

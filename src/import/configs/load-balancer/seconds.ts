@@ -13,7 +13,7 @@ const units: Readonly<Record<string, number>> = {
  * it is invalid.
  * @param unit unit of a number without one: milliseconds for HAProxy, seconds for NGINX
  */
-export function seconds(text: string | undefined, unit: 'ms' | 's'): number | undefined {
+export function parseSeconds(text: string | undefined, unit: 'ms' | 's'): number | undefined {
   // Only the last part may lack its unit. Otherwise 40 digits could be split in 2^39 ways.
   if (!/^(?:\d+(?:us|ms|[smhdw]))*\d+(?:us|ms|[smhdw])?$/.test(text ?? '')) return undefined;
   const sum = [...(text ?? '').matchAll(/(\d+)([a-z]*)/g)].reduce(

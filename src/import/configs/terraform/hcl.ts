@@ -1,5 +1,5 @@
 import { hclLanguage } from 'codemirror-lang-hcl';
-import { unambiguous } from './unambiguous.ts';
+import { parenthesizeValues } from './parenthesize-values.ts';
 
 export type Node = ReturnType<typeof hclLanguage.parser.parse>['topNode'];
 
@@ -30,7 +30,7 @@ export function parseHcl(
   text: string,
   file: string,
 ): { body: HclInputBlock; wrong: number | undefined } {
-  const source = unambiguous(text);
+  const source = parenthesizeValues(text);
   const tree = hclLanguage.parser.parse(source);
   const textOf = ({ from, to }: Node): string => source.slice(from, to);
   // Blocks are visited in the order of the text.

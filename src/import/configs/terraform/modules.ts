@@ -132,7 +132,7 @@ export function folderOfModule(
 const mostNesting = 6;
 
 /** Returns what Terraform would create from a folder, as far as its files tell. */
-export function expand(
+export function expandModule(
   root: string,
   folders: Folders,
   evaluator: Evaluator,

@@ -1,6 +1,6 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
 import type { HostReference } from '../facts.ts';
-import { hasPlaceholder, standsForAddress } from './placeholder.ts';
+import { hasPlaceholder, isAddressPlaceholder } from './placeholder.ts';
 
 export interface AddressPort {
   /** An address or a name. Empty for a wildcard address. */
@@ -31,7 +31,7 @@ export function isLoopback(host: string): boolean {
  */
 export function clueOf(host: string, ...names: readonly string[]): HostReference {
   const address = canonicalIp(host);
-  const known = address === undefined && !standsForAddress(host) ? [...names, host] : names;
+  const known = address === undefined && !isAddressPlaceholder(host) ? [...names, host] : names;
   return {
     names: [
       ...new Set(

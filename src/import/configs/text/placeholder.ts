@@ -18,7 +18,7 @@ export function hasPlaceholder(value: string): boolean {
  * Whether a word stands for an address, as in `server master1 master1_ip:6443`. Real names differ:
  * a name with dots, and names such as `ip-10-0-0-11`, which clouds assign.
  */
-export function standsForAddress(host: string): boolean {
+export function isAddressPlaceholder(host: string): boolean {
   if (hasPlaceholder(host)) return true;
   if (host.includes('.') || /^ip(?:-\d{1,3}){4}$/i.test(host)) return false;
   const words = host

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { imported } from '../../../testing/imported.ts';
+import { importFiles } from '../../../testing/imported.ts';
 import { readConfig } from '../../../testing/read-config.ts';
 import { hostTableReader } from './host-table.ts';
 
@@ -44,7 +44,9 @@ it.each([
   ['m1,10.0.0.1,etcd,zone_a', []],
 ])('lists a row that is a comment, or that contradicts another: %s', async (row, listed) => {
   const rows = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master,Zone A\n`).join('');
-  const { masters, leftOut } = await imported({ 'hosts.csv': `name,ip,role,zone\n${rows}${row}` });
+  const { masters, leftOut } = await importFiles({
+    'hosts.csv': `name,ip,role,zone\n${rows}${row}`,
+  });
   expect(masters).toHaveLength(3);
   expect(leftOut).toEqual(listed);
 });

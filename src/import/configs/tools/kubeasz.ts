@@ -8,7 +8,7 @@ import type {
   VirtualAddressFact,
   ProxyAnswers,
 } from '../facts.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import {
   readKubernetesVersion,
   readPort,
@@ -35,7 +35,7 @@ export function registryOfPause(image: string | undefined): string | undefined {
 export function kubeaszFacts(variables: Variables, file: string): ClusterFact[] {
   const text = textIn(variables);
   const [[, first] = []] = [...variables].filter(([name]) => kubeaszVariables.test(name));
-  const settings = known({
+  const settings = omitUndefined({
     kubernetesVersion: readKubernetesVersion(text('K8S_VER')),
     podSubnets: subnetsOf(text('CLUSTER_CIDR')),
     serviceSubnets: subnetsOf(text('SERVICE_CIDR') ?? text('SERVICE_CLUSTER_IP_RANGE')),
@@ -107,7 +107,7 @@ export function kubeaszLoadBalancers(
           virtualRouterId: wholeNumber(text('ROUTER_ID')) ?? 222,
           initialState: role === 'master' ? 'master' : 'backup',
         },
-        ...known({
+        ...omitUndefined({
           // The priority of the master is fixed. The others get lower ones.
           priority: wholeNumber(text('PRIORITY')) ?? (role === 'master' ? 120 : undefined),
           interface: text('LB_IF'),

@@ -3,7 +3,7 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import { clueOf, isLoopback } from '../text/address-port.ts';
 import { hostsOfPattern } from './host-pattern.ts';
 import type { ConfigReader, Fact, HostReference, HostFact, FileLine } from '../facts.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import {
   readKubernetesVersion,
   readPort,
@@ -181,7 +181,7 @@ function clusterFacts(spec: ConfigValue, members: readonly HostReference[], file
     {
       kind: 'cluster',
       at: { file, line: (spec.at('kubernetes') ?? spec).line },
-      settings: known({
+      settings: omitUndefined({
         kubernetesVersion: readKubernetesVersion(text('kubernetes', 'version')),
         clusterName: text('kubernetes', 'clusterName'),
         // By default, kubekey uses the name of the cluster as its domain.
@@ -191,7 +191,7 @@ function clusterFacts(spec: ConfigValue, members: readonly HostReference[], file
         endpoint: text('controlPlaneEndpoint', 'domain') ?? address,
         imageRegistry: privateRegistry(spec),
       }),
-      ...known({
+      ...omitUndefined({
         endpointPort: readPort(text('controlPlaneEndpoint', 'port')),
         endpointAddress: address,
       }),
@@ -209,7 +209,7 @@ function clusterFacts(spec: ConfigValue, members: readonly HostReference[], file
       at: { file, line: (spec.at('etcd') ?? spec).line },
       members,
       ...(type === undefined ? {} : { placement: type === 'kubeadm' ? 'stacked' : 'external' }),
-      settings: known({
+      settings: omitUndefined({
         heartbeatInterval: wholeNumber(text('etcd', 'heartbeatInterval')),
         electionTimeout: wholeNumber(text('etcd', 'electionTimeout')),
         quotaBackendBytes: wholeNumber(text('etcd', 'quotaBackendBytes')),
@@ -236,7 +236,7 @@ function configFacts(spec: ConfigValue, file: string): Fact[] {
   const vip = text(...front, 'kube_vip', 'address');
   const type = text(...front, 'type')?.replace('_', '-');
   const deployment = text('etcd', 'deployment_type');
-  const settings = known({
+  const settings = omitUndefined({
     kubernetesVersion: readKubernetesVersion(text('kubernetes', 'kube_version')),
     clusterName: text('kubernetes', 'cluster_name'),
     dnsDomain: text('dns', 'domain'),
@@ -251,7 +251,7 @@ function configFacts(spec: ConfigValue, file: string): Fact[] {
       kind: 'cluster',
       at: { file, line: (spec.at('kubernetes') ?? spec).line },
       settings,
-      ...known({
+      ...omitUndefined({
         endpointPort: readPort(text(...front, 'port')),
         endpointAddress: type === 'kube-vip' ? vip : text(...front, 'local', 'address'),
       }),
@@ -264,7 +264,7 @@ function configFacts(spec: ConfigValue, file: string): Fact[] {
       ...(deployment === undefined
         ? {}
         : { placement: deployment === 'internal' ? 'stacked' : 'external' }),
-      settings: known({
+      settings: omitUndefined({
         version: /^v?(3\.\d+\.\d+)$/.exec(text('etcd', 'etcd_version') ?? '')?.[1],
         heartbeatInterval: wholeNumber(text('etcd', 'env', 'heartbeat_interval')),
         electionTimeout: wholeNumber(text('etcd', 'env', 'election_timeout')),

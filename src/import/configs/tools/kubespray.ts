@@ -2,7 +2,7 @@ import { registryOf } from '../../../design/model/kubeadm-fields.ts';
 import type { Variables } from './ansible-inventory.ts';
 import type { EtcdFact, Fact, FileLine, ProxyAnswers } from '../facts.ts';
 import { readAddressPort } from '../text/address-port.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import {
   readKubernetesVersion,
   readPort,
@@ -65,7 +65,7 @@ export function kubesprayFacts(variables: Variables, file: string): Fact[] {
   const address = balancer?.at('address')?.text();
   const endpoint =
     text('apiserver_loadbalancer_domain_name') ?? (url.host === '' ? address : url.host);
-  const settings = known({
+  const settings = omitUndefined({
     kubernetesVersion: readKubernetesVersion(text('kube_version')),
     dnsDomain: text('dns_domain') ?? text('cluster_name'),
     podSubnets: networks(...families.map((family) => `kube_pods_subnet${family}`)),
@@ -84,7 +84,7 @@ export function kubesprayFacts(variables: Variables, file: string): Fact[] {
       at: placeOf('loadbalancer_apiserver', 'kube_version', 'kube_pods_subnet'),
       settings,
       ...(usesIpv6 === true ? { ipv6: 'on' } : hasIpv6 && { ipv6: 'if-on' }),
-      ...known({
+      ...omitUndefined({
         endpointPort: readPort(balancer?.at('port')?.text()) ?? url.port,
         endpointAddress: address === endpoint ? undefined : address,
       }),
@@ -116,7 +116,7 @@ export function kubesprayFacts(variables: Variables, file: string): Fact[] {
       by: 'kube-vip',
       peers: [],
       settings: { address: vip },
-      ...known({ interface: text('kube_vip_interface') }),
+      ...omitUndefined({ interface: text('kube_vip_interface') }),
     });
   }
   return facts;
@@ -130,7 +130,7 @@ function etcdOf(
   text: (name: string) => string | undefined,
 ): Pick<EtcdFact, 'placement' | 'settings'> | undefined {
   const type = text('etcd_deployment_type');
-  const settings = known({
+  const settings = omitUndefined({
     heartbeatInterval: wholeNumber(text('etcd_heartbeat_interval')),
     electionTimeout: wholeNumber(text('etcd_election_timeout')),
     quotaBackendBytes: wholeNumber(text('etcd_quota_backend_bytes')),

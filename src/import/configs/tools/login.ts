@@ -4,7 +4,7 @@ import type { Cluster } from '../../../design/model/topology.ts';
 import { usualAccess } from '../../../design/site/access.ts';
 import type { Fact } from '../facts.ts';
 import { readPort } from '../kubernetes/kubernetes-values.ts';
-import { known } from '../text/known.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
 import type { FileNotes } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 
@@ -32,7 +32,7 @@ export function loginFacts(logins: readonly GivenLogin[], file: string, notes: F
   };
   const user = common('user');
   const port = readPort(common('port'));
-  const settings = known<Pick<Cluster, 'sshUser' | 'sshPort' | 'sshJumpHost'>>({
+  const settings = omitUndefined<Pick<Cluster, 'sshUser' | 'sshPort' | 'sshJumpHost'>>({
     sshUser: user === usualAccess.sshUser ? undefined : valid('sshUser', user),
     sshPort: port === usualAccess.sshPort ? undefined : port,
     sshJumpHost: valid('sshJumpHost', common('jumpHost')),

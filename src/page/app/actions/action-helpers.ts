@@ -15,7 +15,10 @@ export const reasons = localizedTexts({
 });
 
 /** A condition that is met if `test` returns true. */
-export function need(test: (workspace: Workspace) => boolean, reason: Localized): UnmetNeed {
+export function actionCondition(
+  test: (workspace: Workspace) => boolean,
+  reason: Localized,
+): UnmetNeed {
   return (workspace) => (test(workspace) ? undefined : reason);
 }
 
@@ -31,22 +34,22 @@ export function canEdit(workspace: Workspace): boolean {
   return needsEditing(workspace) === undefined;
 }
 
-export const selection = need(
+export const selection = actionCondition(
   ({ session }) => session.getState().selection.size > 0,
   reasons.nothingSelected,
 );
 
-export const content = need(
+export const content = actionCondition(
   ({ document }) => hasContent(document.getState().topology),
   reasons.emptyDesign,
 );
 
-export const components = need(
+export const components = actionCondition(
   ({ document }) => document.getState().topology.components.length > 0,
   reasons.noComponents,
 );
 
 /** Returns the `run` of an action that opens a dialog. */
-export function opens(id: OpenDialog['id']) {
+export function opensDialog(id: OpenDialog['id']) {
   return ({ session }: Workspace): void => session.getState().set({ dialog: { id } });
 }

@@ -4,7 +4,7 @@ import { withDeviceCards } from '../../../design/graph/device-cards.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
-import { needsEditing, need } from './action-helpers.ts';
+import { needsEditing, actionCondition } from './action-helpers.ts';
 
 const texts = {
   tidy: { en: 'Tidy up' },
@@ -19,18 +19,24 @@ export const arrangeActions = {
   // Puts every shape back into its slot.
   'tidy-layout': {
     icon: Grid2x2,
-    needs: [needsEditing, need((workspace) => outOfSlot(workspace).length > 0, texts.tidyAlready)],
+    needs: [
+      needsEditing,
+      actionCondition((workspace) => outOfSlot(workspace).length > 0, texts.tidyAlready),
+    ],
     run: tidyUp,
   },
   // Removes the selected containers, keeps their contents and selects them.
   ungroup: {
     icon: Ungroup,
-    needs: [needsEditing, need((workspace) => insideOf(workspace).length > 0, texts.notEmpty)],
+    needs: [
+      needsEditing,
+      actionCondition((workspace) => insideOf(workspace).length > 0, texts.notEmpty),
+    ],
     run: ungroup,
   },
   'spread-over-zones': {
     icon: Split,
-    needs: [needsEditing, need(hasHosts, texts.hosts)],
+    needs: [needsEditing, actionCondition(hasHosts, texts.hosts)],
     run: spread,
   },
 } satisfies ActionRows;

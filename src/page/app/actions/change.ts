@@ -3,9 +3,9 @@ import {
   type LayerChangeId,
 } from '../../../design/commands/offers/layer-change-ids.ts';
 import type { ActionRow } from '../../platform/react/actions.tsx';
-import { needsEditing, need } from './action-helpers.ts';
+import { needsEditing, actionCondition } from './action-helpers.ts';
 
-const masters = need(
+const masters = actionCondition(
   ({ document }) =>
     document.getState().topology.components.some(({ kind }) => kind === 'control-plane'),
   { en: 'The design has no masters yet.' },

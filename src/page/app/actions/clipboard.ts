@@ -42,7 +42,7 @@ export function cutAs(workspace: Workspace, text: string): void {
 }
 
 /** Copies the selection and returns its text. Undefined if nothing was copied. */
-export async function copy(workspace: Workspace): Promise<string | undefined> {
+export async function copySelection(workspace: Workspace): Promise<string | undefined> {
   const part = selectedPart(workspace);
   if (part === undefined) return undefined;
   const { notify } = workspace.session.getState();
@@ -71,7 +71,7 @@ export async function pasteFromClipboard(workspace: Workspace): Promise<void> {
   await pasteText(workspace, text);
 }
 
-export function duplicate({ document, session }: Workspace): void {
+export function duplicateSelection({ document, session }: Workspace): void {
   const { topology: before, dispatch } = document.getState();
   const index = topologyIndex(before);
   const ids = existingIds(before, session.getState().selection);

@@ -22,7 +22,7 @@ import type { Workspace } from '../../platform/react/workspace.tsx';
 import { now, type ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
 import type { Services } from '../services.ts';
-import { components, opens } from './action-helpers.ts';
+import { components, opensDialog } from './action-helpers.ts';
 
 const noChooser = {
   en: 'The browser opens its file dialog only after a click or key press. Click anywhere and try again, or drop a file here.',
@@ -49,7 +49,7 @@ export const designActions = ({ disk }: Services) =>
         'kubeadm',
         '现有集群',
       ],
-      run: opens('import'),
+      run: opensDialog('import'),
     },
     // Saves the design to its file. Downloads it if the browser cannot write to files.
     'save-file': {
@@ -64,16 +64,16 @@ export const designActions = ({ disk }: Services) =>
         session.getState().set({ inFile: topology });
       },
     },
-    'show-starters': { icon: LayoutTemplate, run: opens('starters') },
+    'show-starters': { icon: LayoutTemplate, run: opensDialog('starters') },
     'find-design': {
       icon: Goal,
       searchWords: ['goal', 'survive', 'requirements', '目标', '需求'],
-      run: opens('goal'),
+      run: opensDialog('goal'),
     },
     'show-library': {
       icon: Library,
       searchWords: ['recent', 'duplicate', 'variant', '最近', '副本'],
-      run: opens('library'),
+      run: opensDialog('library'),
     },
     'compare-designs': {
       icon: GitCompareArrows,
@@ -87,7 +87,11 @@ export const designActions = ({ disk }: Services) =>
       needs: [components],
       run: showsChanges('steps'),
     },
-    'save-version': { icon: BookmarkPlus, shortcuts: ['Shift+S'], run: opens('save-version') },
+    'save-version': {
+      icon: BookmarkPlus,
+      shortcuts: ['Shift+S'],
+      run: opensDialog('save-version'),
+    },
   }) satisfies ActionRows;
 
 /** Without a comparison, the panel chooses the earlier state once it has read the versions. */

@@ -24,15 +24,22 @@ import { topologyIndex, type Workspace } from '../../platform/react/workspace.ts
 import { describeStep } from '../../store/describe-step.ts';
 import { beginSimulation, stepBack, stepForward } from '../../store/simulation.ts';
 import { isApplePlatform } from '../../ui/shortcut.ts';
-import { components, needsEditing, need, opens, reasons, selection } from './action-helpers.ts';
-import { copy, cutAs, duplicate, pasteFromClipboard } from './clipboard.ts';
+import {
+  components,
+  needsEditing,
+  actionCondition,
+  opensDialog,
+  reasons,
+  selection,
+} from './action-helpers.ts';
+import { copySelection, cutAs, duplicateSelection, pasteFromClipboard } from './clipboard.ts';
 import { comparisonIn, isSimulating, simulationIn } from '../../store/mode.ts';
 
-const shapes = need(
+const shapes = actionCondition(
   (workspace) => hasSelectedShape(workspace) || hasSelectedDevice(workspace),
   reasons.nothingSelected,
 );
-const copiable = need(hasSelectedShape, {
+const copiable = actionCondition(hasSelectedShape, {
   en: 'A device belongs to its load balancer. Duplicate the device, or drag it to another zone.',
 });
 
@@ -54,7 +61,7 @@ export const edit = {
     byBrowser: true,
     needs: [shapes, copiable],
     run: async (workspace) => {
-      await copy(workspace);
+      await copySelection(workspace);
     },
   },
   'cut-selection': {
@@ -64,7 +71,7 @@ export const edit = {
     needs: [needsEditing, shapes, copiable],
     run: async (workspace) => {
       // Delete only what was copied successfully.
-      const text = await copy(workspace);
+      const text = await copySelection(workspace);
       if (text !== undefined) cutAs(workspace, text);
     },
   },
@@ -78,13 +85,13 @@ export const edit = {
   'paste-rows': {
     icon: TableRowsSplit,
     needs: [needsEditing],
-    run: opens('paste-rows'),
+    run: opensDialog('paste-rows'),
   },
   'duplicate-selection': {
     icon: CopyPlus,
     shortcuts: ['Mod+D'],
     needs: [needsEditing, shapes],
-    run: duplicate,
+    run: duplicateSelection,
   },
   'delete-selection': {
     icon: Trash2,
@@ -99,7 +106,7 @@ export const edit = {
     shortcuts: ['F2'],
     needs: [
       needsEditing,
-      need(({ session }) => session.getState().selection.size === 1, {
+      actionCondition(({ session }) => session.getState().selection.size === 1, {
         en: 'Select one element first.',
       }),
     ],
@@ -112,19 +119,19 @@ export const edit = {
     icon: Spline,
     shortcuts: ['C'],
     needs: [needsEditing, selection],
-    run: opens('connect'),
+    run: opensDialog('connect'),
   },
   'move-to': {
     icon: FolderInput,
     shortcuts: ['M'],
     needs: [needsEditing, selection],
-    run: opens('move'),
+    run: opensDialog('move'),
   },
   'fix-all-safe': {
     icon: Wrench,
     shortcuts: ['Shift+F'],
-    needs: [needsEditing, need(hasSafeFix, { en: 'No problem has a safe fix.' })],
-    run: opens('fix-all'),
+    needs: [needsEditing, actionCondition(hasSafeFix, { en: 'No problem has a safe fix.' })],
+    run: opensDialog('fix-all'),
   },
   'toggle-simulation': {
     icon: FlaskConical,
@@ -178,7 +185,7 @@ function nextStep({ document, session }: Workspace, way: 'undo' | 'redo'): Messa
 /** What undo and redo have in common. `none` says that there is no step. */
 function stepping(way: 'undo' | 'redo', none: Localized) {
   return {
-    needs: [need((workspace) => nextStep(workspace, way) !== undefined, none)],
+    needs: [actionCondition((workspace) => nextStep(workspace, way) !== undefined, none)],
     labelData: (workspace) => ({ step: nextStep(workspace, way) ?? '' }),
     run: ({ document, session }) => {
       const { mode, simulate, select, enter } = session.getState();

@@ -20,7 +20,7 @@ import type { Workspace } from '../../platform/react/workspace.tsx';
 import type { VersionStorage } from '../../platform/version-storage.ts';
 import { printPage } from '../printing.ts';
 import type { Services } from '../services.ts';
-import { components, content, opens } from './action-helpers.ts';
+import { components, content, opensDialog } from './action-helpers.ts';
 import { runTask } from './long-task.ts';
 
 const texts = localizedTexts({
@@ -42,7 +42,7 @@ export const outputActions = ({ language, versions }: Services) =>
       icon: Presentation,
       shortcuts: ['Shift+P'],
       needs: [components],
-      run: opens('present'),
+      run: opensDialog('present'),
     },
     'download-bundle': {
       icon: Download,
@@ -79,7 +79,7 @@ export const outputActions = ({ language, versions }: Services) =>
       needs: [content],
       run: (workspace) => copyShared(workspace, 'link'),
     },
-    export: { icon: ImageDown, needs: [content], run: opens('export') },
+    export: { icon: ImageDown, needs: [content], run: opensDialog('export') },
   }) satisfies ActionRows;
 
 /** Every download of the zip: its name says whether it is a draft, and it saves a version. */

@@ -17,7 +17,7 @@ import { help } from './help.ts';
 import { outputActions } from './output.ts';
 import { panels } from './panels.ts';
 import { select } from './select.ts';
-import { view } from './view.ts';
+import { viewActions } from './view.ts';
 
 /** One table for each group. Lists of actions keep the order of its rows. */
 const tablesWith = (services: Services) =>
@@ -27,7 +27,7 @@ const tablesWith = (services: Services) =>
     change: changeActions,
     arrange: arrangeActions,
     select,
-    view: view(services),
+    view: viewActions(services),
     panels,
     design: designActions(services),
     output: outputActions(services),

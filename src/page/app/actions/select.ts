@@ -4,7 +4,7 @@ import { isNarrow } from '../../platform/react/narrow.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { shownSize, panelWidth } from '../../store/open-panel.ts';
 import { chooseCutFrom } from '../../store/simulation.ts';
-import { content, opens } from './action-helpers.ts';
+import { content, opensDialog } from './action-helpers.ts';
 import { isReadOnly } from '../../store/mode.ts';
 
 export const select = {
@@ -23,7 +23,7 @@ export const select = {
   'find-element': {
     icon: Search,
     shortcuts: ['/'],
-    run: opens('find'),
+    run: opensDialog('find'),
   },
 } satisfies ActionRows;
 

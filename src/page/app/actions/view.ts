@@ -3,7 +3,7 @@ import type { ActionRows } from '../../platform/react/actions.tsx';
 import type { Services } from '../services.ts';
 import { selection } from './action-helpers.ts';
 
-export const view = ({ language, theme }: Services) =>
+export const viewActions = ({ language, theme }: Services) =>
   ({
     'fit-view': {
       icon: Maximize,

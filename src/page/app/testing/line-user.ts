@@ -6,7 +6,7 @@ import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { assess } from '../../platform/jobs/assess.ts';
+import { assessDesign } from '../../platform/jobs/assess.ts';
 import { addItem, markChosenPlaces } from '../../platform/react/addition.ts';
 import { topologyIndex } from '../../platform/react/workspace.tsx';
 import type { Assessment, ExplainedDiagnostic } from '../../store/assessment.ts';
@@ -43,7 +43,7 @@ export class LineUser {
   get assessment(): Assessment {
     const { topology, revision } = this.#stores.document.getState();
     if (this.#assessment?.revision === revision) return this.#assessment;
-    const job = assess({ topology, revision });
+    const job = assessDesign({ topology, revision });
     for (let step = job.next(); ; step = job.next()) {
       if (step.done === true) return (this.#assessment = step.value);
     }

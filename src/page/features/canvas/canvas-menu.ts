@@ -7,7 +7,7 @@ import { useEdit } from '../../platform/react/edit.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { paletteChoices } from '../../store/place-item.ts';
-import { failing } from '../../store/simulation.ts';
+import { simulationWithFailure } from '../../store/simulation.ts';
 import type { MenuItem } from '../../ui/menu-items.tsx';
 import { elementOfLine } from './scene/links.ts';
 import type { Scene } from './scene/use-scene.ts';
@@ -104,7 +104,8 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
           id: 'what-if',
           label: t('menu.whatIf', { name: nameOf(index, id) }),
           icon: FlaskConical,
-          onSelect: () => session.getState().enter({ kind: 'simulate', simulation: failing(id) }),
+          onSelect: () =>
+            session.getState().enter({ kind: 'simulate', simulation: simulationWithFailure(id) }),
         },
         { kind: 'separator', id: 'after-what-if' },
       ]

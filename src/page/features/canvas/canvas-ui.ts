@@ -4,7 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Rect } from '../../../design/layout/rect.ts';
 import type { Message } from '../../../design/model/message.ts';
 import type { Hint } from './interaction/hint.ts';
-import type { Foreseen } from './scene/foreseen.ts';
+import type { DropLayout } from './scene/drop-layout.ts';
 
 /** State of a drag in progress. Only the canvas uses it. */
 export interface CanvasUi {
@@ -16,7 +16,7 @@ export interface CanvasUi {
   /** The row in which the dragged shape will take its slot. */
   readonly row: Rect | undefined;
   /** The design after the drop of the dragged palette entry. */
-  readonly foreseen: Foreseen | undefined;
+  readonly dropLayout: DropLayout | undefined;
   /** Pointer position in the window, in CSS pixels. */
   readonly pointer: { readonly x: number; readonly y: number };
   /** The shape from which a link is being drawn. */
@@ -30,7 +30,7 @@ const idle = {
   hint: undefined,
   refusal: undefined,
   row: undefined,
-  foreseen: undefined,
+  dropLayout: undefined,
 };
 
 export function createCanvasUi(): CanvasUiStore {

@@ -15,7 +15,7 @@ import { hintForItem } from './interaction/hint.ts';
 import { spotForItem, spotTarget, placeAtSpot, type DropSpot } from './interaction/spot.ts';
 import { bandAround } from './interaction/table-move.ts';
 import { manyShapes } from './overview/use-large-canvas.ts';
-import { foresee } from './scene/foreseen.ts';
+import { previewDropLayout } from './scene/drop-layout.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { fitZoom } from './view-after.ts';
 import { paletteRoom, leastMargin, type CanvasViewport } from './view-fit.ts';
@@ -67,7 +67,7 @@ export function usePaletteDrag(
       }
       const { index, layout } = latest.current;
       const point = flow.screenToFlowPosition({ x, y });
-      const spot = spotForItem(index, layout, item, point, ui.getState().foreseen?.layout);
+      const spot = spotForItem(index, layout, item, point, ui.getState().dropLayout?.layout);
       if (plan === undefined || spotTarget(plan.spot) !== spotTarget(spot)) {
         const left = (paletteRoom + leastMargin - flow.getViewport().x) / flow.getZoom();
         plan = showPlan(workspace, latest.current, ui, item, spot, left);
@@ -76,13 +76,13 @@ export function usePaletteDrag(
       const box = canvas.getBoundingClientRect();
       const view = viewAround(plan.slot, { x: x - box.x, y: y - box.y }, flow.getZoom());
       // A column is as wide as the canvas.
-      const middle = (box.width - (ui.getState().foreseen?.layout.bounds.width ?? 0)) / 2;
+      const middle = (box.width - (ui.getState().dropLayout?.layout.bounds.width ?? 0)) / 2;
       void flow.setViewport(layout.isColumn === true ? { ...view, x: middle } : view);
     };
 
     const drop = (item: PaletteChoice, { spot }: Plan): void => {
       const { topology } = design.getState();
-      const shift = ui.getState().foreseen?.shift;
+      const shift = ui.getState().dropLayout?.shift;
       addItem(workspace, item, placeAtSpot(spot));
       if (shift === undefined || design.getState().topology === topology) return;
       // Everything stays on the screen where the preview had it.
@@ -158,16 +158,16 @@ function showPlan(
 ): Plan {
   const { after, id, refusal } = outcomeOf(workspace, item, spot);
   const isShown = after !== index && spot.host === undefined && layout.shapes.size <= manyShapes;
-  const foreseen = after && isShown ? foresee(index, layout, after, left) : undefined;
-  const card = foreseen?.index.components.get(id ?? '')?.host ?? id;
-  const slot = foreseen?.layout.shapes.get(card ?? '')?.rect;
+  const dropLayout = after && isShown ? previewDropLayout(index, layout, after, left) : undefined;
+  const card = dropLayout?.index.components.get(id ?? '')?.host ?? id;
+  const slot = dropLayout?.layout.shapes.get(card ?? '')?.rect;
   ui.setState({
-    foreseen,
+    dropLayout,
     row:
-      foreseen && slot && item.make !== 'failure-domain'
-        ? bandAround(foreseen.layout, slot)
+      dropLayout && slot && item.make !== 'failure-domain'
+        ? bandAround(dropLayout.layout, slot)
         : undefined,
-    target: foreseen === undefined ? spotTarget(spot) : undefined,
+    target: dropLayout === undefined ? spotTarget(spot) : undefined,
     hint: hintForItem(index, item, spot),
     refusal,
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   emptyHistory,
   historyLimit,
-  record,
+  recordEdit,
   type History,
 } from '../../../design/commands/history.ts';
 import { message } from '../../../design/model/message.ts';
@@ -13,7 +13,7 @@ function after(edits: number): History {
   let history = emptyHistory;
   for (let n = 1; n <= edits; n += 1) {
     const label = message({ en: `edit ${n}` });
-    history = record(history, emptyTopology(`before ${n}`), label);
+    history = recordEdit(history, emptyTopology(`before ${n}`), label);
   }
   return history;
 }

@@ -1,6 +1,6 @@
 import { Asterisk, LogOut } from 'lucide-react';
 import { useMemo, useRef, useState, type ReactElement } from 'react';
-import { connectable, connectEach } from '../../../design/commands/connect-each.ts';
+import { connectableElements, connectEach } from '../../../design/commands/connect-each.ts';
 import { moveInto, moveTargets } from '../../../design/commands/move-into.ts';
 import type { Command } from '../../../design/commands/command.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
@@ -49,7 +49,7 @@ function ChooseTarget({ verb }: { verb: 'connect' | 'move' }): ReactElement {
 
   const from = useMemo(() => [...selection], [selection]);
   const targets = useMemo(
-    () => (verb === 'connect' ? connectable(index, from) : moveTargets(index, from)),
+    () => (verb === 'connect' ? connectableElements(index, from) : moveTargets(index, from)),
     [verb, index, from],
   );
   const entries = useMemo(() => {

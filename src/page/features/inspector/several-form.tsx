@@ -1,6 +1,6 @@
 import { Spline, Trash2 } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { moveInto, outermost } from '../../../design/commands/move-into.ts';
+import { moveInto, outermostElements } from '../../../design/commands/move-into.ts';
 import { withDeviceCards } from '../../../design/graph/device-cards.ts';
 import { deviceIdOf, isDevice } from '../../../design/model/devices.ts';
 import { useAction } from '../../platform/react/actions.tsx';
@@ -46,7 +46,7 @@ export function SeveralForm(): ReactElement {
     kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
   }
   const domains = ids.filter((id) => index.domains.has(id));
-  const moved = outermost(
+  const moved = outermostElements(
     index,
     ids.filter((id) => index.hosts.has(id) || index.domains.has(id)),
   );

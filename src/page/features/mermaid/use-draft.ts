@@ -7,7 +7,7 @@ import type { Diagram, ViewId, ViewOptions } from '../../../picture/mermaid/view
 import type { ParsedFlowchart } from '../../../import/flowchart.ts';
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { directionOf, reconcile } from '../../../import/two-way/reconcile.ts';
+import { directionOf, reconcileTextEdits } from '../../../import/two-way/reconcile.ts';
 import { parseFlowchart } from '../../platform/mermaid-parser.ts';
 import { mermaidWork, shownText, type MermaidDraft } from '../../platform/mermaid-text.ts';
 import { useEdit } from '../../platform/react/edit.ts';
@@ -126,7 +126,7 @@ async function propose(
   const { direction, vertices, subgraphs } = edited.flowchart;
   // The direction is an option of the panel, and no edit of the design.
   const before = { flowchart: { ...known.flowchart, direction }, shapes: drawn.shapes };
-  const { commands, notes, topology } = reconcile(base, view, before, edited.flowchart);
+  const { commands, notes, topology } = reconcileTextEdits(base, view, before, edited.flowchart);
   return {
     ok: true,
     text: bareMermaid(text).text,

@@ -19,7 +19,7 @@ import { panelMemory, useProblemsMemory } from './panel-memory.ts';
 import { ProblemRow } from './problem-row.tsx';
 import styles from './problems.module.css';
 import { useElementName } from './use-element-name.ts';
-import { useListFocus, useSteadyRow, walk, type WalkActions } from './use-walk.ts';
+import { useListFocus, useSteadyRow, handleTreeKeys, type WalkActions } from './use-walk.ts';
 import { WaiveDialog } from './waive-dialog.tsx';
 import { unusedKey, WaivedRows } from './waived-group.tsx';
 import { texts } from './texts.ts';
@@ -155,7 +155,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
         data-scrolls
         data-region-start
         aria-label={t('list')}
-        onKeyDown={(event) => walk(event, actions)}
+        onKeyDown={(event) => handleTreeKeys(event, actions)}
         onFocus={({ target }) => {
           const row = target.closest<HTMLElement>('[data-row]')?.dataset['row'];
           const key = target.dataset['walk'] ?? row;

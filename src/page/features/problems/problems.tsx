@@ -14,7 +14,7 @@ import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { Filters } from './filters.tsx';
 import { LeftOutList } from './left-out-list.tsx';
-import { grouped, withKeys, matches, type Listed } from './problem-groups.ts';
+import { groupDiagnostics, withKeys, matchesFilter, type Listed } from './problem-groups.ts';
 import { useProblemsMemory } from './panel-memory.ts';
 import { ProblemList } from './problem-list.tsx';
 import styles from './problems.module.css';
@@ -59,9 +59,9 @@ function Content(): ReactNode {
   const unused = assessment?.unusedWaivers ?? [];
   const kept = useMemo(() => {
     const filter = { severity, category, fixableOnly, query };
-    const fits = ({ finding }: Listed): boolean => matches(filter, finding, language);
+    const fits = ({ finding }: Listed): boolean => matchesFilter(filter, finding, language);
     return {
-      groups: grouped(all.filter(fits), grouping, place),
+      groups: groupDiagnostics(all.filter(fits), grouping, place),
       waived: waived.filter(fits),
     };
   }, [all, waived, severity, category, fixableOnly, query, grouping, place, language]);

@@ -24,7 +24,7 @@ function stops(list: HTMLElement): HTMLElement[] {
  * open and close, Escape returns from a control inside a row to the row. Only one row is a tab
  * stop.
  */
-export function walk(event: KeyboardEvent<HTMLElement>, actions: WalkActions): void {
+export function handleTreeKeys(event: KeyboardEvent<HTMLElement>, actions: WalkActions): void {
   if (event.altKey || event.ctrlKey || event.metaKey) return;
   const target = event.target as HTMLElement;
   const key = target.dataset['walk'];

@@ -10,7 +10,7 @@ import { templateById } from '../../../design/model/templates/registry.ts';
 import { emptyTopology, type Topology } from '../../../design/model/topology.ts';
 import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 import type { SaidVerdict } from '../../../verdict/statement/statement.ts';
-import { assess } from '../../platform/jobs/assess.ts';
+import { assessDesign } from '../../platform/jobs/assess.ts';
 import { ActionsProvider, type Actions } from '../../platform/react/actions.tsx';
 import { WorkspaceProvider, type Workspace } from '../../platform/react/workspace.tsx';
 import { createDocumentStore } from '../../store/document-store.ts';
@@ -121,7 +121,9 @@ describe('VerdictBar', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('').build();
     const { page: bar, session } = show(design);
     act(() =>
-      session.getState().set({ assessment: runToEnd(assess({ revision: 0, topology: design })) }),
+      session
+        .getState()
+        .set({ assessment: runToEnd(assessDesign({ revision: 0, topology: design })) }),
     );
     expect(bar.get('svg').getAttribute('aria-label')).toBe('Good:');
     const count = bar.get(`[data-testid="${testIds.toFill}"]`);

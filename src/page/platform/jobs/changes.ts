@@ -8,15 +8,19 @@ interface States {
   readonly after: Topology;
 }
 
-export function verdicts({ before, after }: States) {
+export function verdictsOfChange({ before, after }: States) {
   return compareVerdicts(before, after);
 }
 
-export function effects({ before, after, keys }: States & { readonly keys: readonly string[] }) {
+export function effectsOfChanges({
+  before,
+  after,
+  keys,
+}: States & { readonly keys: readonly string[] }) {
   return effectsOf(before, after, keys);
 }
 
-export function meaning({ before, after }: States) {
+export function compareStates({ before, after }: States) {
   const [a, b] = [indexTopology(before), indexTopology(after)];
   return { comparison: compareDesigns(a, b), losses: compareLosses(a, b) };
 }

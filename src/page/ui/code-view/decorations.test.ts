@@ -2,7 +2,7 @@ import { Text } from '@codemirror/state';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { markerSpan } from './decorations.ts';
-import { replacement } from './mount.ts';
+import { smallestTextEdit } from './mount.ts';
 
 describe('markerSpan', () => {
   const doc = Text.of(['kind: Topology', '', 'name: 名字 x']);
@@ -27,16 +27,16 @@ describe('markerSpan', () => {
 
 describe('replacement', () => {
   it('replaces only what differs', () => {
-    expect(replacement('a\nb\nc', 'a\nB\nc')).toEqual({ from: 2, to: 3, insert: 'B' });
-    expect(replacement('aaa', 'aaaa')).toEqual({ from: 3, to: 3, insert: 'a' });
-    expect(replacement('same', 'same')).toBeUndefined();
+    expect(smallestTextEdit('a\nb\nc', 'a\nB\nc')).toEqual({ from: 2, to: 3, insert: 'B' });
+    expect(smallestTextEdit('aaa', 'aaaa')).toEqual({ from: 3, to: 3, insert: 'a' });
+    expect(smallestTextEdit('same', 'same')).toBeUndefined();
   });
 
   it('always turns the one text into the other', () => {
     const text = fc.string({ unit: fc.constantFrom('a', 'b', '\n'), maxLength: 12 });
     fc.assert(
       fc.property(text, text, (before, after) => {
-        const change = replacement(before, after);
+        const change = smallestTextEdit(before, after);
         const result = change
           ? before.slice(0, change.from) + change.insert + before.slice(change.to)
           : before;

@@ -51,7 +51,7 @@ const SEARCH_KEYS = [
  * Returns the smallest edit that turns one text into the other, so that scroll position and cursor
  * stay in place. Undefined if the texts are equal.
  */
-export function replacement(
+export function smallestTextEdit(
   before: string,
   after: string,
 ): { from: number; to: number; insert: string } | undefined {
@@ -146,7 +146,7 @@ export function mountCode(host: HTMLElement, extension: Extension): MountedCode 
     setText(text) {
       // The document contains only "\n", so comparing with other line ends would always find a
       // difference.
-      const changes = replacement(view.state.doc.toString(), text.replace(/\r\n?/g, '\n'));
+      const changes = smallestTextEdit(view.state.doc.toString(), text.replace(/\r\n?/g, '\n'));
       if (!changes) return;
       view.dispatch({
         changes,

@@ -4,11 +4,11 @@ import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../../../design/model/topology.ts';
 import { runToEnd } from '../../../design/model/run-to-end.ts';
-import { analyse, type AnalysisOptions } from './analyse.ts';
+import { analyseExactly, type AnalysisOptions } from './analyse.ts';
 import { availabilityOf } from './availability.ts';
 
 function analysis(document: Topology, options: AnalysisOptions = {}) {
-  return runToEnd(analyse(indexTopology(document), options));
+  return runToEnd(analyseExactly(indexTopology(document), options));
 }
 
 const sound = (): Topology => topology().zones(3).stacked(3).loadBalancers(2).vip('').build();
@@ -112,7 +112,7 @@ describe('analyse', () => {
 
   it.each([undefined, 60])('reports its progress, with %s nodes', (mostNodes) => {
     const options = mostNodes === undefined ? {} : { mostNodes };
-    const shares = [...analyse(indexTopology(oracleTopology('medium-ext')), options)];
+    const shares = [...analyseExactly(indexTopology(oracleTopology('medium-ext')), options)];
     expect(shares.length).toBeGreaterThan(4);
     expect(shares).toEqual(shares.toSorted((a, b) => a - b));
     expect(shares.every((share) => share >= 0 && share <= 1)).toBe(true);

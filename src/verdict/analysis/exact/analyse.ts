@@ -16,7 +16,7 @@ import { fromFamily, searchCutSets, type CutSetSource } from './cut-sets.ts';
 import { planEvents, type PlannedEvent } from './events.ts';
 import { MinimalSolutions } from './minimal-solutions.ts';
 import { withinBudget } from './node-store.ts';
-import { importanceOf, probabilities } from './probability.ts';
+import { importanceOf, computeProbabilities } from './probability.ts';
 
 export interface AnalysisOptions {
   /** Largest number of nodes of a decision diagram. Each takes about 50 bytes. */
@@ -41,7 +41,7 @@ const defaults = { mostNodes: usualNodes, maxOrder: 6, mostListed: 2_000 };
  * steps. Pure, and never throws, however broken the design. Results beyond the budget are omitted
  * or bounded, and `limits` names them.
  */
-export function* analyse(
+export function* analyseExactly(
   index: TopologyIndex,
   options: AnalysisOptions = {},
 ): Generator<number, Analysis> {
@@ -99,7 +99,7 @@ function* diagramOf(
   const root = withinBudget(() => new Compiler(bdds, plan, events).failureOf('api-writable'));
   if (root === undefined) return undefined;
   yield 0.5;
-  const importance = importanceOf(bdds, probabilities(bdds, root, events), events);
+  const importance = importanceOf(bdds, computeProbabilities(bdds, root, events), events);
   yield 0.6;
   const source = withinBudget(() => {
     const solutions = new MinimalSolutions(bdds, mostNodes);

@@ -6,7 +6,7 @@ import { Compiler } from './compile.ts';
 import { planEvents, type PlannedEvent } from './events.ts';
 import { withinBudget } from './node-store.ts';
 import { ownDowntime } from './own-downtime.ts';
-import { probabilities } from './probability.ts';
+import { computeProbabilities } from './probability.ts';
 
 /** Node limit for a figure that must appear immediately. */
 const quickBudget = 200_000;
@@ -57,6 +57,6 @@ export function unavailabilityByDiagram(
   return withinBudget(() => {
     const bdds = new BddManager(mostNodes);
     const root = new Compiler(bdds, plan, events).failureOf(service);
-    return probabilities(bdds, root, events).holds[root];
+    return computeProbabilities(bdds, root, events).holds[root];
   });
 }

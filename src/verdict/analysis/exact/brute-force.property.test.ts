@@ -8,7 +8,7 @@ import { stopsOf } from '../../conditions/stops.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { failureModelOf } from '../structure/failure-model.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
-import { analyse, usualNodes } from './analyse.ts';
+import { analyseExactly, usualNodes } from './analyse.ts';
 import { runToEnd } from '../../../design/model/run-to-end.ts';
 import { services, type ClusterService } from './analysis.ts';
 import { unavailabilityByDiagram } from './availability.ts';
@@ -171,7 +171,7 @@ describe('the exact analysis against every set of failures', () => {
         const expected = minimal
           .filter((set) => set !== 0)
           .map((set) => events.filter((_, at) => (set >> at) % 2 === 1).map(({ id }) => id));
-        const { cutSets, groups } = runToEnd(analyse(index));
+        const { cutSets, groups } = runToEnd(analyseExactly(index));
         const orders = [...cutSets.countByOrder.keys()].map((at) => at + 1);
         const listing = listCutSets(index, usualNodes)!;
         // Page by page, as users browse them.
@@ -205,7 +205,7 @@ describe('the exact analysis against every set of failures', () => {
             down,
             events.map((event, i) => (i === at ? { ...event, unavailability } : event)),
           );
-        const { importance } = runToEnd(analyse(index));
+        const { importance } = runToEnd(analyseExactly(index));
         for (const { id, birnbaum, fussellVesely } of importance ?? []) {
           const at = events.findIndex((event) => event.id === id);
           expect(birnbaum).toBeCloseTo(given(at, 1) - given(at, 0), 11);

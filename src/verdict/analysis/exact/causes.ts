@@ -12,7 +12,7 @@ import { planEvents, type PlannedEvent } from './events.ts';
 import { MinimalSolutions } from './minimal-solutions.ts';
 import { withinBudget } from './node-store.ts';
 import { ownDowntime } from './own-downtime.ts';
-import { probabilities } from './probability.ts';
+import { computeProbabilities } from './probability.ts';
 
 /** Ids of elements whose loss together stops the API. A host includes its programs. */
 export type Combination = readonly string[];
@@ -59,10 +59,10 @@ function split<Kind>(
 ): DowntimeByCause<Kind> {
   const bdds = new BddManager(usualNodes);
   const whole = new Compiler(bdds, plan, all).failureOf('api-writable');
-  const downtime = ownDowntime(plan, all, probabilities(bdds, whole, all).holds[whole]!);
+  const downtime = ownDowntime(plan, all, computeProbabilities(bdds, whole, all).holds[whole]!);
   const events = all.filter(({ id }) => id !== downtime.region);
   const minutesOf = (root: Bdd): number =>
-    probabilities(bdds, root, events).holds[root]! * minutesPerYear;
+    computeProbabilities(bdds, root, events).holds[root]! * minutesPerYear;
   let unexplained = new Compiler(bdds, plan, events).failureOf('api-writable');
   const solutions = new MinimalSolutions(bdds, usualNodes);
   const sets = fromFamily(solutions, solutions.of(unexplained));

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { analyse } from './analyse.ts';
+import { analyseExactly } from './analyse.ts';
 import { runToEnd } from '../../../design/model/run-to-end.ts';
 import type { CutSetGroup, CutSetPart } from './analysis.ts';
 import { groupCutSets } from './cut-set-groups.ts';
@@ -95,7 +95,7 @@ describe('groupCutSets', () => {
 
   it('summarises a stacked design with three zones in a few lines', () => {
     const document = topology().zones(3).stacked(3).loadBalancers(2).vip('').build();
-    const { groups, cutSets } = runToEnd(analyse(indexTopology(document)));
+    const { groups, cutSets } = runToEnd(analyseExactly(indexTopology(document)));
     // 3 pairs of zones with 3 x 3 ways to lose a voter in each, 8 more ways to lose both load
     // balancers, and a master's own failure in every zone where no more than one voter is lost.
     expect(cutSets.countByOrder).toEqual([0n, 35n, 10n]);

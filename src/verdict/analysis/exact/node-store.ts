@@ -55,7 +55,7 @@ export class NodeStore {
   make(event: number, low: number, high: number): number {
     const table = this.#table;
     const mask = table.length - 1;
-    let at = hash(event, low, high) & mask;
+    let at = hashTriple(event, low, high) & mask;
     for (let found = table[at]!; found !== 0; found = table[at]!) {
       if (this.event[found] === event && this.low[found] === low && this.high[found] === high) {
         return found;
@@ -85,7 +85,7 @@ export class NodeStore {
 
   #enter(node: number): void {
     const mask = this.#table.length - 1;
-    let at = hash(this.event[node]!, this.low[node]!, this.high[node]!) & mask;
+    let at = hashTriple(this.event[node]!, this.low[node]!, this.high[node]!) & mask;
     while (this.#table[at] !== 0) at = (at + 1) & mask;
     this.#table[at] = node;
   }
@@ -98,7 +98,7 @@ function enlarged(old: Int32Array, capacity: number): Int32Array<ArrayBuffer> {
 }
 
 /** Spreads three numbers over 32 bits. */
-export function hash(a: number, b: number, c: number): number {
+export function hashTriple(a: number, b: number, c: number): number {
   let mixed = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b) ^ Math.imul(c, 0xc2b2ae35);
   mixed ^= mixed >>> 15;
   mixed = Math.imul(mixed, 0x2c1b3c6d);

@@ -1,4 +1,4 @@
-import { BudgetExceeded, hash } from './node-store.ts';
+import { BudgetExceeded, hashTriple } from './node-store.ts';
 
 /** Maximum number of computed operations for each allowed node. */
 export const operationsPerNode = 2;
@@ -27,7 +27,7 @@ export class OperationCache {
   /** The result, or -1 if it is unknown. The first operand is never 0. */
   get(a: number, b: number, c: number): number {
     const lines = this.#lines;
-    const at = hash(a, b, c) & (lines.length / lineLength - 1);
+    const at = hashTriple(a, b, c) & (lines.length / lineLength - 1);
     const line = at * lineLength;
     return lines[line] === a && lines[line + 1] === b && lines[line + 2] === c
       ? lines[line + 3]!
@@ -45,7 +45,7 @@ export class OperationCache {
 
   /** Returns true if another result was overwritten. */
   #put(lines: Int32Array, a: number, b: number, c: number, result: number): boolean {
-    const line = (hash(a, b, c) & (lines.length / lineLength - 1)) * lineLength;
+    const line = (hashTriple(a, b, c) & (lines.length / lineLength - 1)) * lineLength;
     const clash = lines[line] !== 0;
     lines[line] = a;
     lines[line + 1] = b;

@@ -3,7 +3,7 @@ import { oracleResults, oracleTopology } from '../../../testing/oracle-models.ts
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { failureModelOf } from '../structure/failure-model.ts';
 import { runToEnd } from '../../../design/model/run-to-end.ts';
-import { analyse } from './analyse.ts';
+import { analyseExactly } from './analyse.ts';
 import { unavailabilityByDiagram } from './availability.ts';
 import { planEvents } from './events.ts';
 
@@ -28,7 +28,7 @@ describe('an independent tool', () => {
   it.each(results)(
     'agrees on %s: the number of minimal cut sets of every order',
     (name, result) => {
-      const { cutSets, limits } = runToEnd(analyse(indexTopology(oracleTopology(name))));
+      const { cutSets, limits } = runToEnd(analyseExactly(indexTopology(oracleTopology(name))));
       expect(cutSets.countByOrder).toEqual(result.countByOrder.map(BigInt));
       expect(cutSets.completeUpTo).toBeNull();
       expect(limits).toEqual([]);
@@ -37,7 +37,7 @@ describe('an independent tool', () => {
 });
 
 it('counts 51 voters in five zones exactly, beyond the range of doubles', () => {
-  const { cutSets } = runToEnd(analyse(indexTopology(oracleTopology('x51-ext'))));
+  const { cutSets } = runToEnd(analyseExactly(indexTopology(oracleTopology('x51-ext'))));
   const total = cutSets.countByOrder.reduce((sum, count) => sum + count, 0n);
   expect(total).toBe(68_904_710_294_876_020_086_271n);
 });

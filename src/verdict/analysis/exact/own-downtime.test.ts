@@ -3,7 +3,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { runToEnd } from '../../../design/model/run-to-end.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { analyse } from './analyse.ts';
+import { analyseExactly } from './analyse.ts';
 import { availabilityOf } from './availability.ts';
 import { downtimeNotes } from './downtime-notes.ts';
 import { ownImportance } from './own-importance.ts';
@@ -36,8 +36,8 @@ it('counts regions that the design can lose', () => {
 });
 
 it('shares the downtime among the parts inside the region', () => {
-  const inside = ownImportance(runToEnd(analyse(indexTopology(design))))!;
-  const alone = runToEnd(analyse(indexTopology(withoutRegion))).importance!;
+  const inside = ownImportance(runToEnd(analyseExactly(indexTopology(design))))!;
+  const alone = runToEnd(analyseExactly(indexTopology(withoutRegion))).importance!;
   expect(inside.map(({ id }) => id).toSorted()).toEqual(alone.map(({ id }) => id).toSorted());
   for (const { id, birnbaum, fussellVesely } of alone) {
     const same = inside.find((each) => each.id === id)!;

@@ -12,7 +12,7 @@ export interface Probabilities {
 }
 
 /** Sums only positive terms, so that a tiny probability keeps its digits. */
-export function probabilities(
+export function computeProbabilities(
   bdds: BddManager,
   root: Bdd,
   events: readonly PlannedEvent[],

@@ -1,15 +1,15 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { inTurn, localizedTexts, message, type Message } from '../../../design/model/message.ts';
-import { oncePerPart } from '../../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type { ScenarioStep } from '../../../design/model/topology.ts';
 import { vipHeldTwice } from '../describe-stop.ts';
 import { describeState } from '../describe.ts';
 import { addressMoves, unmovedAddresses } from './explain/address-moves.ts';
-import { consequences, splitAddresses } from './explain/consequences.ts';
-import { interruptions } from './explain/interruptions.ts';
+import { describeConsequences, splitAddresses } from './explain/consequences.ts';
+import { interruptionsBetween } from './explain/interruptions.ts';
 import { spokenNames } from './explain/names.ts';
 import { nodesWithoutApi } from './explain/node-proxies.ts';
-import { recoveries } from './explain/recoveries.ts';
+import { recoverySteps } from './explain/recoveries.ts';
 import { sideLocation } from './explain/side-location.ts';
 import { Situation } from './explain/situation.ts';
 import type { ScenarioReport, ScenarioOutcome, SideOutcome } from './scenario-report.ts';
@@ -26,7 +26,7 @@ const texts = localizedTexts({
 /** Maximum number of sides named in one sentence. */
 const mostSides = 4;
 
-const intact = oncePerPart((index: TopologyIndex) => new Situation(index, { failed: [] }));
+const intact = memoizeWeak((index: TopologyIndex) => new Situation(index, { failed: [] }));
 
 const worstFirst: readonly ApiState[] = ['unavailable', 'partial', 'degraded', 'available'];
 
@@ -72,7 +72,7 @@ function report(earlier: Situation, now: Situation): ScenarioReport {
   const found = outcome(earlier, now);
   const sides = found.sides.map((side) => ({
     ...side,
-    consequences: consequences(now, side.state),
+    consequences: describeConsequences(now, side.state),
   }));
   return { ...found, sides };
 }
@@ -88,7 +88,10 @@ function outcome(earlier: Situation, now: Situation): ScenarioOutcome {
       sentence: place === null ? said : message(texts.side, { place, sentence: said }),
       moves: addressMoves(earlier, now, state),
       unmoved: unmovedAddresses(now, state),
-      interruptions: [...interruptions(earlier, now, state), ...recoveries(earlier, now, state)],
+      interruptions: [
+        ...interruptionsBetween(earlier, now, state),
+        ...recoverySteps(earlier, now, state),
+      ],
     };
   });
   const heldTwice = splitAddresses(now).map(({ endpoint }) => endpoint);

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { InstallerId } from '../../../design/model/installer.ts';
 import { renderMessage } from '../../../design/model/message.ts';
-import { tell } from '../../../testing/tell-scenario.ts';
+import { scenarioTexts } from '../../../testing/tell-scenario.ts';
 import { topology, TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { sayVerdict } from '../../statement/say-verdict.ts';
 import { wholeStatement } from '../../statement/statement.ts';
 
 const by = (installer: InstallerId) => topology().cluster({ installer }).stacked(3).workers(2);
 const told = (builder: TopologyBuilder, ...failed: string[]): string =>
-  JSON.stringify(tell(builder, { failed }));
+  JSON.stringify(scenarioTexts(builder, { failed }));
 
 it('keeps the nodes of k3s working without the endpoint', () => {
   const behindOne = (installer: InstallerId) =>
@@ -25,7 +25,7 @@ it('loses the VIP of kube-vip with a stopped server of RKE2, but not the nodes',
   for (const stopped of ['m1', 'm1:kube-apiserver']) {
     expect(told(design, stopped)).toMatch(/The API is unavailable.*The nodes keep working/);
   }
-  expect(tell(design, { failed: ['host-m1'] })[0]?.moves).toHaveLength(1);
+  expect(scenarioTexts(design, { failed: ['host-m1'] })[0]?.moves).toHaveLength(1);
 });
 
 it('stops a server of k3s as a whole', () => {

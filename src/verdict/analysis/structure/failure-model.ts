@@ -13,7 +13,7 @@ import { hasProxy } from '../../../design/model/load-balancer-settings.ts';
 import { isStopped, stopsOf, type Stop } from '../../conditions/stops.ts';
 import { hasFault } from '../../../design/model/faults.ts';
 import { asLoadBalancer } from '../../../design/model/node-proxy.ts';
-import { oncePerPart } from '../../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type {
   ControlPlane,
   EtcdCluster,
@@ -47,7 +47,7 @@ export interface FailureModel {
 }
 
 /** Returns the plan of a topology. It is built only once. */
-export const failureModelOf = oncePerPart(buildPlan);
+export const failureModelOf = memoizeWeak(buildPlan);
 
 function buildPlan(index: TopologyIndex): FailureModel {
   const units = new UnitTable(index);

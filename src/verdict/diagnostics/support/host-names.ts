@@ -1,14 +1,14 @@
 import { hostnameSlug, uniqueNames } from '../../../format/slug.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { isDeviceName } from '../../../design/model/host-name.ts';
-import { oncePerPart } from '../../../design/model/once-per-part.ts';
+import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { RuleFix } from '../rule.ts';
 import { patchOf } from './target.ts';
 
 const FALLBACK = 'host';
 
-const proposals = oncePerPart((hosts: Topology['hosts']) =>
+const proposals = memoizeWeak((hosts: Topology['hosts']) =>
   uniqueNames(
     hosts.map(({ name }) => name),
     (name) => {

@@ -2,7 +2,7 @@ import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { goodEtcd, kubeadmRefusesEtcd } from '../../../design/model/releases/etcd.ts';
 import { newKubernetesVersion } from '../../../design/model/releases/newest.ts';
 import type { RuleFix } from '../rule.ts';
-import { skew } from './version-skew.ts';
+import { unsupportedSkews } from './version-skew.ts';
 
 /**
  * The fix that uses the Kubernetes version of new designs. If its kubeadm rejects the external etcd,
@@ -23,7 +23,7 @@ export function useNewKubernetes(index: TopologyIndex): RuleFix {
       const patch = { kubernetesVersion: newKubernetesVersion };
       draft.run({ type: 'update-settings', part: 'cluster', patch });
       for (const { id } of refused) draft.patch('etcdClusters', id, { version: goodEtcd });
-      if (skew(draft.index).length > skew(index).length) draft.refuse();
+      if (unsupportedSkews(draft.index).length > unsupportedSkews(index).length) draft.refuse();
     },
   };
 }

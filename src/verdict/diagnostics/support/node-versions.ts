@@ -27,12 +27,12 @@ export function nodeVersions<T extends ControlPlane | Worker>(
 }
 
 /** The first one with the lowest (`newest`: highest) minor version. */
-export function oldest<T extends NodeVersion>(versions: readonly T[]): T | undefined {
+export function oldestVersion<T extends NodeVersion>(versions: readonly T[]): T | undefined {
   const least = Math.min(...versions.map(({ minor }) => minor));
   return versions.find(({ minor }) => minor === least);
 }
 
-export function newest<T extends NodeVersion>(versions: readonly T[]): T | undefined {
+export function newestVersion<T extends NodeVersion>(versions: readonly T[]): T | undefined {
   const most = Math.max(...versions.map(({ minor }) => minor));
   return versions.find(({ minor }) => minor === most);
 }

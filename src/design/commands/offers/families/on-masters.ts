@@ -4,7 +4,7 @@ import { hostsOf } from '../../../graph/domains.ts';
 import { addToHost } from '../../layers/grow.ts';
 import type { TopologyIndex } from '../../../graph/topology-index.ts';
 import { message, type Localized } from '../../../model/message.ts';
-import { mostTouched, replay, type Offer } from '../offer.ts';
+import { mostTouched, replayDraft, type Offer } from '../offer.ts';
 
 const text: Localized = {
   en: 'Run the load balancers on the masters instead of on separate hosts. Clients then use port {port}',
@@ -28,5 +28,5 @@ export function* onMasters(index: TopologyIndex): Iterable<Offer> {
   draft.run({ type: 'remove', ids: hosts.map(({ id }) => id) });
   for (const { id } of hostsOf(index, index.controlPlanes)) addToHost(draft, id, 'load-balancer');
   const port = draft.index.loadBalancers[0]?.port ?? 0;
-  yield { id: 'on-masters', label: message(text, { port }), edit: replay(draft) };
+  yield { id: 'on-masters', label: message(text, { port }), edit: replayDraft(draft) };
 }

@@ -5,7 +5,7 @@ import { growIntoZone } from '../../layers/witness.ts';
 import { votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
 import { localizedTexts, message } from '../../../model/message.ts';
 import type { EtcdCluster } from '../../../model/topology.ts';
-import { mostTouched, replay, type Offer } from '../offer.ts';
+import { mostTouched, replayDraft, type Offer } from '../offer.ts';
 
 const texts = localizedTexts({
   witness: 'Place an etcd member of {cluster} in a third zone, {zone}',
@@ -30,7 +30,7 @@ export function* thirdZone(index: TopologyIndex): Iterable<Offer> {
   spread(() => draft.index.loadBalancers);
   const names = domainsOfKind(draft.index, 'zone').slice(zones.length);
   const data = { zones: names.map(({ name }) => name) };
-  yield { id: 'third-zone', label: message(texts.three, data), edit: replay(draft) };
+  yield { id: 'third-zone', label: message(texts.three, data), edit: replayDraft(draft) };
 }
 
 function* witness(index: TopologyIndex, cluster: EtcdCluster): Iterable<Offer> {
@@ -44,5 +44,5 @@ function* witness(index: TopologyIndex, cluster: EtcdCluster): Iterable<Offer> {
   if (zone === undefined) return;
   growIntoZone(draft, cluster, zone.id);
   const label = message(texts.witness, { cluster: cluster.name, zone: zone.name });
-  yield { id: `witness:${cluster.id}`, label, edit: replay(draft) };
+  yield { id: `witness:${cluster.id}`, label, edit: replayDraft(draft) };
 }

@@ -5,7 +5,7 @@ import { indexTopology, type TopologyIndex } from '../../../../design/graph/topo
 import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
 import { toRelative } from '../../../../design/layout/hit.ts';
 import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
-import { layoutWithGaps } from '../scene/foreseen.ts';
+import { layoutWithGaps } from '../scene/drop-layout.ts';
 import type { DraggedPositions } from '../scene/with-dragged.ts';
 
 /**

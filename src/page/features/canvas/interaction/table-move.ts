@@ -4,7 +4,12 @@ import { withoutDeviceCards } from '../../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { tierOf, type Layout } from '../../../../design/layout/layout-topology.ts';
 import { cardHeight } from '../../../../design/layout/metrics.ts';
-import { boundsOf, contains, type Position, type Rect } from '../../../../design/layout/rect.ts';
+import {
+  boundsOf,
+  containsPoint,
+  type Position,
+  type Rect,
+} from '../../../../design/layout/rect.ts';
 import { isDevice } from '../../../../design/model/devices.ts';
 import { marginOf } from '../../../../picture/drawn/layer-labels.ts';
 import type { Moved } from './spot.ts';
@@ -36,7 +41,7 @@ export function rowAround(
   // A high card leaves its row after the same distance as a low one.
   const inset = Math.max(0, own.height - cardHeight) / 2;
   const core = { ...row, y: row.y + inset, height: row.height - 2 * inset };
-  return contains(core, middle) ? row : undefined;
+  return containsPoint(core, middle) ? row : undefined;
 }
 
 /** Room of a row above and below its cards, and beside them for a card that passes the last one. */

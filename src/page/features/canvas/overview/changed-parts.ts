@@ -1,5 +1,5 @@
 import type { Rect } from '../../../../design/layout/rect.ts';
-import { grown, type Placed } from './placed.ts';
+import { inflateRect, type Placed } from './placed.ts';
 
 /** With more changes than this, it is as fast to redraw everything. */
 const mostParts = 60;
@@ -15,7 +15,7 @@ export function changedParts(
 ): readonly Rect[] | undefined {
   const parts: Rect[] = [];
   const add = (rect: Rect | undefined): void => {
-    if (rect !== undefined) parts.push(grown(rect, room));
+    if (rect !== undefined) parts.push(inflateRect(rect, room));
   };
   let kept = 0;
   for (const [id, now] of after) {

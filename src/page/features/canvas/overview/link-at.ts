@@ -1,5 +1,5 @@
-import { contains, type Position, type Rect } from '../../../../design/layout/rect.ts';
-import { grown } from './placed.ts';
+import { containsPoint, type Position, type Rect } from '../../../../design/layout/rect.ts';
+import { inflateRect } from './placed.ts';
 import type { PlacedLink } from './placed-links.ts';
 
 /** Returns the selectable link nearest to a point, within `reach`. */
@@ -13,7 +13,7 @@ export function linkAt(
   for (const each of links) {
     if (each.link.selectable !== true) continue;
     const { curves, hull } = lineOf(each);
-    if (!contains(grown(hull, reach), point)) continue;
+    if (!containsPoint(inflateRect(hull, reach), point)) continue;
     for (const curve of curves) {
       const far = squaredDistance(curve, point);
       if (far > least) continue;

@@ -1,4 +1,4 @@
-import { boundsOf, overlaps, type Rect } from '../../../../design/layout/rect.ts';
+import { boundsOf, rectsOverlap, type Rect } from '../../../../design/layout/rect.ts';
 import type { CanvasLink } from '../scene/links.ts';
 import type { CanvasNode } from '../scene/nodes.ts';
 import type { Placed } from './placed.ts';
@@ -20,7 +20,7 @@ export function shapesIn(placed: Placed, part: Rect, hasIcons: boolean): Readonl
   const ids = new Set<string>();
   for (const [id, { node, rect }] of placed) {
     const isIcon = node.type === 'component' && node.data.shared && node.data.kind === 'worker';
-    if (overlaps(rect, part) && (hasIcons || !isIcon || node.selected === true)) ids.add(id);
+    if (rectsOverlap(rect, part) && (hasIcons || !isIcon || node.selected === true)) ids.add(id);
   }
   return ids;
 }
@@ -66,6 +66,6 @@ export function linksForReactFlow(
 ): readonly CanvasLink[] {
   return links.filter(({ source, target }) => {
     const ends = [source, target].flatMap((id) => placed.get(id)?.rect ?? []);
-    return ends.length === 2 && overlaps(boundsOf(ends), part);
+    return ends.length === 2 && rectsOverlap(boundsOf(ends), part);
   });
 }

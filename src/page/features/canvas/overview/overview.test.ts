@@ -5,7 +5,7 @@ import { linksForReactFlow, nodesForReactFlow, shapesIn } from './nodes-for-reac
 import { linkAt } from './link-at.ts';
 import { createPlacer, nodeAt, placeNodes } from './placed.ts';
 import type { PlacedLink } from './placed-links.ts';
-import { serves, sheetFor } from './sheet.ts';
+import { canShowSheet, sheetFor } from './sheet.ts';
 import { caughtBy } from './use-marquee.ts';
 
 function node(id: string, x: number, y: number, size: number, more: object = {}): CanvasNode {
@@ -143,8 +143,8 @@ describe('a painted sheet', () => {
 
   it('is reused while the view stays close', () => {
     const sheet = sheetFor(view(3000, 0.4), bounds);
-    expect(serves(sheet, view(3500, 0.4), bounds)).toBe(true);
-    expect(serves(sheet, view(6000, 0.4), bounds)).toBe(false);
+    expect(canShowSheet(sheet, view(3500, 0.4), bounds)).toBe(true);
+    expect(canShowSheet(sheet, view(6000, 0.4), bounds)).toBe(false);
   });
 
   it('with the whole drawing is reused when zooming out, but not far in', () => {
@@ -153,7 +153,7 @@ describe('a painted sheet', () => {
       bounds,
     );
     const out = { rect: { x: -9000, y: -9000, width: 30_000, height: 30_000 }, zoom: 0.04 };
-    expect(serves(sheet, out, bounds)).toBe(true);
-    expect(serves(sheet, view(3000, 0.3), bounds)).toBe(false);
+    expect(canShowSheet(sheet, out, bounds)).toBe(true);
+    expect(canShowSheet(sheet, view(3000, 0.3), bounds)).toBe(false);
   });
 });

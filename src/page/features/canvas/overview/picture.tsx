@@ -1,6 +1,6 @@
 import { useStore, ViewportPortal } from '@xyflow/react';
 import { useLayoutEffect, useMemo, useRef, type ReactElement } from 'react';
-import { boundsOf, overlaps } from '../../../../design/layout/rect.ts';
+import { boundsOf, rectsOverlap } from '../../../../design/layout/rect.ts';
 import { useSession } from '../../../platform/react/workspace.tsx';
 import { useCanvasUi } from '../canvas-ui.ts';
 import type { CanvasLink } from '../scene/links.ts';
@@ -9,10 +9,10 @@ import { withDragged, type DraggedPositions } from '../scene/with-dragged.ts';
 import { changedParts } from './changed-parts.ts';
 import { useInk, type PaintResources } from './ink.ts';
 import { paintFrame, paintScene, signRoom } from './painter.ts';
-import { grown, placeNodes, type Placed } from './placed.ts';
+import { inflateRect, placeNodes, type Placed } from './placed.ts';
 import { placeLinks } from './placed-links.ts';
 import styles from './overview.module.css';
-import { common, paintSheet, type PaintedSheet } from './sheet.ts';
+import { coveredArea, paintSheet, type PaintedSheet } from './sheet.ts';
 
 export interface OverviewPictureProps {
   readonly placed: Placed;
@@ -58,9 +58,9 @@ export function OverviewPicture({
       last?.sheet === sheet && last.ink === ink && sameList(last.still.links, still.links);
     const room = signRoom(sheet.zoom);
     const parts = partly ? changedParts(last.still.shapes, still.shapes, room) : undefined;
-    const wanted = (parts ?? [sheet.rect]).map((part) => grown(part, room));
+    const wanted = (parts ?? [sheet.rect]).map((part) => inflateRect(part, room));
     const shapes = [...still.shapes.values()].filter(({ rect }) =>
-      wanted.some((part) => overlaps(rect, part)),
+      wanted.some((part) => rectsOverlap(rect, part)),
     );
     paintSheet(below.current, sheet, ink, (brush) => paintScene(brush, shapes, still.links), parts);
   }, [still, sheet, ink]);
@@ -90,7 +90,7 @@ export function OverviewPicture({
       ...ends.flatMap((end) => end?.rect ?? []),
       ...frames.map(({ rect }) => rect),
     ]);
-    const part = { ...sheet, rect: common(sheet.rect, area) };
+    const part = { ...sheet, rect: coveredArea(sheet.rect, area) };
     paintSheet(above.current, part, ink, (brush) => {
       paintScene(brush, [...shapes.values()], placeLinks(all, touched));
       for (const { rect, token } of frames) paintFrame(brush, rect, token);

@@ -62,7 +62,7 @@ export function nodeAt(
 }
 
 /** Whether `outer` contains all of `inner`. */
-export function covers(outer: Rect, inner: Rect): boolean {
+export function containsRect(outer: Rect, inner: Rect): boolean {
   return (
     inner.x >= outer.x &&
     inner.y >= outer.y &&
@@ -72,6 +72,6 @@ export function covers(outer: Rect, inner: Rect): boolean {
 }
 
 /** A rectangle enlarged on all sides. */
-export function grown({ x, y, width, height }: Rect, by: number): Rect {
+export function inflateRect({ x, y, width, height }: Rect, by: number): Rect {
   return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by };
 }

@@ -2,7 +2,7 @@ import type { Rect } from '../../../../design/layout/rect.ts';
 import type { VisibleArea } from '../canvas-view.ts';
 import type { PaintResources } from './ink.ts';
 import type { Brush } from './brush.ts';
-import { covers } from './placed.ts';
+import { containsRect } from './placed.ts';
 
 /** A painted part of the canvas. It is larger than the view, so that panning needs no repaint. */
 export interface PaintedSheet {
@@ -25,16 +25,20 @@ export function sheetFor({ rect, zoom }: VisibleArea, bounds: Rect): PaintedShee
     width: (1 + 2 * ahead) * rect.width,
     height: (1 + 2 * ahead) * rect.height,
   };
-  return { rect: common(wide, bounds), zoom };
+  return { rect: coveredArea(wide, bounds), zoom };
 }
 
 /** Whether a sheet can be shown in a view, at least for a moment. */
-export function serves(sheet: PaintedSheet, { rect, zoom }: VisibleArea, bounds: Rect): boolean {
-  return zoom / sheet.zoom < coarse && covers(sheet.rect, common(rect, bounds));
+export function canShowSheet(
+  sheet: PaintedSheet,
+  { rect, zoom }: VisibleArea,
+  bounds: Rect,
+): boolean {
+  return zoom / sheet.zoom < coarse && containsRect(sheet.rect, coveredArea(rect, bounds));
 }
 
 /** The part of an area that the drawing covers, with some space around it. */
-export function common(a: Rect, bounds: Rect): Rect {
+export function coveredArea(a: Rect, bounds: Rect): Rect {
   const left = Math.max(a.x, bounds.x - around);
   const top = Math.max(a.y, bounds.y - around);
   const right = Math.min(a.x + a.width, bounds.x + bounds.width + around);

@@ -1,7 +1,7 @@
 import { useStore, useStoreApi } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { overlaps, type Rect } from '../../../../design/layout/rect.ts';
+import { rectsOverlap, type Rect } from '../../../../design/layout/rect.ts';
 import { useSession } from '../../../platform/react/workspace.tsx';
 import type { VisibleArea } from '../canvas-view.ts';
 import { setElementCreator } from '../focus-shape.ts';
@@ -160,7 +160,7 @@ function tabStops(
   focused: string | undefined,
 ): readonly (string | undefined)[] {
   const inView: string[] = [];
-  for (const [id, { rect }] of placed) if (overlaps(rect, view)) inView.push(id);
+  for (const [id, { rect }] of placed) if (rectsOverlap(rect, view)) inView.push(id);
   const at = focused === undefined ? -1 : inView.indexOf(focused);
   const near = at < 0 ? [] : [inView[at - 1], inView[at + 1]];
   return [inView[0], inView.at(-1), ...near];

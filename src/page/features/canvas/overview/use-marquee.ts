@@ -1,7 +1,7 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useState } from 'react';
 import type { Rect } from '../../../../design/layout/rect.ts';
-import { covers, type Placed } from './placed.ts';
+import { containsRect, type Placed } from './placed.ts';
 
 const none: readonly string[] = [];
 
@@ -31,7 +31,7 @@ export function caughtBy(placed: Placed, marquee: Rect): readonly string[] {
   const outermost: string[] = [];
   for (const [id, { node, rect }] of placed) {
     const carried = inside.has(node.parentId ?? '');
-    if (!carried && !covers(marquee, rect)) continue;
+    if (!carried && !containsRect(marquee, rect)) continue;
     inside.add(id);
     if (!carried) outermost.push(id);
   }

@@ -1,8 +1,8 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useState } from 'react';
 import type { Rect } from '../../../../design/layout/rect.ts';
-import { covers } from './placed.ts';
-import { serves, sheetFor, type PaintedSheet } from './sheet.ts';
+import { containsRect } from './placed.ts';
+import { canShowSheet, sheetFor, type PaintedSheet } from './sheet.ts';
 import { visibleAreaOf, type VisibleArea } from '../canvas-view.ts';
 
 /** Milliseconds without movement after which the view is at rest. */
@@ -32,7 +32,7 @@ export function useSheet(on: boolean, bounds: Rect): DrawnSheet {
       clearTimeout(timer);
       timer = setTimeout(renew, rest);
       const view = visibleAreaOf(now);
-      setDrawn((last) => (serves(last.sheet, view, bounds) ? last : drawnFor(view, bounds)));
+      setDrawn((last) => (canShowSheet(last.sheet, view, bounds) ? last : drawnFor(view, bounds)));
     });
     return () => {
       clearTimeout(timer);
@@ -48,7 +48,7 @@ function drawnFor(view: VisibleArea, bounds: Rect, last?: PaintedSheet): DrawnSh
   const same =
     last !== undefined &&
     last.zoom === sheet.zoom &&
-    covers(last.rect, sheet.rect) &&
-    covers(sheet.rect, last.rect);
+    containsRect(last.rect, sheet.rect) &&
+    containsRect(sheet.rect, last.rect);
   return { sheet: same ? last : sheet, view };
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import { canvasPath, spotsOnPath } from '../../../../design/layout/link-path.ts';
-import { overlaps, type Rect } from '../../../../design/layout/rect.ts';
+import { rectsOverlap, type Rect } from '../../../../design/layout/rect.ts';
 import type { RouteEnd } from '../../../../design/layout/route-link.ts';
 import { passesBehind } from '../../../../design/layout/way-around.ts';
 import { templateById } from '../../../../design/model/templates/registry.ts';
@@ -57,7 +57,7 @@ describe('the lines around a card on free space', () => {
         const cards = [...design.hosts, ...design.endpoints].map((each) => each.id);
         const { x, y, width, height } = rectOf(id);
         const room = { x: x - 30, y: y - 30, width: width + 60, height: height + 60 };
-        if (cards.some((card) => card !== id && overlaps(room, rectOf(card)))) return [];
+        if (cards.some((card) => card !== id && rectsOverlap(room, rectOf(card)))) return [];
         const end = (shape: string, { host = shape, ...rest }: LinkEnd): RouteEnd => ({
           ...rest,
           shape: rectOf(shape),

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
-import { overlaps } from '../../../../design/layout/rect.ts';
+import { rectsOverlap } from '../../../../design/layout/rect.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { covers } from '../overview/placed.ts';
+import { containsRect } from '../overview/placed.ts';
 import { layoutWithUnsure } from './unsure.ts';
 
 const design = topology().stacked(3).loadBalancers(1).build();
@@ -19,14 +19,17 @@ it('leaves room for hosts that may exist, without making them shapes', () => {
   expect(unsure.map(({ fact }) => fact)).toEqual(['load-balancers', 'masters']);
   expect([...layout.shapes.keys()]).toEqual([...laidOut().layout.shapes.keys()]);
   for (const { rect } of unsure) {
-    expect([...layout.shapes.values()].filter((shape) => overlaps(shape.rect, rect))).toEqual([]);
+    expect([...layout.shapes.values()].filter((shape) => rectsOverlap(shape.rect, rect))).toEqual(
+      [],
+    );
   }
 });
 
 it('frames all hosts while their zones are unknown', () => {
   const { layout, unsure } = laidOut('zones');
   expect(unsure).toHaveLength(1);
-  for (const { rect } of layout.shapes.values()) expect(covers(unsure[0]!.rect, rect)).toBe(true);
+  for (const { rect } of layout.shapes.values())
+    expect(containsRect(unsure[0]!.rect, rect)).toBe(true);
 });
 
 it('asks nothing about a design that is known', () => {

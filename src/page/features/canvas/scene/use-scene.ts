@@ -24,7 +24,7 @@ import { compareScene, type ComparedMove, type ComparedScene } from './compared.
 import { describeLink } from './describe.ts';
 import { drawnRects } from './drawn-ids.ts';
 import type { EmptyRow } from './empty-rows.ts';
-import { layoutWithGaps, type Foreseen } from './foreseen.ts';
+import { layoutWithGaps, type DropLayout } from './drop-layout.ts';
 import { createLayouter } from './keep-layout.ts';
 import { createKeeper } from './keep-same.ts';
 import { projectLinks, type CanvasLink } from './links.ts';
@@ -84,9 +84,9 @@ const noteRoom = 1.3;
 
 /**
  * Everything on the canvas: shapes and links with selection, problems and preview.
- * @param foreseen the result of a drop, which is shown in place of the design
+ * @param dropLayout the result of a drop, which is shown in place of the design
  */
-export function useScene(foreseen?: Foreseen): Scene {
+export function useScene(dropLayout?: DropLayout): Scene {
   const t = useTexts(texts);
   const design = useCalmIndex();
   const now = withDeviceCards(design);
@@ -95,7 +95,7 @@ export function useScene(foreseen?: Foreseen): Scene {
   const index = compared?.index ?? now;
   // In the result of a drop, only what would change is blue.
   const selection = useSession((state) =>
-    foreseen === undefined ? state.selection : noneSelected,
+    dropLayout === undefined ? state.selection : noneSelected,
   );
   // The table of hosts previews addresses, which show by themselves that they are examples.
   const isMarked = useSession((state) => state.panel !== 'hosts');
@@ -130,8 +130,8 @@ export function useScene(foreseen?: Foreseen): Scene {
     return { ...drawing, index, labels: labelsOf(index, drawing.layout), marks: nothing };
   }, [index, compared, layouter, isColumn, labelsOf]);
   const preview = useMemo(() => {
-    if (foreseen !== undefined) {
-      return { ...foreseen, labels: labelsOf(foreseen.index, foreseen.layout) };
+    if (dropLayout !== undefined) {
+      return { ...dropLayout, labels: labelsOf(dropLayout.index, dropLayout.layout) };
     }
     if (commands === null) return undefined;
     const { topology, marks } = previewCommands(design.topology, commands);
@@ -141,7 +141,7 @@ export function useScene(foreseen?: Foreseen): Scene {
     const labels = labelsOf(both.later, drawing.layout);
     const all = isMarked ? withoutGrown([...both.marks, ...marks], design, both.later) : nothing;
     return { ...both, ...drawing, labels, marks: all };
-  }, [design, foreseen, commands, isColumn, isMarked, labelsOf]);
+  }, [design, dropLayout, commands, isColumn, isMarked, labelsOf]);
   const shown = preview ?? drawn;
   const result = useSimulationResult();
   const simulating = simulation !== null;

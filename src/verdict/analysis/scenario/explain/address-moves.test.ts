@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stacked, tell } from '../../../../testing/tell-scenario.ts';
+import { stackedInThreeZones, scenarioTexts } from '../../../../testing/tell-scenario.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
@@ -8,7 +8,7 @@ import { explainSteps } from '../explain-scenario.ts';
 describe('VIPs', () => {
   it('move after three adverts and the skew of the next holder', () => {
     for (const failed of ['host-lb1', 'lb1', 'lb1:keepalived', 'zone-a']) {
-      const [told] = tell(stacked(), { failed: [failed] });
+      const [told] = scenarioTexts(stackedInThreeZones(), { failed: [failed] });
       // skew = (256 − 100) / 256 s; measured with real programs: 3.4 s.
       expect(told?.moves).toEqual(['vip: lb1 > lb2, 2.6–3.6 s']);
       expect(told?.why).toEqual([
@@ -18,7 +18,7 @@ describe('VIPs', () => {
   });
 
   it('move after the failed checks if only the proxy fails', () => {
-    const [told] = tell(stacked(), { failed: ['lb1:proxy'] });
+    const [told] = scenarioTexts(stackedInThreeZones(), { failed: ['lb1:proxy'] });
     // Measured with real programs: 6.2 s.
     expect(told?.moves).toEqual(['vip: lb1 > lb2, 4.6–6.6 s']);
     expect(told?.why[0]).toMatch(/^The check on lb-1 fails 3 times, 2 s apart, and lb-2 takes/);
@@ -31,18 +31,18 @@ describe('VIPs', () => {
       .loadBalancers(2)
       .vip('10.0.0.100', { check: 'backends' });
     const cuts = ['host-m1', 'host-m2', 'host-m3'].map((master) => ['host-lb1', master]);
-    const told = tell(checked, { cuts }).find(({ moves }) => moves.length > 0);
+    const told = scenarioTexts(checked, { cuts }).find(({ moves }) => moves.length > 0);
     // HAProxy 2–10 s, then the check: 4–6 s and skew 0.6 s.
     expect(told?.moves).toEqual(['vip: lb1 > lb2, 6.6–16.6 s']);
     expect(told?.why).toEqual([
       'HAProxy on lb-1 no longer reaches a master (3 failed checks). Then keepalived’s check there fails 3 times, 2 s apart, and lb-2 takes over',
     ]);
-    const unchecked = tell(stacked(), { cuts }).flatMap(({ moves }) => moves);
+    const unchecked = scenarioTexts(stackedInThreeZones(), { cuts }).flatMap(({ moves }) => moves);
     expect(unchecked.filter((move) => move.includes('> lb2'))).toEqual([]);
   });
 
   it('stay where they are when the first load balancer comes back', () => {
-    const [told] = tell(stacked(), { failed: [] }, { failed: ['lb1'] });
+    const [told] = scenarioTexts(stackedInThreeZones(), { failed: [] }, { failed: ['lb1'] });
     expect(told).toMatchObject({ moves: [], stays: ['vip: lb2'] });
     expect(told?.follows).toBe(
       'lb-2 keeps vip until it fails, because keepalived is set to nopreempt.',
@@ -51,10 +51,12 @@ describe('VIPs', () => {
 
   it('return with the next running load balancer and are lost with the last', () => {
     const both = { failed: ['lb1', 'lb2'] };
-    expect(tell(stacked(), both)[0]?.moves).toEqual(['vip: lb1 > null, for good']);
+    expect(scenarioTexts(stackedInThreeZones(), both)[0]?.moves).toEqual([
+      'vip: lb1 > null, for good',
+    ]);
     // The check succeeds twice, then three advertisement intervals and a skew of (256 − 110) / 256
     // s pass.
-    expect(tell(stacked(), { failed: ['lb2'] }, both)[0]?.moves).toEqual([
+    expect(scenarioTexts(stackedInThreeZones(), { failed: ['lb2'] }, both)[0]?.moves).toEqual([
       'vip: null > lb1, 5.6–7.6 s',
     ]);
   });
@@ -63,7 +65,7 @@ describe('VIPs', () => {
     const withVip = (patch: Partial<VipEndpoint>) =>
       topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100', patch);
     const moved = (patch: Partial<VipEndpoint>, failed: string, before?: string) =>
-      tell(
+      scenarioTexts(
         withVip(patch),
         { failed: failed === '' ? [] : [failed] },
         before === undefined ? undefined : { failed: [before] },
@@ -85,7 +87,7 @@ describe('VIPs', () => {
       { check: 'api-server' },
     ] as const) {
       for (const dead of [proxy, 'lb1']) {
-        const [told] = tell(withVip(stuck), { failed: [dead] });
+        const [told] = scenarioTexts(withVip(stuck), { failed: [dead] });
         expect(told?.moves).toEqual([]);
         expect(told?.sentence).toContain('API is unavailable');
         expect(told?.follows).toContain('lb-1 keeps vip although its load balancer has failed');
@@ -109,7 +111,7 @@ describe('VIPs', () => {
         const third = components.find(({ id }) => id === 'lb3');
         if (third?.kind === 'load-balancer') third.priority = 20;
       });
-    const [stays] = tell(three, { failed: ['lb1', 'lb2:proxy'] }, { failed: ['lb1'] });
+    const [stays] = scenarioTexts(three, { failed: ['lb1', 'lb2:proxy'] }, { failed: ['lb1'] });
     expect(stays?.moves).toEqual(['vip: lb2 > lb3, for good']);
     expect(stays?.why[0]).toContain('only after you move the VIP manually');
     // keepalived ignores nopreempt on the host that starts as MASTER.
@@ -118,19 +120,21 @@ describe('VIPs', () => {
 
   it('of kube-vip move when the lease has run out', () => {
     const kubeVip = topology().stacked(3).kubeVip('');
-    const moved = tell(kubeVip, { failed: ['m1:kube-vip'] });
+    const moved = scenarioTexts(kubeVip, { failed: ['m1:kube-vip'] });
     expect(moved[0]?.moves).toEqual(['kube-vip: m1 > m2, 4–7.2 s']);
-    const [back] = tell(kubeVip, { failed: [] }, { failed: ['m1'] });
+    const [back] = scenarioTexts(kubeVip, { failed: [] }, { failed: ['m1'] });
     expect(back).toMatchObject({ moves: [], stays: ['kube-vip: m2'] });
     const lost = { failed: ['e1', 'e2'] };
-    expect(tell(kubeVip, lost)[0]?.moves).toEqual(['kube-vip: m1 > null, for good']);
-    expect(tell(kubeVip, { failed: [] }, lost)[0]?.moves).toEqual(['kube-vip: null > m1, 0–2.2 s']);
+    expect(scenarioTexts(kubeVip, lost)[0]?.moves).toEqual(['kube-vip: m1 > null, for good']);
+    expect(scenarioTexts(kubeVip, { failed: [] }, lost)[0]?.moves).toEqual([
+      'kube-vip: null > m1, 0–2.2 s',
+    ]);
   });
 });
 
 describe('explainSteps', () => {
   it('remembers where a VIP has moved', () => {
-    const index = indexTopology(stacked().build());
+    const index = indexTopology(stackedInThreeZones().build());
     const steps = [
       { action: 'fail', targets: ['lb1'] },
       { action: 'restore', targets: ['lb1'] },

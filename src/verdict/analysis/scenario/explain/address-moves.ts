@@ -17,7 +17,7 @@ import type { AddressMove, Duration, Interruption } from '../scenario-report.ts'
 import type { SideState } from '../../verdict.ts';
 import { timeToNotice } from './backend-notice.ts';
 import { leaseTakeover } from './lease.ts';
-import { figure, spokenName } from './names.ts';
+import { roundForSentence, spokenName } from './names.ts';
 import type { Situation, HolderChange } from './situation.ts';
 
 const texts = localizedTexts({
@@ -126,7 +126,7 @@ function vrrpMove(
     to: spokenName(now.index, to),
     ...(from && { from: spokenName(now.index, from) }),
   };
-  const skew = figure(skewTime(settings, priority));
+  const skew = roundForSentence(skewTime(settings, priority));
   const figures = { advert, priority, skew, interval, fall, rise, delay };
   const isChecked = settings.check !== 'none';
   if (from === null) {

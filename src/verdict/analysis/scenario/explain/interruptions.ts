@@ -44,7 +44,7 @@ const texts = localizedTexts({
 });
 
 /** Returns the temporary interruptions between two situations, with their durations. */
-export function interruptions(
+export function interruptionsBetween(
   before: Situation,
   now: Situation,
   side: SideState,

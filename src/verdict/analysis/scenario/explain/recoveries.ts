@@ -14,7 +14,7 @@ const texts = localizedTexts({
 });
 
 /** Returns what must happen before a side without the API has it again. */
-export function recoveries(
+export function recoverySteps(
   before: Situation,
   now: Situation,
   side: SideState,

@@ -1,5 +1,5 @@
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { skew, skewLimits } from '../../support/version-skew.ts';
+import { unsupportedSkews, skewLimits } from '../../support/version-skew.ts';
 
 /**
  * Masters may differ by one minor version, because every upgrade has this state: their
@@ -25,7 +25,7 @@ export const rule = ruleOnDesign({
   references: [
     'Kubernetes, Version Skew Policy: https://kubernetes.io/releases/version-skew-policy/',
   ],
-  wrong: skew,
+  wrong: unsupportedSkews,
   // Changes nodes to the cluster's version, except a node for which that would cause another
   // problem.
   fix: (index, _, { messageId, targets: [target] }) => {
@@ -41,15 +41,16 @@ export const rule = ruleOnDesign({
           draft.patch('components', id, { version: undefined });
         }
         const solved = `${messageId} ${target.id}`;
-        const before = skew(index)
+        const before = unsupportedSkews(index)
           .map(keyOf)
           .filter((key) => key !== solved);
-        if (skew(draft.index).some((each) => !before.includes(keyOf(each)))) draft.refuse();
+        if (unsupportedSkews(draft.index).some((each) => !before.includes(keyOf(each))))
+          draft.refuse();
       },
     };
   },
 });
 
-function keyOf({ says, on: [{ id }] }: ReturnType<typeof skew>[number]): string {
+function keyOf({ says, on: [{ id }] }: ReturnType<typeof unsupportedSkews>[number]): string {
   return `${says} ${id}`;
 }

@@ -1,14 +1,16 @@
 import { topology } from '../../../../testing/topology-builder.ts';
 import {
   externalEtcd,
-  options,
+  toProgramOptions,
   stackedEtcdDesign,
   withCluster,
 } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './advertise-loopback.ts';
 
-const advertised = (url: string) => ({ options: options({ 'advertise-client-urls': url }) });
+const advertised = (url: string) => ({
+  options: toProgramOptions({ 'advertise-client-urls': url }),
+});
 
 ruleTester(rule, {
   valid: [
@@ -24,7 +26,7 @@ ruleTester(rule, {
     {
       name: 'all addresses in the listen URLs',
       topology: externalEtcd({
-        options: options({ 'listen-client-urls': 'https://0.0.0.0:2379' }),
+        options: toProgramOptions({ 'listen-client-urls': 'https://0.0.0.0:2379' }),
       }),
     },
     {
@@ -49,7 +51,7 @@ ruleTester(rule, {
     {
       name: 'all addresses in the peer URLs',
       topology: stackedEtcdDesign({
-        options: options({ 'initial-advertise-peer-urls': 'https://[::]:2380' }),
+        options: toProgramOptions({ 'initial-advertise-peer-urls': 'https://[::]:2380' }),
       }),
       findings: [{ messageId: 'own', data: { option: 'initial-advertise-peer-urls' } }],
       fix: 'suggestion',
@@ -57,7 +59,7 @@ ruleTester(rule, {
     {
       name: 'the peer URL of a single stacked member',
       topology: withCluster(topology().stacked(1), {
-        options: options({ 'initial-advertise-peer-urls': 'https://127.0.0.1:2380' }),
+        options: toProgramOptions({ 'initial-advertise-peer-urls': 'https://127.0.0.1:2380' }),
       }),
       findings: [{ messageId: 'alone', severity: 'warning', targets: ['etcd'] }],
       fix: 'suggestion',

@@ -1,12 +1,18 @@
-import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
+import {
+  externalEtcd,
+  toProgramOptions,
+  stackedEtcdDesign,
+} from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './initial-cluster.ts';
 
-const list = (value: string) => ({ options: options({ 'initial-cluster': value }) });
+const list = (value: string) => ({ options: toProgramOptions({ 'initial-cluster': value }) });
 const one = 'etcd-1=https://10.0.0.14:2380';
 const two = 'etcd-2=https://10.0.0.15:2380';
 const three = 'etcd-3=https://10.0.0.16:2380';
-const advertised = (url: string) => ({ options: options({ 'initial-advertise-peer-urls': url }) });
+const advertised = (url: string) => ({
+  options: toProgramOptions({ 'initial-advertise-peer-urls': url }),
+});
 
 ruleTester(rule, {
   valid: [

@@ -1,9 +1,10 @@
 import { expect } from 'vitest';
-import { externalEtcd, options } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, toProgramOptions } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './listen-dns.ts';
 
-const given = (values: Record<string, string>) => externalEtcd({ options: options(values) });
+const given = (values: Record<string, string>) =>
+  externalEtcd({ options: toProgramOptions(values) });
 
 ruleTester(rule, {
   valid: [
@@ -38,7 +39,9 @@ ruleTester(rule, {
       ],
       fix: 'suggestion',
       fixed: ({ etcdClusters: [cluster] }) =>
-        expect(cluster?.options).toEqual(options({ 'listen-client-urls': 'https://0.0.0.0:2379' })),
+        expect(cluster?.options).toEqual(
+          toProgramOptions({ 'listen-client-urls': 'https://0.0.0.0:2379' }),
+        ),
     },
     {
       name: 'no host',

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { options, withCluster } from '../../../../testing/etcd-designs.ts';
+import { toProgramOptions, withCluster } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './many-learners.ts';
@@ -20,7 +20,7 @@ ruleTester(rule, {
     { name: 'one learner', topology: learners(1) },
     {
       name: 'two, and etcd is configured to accept two',
-      topology: withCluster(learners(2), { options: options({ 'max-learners': '2' }) }),
+      topology: withCluster(learners(2), { options: toProgramOptions({ 'max-learners': '2' }) }),
     },
   ],
   invalid: [
@@ -43,7 +43,7 @@ ruleTester(rule, {
     {
       name: 'more than etcd is configured to accept',
       topology: withCluster(learners(3), {
-        options: options({ 'experimental-max-learners': '2', 'max-request-bytes': '1' }),
+        options: toProgramOptions({ 'experimental-max-learners': '2', 'max-request-bytes': '1' }),
       }),
       findings: [{ messageId: 'many', data: { count: 3, most: 2 } }],
       fix: 'suggestion',
@@ -52,7 +52,7 @@ ruleTester(rule, {
     },
     {
       name: 'two, with an invalid number in the flag',
-      topology: withCluster(learners(2), { options: options({ 'max-learners': 'many' }) }),
+      topology: withCluster(learners(2), { options: toProgramOptions({ 'max-learners': 'many' }) }),
       findings: [{ messageId: 'many', data: { most: 1 } }],
       fix: 'suggestion',
     },

@@ -1,9 +1,14 @@
 import { expect } from 'vitest';
-import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
+import {
+  externalEtcd,
+  toProgramOptions,
+  stackedEtcdDesign,
+} from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './no-client-auth.ts';
 
-const given = (values: Record<string, string>) => externalEtcd({ options: options(values) });
+const given = (values: Record<string, string>) =>
+  externalEtcd({ options: toProgramOptions(values) });
 
 ruleTester(rule, {
   valid: [
@@ -34,7 +39,7 @@ ruleTester(rule, {
       ],
       fix: 'suggestion',
       fixed: ({ etcdClusters: [cluster] }) =>
-        expect(cluster?.options).toEqual(options({ 'snapshot-count': '5000' })),
+        expect(cluster?.options).toEqual(toProgramOptions({ 'snapshot-count': '5000' })),
     },
     {
       name: 'no certificates for clients or peers',

@@ -1,10 +1,15 @@
 import { limits } from '../../../../design/model/schema/primitives.ts';
 import { expect } from 'vitest';
-import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
+import {
+  externalEtcd,
+  toProgramOptions,
+  stackedEtcdDesign,
+} from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './plain-http.ts';
 
-const given = (values: Record<string, string>) => externalEtcd({ options: options(values) });
+const given = (values: Record<string, string>) =>
+  externalEtcd({ options: toProgramOptions(values) });
 
 ruleTester(rule, {
   valid: [
@@ -37,7 +42,7 @@ ruleTester(rule, {
       fix: 'suggestion',
       fixed: ({ etcdClusters: [cluster] }) =>
         expect(cluster?.options).toEqual(
-          options({
+          toProgramOptions({
             'listen-client-urls': 'https://10.0.0.14:2379,https://127.0.0.1:2379',
             'snapshot-count': '5000',
           }),
@@ -46,7 +51,7 @@ ruleTester(rule, {
     {
       name: 'peers, in every flag for their URLs',
       topology: stackedEtcdDesign({
-        options: options({
+        options: toProgramOptions({
           'listen-peer-urls': 'HTTP://0.0.0.0:2380',
           'initial-cluster':
             'master-1=http://10.0.0.11:2380,master-2=http://10.0.0.12:2380,master-3=http://10.0.0.13:2380',

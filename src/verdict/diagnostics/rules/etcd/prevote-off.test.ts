@@ -1,9 +1,9 @@
-import { externalEtcd, options } from '../../../../testing/etcd-designs.ts';
+import { externalEtcd, toProgramOptions } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './prevote-off.ts';
 
 const preVote = (value: string, version = '3.6.14') =>
-  externalEtcd({ version, options: options({ 'pre-vote': value }) });
+  externalEtcd({ version, options: toProgramOptions({ 'pre-vote': value }) });
 
 ruleTester(rule, {
   valid: [

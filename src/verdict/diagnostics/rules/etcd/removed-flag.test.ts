@@ -1,17 +1,21 @@
 import { expect } from 'vitest';
 import type { EtcdCluster } from '../../../../design/model/topology.ts';
-import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
+import {
+  externalEtcd,
+  toProgramOptions,
+  stackedEtcdDesign,
+} from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './removed-flag.ts';
 
 const external = (version: string, values: Record<string, string>) =>
-  externalEtcd({ version, options: options(values) });
+  externalEtcd({ version, options: toProgramOptions(values) });
 const stacked = (kubernetesVersion: string, values: Record<string, string>) =>
-  stackedEtcdDesign({ options: options(values) }).cluster({ kubernetesVersion });
+  stackedEtcdDesign({ options: toProgramOptions(values) }).cluster({ kubernetesVersion });
 const left =
   (values: Record<string, string>) =>
   ({ etcdClusters: [cluster] }: { etcdClusters: EtcdCluster[] }) =>
-    expect(cluster?.options).toEqual(options(values));
+    expect(cluster?.options).toEqual(toProgramOptions(values));
 
 ruleTester(rule, {
   valid: [

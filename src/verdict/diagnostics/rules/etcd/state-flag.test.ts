@@ -2,7 +2,7 @@ import type { EtcdCluster } from '../../../../design/model/topology.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import {
   externalEtcd,
-  options,
+  toProgramOptions,
   stackedEtcdDesign,
   withCluster,
 } from '../../../../testing/etcd-designs.ts';
@@ -10,7 +10,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './state-flag.ts';
 
 const state = (value: string, patch: Partial<EtcdCluster> = {}) => ({
-  options: options({ 'initial-cluster-state': value }),
+  options: toProgramOptions({ 'initial-cluster-state': value }),
   ...patch,
 });
 const learner = {

@@ -1,8 +1,14 @@
-import { externalEtcd, options, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
+import {
+  externalEtcd,
+  toProgramOptions,
+  stackedEtcdDesign,
+} from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './token-reuse.ts';
 
-const token = (value: string) => ({ options: options({ 'initial-cluster-token': value }) });
+const token = (value: string) => ({
+  options: toProgramOptions({ 'initial-cluster-token': value }),
+});
 
 /** Two clusters, the second one for events. */
 const two = (first: string, second: string) =>

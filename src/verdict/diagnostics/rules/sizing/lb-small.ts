@@ -1,4 +1,4 @@
-import { hardwareOf, lacking, occupiedHosts } from '../../../../design/graph/hardware.ts';
+import { hardwareOf, missingHardware, occupiedHosts } from '../../../../design/graph/hardware.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 const thresholds = {
@@ -27,7 +27,7 @@ export const rule = ruleOnDesign({
   references: ['Quorate’s estimate. HAProxy, NGINX and keepalived state no minimum.'],
   wrong: (index) =>
     occupiedHosts(index, index.loadBalancers).flatMap(({ host, component }) => {
-      const says = lacking(host, {
+      const says = missingHardware(host, {
         cpus: thresholds.cpus.value,
         memoryGiB: thresholds.memory.value,
       });

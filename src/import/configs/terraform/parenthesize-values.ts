@@ -12,7 +12,7 @@ const stringToken = /\\.|\$\$\{|%%\{|[$%]\{|[^]/y;
  * grammar ignores line breaks, and would take `(x)` in `{ a = f(x) }` for the next key. Comments are
  * removed, and here-documents become an unknown name, because no fact is in them.
  */
-export function unambiguous(text: string): string {
+export function parenthesizeValues(text: string): string {
   const root: Open = { kind: 'body', isInValue: false };
   const open: Open[] = [];
   const parts: string[] = [];

@@ -5,7 +5,7 @@ import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
 import { additionTo, applyAddition } from '../../../store/plan-addition.ts';
 import type { PaletteItem } from '../../../store/session-store.ts';
-import { layoutWithGaps, foresee } from './foreseen.ts';
+import { layoutWithGaps, previewDropLayout } from './drop-layout.ts';
 
 const drawn = (design: TopologyBuilder) =>
   layoutWithGaps(indexTopology(design.build()), layoutTopology);
@@ -20,7 +20,7 @@ function dragged(design: TopologyBuilder, item: PaletteItem) {
     additionTo(index, item, {}, () => true),
   );
   if (!result.ok) throw new Error(result.reason.text.en);
-  return foresee(index, drawn(design).layout, indexTopology(result.topology));
+  return previewDropLayout(index, drawn(design).layout, indexTopology(result.topology));
 }
 
 describe('empty rows', () => {

@@ -24,7 +24,7 @@ export function layoutWithGaps(
 }
 
 /** A design after a drop, drawn over the present one. */
-export interface Foreseen extends Omit<LayoutWithGaps, 'unsure'> {
+export interface DropLayout extends Omit<LayoutWithGaps, 'unsure'> {
   readonly index: TopologyIndex;
   /** What comes, and what moves to another location. */
   readonly marks: ReadonlyMap<string, Mark>;
@@ -33,12 +33,12 @@ export interface Foreseen extends Omit<LayoutWithGaps, 'unsure'> {
 }
 
 /** @param left where the palette ends on the canvas */
-export function foresee(
+export function previewDropLayout(
   before: TopologyIndex,
   shown: Layout,
   index: TopologyIndex,
   left = -Infinity,
-): Foreseen {
+): DropLayout {
   const layOut = shown.isColumn === true ? layoutInColumn : layoutTopology;
   const { layout, emptyRows } = layoutWithGaps(index, layOut);
   const shift = shiftOnto(shown, layout, left);

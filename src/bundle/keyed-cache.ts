@@ -2,7 +2,7 @@
  * Returns a function that makes a value only for the first host of its kind. Nearly all hosts of a
  * large cluster are workers with the same files. `kind` must have all that the value depends on.
  */
-export function oncePerKind<Value>(): (kind: unknown, make: () => Value) => Value {
+export function createKeyedCache<Value>(): (kind: unknown, make: () => Value) => Value {
   const made = new Map<string, Value>();
   return (kind, make) => {
     const key = JSON.stringify(kind);

@@ -3,7 +3,7 @@
  * the parts that it changes, so most results stay valid from one design to the next.
  * @__NO_SIDE_EFFECTS__
  */
-export function oncePerPart<Part extends object, Result>(
+export function memoizeWeak<Part extends object, Result>(
   compute: (part: Part) => Result,
 ): (part: Part) => Result {
   const known = new WeakMap<Part, { readonly result: Result }>();

@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 
 /** Adds a number to the name of a design file: `dir/page.topology.json` → `dir/page-2.topology.json`. */
-export function numbered(output: string, position: number): string {
+export function numberedFileName(output: string, position: number): string {
   const [extension = '.json'] = /\.ya?ml$/i.exec(output) ?? [];
   return join(dirname(output), `${designName(output)}-${position}.topology${extension}`);
 }
