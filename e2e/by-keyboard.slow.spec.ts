@@ -131,19 +131,19 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await press('m');
     await choose('zone-a');
     await expect(heard).toHaveText(/^Fails if zone-a is lost/);
-    const finding = problems.of('failure-domain/zone-not-survived');
+    const row = problems.of('failure-domain/zone-not-survived');
     await press('Control+k');
     await choose(label('app:actions.show-problems'));
-    await expect(finding).toHaveCount(1);
+    await expect(row).toHaveCount(1);
     await press('Control+F6', 'Home');
     await walkTo(
-      finding.getByRole('button', { name: 'failure-domain/zone-not-survived' }),
+      row.getByRole('button', { name: 'failure-domain/zone-not-survived' }),
       'ArrowDown',
     );
     await press('f');
     await expect(problems.fix('failure-domain/zone-not-survived')).toBeFocused();
     await press('Enter');
-    await expect(finding).toHaveCount(0);
+    await expect(row).toHaveCount(0);
     await expect(verdict.survives('zone')).toBeVisible();
   });
 

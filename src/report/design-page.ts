@@ -136,16 +136,16 @@ function pictureOf(
 }
 
 function problemsOf(index: TopologyIndex): BlockPart {
-  const { findings: all, waived, conditional, unknown } = checkDesign(index);
-  const findings = all.filter(({ isGap }) => !isGap);
+  const { diagnostics: all, waived, conditional, unknown } = checkDesign(index);
+  const diagnostics = all.filter(({ isGap }) => !isGap);
   const toFill = describeToFill(index);
   return [
     listBlock([
-      ...findings.map((each) => message(texts[each.severity], { text: textsOf(each).message })),
+      ...diagnostics.map((each) => message(texts[each.severity], { text: textsOf(each).message })),
       ...conditional.map(describeConditional),
     ]),
     toFill && message(texts.toFill, { toFill }),
-    describeUnknown(unknown, findings) ?? (findings.length === 0 && texts.none),
+    describeUnknown(unknown, diagnostics) ?? (diagnostics.length === 0 && texts.none),
     waived.length > 0 && message(texts.waived, { count: waived.length }),
   ];
 }

@@ -124,14 +124,14 @@ function rules() {
       'verdict included. per host: against the design of 100 hosts.\n',
   );
   printedTable([
-    ['design', 'hosts', 'findings', 'verdict', 'all rules', 'per host', 'slowest rules'],
+    ['design', 'hosts', 'diagnostics', 'verdict', 'all rules', 'per host', 'slowest rules'],
     ...['hundred', 'thousand', 'broken'].map((design) => {
       const found = judged[design];
       const perHost = (/** @type {{ judge: number, hosts: number }} */ of) => of.judge / of.hosts;
       return [
         design,
         String(found.hosts),
-        String(found.findings),
+        String(found.diagnostics),
         ms(found.verdict),
         ms(found.judge),
         `${(perHost(found) / perHost(judged.hundred)).toFixed(2)}x`,

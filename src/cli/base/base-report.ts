@@ -48,7 +48,7 @@ export interface DesignSinceBase {
   /** Each figure that became worse, with both values. */
   readonly worseIn: readonly Message[];
   readonly changes: readonly Message[];
-  readonly newProblems: readonly Diagnostic[];
+  readonly newDiagnostics: readonly Diagnostic[];
 }
 
 export interface BaseComparison {
@@ -142,7 +142,7 @@ function summary(comparison: BaseComparison, language: Language): BlockPart {
     ),
     part(texts.why, ({ worseIn }) => worseIn),
     part(texts.changes, ({ changes }) => shortened(changes)),
-    part(texts.problems, ({ newProblems }) => shortened(newProblems.map(withRemedy))) ||
+    part(texts.problems, ({ newDiagnostics }) => shortened(newDiagnostics.map(withRemedy))) ||
       (designs.every(({ state }) => state !== 'not-compared') && [
         heading(2, texts.problems),
         texts.none,
@@ -158,7 +158,7 @@ function summary(comparison: BaseComparison, language: Language): BlockPart {
 }
 
 function errorsOf({ checked }: DesignSinceBase): number | undefined {
-  return checked && countBySeverity(checked.findings).error;
+  return checked && countBySeverity(checked.diagnostics).error;
 }
 
 function inTerminal(comparison: BaseComparison): BlockPart {
@@ -177,7 +177,7 @@ function inTerminal(comparison: BaseComparison): BlockPart {
             design.note !== undefined && verbatim(design.note),
             part(texts.why, design.worseIn),
             part(texts.changes, shortened(design.changes)),
-            part(texts.problems, shortened(design.newProblems.map(inBrief))),
+            part(texts.problems, shortened(design.newDiagnostics.map(inBrief))),
           ),
       ),
     ),
@@ -199,19 +199,19 @@ function nameOf({ file, renamedFrom }: DesignSinceBase, write: (path: string) =>
     : message(texts.renamed, { file: write(file), former: write(renamedFrom) });
 }
 
-function withRemedy(problem: Diagnostic): Message {
-  const { message: says, remediation } = textsOf(problem);
+function withRemedy(diagnostic: Diagnostic): Message {
+  const { message: says, remediation } = textsOf(diagnostic);
   return withRule(
-    withLabel(gradeNames[problem.severity], joinWithSpaces(says, remediation)),
-    problem.rule,
+    withLabel(gradeNames[diagnostic.severity], joinWithSpaces(says, remediation)),
+    diagnostic.rule,
   );
 }
 
 /** The terminal has printed the remedy above. */
-function inBrief(problem: Diagnostic): Message {
+function inBrief(diagnostic: Diagnostic): Message {
   return withLabel(
-    gradeNames[problem.severity],
-    joinWithSpaces(textsOf(problem).message, ` [${problem.rule}]`),
+    gradeNames[diagnostic.severity],
+    joinWithSpaces(textsOf(diagnostic).message, ` [${diagnostic.rule}]`),
   );
 }
 
@@ -236,7 +236,7 @@ function asData({ revision, commit, missing, designs }: BaseComparison, language
       note: said(design.note),
       worseIn: design.worseIn.map(said),
       changes: design.changes.map(said),
-      newProblems: design.newProblems.map((each) => ({
+      newProblems: design.newDiagnostics.map((each) => ({
         rule: each.rule,
         severity: each.severity,
         message: renderDiagnostic(each, language).message,

@@ -48,10 +48,10 @@ export function checkSeveral(
 }
 
 function overview(designs: readonly CheckedDesign[], unread: readonly UnreadDesign[]): Block {
-  const checked = designs.map(({ file, checked: { index, findings } }) => [
+  const checked = designs.map(({ file, checked: { index, diagnostics } }) => [
     file,
     wholeStatement(sayVerdict(index)),
-    countBySeverity(findings).error,
+    countBySeverity(diagnostics).error,
   ]);
   const others = unread.map(({ file }) => [file, texts.unread, '']);
   return tableBlock([texts.design, texts.survives, texts.errors], [...checked, ...others]);

@@ -218,7 +218,7 @@ it('removes a location with its hosts, as the page does', () => {
 
 it('waives a rule or one of its problems, and removes the waiver', () => {
   const weak = change({ set: { 'master-1.cpus': 1 } });
-  const rule = checkDesign(indexTopology(weak)).findings.find(
+  const rule = checkDesign(indexTopology(weak)).diagnostics.find(
     ({ severity }) => severity !== 'info',
   )!.rule;
   const waived = change({ do: [`waive rule=${rule} on=master-1 reason="A test, cpus=1"`] }, weak);

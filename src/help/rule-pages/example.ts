@@ -2,7 +2,7 @@ import { compareDesigns } from '../../verdict/advice/compare.ts';
 import { applyFix } from '../../verdict/diagnostics/fix.ts';
 import { ruleContext } from '../../verdict/diagnostics/context.ts';
 import {
-  problemKey,
+  diagnosticKey,
   severities,
   type Diagnostic,
   type Fix,
@@ -67,8 +67,8 @@ export function exampleOf(proven: ProvenRule): RuleExample {
   if (first === undefined) throw new Error(`${rule.id} has no rejected design`);
   const good = goodDesign(rule, first);
   const changes = good === null ? [] : changesBetween(first.topology, good);
-  const targets = findings(rule, first.topology).flatMap((finding) =>
-    finding.targets.map(({ id }) => id),
+  const targets = runRuleOn(rule, first.topology).flatMap((diagnostic) =>
+    diagnostic.targets.map(({ id }) => id),
   );
   return {
     bad: designExample(first.topology, targets),
@@ -112,10 +112,10 @@ function goodDesign(rule: Rule, bad: ProvenRule['invalid'][number]): Topology | 
 /** Whether a design has no new problem, and survives at least as much. */
 function isBetter(fixed: Topology, bad: Topology): boolean {
   const [before, after] = [indexTopology(bad), indexTopology(fixed)];
-  const known = new Set(runDiagnostics(before, { today: releasesReadOn }).map(problemKey));
+  const known = new Set(runDiagnostics(before, { today: releasesReadOn }).map(diagnosticKey));
   return (
     compareDesigns(before, after).regressions.length === 0 &&
-    runDiagnostics(after, { today: releasesReadOn }).every((each) => known.has(problemKey(each)))
+    runDiagnostics(after, { today: releasesReadOn }).every((each) => known.has(diagnosticKey(each)))
   );
 }
 
@@ -124,25 +124,25 @@ function isBetter(fixed: Topology, bad: Topology): boolean {
  */
 function fixEverything(rule: Rule, start: Topology): Topology | undefined {
   let current = start;
-  const rounds = findings(rule, start).length;
+  const rounds = runRuleOn(rule, start).length;
   for (let round = 0; round < rounds; round += 1) {
-    const [finding] = findings(rule, current);
-    if (finding === undefined) break;
-    const next = finding.fix && applyFix(current, finding.fix);
+    const [diagnostic] = runRuleOn(rule, current);
+    if (diagnostic === undefined) break;
+    const next = diagnostic.fix && applyFix(current, diagnostic.fix);
     if (next === undefined) return undefined;
     current = next;
   }
-  return findings(rule, current).length === 0 ? current : undefined;
+  return runRuleOn(rule, current).length === 0 ? current : undefined;
 }
 
-function findings(rule: Rule, topology: Topology): readonly Diagnostic[] {
+function runRuleOn(rule: Rule, topology: Topology): readonly Diagnostic[] {
   return runRule(rule, ruleContext(indexTopology(topology), { today: releasesReadOn }));
 }
 
 function firstMessages({ rule, invalid }: ProvenRule): Record<string, MessageData> {
   const shown: Record<string, MessageData> = {};
   for (const { topology } of invalid) {
-    for (const { messageId, data } of findings(rule, topology)) shown[messageId] ??= data;
+    for (const { messageId, data } of runRuleOn(rule, topology)) shown[messageId] ??= data;
   }
   // In the order of the rule's definition.
   return Object.fromEntries(
@@ -155,7 +155,7 @@ function firstMessages({ rule, invalid }: ProvenRule): Record<string, MessageDat
 
 function severitiesOf({ rule, invalid }: ProvenRule): Severity[] {
   const found = new Set(
-    invalid.flatMap(({ topology }) => findings(rule, topology).map(({ severity }) => severity)),
+    invalid.flatMap(({ topology }) => runRuleOn(rule, topology).map(({ severity }) => severity)),
   );
   return severities.filter((severity) => found.has(severity));
 }
@@ -163,7 +163,7 @@ function severitiesOf({ rule, invalid }: ProvenRule): Severity[] {
 function fixesOf({ rule, invalid }: ProvenRule): FixExample[] {
   const labels = new Map<string, FixExample>();
   for (const { topology } of invalid) {
-    for (const { fix } of findings(rule, topology)) {
+    for (const { fix } of runRuleOn(rule, topology)) {
       if (fix === undefined || labels.has(fix.label.text.en)) continue;
       const { text, data = {} } = fix.label;
       labels.set(text.en, { kind: fix.kind, text, data });

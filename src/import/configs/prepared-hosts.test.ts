@@ -38,9 +38,9 @@ describe.each<[string, string, Record<string, string>]>([
   ['lb/hairpin', 'master-access', { 'main.tf': azure }],
 ])('%s after an import', (rule, fact, files) => {
   const open = (design: Topology) => {
-    const { findings, unknown } = checkDesign(indexTopology(design));
+    const { diagnostics, unknown } = checkDesign(indexTopology(design));
     return {
-      isWrong: findings.some((each) => each.rule === rule && each.severity !== 'info'),
+      isWrong: diagnostics.some((each) => each.rule === rule && each.severity !== 'info'),
       asked: unknown.filter((each) => each.fact === fact),
     };
   };

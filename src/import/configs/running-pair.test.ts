@@ -35,15 +35,15 @@ async function judged(edits: readonly Edit[], more: Readonly<Record<string, stri
   const first = index.loadBalancers.find(({ name }) => name === 'lb1')?.id ?? '';
   const after = (...failed: string[]) => explainScenario(index, { failed });
   const failover = after(`${first}:proxy`);
-  const { findings, unknown } = checkDesign(index);
+  const { diagnostics, unknown } = checkDesign(index);
   return {
-    problems: findings.flatMap((found) =>
+    problems: diagnostics.flatMap((found) =>
       found.rule === 'lb/imported-fault' || found.rule === 'lb/check-missing'
         ? [`${found.severity} ${renderDiagnostic(found, 'en').message}`]
         : [],
     ),
-    unknown: unknown.flatMap(({ problem }) =>
-      problem === undefined ? [] : [renderDiagnostic(problem, 'en').message],
+    unknown: unknown.flatMap(({ problem: diagnostic }) =>
+      diagnostic === undefined ? [] : [renderDiagnostic(diagnostic, 'en').message],
     ),
     notes: result.design.notes.map(inEnglish),
     hosts: result.design.topology.hosts.map(({ name, addresses }) =>

@@ -29,8 +29,8 @@ type Rows = {
 };
 
 /** Converts the results to a topology, with an element list and notes. */
-export function buildDesign(findings: Recognised): ImportedDesign {
-  return new Builder(findings).build();
+export function buildDesign(recognised: Recognised): ImportedDesign {
+  return new Builder(recognised).build();
 }
 
 /** Settings that no diagram contains. */
@@ -56,7 +56,7 @@ function notDrawn(
 }
 
 class Builder {
-  readonly #findings: Recognised;
+  readonly #recognised: Recognised;
   readonly #notes: DesignNotes;
   readonly #rows: Rows = {
     failureDomains: [],
@@ -74,15 +74,15 @@ class Builder {
 
   readonly #provider: ReturnType<typeof providerOfDrawing>;
 
-  constructor(findings: Recognised) {
-    this.#findings = findings;
-    this.#provider = providerOfDrawing(findings.drawing.original.flowchart);
-    this.#notes = new DesignNotes(findings);
+  constructor(recognised: Recognised) {
+    this.#recognised = recognised;
+    this.#provider = providerOfDrawing(recognised.drawing.original.flowchart);
+    this.#notes = new DesignNotes(recognised);
   }
 
   build(): ImportedDesign {
-    const { name } = this.#findings;
-    for (const part of this.#findings.parts) {
+    const { name } = this.#recognised;
+    for (const part of this.#recognised.parts) {
       this.#partIds.set(part, this.#newId(prefixOf(part.kind)));
     }
     const domainIds = this.#addDomains();
@@ -96,23 +96,23 @@ class Builder {
       name,
       topology: this.#topology(),
       elements: this.#elements,
-      shapes: reviewOf(this.#findings, this.#elementsByShape),
+      shapes: reviewOf(this.#recognised, this.#elementsByShape),
       notes: this.#notes.all(),
       kept: this.#notes.kept(),
     };
   }
 
   #topology(): Topology {
-    const endpoint = this.#findings.apiName?.name;
+    const endpoint = this.#recognised.apiName?.name;
     const topology = topologySchema.parse({
       apiVersion: 'quorate/v1',
       kind: 'Topology',
-      metadata: { name: this.#findings.name },
+      metadata: { name: this.#recognised.name },
       ...(endpoint !== undefined && { cluster: { endpoint } }),
       ...this.#rows,
     });
     const index = indexTopology(topology);
-    const notes = this.#findings.notes
+    const notes = this.#recognised.notes
       .filter(({ text }) => text !== '')
       .slice(0, noteLimits.count)
       .map(({ text, on: shape = '' }) => {
@@ -123,7 +123,7 @@ class Builder {
     const unknown = [
       ...neverDrawn,
       ...(endpoint === undefined ? (['endpoint'] as const) : []),
-      ...notDrawn(topology, this.#findings.parts),
+      ...notDrawn(topology, this.#recognised.parts),
     ];
     const vips = topology.endpoints.flatMap((each) =>
       (each.kind === 'vip' || each.kind === 'kube-vip') && each.address === ''
@@ -141,7 +141,7 @@ class Builder {
 
   /** @param shape the shape of the element. Undefined if the diagram only implies it */
   #add(id: string, name: string, readAs: string, evidence: Message, shape?: string): void {
-    const { drawing } = this.#findings;
+    const { drawing } = this.#recognised;
     const reading = shape === undefined ? undefined : readingOf(drawing, shape);
     const known =
       reading !== undefined && (reading.roles.length > 0 || reading.domain !== undefined);
@@ -162,9 +162,9 @@ class Builder {
 
   #addPart(part: DiagramPart, id: string, readAs: string): void {
     const [first, ...others] = part.shapes;
-    this.#add(id, this.#findings.names.of(part), readAs, part.evidence, first);
+    this.#add(id, this.#recognised.names.of(part), readAs, part.evidence, first);
     for (const shape of others) {
-      const origin = originOf(this.#findings.drawing, shape);
+      const origin = originOf(this.#recognised.drawing, shape);
       const ids = this.#elementsByShape.get(origin) ?? [];
       this.#elementsByShape.set(origin, [...ids, id]);
     }
@@ -172,7 +172,7 @@ class Builder {
 
   #addDomains(): ReadonlyMap<string, string> {
     const ids = new Map<string, string>();
-    for (const { box, kind, name, parent } of this.#findings.domains) {
+    for (const { box, kind, name, parent } of this.#recognised.domains) {
       const id = this.#newId(kind);
       ids.set(box.id, id);
       const parentId = parent === undefined ? undefined : ids.get(parent);
@@ -182,13 +182,13 @@ class Builder {
         name,
         ...(parentId === undefined ? {} : { parent: parentId }),
       });
-      this.#add(id, name, kind, readingOf(this.#findings.drawing, box.id).evidence, box.id);
+      this.#add(id, name, kind, readingOf(this.#recognised.drawing, box.id).evidence, box.id);
     }
     return ids;
   }
 
   #addHosts(domainIds: ReadonlyMap<string, string>): void {
-    for (const host of this.#findings.hosts) {
+    for (const host of this.#recognised.hosts) {
       const id = this.#newId('host');
       const domain = host.domain === undefined ? undefined : domainIds.get(host.domain);
       this.#rows.hosts.push({
@@ -204,7 +204,7 @@ class Builder {
 
   #addComponent(part: DiagramPart, { parts }: DrawnHost, host: string): void {
     const id = this.#idOf(part);
-    const name = this.#findings.names.of(part);
+    const name = this.#recognised.names.of(part);
     this.#addPart(part, id, part.kind);
     switch (part.kind) {
       case 'load-balancer': {
@@ -236,7 +236,7 @@ class Builder {
 
   /** Returns 110, 100, 90 …, in the order in which the load balancers take over the VIP. */
   #priorityOf(part: DiagramPart): number {
-    const vip = this.#findings.vips.find(({ members }) => members.includes(part));
+    const vip = this.#recognised.vips.find(({ members }) => members.includes(part));
     const rank = vip?.members.indexOf(part) ?? -1;
     return rank < 0 ? 100 : Math.max(1, 110 - 10 * rank);
   }
@@ -247,7 +247,7 @@ class Builder {
 
   #addClusters(): ReadonlyMap<DrawnCluster, string> {
     const ids = new Map<DrawnCluster, string>();
-    for (const cluster of this.#findings.clusters) {
+    for (const cluster of this.#recognised.clusters) {
       const id = this.#newId('etcd-cluster');
       ids.set(cluster, id);
       this.#rows.etcdClusters.push({
@@ -262,7 +262,7 @@ class Builder {
   }
 
   #addEndpoints(): void {
-    const { vips, parts, names } = this.#findings;
+    const { vips, parts, names } = this.#recognised;
     for (const [position, vip] of vips.entries()) {
       const id = vip.part === undefined ? this.#newId('vip') : this.#idOf(vip.part);
       const name = vip.part === undefined ? id : names.of(vip.part);
@@ -305,7 +305,7 @@ class Builder {
   /** A diagram of zones shows devices without their endpoint, which is then added. */
   #addDevices(domainIds: ReadonlyMap<string, string>): void {
     const { endpoints } = this.#rows;
-    for (const { id: ownShape, name, endpoint: shape = '', box = '' } of this.#findings.devices) {
+    for (const { id: ownShape, name, endpoint: shape = '', box = '' } of this.#recognised.devices) {
       const [id] = this.#elementsByShape.get(shape) ?? [];
       const own = endpoints.filter((each) => each.kind === 'external-lb');
       let endpoint = own.find((each) => each.id === id) ?? own[0];
@@ -321,7 +321,7 @@ class Builder {
   }
 
   #addForwarding(): void {
-    for (const { from, to, mode } of this.#findings.relations.forwards) {
+    for (const { from, to, mode } of this.#recognised.relations.forwards) {
       this.#rows.links.push({
         id: this.#newId('link'),
         kind: 'forwards',
@@ -336,7 +336,7 @@ class Builder {
    * Adds links from masters to etcd: to the whole cluster if the master reaches all of its members.
    */
   #addStorage(clusterIds: ReadonlyMap<DrawnCluster, string>): void {
-    const { parts, hosts, clusters, relations } = this.#findings;
+    const { parts, hosts, clusters, relations } = this.#recognised;
     const external = clusters.filter(({ placement }) => placement === 'external');
     const stacked = new Set(
       clusters.filter(({ placement }) => placement === 'stacked').flatMap(({ members }) => members),

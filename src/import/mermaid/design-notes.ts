@@ -11,7 +11,7 @@ import type { DrawnVip } from './sharing.ts';
 
 /** Collects notes on assumptions and omissions, with one sentence for each kind. */
 export class DesignNotes {
-  readonly #findings: Recognised;
+  readonly #recognised: Recognised;
   /** Ids of shapes that have become elements. */
   readonly #used: ReadonlySet<string>;
   readonly #vipNotes: Message[] = [];
@@ -21,10 +21,12 @@ export class DesignNotes {
   readonly #stores = new Map<string, string[]>();
   readonly #withoutEtcd: string[] = [];
 
-  constructor(findings: Recognised) {
-    this.#findings = findings;
+  constructor(recognised: Recognised) {
+    this.#recognised = recognised;
     this.#used = new Set(
-      findings.parts.flatMap(({ shapes }) => shapes.map((id) => originOf(findings.drawing, id))),
+      recognised.parts.flatMap(({ shapes }) =>
+        shapes.map((id) => originOf(recognised.drawing, id)),
+      ),
     );
   }
 
@@ -70,7 +72,7 @@ export class DesignNotes {
   }
 
   all(): readonly Message[] {
-    const { names, hosts, domains, parts } = this.#findings;
+    const { names, hosts, domains, parts } = this.#recognised;
     const renamed = hosts
       .filter(({ drawnName, name }) => drawnName !== '' && drawnName !== name)
       .map(({ drawnName, name }) => `${oneLine(drawnName)} → ${name}`);
@@ -99,14 +101,14 @@ export class DesignNotes {
       ...this.#list(noteTexts.addresses, open),
       ...(domains.length === 0 ? [message(noteTexts.domains)] : []),
       message(noteTexts.defaults, { version, pods, services }),
-      ...(this.#findings.apiName === undefined ? [message(noteTexts.noApiName)] : []),
+      ...(this.#recognised.apiName === undefined ? [message(noteTexts.noApiName)] : []),
       ...this.#list(noteTexts.leftOut, this.#leftOut()),
       ...this.#lineNotes(),
     ];
   }
 
   #name(part: DiagramPart): string {
-    return this.#findings.names.of(part);
+    return this.#recognised.names.of(part);
   }
 
   #list(text: Localized, names: readonly string[]): Message[] {
@@ -114,7 +116,7 @@ export class DesignNotes {
   }
 
   #endpointNotes(): Message[] {
-    const { parts, vips, relations } = this.#findings;
+    const { parts, vips, relations } = this.#recognised;
     const balancers = parts.filter(({ kind }) => kind === 'load-balancer');
     const masters = parts.some(({ kind }) => kind === 'control-plane');
     const idle = balancers.filter(
@@ -146,7 +148,7 @@ export class DesignNotes {
 
   /** Returns the labels of shapes and boxes that have not become elements. */
   #leftOut(all = false): string[] {
-    const { drawing, hosts, domains, apiName } = this.#findings;
+    const { drawing, hosts, domains, apiName } = this.#recognised;
     const outline = drawing.original;
     const used = new Set(this.#used);
     if (apiName !== undefined) used.add(originOf(drawing, apiName.shape));
@@ -172,7 +174,7 @@ export class DesignNotes {
   }
 
   #unreadLines(): string[] {
-    const { drawing, relations } = this.#findings;
+    const { drawing, relations } = this.#recognised;
     const outline = drawing.original;
     const name = (id: string): string =>
       oneLine(outline.vertices.get(id)?.label ?? outline.boxes.get(id)?.title ?? id);
@@ -180,13 +182,13 @@ export class DesignNotes {
   }
 
   #unusedLabels(): string[] {
-    return this.#findings.drawing.original.flowchart.edges.flatMap(({ label }) =>
+    return this.#recognised.drawing.original.flowchart.edges.flatMap(({ label }) =>
       label === undefined || / vrrp /.test(wordsOf(label)) ? [] : [oneLine(label)],
     );
   }
 
   #lineNotes(): Message[] {
-    const { drawing, relations } = this.#findings;
+    const { drawing, relations } = this.#recognised;
     const outline = drawing.original;
     const name = (id: string): string =>
       oneLine(outline.vertices.get(id)?.label ?? outline.boxes.get(id)?.title ?? id);

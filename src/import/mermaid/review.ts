@@ -16,11 +16,11 @@ const texts = localizedTexts({
  * @param elements ids of elements by their shape
  */
 export function reviewOf(
-  findings: Recognised,
+  recognised: Recognised,
   elements: ReadonlyMap<string, readonly string[]>,
 ): readonly ImportedShape[] {
-  const review = new Review(findings, elements);
-  const { vertices, boxes, order } = findings.drawing.original;
+  const review = new Review(recognised, elements);
+  const { vertices, boxes, order } = recognised.drawing.original;
   return [
     ...[...vertices.values()].map(({ id, label }) => review.vertex(id, label)),
     ...[...boxes.values()].map(({ id, title }) => review.box(id, title)),

@@ -15,9 +15,9 @@ async function checked(text: string) {
   const reading = parsed.ok && readFlowchart(parsed.flowchart, 'sketch');
   if (!reading || !reading.ok) throw new Error('not read');
   const index = indexTopology(reading.design.topology);
-  const { findings, unknown } = checkDesign(index);
+  const { diagnostics, unknown } = checkDesign(index);
   return {
-    rules: findings.map(({ rule }) => rule),
+    rules: diagnostics.map(({ rule }) => rule),
     unknown: unknown.map(({ fact }) => fact),
     verdict: printedVerdict(index),
   };

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useAction, type ActionId } from '../platform/react/actions.tsx';
 import { useDocument, useSession } from '../platform/react/workspace.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
-import { countedProblems } from '../store/counted-problems.ts';
+import { countedDiagnostics } from '../store/counted-diagnostics.ts';
 import { isSimulating } from '../store/mode.ts';
 import { shownPanel, type PanelId } from '../store/open-panel.ts';
 import { Badge } from '../ui/badge.tsx';
@@ -17,7 +17,7 @@ import { texts } from './texts.ts';
  */
 export function Dock(): ReactNode {
   const t = useTexts(texts);
-  const problems = useSession(countedProblems);
+  const problems = useSession(countedDiagnostics);
   const toFill = useSession(({ assessment }) => assessment?.toFill ?? 0);
   const simulating = useSession(isSimulating);
   const reading = useDocument((state) => state.readOnly) || simulating;

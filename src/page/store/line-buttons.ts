@@ -1,6 +1,6 @@
 import type { VerdictRemedy } from '../../verdict/advice/remedy.ts';
 import type { Assessment } from './assessment.ts';
-import { cellsOfProblem, type HostsCell } from './hosts-cell.ts';
+import { cellsOfDiagnostic, type HostsCell } from './hosts-cell.ts';
 
 /** What the line offers beside a verdict. */
 export type LineButtons =
@@ -18,6 +18,6 @@ export function lineButtons({ statement, remedy, answers, diagnostics }: Assessm
   if (statement.state === 'survives' || diagnostics.length === 0) return { are: 'none' };
   const [cell] = diagnostics
     .filter(({ rule, severity }) => severity === 'error' && rule === statement.cause?.rule)
-    .flatMap(cellsOfProblem);
+    .flatMap(cellsOfDiagnostic);
   return cell === undefined ? { are: 'problems' } : { are: 'cell', cell };
 }

@@ -46,12 +46,12 @@ const starts: readonly (readonly [string, Topology])[] = [
 /** Every built-in way to three masters. */
 function waysToGrow(design: Topology): (readonly [string, Topology])[] {
   const index = indexTopology(design);
-  const fixed = runDiagnostics(index).flatMap((problem) => {
+  const fixed = runDiagnostics(index).flatMap((diagnostic) => {
     const grown =
-      problem.rule === 'control-plane/single-master' &&
-      problem.fix &&
-      applyFix(design, problem.fix);
-    return grown ? [[problem.rule, grown] as const] : [];
+      diagnostic.rule === 'control-plane/single-master' &&
+      diagnostic.fix &&
+      applyFix(design, diagnostic.fix);
+    return grown ? [[diagnostic.rule, grown] as const] : [];
   });
   const candidates = offersOf(frontWithMasters, design).map(
     ({ id, after }) => [id, after.topology] as const,

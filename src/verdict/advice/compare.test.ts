@@ -37,7 +37,7 @@ describe('comparing two designs', () => {
       'tolerance zone': 'better',
       'downtime api-writable': 'better',
       hosts: 'equal',
-      'findings error': 'better',
+      'diagnostics error': 'better',
     });
     expect(comparison.regressions).toEqual([]);
   });
@@ -48,7 +48,7 @@ describe('comparing two designs', () => {
       'tolerance zone',
       'downtime api-writable',
       'downtime api-readable',
-      'findings error',
+      'diagnostics error',
     ]);
   });
 

@@ -21,7 +21,7 @@ import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { textsOf } from '../diagnostics/render.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { questionOf } from '../unknown/questions.ts';
-import { familiesWithFixes } from './problem-fixes.ts';
+import { familiesWithFixes } from './diagnostic-fixes.ts';
 import { remedyOf } from './remedy.ts';
 
 /** Designs whose checks work, of installers that refuse others. Some lack what an import can lack. */
@@ -44,18 +44,18 @@ const asksReadyz = (index: TopologyIndex): boolean =>
 /** Every edit that Quorate proposes: offers, fixes, answers and the main button. */
 function proposals(index: TopologyIndex): readonly (readonly [string, readonly Command[]])[] {
   const offers = familiesWithFixes.flatMap((family) => [...family(index)]);
-  const findings = runDiagnostics(index);
+  const diagnostics = runDiagnostics(index);
   return [
     ...[...possibleOffers(index, offers, () => true)].map(
       ({ id, commands }) => [id, commands] as const,
     ),
-    ...findings.map(({ rule, fix }) => [rule, fix?.commands ?? []] as const),
+    ...diagnostics.map(({ rule, fix }) => [rule, fix?.commands ?? []] as const),
     ...listedUnknown(index.topology).flatMap((unknown) =>
       (questionOf(index, unknown)?.answers ?? []).map(
         ({ commands }) => [unknown.fact, commands] as const,
       ),
     ),
-    ['the main button', remedyOf(index, findings)?.commands ?? []],
+    ['the main button', remedyOf(index, diagnostics)?.commands ?? []],
   ];
 }
 

@@ -10,7 +10,7 @@ import { remedyOf } from './remedy.ts';
 
 const judged = (id: string) => {
   const index = indexTopology(templateById(id)!.build());
-  return { index, remedy: remedyOf(index, checkDesign(index).findings) };
+  return { index, remedy: remedyOf(index, checkDesign(index).diagnostics) };
 };
 
 it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id) => {
@@ -34,7 +34,7 @@ it('names each change of a button that makes several', () => {
       .with(({ hosts }) => void (hosts[0]!.addresses = []))
       .build(),
   );
-  const { changes = [] } = remedyOf(index, checkDesign(index).findings)!;
+  const { changes = [] } = remedyOf(index, checkDesign(index).diagnostics)!;
   expect(changes.map((each) => renderMessage(each, 'en'))).toEqual([
     'Expand to three masters',
     'Add two load balancers',
@@ -49,7 +49,7 @@ it('adds no hosts to outweigh a duplicate address', () => {
     .with(({ hosts }) => void (hosts[1]!.addresses = hosts[0]!.addresses));
   const index = indexTopology(design.build());
   expect(sayVerdict(index).state).not.toBe('survives');
-  expect(remedyOf(index, checkDesign(index).findings)).toBeNull();
+  expect(remedyOf(index, checkDesign(index).diagnostics)).toBeNull();
 });
 
 it('offers the fix of the cause in a design with more than 500 elements', () => {
@@ -64,6 +64,6 @@ it('offers the fix of the cause in a design with more than 500 elements', () => 
     .cluster({ podSubnets: ['10.0.0.0/16'] });
   const index = indexTopology(design.build());
   expect(index.elements.size).toBeGreaterThan(500);
-  const { label } = remedyOf(index, checkDesign(index).findings)!;
+  const { label } = remedyOf(index, checkDesign(index).diagnostics)!;
   expect(renderMessage(label, 'en')).toBe('Use 10.244.0.0/16 instead');
 });

@@ -35,7 +35,7 @@ export interface VerdictRemedy extends Pick<Fix, 'label' | 'commands'> {
 /** A design with its problems. */
 interface Judged {
   readonly index: TopologyIndex;
-  readonly findings: readonly Diagnostic[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 /**
@@ -44,16 +44,16 @@ interface Judged {
  */
 export function remedyOf(
   index: TopologyIndex,
-  findings: readonly Diagnostic[],
+  diagnostics: readonly Diagnostic[],
 ): VerdictRemedy | null {
   const steps: VerdictRemedy[] = [];
-  let now: Judged = { index, findings };
+  let now: Judged = { index, diagnostics };
   while (steps.length < (isLarge(index) ? 1 : mostSteps)) {
     const step = nextStep(now);
     if (step === undefined) return null;
     steps.push(step.remedy);
-    now = { index: step.after, findings: checkDesign(step.after).findings };
-    if (errorsIn(now.findings) <= errorsIn(findings)) return together(steps) ?? null;
+    now = { index: step.after, diagnostics: checkDesign(step.after).diagnostics };
+    if (errorsIn(now.diagnostics) <= errorsIn(diagnostics)) return together(steps) ?? null;
   }
   return null;
 }
@@ -68,8 +68,8 @@ interface Tried {
   readonly after: TopologyIndex;
 }
 
-function errorsIn(findings: readonly Diagnostic[]): number {
-  return findings.filter(({ severity, isGap }) => severity === 'error' && !isGap).length;
+function errorsIn(diagnostics: readonly Diagnostic[]): number {
+  return diagnostics.filter(({ severity, isGap }) => severity === 'error' && !isGap).length;
 }
 
 /** The first change after which the verdict no longer names the same loss, or else names fewer. */
@@ -125,7 +125,7 @@ function helpOf(
 
 /** The fixes of the problems come first in a real cluster, because they change the least. */
 function* candidates(
-  { index, findings }: Judged,
+  { index, diagnostics }: Judged,
   { cause, ids }: SaidVerdict,
 ): Iterable<VerdictRemedy> {
   const isAbout = ({ rule, targets }: Diagnostic): boolean =>
@@ -133,7 +133,7 @@ function* candidates(
   const isSketched = isSketchedOnly(index);
   // More hosts could outweigh a wrong value, such as a duplicate address, but would not correct it.
   const isFault = cause !== undefined && !isSketched;
-  const fixes = findings
+  const fixes = diagnostics
     .filter(({ rule }) => !isFault || rule === cause.rule)
     .toSorted((a, b) => Number(isAbout(b)) - Number(isAbout(a)))
     .flatMap(({ fix }) => (fix === undefined ? [] : { label: fix.label, commands: fix.commands }))

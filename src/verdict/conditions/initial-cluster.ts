@@ -5,7 +5,7 @@ import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-ind
 import { isOwnHost, optionOf, parseUrl, urlsOf } from '../../design/model/etcd-options.ts';
 import { canonicalIp, ipFamily } from '../../design/model/ip.ts';
 import type { EtcdCluster } from '../../design/model/topology.ts';
-import type { Condition, Problem } from './condition.ts';
+import type { Condition, Violation } from './condition.ts';
 import { peerOption } from './etcd.ts';
 
 export const listOption = 'initial-cluster';
@@ -21,7 +21,7 @@ export const wrongInitialCluster: Condition<EtcdCluster, Text> = (cluster, { ind
   }));
 
 type Text = 'missing' | 'unknown' | 'address' | 'same';
-type Found = Problem<Text>;
+type Found = Violation<Text>;
 
 function listProblems(index: TopologyIndex, cluster: EtcdCluster): Found[] {
   const option = optionOf(cluster, listOption);

@@ -5,7 +5,7 @@ import { virtualIps, type VirtualIp } from '../../design/graph/virtual-ips.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { listedUnknown, isUnknown, ifUnknown } from '../../design/model/unknown.ts';
 import { sharedEndpoint } from '../../design/site/shared-endpoint.ts';
-import { networkSettings, type Problem } from './condition.ts';
+import { networkSettings, type Violation } from './condition.ts';
 
 // A design can lack what clients and config files need. That does not change its verdict. An example,
 // or a value that exists but is unknown, is not missing.
@@ -15,7 +15,7 @@ export function lacksVipAddress({ address }: VirtualIp): boolean {
 }
 
 /** Clients have no name for the API, and no address that all masters are behind. */
-export function withoutEndpoint(index: TopologyIndex): Problem<'one' | 'several'> | false {
+export function withoutEndpoint(index: TopologyIndex): Violation<'one' | 'several'> | false {
   const { topology, controlPlanes } = index;
   const masters = controlPlanes.length;
   if (masters === 0 || topology.cluster.endpoint.trim() !== '' || isUnknown(topology, 'endpoint'))
@@ -28,7 +28,7 @@ export function withoutEndpoint(index: TopologyIndex): Problem<'one' | 'several'
 }
 
 /** As long as no host and no VIP has an address, somebody only sketches, and gets one note. */
-export function hostsWithoutAddress(index: TopologyIndex): Problem<'missing' | 'missingAll'>[] {
+export function hostsWithoutAddress(index: TopologyIndex): Violation<'missing' | 'missingAll'>[] {
   const { hosts } = index.topology;
   const unknown = new Set(
     listedUnknown(index.topology).flatMap(({ fact, element }) =>
@@ -48,7 +48,7 @@ export function hostsWithoutAddress(index: TopologyIndex): Problem<'missing' | '
 
 export function invalidAddresses(
   index: TopologyIndex,
-): Problem<'notAnAddress' | 'notUnicast' | 'networkAddress'>[] {
+): Violation<'notAnAddress' | 'notUnicast' | 'networkAddress'>[] {
   const subnets = index.topology.network.hostSubnets.map(({ cidr }) => cidr);
   const written = [
     ...index.topology.hosts.flatMap((host) =>

@@ -5,10 +5,10 @@ import {
   nameList,
   networkSettings,
   type Condition,
-  type Problem,
+  type Violation,
 } from './condition.ts';
 
-type Overlap = Problem<'subnet' | 'hosts'>;
+type Overlap = Violation<'subnet' | 'hosts'>;
 
 /** Nodes send packets for these hosts into the pod network. */
 export const hostsInPodNetwork: Condition<TopologyIndex, 'subnet' | 'hosts'> = (index) =>

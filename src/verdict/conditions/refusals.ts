@@ -5,7 +5,7 @@ import { isWaived } from '../../design/model/waivers.ts';
 import { familyMismatch } from './families.ts';
 import { wrongInitialCluster } from './initial-cluster.ts';
 import * as kubeadm from './kubeadm.ts';
-import { problemsOf } from './problems.ts';
+import { violationsOf } from './violations.ts';
 
 /** A problem because of which the cluster cannot be installed. */
 export interface InstallRefusal {
@@ -21,18 +21,18 @@ const clusters = ({ topology }: TopologyIndex) => topology.etcdClusters;
 
 /** What kubeadm or etcd can refuse, by the rule that reports it. */
 const conditions = {
-  'control-plane/api-version': problemsOf(design, kubeadm.oldConfigApi),
-  'control-plane/feature-gate': problemsOf(design, kubeadm.unknownGate),
-  'etcd/kubeadm-min-version': problemsOf(clusters, kubeadm.oldExternalEtcd),
-  'etcd/initial-cluster': problemsOf(clusters, wrongInitialCluster),
-  'naming/hostname-invalid': problemsOf(hosts, kubeadm.invalidHostName),
-  'naming/hostname-duplicate': problemsOf(design, kubeadm.sameHostName),
-  'network/family-mismatch': problemsOf(design, familyMismatch),
-  'network/ip-invalid': problemsOf(design, kubeadm.invalidNetworks),
-  'network/pod-mask-diff': problemsOf(design, kubeadm.largePodNetwork),
-  'network/service-large': problemsOf(design, kubeadm.largeServiceNetwork),
-  'network/service-small': problemsOf(design, kubeadm.smallServiceNetwork),
-  'sizing/master-min': problemsOf(design, kubeadm.smallMaster),
+  'control-plane/api-version': violationsOf(design, kubeadm.oldConfigApi),
+  'control-plane/feature-gate': violationsOf(design, kubeadm.unknownGate),
+  'etcd/kubeadm-min-version': violationsOf(clusters, kubeadm.oldExternalEtcd),
+  'etcd/initial-cluster': violationsOf(clusters, wrongInitialCluster),
+  'naming/hostname-invalid': violationsOf(hosts, kubeadm.invalidHostName),
+  'naming/hostname-duplicate': violationsOf(design, kubeadm.sameHostName),
+  'network/family-mismatch': violationsOf(design, familyMismatch),
+  'network/ip-invalid': violationsOf(design, kubeadm.invalidNetworks),
+  'network/pod-mask-diff': violationsOf(design, kubeadm.largePodNetwork),
+  'network/service-large': violationsOf(design, kubeadm.largeServiceNetwork),
+  'network/service-small': violationsOf(design, kubeadm.smallServiceNetwork),
+  'sizing/master-min': violationsOf(design, kubeadm.smallMaster),
 } as const;
 
 export type RefusalRule = keyof typeof conditions;

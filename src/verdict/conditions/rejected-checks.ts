@@ -2,7 +2,7 @@ import { configuredProxies } from '../../design/graph/node-proxy.ts';
 import { controlPlaneBackendsOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { answersReadyz, installerOf } from '../../design/model/installer.ts';
 import { asLoadBalancer } from '../../design/model/node-proxy.ts';
-import type { Condition, Problem } from './condition.ts';
+import type { Condition, Violation } from './condition.ts';
 import { runsKubeadm } from './kubeadm.ts';
 import { rejectsProbes } from './masters.ts';
 
@@ -17,7 +17,7 @@ export const rejectedChecks: Condition<TopologyIndex, Text> = (index, context) =
   if (runsKubeadm(index)) return rejectsProbes(index, context);
   const { name: installer, answersReadyz: isUsual } = installerOf(cluster);
   const forwarders = [...index.loadBalancers, ...configuredProxies(index).map(asLoadBalancer)];
-  return forwarders.flatMap(({ id, name, software, healthCheck }): Problem<Text>[] => {
+  return forwarders.flatMap(({ id, name, software, healthCheck }): Violation<Text>[] => {
     const links = controlPlaneBackendsOf(index, id).map(({ link }) => link.id);
     if (software !== 'haproxy' || healthCheck !== 'readyz' || links.length === 0) return [];
     const problem = { data: { loadBalancer: name, installer }, on: [{ id, name }] } as const;

@@ -3,7 +3,7 @@ import { etcdOptions } from '../../design/model/etcd-settings.ts';
 import { partId } from '../../design/model/ids.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import type { Host, ProgramOption } from '../../design/model/topology.ts';
-import { clusterSettings, nameList, type Problem } from './condition.ts';
+import { clusterSettings, nameList, type Violation } from './condition.ts';
 
 /** The flags of each program that hold an address of its own host. kubeadm gives them to all masters. */
 const flags = {
@@ -26,7 +26,7 @@ const flags = {
 export function sharedAddresses(
   index: TopologyIndex,
   masters: readonly Host[],
-): Problem<'shared' | 'advertised'>[] {
+): Violation<'shared' | 'advertised'>[] {
   const { apiServerOptions, controllerManagerOptions, schedulerOptions } = index.topology.cluster;
   const access = index.controlPlanes.flatMap((master) => etcdAccessOf(index, master) ?? [])[0];
   const stacked = access?.cluster.placement === 'stacked' ? etcdOptions(access.cluster) : [];
@@ -37,7 +37,7 @@ export function sharedAddresses(
     ['etcd', stacked],
   ];
   return options.flatMap(([program, given]) =>
-    given.flatMap(({ name, value }): Problem<'shared' | 'advertised'>[] => {
+    given.flatMap(({ name, value }): Violation<'shared' | 'advertised'>[] => {
       if (!(flags[program] as readonly string[]).includes(name)) return [];
       const address = addressesIn(value).find((each) => masters.some((host) => has(host, each)));
       const others = masters.filter((host) => address !== undefined && !has(host, address));

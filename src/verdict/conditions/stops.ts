@@ -21,7 +21,7 @@ import { faultyElements, importedFaults } from './imported-faults.ts';
 import * as balancers from './load-balancers.ts';
 import * as masters from './masters.ts';
 import { hostsInPodNetwork } from './overlaps.ts';
-import { problemsOf } from './problems.ts';
+import { violationsOf } from './violations.ts';
 import { rejectedChecks } from './rejected-checks.ts';
 import * as vips from './vips.ts';
 
@@ -44,7 +44,7 @@ function on<Element extends object>(
   elementsOf: (index: TopologyIndex) => readonly Element[],
   condition: Condition<Element, string>,
 ): Check {
-  const problemsIn = problemsOf(elementsOf, condition);
+  const problemsIn = violationsOf(elementsOf, condition);
   return (index) =>
     problemsIn(index).flatMap(({ about, stops: ids = [], assumes }) =>
       ids.length === 0 ? [] : [{ about, ids, ...(assumes && { assumes }) }],

@@ -1,7 +1,7 @@
 import type { Command } from '../../design/commands/command.ts';
 import { localized } from '../../design/model/message.ts';
 import type { Fix } from './diagnostic.ts';
-import type { Facts, RuleProblem, Rule, RuleFix } from './rule.ts';
+import type { Facts, RuleViolation, Rule, RuleFix } from './rule.ts';
 import { DesignDraft } from '../../design/commands/draft.ts';
 import { clusterSettings, networkSettings } from '../conditions/condition.ts';
 import { patchOf } from './support/target.ts';
@@ -11,14 +11,14 @@ export function fixOf(
   { fix }: Rule,
   context: Facts,
   checked: never,
-  finding: RuleProblem,
+  diagnostic: RuleViolation,
 ): Fix | undefined {
   const { index, design } = context;
   const facts = { ...context, index: design } as Facts;
   const element = checked === index ? (design as never) : checked;
-  const described = typeof fix === 'function' ? fix(element, facts, finding) : fix;
+  const described = typeof fix === 'function' ? fix(element, facts, diagnostic) : fix;
   if (!described) return undefined;
-  const commands = commandsOf(described, facts, element, finding);
+  const commands = commandsOf(described, facts, element, diagnostic);
   if (commands === undefined) return undefined;
   const { data = {} } = described;
   return 'safe' in described
@@ -30,15 +30,15 @@ function commandsOf(
   { patch, cluster, network, commands = [], edit }: RuleFix<never>,
   { index }: Facts,
   element: never,
-  finding: RuleProblem,
+  diagnostic: RuleViolation,
 ): readonly Command[] | undefined {
   if (edit !== undefined) {
     const draft = new DesignDraft(index);
-    edit(draft, element, finding);
+    edit(draft, element, diagnostic);
     return draft.commands;
   }
   return [
-    ...(patch === undefined ? [] : [patchOf(finding.targets[0], patch)]),
+    ...(patch === undefined ? [] : [patchOf(diagnostic.targets[0], patch)]),
     ...(cluster === undefined ? [] : [patchOf(clusterSettings, cluster)]),
     ...(network === undefined ? [] : [patchOf(networkSettings, network)]),
     ...commands,

@@ -100,7 +100,7 @@ describe('applyFix', () => {
 });
 
 describe('isImprovement', () => {
-  const finding = (rule: string, severity: 'error' | 'warning' | 'info') => ({
+  const diagnostic = (rule: string, severity: 'error' | 'warning' | 'info') => ({
     rule,
     severity,
     messageId: 'm',
@@ -108,16 +108,16 @@ describe('isImprovement', () => {
     targets: [{ kind: 'host' as const, id: 'h' }] as const,
     fixable: true,
   });
-  const fixed = finding('a/a', 'warning');
+  const fixed = diagnostic('a/a', 'warning');
 
   it.each([
-    ['the finding is gone', [], true],
-    ['the finding is still there', [fixed], false],
-    ['a new error is there', [finding('a/b', 'error')], false],
-    ['a new warning is there', [finding('a/b', 'warning')], false],
-    ['new information is there', [finding('a/b', 'info')], true],
-    ['what was there before is there', [finding('a/old', 'error')], true],
+    ['the diagnostic is gone', [], true],
+    ['the diagnostic is still there', [fixed], false],
+    ['a new error is there', [diagnostic('a/b', 'error')], false],
+    ['a new warning is there', [diagnostic('a/b', 'warning')], false],
+    ['new information is there', [diagnostic('a/b', 'info')], true],
+    ['what was there before is there', [diagnostic('a/old', 'error')], true],
   ] as const)('decides that %s', (_, after, expected) => {
-    expect(isImprovement(fixed, [fixed, finding('a/old', 'error')], after)).toBe(expected);
+    expect(isImprovement(fixed, [fixed, diagnostic('a/old', 'error')], after)).toBe(expected);
   });
 });

@@ -3,7 +3,7 @@ import type { Command } from '../../design/commands/command.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { factsFor, ruleContext, type DiagnosticOptions } from './context.ts';
-import { problemKey, severities, type Diagnostic, type Fix } from './diagnostic.ts';
+import { diagnosticKey, severities, type Diagnostic, type Fix } from './diagnostic.ts';
 import { fixOf } from './fix-of.ts';
 import { ruleById } from './registry.ts';
 import { runDiagnostics } from './run.ts';
@@ -57,20 +57,20 @@ export function fixAllSafe(topology: Topology): SafeFixes {
   const resolved: Diagnostic[] = [];
   const commands: Command[] = [];
   for (;;) {
-    const done = new Set(resolved.map(problemKey));
+    const done = new Set(resolved.map(diagnosticKey));
     const fixable = state.diagnostics.filter(
-      (each) => each.fix?.kind === 'safe' && !done.has(problemKey(each)),
+      (each) => each.fix?.kind === 'safe' && !done.has(diagnosticKey(each)),
     );
     const steps = [...fixable.map((each) => [each]), ...(fixable.length > 1 ? [fixable] : [])];
     const before = state;
-    const step = steps.find((problems) => {
-      state = improved(before, problems) ?? before;
+    const step = steps.find((diagnostics) => {
+      state = improved(before, diagnostics) ?? before;
       return state !== before;
     });
     if (step === undefined) return { topology: state.topology, resolved, commands };
     commands.push(...step.flatMap(({ fix }) => fix?.commands ?? []));
-    const left = new Set(state.diagnostics.map(problemKey));
-    resolved.push(...fixable.filter((each) => !left.has(problemKey(each))));
+    const left = new Set(state.diagnostics.map(diagnosticKey));
+    resolved.push(...fixable.filter((each) => !left.has(diagnosticKey(each))));
   }
 }
 
@@ -88,16 +88,16 @@ function checked(topology: Topology): Checked {
 }
 
 /** The design after the fixes of some problems, if that solves all of them and causes no new one. */
-function improved(before: Checked, problems: readonly Diagnostic[]): Checked | undefined {
+function improved(before: Checked, diagnostics: readonly Diagnostic[]): Checked | undefined {
   let topology: Topology | undefined = before.topology;
-  for (const { fix } of problems) topology = topology && fix && applyFix(topology, fix);
+  for (const { fix } of diagnostics) topology = topology && fix && applyFix(topology, fix);
   if (topology === undefined) return undefined;
   const after = checked(topology);
   // While the API is down, no rule reports which failures it does not survive.
   const caused = before.isUp
     ? after.diagnostics
     : after.diagnostics.filter(({ rule }) => !rule.endsWith('-not-survived'));
-  const helps = problems.every((each) => isImprovement(each, before.diagnostics, caused));
+  const helps = diagnostics.every((each) => isImprovement(each, before.diagnostics, caused));
   return helps ? after : undefined;
 }
 
@@ -110,13 +110,13 @@ export function isImprovement(
   before: readonly Diagnostic[],
   after: readonly Diagnostic[],
 ): boolean {
-  const known = new Set(before.map(problemKey));
-  const key = problemKey(fixed);
+  const known = new Set(before.map(diagnosticKey));
+  const key = diagnosticKey(fixed);
   const limit = severities.indexOf(fixed.severity);
   return after.every(
     (diagnostic) =>
-      problemKey(diagnostic) !== key &&
-      (known.has(problemKey(diagnostic)) ||
+      diagnosticKey(diagnostic) !== key &&
+      (known.has(diagnosticKey(diagnostic)) ||
         diagnostic.severity === 'info' ||
         severities.indexOf(diagnostic.severity) > limit),
   );

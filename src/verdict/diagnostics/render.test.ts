@@ -4,7 +4,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderDiagnostic } from './render.ts';
 import { runDiagnostics } from './run.ts';
 
-const [finding] = runDiagnostics(
+const [diagnostic] = runDiagnostics(
   indexTopology(
     topology()
       .stacked(3)
@@ -16,18 +16,18 @@ const [finding] = runDiagnostics(
 
 describe('renderDiagnostic', () => {
   it('fills the texts of the rule in the requested language', () => {
-    expect(renderDiagnostic(finding!, 'en')).toMatchObject({
+    expect(renderDiagnostic(diagnostic!, 'en')).toMatchObject({
       title: 'Virtual router ID out of range',
       message: '“{id} <b>” has virtual router ID 300. It must be from 1 to 255.',
     });
-    expect(renderDiagnostic(finding!, 'zh')).toMatchObject({
+    expect(renderDiagnostic(diagnostic!, 'zh')).toMatchObject({
       title: '虚拟路由器 ID 超出范围',
       remediation: '选择 1 到 255 之间、同一网络中没有其他 VRRP 组使用的 ID。',
     });
   });
 
   it('shows the ids of a problem without texts', () => {
-    expect(renderDiagnostic({ ...finding!, rule: 'future/rule' }, 'en')).toEqual({
+    expect(renderDiagnostic({ ...diagnostic!, rule: 'future/rule' }, 'en')).toEqual({
       title: 'future/rule',
       message: 'range',
       rationale: '',

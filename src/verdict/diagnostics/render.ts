@@ -6,7 +6,7 @@ import {
   type Message,
   type Localized,
 } from '../../design/model/message.ts';
-import type { Diagnostic, ConditionalProblem } from './diagnostic.ts';
+import type { Diagnostic, ConditionalDiagnostic } from './diagnostic.ts';
 import { ruleById } from './registry.ts';
 
 interface Texts<Text> {
@@ -58,6 +58,6 @@ export function renderDiagnostic(diagnostic: Diagnostic, language: Language): Re
 const uncertain: Localized = { en: '{problem} This does not apply if {condition}.' };
 
 /** A problem that depends on an unknown fact, with the answer that removes it. */
-export function describeConditional(problem: ConditionalProblem): Message {
-  return message(uncertain, { problem: textsOf(problem).message, condition: problem.unless });
+export function describeConditional(diagnostic: ConditionalDiagnostic): Message {
+  return message(uncertain, { problem: textsOf(diagnostic).message, condition: diagnostic.unless });
 }

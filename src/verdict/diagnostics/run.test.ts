@@ -4,7 +4,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { languages } from '../../design/model/message.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { templates } from '../../design/model/templates/registry.ts';
-import { problemKey, severities } from './diagnostic.ts';
+import { diagnosticKey, severities } from './diagnostic.ts';
 import { rules } from './registry.ts';
 import { renderDiagnostic } from './render.ts';
 import { runDiagnostics } from './run.ts';
@@ -63,7 +63,7 @@ describe('runDiagnostics', () => {
 
   it.each(everyTemplate)('reports each problem of %s once, in both languages', (_, { build }) => {
     const found = runDiagnostics(indexTopology(build()));
-    const keys = found.map(problemKey);
+    const keys = found.map(diagnosticKey);
     expect(new Set(keys).size).toBe(keys.length);
     for (const language of languages) {
       const messages = found.map((diagnostic) => renderDiagnostic(diagnostic, language).message);

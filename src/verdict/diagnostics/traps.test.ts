@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { LoadBalancer, VipEndpoint } from '../../design/model/topology.ts';
-import { problemKey } from './diagnostic.ts';
+import { diagnosticKey } from './diagnostic.ts';
 import { runDiagnostics } from './run.ts';
 
 /**
@@ -121,6 +121,6 @@ const traps: readonly (readonly [name: string, design: TopologyBuilder])[] = [
 describe('unusual but valid designs', () => {
   it.each(traps)('%s', (_, design) => {
     const found = runDiagnostics(indexTopology(design.build()));
-    expect(found.filter(({ severity }) => severity !== 'info').map(problemKey)).toEqual([]);
+    expect(found.filter(({ severity }) => severity !== 'info').map(diagnosticKey)).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology, Waiver } from '../../design/model/topology.ts';
-import { problemKey } from './diagnostic.ts';
+import { diagnosticKey } from './diagnostic.ts';
 import { checkDesign } from './run.ts';
 import { unusedWaivers } from './waivers.ts';
 
@@ -21,8 +21,8 @@ describe('waivers', () => {
   it('hide problems and keep them with the reason', () => {
     const before = judged(lonely);
     const after = judged(lonely, single);
-    expect(after.findings.map(problemKey)).toEqual(
-      before.findings.map(problemKey).filter((key) => !key.startsWith('etcd/single-member')),
+    expect(after.diagnostics.map(diagnosticKey)).toEqual(
+      before.diagnostics.map(diagnosticKey).filter((key) => !key.startsWith('etcd/single-member')),
     );
     expect(after.waived).toMatchObject([
       {
@@ -34,12 +34,12 @@ describe('waivers', () => {
   });
 
   it('change the severity of a problem and its position in the list', () => {
-    const { findings, waived } = judged(lonely, { ...single, severity: 'info' });
-    const found = findings.findIndex(({ rule }) => rule === single.rule);
-    expect(findings[found]).toMatchObject({ severity: 'info', waiver: { from: 'error' } });
-    expect(findings.map(({ severity }) => severity)).toEqual(
+    const { diagnostics, waived } = judged(lonely, { ...single, severity: 'info' });
+    const found = diagnostics.findIndex(({ rule }) => rule === single.rule);
+    expect(diagnostics[found]).toMatchObject({ severity: 'info', waiver: { from: 'error' } });
+    expect(diagnostics.map(({ severity }) => severity)).toEqual(
       ['error', 'warning', 'info'].flatMap((grade) =>
-        findings.filter(({ severity }) => severity === grade).map(({ severity }) => severity),
+        diagnostics.filter(({ severity }) => severity === grade).map(({ severity }) => severity),
       ),
     );
     expect(waived).toEqual([]);
@@ -48,7 +48,7 @@ describe('waivers', () => {
   it('for one element leave the others alone, and override those for the rule', () => {
     const pair = topology().stacked(3).loadBalancers(2).build();
     for (const host of pair.hosts) host.addresses = ['10.0.0.1'];
-    const all = judged(pair).findings.filter(({ rule }) => rule === 'network/ip-duplicate');
+    const all = judged(pair).diagnostics.filter(({ rule }) => rule === 'network/ip-duplicate');
     const about = all[0]?.targets[0].id ?? '';
     const rule = 'network/ip-duplicate';
     const one: Waiver = { rule, element: about, severity: 'off', reason: 'known' };
@@ -59,7 +59,7 @@ describe('waivers', () => {
 
   it('are listed if they match no problem', () => {
     const waivers: Waiver[] = [single, { ...single, rule: 'etcd/no-such-rule' }];
-    const { findings, waived } = judged(lonely, ...waivers);
-    expect(unusedWaivers(waivers, [...findings, ...waived])).toEqual([waivers[1]]);
+    const { diagnostics, waived } = judged(lonely, ...waivers);
+    expect(unusedWaivers(waivers, [...diagnostics, ...waived])).toEqual([waivers[1]]);
   });
 });

@@ -7,8 +7,8 @@ import type { Diagnostic } from './diagnostic.ts';
  */
 export function unusedWaivers(
   waivers: readonly Waiver[],
-  findings: readonly Diagnostic[],
+  diagnostics: readonly Diagnostic[],
 ): readonly Waiver[] {
-  const used = new Set(findings.map((finding) => waiverOf(waivers, finding)));
+  const used = new Set(diagnostics.map((diagnostic) => waiverOf(waivers, diagnostic)));
   return waivers.filter((waiver) => !used.has(waiver));
 }

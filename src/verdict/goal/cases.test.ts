@@ -206,8 +206,8 @@ it('has no problems, except those that were asked for', () => {
   for (const environment of ['on-premises', 'aws', 'gcp', 'azure', 'alibaba', 'tencent'] as const) {
     for (const { goal } of cases) {
       for (const { design } of chooseDesigns({ ...usualGoal, ...goal, environment })) {
-        const problems = runDiagnostics(indexTopology(design));
-        const serious = problems.filter(({ severity }) => severity !== 'info');
+        const diagnostics = runDiagnostics(indexTopology(design));
+        const serious = diagnostics.filter(({ severity }) => severity !== 'info');
         expect(serious.filter(({ rule }) => !accepted.includes(rule))).toEqual([]);
       }
     }
@@ -269,7 +269,7 @@ it('recommends no design with a warning or a note on size if another has none', 
   expect(best?.problems).toEqual([]);
   expect(others[0]).toMatchObject({
     offers: ['fewer'],
-    problems: [{ rule: 'sizing/stacked-large' }],
+    diagnostics: [{ rule: 'sizing/stacked-large' }],
   });
 });
 

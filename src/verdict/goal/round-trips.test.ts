@@ -51,8 +51,8 @@ it.each(['azure', 'on-premises'] as const)(
       'node-proxy',
       'node-proxy',
     ]);
-    const problems = runDiagnostics(indexTopology(choices[0]!.design));
-    expect(problems.filter(({ severity }) => severity === 'error')).toEqual([]);
+    const diagnostics = runDiagnostics(indexTopology(choices[0]!.design));
+    expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
   },
 );
 

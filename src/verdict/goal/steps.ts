@@ -1,5 +1,5 @@
 import { possibleOffers } from '../../design/commands/offers/offer.ts';
-import { familiesWithFixes } from '../advice/problem-fixes.ts';
+import { familiesWithFixes } from '../advice/diagnostic-fixes.ts';
 import { computeTolerances } from '../analysis/compute-verdict.ts';
 import { elementsOfKind } from '../analysis/elements.ts';
 import { failureModelOf } from '../analysis/structure/failure-model.ts';

@@ -39,10 +39,10 @@ function answered(design: Topology, label: string) {
   const answer = answers.find((each) => inEnglish(each.label) === label);
   const after = answer && applyFix(design, answer);
   if (after === undefined) throw new Error(`no answer ${label}`);
-  const { findings, unknown } = checkDesign(indexTopology(after));
+  const { diagnostics, unknown } = checkDesign(indexTopology(after));
   return {
     after,
-    rules: findings.map(({ rule }) => rule),
+    rules: diagnostics.map(({ rule }) => rule),
     unknown: unknown.map((each) => each.fact),
     sentence: sentence(after),
   };
@@ -134,8 +134,8 @@ describe('a VIP whose hosts may be in two subnets', () => {
   ])('%s', (_, builder, expected) => {
     const design = builder.build();
     expect(sentence(design)).toBe(expected);
-    const { findings, unknown } = checkDesign(indexTopology(design));
-    expect(findings.map(({ rule }) => rule)).not.toContain('lb/vip-subnet');
+    const { diagnostics, unknown } = checkDesign(indexTopology(design));
+    expect(diagnostics.map(({ rule }) => rule)).not.toContain('lb/vip-subnet');
     expect(unknown.map(({ fact }) => fact)).toEqual(['subnet']);
   });
 
@@ -203,7 +203,7 @@ describe('parts that no file names', () => {
     ],
   ])('%s', (_, design, expected, yes, no) => {
     expect(sentence(design)).toBe(expected);
-    const before = checkDesign(indexTopology(design)).findings.map(({ rule }) => rule);
+    const before = checkDesign(indexTopology(design)).diagnostics.map(({ rule }) => rule);
     expect(before).not.toContain('failure-domain/host-not-survived');
     const good = answered(design, yes);
     // Nobody knows the addresses of the new parts.
@@ -277,7 +277,7 @@ it.each([
     })
     .build();
   const rulesOf = (each: Topology): string[] =>
-    checkDesign(indexTopology(each)).findings.map((found) => found.rule);
+    checkDesign(indexTopology(each)).diagnostics.map((found) => found.rule);
   expect(rulesOf(design)).not.toContain(rule);
   const question = questionOf(indexTopology(design), { fact: fact as 'backup', element });
   const answer = question?.answers.find((each) => inEnglish(each.label) === label);

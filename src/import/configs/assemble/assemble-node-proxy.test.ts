@@ -21,7 +21,7 @@ async function designOf(files: Readonly<Record<string, string>>) {
     backends: design.links.flatMap(({ from, to }) =>
       from === design.endpoints[0]?.id ? [byId.get(to)?.name] : [],
     ),
-    rules: checkDesign(indexTopology(design)).findings.map(({ rule }) => rule),
+    rules: checkDesign(indexTopology(design)).diagnostics.map(({ rule }) => rule),
     notes: notes.map((note) => renderMessage(note, 'en')),
   };
 }

@@ -96,7 +96,7 @@ it.each([
     'hosts.ini': '[kube_control_plane]\nm1 ansible_host=10.0.0.21\nm2 ansible_host=10.0.0.22\n',
   });
   // A load balancer that no file shows may listen there, so it is no error.
-  const { findings, conditional } = checkDesign(indexTopology(topology));
+  const { diagnostics, conditional } = checkDesign(indexTopology(topology));
   const isPort = ({ rule }: { rule: string }): boolean => rule === 'control-plane/endpoint-port';
-  expect([findings.some(isPort), conditional.some(isPort)]).toEqual([false, isSaid]);
+  expect([diagnostics.some(isPort), conditional.some(isPort)]).toEqual([false, isSaid]);
 });

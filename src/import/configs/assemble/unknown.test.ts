@@ -18,11 +18,11 @@ async function checked(files: Files) {
   );
   if (!result.ok) throw new Error(inEnglish(result.failure.message));
   const index = indexTopology(result.design.topology);
-  const { findings, unknown } = checkDesign(index, { today: '2026-12-24' });
+  const { diagnostics, unknown } = checkDesign(index, { today: '2026-12-24' });
   return {
     index,
-    rules: findings.map(({ rule }) => rule),
-    problems: findings.map((each) => renderDiagnostic(each, 'en').message),
+    rules: diagnostics.map(({ rule }) => rule),
+    problems: diagnostics.map((each) => renderDiagnostic(each, 'en').message),
     unknown: unknown.map(({ fact }) => fact),
     /** What happens to the API when a host fails. */
     without: (name: string) => {

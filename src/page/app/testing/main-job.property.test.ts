@@ -15,7 +15,7 @@ import { endpointKinds } from '../../../design/model/schema/endpoints.ts';
 import { openValues } from '../../../design/site/open-values.ts';
 import { writeCell } from '../../features/hosts/cells.ts';
 import { hostRows, type HostsTableCell } from '../../features/hosts/rows.ts';
-import { cellsOfProblem, type HostsCell } from '../../store/hosts-cell.ts';
+import { cellsOfDiagnostic, type HostsCell } from '../../store/hosts-cell.ts';
 import { LineUser, arbitraryDrop } from './line-user.ts';
 
 /** Ordinary networks, those that overlap the pod or the service network, and tiny ones. */
@@ -136,7 +136,7 @@ function finish(user: LineUser): void {
   for (let round = 0; round < 16; round += 1) {
     const buttons = user.followLine();
     const isGreen = user.assessment.statement.state === 'survives';
-    const red = user.errors.flatMap(cellsOfProblem);
+    const red = user.errors.flatMap(cellsOfDiagnostic);
     const fix = user.errors.find((each) => each.fix !== undefined)?.fix;
     if (!isGreen && buttons.are !== 'cell' && red.length === 0) user.fail('The line has no way on');
     if (red.length > 0) {

@@ -126,7 +126,7 @@ function Figures({ comparison }: { readonly comparison: DesignComparison }): Rea
       const shown = was === is ? 'equal' : trend;
       return <Figure key={key} name={t('downtime')} a={was} b={is} trend={shown} />;
     }
-    if (measure.of === 'findings' || (trend === 'equal' && measure.of !== 'hosts')) return [];
+    if (measure.of === 'diagnostics' || (trend === 'equal' && measure.of !== 'hosts')) return [];
     return <Figure key={key} name={pick(name)} a={say(a)} b={say(b)} trend={trend} />;
   });
 }

@@ -5,7 +5,7 @@ import type { FoundElement } from './element-entries.ts';
 
 /** Converts a found element to a list item with the same id. */
 export function foundItem(
-  { entry, ranges, finding }: FoundElement,
+  { entry, ranges, problemTitle }: FoundElement,
   language: Language,
 ): SearchListItem {
   return {
@@ -16,6 +16,6 @@ export function foundItem(
     detail: [kindTitle(entry.kind, language), entry.detail]
       .filter((part) => part !== '')
       .join(' · '),
-    note: finding,
+    note: problemTitle,
   };
 }

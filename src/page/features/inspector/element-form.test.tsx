@@ -16,7 +16,7 @@ let page: ShownPart;
 /** Shows the form of an element with all its sections open. */
 function open(design: Topology, elementOf: (design: Topology) => TopologyElement): () => Topology {
   page = showInWorkspace(design, (document) => (
-    <ElementForm element={elementOf(document)} component={undefined} findings={new Map()} />
+    <ElementForm element={elementOf(document)} component={undefined} diagnostics={new Map()} />
   ));
   for (const toggle of page.all('h3 > button[aria-expanded=false]')) click(toggle);
   return page.now;
@@ -101,7 +101,7 @@ it('edits a host and its only component as one card, with one name', () => {
   const design = topology().loadBalancers(1).build();
   const [host] = design.hosts;
   page = showInWorkspace(design, ({ components }) => (
-    <ElementForm element={host!} component={components[0]} findings={new Map()} />
+    <ElementForm element={host!} component={components[0]} diagnostics={new Map()} />
   ));
   expect(page.all('label').map(({ textContent }) => textContent)).toEqual([
     'Name',
@@ -122,7 +122,7 @@ it('tells the values of a closed section beside its title', () => {
     .with(({ hosts }) => Object.assign(hosts[0] ?? {}, { cpus: 4, memoryGiB: 16 }))
     .build();
   page = showInWorkspace(design, ({ hosts }) => (
-    <ElementForm element={hosts[0]!} component={undefined} findings={new Map()} />
+    <ElementForm element={hosts[0]!} component={undefined} diagnostics={new Map()} />
   ));
   const titles = page.all('h3').map(({ textContent }) => textContent);
   expect(titles).toContain('Hardware4, 16 GiB');

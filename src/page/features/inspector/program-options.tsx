@@ -16,7 +16,7 @@ export interface ProgramOptionsProps {
   readonly label: string;
   readonly hint?: string | undefined;
   readonly value: readonly ProgramOption[];
-  readonly findings?: readonly ExplainedDiagnostic[] | undefined;
+  readonly diagnostics?: readonly ExplainedDiagnostic[] | undefined;
   readonly write: (next: ProgramOption[]) => WriteResult;
 }
 
@@ -72,7 +72,7 @@ export function ProgramOptions(props: ProgramOptionsProps): ReactElement {
           />
         </div>
       ))}
-      <ProblemTexts findings={props.findings ?? []} />
+      <ProblemTexts diagnostics={props.diagnostics ?? []} />
       <div>
         <Button size="s" icon={Plus} disabled={adding} onClick={() => setAdding(true)}>
           {t('addOption')}

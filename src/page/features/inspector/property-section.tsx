@@ -123,7 +123,7 @@ export function PropertySection({
       closed={
         !rows.some(
           ({ subject, name }) =>
-            subject.findings.has(name) || (asked?.part === subject.owner && asked.name === name),
+            subject.diagnostics.has(name) || (asked?.part === subject.owner && asked.name === name),
         )
       }
     >

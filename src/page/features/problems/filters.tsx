@@ -33,8 +33,8 @@ export interface FiltersProps {
 export function Filters({ all, plain }: FiltersProps): ReactNode {
   const t = useTexts(texts);
   const { severity, category, fixableOnly, query, grouping, set } = useProblemsMemory();
-  const count = (test: (finding: Listed['finding']) => boolean): number =>
-    all.filter(({ finding }) => test(finding)).length;
+  const count = (test: (diagnostic: Listed['diagnostic']) => boolean): number =>
+    all.filter(({ diagnostic }) => test(diagnostic)).length;
   const safe = count(hasSafeFix);
   // The button stays after its last use, so that the list below it does not jump.
   const [hadSafe, setHadSafe] = useState(false);

@@ -12,17 +12,17 @@ import { useRemoveWaiver } from './use-remove-waiver.ts';
 import { texts } from './texts.ts';
 
 export interface ProblemDetailsProps {
-  readonly finding: ExplainedDiagnostic;
+  readonly diagnostic: ExplainedDiagnostic;
   readonly onWaive: () => void;
 }
 
 /** Details of a problem: why it matters, how to solve it, and the available actions. */
-export function ProblemDetails({ finding, onWaive }: ProblemDetailsProps): ReactNode {
+export function ProblemDetails({ diagnostic, onWaive }: ProblemDetailsProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { session } = useWorkspace();
   const takeBack = useRemoveWaiver();
-  const { fix, waiver, texts: said } = finding;
+  const { fix, waiver, texts: said } = diagnostic;
   return (
     <div className={styles['details']} ref={bringIntoView}>
       {fix !== undefined && <FixPreview fix={fix} />}
@@ -35,7 +35,7 @@ export function ProblemDetails({ finding, onWaive }: ProblemDetailsProps): React
       <p>
         <strong>{t('whatToDo')}</strong> {say(said.remediation)}
       </p>
-      <TargetList targets={finding.targets} />
+      <TargetList targets={diagnostic.targets} />
       <p className={styles['sources']}>
         {t('source')} <References references={said.references} />
       </p>
@@ -43,7 +43,7 @@ export function ProblemDetails({ finding, onWaive }: ProblemDetailsProps): React
         <Button
           size="s"
           icon={BookOpen}
-          onClick={() => session.getState().set({ dialog: { id: 'rules', rule: finding.rule } })}
+          onClick={() => session.getState().set({ dialog: { id: 'rules', rule: diagnostic.rule } })}
         >
           {t('about')}
         </Button>
@@ -51,7 +51,7 @@ export function ProblemDetails({ finding, onWaive }: ProblemDetailsProps): React
           {t(waiver === undefined ? 'waive' : 'changeWaiver')}
         </Button>
         {waiver !== undefined && (
-          <Button size="s" icon={Undo2} onClick={() => takeBack(finding)}>
+          <Button size="s" icon={Undo2} onClick={() => takeBack(diagnostic)}>
             {t('takeBack')}
           </Button>
         )}

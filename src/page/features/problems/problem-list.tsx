@@ -74,14 +74,14 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
   );
 
   const shown = useMemo(() => {
-    const findings = new Map<string, ExplainedDiagnostic>();
+    const diagnostics = new Map<string, ExplainedDiagnostic>();
     /** Headings and rows in order, each row with its heading. */
     const above = new Map<string, string | undefined>();
     for (const { head, rows, left } of drawn) {
       if (!plain) above.set(head, undefined);
-      for (const { key, finding } of rows) {
+      for (const { key, diagnostic } of rows) {
         above.set(key, head);
-        findings.set(key, finding);
+        diagnostics.set(key, diagnostic);
       }
       if (left > 0) above.set(moreKey(head), head);
     }
@@ -91,7 +91,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
       for (const { key } of waived) above.set(`waived ${key}`, waivedHead);
       for (const each of unused) above.set(unusedKey(each), waivedHead);
     }
-    return { findings, above, keys: [...above.keys()] };
+    return { diagnostics, above, keys: [...above.keys()] };
   }, [groups, drawn, waived, unused, waivedOpen, plain]);
 
   const onOpenChange = useCallback(
@@ -102,12 +102,12 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
     const isOpen = (key: string): boolean => {
       const memory = panelMemory.getState();
       if (key === waivedHead) return memory.waivedOpen;
-      return shown.findings.has(key) ? memory.open === key : !memory.closed.has(key);
+      return shown.diagnostics.has(key) ? memory.open === key : !memory.closed.has(key);
     };
     const setOpen = (key: string, opened: boolean): boolean => {
       const isHead = shown.above.get(key) === undefined && key !== moreGroups;
-      if (!(shown.findings.has(key) || isHead) || isOpen(key) === opened) return false;
-      if (shown.findings.has(key)) onOpenChange(key, opened);
+      if (!(shown.diagnostics.has(key) || isHead) || isOpen(key) === opened) return false;
+      if (shown.diagnostics.has(key)) onOpenChange(key, opened);
       else setHeadOpen(key, opened);
       return true;
     };
@@ -117,10 +117,10 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
       above: (key) => shown.above.get(key),
       toggle: (key) => setOpen(key, !isOpen(key)),
       letter: (letter, key) => {
-        const finding = shown.findings.get(key);
-        if (finding === undefined) return false;
-        if (letter === 'w') setWaiving(finding);
-        else if (letter === 'f' && finding.fix !== undefined) {
+        const diagnostic = shown.diagnostics.get(key);
+        if (diagnostic === undefined) return false;
+        if (letter === 'w') setWaiving(diagnostic);
+        else if (letter === 'f' && diagnostic.fix !== undefined) {
           const row = document.activeElement?.closest('[data-row]');
           const button = (): HTMLElement | null | undefined => row?.querySelector('[data-apply]');
           // A fix that the verdict line offers too is only in the open row.
@@ -181,11 +181,11 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
             )}
             {rows.length > 0 && (
               <ul>
-                {rows.map(({ key, finding }) => (
+                {rows.map(({ key, diagnostic }) => (
                   <ProblemRow
                     key={key}
                     row={key}
-                    finding={finding}
+                    diagnostic={diagnostic}
                     open={open === key}
                     tabbable={tabbable === key}
                     onOpenChange={onOpenChange}
@@ -218,7 +218,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
           </div>
         )}
       </section>
-      {waiving !== null && <WaiveDialog finding={waiving} onClose={() => setWaiving(null)} />}
+      {waiving !== null && <WaiveDialog diagnostic={waiving} onClose={() => setWaiving(null)} />}
     </>
   );
 }

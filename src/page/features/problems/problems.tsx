@@ -59,7 +59,7 @@ function Content(): ReactNode {
   const unused = assessment?.unusedWaivers ?? [];
   const kept = useMemo(() => {
     const filter = { severity, category, fixableOnly, query };
-    const fits = ({ finding }: Listed): boolean => matchesFilter(filter, finding, language);
+    const fits = ({ diagnostic }: Listed): boolean => matchesFilter(filter, diagnostic, language);
     return {
       groups: groupDiagnostics(all.filter(fits), grouping, place),
       waived: waived.filter(fits),

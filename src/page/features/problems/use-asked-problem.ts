@@ -10,8 +10,9 @@ export function useAskedProblem(all: readonly Listed[]): void {
   useEffect(() => {
     if (asked === null) return;
     set({ askedProblem: null });
-    const ofRule = all.filter(({ finding }) => finding.rule === asked.rule);
-    const found = ofRule.find(({ finding }) => finding.targets[0].id === asked.about) ?? ofRule[0];
+    const ofRule = all.filter(({ diagnostic }) => diagnostic.rule === asked.rule);
+    const found =
+      ofRule.find(({ diagnostic }) => diagnostic.targets[0].id === asked.about) ?? ofRule[0];
     if (found === undefined) return;
     panelMemory.getState().set({
       open: found.key,

@@ -6,15 +6,15 @@ import { useWorkspace } from '../../platform/react/workspace.tsx';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
 
 /** Returns a function that removes the waiver of a problem, as one undo step. */
-export function useRemoveWaiver(): (finding: ExplainedDiagnostic) => void {
+export function useRemoveWaiver(): (diagnostic: ExplainedDiagnostic) => void {
   const { document } = useWorkspace();
   const edit = useEdit();
   return useCallback(
-    (finding) => {
+    (diagnostic) => {
       const { topology } = document.getState();
-      const waiver = waiverOf(topology.checks.waivers, finding);
+      const waiver = waiverOf(topology.checks.waivers, diagnostic);
       if (waiver === undefined) return;
-      edit(removeWaiverCommand(topology, waiver, finding.texts.title));
+      edit(removeWaiverCommand(topology, waiver, diagnostic.texts.title));
     },
     [document, edit],
   );

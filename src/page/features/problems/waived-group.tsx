@@ -27,8 +27,8 @@ export function WaivedRows({ waived, unused, tabbable }: WaivedRowsProps): React
   const t = useTexts(texts);
   return (
     <ul aria-label={t('waived', { count: waived.length })}>
-      {waived.map(({ key, finding }) => (
-        <WaivedRow key={key} row={`waived ${key}`} finding={finding} tabbable={tabbable} />
+      {waived.map(({ key, diagnostic }) => (
+        <WaivedRow key={key} row={`waived ${key}`} diagnostic={diagnostic} tabbable={tabbable} />
       ))}
       {unused.map((each) => (
         <UnusedRow key={unusedKey(each)} row={unusedKey(each)} unused={each} tabbable={tabbable} />
@@ -48,17 +48,17 @@ interface RowProps {
 
 function WaivedRow({
   row,
-  finding,
+  diagnostic,
   tabbable,
-}: RowProps & { finding: ExplainedDiagnostic }): ReactNode {
+}: RowProps & { diagnostic: ExplainedDiagnostic }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { session } = useWorkspace();
   const waivers = useDocument((state) => state.topology.checks.waivers);
   const takeBack = useRemoveWaiver();
-  const ofRule = waiverOf(waivers, finding)?.element === undefined;
+  const ofRule = waiverOf(waivers, diagnostic)?.element === undefined;
   const tabIndex = tabbable === row ? 0 : -1;
-  const ids = finding.targets.map(({ id }) => id);
+  const ids = diagnostic.targets.map(({ id }) => id);
   return (
     <li className={styles['row']} data-row={row}>
       <div className={styles['head']}>
@@ -72,17 +72,17 @@ function WaivedRow({
             session.getState().requestView('reveal', ids);
           }}
         >
-          <SeverityIcon severity={finding.severity} label={t(`one.${finding.severity}`)} />
+          <SeverityIcon severity={diagnostic.severity} label={t(`one.${diagnostic.severity}`)} />
           <span className={styles['message']}>
-            {say(finding.texts.message)}
+            {say(diagnostic.texts.message)}
             <span className={styles['why']}>
-              {t('reason', { reason: finding.waiver?.reason ?? '' })}
+              {t('reason', { reason: diagnostic.waiver?.reason ?? '' })}
             </span>
           </span>
           {ofRule && <Badge title={t('wholeRuleText')}>{t('wholeRule')}</Badge>}
-          <span className={styles['rule']}>{finding.rule}</span>
+          <span className={styles['rule']}>{diagnostic.rule}</span>
         </button>
-        <Button size="s" icon={Undo2} tabIndex={tabIndex} onClick={() => takeBack(finding)}>
+        <Button size="s" icon={Undo2} tabIndex={tabIndex} onClick={() => takeBack(diagnostic)}>
           {t('takeBack')}
         </Button>
       </div>

@@ -2,7 +2,7 @@ import { memo, type ReactNode } from 'react';
 import { useAction, type ActionId } from '../../platform/react/actions.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSession } from '../../platform/react/workspace.tsx';
-import { countedProblems } from '../../store/counted-problems.ts';
+import { countedDiagnostics } from '../../store/counted-diagnostics.ts';
 import { Badge } from '../../ui/badge.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { texts } from './texts.ts';
@@ -11,7 +11,7 @@ import styles from './verdict.module.css';
 /** The words of the bar. Each opens and closes a panel. */
 export const Views = memo(function Views({ disabled }: { disabled: boolean }): ReactNode {
   const t = useTexts(texts);
-  const problems = useSession(countedProblems);
+  const problems = useSession(countedDiagnostics);
   const toFill = useSession(({ assessment }) => assessment?.toFill ?? 0);
   return (
     <fieldset className={styles['views']} aria-label={t('views')} disabled={disabled}>

@@ -29,7 +29,7 @@ function project(
     labels: layerLabels(index, layout, 'en', []),
     selection: new Set(),
     severities: new Map(),
-    findings: new Map(),
+    counts: new Map(),
     marks: new Map(),
     played: undefined,
     ...patch,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagnostic, Severity } from '../../../../verdict/diagnostics/diagnostic.ts';
-import { createProblemMarks, problemCounts, severitiesByElement } from './severities.ts';
+import { createDiagnosticMarks, diagnosticCounts, severitiesByElement } from './severities.ts';
 
-const finding = (severity: Severity, first: string, ...others: string[]): Diagnostic => ({
+const diagnostic = (severity: Severity, first: string, ...others: string[]): Diagnostic => ({
   rule: 'x/y',
   severity,
   messageId: 'default',
@@ -17,31 +17,31 @@ const finding = (severity: Severity, first: string, ...others: string[]): Diagno
 describe('severitiesByElement', () => {
   it('keeps the worst severity of each element, in any order', () => {
     const worst = severitiesByElement([
-      finding('warning', 'a'),
-      finding('error', 'a', 'b'),
-      finding('info', 'b'),
+      diagnostic('warning', 'a'),
+      diagnostic('error', 'a', 'b'),
+      diagnostic('info', 'b'),
     ]);
     expect(Object.fromEntries(worst)).toEqual({ a: 'error', b: 'error' });
   });
 
   it('marks only the main element for a note', () => {
-    expect([...severitiesByElement([finding('info', 'a', 'b')]).keys()]).toEqual(['a']);
+    expect([...severitiesByElement([diagnostic('info', 'a', 'b')]).keys()]).toEqual(['a']);
   });
 });
 
-describe('findingCounts', () => {
+describe('diagnosticCounts', () => {
   it('counts a problem once for an element that it names twice', () => {
-    expect(problemCounts([finding('info', 'a', 'a', 'b')]).get('a')).toBe(1);
+    expect(diagnosticCounts([diagnostic('info', 'a', 'a', 'b')]).get('a')).toBe(1);
   });
 });
 
 describe('createProblemMarks', () => {
   it('returns a new result only if a sign changes', () => {
-    const marksOf = createProblemMarks();
-    const first = marksOf([finding('warning', 'a')]);
-    expect(marksOf([finding('warning', 'a')])).toBe(first);
-    expect(marksOf([finding('error', 'a')]).severities.get('a')).toBe('error');
-    expect(marksOf([finding('error', 'a'), finding('info', 'a')]).findings.get('a')).toBe(2);
+    const marksOf = createDiagnosticMarks();
+    const first = marksOf([diagnostic('warning', 'a')]);
+    expect(marksOf([diagnostic('warning', 'a')])).toBe(first);
+    expect(marksOf([diagnostic('error', 'a')]).severities.get('a')).toBe('error');
+    expect(marksOf([diagnostic('error', 'a'), diagnostic('info', 'a')]).counts.get('a')).toBe(2);
     expect(marksOf([]).severities.size).toBe(0);
   });
 });

@@ -24,7 +24,7 @@ export function severitiesByElement(
 }
 
 /** Number of problems that mention an element. */
-export function problemCounts(diagnostics: readonly Diagnostic[]): ReadonlyMap<string, number> {
+export function diagnosticCounts(diagnostics: readonly Diagnostic[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { targets } of diagnostics) {
     for (const id of new Set(targets.map((target) => target.id))) {
@@ -34,22 +34,22 @@ export function problemCounts(diagnostics: readonly Diagnostic[]): ReadonlyMap<s
   return counts;
 }
 
-export interface ProblemMarks {
+export interface DiagnosticMarks {
   readonly severities: ReadonlyMap<string, Severity>;
-  readonly findings: ReadonlyMap<string, number>;
+  readonly counts: ReadonlyMap<string, number>;
 }
 
 /**
  * Creates a function that returns its last result while the signs on all shapes stay the same. Each
  * edit is followed by an assessment, which would otherwise make the canvas look at all shapes again.
  */
-export function createProblemMarks(): (diagnostics: readonly Diagnostic[]) => ProblemMarks {
-  let last: ProblemMarks = { severities: new Map(), findings: new Map() };
+export function createDiagnosticMarks(): (diagnostics: readonly Diagnostic[]) => DiagnosticMarks {
+  let last: DiagnosticMarks = { severities: new Map(), counts: new Map() };
   return (diagnostics) => {
     const worst = severitiesByElement(diagnostics);
-    const findings = problemCounts(diagnostics);
-    if (!sameMap(last.severities, worst) || !sameMap(last.findings, findings)) {
-      last = { severities: worst, findings };
+    const counts = diagnosticCounts(diagnostics);
+    if (!sameMap(last.severities, worst) || !sameMap(last.counts, counts)) {
+      last = { severities: worst, counts };
     }
     return last;
   };

@@ -30,7 +30,7 @@ import { createKeeper } from './keep-same.ts';
 import { projectLinks, type CanvasLink } from './links.ts';
 import { createNodeMaker, projectNodes, type CanvasNode } from './nodes.ts';
 import { previewCommands, withoutGrown, type Mark } from './preview.ts';
-import { createProblemMarks } from './severities.ts';
+import { createDiagnosticMarks } from './severities.ts';
 import { dimLinks } from './with-focus.ts';
 import { useShapeDescriptions, type Say } from './use-shape-descriptions.ts';
 import type { Unsure } from './unsure.ts';
@@ -154,10 +154,10 @@ export function useScene(dropLayout?: DropLayout): Scene {
     return stopped && sceneAtRest(stopped);
   }, [result, preview, comparing, stopped]);
   // During a simulation or comparison, hide the problems of the design.
-  const findings =
+  const shownDiagnostics =
     (simulating || comparing || isUnfinished ? undefined : diagnostics) ?? noDiagnostics;
-  const [marksOf] = useState(createProblemMarks);
-  const found = useMemo(() => marksOf(findings), [marksOf, findings]);
+  const [marksOf] = useState(createDiagnosticMarks);
+  const found = useMemo(() => marksOf(shownDiagnostics), [marksOf, shownDiagnostics]);
 
   const say = useShapeDescriptions(t, {
     index: drawn.index,

@@ -23,12 +23,12 @@ import { texts } from '../texts.ts';
  * rendered only if it shows something.
  */
 export function ShapeMarks({ data }: { data: CanvasNode['data'] }): ReactElement {
-  const { mark, severity, findings, played } = data;
+  const { mark, severity, diagnosticCount, played } = data;
   return (
     <>
       {played?.cutFrom !== undefined && <PlayedCut cutFrom={played.cutFrom} />}
       {mark !== undefined && <PreviewMark mark={mark} data={data} />}
-      {severity !== undefined && <StateBadge severity={severity} count={findings} />}
+      {severity !== undefined && <StateBadge severity={severity} count={diagnosticCount} />}
       {played?.fate !== undefined && severity === undefined && (
         <PlayedMark played={played} fate={played.fate} />
       )}

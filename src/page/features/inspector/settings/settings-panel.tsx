@@ -13,7 +13,7 @@ import {
 } from '../../../platform/react/workspace.tsx';
 import { PanelFrame } from '../../../ui/panel-frame.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
-import { elementProblems } from '../element-problems.ts';
+import { elementDiagnostics } from '../element-diagnostics.ts';
 import { Section } from '../parts.tsx';
 import { PropertyField } from '../property-section.tsx';
 import { shownRows, useSettings, type FormSubject } from '../subject.ts';
@@ -68,7 +68,7 @@ function useSubjects(): Subjects {
   const counted = diagnostics?.filter(({ severity }) => severity !== 'info') ?? [];
   const parts = ['cluster', 'network'] as const;
   const names = parts.flatMap((part) => shownRows(part, [topology[part]]).map(([name]) => name));
-  const { byField } = elementProblems(counted, parts, names);
+  const { byField } = elementDiagnostics(counted, parts, names);
   return {
     checks: useSettings('checks'),
     cluster: useSettings('cluster', byField),
@@ -159,7 +159,7 @@ function SettingsFold({
     .map(split)
     .some(
       ([part, name]) =>
-        subjects[part].findings.has(name) || (asked?.part === part && asked.name === name),
+        subjects[part].diagnostics.has(name) || (asked?.part === part && asked.name === name),
     );
   return (
     <Section

@@ -17,13 +17,13 @@ ruleTester(rule, {
         .zones(2)
         .stacked(3, { in: [] })
         .cloudLoadBalancer('aws', { zones: ['zone-a', 'zone-b'] }),
-      findings: [{ messageId: 'down', severity: 'error', targets: ['cluster'] }],
+      diagnostics: [{ messageId: 'down', severity: 'error', targets: ['cluster'] }],
       fix: 'none',
     },
     {
       name: 'a VIP far from all its hosts',
       topology: pair().vip('10.9.0.10'),
-      findings: [{ messageId: 'down' }],
+      diagnostics: [{ messageId: 'down' }],
       fix: 'none',
     },
   ],

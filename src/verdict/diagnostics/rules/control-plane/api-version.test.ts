@@ -18,7 +18,7 @@ ruleTester(rule, {
     {
       name: '1.30',
       topology: stacked('1.30.14'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'old',
           severity: 'error',
@@ -32,7 +32,7 @@ ruleTester(rule, {
     {
       name: '1.9',
       topology: stacked('1.9'),
-      findings: [{ messageId: 'old' }],
+      diagnostics: [{ messageId: 'old' }],
       fix: 'suggestion',
     },
     {
@@ -46,7 +46,7 @@ ruleTester(rule, {
         .with(({ etcdClusters: [cluster] }) => {
           if (cluster) cluster.version = '3.5.10';
         }),
-      findings: [{ messageId: 'old' }],
+      diagnostics: [{ messageId: 'old' }],
       fix: 'suggestion',
       fixed: ({ etcdClusters: [cluster] }) => expect(cluster?.version).toBe(goodEtcd),
     },
@@ -61,7 +61,7 @@ ruleTester(rule, {
           version: '1.29.3',
         });
       }),
-      findings: [{ messageId: 'old' }],
+      diagnostics: [{ messageId: 'old' }],
       fix: 'none',
     },
   ],

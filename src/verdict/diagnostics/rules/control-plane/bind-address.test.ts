@@ -53,7 +53,7 @@ ruleTester(rule, {
     ...(['controllerManagerOptions', 'schedulerOptions'] as const).map((list) => ({
       name: `the first master’s address in ${list}`,
       topology: shared(list, 'bind-address', '10.0.0.11').stacked(3),
-      findings: [
+      diagnostics: [
         {
           messageId: 'shared',
           severity: 'error' as const,
@@ -66,7 +66,7 @@ ruleTester(rule, {
     {
       name: 'one address that all API servers advertise',
       topology: shared('apiServerOptions', 'advertise-address', '10.0.0.12').stacked(3),
-      findings: [{ messageId: 'advertised', targets: ['cluster', 'host-m1', 'host-m3'] }],
+      diagnostics: [{ messageId: 'advertised', targets: ['cluster', 'host-m1', 'host-m3'] }],
       fix: 'suggestion',
     },
     {
@@ -74,19 +74,19 @@ ruleTester(rule, {
       topology: shared('apiServerOptions', 'advertise-address', '10.0.0.100')
         .cluster({ installer: 'rke2' })
         .stacked(3),
-      findings: [{ messageId: 'front', severity: 'error' }],
+      diagnostics: [{ messageId: 'front', severity: 'error' }],
       fix: 'suggestion',
     },
     {
       name: 'one address on which all stacked members listen',
       topology: stackedEtcd('https://127.0.0.1:2379,https://10.0.0.11:2379'),
-      findings: [{ messageId: 'shared', targets: ['cluster', 'host-m2', 'host-m3'] }],
+      diagnostics: [{ messageId: 'shared', targets: ['cluster', 'host-m2', 'host-m3'] }],
       fix: 'none',
     },
     {
       name: 'loopback',
       topology: bound('127.0.0.1').stacked(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'loopback',
           severity: 'error',
@@ -99,7 +99,7 @@ ruleTester(rule, {
     {
       name: 'the address of one of three masters',
       topology: bound('10.0.0.12').stacked(3).kubeVip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'elsewhere',
           severity: 'error',
@@ -112,7 +112,7 @@ ruleTester(rule, {
     {
       name: 'one master with kube-vip',
       topology: bound('10.0.0.11').stacked(1).kubeVip('10.0.0.100'),
-      findings: [{ messageId: 'local', severity: 'warning', targets: ['cluster', 'kube-vip'] }],
+      diagnostics: [{ messageId: 'local', severity: 'warning', targets: ['cluster', 'kube-vip'] }],
       fix: 'suggestion',
     },
     {
@@ -121,7 +121,7 @@ ruleTester(rule, {
         .stacked(1)
         .loadBalancersOnMasters()
         .vip('10.0.0.100', { check: 'api-server' }),
-      findings: [{ messageId: 'local', targets: ['cluster', 'vip'] }],
+      diagnostics: [{ messageId: 'local', targets: ['cluster', 'vip'] }],
       fix: 'suggestion',
     },
   ],

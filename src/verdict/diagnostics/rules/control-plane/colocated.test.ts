@@ -26,7 +26,7 @@ ruleTester(rule, {
         .with((design) => {
           design.hosts = design.hosts.filter(({ id }) => id !== 'host-m2');
         }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'colocated',
           severity: 'error',
@@ -45,7 +45,7 @@ ruleTester(rule, {
         .loadBalancers(2)
         .vip('10.0.0.100')
         .with(onFirstHost('m2', 'e2')),
-      findings: [{ messageId: 'colocated', targets: ['host-m1', 'm1', 'm2'] }],
+      diagnostics: [{ messageId: 'colocated', targets: ['host-m1', 'm1', 'm2'] }],
       fix: 'suggestion',
       fixed: (design) => {
         const hostOf = (id: string) => design.components.find((each) => each.id === id)?.host;

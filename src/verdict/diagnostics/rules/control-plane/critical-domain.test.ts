@@ -44,7 +44,7 @@ ruleTester(rule, {
         .externalEtcd(3)
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         { messageId: 'critical', severity: 'warning', targets: ['rack-1', 'm1', 'm2', 'm3'] },
       ],
       fix: 'suggestion',
@@ -57,7 +57,9 @@ ruleTester(rule, {
         .externalEtcd(3)
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'critical', severity: 'error', targets: ['vmhost-1', 'm1', 'm2'] }],
+      diagnostics: [
+        { messageId: 'critical', severity: 'error', targets: ['vmhost-1', 'm1', 'm2'] },
+      ],
       fix: 'none',
     },
   ],

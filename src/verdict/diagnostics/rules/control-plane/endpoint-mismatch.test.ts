@@ -30,7 +30,7 @@ ruleTester(rule, {
     {
       name: 'an address that nothing in the design has',
       topology: pair('10.0.0.101'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'nowhere',
           severity: 'error',
@@ -44,7 +44,7 @@ ruleTester(rule, {
     {
       name: 'an address that differs from the kube-vip address',
       topology: topology().cluster({ endpoint: '10.0.0.99' }).stacked(3).kubeVip('10.0.0.100'),
-      findings: [{ messageId: 'nowhere', data: { endpoint: '10.0.0.99' } }],
+      diagnostics: [{ messageId: 'nowhere', data: { endpoint: '10.0.0.99' } }],
       fix: 'suggestion',
     },
   ],

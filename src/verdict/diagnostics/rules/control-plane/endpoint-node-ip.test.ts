@@ -15,19 +15,21 @@ ruleTester(rule, {
     {
       name: 'the address of a master',
       topology: known('10.0.0.12'),
-      findings: [{ messageId: 'node', severity: 'error', targets: ['cluster', 'host-m2', 'm2'] }],
+      diagnostics: [
+        { messageId: 'node', severity: 'error', targets: ['cluster', 'host-m2', 'm2'] },
+      ],
       fix: 'suggestion',
     },
     {
       name: 'the name of the only master, a warning',
       topology: known('Master-1', 1),
-      findings: [{ messageId: 'node', severity: 'warning' }],
+      diagnostics: [{ messageId: 'node', severity: 'warning' }],
       fix: 'suggestion',
     },
     {
       name: 'an IPv6 address in brackets',
       topology: known('[fd00::0:1]').with((design) => design.hosts[0]?.addresses.push('fd00::1')),
-      findings: [{ messageId: 'node', targets: ['cluster', 'host-m1', 'm1'] }],
+      diagnostics: [{ messageId: 'node', targets: ['cluster', 'host-m1', 'm1'] }],
       fix: 'suggestion',
     },
   ],

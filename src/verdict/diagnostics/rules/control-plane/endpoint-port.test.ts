@@ -42,7 +42,7 @@ ruleTester(rule, {
     {
       name: 'two ports behind one VIP',
       topology: pair(6443, 8443),
-      findings: [
+      diagnostics: [
         {
           messageId: 'differ',
           severity: 'error',
@@ -57,7 +57,7 @@ ruleTester(rule, {
     {
       name: 'clients that pass the load balancers on the masters by',
       topology: topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100', { port: 6443 }),
-      findings: [{ messageId: 'bypass', targets: ['vip', 'lb1', 'lb2', 'lb3'] }],
+      diagnostics: [{ messageId: 'bypass', targets: ['vip', 'lb1', 'lb2', 'lb3'] }],
       fix: 'suggestion',
       fixed: (design) => expect(design.endpoints[0]).not.toHaveProperty('port'),
     },
@@ -67,7 +67,7 @@ ruleTester(rule, {
         .stacked(3)
         .kubeVip('10.0.0.100')
         .with(({ endpoints }) => Object.assign(endpoints[0]!, { port: 8443 })),
-      findings: [{ messageId: 'masters', data: { port: 8443, other: 6443 } }],
+      diagnostics: [{ messageId: 'masters', data: { port: 8443, other: 6443 } }],
       fix: 'suggestion',
     },
     {
@@ -83,7 +83,7 @@ ruleTester(rule, {
             { kind: 'forwards', id: 'd2', from: 'dns', to: 'lb2', mode: 'active' },
           );
         }),
-      findings: [{ messageId: 'differ', targets: ['dns', 'lb2'], data: { port: 8443 } }],
+      diagnostics: [{ messageId: 'differ', targets: ['dns', 'lb2'], data: { port: 8443 } }],
       fix: 'suggestion',
       fixed: (design) =>
         expect(design.components.find(({ id }) => id === 'lb2')).toMatchObject({ port: 8443 }),
@@ -99,7 +99,7 @@ ruleTester(rule, {
           const other = design.components.find(({ id }) => id === 'lb2');
           if (other) other.host = 'host-m1';
         }),
-      findings: [{ messageId: 'bypass', targets: ['vip', 'lb2'] }],
+      diagnostics: [{ messageId: 'bypass', targets: ['vip', 'lb2'] }],
       fix: 'suggestion',
       fixed: (design) =>
         expect(design.components.find(({ id }) => id === 'lb1')).toMatchObject({ port: 8443 }),
@@ -115,7 +115,7 @@ ruleTester(rule, {
           const other = design.components.find(({ id }) => id === 'lb2');
           if (other) other.host = 'host-lb1';
         }),
-      findings: [{ messageId: 'differ' }],
+      diagnostics: [{ messageId: 'differ' }],
       fix: 'none',
     },
   ],

@@ -27,7 +27,7 @@ ruleTester(rule, {
     {
       name: 'a VIP beside a name that points to one master',
       topology: pair().with(direct),
-      findings: [
+      diagnostics: [
         {
           messageId: 'single',
           severity: 'error',
@@ -44,20 +44,20 @@ ruleTester(rule, {
     {
       name: 'a VIP of which clients know only one load balancer',
       topology: pair().cluster({ endpoint: '10.0.0.15' }),
-      findings: [{ messageId: 'single', severity: 'error', targets: ['vip', 'lb2'] }],
+      diagnostics: [{ messageId: 'single', severity: 'error', targets: ['vip', 'lb2'] }],
       fix: 'suggestion',
       fixed: (design) => expect(usedBy(design)).toBe('vip'),
     },
     {
       name: 'a second endpoint for others',
       topology: pair().cloudLoadBalancer('other', { address: '192.0.2.1' }),
-      findings: [{ messageId: 'other', severity: 'info', targets: ['cloud', 'vip'] }],
+      diagnostics: [{ messageId: 'other', severity: 'info', targets: ['cloud', 'vip'] }],
       fix: 'none',
     },
     {
       name: 'a second VIP whose address clients use',
       topology: pair().vip('10.0.0.101').cluster({ endpoint: '10.0.0.101' }),
-      findings: [{ messageId: 'other', targets: ['vip', 'vip-2'] }],
+      diagnostics: [{ messageId: 'other', targets: ['vip', 'vip-2'] }],
       fix: 'none',
     },
   ],

@@ -25,7 +25,7 @@ ruleTester(rule, {
     {
       name: '1.30',
       topology: gated('1.30.4', local),
-      findings: [
+      diagnostics: [
         {
           messageId: 'early',
           severity: 'error',
@@ -39,13 +39,13 @@ ruleTester(rule, {
     {
       name: 'a gate that was removed earlier',
       topology: gated('1.34.9', { EtcdLearnerMode: true }),
-      findings: [{ messageId: 'gone', data: { gate: 'EtcdLearnerMode', gone: 33 } }],
+      diagnostics: [{ messageId: 'gone', data: { gate: 'EtcdLearnerMode', gone: 33 } }],
       fix: 'safe',
     },
     {
       name: '1.36, with another gate',
       topology: gated('1.36.1', { ...local, Other: true }),
-      findings: [{ messageId: 'gone', data: { gone: 36 } }],
+      diagnostics: [{ messageId: 'gone', data: { gone: 36 } }],
       fix: 'safe',
       fixed: ({ cluster }) => expect(cluster.featureGates).toEqual({ Other: true }),
     },

@@ -28,7 +28,7 @@ ruleTester(rule, {
     {
       name: 'one master behind load balancers',
       topology: stacked('0.001', 1).loadBalancers(2).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'oneMaster',
           severity: 'warning',
@@ -43,7 +43,7 @@ ruleTester(rule, {
     {
       name: 'masters behind kube-vip, which does not balance',
       topology: stacked('0.02').kubeVip('10.0.0.100'),
-      findings: [{ messageId: 'noBalancer' }],
+      diagnostics: [{ messageId: 'noBalancer' }],
       fix: 'safe',
     },
   ],

@@ -30,7 +30,7 @@ ruleTester(rule, {
       topology: design({
         controllerManagerOptions: [{ name: 'profiling', value: 'false' }, ...elect('false')],
       }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'manager',
           severity: 'error',
@@ -48,7 +48,7 @@ ruleTester(rule, {
         { controllerManagerOptions: elect('F'), schedulerOptions: elect('true', '0') },
         2,
       ),
-      findings: [{ messageId: 'manager' }, { messageId: 'scheduler', data: { value: '0' } }],
+      diagnostics: [{ messageId: 'manager' }, { messageId: 'scheduler', data: { value: '0' } }],
       fix: 'safe',
     },
   ],

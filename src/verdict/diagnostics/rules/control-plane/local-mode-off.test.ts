@@ -25,7 +25,7 @@ ruleTester(rule, {
   invalid: ['1.31.4', '1.32.10'].map((version) => ({
     name: version,
     topology: gated(version, false),
-    findings: [
+    diagnostics: [
       {
         messageId: 'off',
         severity: 'warning' as const,

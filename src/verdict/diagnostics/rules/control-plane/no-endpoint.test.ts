@@ -37,19 +37,19 @@ ruleTester(rule, {
         .stacked(3)
         .cloudLoadBalancer('aws')
         .with(({ endpoints }) => Object.assign(endpoints[0]!, { address: '' })),
-      findings: [{ messageId: 'several' }],
+      diagnostics: [{ messageId: 'several' }],
       fix: 'none',
     },
     {
       name: 'two load balancers without a shared address',
       topology: topology().cluster({ endpoint: '' }).stacked(3).loadBalancers(2),
-      findings: [{ messageId: 'several' }],
+      diagnostics: [{ messageId: 'several' }],
       fix: 'none',
     },
     {
       name: 'one master, a warning',
       topology: topology().cluster({ endpoint: '' }).stacked(1),
-      findings: [{ messageId: 'one', severity: 'warning' }],
+      diagnostics: [{ messageId: 'one', severity: 'warning' }],
       fix: 'none',
     },
   ],

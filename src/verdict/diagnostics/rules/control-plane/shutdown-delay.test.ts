@@ -29,7 +29,7 @@ ruleTester(rule, {
     {
       name: 'no delay',
       topology: delayed('0'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'short',
           severity: 'info',
@@ -46,13 +46,13 @@ ruleTester(rule, {
     {
       name: 'checks that take longer than the default delay',
       topology: delayed(undefined, { checkInterval: 5, checkFall: 4 }),
-      findings: [{ messageId: 'short', data: { delay: 15, window: 20 } }],
+      diagnostics: [{ messageId: 'short', data: { delay: 15, window: 20 } }],
       fix: 'safe',
     },
     {
       name: 'checks that take longer than any possible delay',
       topology: delayed(undefined, { checkInterval: 10 }),
-      findings: [{ messageId: 'short', data: { window: 30 } }],
+      diagnostics: [{ messageId: 'short', data: { window: 30 } }],
       fix: 'none',
     },
   ],

@@ -12,13 +12,13 @@ ruleTester(rule, {
     {
       name: 'one in a learning design, a warning',
       topology: topology().profile('learning').stacked(1),
-      findings: [{ messageId: 'single', severity: 'warning', targets: ['m1'] }],
+      diagnostics: [{ messageId: 'single', severity: 'warning', targets: ['m1'] }],
       fix: 'suggestion',
     },
     {
       name: 'one in production, expanded with etcd, load balancers and a VIP',
       topology: topology().zones(3).stacked(1),
-      findings: [{ messageId: 'single', severity: 'error' }],
+      diagnostics: [{ messageId: 'single', severity: 'error' }],
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.etcdClusters[0]?.members).toHaveLength(3);
@@ -29,7 +29,7 @@ ruleTester(rule, {
     {
       name: 'one with an external etcd',
       topology: topology().controlPlanes(1).externalEtcd(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'single', severity: 'error' }],
+      diagnostics: [{ messageId: 'single', severity: 'error' }],
       fix: 'suggestion',
       fixed: (design) => expect(design.etcdClusters[0]?.members).toHaveLength(3),
     },

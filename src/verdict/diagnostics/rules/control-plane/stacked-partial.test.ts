@@ -12,7 +12,7 @@ ruleTester(rule, {
     {
       name: 'a master without a member',
       topology: topology().stacked(2).controlPlanes(1).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'master', severity: 'error', targets: ['m3', 'etcd'] }],
+      diagnostics: [{ messageId: 'master', severity: 'error', targets: ['m3', 'etcd'] }],
       fix: 'suggestion',
     },
     {
@@ -25,7 +25,7 @@ ruleTester(rule, {
           design.components = design.components.filter(({ id }) => id !== 'm2');
           design.links = design.links.filter(({ to }) => to !== 'm2');
         }),
-      findings: [{ messageId: 'member', severity: 'error', targets: ['e2', 'etcd'] }],
+      diagnostics: [{ messageId: 'member', severity: 'error', targets: ['e2', 'etcd'] }],
       fix: 'suggestion',
     },
   ],

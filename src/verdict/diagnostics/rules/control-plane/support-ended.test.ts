@@ -17,7 +17,7 @@ ruleTester(rule, {
     {
       name: 'a version without support',
       topology: stacked('1.34.9'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'ended',
           severity: 'warning',
@@ -33,7 +33,7 @@ ruleTester(rule, {
       topology: stacked('1.23.0').with(({ checks }) => {
         checks.runningVersion = '1.23.0';
       }),
-      findings: [{ messageId: 'longAgo', data: { version: '1.23.0' } }],
+      diagnostics: [{ messageId: 'longAgo', data: { version: '1.23.0' } }],
       fix: 'suggestion',
     },
   ],

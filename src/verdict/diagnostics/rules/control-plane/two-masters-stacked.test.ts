@@ -16,7 +16,7 @@ ruleTester(rule, {
     {
       name: 'two in production',
       topology: topology().zones(3).stacked(2).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'two', severity: 'error', targets: ['m1', 'm2'] }],
+      diagnostics: [{ messageId: 'two', severity: 'error', targets: ['m1', 'm2'] }],
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.etcdClusters[0]?.members).toHaveLength(3);

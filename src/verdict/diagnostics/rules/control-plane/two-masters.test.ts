@@ -12,7 +12,7 @@ ruleTester(rule, {
     {
       name: 'two with an external etcd',
       topology: topology().controlPlanes(2).externalEtcd(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'two', severity: 'info', targets: ['m1', 'm2'] }],
+      diagnostics: [{ messageId: 'two', severity: 'info', targets: ['m1', 'm2'] }],
       fix: 'suggestion',
     },
   ],

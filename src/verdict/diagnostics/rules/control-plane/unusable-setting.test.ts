@@ -70,7 +70,7 @@ ruleTester(rule, {
   invalid: Object.entries(cases).map(([messageId, design]) => ({
     name: `a wrong value: ${messageId}`,
     topology: design,
-    findings: [{ messageId }],
+    diagnostics: [{ messageId }],
     ...(messageId === 'packageSource'
       ? {
           fix: 'safe' as const,

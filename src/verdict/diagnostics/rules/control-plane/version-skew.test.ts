@@ -45,7 +45,7 @@ ruleTester(rule, {
     {
       name: 'masters two minor versions apart',
       topology: running('1.34.9', { m2: '1.36.0' }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'apiServers',
           severity: 'error',
@@ -59,7 +59,7 @@ ruleTester(rule, {
     {
       name: 'a worker newer than the oldest master',
       topology: running('1.34.9', { m1: '1.35.0', m2: '1.35.0', w2: '1.35.0' }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'newer',
           targets: ['w2', 'm3'],
@@ -72,7 +72,9 @@ ruleTester(rule, {
     {
       name: 'workers that are too old after an upgrade of the masters',
       topology: running('1.34.9', { m1: '1.35.0', w1: '1.31.14' }),
-      findings: [{ messageId: 'older', targets: ['w1', 'm1'], data: { masterVersion: '1.35.0' } }],
+      diagnostics: [
+        { messageId: 'older', targets: ['w1', 'm1'], data: { masterVersion: '1.35.0' } },
+      ],
       fix: 'suggestion',
     },
     {
@@ -84,7 +86,7 @@ ruleTester(rule, {
         w1: '1.31.0',
         w2: '1.31.0',
       }),
-      findings: [{ messageId: 'apiServers' }],
+      diagnostics: [{ messageId: 'apiServers' }],
       fix: 'none',
     },
   ],

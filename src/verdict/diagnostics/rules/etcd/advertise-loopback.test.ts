@@ -38,7 +38,7 @@ ruleTester(rule, {
     {
       name: 'loopback',
       topology: externalEtcd(advertised('https://127.0.0.1:2379')),
-      findings: [
+      diagnostics: [
         {
           messageId: 'own',
           severity: 'error',
@@ -53,7 +53,7 @@ ruleTester(rule, {
       topology: stackedEtcdDesign({
         options: toProgramOptions({ 'initial-advertise-peer-urls': 'https://[::]:2380' }),
       }),
-      findings: [{ messageId: 'own', data: { option: 'initial-advertise-peer-urls' } }],
+      diagnostics: [{ messageId: 'own', data: { option: 'initial-advertise-peer-urls' } }],
       fix: 'suggestion',
     },
     {
@@ -61,7 +61,7 @@ ruleTester(rule, {
       topology: withCluster(topology().stacked(1), {
         options: toProgramOptions({ 'initial-advertise-peer-urls': 'https://127.0.0.1:2380' }),
       }),
-      findings: [{ messageId: 'alone', severity: 'warning', targets: ['etcd'] }],
+      diagnostics: [{ messageId: 'alone', severity: 'warning', targets: ['etcd'] }],
       fix: 'suggestion',
     },
   ],

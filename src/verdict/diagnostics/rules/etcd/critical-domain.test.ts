@@ -36,7 +36,7 @@ ruleTester(rule, {
         .stacked(3, { in: ['rack-1', 'rack-1', 'rack-2'] })
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'critical',
           severity: 'warning',
@@ -58,7 +58,7 @@ ruleTester(rule, {
         .stacked(3, { in: ['rack-1', 'rack-1', 'rack-2'] })
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'critical', targets: ['rack-1', 'etcd'] }],
+      diagnostics: [{ messageId: 'critical', targets: ['rack-1', 'etcd'] }],
       fix: 'suggestion',
     },
     {
@@ -70,7 +70,7 @@ ruleTester(rule, {
         .loadBalancers(2)
         .vip('10.0.0.100')
         .unlinked(),
-      findings: [{ messageId: 'critical', severity: 'error', targets: ['zone-a', 'etcd'] }],
+      diagnostics: [{ messageId: 'critical', severity: 'error', targets: ['zone-a', 'etcd'] }],
       fix: 'suggestion',
     },
   ],

@@ -22,7 +22,7 @@ ruleTester(rule, {
     {
       name: 'one millisecond too long',
       topology: timers(5000, 50_001),
-      findings: [
+      diagnostics: [
         { messageId: 'max', severity: 'error', targets: ['etcd'], data: { election: 50_001 } },
       ],
       fix: 'safe',
@@ -31,7 +31,7 @@ ruleTester(rule, {
     {
       name: 'a heartbeat that would need a longer timeout',
       topology: timers(12_000, 60_000),
-      findings: [{ messageId: 'max' }],
+      diagnostics: [{ messageId: 'max' }],
       fix: 'none',
     },
   ],

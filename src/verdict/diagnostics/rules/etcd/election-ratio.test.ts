@@ -29,7 +29,7 @@ ruleTester(rule, {
     {
       name: 'just below five heartbeats',
       topology: timers(100, 499),
-      findings: [
+      diagnostics: [
         {
           messageId: 'ratio',
           severity: 'error',
@@ -43,27 +43,27 @@ ruleTester(rule, {
     {
       name: 'a round trip longer than the heartbeat',
       topology: timers(100, 300, 150),
-      findings: [{ messageId: 'ratio' }],
+      diagnostics: [{ messageId: 'ratio' }],
       fix: 'safe',
       fixed: electionTimeout(1500),
     },
     {
       name: 'only a heartbeat of which etcd allows only five in a timeout',
       topology: timers(9000, 1000),
-      findings: [{ messageId: 'ratio' }],
+      diagnostics: [{ messageId: 'ratio' }],
       fix: 'safe',
       fixed: electionTimeout(50_000),
     },
     {
       name: 'a heartbeat too long for any timeout',
       topology: timers(10_001, 1000),
-      findings: [{ messageId: 'ratio' }],
+      diagnostics: [{ messageId: 'ratio' }],
       fix: 'none',
     },
     {
       name: 'an invalid heartbeat',
       topology: timers(-1, -10),
-      findings: [{ messageId: 'ratio' }],
+      diagnostics: [{ messageId: 'ratio' }],
       fix: 'none',
     },
   ],

@@ -43,7 +43,7 @@ ruleTester(rule, {
     {
       name: 'less than ten round trips',
       topology: design(100.1),
-      findings: [
+      diagnostics: [
         {
           messageId: 'short',
           severity: 'error',
@@ -57,14 +57,14 @@ ruleTester(rule, {
     {
       name: 'a heartbeat longer than the round trip',
       topology: design(200, { heartbeatInterval: 250, electionTimeout: 1500 }),
-      findings: [{ messageId: 'short' }],
+      diagnostics: [{ messageId: 'short' }],
       fix: 'safe',
       fixed: ({ etcdClusters: [cluster] }) => expect(cluster?.electionTimeout).toBe(2500),
     },
     {
       name: 'a round trip too long for any timeout',
       topology: design(5001),
-      findings: [{ messageId: 'short' }],
+      diagnostics: [{ messageId: 'short' }],
       fix: 'none',
     },
   ],

@@ -33,7 +33,7 @@ ruleTester(rule, {
     {
       name: 'the VIP',
       topology: servers('https://10.0.0.100:2379'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'via',
           severity: 'warning',
@@ -47,7 +47,7 @@ ruleTester(rule, {
     {
       name: 'the name of a load balancer',
       topology: servers('https://LB-1:2379', stackedEtcdDesign()),
-      findings: [{ messageId: 'via', targets: ['cluster', 'lb1'] }],
+      diagnostics: [{ messageId: 'via', targets: ['cluster', 'lb1'] }],
       fix: 'suggestion',
     },
   ],

@@ -12,7 +12,7 @@ ruleTester(rule, {
     {
       name: 'four stacked members',
       topology: topology().zones(3).stacked(4).loadBalancers(2).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'even',
           severity: 'warning',
@@ -31,7 +31,7 @@ ruleTester(rule, {
         .externalEtcd(8)
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'even', data: { count: 8, tolerance: 3 } }],
+      diagnostics: [{ messageId: 'even', data: { count: 8, tolerance: 3 } }],
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.etcdClusters[0]?.members).toHaveLength(7);

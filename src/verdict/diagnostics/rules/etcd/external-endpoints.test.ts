@@ -28,7 +28,7 @@ ruleTester(rule, {
     {
       name: 'one endpoint of three',
       topology: external().with(storeIn('m2', 'e1')),
-      findings: [
+      diagnostics: [
         {
           messageId: 'some',
           severity: 'warning',
@@ -41,7 +41,7 @@ ruleTester(rule, {
     {
       name: 'no endpoint at all',
       topology: external().with(storeIn('m3')),
-      findings: [{ messageId: 'none', severity: 'error', targets: ['m3', 'etcd'] }],
+      diagnostics: [{ messageId: 'none', severity: 'error', targets: ['m3', 'etcd'] }],
       fix: 'safe',
     },
   ],

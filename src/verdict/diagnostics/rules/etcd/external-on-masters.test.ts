@@ -25,7 +25,7 @@ ruleTester(rule, {
     {
       name: 'a member on every master, so the cluster is stacked in fact',
       topology: onMasters(3),
-      findings: [{ messageId: 'shared', severity: 'info', targets: ['etcd', 'e1', 'e2', 'e3'] }],
+      diagnostics: [{ messageId: 'shared', severity: 'info', targets: ['etcd', 'e1', 'e2', 'e3'] }],
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.etcdClusters[0]?.placement).toBe('stacked');
@@ -35,7 +35,7 @@ ruleTester(rule, {
     {
       name: 'some members on masters',
       topology: onMasters(1),
-      findings: [{ messageId: 'shared', data: { count: 1 } }],
+      diagnostics: [{ messageId: 'shared', data: { count: 1 } }],
       fix: 'none',
     },
   ],

@@ -36,7 +36,7 @@ ruleTester(rule, {
     {
       name: 'more than two heartbeats per round trip',
       topology: design(201),
-      findings: [
+      diagnostics: [
         {
           messageId: 'short',
           severity: 'warning',
@@ -51,7 +51,7 @@ ruleTester(rule, {
     {
       name: 'a long heartbeat between nearby zones',
       topology: design(1, { heartbeatInterval: 101 }),
-      findings: [{ messageId: 'long', data: { heartbeat: 101, rtt: 1, fitting: 100 } }],
+      diagnostics: [{ messageId: 'long', data: { heartbeat: 101, rtt: 1, fitting: 100 } }],
       fix: 'safe',
       fixed: ({ etcdClusters: [cluster] }) =>
         expect(cluster).toMatchObject({ heartbeatInterval: 100, electionTimeout: 1000 }),
@@ -59,7 +59,7 @@ ruleTester(rule, {
     {
       name: 'a round trip too long for any heartbeat',
       topology: design(5001),
-      findings: [{ messageId: 'short' }],
+      diagnostics: [{ messageId: 'short' }],
       fix: 'none',
     },
   ],

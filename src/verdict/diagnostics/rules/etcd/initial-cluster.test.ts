@@ -56,7 +56,7 @@ ruleTester(rule, {
     {
       name: 'a missing member',
       topology: externalEtcd(list([one, three].join(','))),
-      findings: [
+      diagnostics: [
         { messageId: 'missing', severity: 'error', targets: ['etcd'], data: { members: 'etcd-2' } },
       ],
       fix: 'suggestion',
@@ -64,7 +64,7 @@ ruleTester(rule, {
     {
       name: 'a member with another name',
       topology: externalEtcd(list([one, two, three.replace('etcd-3', 'node-3')].join(','))),
-      findings: [
+      diagnostics: [
         { messageId: 'missing', data: { members: 'etcd-3' } },
         { messageId: 'unknown', data: { members: 'node-3' } },
       ],
@@ -73,7 +73,7 @@ ruleTester(rule, {
     {
       name: 'another port and another address',
       topology: externalEtcd(list([one.replace('2380', '2379'), two, three].join(','))),
-      findings: [
+      diagnostics: [
         {
           messageId: 'address',
           data: {
@@ -88,7 +88,7 @@ ruleTester(rule, {
     {
       name: 'the same peer URL for all',
       topology: externalEtcd(advertised('https://10.0.0.14:2380')),
-      findings: [{ messageId: 'same', data: { given: 'https://10.0.0.14:2380' } }],
+      diagnostics: [{ messageId: 'same', data: { given: 'https://10.0.0.14:2380' } }],
       fix: 'suggestion',
     },
   ],

@@ -22,7 +22,7 @@ const accepted = (version: string, kubernetesVersion: string) => ({
 
 const refused = (version: string, kubernetesVersion: string, least: string) => ({
   ...accepted(version, kubernetesVersion),
-  findings: [
+  diagnostics: [
     {
       messageId: 'old',
       severity: 'error' as const,

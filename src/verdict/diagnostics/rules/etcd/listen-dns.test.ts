@@ -29,7 +29,7 @@ ruleTester(rule, {
         'listen-metrics-urls': 'http://etcd-1:2381',
         'listen-client-urls': 'https://0.0.0.0:2379',
       }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'name',
           severity: 'error',
@@ -46,7 +46,7 @@ ruleTester(rule, {
     {
       name: 'no host',
       topology: given({ 'listen-client-urls': 'https://:2379' }),
-      findings: [{ messageId: 'name', data: { url: 'https://:2379' } }],
+      diagnostics: [{ messageId: 'name', data: { url: 'https://:2379' } }],
       fix: 'suggestion',
     },
   ],

@@ -27,7 +27,7 @@ ruleTester(rule, {
     {
       name: 'two learners',
       topology: learners(2),
-      findings: [
+      diagnostics: [
         { messageId: 'many', severity: 'error', targets: ['etcd', 'e4', 'e5'], data: { count: 2 } },
       ],
       fix: 'suggestion',
@@ -45,7 +45,7 @@ ruleTester(rule, {
       topology: withCluster(learners(3), {
         options: toProgramOptions({ 'experimental-max-learners': '2', 'max-request-bytes': '1' }),
       }),
-      findings: [{ messageId: 'many', data: { count: 3, most: 2 } }],
+      diagnostics: [{ messageId: 'many', data: { count: 3, most: 2 } }],
       fix: 'suggestion',
       fixed: (design) =>
         expect(design.etcdClusters[0]?.members.filter(({ learner }) => learner)).toHaveLength(2),
@@ -53,7 +53,7 @@ ruleTester(rule, {
     {
       name: 'two, with an invalid number in the flag',
       topology: withCluster(learners(2), { options: toProgramOptions({ 'max-learners': 'many' }) }),
-      findings: [{ messageId: 'many', data: { most: 1 } }],
+      diagnostics: [{ messageId: 'many', data: { most: 1 } }],
       fix: 'suggestion',
     },
   ],

@@ -24,7 +24,7 @@ ruleTester(rule, {
         .stacked(3, { in: ['north-a', 'north-b', 'south-a'] })
         .loadBalancers(2, { in: ['north-a', 'north-b'] })
         .vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'regions',
           severity: 'warning',

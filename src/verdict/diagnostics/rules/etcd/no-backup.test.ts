@@ -26,19 +26,19 @@ ruleTester(rule, {
     {
       name: 'not set',
       topology: backup(undefined),
-      findings: [{ messageId: 'none', severity: 'warning', targets: ['etcd'] }],
+      diagnostics: [{ messageId: 'none', severity: 'warning', targets: ['etcd'] }],
       fix: 'none',
     },
     {
       name: 'only spaces',
       topology: backup('  ').profile('multi-zone'),
-      findings: [{ messageId: 'none', severity: 'warning' }],
+      diagnostics: [{ messageId: 'none', severity: 'warning' }],
       fix: 'none',
     },
     {
       name: 'only the snapshots of k3s',
       topology: backup(undefined).cluster({ installer: 'k3s' }),
-      findings: [{ messageId: 'local' }],
+      diagnostics: [{ messageId: 'local' }],
       fix: 'none',
     },
   ],

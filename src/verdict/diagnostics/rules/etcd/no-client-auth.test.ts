@@ -29,7 +29,7 @@ ruleTester(rule, {
     {
       name: 'no client certificates',
       topology: given({ 'client-cert-auth': 'false', 'snapshot-count': '5000' }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'off',
           severity: 'error',
@@ -44,7 +44,7 @@ ruleTester(rule, {
     {
       name: 'no certificates for clients or peers',
       topology: given({ 'peer-client-cert-auth': ' 0 ', 'client-cert-auth': 'F' }),
-      findings: [
+      diagnostics: [
         { messageId: 'off', data: { options: 'client-cert-auth, peer-client-cert-auth' } },
       ],
       fix: 'suggestion',

@@ -12,7 +12,7 @@ ruleTester(rule, {
     {
       name: 'masters without etcd',
       topology: topology().controlPlanes(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         { messageId: 'noCluster', severity: 'error', targets: ['cluster', 'm1', 'm2', 'm3'] },
       ],
       fix: 'suggestion',
@@ -24,7 +24,7 @@ ruleTester(rule, {
         .with((design) => {
           for (const member of design.etcdClusters[0]?.members ?? []) member.learner = true;
         }),
-      findings: [{ messageId: 'noVoter', targets: ['etcd'] }],
+      diagnostics: [{ messageId: 'noVoter', targets: ['etcd'] }],
       fix: 'none',
     },
   ],

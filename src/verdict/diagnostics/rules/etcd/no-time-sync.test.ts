@@ -20,7 +20,7 @@ ruleTester(rule, {
     {
       name: 'a voter on a host without an NTP client',
       topology: clock(false, 'host-m2'),
-      findings: [{ messageId: 'drifts', severity: 'warning', targets: ['host-m2', 'e2'] }],
+      diagnostics: [{ messageId: 'drifts', severity: 'warning', targets: ['host-m2', 'e2'] }],
       fix: 'none',
     },
   ],

@@ -31,7 +31,7 @@ ruleTester(rule, {
         'listen-client-urls': 'https://10.0.0.14:2379,http://127.0.0.1:2379',
         'snapshot-count': '5000',
       }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'plain',
           severity: 'error',
@@ -57,13 +57,13 @@ ruleTester(rule, {
             'master-1=http://10.0.0.11:2380,master-2=http://10.0.0.12:2380,master-3=http://10.0.0.13:2380',
         }),
       }),
-      findings: [{ messageId: 'plain', data: { options: 'listen-peer-urls, initial-cluster' } }],
+      diagnostics: [{ messageId: 'plain', data: { options: 'listen-peer-urls, initial-cluster' } }],
       fix: 'suggestion',
     },
     {
       name: 'a value that is too long for another letter',
       topology: given({ 'listen-peer-urls': 'http://0.0.0.0:2380,'.padEnd(limits.text, 'x') }),
-      findings: [{ messageId: 'plain' }],
+      diagnostics: [{ messageId: 'plain' }],
       fix: 'none',
     },
   ],

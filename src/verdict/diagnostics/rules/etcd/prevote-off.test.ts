@@ -15,13 +15,13 @@ ruleTester(rule, {
     {
       name: 'off in 3.4',
       topology: preVote('false', '3.4.45'),
-      findings: [{ messageId: 'off', severity: 'warning', targets: ['etcd'] }],
+      diagnostics: [{ messageId: 'off', severity: 'warning', targets: ['etcd'] }],
       fix: 'suggestion',
     },
     {
       name: 'turned off in a newer version',
       topology: preVote('False'),
-      findings: [{ messageId: 'off' }],
+      diagnostics: [{ messageId: 'off' }],
       fix: 'suggestion',
     },
   ],

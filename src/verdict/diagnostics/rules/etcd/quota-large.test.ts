@@ -22,7 +22,7 @@ ruleTester(rule, {
     {
       name: 'one byte more',
       topology: quota(8_589_934_593),
-      findings: [
+      diagnostics: [
         { messageId: 'large', severity: 'warning', targets: ['etcd'], data: { size: 8.1 } },
       ],
       fix: 'suggestion',
@@ -31,7 +31,7 @@ ruleTester(rule, {
     {
       name: '16 GiB',
       topology: quota(17_179_869_184),
-      findings: [{ messageId: 'large', data: { size: 16 } }],
+      diagnostics: [{ messageId: 'large', data: { size: 16 } }],
       fix: 'suggestion',
     },
   ],

@@ -29,7 +29,7 @@ ruleTester(rule, {
     {
       name: 'hosts with memory for the database, but not for the master',
       topology: memory(stacked(), { all: 13.9 }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'tight',
           severity: 'warning',
@@ -43,7 +43,7 @@ ruleTester(rule, {
     {
       name: 'one small host among three',
       topology: memory(external(), { 'host-e2': 8, 'host-e3': 9, all: 16 }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'tight',
           targets: ['etcd', 'host-e2', 'host-e3'],
@@ -56,7 +56,7 @@ ruleTester(rule, {
     {
       name: 'too little even for the default, so only more memory helps',
       topology: memory(external(), { all: 3 }, 0),
-      findings: [{ messageId: 'tight', data: { quota: 2, needed: 4, memory: 3 } }],
+      diagnostics: [{ messageId: 'tight', data: { quota: 2, needed: 4, memory: 3 } }],
       fix: 'none',
     },
   ],

@@ -40,7 +40,7 @@ ruleTester(rule, {
     {
       name: 'a flag that 3.6 removed, on masters',
       topology: stacked('1.34.9', { 'enable-v2': 'false', 'snapshot-count': '5000' }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'stops',
           severity: 'error',
@@ -54,7 +54,7 @@ ruleTester(rule, {
     {
       name: 'an experimental flag on masters whose kubeadm installs 3.7',
       topology: stacked('1.37.1', { 'experimental-max-learners': '2' }),
-      findings: [{ messageId: 'stops', data: { version: '3.7.0' } }],
+      diagnostics: [{ messageId: 'stops', data: { version: '3.7.0' } }],
       fix: 'suggestion',
       fixed: left({ 'max-learners': '2' }),
     },
@@ -64,14 +64,14 @@ ruleTester(rule, {
         discovery: 'https://discovery.etcd.io/x',
         'max-learners': '2',
       }),
-      findings: [{ messageId: 'stops', data: { options: 'discovery', version: '3.7.0' } }],
+      diagnostics: [{ messageId: 'stops', data: { options: 'discovery', version: '3.7.0' } }],
       fix: 'suggestion',
       fixed: left({ 'max-learners': '2' }),
     },
     {
       name: 'a flag that 3.6 removed, in the environment',
       topology: external('3.6.14', { proxy: 'off', 'proxy-read-timeout': '0' }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'ignored',
           severity: 'warning',
@@ -89,14 +89,14 @@ ruleTester(rule, {
         'max-learners': '3',
         'experimental-unheard-of': '1',
       }),
-      findings: [{ messageId: 'ignored' }],
+      diagnostics: [{ messageId: 'ignored' }],
       fix: 'suggestion',
       fixed: left({ 'max-learners': '3', 'warning-apply-duration': '200ms' }),
     },
     {
       name: 'a flag that became a feature gate, with the gates of the bundle',
       topology: external('3.7.1', { 'experimental-stop-grpc-service-on-defrag': 'true' }),
-      findings: [{ messageId: 'ignored' }],
+      diagnostics: [{ messageId: 'ignored' }],
       fix: 'suggestion',
       fixed: left({ 'feature-gates': 'InitialCorruptCheck=true,StopGRPCServiceOnDefrag=true' }),
     },
@@ -106,7 +106,7 @@ ruleTester(rule, {
         'feature-gates': 'LeaseCheckpoint=true,InitialCorruptCheck=true',
         'experimental-initial-corrupt-check': 'false',
       }),
-      findings: [{ messageId: 'ignored' }],
+      diagnostics: [{ messageId: 'ignored' }],
       fix: 'suggestion',
       fixed: left({ 'feature-gates': 'LeaseCheckpoint=true,InitialCorruptCheck=false' }),
     },

@@ -30,7 +30,7 @@ ruleTester(rule, {
     {
       name: 'three zones',
       topology: topology().zones(3).stacked(3),
-      findings: [
+      diagnostics: [
         {
           messageId: 'missing',
           severity: 'info',
@@ -48,7 +48,7 @@ ruleTester(rule, {
         .with(({ network }) => {
           network.roundTripTimes.push({ from: 'zone-a', to: 'zone-c', milliseconds: 1 });
         }),
-      findings: [{ messageId: 'missing', targets: ['etcd', 'zone-a', 'zone-b'] }],
+      diagnostics: [{ messageId: 'missing', targets: ['etcd', 'zone-a', 'zone-b'] }],
       fix: 'none',
     },
   ],

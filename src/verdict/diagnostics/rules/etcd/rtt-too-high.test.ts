@@ -39,7 +39,7 @@ ruleTester(rule, {
     {
       name: '51 ms',
       topology: zones(51),
-      findings: [
+      diagnostics: [
         {
           messageId: 'slow',
           severity: 'warning',
@@ -63,7 +63,7 @@ ruleTester(rule, {
           far('zone-d', 'zone-a', 2);
           far('zone-d', 'zone-b', 2);
         }),
-      findings: [{ messageId: 'slow', data: { rtt: 80 } }],
+      diagnostics: [{ messageId: 'slow', data: { rtt: 80 } }],
       fix: 'suggestion',
       fixed: ({ hosts }) =>
         expect(hosts.map(({ failureDomain }) => failureDomain)).toEqual([
@@ -75,19 +75,19 @@ ruleTester(rule, {
     {
       name: '500 ms',
       topology: zones(500),
-      findings: [{ messageId: 'slow', severity: 'warning' }],
+      diagnostics: [{ messageId: 'slow', severity: 'warning' }],
       fix: 'none',
     },
     {
       name: 'more than 500 ms between zones',
       topology: zones(501),
-      findings: [{ messageId: 'unusable', severity: 'error', data: { rtt: 501, most: 500 } }],
+      diagnostics: [{ messageId: 'unusable', severity: 'error', data: { rtt: 501, most: 500 } }],
       fix: 'none',
     },
     {
       name: 'more than 500 ms between regions',
       topology: regions(600),
-      findings: [{ messageId: 'unusable', severity: 'error', targets: ['etcd'] }],
+      diagnostics: [{ messageId: 'unusable', severity: 'error', targets: ['etcd'] }],
       fix: 'none',
     },
   ],

@@ -20,7 +20,7 @@ ruleTester(rule, {
     {
       name: 'shared disks',
       topology: disk('shared', 'host-m1', 'host-m3'),
-      findings: [
+      diagnostics: [
         { messageId: 'shared', severity: 'info', targets: ['host-m1', 'e1'] },
         { messageId: 'shared', targets: ['host-m3', 'e3'] },
       ],

@@ -33,7 +33,7 @@ ruleTester(rule, {
         .loadBalancers(2)
         .vip('10.0.0.100')
         .with(onOneHost('e2', 'host-e1')),
-      findings: [
+      diagnostics: [
         {
           messageId: 'critical',
           severity: 'error',
@@ -50,7 +50,7 @@ ruleTester(rule, {
         .loadBalancers(2)
         .vip('10.0.0.100')
         .with(onOneHost('e5', 'host-m1')),
-      findings: [{ messageId: 'shared', severity: 'error', targets: ['host-m1', 'e1', 'e5'] }],
+      diagnostics: [{ messageId: 'shared', severity: 'error', targets: ['host-m1', 'e1', 'e5'] }],
       fix: 'suggestion',
       fixed: (design) =>
         expect(design.components.find(({ id }) => id === 'e5')?.host).toBe('host-m5'),

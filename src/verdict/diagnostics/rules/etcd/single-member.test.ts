@@ -12,13 +12,13 @@ ruleTester(rule, {
     {
       name: 'one member in a learning design, a warning',
       topology: topology().profile('learning').stacked(1),
-      findings: [{ messageId: 'one', severity: 'warning', targets: ['etcd', 'e1'] }],
+      diagnostics: [{ messageId: 'one', severity: 'warning', targets: ['etcd', 'e1'] }],
       fix: 'suggestion',
     },
     {
       name: 'one stacked member in production, an error',
       topology: topology().zones(3).stacked(1).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'one', severity: 'error' }],
+      diagnostics: [{ messageId: 'one', severity: 'error' }],
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.components.filter(({ kind }) => kind === 'control-plane')).toHaveLength(3);
@@ -31,7 +31,7 @@ ruleTester(rule, {
     {
       name: 'one external member with three masters',
       topology: topology().controlPlanes(3).externalEtcd(1).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'one', severity: 'error' }],
+      diagnostics: [{ messageId: 'one', severity: 'error' }],
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.hosts.flatMap(({ addresses }) => addresses)).toHaveLength(8);

@@ -31,14 +31,14 @@ ruleTester(rule, {
     {
       name: 'a hard disk',
       topology: disk({ disk: 'hdd' }),
-      findings: [{ messageId: 'hdd', severity: 'warning', targets: ['host-e1', 'e1'] }],
+      diagnostics: [{ messageId: 'hdd', severity: 'warning', targets: ['host-e1', 'e1'] }],
       fix: 'suggestion',
       fixed: ({ hosts }) => expect(hosts.find(({ id }) => id === 'host-e1')?.disk).toBe('ssd'),
     },
     {
       name: 'an SSD with a slow measured latency',
       topology: disk({ disk: 'ssd', fsyncP99: 10.5 }),
-      findings: [{ messageId: 'slow', data: { time: 10.5, most: 10 } }],
+      diagnostics: [{ messageId: 'slow', data: { time: 10.5, most: 10 } }],
       fix: 'none',
     },
   ],

@@ -34,19 +34,19 @@ ruleTester(rule, {
     {
       name: '“existing” for a cluster that does not exist yet',
       topology: externalEtcd(state('existing')),
-      findings: [{ messageId: 'existing', severity: 'error', targets: ['etcd'] }],
+      diagnostics: [{ messageId: 'existing', severity: 'error', targets: ['etcd'] }],
       fix: 'suggestion',
     },
     {
       name: '“new” for a learner',
       topology: externalEtcd(state('new', learner)),
-      findings: [{ messageId: 'joiner', targets: ['etcd', 'e3'], data: { members: 'etcd-3' } }],
+      diagnostics: [{ messageId: 'joiner', targets: ['etcd', 'e3'], data: { members: 'etcd-3' } }],
       fix: 'suggestion',
     },
     {
       name: '“new” for masters that join',
       topology: stackedEtcdDesign(state('new')),
-      findings: [{ messageId: 'joiner', targets: ['etcd', 'e2', 'e3'] }],
+      diagnostics: [{ messageId: 'joiner', targets: ['etcd', 'e2', 'e3'] }],
       fix: 'suggestion',
     },
   ],

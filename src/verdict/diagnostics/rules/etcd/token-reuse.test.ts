@@ -38,13 +38,13 @@ ruleTester(rule, {
     {
       name: 'the default token',
       topology: externalEtcd(token('etcd-cluster')),
-      findings: [{ messageId: 'default', severity: 'warning', targets: ['etcd'] }],
+      diagnostics: [{ messageId: 'default', severity: 'warning', targets: ['etcd'] }],
       fix: 'suggestion',
     },
     {
       name: 'the same token in two clusters',
       topology: two('paris', 'paris'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'shared',
           severity: 'warning',

@@ -1,4 +1,4 @@
-import { type Problem, nameList } from '../../../conditions/condition.ts';
+import { type Violation, nameList } from '../../../conditions/condition.ts';
 import { dropOptions } from '../../support/etcd-options.ts';
 import { optionOf } from '../../../../design/model/etcd-options.ts';
 import { groupBy } from '../../../../design/model/group-by.ts';
@@ -28,7 +28,7 @@ export const rule = ruleOnDesign({
   ],
   wrong: ({ topology }) => {
     const groups = groupBy(topology.etcdClusters, (cluster) => optionOf(cluster, OPTION));
-    return [...groups].flatMap(([token, clusters]): Problem<'default' | 'shared'>[] => {
+    return [...groups].flatMap(([token, clusters]): Violation<'default' | 'shared'>[] => {
       const [first, ...others] = clusters;
       if (others.length > 0) {
         return [{ says: 'shared', data: { clusters: nameList(clusters), token }, on: clusters }];

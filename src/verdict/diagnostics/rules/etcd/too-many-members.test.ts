@@ -9,7 +9,7 @@ ruleTester(rule, {
     {
       name: 'seven members, a note',
       topology: topology().zones(3).stacked(7).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'seven', severity: 'info', targets: ['etcd'] }],
+      diagnostics: [{ messageId: 'seven', severity: 'info', targets: ['etcd'] }],
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.components.filter(({ kind }) => kind === 'control-plane')).toHaveLength(5);
@@ -24,7 +24,7 @@ ruleTester(rule, {
         .externalEtcd(9)
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'tooMany', severity: 'warning', data: { count: 9 } }],
+      diagnostics: [{ messageId: 'tooMany', severity: 'warning', data: { count: 9 } }],
       fix: 'suggestion',
       fixed: (design) => {
         const zones = design.hosts

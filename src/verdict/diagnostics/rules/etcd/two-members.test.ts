@@ -15,13 +15,13 @@ ruleTester(rule, {
     {
       name: 'two external members',
       topology: topology().controlPlanes(3).externalEtcd(2).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'two', severity: 'error', targets: ['etcd', 'e1', 'e2'] }],
+      diagnostics: [{ messageId: 'two', severity: 'error', targets: ['etcd', 'e1', 'e2'] }],
       fix: 'suggestion',
     },
     {
       name: 'two stacked masters in a learning design',
       topology: topology().profile('learning').stacked(2).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'two', severity: 'error' }],
+      diagnostics: [{ messageId: 'two', severity: 'error' }],
       fix: 'suggestion',
     },
   ],

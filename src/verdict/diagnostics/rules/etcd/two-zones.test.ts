@@ -25,7 +25,7 @@ ruleTester(rule, {
     {
       name: '2+1',
       topology: withLoadBalancers().stacked(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'larger',
           severity: 'warning',
@@ -48,7 +48,7 @@ ruleTester(rule, {
         .externalEtcd(4)
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'equal', data: { count: 2 } }],
+      diagnostics: [{ messageId: 'equal', data: { count: 2 } }],
       fix: 'suggestion',
       fixed: (design) => expect(design.etcdClusters[0]?.members).toHaveLength(5),
     },

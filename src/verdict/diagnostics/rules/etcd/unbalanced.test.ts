@@ -15,7 +15,7 @@ ruleTester(rule, {
         .stacked(5, { in: ['zone-a', 'zone-a', 'zone-a', 'zone-b', 'zone-c'] })
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'unbalanced',
           severity: 'warning',

@@ -34,7 +34,7 @@ ruleTester(rule, {
     {
       name: '3.5, too old for 3.6',
       topology: upgrade('3.5.31', '3.6.14'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'patch',
           severity: 'error',
@@ -48,41 +48,41 @@ ruleTester(rule, {
     {
       name: '3.6, too old for 3.7',
       topology: upgrade('3.6.10', '3.7.1'),
-      findings: [{ messageId: 'patch', data: { least: '3.6.11' } }],
+      diagnostics: [{ messageId: 'patch', data: { least: '3.6.11' } }],
       fix: 'suggestion',
       fixed: goesTo(6),
     },
     {
       name: 'two minor versions at once',
       topology: upgrade('3.4.45', '3.6.14'),
-      findings: [{ messageId: 'skips', severity: 'error' }],
+      diagnostics: [{ messageId: 'skips', severity: 'error' }],
       fix: 'suggestion',
       fixed: goesTo(5),
     },
     {
       name: 'two minor versions at once from a safe version',
       topology: upgrade('3.5.33', '3.7.1'),
-      findings: [{ messageId: 'skips' }],
+      diagnostics: [{ messageId: 'skips' }],
       fix: 'suggestion',
       fixed: goesTo(6),
     },
     {
       name: 'two minor versions at once from a version that needs a patch first',
       topology: upgrade('3.5.9', '3.7.1'),
-      findings: [{ messageId: 'skips' }],
+      diagnostics: [{ messageId: 'skips' }],
       fix: 'suggestion',
       fixed: goesTo(5),
     },
     {
       name: 'an unknown version',
       topology: upgrade('3.3.10', '3.5.33'),
-      findings: [{ messageId: 'skips' }],
+      diagnostics: [{ messageId: 'skips' }],
       fix: 'none',
     },
     {
       name: 'masters with a kubeadm that installs 3.6',
       topology: stacked('3.5.21', '1.34.9'),
-      findings: [
+      diagnostics: [
         { messageId: 'patch', data: { running: '3.5.21', version: '3.6.5', least: '3.5.24' } },
       ],
       fix: 'none',
@@ -90,13 +90,13 @@ ruleTester(rule, {
     {
       name: 'masters with the newest etcd that kubeadm installs of 3.5',
       topology: stacked('3.5.24', '1.34.9'),
-      findings: [{ messageId: 'kubeadm', severity: 'warning', data: { least: '3.5.32' } }],
+      diagnostics: [{ messageId: 'kubeadm', severity: 'warning', data: { least: '3.5.32' } }],
       fix: 'none',
     },
     {
       name: 'masters with the newest etcd that kubeadm installs of 3.6',
       topology: stacked('3.6.8', '1.37.4'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'kubeadm',
           severity: 'warning',

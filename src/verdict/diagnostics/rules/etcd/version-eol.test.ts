@@ -35,7 +35,7 @@ ruleTester(rule, {
     {
       name: 'the last 3.4 version',
       topology: external('v3.4.45'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'ended',
           severity: 'warning',

@@ -18,7 +18,7 @@ ruleTester(rule, {
     {
       name: 'two hosts of three',
       topology: sound().with(wanting({ hosts: 2, zones: 0 })),
-      findings: [
+      diagnostics: [
         { messageId: 'several', severity: 'error', data: { goal: 'Survives any two hosts' } },
       ],
       fix: 'none',
@@ -30,7 +30,7 @@ ruleTester(rule, {
         .stacked(3)
         .kubeVip('10.0.0.100')
         .with(wanting({ hosts: 1, zones: 1, hostToo: true })),
-      findings: [{ messageId: 'several' }],
+      diagnostics: [{ messageId: 'several' }],
       fix: 'none',
     },
     {
@@ -41,13 +41,13 @@ ruleTester(rule, {
         .stacked(3, { in: ['r1', 'r2'] })
         .kubeVip('10.0.0.100')
         .with(wanting({ hosts: 1, zones: 1, kind: 'rack' })),
-      findings: [{ messageId: 'single' }],
+      diagnostics: [{ messageId: 'single' }],
       fix: 'none',
     },
     {
       name: 'a zone, although the design has none',
       topology: sound().profile('multi-zone'),
-      findings: [{ messageId: 'unplaced' }],
+      diagnostics: [{ messageId: 'unplaced' }],
       fix: 'none',
     },
   ],

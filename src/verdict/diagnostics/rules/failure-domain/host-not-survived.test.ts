@@ -30,13 +30,13 @@ ruleTester(rule, {
     {
       name: 'the host of the only load balancer',
       topology: topology().stacked(3).loadBalancers(1).vip('10.0.0.100'),
-      findings: [{ messageId: 'no-endpoint', severity: 'error', targets: ['host-lb1'] }],
+      diagnostics: [{ messageId: 'no-endpoint', severity: 'error', targets: ['host-lb1'] }],
       fix: 'none',
     },
     {
       name: 'both hosts of a cluster with two members',
       topology: topology().controlPlanes(3).externalEtcd(2).loadBalancers(2).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         { messageId: 'no-quorum', targets: ['host-e1'] },
         { messageId: 'no-quorum', targets: ['host-e2'] },
       ],
@@ -45,7 +45,7 @@ ruleTester(rule, {
     {
       name: 'the only master of an external etcd',
       topology: topology().controlPlanes(1).externalEtcd(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'no-control-plane', targets: ['host-m1'] }],
+      diagnostics: [{ messageId: 'no-control-plane', targets: ['host-m1'] }],
       fix: 'none',
     },
     {
@@ -60,7 +60,7 @@ ruleTester(rule, {
             if (link.kind === 'stores-in' && link.from === 'm1') link.to = 'e3';
           }
         }),
-      findings: [{ messageId: 'partial', targets: ['host-e3'] }],
+      diagnostics: [{ messageId: 'partial', targets: ['host-e3'] }],
       fix: 'none',
     },
   ],

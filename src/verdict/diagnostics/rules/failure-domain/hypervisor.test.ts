@@ -33,7 +33,7 @@ ruleTester(rule, {
         })
         .loadBalancers(2, { in: ['vmhost-2', 'vmhost-3'] })
         .vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'etcd',
           severity: 'warning',
@@ -49,7 +49,7 @@ ruleTester(rule, {
         .stacked(3, each)
         .loadBalancers(2, { in: ['vmhost-2'] })
         .vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         { messageId: 'loadBalancers', severity: 'error', targets: ['vmhost-2', 'lb1', 'lb2'] },
       ],
       fix: 'suggestion',
@@ -60,7 +60,7 @@ ruleTester(rule, {
         .domain('hypervisor', 'vmhost-1')
         .stacked(3, { in: ['vmhost-1'] })
         .cloudLoadBalancer('other'),
-      findings: [{ messageId: 'etcd', targets: ['vmhost-1', 'e1', 'e2', 'e3'] }],
+      diagnostics: [{ messageId: 'etcd', targets: ['vmhost-1', 'e1', 'e2', 'e3'] }],
       fix: 'none',
     },
   ],

@@ -14,7 +14,7 @@ ruleTester(rule, {
     {
       name: 'three zones, any of which can fail',
       topology: topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'isolated',
           severity: 'info',
@@ -26,7 +26,7 @@ ruleTester(rule, {
     {
       name: '2+1, for the zone that can fail',
       topology: topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'isolatedOne', targets: ['network', 'zone-b'] }],
+      diagnostics: [{ messageId: 'isolatedOne', targets: ['network', 'zone-b'] }],
       fix: 'none',
     },
   ],

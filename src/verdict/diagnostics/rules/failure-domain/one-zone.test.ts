@@ -16,7 +16,7 @@ ruleTester(rule, {
     {
       name: 'everything in the only zone, a warning in production',
       topology: design(),
-      findings: [{ messageId: 'one', severity: 'warning', targets: ['zone-a'] }],
+      diagnostics: [{ messageId: 'one', severity: 'warning', targets: ['zone-a'] }],
       fix: 'suggestion',
       fixed: (fixed) =>
         expect(fixed.hosts.map(({ failureDomain }) => failureDomain)).toEqual([
@@ -35,7 +35,7 @@ ruleTester(rule, {
         .stacked(3, { in: ['zone-b'] })
         .loadBalancers(2, { in: ['zone-b'] })
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'one', severity: 'error', targets: ['zone-b'] }],
+      diagnostics: [{ messageId: 'one', severity: 'error', targets: ['zone-b'] }],
       fix: 'suggestion',
     },
   ],

@@ -25,7 +25,7 @@ ruleTester(rule, {
     {
       name: 'masters in two regions without a round-trip time',
       topology: regions().stacked(3),
-      findings: [
+      diagnostics: [
         { messageId: 'unknown', severity: 'warning', targets: ['network', 'north', 'south'] },
       ],
       fix: 'none',

@@ -24,7 +24,7 @@ ruleTester(rule, {
         .loadBalancers(2)
         .vip('10.0.0.100')
         .with((design) => delete design.hosts[2]?.failureDomain),
-      findings: [{ messageId: 'hosts', severity: 'info', targets: ['host-m3'] }],
+      diagnostics: [{ messageId: 'hosts', severity: 'info', targets: ['host-m3'] }],
       fix: 'none',
     },
     {
@@ -37,7 +37,7 @@ ruleTester(rule, {
         .with((design) => {
           for (const host of design.hosts.slice(1, 3)) delete host.failureDomain;
         }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'hosts',
           targets: ['host-m2', 'host-m3'],
@@ -49,7 +49,9 @@ ruleTester(rule, {
     {
       name: 'no zone at all, reported once',
       topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'none', severity: 'info', targets: ['cluster'], data: { hosts: 5 } }],
+      diagnostics: [
+        { messageId: 'none', severity: 'info', targets: ['cluster'], data: { hosts: 5 } },
+      ],
       fix: 'none',
     },
   ],

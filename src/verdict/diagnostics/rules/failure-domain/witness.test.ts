@@ -14,7 +14,7 @@ ruleTester(rule, {
     {
       name: 'a third zone without etcd, with stacked masters',
       topology: topology().zones(3).stacked(3, twoOfThree).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'master', severity: 'info', targets: ['zone-c', 'etcd'] }],
+      diagnostics: [{ messageId: 'master', severity: 'info', targets: ['zone-c', 'etcd'] }],
       fix: 'suggestion',
       fixed: (design) => expect(design.hosts[2]?.failureDomain).toBe('zone-c'),
     },
@@ -26,7 +26,7 @@ ruleTester(rule, {
         .externalEtcd(4, twoOfThree)
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'member', targets: ['zone-c', 'etcd'] }],
+      diagnostics: [{ messageId: 'member', targets: ['zone-c', 'etcd'] }],
       fix: 'suggestion',
       fixed: (design) => expect(design.etcdClusters[0]?.members).toHaveLength(5),
     },

@@ -18,7 +18,7 @@ ruleTester(rule, {
         .loadBalancers(2)
         .vip('10.0.0.100')
         .workers(3, { in: ['zone-a'] }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'one',
           severity: 'info',

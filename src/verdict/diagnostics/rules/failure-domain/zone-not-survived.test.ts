@@ -18,7 +18,7 @@ ruleTester(rule, {
     {
       name: 'the zone with two of three members, a warning in production',
       topology: topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100'),
-      findings: [{ messageId: 'no-quorum', severity: 'warning', targets: ['zone-a'] }],
+      diagnostics: [{ messageId: 'no-quorum', severity: 'warning', targets: ['zone-a'] }],
       fix: 'suggestion',
     },
     {
@@ -29,7 +29,7 @@ ruleTester(rule, {
         .stacked(3)
         .loadBalancers(2, { in: ['zone-a'] })
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'no-endpoint', severity: 'error', targets: ['zone-a'] }],
+      diagnostics: [{ messageId: 'no-endpoint', severity: 'error', targets: ['zone-a'] }],
       fix: 'suggestion',
     },
     {
@@ -40,7 +40,7 @@ ruleTester(rule, {
         .externalEtcd(3)
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'no-control-plane', targets: ['zone-b'] }],
+      diagnostics: [{ messageId: 'no-control-plane', targets: ['zone-b'] }],
       fix: 'suggestion',
     },
     {
@@ -56,7 +56,7 @@ ruleTester(rule, {
             if (link.kind === 'stores-in' && link.from === 'm1') link.to = 'e3';
           }
         }),
-      findings: [{ messageId: 'partial', targets: ['zone-c'] }],
+      diagnostics: [{ messageId: 'partial', targets: ['zone-c'] }],
       fix: 'none',
     },
   ],

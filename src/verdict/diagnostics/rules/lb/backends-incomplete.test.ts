@@ -44,7 +44,7 @@ ruleTester(rule, {
     {
       name: 'a master missing from one load balancer',
       topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100').with(without('lb2-m3')),
-      findings: [
+      diagnostics: [
         {
           messageId: 'missing',
           severity: 'error',
@@ -58,7 +58,7 @@ ruleTester(rule, {
     {
       name: 'no backend at all, also for a cloud load balancer',
       topology: topology().stacked(3).loadBalancers(1).cloudLoadBalancer().unlinked(),
-      findings: [
+      diagnostics: [
         { messageId: 'none', targets: ['lb1', 'm1', 'm2', 'm3'] },
         { messageId: 'none', targets: ['cloud', 'm1', 'm2', 'm3'] },
       ],

@@ -20,7 +20,7 @@ ruleTester(rule, {
     {
       name: 'no check',
       topology: vip({ check: 'none' }),
-      findings: [{ messageId: 'missing', severity: 'error', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'missing', severity: 'error', targets: ['vip'] }],
       fix: 'safe',
       fixed: ({ endpoints: [endpoint] }) =>
         expect(endpoint).toMatchObject({ check: 'load-balancer' }),
@@ -34,7 +34,7 @@ ruleTester(rule, {
         .with(({ components }) => {
           for (const each of components) if (each.kind === 'load-balancer') each.software = 'none';
         }),
-      findings: [{ messageId: 'direct', severity: 'error', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'direct', severity: 'error', targets: ['vip'] }],
       fix: 'safe',
     },
   ],

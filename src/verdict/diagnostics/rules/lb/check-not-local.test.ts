@@ -20,13 +20,13 @@ ruleTester(rule, {
     {
       name: 'a check of the VIP itself',
       topology: vip('vip'),
-      findings: [{ messageId: 'vip', severity: 'error', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'vip', severity: 'error', targets: ['vip'] }],
       fix: 'safe',
     },
     {
       name: 'a check of a kube-apiserver',
       topology: vip('api-server'),
-      findings: [{ messageId: 'apiServer', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'apiServer', targets: ['vip'] }],
       fix: 'safe',
     },
   ],

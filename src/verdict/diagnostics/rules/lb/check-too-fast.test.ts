@@ -24,7 +24,7 @@ ruleTester(rule, {
     {
       name: 'a check that includes the masters, as fast as HAProxy',
       topology: vip({ check: 'backends' }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'fast',
           severity: 'warning',
@@ -38,7 +38,7 @@ ruleTester(rule, {
     {
       name: 'HAProxy too slow for any number of checks',
       topology: vip({ check: 'backends', checkInterval: 1 }, { checkInterval: 60, checkFall: 20 }),
-      findings: [{ messageId: 'fast', data: { seconds: 3, haproxy: 1_200 } }],
+      diagnostics: [{ messageId: 'fast', data: { seconds: 3, haproxy: 1_200 } }],
       fix: 'none',
     },
   ],

@@ -23,7 +23,7 @@ ruleTester(rule, {
     {
       name: 'one zone, given twice',
       topology: inZones(['zone-b', 'zone-b']),
-      findings: [
+      diagnostics: [
         {
           messageId: 'oneZone',
           severity: 'warning',

@@ -22,7 +22,7 @@ ruleTester(rule, {
     {
       name: 'off, one master per zone',
       topology: cloud(3, { crossZone: false }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'noSpare',
           severity: 'warning',
@@ -36,13 +36,13 @@ ruleTester(rule, {
     {
       name: 'off, one of its zones without redundancy',
       topology: cloud(5, { crossZone: false }),
-      findings: [{ messageId: 'noSpare', targets: ['cloud', 'zone-c'] }],
+      diagnostics: [{ messageId: 'noSpare', targets: ['cloud', 'zone-c'] }],
       fix: 'suggestion',
     },
     {
       name: 'the same on Alibaba Cloud',
       topology: cloud(3, { crossZone: false, provider: 'alibaba' }),
-      findings: [{ messageId: 'noSpare' }],
+      diagnostics: [{ messageId: 'noSpare' }],
       fix: 'suggestion',
     },
   ],

@@ -12,20 +12,22 @@ ruleTester(rule, {
     {
       name: 'a name for three masters although there are load balancers',
       topology: named(['m1', 'm2', 'm3']),
-      findings: [{ messageId: 'direct', severity: 'warning', targets: ['dns', 'm1', 'm2', 'm3'] }],
+      diagnostics: [
+        { messageId: 'direct', severity: 'warning', targets: ['dns', 'm1', 'm2', 'm3'] },
+      ],
       fix: 'suggestion',
       fixed: ({ endpoints }) => expect(endpoints.map(({ id }) => id)).toEqual(['vip']),
     },
     {
       name: 'a name for masters and a load balancer',
       topology: named(['m1', 'm2', 'lb1']),
-      findings: [{ messageId: 'direct', targets: ['dns', 'm1', 'm2'] }],
+      diagnostics: [{ messageId: 'direct', targets: ['dns', 'm1', 'm2'] }],
       fix: 'suggestion',
     },
     {
       name: 'a name for three masters, without load balancers',
       topology: dns(topology().stacked(3), ['m1', 'm2', 'm3']),
-      findings: [{ messageId: 'direct', targets: ['dns', 'm1', 'm2', 'm3'] }],
+      diagnostics: [{ messageId: 'direct', targets: ['dns', 'm1', 'm2', 'm3'] }],
       fix: 'suggestion',
       fixed: ({ endpoints }) => expect(endpoints.map(({ kind }) => kind)).toEqual(['vip']),
     },

@@ -18,7 +18,7 @@ ruleTester(rule, {
     {
       name: 'both devices in one zone',
       topology: devicesIn('zone-a', 'zone-a'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'oneZone',
           severity: 'warning',
@@ -31,13 +31,13 @@ ruleTester(rule, {
     {
       name: 'a single device',
       topology: devicesIn('zone-a'),
-      findings: [{ messageId: 'single', severity: 'warning', targets: ['f5'] }],
+      diagnostics: [{ messageId: 'single', severity: 'warning', targets: ['f5'] }],
       fix: 'suggestion',
     },
     {
       name: 'unknown locations',
       topology: devicesIn(),
-      findings: [{ messageId: 'unknown', targets: ['f5'] }],
+      diagnostics: [{ messageId: 'unknown', targets: ['f5'] }],
       fix: 'none',
     },
   ],

@@ -19,7 +19,7 @@ ruleTester(rule, {
     {
       name: 'as many files as connections',
       topology: balancer({ maxConnections: 20_000, fileLimit: 20_000 }),
-      findings: [
+      diagnostics: [
         { messageId: 'haproxy', severity: 'error', targets: ['lb1'], data: { needed: 40_064 } },
       ],
       fix: 'safe',
@@ -29,7 +29,7 @@ ruleTester(rule, {
     {
       name: 'NGINX, which starts anyway',
       topology: balancer({ software: 'nginx', fileLimit: 1_024, healthCheck: 'tcp' }),
-      findings: [{ messageId: 'nginx', severity: 'warning' }],
+      diagnostics: [{ messageId: 'nginx', severity: 'warning' }],
       fix: 'safe',
     },
   ],

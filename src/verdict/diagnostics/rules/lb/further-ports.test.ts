@@ -18,7 +18,7 @@ ruleTester(rule, {
     ...(['rke2', 'k0s'] as const).map((installer) => ({
       name: `${installer} behind an external load balancer`,
       topology: behindOthers(installer),
-      findings: [{ messageId: 'outside' }],
+      diagnostics: [{ messageId: 'outside' }],
       fix: 'none' as const,
     })),
     {
@@ -30,7 +30,7 @@ ruleTester(rule, {
           endpoints.push({ kind: 'dns', id: 'api', name: 'api.example.org' });
           checks.unknown = [{ fact: 'load-balancers' }];
         }),
-      findings: [{ messageId: 'unseen' }],
+      diagnostics: [{ messageId: 'unseen' }],
       fix: 'none',
     },
   ],

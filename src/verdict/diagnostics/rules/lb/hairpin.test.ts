@@ -40,7 +40,7 @@ ruleTester(rule, {
     ...(['azure', 'tencent'] as const).map((provider) => ({
       name: `the internal load balancer of ${provider}`,
       topology: cloud(provider),
-      findings: [
+      diagnostics: [
         {
           messageId: 'impossible',
           severity: 'error' as const,
@@ -55,19 +55,19 @@ ruleTester(rule, {
     {
       name: 'Google Cloud, because the master itself responds',
       topology: cloud('gcp'),
-      findings: [{ messageId: 'answeredItself', severity: 'warning', targets: ['cloud'] }],
+      diagnostics: [{ messageId: 'answeredItself', severity: 'warning', targets: ['cloud'] }],
       fix: 'safe',
     },
     {
       name: 'the same for an address on the internet',
       topology: cloud('gcp', { scheme: 'internet-facing' }),
-      findings: [{ messageId: 'answeredItself', severity: 'warning' }],
+      diagnostics: [{ messageId: 'answeredItself', severity: 'warning' }],
       fix: 'safe',
     },
     {
       name: 'an API without a name',
       topology: cloud('azure', { address: '' }).cluster({ endpoint: '' }),
-      findings: [{ messageId: 'impossible' }],
+      diagnostics: [{ messageId: 'impossible' }],
       fix: 'suggestion',
     },
     {
@@ -75,7 +75,7 @@ ruleTester(rule, {
       topology: cloud('azure', { selfAccess: 'hosts-file', address: '10.0.0.99' }).cluster({
         endpoint: '10.0.0.99',
       }),
-      findings: [{ messageId: 'impossible' }],
+      diagnostics: [{ messageId: 'impossible' }],
       fix: 'suggestion',
     },
   ],

@@ -29,7 +29,7 @@ const withFault = (element: string, ...kinds: readonly FaultKind[]) =>
 const rejected = (element: string, kind: FaultKind) => ({
   name: kind,
   topology: withFault(element, kind),
-  findings: [
+  diagnostics: [
     {
       messageId: kind,
       severity: warnings.includes(kind) ? ('warning' as const) : ('error' as const),
@@ -55,7 +55,7 @@ ruleTester(rule, {
             faults: [{ kind: 'shared-ipvs', place: 'config.yaml:3', about: '10.0.0.100/32' }],
           });
         }),
-      findings: [{ messageId: 'shared-ipvs', severity: 'warning' }],
+      diagnostics: [{ messageId: 'shared-ipvs', severity: 'warning' }],
       fix: 'suggestion',
     },
     {
@@ -65,7 +65,7 @@ ruleTester(rule, {
           faults: [{ kind: 'vrrp-differs', place: 'lb1/file:3' }],
         });
       }),
-      findings: [
+      diagnostics: [
         { messageId: 'masters-down', targets: ['lb1'] },
         { messageId: 'vrrp-differs', targets: ['vip'] },
       ],
@@ -74,7 +74,7 @@ ruleTester(rule, {
     {
       name: 'several problems of one VIP, as one for each kind',
       topology: withFault('vip', 'vrrp-differs', 'vrrp-differs', 'check-unknown'),
-      findings: [{ messageId: 'vrrp-differs' }, { messageId: 'check-unknown' }],
+      diagnostics: [{ messageId: 'vrrp-differs' }, { messageId: 'check-unknown' }],
       fix: 'suggestion',
     },
   ],

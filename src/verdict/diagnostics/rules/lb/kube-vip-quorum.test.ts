@@ -15,13 +15,13 @@ ruleTester(rule, {
     {
       name: 'kube-vip on three masters',
       topology: topology().stacked(3).kubeVip('10.0.0.100'),
-      findings: [{ messageId: 'lease', severity: 'info', targets: ['kube-vip'] }],
+      diagnostics: [{ messageId: 'lease', severity: 'info', targets: ['kube-vip'] }],
       fix: 'none',
     },
     {
       name: 'kube-vip with an external etcd',
       topology: topology().controlPlanes(2).externalEtcd(3).kubeVip('10.0.0.100'),
-      findings: [{ messageId: 'lease' }],
+      diagnostics: [{ messageId: 'lease' }],
       fix: 'none',
     },
   ],

@@ -12,7 +12,7 @@ ruleTester(rule, {
     {
       name: 'RKE2',
       topology: withKubeVip('rke2'),
-      findings: [{ messageId: 'stays' }],
+      diagnostics: [{ messageId: 'stays' }],
       fix: 'none',
     },
   ],

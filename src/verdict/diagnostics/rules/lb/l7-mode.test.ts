@@ -15,7 +15,7 @@ ruleTester(rule, {
     {
       name: 'HTTP',
       topology: topology().stacked(3).loadBalancers(2, { mode: 'http' }).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         { messageId: 'http', severity: 'error', targets: ['lb1'] },
         { messageId: 'http', targets: ['lb2'] },
       ],

@@ -17,7 +17,7 @@ ruleTester(rule, {
     {
       name: 'more nodes than the default allows',
       topology: planned(5_000),
-      findings: [
+      diagnostics: [
         {
           messageId: 'few',
           severity: 'warning',
@@ -35,7 +35,7 @@ ruleTester(rule, {
     {
       name: 'a limit below what the nodes in the design need',
       topology: topology().stacked(3).workers(7).loadBalancers(1, { maxConnections: 499 }),
-      findings: [{ messageId: 'few', data: { nodes: 10, needed: 500 } }],
+      diagnostics: [{ messageId: 'few', data: { nodes: 10, needed: 500 } }],
       fix: 'safe',
       fixed: ({ components }) =>
         expect(components.find(({ id }) => id === 'lb1')).toMatchObject({ maxConnections: 1_000 }),

@@ -18,7 +18,7 @@ ruleTester(rule, {
     {
       name: 'NGINX with a /readyz check',
       topology: topology().stacked(3).loadBalancers(2, { software: 'nginx' }).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         { messageId: 'passive', severity: 'warning', targets: ['lb1'] },
         { messageId: 'passive', targets: ['lb2'] },
       ],
@@ -30,7 +30,7 @@ ruleTester(rule, {
         .cluster({ installer: 'rke2' })
         .stacked(3)
         .loadBalancers(1, { software: 'nginx' }),
-      findings: [{ messageId: 'closed' }],
+      diagnostics: [{ messageId: 'closed' }],
       fix: 'safe',
     },
   ],

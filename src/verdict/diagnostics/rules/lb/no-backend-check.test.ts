@@ -48,7 +48,7 @@ ruleTester(rule, {
     {
       name: 'a router between the load balancers and the masters',
       topology: routed(),
-      findings: [{ messageId: 'routed', severity: 'info', targets: ['vip', 'lb1', 'lb2'] }],
+      diagnostics: [{ messageId: 'routed', severity: 'info', targets: ['vip', 'lb1', 'lb2'] }],
       fix: 'suggestion',
       fixed: ({ endpoints: [endpoint] }) =>
         expect(endpoint).toMatchObject({ check: 'backends', checkFall: 4 }),

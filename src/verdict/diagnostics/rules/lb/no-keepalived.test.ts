@@ -30,7 +30,7 @@ ruleTester(rule, {
     {
       name: 'two without a common VIP',
       topology: topology().stacked(3).loadBalancers(2),
-      findings: [
+      diagnostics: [
         {
           messageId: 'none',
           severity: 'error',
@@ -48,7 +48,7 @@ ruleTester(rule, {
         .stacked(3)
         .loadBalancers(3)
         .vip('10.0.0.100', { members: ['lb1', 'lb2'] }),
-      findings: [{ messageId: 'outside', targets: ['lb3'] }],
+      diagnostics: [{ messageId: 'outside', targets: ['lb3'] }],
       fix: 'suggestion',
     },
   ],

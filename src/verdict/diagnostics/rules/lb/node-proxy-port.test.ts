@@ -14,7 +14,7 @@ ruleTester(rule, {
     {
       name: 'another port',
       topology: topology().stacked(3).nodeProxy({ port: 7443 }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'differ',
           severity: 'warning',

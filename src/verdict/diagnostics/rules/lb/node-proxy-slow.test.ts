@@ -11,7 +11,7 @@ ruleTester(rule, {
     {
       name: 'half a minute',
       topology: topology().stacked(3).nodeProxy({ connectTimeout: 30 }),
-      findings: [
+      diagnostics: [
         { messageId: 'slow', severity: 'warning', targets: ['proxy'], data: { seconds: 30 } },
       ],
       fix: 'safe',

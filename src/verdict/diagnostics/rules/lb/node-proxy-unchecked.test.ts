@@ -15,7 +15,7 @@ ruleTester(rule, {
     {
       name: 'no check',
       topology: topology().stacked(3).nodeProxy({ healthCheck: 'none', connectTimeout: 5 }),
-      findings: [
+      diagnostics: [
         { messageId: 'unchecked', severity: 'warning', targets: ['proxy'], data: { seconds: 5 } },
       ],
       fix: 'safe',

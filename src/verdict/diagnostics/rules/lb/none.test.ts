@@ -14,7 +14,9 @@ ruleTester(rule, {
     {
       name: 'three masters without a load balancer',
       topology: topology().zones(3).stacked(3),
-      findings: [{ messageId: 'none', severity: 'error', targets: ['cluster', 'm1', 'm2', 'm3'] }],
+      diagnostics: [
+        { messageId: 'none', severity: 'error', targets: ['cluster', 'm1', 'm2', 'm3'] },
+      ],
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.components.filter(({ kind }) => kind === 'load-balancer')).toHaveLength(2);
@@ -24,7 +26,7 @@ ruleTester(rule, {
     {
       name: 'three masters in a cloud',
       topology: topology().cluster({ environment: 'aws' }).zones(3).stacked(3),
-      findings: [{ messageId: 'none' }],
+      diagnostics: [{ messageId: 'none' }],
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.endpoints).toMatchObject([{ kind: 'cloud-lb', provider: 'aws' }]);
@@ -34,7 +36,7 @@ ruleTester(rule, {
     {
       name: 'three masters of k3s',
       topology: topology().cluster({ installer: 'k3s' }).stacked(3),
-      findings: [{ messageId: 'builtIn' }],
+      diagnostics: [{ messageId: 'builtIn' }],
       fix: 'suggestion',
     },
   ],

@@ -17,7 +17,7 @@ ruleTester(rule, {
     {
       name: 'MASTER with nopreempt',
       topology: vip({ initialState: 'master', preempt: false }),
-      findings: [{ messageId: 'cleared', severity: 'error', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'cleared', severity: 'error', targets: ['vip'] }],
       fix: 'safe',
       fixed: ({ endpoints: [endpoint] }) =>
         expect(endpoint).toMatchObject({ initialState: 'backup', preempt: false }),
@@ -25,7 +25,7 @@ ruleTester(rule, {
     {
       name: 'MASTER with the default for preemption',
       topology: vip({ initialState: 'master' }),
-      findings: [{ messageId: 'cleared' }],
+      diagnostics: [{ messageId: 'cleared' }],
       fix: 'safe',
     },
   ],

@@ -22,7 +22,7 @@ ruleTester(rule, {
     {
       name: 'a negative weight without preemption',
       topology: vip({ checkWeight: -20 }),
-      findings: [
+      diagnostics: [
         { messageId: 'weight', severity: 'error', targets: ['vip'], data: { weight: -20 } },
       ],
       fix: 'safe',
@@ -31,7 +31,7 @@ ruleTester(rule, {
     {
       name: 'a positive weight, with preemption turned off explicitly',
       topology: vip({ preempt: false, checkWeight: 2 }),
-      findings: [{ messageId: 'weight', data: { weight: 2 } }],
+      diagnostics: [{ messageId: 'weight', data: { weight: 2 } }],
       fix: 'safe',
     },
   ],

@@ -15,7 +15,7 @@ ruleTester(rule, {
     {
       name: 'no other endpoint',
       topology: topology().stacked(3).nodeProxy(),
-      findings: [
+      diagnostics: [
         {
           messageId: 'one',
           severity: 'info',

@@ -26,7 +26,7 @@ ruleTester(rule, {
     {
       name: '6443 on the masters',
       topology: topology().stacked(3).loadBalancersOnMasters(6443).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'clash',
           severity: 'error',
@@ -45,7 +45,7 @@ ruleTester(rule, {
     {
       name: 'the port of etcd on the same host',
       topology: topology().stacked(1).loadBalancersOnMasters(2379).vip('10.0.0.100'),
-      findings: [{ messageId: 'clash', data: { listener: 'etcd clients' } }],
+      diagnostics: [{ messageId: 'clash', data: { listener: 'etcd clients' } }],
       fix: 'suggestion',
     },
     {
@@ -54,13 +54,13 @@ ruleTester(rule, {
         .stacked(3)
         .loadBalancers(1, { port: 8406, metrics: 'loopback' })
         .vip('10.0.0.100'),
-      findings: [{ messageId: 'clash', data: { listener: 'load balancer metrics' } }],
+      diagnostics: [{ messageId: 'clash', data: { listener: 'load balancer metrics' } }],
       fix: 'suggestion',
     },
     {
       name: 'the port of its own health check',
       topology: topology().stacked(3).loadBalancers(2, { port: 8404 }).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         { messageId: 'clash', targets: ['lb1', 'host-lb1'] },
         { messageId: 'clash', targets: ['lb2', 'host-lb2'] },
       ],

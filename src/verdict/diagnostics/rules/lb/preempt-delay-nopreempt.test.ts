@@ -17,7 +17,7 @@ ruleTester(rule, {
     {
       name: 'a delay without preemption',
       topology: vip({ preemptDelay: 60 }),
-      findings: [
+      diagnostics: [
         { messageId: 'nopreempt', severity: 'warning', targets: ['vip'], data: { delay: 60 } },
       ],
       fix: 'safe',
@@ -26,7 +26,7 @@ ruleTester(rule, {
     {
       name: 'a delay with state MASTER',
       topology: vip({ preempt: true, preemptDelay: 5, initialState: 'master' }),
-      findings: [{ messageId: 'master' }],
+      diagnostics: [{ messageId: 'master' }],
       fix: 'safe',
       fixed: ({ endpoints: [endpoint] }) =>
         expect(endpoint).toMatchObject({ preemptDelay: 5, initialState: 'backup' }),

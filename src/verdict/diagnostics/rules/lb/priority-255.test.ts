@@ -25,7 +25,7 @@ ruleTester(rule, {
     {
       name: '255, with another one that has 250',
       topology: withPriorities(255, 250),
-      findings: [{ messageId: 'owner', severity: 'error', targets: ['lb1'] }],
+      diagnostics: [{ messageId: 'owner', severity: 'error', targets: ['lb1'] }],
       fix: 'safe',
       fixed: (design) =>
         expect(design.components.find(({ id }) => id === 'lb1')).toMatchObject({ priority: 249 }),
@@ -33,7 +33,7 @@ ruleTester(rule, {
     {
       name: '300 and 0',
       topology: withPriorities(300, 0),
-      findings: [
+      diagnostics: [
         { messageId: 'range', targets: ['lb1'], data: { priority: 300 } },
         { messageId: 'range', targets: ['lb2'], data: { priority: 0 } },
       ],

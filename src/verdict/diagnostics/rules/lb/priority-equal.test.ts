@@ -15,7 +15,7 @@ ruleTester(rule, {
     {
       name: 'two with the same priority',
       topology: topology().stacked(3).loadBalancers(2, { priority: 100 }).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'equal',
           severity: 'warning',

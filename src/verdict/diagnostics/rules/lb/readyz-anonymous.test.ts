@@ -45,7 +45,7 @@ ruleTester(rule, {
     {
       name: 'HAProxy with a /readyz check',
       topology: anonymous('false').loadBalancers(2).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'probes',
           severity: 'error',
@@ -70,7 +70,7 @@ ruleTester(rule, {
     ).map(([name, design, messageId, severity]) => ({
       name: `a /readyz check of ${name}`,
       topology: design.loadBalancers(1),
-      findings: [{ messageId, severity }],
+      diagnostics: [{ messageId, severity }],
       fix: 'suggestion' as const,
     })),
     ...(
@@ -83,7 +83,7 @@ ruleTester(rule, {
     ).map(([name, design]) => ({
       name,
       topology: design,
-      findings: [{ messageId: 'probes', severity: 'error' as const }],
+      diagnostics: [{ messageId: 'probes', severity: 'error' as const }],
       fix: 'suggestion' as const,
     })),
   ],

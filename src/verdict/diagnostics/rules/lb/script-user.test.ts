@@ -19,7 +19,7 @@ ruleTester(rule, {
     {
       name: 'keepalived’s usual user, which the bundle does not create',
       topology: vip({ checkUser: 'keepalived_script' }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'user',
           severity: 'error',

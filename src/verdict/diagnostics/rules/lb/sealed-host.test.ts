@@ -14,7 +14,7 @@ ruleTester(rule, {
     {
       name: 'a load balancer on a master of Talos',
       topology: masters('talos').loadBalancersOnMasters(),
-      findings: [{ messageId: 'sealed' }],
+      diagnostics: [{ messageId: 'sealed' }],
       fix: 'none',
     },
   ],

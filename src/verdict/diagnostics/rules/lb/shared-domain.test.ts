@@ -27,7 +27,7 @@ ruleTester(rule, {
         .loadBalancers(2, { in: ['zone-a'] })
         .vip('10.0.0.100')
         .oneSegment(),
-      findings: [
+      diagnostics: [
         { messageId: 'domain', severity: 'warning', targets: ['vip', 'lb1', 'lb2', 'zone-a'] },
       ],
       fix: 'suggestion',
@@ -45,7 +45,7 @@ ruleTester(rule, {
             if (each.id === 'lb2') Object.assign(each, { host: 'host-lb1', port: 7443 });
           }
         }),
-      findings: [
+      diagnostics: [
         { messageId: 'host', severity: 'error', targets: ['vip', 'lb1', 'lb2', 'host-lb1'] },
       ],
       fix: 'suggestion',
@@ -58,7 +58,7 @@ ruleTester(rule, {
         .stacked(3, { in: ['rack-1', 'rack-1', 'rack-2'] })
         .loadBalancersOnMasters()
         .vip('10.0.0.100', { members: ['lb1', 'lb2'] }),
-      findings: [{ messageId: 'domain', targets: ['vip', 'lb1', 'lb2', 'rack-1'] }],
+      diagnostics: [{ messageId: 'domain', targets: ['vip', 'lb1', 'lb2', 'rack-1'] }],
       fix: 'none',
     },
   ],

@@ -19,14 +19,14 @@ ruleTester(rule, {
     {
       name: 'one with a VIP',
       topology: topology().stacked(3).loadBalancers(1).vip('10.0.0.100'),
-      findings: [{ messageId: 'single', severity: 'error', targets: ['vip', 'lb1'] }],
+      diagnostics: [{ messageId: 'single', severity: 'error', targets: ['vip', 'lb1'] }],
       fix: 'suggestion',
       fixed: (design) => expect(design.endpoints[0]).toMatchObject({ members: ['lb1', 'lb-1'] }),
     },
     {
       name: 'one without a VIP, a warning in a learning design',
       topology: topology().profile('learning').stacked(3).loadBalancers(1),
-      findings: [{ messageId: 'single', severity: 'warning', targets: ['lb1'] }],
+      diagnostics: [{ messageId: 'single', severity: 'warning', targets: ['lb1'] }],
       fix: 'suggestion',
       fixed: (design) =>
         expect(design.endpoints).toMatchObject([{ kind: 'vip', address: '10.0.0.15' }]),

@@ -25,7 +25,7 @@ ruleTester(rule, {
     {
       name: 'an advertisement interval of five seconds',
       topology: vip({ advertInterval: 5 }),
-      findings: [
+      diagnostics: [
         { messageId: 'silence', severity: 'info', targets: ['vip'], data: { seconds: 18 } },
       ],
       fix: 'suggestion',
@@ -34,7 +34,7 @@ ruleTester(rule, {
     {
       name: 'ten checks',
       topology: vip({ checkFall: 10, checkInterval: 1 }),
-      findings: [{ messageId: 'check', data: { seconds: 10.6 } }],
+      diagnostics: [{ messageId: 'check', data: { seconds: 10.6 } }],
       fix: 'suggestion',
       fixed: ({ endpoints: [endpoint] }) =>
         expect(endpoint).toMatchObject({ checkFall: 3, checkInterval: 1 }),
@@ -42,13 +42,13 @@ ruleTester(rule, {
     {
       name: 'a check that includes the masters, with too many checks',
       topology: vip({ check: 'backends', checkFall: 10 }),
-      findings: [{ messageId: 'check', data: { seconds: 20.6 } }],
+      diagnostics: [{ messageId: 'check', data: { seconds: 20.6 } }],
       fix: 'none',
     },
     {
       name: 'delayed preemption',
       topology: vip({ preempt: true, checkWeight: -20, preemptDelay: 60 }),
-      findings: [{ messageId: 'check', data: { seconds: 69.6 } }],
+      diagnostics: [{ messageId: 'check', data: { seconds: 69.6 } }],
       fix: 'none',
     },
   ],

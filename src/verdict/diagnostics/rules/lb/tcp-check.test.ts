@@ -21,7 +21,7 @@ ruleTester(rule, {
     {
       name: 'stacked masters behind a TCP check',
       topology: topology().stacked(3).loadBalancers(2, tcp).vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'blind',
           severity: 'warning',
@@ -37,7 +37,7 @@ ruleTester(rule, {
       topology: topology()
         .stacked(3)
         .loadBalancers(1, { ...tcp, software: 'nginx' }),
-      findings: [{ messageId: 'blind', targets: ['lb1'] }],
+      diagnostics: [{ messageId: 'blind', targets: ['lb1'] }],
       fix: 'suggestion',
     },
     {
@@ -48,7 +48,7 @@ ruleTester(rule, {
         .with(({ checks }) => {
           checks.unknown = [{ fact: 'etcd-placement' }];
         }),
-      findings: [{ messageId: 'unready', targets: ['lb1'], data: { percent: 33 } }],
+      diagnostics: [{ messageId: 'unready', targets: ['lb1'], data: { percent: 33 } }],
       fix: 'suggestion',
     },
     {
@@ -57,7 +57,7 @@ ruleTester(rule, {
         .cluster({ apiServerOptions: [{ name: 'anonymous-auth', value: 'false' }] })
         .stacked(3)
         .loadBalancers(1, tcp),
-      findings: [{ messageId: 'closed', severity: 'info', targets: ['lb1'] }],
+      diagnostics: [{ messageId: 'closed', severity: 'info', targets: ['lb1'] }],
       fix: 'none',
     },
   ],

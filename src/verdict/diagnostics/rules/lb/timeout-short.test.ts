@@ -18,7 +18,7 @@ ruleTester(rule, {
     {
       name: 'the 35 s from a guide',
       topology: idle(35),
-      findings: [
+      diagnostics: [
         { messageId: 'short', severity: 'warning', targets: ['lb1'], data: { seconds: 35 } },
       ],
       fix: 'safe',
@@ -28,7 +28,7 @@ ruleTester(rule, {
     {
       name: 'the 3 s from a guide, with NGINX',
       topology: idle(3, 'nginx'),
-      findings: [{ messageId: 'short', data: { seconds: 3 } }],
+      diagnostics: [{ messageId: 'short', data: { seconds: 3 } }],
       fix: 'safe',
     },
   ],

@@ -20,7 +20,7 @@ ruleTester(rule, {
     {
       name: 'only the VIP',
       topology: balancers({ bindTo: 'vip' }).vip('10.0.0.100'),
-      findings: [{ messageId: 'bind', severity: 'error', targets: ['lb1'] }],
+      diagnostics: [{ messageId: 'bind', severity: 'error', targets: ['lb1'] }],
       fix: 'safe',
       fixed: ({ components }) =>
         expect(components.find(({ id }) => id === 'lb1')).toMatchObject({ nonlocalBind: true }),

@@ -17,7 +17,7 @@ ruleTester(rule, {
     {
       name: 'an address in the middle of a range',
       topology: withRanges('10.0.0.50 - 10.0.0.200'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'inside',
           severity: 'info',
@@ -37,7 +37,7 @@ ruleTester(rule, {
         .stacked(3)
         .kubeVip('10.0.0.100')
         .with(({ network }) => network.dhcpRanges.push('10.0.0.0/24')),
-      findings: [{ messageId: 'inside', targets: ['kube-vip'] }],
+      diagnostics: [{ messageId: 'inside', targets: ['kube-vip'] }],
       fix: 'none',
     },
   ],

@@ -17,7 +17,7 @@ ruleTester(rule, {
     {
       name: 'keepalived and kube-vip with the same address',
       topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100').kubeVip('10.0.0.100'),
-      findings: [{ messageId: 'duplicate', severity: 'error', targets: ['kube-vip', 'vip'] }],
+      diagnostics: [{ messageId: 'duplicate', severity: 'error', targets: ['kube-vip', 'vip'] }],
       fix: 'suggestion',
     },
   ],

@@ -14,7 +14,7 @@ ruleTester(rule, {
     {
       name: 'the address of a master',
       topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.11'),
-      findings: [{ messageId: 'conflict', severity: 'error', targets: ['vip', 'host-m1'] }],
+      diagnostics: [{ messageId: 'conflict', severity: 'error', targets: ['vip', 'host-m1'] }],
       fix: 'suggestion',
     },
     {
@@ -26,7 +26,7 @@ ruleTester(rule, {
         .with((design) => {
           for (const [n, host] of design.hosts.entries()) host.addresses.push(`fd00::1${n}`);
         }),
-      findings: [
+      diagnostics: [
         { messageId: 'conflict', targets: ['vip', 'host-m2'], data: { address: 'fd00::11' } },
       ],
       fix: 'suggestion',

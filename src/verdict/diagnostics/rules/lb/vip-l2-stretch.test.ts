@@ -48,7 +48,7 @@ ruleTester(rule, {
     {
       name: 'members in two zones, without network settings',
       topology: pair(),
-      findings: [
+      diagnostics: [
         {
           messageId: 'apart',
           severity: 'warning',
@@ -73,7 +73,7 @@ ruleTester(rule, {
             stretched: false,
           }),
         ),
-      findings: [{ messageId: 'apart', targets: ['kube-vip', 'zone-a', 'zone-b', 'zone-c'] }],
+      diagnostics: [{ messageId: 'apart', targets: ['kube-vip', 'zone-a', 'zone-b', 'zone-c'] }],
       fix: 'suggestion',
     },
   ],

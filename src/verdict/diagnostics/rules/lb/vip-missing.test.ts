@@ -15,7 +15,7 @@ ruleTester(rule, {
     {
       name: 'a VIP without an address',
       topology: topology().stacked(3).loadBalancers(2).vip(' '),
-      findings: [{ messageId: 'missing', severity: 'error', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'missing', severity: 'error', targets: ['vip'] }],
       fix: 'suggestion',
       fixed: (design) => expect(design.endpoints[0]).toMatchObject({ address: '10.0.0.10' }),
     },
@@ -27,7 +27,7 @@ ruleTester(rule, {
         .with((design) => {
           for (const host of design.hosts) host.addresses = [];
         }),
-      findings: [{ messageId: 'missing', targets: ['kube-vip'] }],
+      diagnostics: [{ messageId: 'missing', targets: ['kube-vip'] }],
       fix: 'none',
     },
   ],

@@ -31,7 +31,7 @@ ruleTester(rule, {
     {
       name: 'an address in another /24',
       topology: pair().vip('10.0.1.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'assumed',
           severity: 'error',
@@ -49,7 +49,7 @@ ruleTester(rule, {
         .with((design) =>
           design.network.hostSubnets.push({ cidr: '10.0.0.0/26', stretched: true }),
         ),
-      findings: [
+      diagnostics: [
         {
           messageId: 'outside',
           targets: ['kube-vip', 'host-m1', 'host-m2', 'host-m3'],
@@ -67,7 +67,7 @@ ruleTester(rule, {
           const host = design.hosts.find(({ id }) => id === 'host-lb2');
           if (host) host.addresses = ['10.0.2.12'];
         }),
-      findings: [{ messageId: 'assumed', targets: ['vip', 'host-lb2'] }],
+      diagnostics: [{ messageId: 'assumed', targets: ['vip', 'host-lb2'] }],
       fix: 'none',
     },
     {
@@ -75,7 +75,7 @@ ruleTester(rule, {
       topology: pair()
         .vip('')
         .with(({ hosts }) => Object.assign(hosts.at(-1)!, { addresses: ['10.0.2.12'] })),
-      findings: [{ messageId: 'apart', targets: ['vip', 'host-lb2'] }],
+      diagnostics: [{ messageId: 'apart', targets: ['vip', 'host-lb2'] }],
       fix: 'none',
     },
     {
@@ -93,7 +93,7 @@ ruleTester(rule, {
             stretched: false,
           }));
         }),
-      findings: [{ messageId: 'apart', severity: 'error', targets: ['vip', 'host-lb2'] }],
+      diagnostics: [{ messageId: 'apart', severity: 'error', targets: ['vip', 'host-lb2'] }],
       fix: 'none',
     },
   ],

@@ -22,13 +22,13 @@ ruleTester(rule, {
     {
       name: 'multicast groups on one segment',
       topology: twoGroups('10.0.0.101', false),
-      findings: [{ messageId: 'mixed', severity: 'error', targets: ['vip-2', 'vip'] }],
+      diagnostics: [{ messageId: 'mixed', severity: 'error', targets: ['vip-2', 'vip'] }],
       fix: 'safe',
     },
     {
       name: 'unicast groups with different peers, a warning',
       topology: twoGroups('10.0.0.101'),
-      findings: [{ messageId: 'unicast', severity: 'warning', targets: ['vip-2', 'vip'] }],
+      diagnostics: [{ messageId: 'unicast', severity: 'warning', targets: ['vip-2', 'vip'] }],
       fix: 'safe',
     },
     {
@@ -38,7 +38,7 @@ ruleTester(rule, {
         .loadBalancers(2)
         .vip('10.0.0.100')
         .vip('10.0.0.101', { virtualRouterId: 51 }),
-      findings: [{ messageId: 'mixed', severity: 'error', data: { id: 51 } }],
+      diagnostics: [{ messageId: 'mixed', severity: 'error', data: { id: 51 } }],
       fix: 'safe',
     },
   ],

@@ -15,14 +15,14 @@ ruleTester(rule, {
     {
       name: '300',
       topology: withId(300),
-      findings: [{ messageId: 'range', severity: 'error', targets: ['vip'], data: { id: 300 } }],
+      diagnostics: [{ messageId: 'range', severity: 'error', targets: ['vip'], data: { id: 300 } }],
       fix: 'safe',
       fixed: (design) => expect(design.endpoints[0]).toMatchObject({ virtualRouterId: 51 }),
     },
     {
       name: '0, if 51 is already used',
       topology: withId(0).vip('10.0.0.101', { virtualRouterId: 51 }),
-      findings: [{ messageId: 'range', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'range', targets: ['vip'] }],
       fix: 'safe',
       fixed: (design) => expect(design.endpoints[0]).toMatchObject({ virtualRouterId: 52 }),
     },

@@ -16,13 +16,13 @@ ruleTester(rule, {
     {
       name: 'a password in version 3',
       topology: vip({ authentication: true, vrrpVersion: 3 }),
-      findings: [{ messageId: 'ignored', severity: 'warning', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'ignored', severity: 'warning', targets: ['vip'] }],
       fix: 'safe',
     },
     {
       name: 'a password with the default version',
       topology: vip({ authentication: true }),
-      findings: [{ messageId: 'ignored' }],
+      diagnostics: [{ messageId: 'ignored' }],
       fix: 'safe',
     },
   ],

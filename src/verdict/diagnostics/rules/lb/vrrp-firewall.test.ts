@@ -22,7 +22,7 @@ ruleTester(rule, {
     {
       name: 'one member behind a firewall that allows only TCP',
       topology: pair('zone-a', ['tcp/1-65535']),
-      findings: [
+      diagnostics: [
         {
           messageId: 'blocked',
           severity: 'error',
@@ -35,7 +35,7 @@ ruleTester(rule, {
     {
       name: 'the protocol number instead of its name',
       topology: pair('zone-b', ['112']),
-      findings: [{ messageId: 'blocked', targets: ['zone-b', 'vip', 'host-lb2', 'host-lb1'] }],
+      diagnostics: [{ messageId: 'blocked', targets: ['zone-b', 'vip', 'host-lb2', 'host-lb1'] }],
       fix: 'suggestion',
     },
   ],

@@ -22,7 +22,7 @@ ruleTester(rule, {
         .stacked(3)
         .loadBalancers(2)
         .vip('10.0.0.100'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'keepalived',
           severity: 'error',
@@ -43,7 +43,7 @@ ruleTester(rule, {
     {
       name: 'kube-vip in a cloud',
       topology: topology().cluster({ environment: 'aws' }).stacked(3).kubeVip('10.0.0.100'),
-      findings: [{ messageId: 'kubeVip', targets: ['kube-vip'] }],
+      diagnostics: [{ messageId: 'kubeVip', targets: ['kube-vip'] }],
       fix: 'suggestion',
       fixed: (design) => expect(design.links.map(({ to }) => to)).toEqual(['m1', 'm2', 'm3']),
     },

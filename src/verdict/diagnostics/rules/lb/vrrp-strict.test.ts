@@ -16,19 +16,19 @@ ruleTester(rule, {
     {
       name: 'strict unicast',
       topology: vip({ strict: true }),
-      findings: [{ messageId: 'unicast', severity: 'error', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'unicast', severity: 'error', targets: ['vip'] }],
       fix: 'safe',
     },
     {
       name: 'strict multicast in version 2',
       topology: vip({ strict: true, unicast: false, vrrpVersion: 2 }),
-      findings: [{ messageId: 'deaf' }],
+      diagnostics: [{ messageId: 'deaf' }],
       fix: 'safe',
     },
     {
       name: 'strict multicast with an IPv6 address',
       topology: vip({ strict: true, unicast: false }, 'fd00::100'),
-      findings: [{ messageId: 'ipv6' }],
+      diagnostics: [{ messageId: 'ipv6' }],
       fix: 'safe',
     },
   ],

@@ -35,7 +35,7 @@ ruleTester(rule, {
     {
       name: 'a weight of +2 between 150 and 100',
       topology: vip(2, 150, 100),
-      findings: [
+      diagnostics: [
         {
           messageId: 'small',
           severity: 'error',
@@ -49,14 +49,14 @@ ruleTester(rule, {
     {
       name: 'a weight that makes the priorities equal',
       topology: vip(-10, 110, 100),
-      findings: [{ messageId: 'small' }],
+      diagnostics: [{ messageId: 'small' }],
       fix: 'safe',
       fixed: ({ endpoints: [endpoint] }) => expect(endpoint).toMatchObject({ checkWeight: -20 }),
     },
     {
       name: 'a priority difference too large for any weight',
       topology: vip(-10, 254, 3),
-      findings: [{ messageId: 'small', data: { gap: 251 } }],
+      diagnostics: [{ messageId: 'small', data: { gap: 251 } }],
       fix: 'none',
     },
   ],

@@ -24,7 +24,7 @@ ruleTester(rule, {
     {
       name: 'the same name for two members',
       topology: named('etcd', 'etcd'),
-      findings: [{ messageId: 'duplicate', severity: 'error', targets: ['e2', 'e1', 'etcd'] }],
+      diagnostics: [{ messageId: 'duplicate', severity: 'error', targets: ['e2', 'e1', 'etcd'] }],
       fix: 'safe',
       fixed: (design) =>
         expect(design.components.find(({ id }) => id === 'e2')?.name).toBe('etcd-2'),
@@ -39,7 +39,7 @@ ruleTester(rule, {
             if (each.id === 'e2') each.name = 'Etcd_1';
           }
         }),
-      findings: [{ messageId: 'stacked', severity: 'info', targets: ['e2', 'e1', 'etcd'] }],
+      diagnostics: [{ messageId: 'stacked', severity: 'info', targets: ['e2', 'e1', 'etcd'] }],
       fix: 'safe',
     },
   ],

@@ -30,7 +30,7 @@ ruleTester(rule, {
     {
       name: 'names that differ only in symbols, reported once for both load balancers',
       topology: named('api (east)', 'api east'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'duplicate',
           severity: 'error',

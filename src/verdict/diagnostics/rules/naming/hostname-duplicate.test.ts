@@ -22,7 +22,7 @@ ruleTester(rule, {
     {
       name: 'the same name twice, and once in upper case',
       topology: named('node', 'node', 'Node'),
-      findings: [
+      diagnostics: [
         { messageId: 'duplicate', severity: 'error', targets: ['host-m2', 'host-m1'] },
         { messageId: 'case', targets: ['host-m3', 'host-m1'] },
       ],

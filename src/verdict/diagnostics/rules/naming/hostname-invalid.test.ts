@@ -22,14 +22,14 @@ ruleTester(rule, {
       (name) => ({
         name,
         topology: named(name),
-        findings: [{ messageId: 'invalid', severity: 'error' as const, targets: ['host-m1'] }],
+        diagnostics: [{ messageId: 'invalid', severity: 'error' as const, targets: ['host-m1'] }],
         fix: 'safe' as const,
       }),
     ),
     {
       name: 'no name',
       topology: named(' '),
-      findings: [{ messageId: 'empty' }],
+      diagnostics: [{ messageId: 'empty' }],
       fix: 'safe',
       fixed: (design) => expect(design.hosts[0]?.name).toBe('host'),
     },

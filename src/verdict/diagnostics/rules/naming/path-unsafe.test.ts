@@ -21,13 +21,13 @@ ruleTester(rule, {
     ...['../../etc/passwd', '/etc', 'a\\b', '..', 'C:', 'a\u0000b'].map((name) => ({
       name: JSON.stringify(name),
       topology: named(name),
-      findings: [{ messageId: 'escapes', severity: 'error' as const, targets: ['host-m1'] }],
+      diagnostics: [{ messageId: 'escapes', severity: 'error' as const, targets: ['host-m1'] }],
       fix: 'safe' as const,
     })),
     {
       name: 'a device name on Windows, a warning',
       topology: named('con'),
-      findings: [{ messageId: 'device', severity: 'warning' }],
+      diagnostics: [{ messageId: 'device', severity: 'warning' }],
       fix: 'safe',
       fixed: (design) => expect(design.hosts[0]?.name).toBe('host-con'),
     },

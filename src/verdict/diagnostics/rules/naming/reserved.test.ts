@@ -20,13 +20,13 @@ ruleTester(rule, {
     ...['localhost', 'kubernetes', 'LOCALHOST', 'localhost.localdomain'].map((name) => ({
       name,
       topology: named(name),
-      findings: [{ messageId: 'reserved', severity: 'warning' as const, targets: ['host-m1'] }],
+      diagnostics: [{ messageId: 'reserved', severity: 'warning' as const, targets: ['host-m1'] }],
       fix: 'suggestion' as const,
     })),
     ...['7', '10.0.0.7'].map((name) => ({
       name,
       topology: named(name),
-      findings: [{ messageId: 'digits' }],
+      diagnostics: [{ messageId: 'digits' }],
       fix: 'suggestion' as const,
     })),
     {
@@ -39,7 +39,7 @@ ruleTester(rule, {
             if (host.name === 'master-1' || host.name === 'spare') host.name = 'kubernetes';
           }
         }),
-      findings: [{ messageId: 'reserved' }, { messageId: 'reserved' }],
+      diagnostics: [{ messageId: 'reserved' }, { messageId: 'reserved' }],
       fix: 'suggestion',
       fixed: ({ hosts }) =>
         expect(hosts.map(({ name }) => name)).toEqual([

@@ -30,7 +30,7 @@ ruleTester(rule, {
     {
       name: 'host names that differ only in symbols',
       topology: named('lb 1', 'lb_1'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'equal',
           severity: 'info',

@@ -25,7 +25,7 @@ ruleTester(rule, {
       topology: topology()
         .cluster({ podSubnets: ['172.17.128.0/17'], serviceSubnets: ['172.17.0.0/17'] })
         .stacked(3),
-      findings: [
+      diagnostics: [
         { messageId: 'pods', severity: 'info', targets: ['cluster'] },
         { messageId: 'services', targets: ['cluster'] },
       ],
@@ -39,7 +39,7 @@ ruleTester(rule, {
     {
       name: 'hosts in a larger network',
       topology: topology().stacked(3).oneSegment('172.16.0.0/12'),
-      findings: [{ messageId: 'hosts', targets: ['network'] }],
+      diagnostics: [{ messageId: 'hosts', targets: ['network'] }],
       fix: 'none',
     },
   ],

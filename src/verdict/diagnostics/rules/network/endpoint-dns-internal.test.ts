@@ -28,7 +28,7 @@ ruleTester(rule, {
     {
       name: 'one server, written twice',
       topology: cloud('10.0.0.53', '10.0.0.53'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'one',
           severity: 'warning',
@@ -41,7 +41,7 @@ ruleTester(rule, {
     {
       name: 'the cluster’s own DNS, also in a cloud',
       topology: cloud('10.0.0.53', '10.96.0.10').cluster({ environment: 'gcp' }),
-      findings: [{ messageId: 'inside', data: { server: '10.96.0.10', cidr: '10.96.0.0/16' } }],
+      diagnostics: [{ messageId: 'inside', data: { server: '10.96.0.10', cidr: '10.96.0.0/16' } }],
       fix: 'none',
     },
   ],

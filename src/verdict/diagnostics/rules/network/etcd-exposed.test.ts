@@ -31,7 +31,7 @@ ruleTester(rule, {
     {
       name: 'no firewall rules and no firewall',
       topology: design({ hostFirewall: false }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'unfiltered',
           severity: 'error',
@@ -50,7 +50,7 @@ ruleTester(rule, {
           { failureDomain: 'zone-b', allow: [] },
         ],
       }),
-      findings: [{ messageId: 'unfiltered', targets: ['etcd', 'host-m1', 'host-m3'] }],
+      diagnostics: [{ messageId: 'unfiltered', targets: ['etcd', 'host-m1', 'host-m3'] }],
       fix: 'suggestion',
     },
     {
@@ -58,7 +58,7 @@ ruleTester(rule, {
       topology: design({
         firewalls: [{ failureDomain: 'region', allow: ['tcp/6443', 'tcp/2000-3000'] }],
       }),
-      findings: [{ messageId: 'needless', severity: 'warning', targets: ['region'] }],
+      diagnostics: [{ messageId: 'needless', severity: 'warning', targets: ['region'] }],
       fix: 'none',
     },
   ],

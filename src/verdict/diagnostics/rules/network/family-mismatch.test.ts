@@ -29,7 +29,7 @@ ruleTester(rule, {
       topology: topology()
         .cluster({ podSubnets: ['10.244.0.0/16', 'fd00:10:244::/56'] })
         .stacked(3),
-      findings: [
+      diagnostics: [
         {
           messageId: 'networks',
           severity: 'error',
@@ -44,25 +44,25 @@ ruleTester(rule, {
       topology: topology()
         .cluster({ serviceSubnets: ['10.96.0.0/16', '10.97.0.0/16'] })
         .stacked(3),
-      findings: [{ messageId: 'twice', targets: ['cluster'], data: { family: 'IPv4' } }],
+      diagnostics: [{ messageId: 'twice', targets: ['cluster'], data: { family: 'IPv4' } }],
       fix: 'none',
     },
     {
       name: 'an IPv6 VIP on IPv4 hosts',
       topology: topology().stacked(3).loadBalancers(2).vip('fd00::10'),
-      findings: [{ messageId: 'virtualIp', targets: ['vip', 'host-lb1', 'host-lb2'] }],
+      diagnostics: [{ messageId: 'virtualIp', targets: ['vip', 'host-lb1', 'host-lb2'] }],
       fix: 'suggestion',
     },
     {
       name: 'an IPv6 endpoint with IPv4 masters',
       topology: topology().cluster({ endpoint: '[fd00::10]' }).stacked(1),
-      findings: [{ messageId: 'endpoint', targets: ['cluster', 'host-m1'] }],
+      diagnostics: [{ messageId: 'endpoint', targets: ['cluster', 'host-m1'] }],
       fix: 'none',
     },
     {
       name: 'IPv6 services with IPv4 masters',
       topology: topology().cluster(v6).stacked(1),
-      findings: [{ messageId: 'masters', targets: ['host-m1'], data: { families: 'IPv6' } }],
+      diagnostics: [{ messageId: 'masters', targets: ['host-m1'], data: { families: 'IPv6' } }],
       fix: 'suggestion',
     },
     {
@@ -70,7 +70,7 @@ ruleTester(rule, {
       topology: topology()
         .stacked(3)
         .with(({ hosts }) => void (hosts[2]!.addresses = ['fd00::13'])),
-      findings: [{ messageId: 'nodes', targets: ['host-m3'], data: { families: 'IPv4' } }],
+      diagnostics: [{ messageId: 'nodes', targets: ['host-m3'], data: { families: 'IPv4' } }],
       fix: 'none',
     },
   ],

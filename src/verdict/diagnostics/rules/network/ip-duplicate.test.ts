@@ -20,7 +20,7 @@ ruleTester(rule, {
     {
       name: 'two hosts',
       topology: withAddress('10.0.0.11'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'duplicate',
           severity: 'error',
@@ -35,7 +35,7 @@ ruleTester(rule, {
       topology: withAddress('FD00:0::1').with((design) =>
         design.hosts[1]?.addresses.push('fd00::1'),
       ),
-      findings: [{ messageId: 'duplicate', targets: ['host-m3', 'host-m2'] }],
+      diagnostics: [{ messageId: 'duplicate', targets: ['host-m3', 'host-m2'] }],
       fix: 'none',
     },
   ],

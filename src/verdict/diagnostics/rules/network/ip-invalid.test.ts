@@ -30,7 +30,7 @@ ruleTester(rule, {
     {
       name: 'an address with a prefix length',
       topology: addressed('10.0.0.11/24'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'notAnAddress',
           severity: 'error',
@@ -44,13 +44,13 @@ ruleTester(rule, {
     {
       name: 'a VIP with a prefix length',
       topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100/32'),
-      findings: [{ messageId: 'notAnAddress', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'notAnAddress', targets: ['vip'] }],
       fix: 'safe',
     },
     {
       name: 'words, shorthand and addresses that no host can have',
       topology: addressed('master', '10.1', '127.0.0.1', '224.0.0.18', 'fe80::1'),
-      findings: [
+      diagnostics: [
         { messageId: 'notAnAddress', data: { address: 'master' } },
         { messageId: 'notAnAddress', data: { address: '10.1' } },
         { messageId: 'notUnicast', data: { address: '127.0.0.1' } },
@@ -64,7 +64,7 @@ ruleTester(rule, {
       topology: addressed('10.0.0.255').with((design) =>
         design.network.hostSubnets.push({ cidr: '10.0.0.0/24', stretched: true }),
       ),
-      findings: [{ messageId: 'networkAddress', data: { subnet: '10.0.0.0/24' } }],
+      diagnostics: [{ messageId: 'networkAddress', data: { subnet: '10.0.0.0/24' } }],
       fix: 'none',
     },
     {
@@ -72,7 +72,7 @@ ruleTester(rule, {
       topology: sound()
         .cluster({ podSubnets: ['10.244.0.0'] })
         .with((design) => design.network.hostSubnets.push({ cidr: 'lan', stretched: false })),
-      findings: [
+      diagnostics: [
         { messageId: 'notANetwork', targets: ['cluster'], data: { cidr: '10.244.0.0' } },
         { messageId: 'notANetwork', targets: ['network'], data: { cidr: 'lan' } },
       ],
@@ -81,7 +81,7 @@ ruleTester(rule, {
     {
       name: 'one host without an address, an error',
       topology: addressed(),
-      findings: [{ messageId: 'missing', severity: 'error', targets: ['host-m1'] }],
+      diagnostics: [{ messageId: 'missing', severity: 'error', targets: ['host-m1'] }],
       fix: 'none',
     },
     {
@@ -91,7 +91,7 @@ ruleTester(rule, {
         .with((design) => {
           for (const host of design.hosts) host.addresses = [];
         }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'missingAll',
           severity: 'info',
@@ -110,7 +110,7 @@ ruleTester(rule, {
         .with((design) => {
           for (const host of design.hosts) host.addresses = [''];
         }),
-      findings: [
+      diagnostics: [
         { messageId: 'missing', severity: 'error', targets: ['host-m1'] },
         { messageId: 'missing', targets: ['host-lb1'] },
       ],

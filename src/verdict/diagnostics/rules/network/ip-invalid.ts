@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { ipFamily, parseCidr } from '../../../../design/model/ip.ts';
-import { networkSettings, type Problem } from '../../../conditions/condition.ts';
+import { networkSettings, type Violation } from '../../../conditions/condition.ts';
 import { invalidNetworks } from '../../../conditions/kubeadm.ts';
 import { hostsWithoutAddress, invalidAddresses } from '../../../conditions/missing.ts';
 import { references } from '../../support/references.ts';
@@ -67,7 +67,7 @@ export const rule = ruleOnDesign({
 });
 
 /** A subnet without a network only says which zones share one. */
-function invalidSubnets({ topology }: TopologyIndex): Problem<'notANetwork'>[] {
+function invalidSubnets({ topology }: TopologyIndex): Violation<'notANetwork'>[] {
   return topology.network.hostSubnets
     .filter(({ cidr }) => cidr !== '' && parseCidr(cidr) === undefined)
     .map(({ cidr }) => ({ says: 'notANetwork', data: { cidr }, on: [networkSettings] }));

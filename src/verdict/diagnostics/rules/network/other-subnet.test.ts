@@ -45,7 +45,7 @@ ruleTester(rule, {
     {
       name: 'a host that was moved to another zone',
       topology: zoned(moved),
-      findings: [
+      diagnostics: [
         {
           messageId: 'other',
           severity: 'warning',

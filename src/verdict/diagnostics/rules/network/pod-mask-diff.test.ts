@@ -21,7 +21,7 @@ ruleTester(rule, {
     {
       name: 'an IPv6 /40 with a /64 per node',
       topology: design({ podSubnets: ['fd00::/40'] }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'apart',
           severity: 'error',
@@ -44,7 +44,7 @@ ruleTester(rule, {
           { name: 'v', value: '2' },
         ],
       }),
-      findings: [{ messageId: 'apart', data: { mask: 30, bits: 18 } }],
+      diagnostics: [{ messageId: 'apart', data: { mask: 30, bits: 18 } }],
       fix: 'suggestion',
       fixed: ({ cluster }) =>
         expect(cluster.controllerManagerOptions).toEqual([

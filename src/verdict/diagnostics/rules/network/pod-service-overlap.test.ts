@@ -14,7 +14,7 @@ ruleTester(rule, {
       topology: topology()
         .cluster({ podSubnets: ['10.96.0.0/12'] })
         .stacked(3),
-      findings: [
+      diagnostics: [
         {
           messageId: 'overlap',
           severity: 'error',

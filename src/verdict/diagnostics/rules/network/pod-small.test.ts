@@ -34,7 +34,7 @@ ruleTester(rule, {
     {
       name: 'one subnet for three masters',
       topology: design({ podSubnets: ['10.32.0.0/24'] }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'tooSmall',
           severity: 'error',
@@ -48,7 +48,7 @@ ruleTester(rule, {
     {
       name: 'more planned nodes than any suggestion supports',
       topology: design({ plannedNodes: 1000 }),
-      findings: [{ messageId: 'tooSmall', data: { parts: 256, nodes: 1000 } }],
+      diagnostics: [{ messageId: 'tooSmall', data: { parts: 256, nodes: 1000 } }],
       fix: 'none',
     },
     {
@@ -57,7 +57,7 @@ ruleTester(rule, {
         podSubnets: ['10.32.0.0/22'],
         controllerManagerOptions: [option('node-cidr-mask-size-ipv4', '20')],
       }),
-      findings: [{ messageId: 'tooSmall', data: { parts: 0, mask: 20 } }],
+      diagnostics: [{ messageId: 'tooSmall', data: { parts: 0, mask: 20 } }],
       fix: 'suggestion',
     },
     {
@@ -66,7 +66,7 @@ ruleTester(rule, {
         podSubnets: ['10.244.0.0/16', 'fd00::/64'],
         controllerManagerOptions: [option('node-cidr-mask-size', '80')],
       }),
-      findings: [{ messageId: 'tooSmall', data: { cidr: 'fd00::/64', parts: 1, mask: 64 } }],
+      diagnostics: [{ messageId: 'tooSmall', data: { cidr: 'fd00::/64', parts: 1, mask: 64 } }],
       fix: 'suggestion',
     },
   ],

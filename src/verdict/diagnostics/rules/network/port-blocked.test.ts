@@ -47,7 +47,7 @@ ruleTester(rule, {
     {
       name: 'stacked masters behind a firewall that allows nothing',
       topology: walled(stacked(), 'zone-a', ['udp/6443', 'https']),
-      findings: [
+      diagnostics: [
         {
           messageId: 'api',
           severity: 'error',
@@ -80,7 +80,7 @@ ruleTester(rule, {
         'zone-b',
         ['tcp/10250'],
       ),
-      findings: [
+      diagnostics: [
         { messageId: 'api', data: { ports: 'tcp/8443', from: 'master-1', to: 'lb-1' } },
         { messageId: 'backends', data: { ports: 'tcp/6443', from: 'lb-1', to: 'master-1' } },
       ],
@@ -89,7 +89,7 @@ ruleTester(rule, {
     {
       name: 'the supervisor of RKE2',
       topology: walled(stacked().cluster({ installer: 'rke2' }), 'zone-a', allNeeded),
-      findings: [{ messageId: 'installer', data: { ports: 'tcp/9345' } }],
+      diagnostics: [{ messageId: 'installer', data: { ports: 'tcp/9345' } }],
       fix: 'suggestion',
     },
   ],

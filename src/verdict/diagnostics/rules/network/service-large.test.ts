@@ -12,7 +12,7 @@ ruleTester(rule, {
     {
       name: 'an IPv4 /11',
       topology: withServices('10.96.0.0/11'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'tooLarge',
           severity: 'error',
@@ -26,7 +26,7 @@ ruleTester(rule, {
     {
       name: 'an IPv6 /64',
       topology: withServices('10.96.0.0/16', 'fd00:10:96::/64'),
-      findings: [{ messageId: 'tooLarge', data: { cidr: 'fd00:10:96::/64', largest: 108 } }],
+      diagnostics: [{ messageId: 'tooLarge', data: { cidr: 'fd00:10:96::/64', largest: 108 } }],
       fix: 'suggestion',
     },
   ],

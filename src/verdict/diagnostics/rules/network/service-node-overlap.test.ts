@@ -24,7 +24,7 @@ ruleTester(rule, {
         .with((design) =>
           design.network.hostSubnets.push({ cidr: '10.0.0.0/24', stretched: true }),
         ),
-      findings: [
+      diagnostics: [
         {
           messageId: 'subnet',
           severity: 'error',
@@ -40,7 +40,7 @@ ruleTester(rule, {
       topology: topology()
         .cluster({ serviceSubnets: ['10.0.0.0/16'] })
         .stacked(2),
-      findings: [{ messageId: 'hosts', targets: ['cluster', 'host-m1', 'host-m2'] }],
+      diagnostics: [{ messageId: 'hosts', targets: ['cluster', 'host-m1', 'host-m2'] }],
       fix: 'suggestion',
     },
   ],

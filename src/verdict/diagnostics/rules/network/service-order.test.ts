@@ -32,14 +32,14 @@ ruleTester(rule, {
     {
       name: 'dual stack with IPv6 services first on IPv4 masters',
       topology: masters(both.toReversed(), [pods4, pods6], '10.0.0.'),
-      findings: [{ messageId: 'differs', severity: 'error', data: { family: 'IPv6' } }],
+      diagnostics: [{ messageId: 'differs', severity: 'error', data: { family: 'IPv6' } }],
       fix: 'suggestion',
       fixed: ({ cluster }) => expect(cluster.serviceSubnets).toEqual(both),
     },
     {
       name: 'IPv4 services on masters whose first address is IPv6',
       topology: masters([services4], [pods4], 'fd00::', '10.0.0.'),
-      findings: [{ messageId: 'differs', data: { family: 'IPv4' } }],
+      diagnostics: [{ messageId: 'differs', data: { family: 'IPv4' } }],
       fix: 'suggestion',
       fixed: ({ hosts }) => expect(hosts[0]?.addresses).toEqual(['10.0.0.1', 'fd00::1']),
     },

@@ -13,7 +13,7 @@ ruleTester(rule, {
     {
       name: 'eight addresses',
       topology: withServices('10.96.0.0/29'),
-      findings: [
+      diagnostics: [
         {
           messageId: 'tooSmall',
           severity: 'error',
@@ -27,7 +27,7 @@ ruleTester(rule, {
     {
       name: 'the IPv6 network of two',
       topology: withServices('10.96.0.0/16', 'fd00:10:96::/125'),
-      findings: [{ messageId: 'tooSmall', data: { cidr: 'fd00:10:96::/125', count: 8 } }],
+      diagnostics: [{ messageId: 'tooSmall', data: { cidr: 'fd00:10:96::/125', count: 8 } }],
       fix: 'suggestion',
     },
   ],

@@ -21,7 +21,7 @@ ruleTester(rule, {
     {
       name: 'an address in the pod network',
       topology: withVip('10.244.0.10'),
-      findings: [
+      diagnostics: [
         { messageId: 'pods', severity: 'error', targets: ['vip'], data: { cidr: '10.244.0.0/16' } },
       ],
       fix: 'suggestion',
@@ -29,7 +29,7 @@ ruleTester(rule, {
     {
       name: 'an address in the service network, also with kube-vip',
       topology: topology().stacked(3).kubeVip('10.96.0.10'),
-      findings: [{ messageId: 'services', targets: ['kube-vip'] }],
+      diagnostics: [{ messageId: 'services', targets: ['kube-vip'] }],
       fix: 'suggestion',
     },
   ],

@@ -17,13 +17,13 @@ ruleTester(rule, {
     {
       name: 'a production design without an audit log',
       topology: design(),
-      findings: [{ messageId: 'off', severity: 'info', targets: ['cluster'] }],
+      diagnostics: [{ messageId: 'off', severity: 'info', targets: ['cluster'] }],
       fix: 'suggestion',
     },
     {
       name: 'a log file without a policy',
       topology: options('audit-log-path'),
-      findings: [{ messageId: 'off' }],
+      diagnostics: [{ messageId: 'off' }],
       fix: 'suggestion',
     },
   ],

@@ -21,7 +21,7 @@ ruleTester(rule, {
     {
       name: 'the default lifetime of one year',
       topology: certificates(),
-      findings: [
+      diagnostics: [
         { messageId: 'short', severity: 'warning', targets: ['etcd'], data: { days: 365 } },
       ],
       fix: 'suggestion',
@@ -29,7 +29,7 @@ ruleTester(rule, {
     {
       name: 'a shorter lifetime, without automatic renewal',
       topology: certificates(90, { certificateRenewal: false }).profile('multi-zone'),
-      findings: [{ messageId: 'short', data: { days: 90 } }],
+      diagnostics: [{ messageId: 'short', data: { days: 90 } }],
       fix: 'suggestion',
     },
   ],

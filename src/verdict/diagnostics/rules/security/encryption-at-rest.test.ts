@@ -16,7 +16,7 @@ ruleTester(rule, {
     {
       name: 'a production design without encryption',
       topology: design(),
-      findings: [{ messageId: 'plain', severity: 'info', targets: ['cluster'] }],
+      diagnostics: [{ messageId: 'plain', severity: 'info', targets: ['cluster'] }],
       fix: 'suggestion',
     },
   ],

@@ -33,13 +33,15 @@ ruleTester(rule, {
     {
       name: 'a load balancer',
       topology: topology().stacked(3).loadBalancers(1, { metrics: 'any' }).vip('10.0.0.100'),
-      findings: [{ messageId: 'loadBalancer', severity: 'warning', targets: ['lb1'] }],
+      diagnostics: [{ messageId: 'loadBalancer', severity: 'warning', targets: ['lb1'] }],
       fix: 'suggestion',
     },
     {
       name: 'etcd',
       topology: etcd('http://127.0.0.1:2381, http://0.0.0.0:2381'),
-      findings: [{ messageId: 'etcd', targets: ['etcd'], data: { urls: 'http://0.0.0.0:2381' } }],
+      diagnostics: [
+        { messageId: 'etcd', targets: ['etcd'], data: { urls: 'http://0.0.0.0:2381' } },
+      ],
       fix: 'suggestion',
       fixed: ({ etcdClusters: [cluster] }) => expect(cluster?.options).toEqual([]),
     },

@@ -37,7 +37,7 @@ ruleTester(rule, {
       topology: holding(({ metadata }) => {
         metadata.description = `Prod.\n${pem}`;
       }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'privateKey',
           severity: 'error',
@@ -59,7 +59,7 @@ ruleTester(rule, {
           { id: 'b', text: `Prod.\n${pem}` },
         ];
       }),
-      findings: [{ messageId: 'privateKey', targets: ['cluster'] }],
+      diagnostics: [{ messageId: 'privateKey', targets: ['cluster'] }],
       fix: 'suggestion',
       fixed: (document) => expect(document.notes).toEqual([{ id: 'b', text: 'Prod.' }]),
     },
@@ -68,7 +68,7 @@ ruleTester(rule, {
       topology: holding(({ hosts: [host] }) => {
         if (host) host['join'] = { token: 'abcdef.0123456789abcdef', port: 6443 };
       }),
-      findings: [
+      diagnostics: [
         { messageId: 'token', targets: ['host-m1'], data: { place: 'hosts[0].join.token' } },
       ],
       fix: 'suggestion',
@@ -82,7 +82,7 @@ ruleTester(rule, {
           { name: 'certificate-key', value: hex },
         );
       }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'certificateKey',
           targets: ['cluster'],
@@ -100,7 +100,7 @@ ruleTester(rule, {
         vip['auth_pass'] = 'K8SHA_KA';
         vip['peers'] = ['a', 'b', 'c'].map((password) => ({ password }));
       }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'password',
           targets: ['vip'],
@@ -122,7 +122,7 @@ ruleTester(rule, {
         if (link) link['notes'] = pem;
         network['snmp'] = { passphrase: 'hunter2' };
       }),
-      findings: [
+      diagnostics: [
         { messageId: 'password', targets: ['network'] },
         { messageId: 'privateKey', targets: ['lb1-m1'] },
       ],
@@ -134,7 +134,7 @@ ruleTester(rule, {
       topology: holding((document) => {
         document['kubeconfig'] = { 'client-key-data': btoa(pem) };
       }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'privateKey',
           targets: ['cluster'],

@@ -18,14 +18,14 @@ ruleTester(rule, {
     {
       name: 'multicast without firewall rules',
       topology: pair({ unicast: false }, false),
-      findings: [{ messageId: 'open', severity: 'warning', targets: ['vip'] }],
+      diagnostics: [{ messageId: 'open', severity: 'warning', targets: ['vip'] }],
       fix: 'suggestion',
       fixed: ({ network }) => expect(network.hostFirewall).toBe(true),
     },
     {
       name: 'a password that VRRP 3 ignores',
       topology: pair({ unicast: false, vrrpVersion: 3, authentication: true }, false),
-      findings: [{ messageId: 'open' }],
+      diagnostics: [{ messageId: 'open' }],
       fix: 'suggestion',
     },
   ],

@@ -48,7 +48,7 @@ ruleTester(rule, {
     {
       name: 'too few CPUs for 51 nodes',
       topology: external({ cpus: 2, memoryGiB: 16 }, 51),
-      findings: [
+      diagnostics: [
         {
           messageId: 'cpus',
           severity: 'warning',
@@ -61,13 +61,13 @@ ruleTester(rule, {
     {
       name: 'too little memory',
       topology: external({ memoryGiB: 4 }),
-      findings: [{ messageId: 'memory', data: { memory: 4, nodes: 3, neededMemory: 8 } }],
+      diagnostics: [{ messageId: 'memory', data: { memory: 4, nodes: 3, neededMemory: 8 } }],
       fix: 'none',
     },
     {
       name: 'too few CPUs and too little memory for more than 1000 nodes',
       topology: external({ cpus: 8, memoryGiB: 32 }, 1001),
-      findings: [{ messageId: 'both', data: { neededCpus: 16, neededMemory: 64 } }],
+      diagnostics: [{ messageId: 'both', data: { neededCpus: 16, neededMemory: 64 } }],
       fix: 'none',
     },
   ],

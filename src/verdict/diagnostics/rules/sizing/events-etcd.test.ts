@@ -28,7 +28,7 @@ ruleTester(rule, {
     {
       name: '1001 nodes',
       topology: design({ plannedNodes: 1001 }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'events',
           severity: 'info',
@@ -41,7 +41,7 @@ ruleTester(rule, {
     {
       name: 'explicitly no separate etcd for events',
       topology: design({ plannedNodes: 2000, eventsEtcd: false }),
-      findings: [{ messageId: 'events' }],
+      diagnostics: [{ messageId: 'events' }],
       fix: 'none',
     },
   ],

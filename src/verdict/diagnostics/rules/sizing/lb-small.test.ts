@@ -26,7 +26,7 @@ ruleTester(rule, {
     {
       name: 'half a CPU',
       topology: sized('host-lb2', { cpus: 0.5, memoryGiB: 2 }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'cpus',
           severity: 'warning',
@@ -39,13 +39,13 @@ ruleTester(rule, {
     {
       name: 'half a GiB',
       topology: sized('host-lb1', { memoryGiB: 0.5 }),
-      findings: [{ messageId: 'memory', data: { memory: 0.5 } }],
+      diagnostics: [{ messageId: 'memory', data: { memory: 0.5 } }],
       fix: 'none',
     },
     {
       name: 'too few CPUs and too little memory',
       topology: sized('host-lb1', { cpus: 0.5, memoryGiB: 0.5 }),
-      findings: [{ messageId: 'both' }],
+      diagnostics: [{ messageId: 'both' }],
       fix: 'none',
     },
   ],

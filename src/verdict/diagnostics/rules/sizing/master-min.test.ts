@@ -28,7 +28,7 @@ ruleTester(rule, {
     {
       name: 'one CPU',
       topology: withHost('host-m2', { cpus: 1, memoryGiB: 4 }),
-      findings: [
+      diagnostics: [
         {
           messageId: 'cpus',
           severity: 'error',
@@ -41,13 +41,13 @@ ruleTester(rule, {
     {
       name: 'a virtual machine with a little under 1700 MiB',
       topology: withHost('host-m1', { cpus: 2, memoryGiB: 1.66 }),
-      findings: [{ messageId: 'memory', data: { memory: 1.66, least: 1700 } }],
+      diagnostics: [{ messageId: 'memory', data: { memory: 1.66, least: 1700 } }],
       fix: 'none',
     },
     {
       name: 'too few CPUs and too little memory',
       topology: withHost('host-m1', { cpus: 1.5, memoryGiB: 1 }),
-      findings: [{ messageId: 'cpus' }, { messageId: 'memory' }],
+      diagnostics: [{ messageId: 'cpus' }, { messageId: 'memory' }],
       fix: 'none',
     },
   ],

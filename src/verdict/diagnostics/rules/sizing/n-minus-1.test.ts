@@ -27,7 +27,7 @@ ruleTester(rule, {
     {
       name: 'too few CPUs without the largest master',
       topology: masters([4, 8, 4], 10),
-      findings: [
+      diagnostics: [
         {
           messageId: 'short',
           severity: 'warning',
@@ -40,7 +40,7 @@ ruleTester(rule, {
     {
       name: 'two masters, one of which is too small for everything',
       topology: masters([4, 4], 5),
-      findings: [{ messageId: 'short', data: { left: 4 } }],
+      diagnostics: [{ messageId: 'short', data: { left: 4 } }],
       fix: 'none',
     },
   ],

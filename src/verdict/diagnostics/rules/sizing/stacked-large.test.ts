@@ -24,7 +24,7 @@ ruleTester(rule, {
     {
       name: '251 nodes',
       topology: stacked(251),
-      findings: [
+      diagnostics: [
         {
           messageId: 'large',
           severity: 'info',
@@ -39,7 +39,7 @@ ruleTester(rule, {
       topology: stacked(900).with(({ hosts }) => {
         for (const host of hosts) host.etcdDisk = host.id === 'host-m2' ? 'shared' : 'dedicated';
       }),
-      findings: [{ messageId: 'large' }],
+      diagnostics: [{ messageId: 'large' }],
       fix: 'none',
     },
   ],

@@ -1,21 +1,21 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { clusterSettings, type Condition, type Problem } from './condition.ts';
+import { clusterSettings, type Condition, type Violation } from './condition.ts';
 
 /** A problem, with the element that a waiver names. */
-export interface WaivableProblem extends Problem {
+export interface WaivableViolation extends Violation {
   readonly about: string;
 }
 
 /** Returns a function that finds the problems of some elements. */
-export function problemsOf<Element extends object>(
+export function violationsOf<Element extends object>(
   elementsOf: (index: TopologyIndex) => readonly Element[],
   condition: Condition<Element, string>,
-): (index: TopologyIndex) => readonly WaivableProblem[] {
+): (index: TopologyIndex) => readonly WaivableViolation[] {
   return (index) =>
     elementsOf(index).flatMap((element) => {
       const wrong = condition(element, { index });
       if (wrong === undefined || wrong === false) return [];
       const { id } = 'id' in element ? (element as { id: string }) : clusterSettings;
-      return [wrong].flat().map((problem) => ({ ...problem, about: problem.on?.[0].id ?? id }));
+      return [wrong].flat().map((each) => ({ ...each, about: each.on?.[0].id ?? id }));
     });
 }
