@@ -1,6 +1,11 @@
+import {
+  hasAddress,
+  isOutsideBalancer,
+  failsOverByItself,
+  holderIds,
+} from '../design/model/schema/endpoint-traits.ts';
 import type { Component, EtcdCluster, Link, Topology } from '../design/model/topology.ts';
 import { message } from '../design/model/message.ts';
-import { isOutsideBalancer } from '../design/model/outside-balancer.ts';
 import { planAddEndpoint } from './steps/add-endpoint.ts';
 import { planAddEtcdMember } from './steps/add-etcd-member.ts';
 import { planAddLoadBalancer } from './steps/add-load-balancer.ts';
@@ -9,13 +14,7 @@ import { planAddWorkers } from './steps/add-workers.ts';
 import { installFiles } from './steps/install-files.ts';
 import { switchEtcd } from './steps/switch-etcd.ts';
 import type { PlanDraft } from './draft.ts';
-import {
-  holderComponents,
-  withArrivals,
-  withoutElements,
-  withLinks,
-  predecessorOf,
-} from './evolve.ts';
+import { withArrivals, withoutElements, withLinks, predecessorOf } from './evolve.ts';
 import { filesDesign } from './files-design.ts';
 import { canTakeTargetRoles, leaveAsWorker, workersInTheWay } from './host-roles.ts';
 import { missingComponents } from './hosts.ts';
@@ -56,7 +55,7 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
   // A VIP is added together with its first load balancer or master. A load balancer outside has
   // its own step.
   const atOnce = waysIn.filter((endpoint) => {
-    const holders = holderComponents(endpoint);
+    const holders = holderIds(endpoint);
     const isHeld = holders.some((id) => draft.index.components.has(id));
     return endpoint.kind === 'vip' ? isHeld || holders.length === 0 : holders.length === 0;
   });
@@ -67,7 +66,7 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
     withArrivals(
       draft.now,
       draft.goal,
-      atOnce.flatMap(({ id, kind }) => (kind === 'cloud-lb' || kind === 'external-lb' ? [] : [id])),
+      atOnce.flatMap((each) => (isOutsideBalancer(each) ? [] : [each.id])),
     ),
     // Only the masters' firewalls list new workers, which join through them.
     workersOnly ? ({ controlPlane }) => controlPlane !== undefined : undefined,
@@ -99,7 +98,7 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
     if (!draft.index.components.has(master.id)) planAddMaster(draft, master, files);
   }
   for (const endpoint of waysIn) {
-    if (endpoint.kind === 'kube-vip' || isOutsideBalancer(endpoint)) {
+    if (hasAddress(endpoint) && failsOverByItself(endpoint)) {
       planAddEndpoint(draft, endpoint, files);
     }
   }

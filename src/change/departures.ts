@@ -1,5 +1,5 @@
 import { message } from '../design/model/message.ts';
-import { isOutsideBalancer } from '../design/model/outside-balancer.ts';
+import { hasAddress, failsOverByItself } from '../design/model/schema/endpoint-traits.ts';
 import { withLinks } from './evolve.ts';
 import { filesDesign } from './files-design.ts';
 import { installFiles } from './steps/install-files.ts';
@@ -32,7 +32,7 @@ export function removeWaysIn(draft: PlanDraft): void {
   const wanted = new Set(draft.goal.endpoints.map(({ id }) => id));
   for (const endpoint of draft.now.endpoints) {
     if (wanted.has(endpoint.id)) continue;
-    if (endpoint.kind === 'kube-vip' || isOutsideBalancer(endpoint)) {
+    if (hasAddress(endpoint) && failsOverByItself(endpoint)) {
       removeEndpoint(draft, endpoint);
     }
   }

@@ -1,4 +1,5 @@
 import { diffTopologies } from '../design/diff/diff-topologies.ts';
+import { hasHolders } from '../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../design/model/topology.ts';
 
 /** Whether two designs differ in more than the order of members. */
@@ -15,9 +16,7 @@ function inOrder(topology: Topology): Topology {
       members: cluster.members.toSorted((a, b) => (a.component < b.component ? -1 : 1)),
     })),
     endpoints: topology.endpoints.map((endpoint) =>
-      endpoint.kind === 'vip' || endpoint.kind === 'kube-vip'
-        ? { ...endpoint, members: endpoint.members.toSorted() }
-        : endpoint,
+      hasHolders(endpoint) ? { ...endpoint, members: endpoint.members.toSorted() } : endpoint,
     ),
   };
 }

@@ -1,12 +1,13 @@
 import { remove } from '../design/commands/remove.ts';
 import { domainChain, indexTopology } from '../design/graph/topology-index.ts';
-import type { VirtualIp } from '../design/graph/virtual-ips.ts';
 import { canonicalIp } from '../design/model/ip.ts';
+import { locationsOf } from '../design/model/outside-balancer.ts';
 import {
-  locationsOf,
-  isOutsideBalancer,
-  type OutsideBalancer,
-} from '../design/model/outside-balancer.ts';
+  hasAddress,
+  hasHolders,
+  holderIds,
+  type EndpointWith,
+} from '../design/model/schema/endpoint-traits.ts';
 import type { Component, Endpoint, EtcdCluster, Link, Topology } from '../design/model/topology.ts';
 
 /**
@@ -16,16 +17,7 @@ import type { Component, Endpoint, EtcdCluster, Link, Topology } from '../design
 
 type HasId = { readonly id: string };
 
-/** Returns the load balancers or masters that may hold a VIP. */
-export function holderComponents(endpoint: Endpoint | undefined): readonly string[] {
-  return endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip' ? endpoint.members : [];
-}
-
-export type AddressedEndpoint = VirtualIp | OutsideBalancer;
-
-export function hasOwnAddress(endpoint: Endpoint): endpoint is AddressedEndpoint {
-  return endpoint.kind === 'vip' || endpoint.kind === 'kube-vip' || isOutsideBalancer(endpoint);
-}
+export type AddressedEndpoint = EndpointWith<'address'>;
 
 /**
  * Returns the running endpoint next to which one of the target design cannot run: it has the same
@@ -36,10 +28,10 @@ export function predecessorOf(
   goal: Topology,
   endpoint: Endpoint,
 ): AddressedEndpoint | undefined {
-  const address = hasOwnAddress(endpoint) ? canonicalIp(endpoint.address) : undefined;
+  const address = hasAddress(endpoint) ? canonicalIp(endpoint.address) : undefined;
   if (address === undefined || now.endpoints.some(({ id }) => id === endpoint.id)) return undefined;
   return now.endpoints
-    .filter(hasOwnAddress)
+    .filter(hasAddress)
     .filter(
       (old) =>
         canonicalIp(old.address) === address ||
@@ -66,14 +58,14 @@ export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<s
     ...members.filter((id) => ids.has(id) && there.has(id) && !all.includes(id)),
   ];
   const endpoints = join(now.endpoints, goal.endpoints, ids).map((endpoint) => {
-    if (endpoint.kind !== 'vip' && endpoint.kind !== 'kube-vip') return endpoint;
+    if (!hasHolders(endpoint)) return endpoint;
     const wanted = goal.endpoints.find(({ id }) => id === endpoint.id);
     const isNew = !now.endpoints.includes(endpoint);
     return {
       ...endpoint,
       members: isNew
         ? endpoint.members.filter((id) => there.has(id))
-        : present(endpoint.members, holderComponents(wanted)),
+        : present(endpoint.members, holderIds(wanted)),
     };
   });
   const ends = new Set([...there, ...endpoints.map(({ id }) => id)]);
@@ -184,10 +176,7 @@ export function withoutElements(
   const used = new Set(rest.components.map(({ host }) => host));
   const empty = [
     ...rest.hosts.filter(({ id }) => !used.has(id)),
-    ...rest.endpoints.filter(
-      (endpoint) =>
-        (endpoint.kind === 'vip' || endpoint.kind === 'kube-vip') && endpoint.members.length === 0,
-    ),
+    ...rest.endpoints.filter((endpoint) => hasHolders(endpoint) && endpoint.members.length === 0),
   ];
   return withoutIds(
     rest,

@@ -3,6 +3,7 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import { freeId, usedIds } from '../design/model/ids.ts';
 import { message } from '../design/model/message.ts';
 import { nodeProxyOf } from '../design/model/node-proxy.ts';
+import { hasAddress, isOnlyAName } from '../design/model/schema/endpoint-traits.ts';
 import type { Endpoint, Topology } from '../design/model/topology.ts';
 import type { ApiEndpoint } from '../design/site/api-endpoint.ts';
 import { apiServerSans } from '../design/site/cert-sans.ts';
@@ -13,13 +14,7 @@ import { moveClients } from './steps/move-clients.ts';
 import { renewNames } from './steps/renew-names.ts';
 import type { PlanDraft } from './draft.ts';
 import { startNodeProxies, stopNodeProxies } from './steps/node-proxies.ts';
-import {
-  withoutElements,
-  withArrivals,
-  predecessorOf,
-  withLinks,
-  hasOwnAddress,
-} from './evolve.ts';
+import { withoutElements, withArrivals, predecessorOf, withLinks } from './evolve.ts';
 import { filesDesign } from './files-design.ts';
 import { withRunningVersions } from './versions.ts';
 
@@ -59,7 +54,7 @@ export class Clients {
     for (const next of draft.goal.endpoints) {
       const { now, goal } = draft;
       const old = predecessorOf(now, goal, next);
-      if (old === undefined || !hasOwnAddress(next)) continue;
+      if (old === undefined || !hasAddress(next)) continue;
       const swapped = withArrivals(withoutElements(now, goal, [old.id]), goal, [next.id]);
       const after = withNewFront(swapped, goal);
       if (!isPossible(after)) continue;
@@ -139,8 +134,7 @@ function withNewFront(running: Topology, goal: Topology): Topology {
   const rank = (id: string): number => places.get(id) ?? places.size;
   // DNS and direct endpoints are not programs, so the old ones do not continue to work. Old proxies
   // on the nodes do, but no node uses them any longer.
-  const isOver = ({ id, kind }: Endpoint): boolean =>
-    !places.has(id) && (kind === 'direct' || kind === 'dns' || kind === 'node-proxy');
+  const isOver = (each: Endpoint): boolean => !places.has(each.id) && !hasAddress(each);
   const over = now.endpoints.filter(isOver);
   const nothingGoes =
     now.components.length === components.size &&
@@ -156,9 +150,7 @@ function withNewFront(running: Topology, goal: Topology): Topology {
     over.map(({ id }) => id),
   );
   // A name leads where its record says, also while the old load balancers are still there.
-  const names = new Set(
-    goal.endpoints.flatMap(({ id, kind }) => (kind === 'dns' || kind === 'direct' ? [id] : [])),
-  );
+  const names = new Set(goal.endpoints.filter(isOnlyAName).map(({ id }) => id));
   const others = rest.links.filter(({ from }) => !names.has(from));
   return {
     ...withLinks({ ...rest, links: others }, goal, ({ from }) => names.has(from)),

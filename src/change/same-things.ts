@@ -9,7 +9,12 @@ import { virtualAddress } from '../design/graph/virtual-ips.ts';
 import { groupBy } from '../design/model/group-by.ts';
 import { freeId, usedIds } from '../design/model/ids.ts';
 import { canonicalIp } from '../design/model/ip.ts';
-import { isOutsideBalancer, withLocations } from '../design/model/outside-balancer.ts';
+import { withLocations } from '../design/model/outside-balancer.ts';
+import {
+  hasAddress,
+  hasHolders,
+  isOutsideBalancer,
+} from '../design/model/schema/endpoint-traits.ts';
 import type { Component, Endpoint, EtcdCluster, Host, Topology } from '../design/model/topology.ts';
 
 /**
@@ -155,7 +160,7 @@ export function nodeName({ name }: Host): string {
 
 function isSameEndpoint(a: Endpoint, b: Endpoint): boolean {
   if (a.kind !== b.kind) return false;
-  if (!('address' in a) || !('address' in b)) return true;
+  if (!hasAddress(a) || !hasAddress(b)) return true;
   const [one, other] = [a.address, b.address].map((text) => canonicalIp(String(text)) ?? text);
   return one === '' || other === '' || one === other;
 }
@@ -197,9 +202,7 @@ function renamed(topology: Topology, nameOf: (id: string) => string): Topology {
     })),
     endpoints: topology.endpoints.map((each) => {
       if (isOutsideBalancer(each)) return withLocations(at(each), nameOf);
-      return each.kind === 'vip' || each.kind === 'kube-vip'
-        ? { ...at(each), members: each.members.map(nameOf) }
-        : at(each);
+      return hasHolders(each) ? { ...at(each), members: each.members.map(nameOf) } : at(each);
     }),
     links: topology.links.map((each) => ({
       ...at(each),

@@ -13,6 +13,7 @@ import {
   type Language,
   type Localized,
 } from '../design/model/message.ts';
+import { hasHolders } from '../design/model/schema/endpoint-traits.ts';
 import { componentKinds, type Endpoint, type Host } from '../design/model/topology.ts';
 import { addressWithPort } from '../picture/drawn/endpoints.ts';
 import { pictureName } from '../picture/drawn/names.ts';
@@ -99,8 +100,7 @@ function frontRows(index: TopologyIndex, language: Language): string[][] {
   const endpointTarget = endpointTargetOf(index);
   const api = inLanguage(texts.api, language);
   const rowOf = (endpoint: Endpoint): string[] => {
-    const hosts =
-      endpoint.kind === 'vip' || endpoint.kind === 'kube-vip' ? holdersOf(index, endpoint) : [];
+    const hosts = hasHolders(endpoint) ? holdersOf(index, endpoint) : [];
     const places = [...new Set(hosts.map((host) => locationOf(index, host)))].filter(
       (each) => each !== '',
     );

@@ -1,3 +1,4 @@
+import { hasAddress, leadsToBalancers } from '../../design/model/schema/endpoint-traits.ts';
 import { usualAccess, isRoot } from '../../design/site/access.ts';
 import { hostFiles, installCommand } from './host-files.ts';
 import { identifierSlug } from '../../format/slug.ts';
@@ -175,7 +176,7 @@ function kubeVipPorts(port: number): YamlValue {
 function hasNothingInFront({ site }: ExportContext): boolean {
   const { endpoint, addresses, host: known } = site.endpoint;
   if (endpoint === undefined) return site.loadBalancers.length === 0;
-  if (endpoint.kind === 'direct' || endpoint.kind === 'node-proxy') return true;
+  if (!hasAddress(endpoint) && !leadsToBalancers(endpoint)) return true;
   return addresses.length === 0 && (known === undefined || dnsName(known) === undefined);
 }
 

@@ -1,5 +1,6 @@
 import { controlPlaneBackendsOf } from '../../design/graph/topology-index.ts';
-import { isOutsideBalancer, type OutsideBalancer } from '../../design/model/outside-balancer.ts';
+import { type OutsideBalancer } from '../../design/model/outside-balancer.ts';
+import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import { reachesItself, selfAccessProblem } from '../../design/model/self-access.ts';
 import type { CloudLoadBalancer, Cluster } from '../../design/model/topology.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';

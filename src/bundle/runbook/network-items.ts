@@ -2,6 +2,7 @@ import { crossingOf, declaredFirewalls, requiredFlows } from '../../design/graph
 import { vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { rangeContains } from '../../design/model/address-range.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
+import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
@@ -49,7 +50,7 @@ function firewallItems(index: TopologyIndex): StepItem[] {
 function dhcpItems({ topology }: TopologyIndex): StepItem[] {
   const { dhcpRanges } = topology.network;
   return topology.endpoints.flatMap((endpoint) => {
-    if (endpoint.kind !== 'vip' && endpoint.kind !== 'kube-vip') return [];
+    if (!hasHolders(endpoint)) return [];
     const address = canonicalIp(endpoint.address);
     if (address === undefined) return [];
     const range = dhcpRanges.find((each) => rangeContains(each, address));

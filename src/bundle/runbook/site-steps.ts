@@ -1,4 +1,5 @@
 import { canonicalIp } from '../../design/model/ip.ts';
+import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
@@ -18,9 +19,7 @@ export const preflightStep: MakeStep = (context) => {
   const first = site.hosts[0];
   if (first === undefined) return undefined;
   const vips = index.topology.endpoints.flatMap((endpoint) =>
-    endpoint.kind === 'vip' || endpoint.kind === 'kube-vip'
-      ? (canonicalIp(endpoint.address) ?? [])
-      : [],
+    hasHolders(endpoint) ? (canonicalIp(endpoint.address) ?? []) : [],
   );
   const holder = site.loadBalancers[0] ?? site.controlPlanes[0] ?? first;
   return {

@@ -3,7 +3,7 @@ import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
-import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
+import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';

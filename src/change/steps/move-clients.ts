@@ -1,5 +1,6 @@
 import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
+import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import { command, sh } from '../../format/shell.ts';
 import { message, type Localized } from '../../design/model/message.ts';
@@ -7,7 +8,6 @@ import type { Topology } from '../../design/model/topology.ts';
 import { onEveryWorker, untilAllReady } from '../../bundle/shell/nodes.ts';
 import { kubectl, onHost, retryCommand, onAll } from '../../bundle/shell/remote.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
-import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMaster, livingMasters } from '../hosts.ts';

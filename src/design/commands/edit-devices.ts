@@ -1,6 +1,7 @@
 import { devicesIn, devicesOf, type BalancerDevice } from '../model/devices.ts';
 import { freeName } from '../model/ids.ts';
 import { localizedTexts, message } from '../model/message.ts';
+import { hasDevices } from '../model/schema/endpoint-traits.ts';
 import { deviceSchema } from '../model/schema/endpoints.ts';
 import type { ExternalLoadBalancer, Topology } from '../model/topology.ts';
 import { refuseCommand, type CommandDefinition } from './definition.ts';
@@ -31,7 +32,7 @@ export function withDevices(
 export const addDevice: CommandDefinition<'add-device'> = {
   apply(topology, { endpoint: id, name, failureDomain }) {
     const endpoint = topology.endpoints.find((each) => each.id === id);
-    if (endpoint?.kind !== 'external-lb') {
+    if (!hasDevices(endpoint)) {
       return refuseCommand(texts.noDevices, { name: nameInLabel(topology, id) });
     }
     if (failureDomain !== undefined) requireDomain(topology, failureDomain);

@@ -2,6 +2,7 @@ import type { z } from 'zod/mini';
 import { identified, idsIn } from '../model/ids.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { describeIssue } from '../model/parse-topology.ts';
+import { hasHolders } from '../model/schema/endpoint-traits.ts';
 import {
   forwardsLinkSchema,
   placementSchema,
@@ -112,9 +113,7 @@ export function addMembers(
   members: readonly string[],
 ): Topology {
   return replaceElement(topology, 'endpoints', endpointId, (endpoint) =>
-    endpoint.kind === 'vip' || endpoint.kind === 'kube-vip'
-      ? { ...endpoint, members: [...endpoint.members, ...members] }
-      : endpoint,
+    hasHolders(endpoint) ? { ...endpoint, members: [...endpoint.members, ...members] } : endpoint,
   );
 }
 

@@ -1,3 +1,4 @@
+import { hasAddress, hasHolders } from '../model/schema/endpoint-traits.ts';
 import { hostsByLayer, layerRank } from './table/row-order.ts';
 import { holdersOf, subnetOf } from '../graph/virtual-ips.ts';
 import { domainChain, nodeAddress, type TopologyIndex } from '../graph/topology-index.ts';
@@ -98,7 +99,7 @@ export function addressGroups(index: TopologyIndex, byLocation: boolean): readon
   );
   const placed = [
     ...topology.endpoints.flatMap((endpoint) => {
-      if (endpoint.kind === 'vip' || endpoint.kind === 'kube-vip')
+      if (hasHolders(endpoint))
         return { id: endpoint.id, host: holdersOf(index, endpoint)[0], address: endpoint.address };
       // A provider chooses the address of its load balancer.
       return endpoint.kind === 'external-lb'
@@ -187,9 +188,7 @@ export function fillAddresses(
 
 function addressesOf({ hosts, endpoints }: TopologyIndex, id: string): readonly string[] {
   const endpoint = endpoints.get(id);
-  const all = hosts.get(id)?.addresses ?? [
-    endpoint && 'address' in endpoint ? String(endpoint.address) : '',
-  ];
+  const all = hosts.get(id)?.addresses ?? [hasAddress(endpoint) ? endpoint.address : ''];
   return all.filter((each) => each.trim() !== '');
 }
 

@@ -1,4 +1,5 @@
 import { localizedTexts, message } from '../model/message.ts';
+import { hasHolders } from '../model/schema/endpoint-traits.ts';
 import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { replaceElement } from './edit.ts';
 import { nameInLabel } from './references.ts';
@@ -10,8 +11,7 @@ const texts = localizedTexts({
 export const leaveEndpoint: CommandDefinition<'leave-endpoint'> = {
   apply(topology, { endpoint: id, member }) {
     const endpoint = topology.endpoints.find((each) => each.id === id);
-    const held = endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip';
-    if (!held || !endpoint.members.includes(member)) {
+    if (!hasHolders(endpoint) || !endpoint.members.includes(member)) {
       return refuseCommand(texts.notAMember, {
         member: nameInLabel(topology, member),
         endpoint: nameInLabel(topology, id),

@@ -3,6 +3,7 @@ import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
 import { devicesIn, devicesOf, deviceIdOf } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { withLocations } from '../model/outside-balancer.ts';
+import { hasHolders } from '../model/schema/endpoint-traits.ts';
 import type { Placement, Topology } from '../model/topology.ts';
 import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { withDevices } from './edit-devices.ts';
@@ -120,7 +121,7 @@ function without(topology: Topology, index: TopologyIndex, removed: ReadonlySet<
       if (endpoint.kind === 'cloud-lb') {
         return withLocations(endpoint, (id) => (removed.has(id) ? undefined : id));
       }
-      return endpoint.kind === 'vip' || endpoint.kind === 'kube-vip'
+      return hasHolders(endpoint)
         ? { ...endpoint, members: remaining(endpoint.members) }
         : endpoint;
     }),

@@ -1,4 +1,5 @@
 import { idsIn } from '../model/ids.ts';
+import { hasAddress } from '../model/schema/endpoint-traits.ts';
 import { elementCollections, type Topology } from '../model/topology.ts';
 import {
   isSaidSince,
@@ -33,7 +34,7 @@ function withoutEntered(topology: Topology): Topology {
   if (leftOut === undefined) return topology;
   const entered = new Set<unknown>([
     ...topology.hosts.flatMap(({ name, addresses }) => [name.toLowerCase(), ...addresses]),
-    ...topology.endpoints.flatMap((each) => ('address' in each ? [each.address] : [])),
+    ...topology.endpoints.flatMap((each) => (hasAddress(each) ? [each.address] : [])),
   ]);
   const left = leftOut.filter(
     ({ kind, about = '' }) =>

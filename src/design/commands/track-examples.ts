@@ -1,5 +1,6 @@
 import { exampleInterface, possibleExamples, withExamples } from '../model/examples.ts';
 import { cidrContains } from '../model/ip.ts';
+import { hasAddress } from '../model/schema/endpoint-traits.ts';
 import type { Topology } from '../model/topology.ts';
 import type { Command } from './command.ts';
 
@@ -30,7 +31,7 @@ function madeUpBy(command: Command, before: Topology, after: Topology): readonly
     const old = possibleExamples(before);
     const addresses = [
       ...after.hosts.flatMap((host) => host.addresses),
-      ...after.endpoints.map((each) => ('address' in each ? String(each.address) : '')),
+      ...after.endpoints.map((each) => (hasAddress(each) ? each.address : '')),
     ];
     return addresses.filter((each) => each !== '' && !old.has(each) && !given.includes(each));
   };

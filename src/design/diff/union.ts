@@ -1,5 +1,6 @@
 import { usedIds } from '../model/ids.ts';
 import { findIntegrityIssues } from '../model/integrity.ts';
+import { hasHolders, holderIds } from '../model/schema/endpoint-traits.ts';
 import {
   elementCollections,
   type ElementCollection,
@@ -81,22 +82,17 @@ function without(union: Topology, after: Topology, { collection, at, member }: F
   }
   const endpoint = union.endpoints[at];
   if (endpoint === undefined || member === undefined) return union;
-  const members = membersOf(endpoint).filter((_, place) => place !== member);
+  const members = holderIds(endpoint).filter((_, place) => place !== member);
   return { ...union, endpoints: union.endpoints.with(at, { ...endpoint, members } as Endpoint) };
 }
 
 function withFormerMembers(before: readonly Endpoint[], after: readonly Endpoint[]): Endpoint[] {
   const old = new Map(before.map((endpoint) => [endpoint.id, endpoint]));
   return after.map((endpoint) => {
-    const former = membersOf(old.get(endpoint.id)).filter(
-      (member) => !membersOf(endpoint).includes(member),
+    const former = holderIds(old.get(endpoint.id)).filter(
+      (member) => !holderIds(endpoint).includes(member),
     );
-    if (former.length === 0 || !('members' in endpoint)) return endpoint;
-    return { ...endpoint, members: [...membersOf(endpoint), ...former] } as Endpoint;
+    if (former.length === 0 || !hasHolders(endpoint)) return endpoint;
+    return { ...endpoint, members: [...endpoint.members, ...former] };
   });
-}
-
-/** The members of a VIP or kube-vip endpoint. Empty for others. */
-export function membersOf(endpoint: Endpoint | undefined): readonly string[] {
-  return endpoint?.kind === 'vip' || endpoint?.kind === 'kube-vip' ? endpoint.members : [];
 }

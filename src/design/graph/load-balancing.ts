@@ -1,5 +1,5 @@
+import { failsOverByItself } from '../model/schema/endpoint-traits.ts';
 import type { TopologyIndex } from './topology-index.ts';
-import { isOutsideBalancer } from '../model/outside-balancer.ts';
 import type { VipEndpoint } from '../model/topology.ts';
 
 /**
@@ -7,12 +7,7 @@ import type { VipEndpoint } from '../model/topology.ts';
  * nodes or a cloud load balancer. DNS and direct addresses do not count, because a client uses only one of the addresses.
  */
 export function hasLoadBalancing({ loadBalancers, topology }: TopologyIndex): boolean {
-  return (
-    loadBalancers.length > 0 ||
-    topology.endpoints.some(
-      (each) => each.kind === 'kube-vip' || each.kind === 'node-proxy' || isOutsideBalancer(each),
-    )
-  );
+  return loadBalancers.length > 0 || topology.endpoints.some(failsOverByItself);
 }
 
 export function vipEndpoints({ topology }: TopologyIndex): VipEndpoint[] {

@@ -1,4 +1,5 @@
 import { backendsOf, type TopologyIndex } from '../graph/topology-index.ts';
+import { holderIds } from '../model/schema/endpoint-traits.ts';
 import type { Endpoint } from '../model/topology.ts';
 import { endpointWidth, shapeGap } from './metrics.ts';
 import { boundsOf, type Rect } from './rect.ts';
@@ -39,6 +40,6 @@ export function endpointBars(
 const nowhere: Rect = { x: 0, y: 0, width: endpointWidth, height: 0 };
 
 function reachedBy(index: TopologyIndex, endpoint: Endpoint): readonly string[] {
-  const members = endpoint.kind === 'vip' || endpoint.kind === 'kube-vip' ? endpoint.members : [];
+  const members = holderIds(endpoint);
   return [...members, ...backendsOf(index, endpoint.id).map(({ component }) => component.id)];
 }

@@ -1,4 +1,5 @@
 import { memoizeWeak } from './memoize.ts';
+import { hasDevices } from './schema/endpoint-traits.ts';
 import type { Endpoint, ExternalLoadBalancer, Topology } from './topology.ts';
 
 /**
@@ -15,7 +16,7 @@ export interface BalancerDevice {
 }
 
 export function devicesOf(endpoint: Endpoint): readonly BalancerDevice[] {
-  if (endpoint.kind !== 'external-lb') return [];
+  if (!hasDevices(endpoint)) return [];
   return endpoint.devices.map(({ name, failureDomain, number: given }, at) => {
     const number = given ?? at + 1;
     return { id: `${endpoint.id}:device-${number}`, number, name, failureDomain, endpoint };

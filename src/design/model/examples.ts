@@ -1,4 +1,5 @@
 import { memoizeWeak } from './memoize.ts';
+import { hasChosenAddress, hasHolders } from './schema/endpoint-traits.ts';
 import type { Topology, Host } from './topology.ts';
 
 // A value is stated, an example or unknown. `unknown.ts` has the unknown ones.
@@ -30,11 +31,7 @@ export function isExample({ checks, cluster }: Topology, value: string): boolean
 export function possibleExamples({ hosts, endpoints, network }: Topology): Set<string> {
   return new Set([
     ...hosts.flatMap((host) => [...host.addresses, host.interface]),
-    ...endpoints.flatMap((each) =>
-      each.kind === 'vip' || each.kind === 'kube-vip' || each.kind === 'external-lb'
-        ? each.address
-        : [],
-    ),
+    ...endpoints.flatMap((each) => (hasChosenAddress(each) ? each.address : [])),
     ...network.hostSubnets.map(({ cidr }) => cidr),
   ]);
 }
@@ -68,9 +65,7 @@ export function withoutExampleAddresses(topology: Topology): Topology {
         : host,
     ),
     endpoints: endpoints.map((each) =>
-      (each.kind === 'vip' || each.kind === 'kube-vip') && isOpen(each.address)
-        ? { ...each, address: '' }
-        : each,
+      hasHolders(each) && isOpen(each.address) ? { ...each, address: '' } : each,
     ),
     network: {
       ...network,

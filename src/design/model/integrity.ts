@@ -2,7 +2,7 @@ import { devicesOf } from './devices.ts';
 import { identified, idsIn } from './ids.ts';
 import { localizedTexts, message, type Localized, type Message } from './message.ts';
 import { memoizeWeak } from './memoize.ts';
-import { isOutsideBalancer } from './outside-balancer.ts';
+import { hasHolders, leadsToBalancers } from './schema/endpoint-traits.ts';
 import type { Component, Topology } from './topology.ts';
 
 /** An error in a document: its location and what to do about it. */
@@ -64,11 +64,9 @@ export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
   const controlPlanes = components('control-plane');
   const etcdMembers = components('etcd');
   const clusters = idsIn(topology.etcdClusters);
-  const cloudOrDns = ids(
-    topology.endpoints.filter((endpoint) => isOutsideBalancer(endpoint) || endpoint.kind === 'dns'),
-  );
+  const cloudOrDns = ids(topology.endpoints.filter(leadsToBalancers));
   const toMasters = ids(
-    topology.endpoints.filter(({ kind }) => kind === 'direct' || kind === 'node-proxy'),
+    topology.endpoints.filter((each) => !hasHolders(each) && !leadsToBalancers(each)),
   );
   // Created only once, because a design may have ten thousand links.
   const stores = union(clusters, etcdMembers);
@@ -109,7 +107,7 @@ export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
   );
 
   topology.endpoints.forEach((endpoint, i) => {
-    if (endpoint.kind === 'vip' || endpoint.kind === 'kube-vip') {
+    if (hasHolders(endpoint)) {
       const [known, kind]: [ReadonlySet<string>, Kind] =
         endpoint.kind === 'vip'
           ? [loadBalancers, 'load balancer']

@@ -1,18 +1,13 @@
-import type { CloudLoadBalancer, Endpoint, ExternalLoadBalancer } from './topology.ts';
+import { hasDevices, type EndpointWith } from './schema/endpoint-traits.ts';
+import type { Endpoint } from './topology.ts';
 
 /** A load balancer that is no host of the design: the cloud provider's, or the company's own. */
-export type OutsideBalancer = CloudLoadBalancer | ExternalLoadBalancer;
-
-export function isOutsideBalancer<T extends { readonly kind: string }>(
-  element: T,
-): element is Extract<T, { readonly kind: OutsideBalancer['kind'] }> {
-  return element.kind === 'cloud-lb' || element.kind === 'external-lb';
-}
+export type OutsideBalancer = EndpointWith<'outside'>;
 
 /** Ids of the failure domains that an endpoint names: its zones, or the locations of its devices. */
 export function locationsOf(endpoint: Endpoint): readonly string[] {
   if (endpoint.kind === 'cloud-lb') return endpoint.zones;
-  if (endpoint.kind !== 'external-lb') return [];
+  if (!hasDevices(endpoint)) return [];
   return [...new Set(endpoint.devices.flatMap(({ failureDomain }) => failureDomain ?? []))];
 }
 
@@ -24,7 +19,7 @@ export function withLocations<T extends Endpoint>(
   if (endpoint.kind === 'cloud-lb') {
     return { ...endpoint, zones: endpoint.zones.flatMap((id) => next(id) ?? []) };
   }
-  if (endpoint.kind !== 'external-lb') return endpoint;
+  if (!hasDevices(endpoint)) return endpoint;
   const devices = endpoint.devices.map(({ failureDomain: place, ...device }) => {
     const moved = place === undefined ? undefined : next(place);
     return moved === undefined ? device : { ...device, failureDomain: moved };

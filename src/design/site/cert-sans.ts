@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import { canonicalIp } from '../model/ip.ts';
 import { isTree } from '../model/kubeadm-fields.ts';
-import { isOutsideBalancer } from '../model/outside-balancer.ts';
+import { hasHolders, isOutsideBalancer } from '../model/schema/endpoint-traits.ts';
 import type { Cluster } from '../model/topology.ts';
 import { dnsName, dnsNameOrIp } from './api-endpoint.ts';
 import type { Site } from './site.ts';
@@ -33,7 +33,7 @@ function keptSans({ kubeadm }: Cluster): string[] {
 /** The names and addresses that the elements of the design have. */
 export function drawnSans({ index, site }: Indexed): string[] {
   const inFront = index.topology.endpoints.flatMap((endpoint) => {
-    if (endpoint.kind === 'vip' || endpoint.kind === 'kube-vip') {
+    if (hasHolders(endpoint)) {
       return canonicalIp(endpoint.address) ?? [];
     }
     return isOutsideBalancer(endpoint) ? (dnsNameOrIp(endpoint.address) ?? []) : [];

@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import { nodeProxyAddress } from '../model/node-proxy.ts';
-import { isOutsideBalancer } from '../model/outside-balancer.ts';
+import { isOutsideBalancer } from '../model/schema/endpoint-traits.ts';
 import { reachesItself } from '../model/self-access.ts';
 import type { Site, SiteHost } from './site.ts';
 

@@ -1,5 +1,6 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import { canonicalIp, cidrContains, parseCidr } from '../model/ip.ts';
+import { hasAddress } from '../model/schema/endpoint-traits.ts';
 import type { Cluster } from '../model/topology.ts';
 import { dnsName, dnsNameOrIp } from './api-endpoint.ts';
 import { urlHost, type Site } from './site.ts';
@@ -46,9 +47,7 @@ export function proxyVariables(
   const subnets = network.hostSubnets.flatMap(({ cidr }) => parseCidr(cidr)?.text ?? []);
   const addresses = [
     ...hosts.flatMap((at) => at.addresses),
-    ...endpoints.flatMap((each) =>
-      'address' in each ? (canonicalIp(String(each.address)) ?? []) : [],
-    ),
+    ...endpoints.flatMap((each) => (hasAddress(each) ? (canonicalIp(each.address) ?? []) : [])),
   ].filter((address) => !subnets.some((subnet) => cidrContains(subnet, address)));
   const exceptions = new Set([
     'localhost',

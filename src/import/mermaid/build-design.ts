@@ -1,6 +1,7 @@
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Message } from '../../design/model/message.ts';
 import { withDesignNotes } from '../../design/model/notes.ts';
+import { hasHolders, kindHas } from '../../design/model/schema/endpoint-traits.ts';
 import { noteLimits } from '../../design/model/schema/notes.ts';
 import {
   topologySchema,
@@ -126,7 +127,7 @@ class Builder {
       ...notDrawn(topology, this.#recognised.parts),
     ];
     const vips = topology.endpoints.flatMap((each) =>
-      (each.kind === 'vip' || each.kind === 'kube-vip') && each.address === ''
+      hasHolders(each) && each.address === ''
         ? [{ fact: 'vip-address', element: each.id } as const]
         : [],
     );
@@ -287,7 +288,7 @@ class Builder {
       const base = { id: this.#idOf(part), name: names.of(part) };
       const [address = ''] = part.addresses;
       this.#rows.endpoints.push(
-        kind === 'dns' || kind === 'node-proxy'
+        !kindHas(kind, 'address')
           ? { kind, ...base }
           : kind === 'external-lb'
             ? { kind, ...base, address }

@@ -1,3 +1,4 @@
+import { endpointKindsWith } from '../../design/model/schema/endpoint-traits.ts';
 import type { FlowchartEdge } from '../flowchart.ts';
 import type { Outline } from './outline.ts';
 import { partsByBox, type DiagramPart } from './parts.ts';
@@ -26,10 +27,9 @@ export interface Relations {
 /** Maximum number of pairs for one edge between two groups. An edge with more is meaningless. */
 const mostPairs = 2_500;
 
-const entries: readonly PartKind[] = ['vip', 'kube-vip'];
-const forwarders = ['cloud-lb', 'external-lb', 'node-proxy', 'dns'] as const;
-/** The proxies on the nodes forward only to masters. */
-const toBalancers = forwarders.filter((kind) => kind !== 'node-proxy');
+const entries: readonly PartKind[] = endpointKindsWith('holders');
+const toBalancers = endpointKindsWith('leadsToBalancers');
+const forwarders = [...new Set([...endpointKindsWith('balances'), ...toBalancers])];
 
 /** Whether a part is an endpoint that forwards to what its edges lead to. */
 export function isForwarder(kind: PartKind): kind is (typeof forwarders)[number] {

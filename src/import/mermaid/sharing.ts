@@ -1,4 +1,5 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { kindHas, type EndpointKindWith } from '../../design/model/schema/endpoint-traits.ts';
 import { shortList } from './note-texts.ts';
 import type { DiagramPart } from './parts.ts';
 import type { Relations } from './relations.ts';
@@ -8,7 +9,7 @@ export interface DrawnVip {
   /** Its shape. Undefined if only edges or keepalived imply the VIP. */
   readonly part: DiagramPart | undefined;
   /** `kube-vip` if masters hold it. */
-  readonly kind: 'vip' | 'kube-vip';
+  readonly kind: EndpointKindWith<'holders'>;
   /** Active ones first. */
   readonly members: readonly DiagramPart[];
   readonly evidence: Message;
@@ -41,7 +42,7 @@ export function diagramVips(
     members: shortList(members.map(nameOf)),
   });
 
-  for (const part of parts.filter(({ kind }) => kind === 'vip' || kind === 'kube-vip')) {
+  for (const part of parts.filter(({ kind }) => kindHas(kind, 'holders'))) {
     const drawn = [...(relations.holders.get(part) ?? [])];
     const evidence = message(texts.label, { label: part.label.replaceAll('\n', ' ').slice(0, 80) });
     const masters = drawn.filter(({ kind }) => kind === 'control-plane');

@@ -2,6 +2,7 @@ import type { ColumnFields } from '../../design/commands/table/column-fields.ts'
 import type { PlannedRow } from '../../design/commands/table/plan-table.ts';
 import { ownFields } from '../../design/commands/table/words.ts';
 import { writeCells } from '../../design/commands/table/write-rows.ts';
+import { hasAddress } from '../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { importClusters } from '../configs/read-configs.ts';
 
@@ -54,6 +55,6 @@ function factsOf(design: Topology, hasPorts: boolean): string[] {
       each.kind,
       hasPorts && 'port' in each && each.port,
     ]),
-    ...endpoints.map((each) => ['address' in each ? each.address : each.kind]),
+    ...endpoints.map((each) => [hasAddress(each) ? each.address : each.kind]),
   ].map((parts) => JSON.stringify(parts).toLowerCase());
 }

@@ -1,3 +1,4 @@
+import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { FlowchartEdge } from '../flowchart.ts';
@@ -123,7 +124,7 @@ function membershipsBetween(
   const left = endsOf(index, a);
   const right = endsOf(index, b);
   return index.topology.endpoints.flatMap((endpoint) => {
-    if (endpoint.kind !== 'vip' && endpoint.kind !== 'kube-vip') return [];
+    if (!hasHolders(endpoint)) return [];
     const other = left.includes(endpoint.id) ? right : right.includes(endpoint.id) ? left : [];
     const members = endpoint.members.filter((id) => other.includes(id));
     if (members.length > 0) return members.map((member) => ({ endpoint: endpoint.id, member }));

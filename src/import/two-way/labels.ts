@@ -1,4 +1,5 @@
 import type { Command } from '../../design/commands/command.ts';
+import { hasAddress } from '../../design/model/schema/endpoint-traits.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, type Localized, type MessageData } from '../../design/model/message.ts';
@@ -118,7 +119,7 @@ function addressOf(
   for (const id of elements) {
     const endpoint = index.endpoints.get(id);
     if (endpoint !== undefined) {
-      if ('address' in endpoint && typeof endpoint.address === 'string') {
+      if (hasAddress(endpoint) && typeof endpoint.address === 'string') {
         return {
           value: endpoint.address,
           change: (address) => ({

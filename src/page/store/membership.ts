@@ -1,6 +1,7 @@
 import type { Command } from '../../design/commands/command.ts';
 import { hasId } from '../../design/model/ids.ts';
 import { message, type Localized } from '../../design/model/message.ts';
+import { holderIds } from '../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
 /**
@@ -34,10 +35,7 @@ export function existingIds(topology: Topology, ids: Iterable<string>): string[]
     if (membership === undefined) return hasId(topology, id);
     return topology.endpoints.some(
       (endpoint) =>
-        endpoint.id === membership.endpoint &&
-        'members' in endpoint &&
-        Array.isArray(endpoint.members) &&
-        endpoint.members.includes(membership.member),
+        endpoint.id === membership.endpoint && holderIds(endpoint).includes(membership.member),
     );
   });
 }

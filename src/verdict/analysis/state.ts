@@ -1,3 +1,4 @@
+import { kindHas } from '../../design/model/schema/endpoint-traits.ts';
 import type { FailureModel } from './structure/failure-model.ts';
 import { lostSpares, redundancyOf, type Redundancy } from './structure/redundancy.ts';
 import type { StructureFunction } from './structure/structure-function.ts';
@@ -95,7 +96,7 @@ function vipHolders(plan: FailureModel, fn: StructureFunction): ClusterState['vi
   return fn.structure.endpointTargets.flatMap((endpointTarget, at) => {
     const { kind, targets } = endpointTarget;
     const endpoint = plan.endpointTargetIds[at];
-    if (endpoint === undefined || (kind !== 'vip' && kind !== 'kube-vip')) return [];
+    if (endpoint === undefined || !kindHas(kind, 'holders')) return [];
     const first = fn.holder[at] ?? -1;
     const target = targets[first];
     const holder =

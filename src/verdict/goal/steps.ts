@@ -1,4 +1,5 @@
 import { possibleOffers } from '../../design/commands/offers/offer.ts';
+import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import { familiesWithFixes } from '../advice/diagnostic-fixes.ts';
 import { computeTolerances } from '../analysis/compute-verdict.ts';
 import { elementsOfKind } from '../analysis/elements.ts';
@@ -8,7 +9,6 @@ import type { Command } from '../../design/commands/command.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { isCloud } from '../../design/model/environment.ts';
 import type { Message } from '../../design/model/message.ts';
-import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { Demand, Survival } from '../../design/model/demand.ts';
 import { missingSurvival } from '../analysis/missing-survival.ts';
 import { needAddress } from './needs-address.ts';

@@ -1,6 +1,6 @@
 import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { isOutsideBalancer } from '../../design/model/outside-balancer.ts';
+import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import { listedUnknown, type UnknownFact } from '../../design/model/unknown.ts';
 import { closeUnknownFact } from './as-found.ts';
 import { answers, type Definition } from './definition.ts';

@@ -1,4 +1,5 @@
 import { etcdAccessOf, backendsOf, type TopologyIndex } from '../../graph/topology-index.ts';
+import { hasHolders } from '../../model/schema/endpoint-traits.ts';
 import type { ControlPlane, LoadBalancer, Endpoint } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
 import { addToHost } from './grow.ts';
@@ -38,9 +39,7 @@ export function addMissingLinks(draft: DesignDraft): void {
 }
 
 function hasTargets(index: TopologyIndex, front: LoadBalancer | Endpoint): boolean {
-  return front.kind === 'vip' || front.kind === 'kube-vip'
-    ? front.members.length > 0
-    : backendsOf(index, front.id).length > 0;
+  return hasHolders(front) ? front.members.length > 0 : backendsOf(index, front.id).length > 0;
 }
 
 function targetsFor(

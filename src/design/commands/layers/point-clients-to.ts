@@ -1,5 +1,5 @@
 import { endpointTargetOf } from '../../graph/endpoint-target.ts';
-import { isOutsideBalancer } from '../../model/outside-balancer.ts';
+import { hasAddress, isBalancingEndpoint } from '../../model/schema/endpoint-traits.ts';
 import type { Component, Endpoint } from '../../model/topology.ts';
 import { isUnknown } from '../../model/unknown.ts';
 import type { DesignDraft } from '../draft.ts';
@@ -27,8 +27,5 @@ export function pointClientsToNew(draft: DesignDraft, id: string): void {
 }
 
 function isProgram(endpointTarget: Endpoint | Component): boolean {
-  return (
-    ['vip', 'kube-vip', 'node-proxy'].includes(endpointTarget.kind) ||
-    isOutsideBalancer(endpointTarget)
-  );
+  return hasAddress(endpointTarget) || isBalancingEndpoint(endpointTarget);
 }

@@ -4,7 +4,7 @@ import { votersOf } from '../../graph/topology-index.ts';
 import { virtualIps, holdersOutsideSubnet, holdersOf } from '../../graph/virtual-ips.ts';
 import { isCloud } from '../../model/environment.ts';
 import { localizedTexts, message, type Message, type Localized } from '../../model/message.ts';
-import { isOutsideBalancer } from '../../model/outside-balancer.ts';
+import { isOutsideBalancer, isOnlyAName } from '../../model/schema/endpoint-traits.ts';
 import type { FailureDomain, Component } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
 import { firstVip } from './bring-vip.ts';
@@ -97,7 +97,7 @@ const replaceWithCloud: UsualChange = (draft) => {
 /** Neither a DNS name nor the address of one host moves to a host that works. */
 const replaceWithVip: UsualChange = (draft) => {
   const [first] = draft.index.topology.endpoints;
-  const isFixed = first?.kind === 'dns' || first?.kind === 'direct';
+  const isFixed = isOnlyAName(first);
   if (isCloud(draft.index.topology.cluster.environment)) return undefined;
   const command = isFixed ? switchEndpoint(draft.index, first.id, 'vip') : undefined;
   if (command !== undefined) draft.run(command);

@@ -1,4 +1,5 @@
 import { usedIds } from '../../model/ids.ts';
+import { hasHolders, hasDevices } from '../../model/schema/endpoint-traits.ts';
 import type { Topology } from '../../model/topology.ts';
 import { addLinks, type NewLink } from '../edit.ts';
 
@@ -55,7 +56,7 @@ export function copyLinks(
     if (endpoint.kind === 'cloud-lb' && was?.kind === 'cloud-lb') {
       return { ...endpoint, zones: joined(endpoint.zones, was.zones) };
     }
-    if (endpoint.kind === 'external-lb' && was?.kind === 'external-lb') {
+    if (hasDevices(endpoint) && hasDevices(was)) {
       // A device has one location, so the copy of a location is not added to the original.
       const devices = endpoint.devices.map((device, at) => {
         const place = device.failureDomain ?? joined([], [was.devices[at]?.failureDomain ?? ''])[0];
@@ -63,8 +64,7 @@ export function copyLinks(
       });
       return { ...endpoint, devices };
     }
-    const holds = endpoint.kind === 'vip' || endpoint.kind === 'kube-vip';
-    return holds && (was?.kind === 'vip' || was?.kind === 'kube-vip')
+    return hasHolders(endpoint) && hasHolders(was)
       ? { ...endpoint, members: joined(endpoint.members, was.members) }
       : endpoint;
   });

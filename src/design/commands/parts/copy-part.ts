@@ -1,7 +1,8 @@
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import { emptyPart, type CopiedPart } from '../../model/part.ts';
 import { notesInDesign, withDesignNotes } from '../../model/notes.ts';
-import { isOutsideBalancer, withLocations } from '../../model/outside-balancer.ts';
+import { withLocations } from '../../model/outside-balancer.ts';
+import { hasHolders, isOutsideBalancer } from '../../model/schema/endpoint-traits.ts';
 
 /**
  * Copies the selection as a part: domains and hosts with their contents, components with their
@@ -66,7 +67,7 @@ export function copyPart(index: TopologyIndex, selection: Iterable<string>): Cop
           if (isOutsideBalancer(endpoint)) {
             return withLocations(endpoint, (id) => (kept.has(id) ? id : undefined));
           }
-          return endpoint.kind === 'vip' || endpoint.kind === 'kube-vip'
+          return hasHolders(endpoint)
             ? { ...endpoint, members: endpoint.members.filter((id) => kept.has(id)) }
             : endpoint;
         }),

@@ -3,6 +3,7 @@ import { devicesOf } from '../../model/devices.ts';
 import { canonicalIp } from '../../model/ip.ts';
 import { localizedTexts } from '../../model/message.ts';
 import { selfAccessFor } from '../../model/outside-balancer.ts';
+import { hasAddress, hasHolders, kindHas } from '../../model/schema/endpoint-traits.ts';
 import { cloudProviders, endpointKinds } from '../../model/schema/endpoints.ts';
 import type { Endpoint, EndpointKind } from '../../model/topology.ts';
 import { isUnknown } from '../../model/unknown.ts';
@@ -33,7 +34,7 @@ export const endpointRequest = editRequest({
     add: 'flag',
   },
   edit(editor, { kind, address, devices, provider, name, of, add = false }) {
-    if (devices && kind !== 'external-lb')
+    if (devices && !kindHas(kind, 'devices'))
       refuseCommand(texts.only, { field: 'devices', kind: 'external-lb' });
     if (provider && kind !== 'cloud-lb')
       refuseCommand(texts.only, { field: 'provider', kind: 'cloud-lb' });
@@ -90,10 +91,10 @@ export function leadClientsTo(editor: RequestEditor, id: string): void {
 /** An endpoint without an address of its own is known by the name in the settings. */
 function setEndpointAddress(editor: RequestEditor, id: string, given: string): void {
   const endpoint = editor.index.endpoints.get(id)!;
-  if (!('address' in endpoint)) {
+  if (!hasAddress(endpoint)) {
     return editor.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: given } });
   }
-  const isVip = endpoint.kind === 'vip' || endpoint.kind === 'kube-vip';
+  const isVip = hasHolders(endpoint);
   const address =
     canonicalIp(given) ?? (isVip ? refuseCommand(texts.address, { address: given }) : given);
   editor.run({ type: 'update-element', collection: 'endpoints', id, patch: { address } });

@@ -1,7 +1,7 @@
 import { virtualIps, holdersOf } from '../../graph/virtual-ips.ts';
 import { isExample } from '../../model/examples.ts';
-import { isOutsideBalancer } from '../../model/outside-balancer.ts';
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
+import { hasAddress, isOutsideBalancer } from '../../model/schema/endpoint-traits.ts';
 import type { Host, ComponentKind } from '../../model/topology.ts';
 import { ownFields, placeFields, type TableField } from './words.ts';
 
@@ -36,7 +36,7 @@ function rowOf(index: TopologyIndex, id: string, holders: ReadonlySet<Host>): Ro
     return {
       name: endpoint.name,
       role: endpoint.kind,
-      ...('address' in endpoint && { address: stated([String(endpoint.address)]) }),
+      ...(hasAddress(endpoint) && { address: stated([endpoint.address]) }),
       ...(isOutsideBalancer(endpoint) && { port: String(endpoint.port) }),
     };
   }

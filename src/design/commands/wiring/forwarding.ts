@@ -1,5 +1,5 @@
 import { backendsOf, indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
-import { isOutsideBalancer } from '../../model/outside-balancer.ts';
+import { isBalancingEndpoint, leadsToBalancers } from '../../model/schema/endpoint-traits.ts';
 import type { Topology } from '../../model/topology.ts';
 import { addLinks, addMembers } from '../edit.ts';
 
@@ -8,9 +8,7 @@ function forwarders(index: TopologyIndex): string[] {
   return [
     ...index.loadBalancers.map((loadBalancer) => loadBalancer.id),
     ...index.topology.endpoints.flatMap((endpoint) =>
-      isOutsideBalancer(endpoint) || endpoint.kind === 'node-proxy' || endpoint.kind === 'dns'
-        ? [endpoint.id]
-        : [],
+      isBalancingEndpoint(endpoint) || leadsToBalancers(endpoint) ? [endpoint.id] : [],
     ),
   ];
 }

@@ -2,6 +2,7 @@ import { cidrContains, ipFamily } from '../../../design/model/ip.ts';
 import type { LeftOut } from '../../../design/model/left-out.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
+import { hasAddress } from '../../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { ImportedDesign } from '../../importer.ts';
 import { withLeftOut } from '../../left-out.ts';
@@ -249,7 +250,7 @@ function lackingUses(topology: Topology): ReadonlySet<AddressUse> {
   };
   const hasVip =
     ipFamily(cluster.endpoint) !== undefined ||
-    endpoints.some((each) => 'address' in each && each.address !== '');
+    endpoints.some((each) => hasAddress(each) && each.address !== '');
   const hasBalancers = components.some(({ kind }) => kind === 'load-balancer');
   const isLacking = {
     vip: !hasVip,

@@ -1,6 +1,6 @@
 import type { Command } from '../../../design/commands/command.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { isOutsideBalancer } from '../../../design/model/outside-balancer.ts';
+import { isOutsideBalancer } from '../../../design/model/schema/endpoint-traits.ts';
 import type { ControlPlane, ForwardsLink, LoadBalancer } from '../../../design/model/topology.ts';
 
 /** The `forwards` links that start at an element, by the id of their target. */

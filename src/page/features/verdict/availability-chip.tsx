@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { kindHas } from '../../../design/model/schema/endpoint-traits.ts';
 import type { ServiceAvailability } from '../../../verdict/analysis/exact/analysis.ts';
 import {
   availabilityAndDowntime,
@@ -50,7 +51,7 @@ const mainFigures = [
 function has(topology: Topology, key: (typeof mainFigures)[number]): boolean {
   if (key === 'zone') return topology.failureDomains.some(({ kind }) => kind === key);
   if (key === 'host') return topology.hosts.length > 0;
-  if (key === 'cloud-lb' || key === 'external-lb') {
+  if (kindHas(key, 'outside')) {
     return topology.endpoints.some(({ kind }) => kind === key);
   }
   return topology.components.some(({ kind }) => kind === key);

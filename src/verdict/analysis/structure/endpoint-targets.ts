@@ -6,6 +6,7 @@ import {
 } from '../../../design/graph/topology-index.ts';
 import { devicesOf } from '../../../design/model/devices.ts';
 import { outsideAsksReadyz } from '../../../design/model/installer.ts';
+import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
 import { clientsOf } from '../../conditions/api-endpoint.ts';
 import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
 import { partId } from '../../../design/model/ids.ts';
@@ -192,7 +193,7 @@ function planEndpoint(
 
 /** The zones that may each contain all devices of the company’s own load balancer. */
 function fatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[] {
-  if (endpoint.kind !== 'external-lb' || !isStopped(index, deviceZonesOf(endpoint))) return [];
+  if (!hasDevices(endpoint) || !isStopped(index, deviceZonesOf(endpoint))) return [];
   const known = deviceZones(index, endpoint);
   return masterZones(index).flatMap((zone) =>
     known.every((each) => each === zone) ? [zone.id] : [],

@@ -1,3 +1,4 @@
+import { kindHas } from '../../../design/model/schema/endpoint-traits.ts';
 import type { StructureFunction } from './structure-function.ts';
 import type { Layer } from '../verdict.ts';
 
@@ -46,7 +47,7 @@ function hasEndpointSpare(fn: StructureFunction): boolean {
       if (homes.filter((home) => fn.isUp(home)).length >= 2) spare = true;
       return;
     }
-    if (kind === 'cloud-lb' || kind === 'node-proxy') spare = true;
+    if (kindHas(kind, 'balances')) spare = true;
     const ready = targets.filter((target) => {
       if (!fn.targetServes(target)) return false;
       const balancer = fn.structure.balancers[target.balancer];

@@ -1,3 +1,5 @@
+import type { EndpointKind } from '../../../design/model/topology.ts';
+
 /**
  * The design reduced to numbers: the structure function of the API over *units*, the smallest parts
  * whose failure can change a result. A failed domain or host means that all units on it have
@@ -64,7 +66,7 @@ export interface BalancerPlan {
 }
 
 /** `cloud-lb`: any load balancer that is no host of the design. */
-export type EndpointTargetKind = 'vip' | 'kube-vip' | 'cloud-lb' | 'node-proxy' | 'dns' | 'direct';
+export type EndpointTargetKind = Exclude<EndpointKind, 'external-lb'>;
 
 /** An API endpoint, or the component that clients use instead. */
 export interface EndpointPlan {

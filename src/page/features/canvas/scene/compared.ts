@@ -1,6 +1,7 @@
 import { diffTopologies, type TopologyDiff } from '../../../../design/diff/diff-topologies.ts';
 import { withLinkIdsOf } from '../../../../design/diff/link-ids.ts';
-import { membersOf, unionOf } from '../../../../design/diff/union.ts';
+import { unionOf } from '../../../../design/diff/union.ts';
+import { holderIds } from '../../../../design/model/schema/endpoint-traits.ts';
 import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import {
   indexTopology,
@@ -118,7 +119,7 @@ function marksOf({ elements }: TopologyDiff): ReadonlyMap<string, Mark> {
   for (const { id, change, before, after } of elements) {
     // If another kind of element now has the same id, mark the new element.
     if (change !== 'removed' || !marks.has(id)) marks.set(id, change);
-    const [old, now] = [before, after].map((each) => membersOf((each ?? undefined) as Endpoint));
+    const [old, now] = [before, after].map((each) => holderIds((each ?? undefined) as Endpoint));
     for (const member of now ?? []) {
       if (!old?.includes(member)) marks.set(membershipId(id, member), 'added');
     }

@@ -1,5 +1,5 @@
-import { isOutsideBalancer } from '../../../../design/model/outside-balancer.ts';
 import { optionValue } from '../../../../design/model/control-plane-timers.ts';
+import { isBalancingEndpoint } from '../../../../design/model/schema/endpoint-traits.ts';
 import { withoutOption } from '../../support/cluster-options.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -27,9 +27,7 @@ export const rule = ruleOnDesign({
     if (value === undefined || !(Number(value) > 0) || masters === 0) return false;
     const data = { option: OPTION, value };
     if (masters === 1) return { data };
-    const balanced =
-      loadBalancers.length > 0 ||
-      topology.endpoints.some((each) => isOutsideBalancer(each) || each.kind === 'node-proxy');
+    const balanced = loadBalancers.length > 0 || topology.endpoints.some(isBalancingEndpoint);
     return !balanced && { says: 'noBalancer', data };
   },
   fix: (index) => ({

@@ -1,0 +1,162 @@
+import type { Endpoint, EndpointKind } from '../topology.ts';
+
+type OfKind<Kind> = Extract<Endpoint, { readonly kind: Kind }>;
+
+/** Whether the schema of a kind declares the field. Endpoints also keep unknown fields. */
+type Declares<Kind, Field extends string> = unknown extends OfKind<Kind>[Field] ? false : true;
+
+interface Traits<Kind> {
+  /** An address of its own. */
+  readonly address: Declares<Kind, 'address'>;
+  /** The address is an IP address that the user chooses, not a name that a provider assigns. */
+  readonly chosenAddress: boolean;
+  /** Load balancers or masters that hold its address in turn. They are its `members`. */
+  readonly holders: Declares<Kind, 'members'>;
+  /** Units of the company's own load balancer, each in a location. */
+  readonly devices: Declares<Kind, 'devices'>;
+  /** Faults that an import found in its files. */
+  readonly faults: Declares<Kind, 'faults'>;
+  /** No program runs for it: clients get the addresses that its links lead to. */
+  readonly onlyAName: boolean;
+  /** Others run it, on no host of the design. */
+  readonly outside: boolean;
+  /** It is a load balancer itself: it accepts connections and passes them on. */
+  readonly balances: boolean;
+  /** It finds a working master without a load balancer on a host. */
+  readonly failsOver: boolean;
+  /** Its links can lead to load balancers, and not only to masters. */
+  readonly leadsToBalancers: boolean;
+}
+
+/** What each kind of endpoint has. The compiler holds each row against the schema of its kind. */
+const endpointTraits = {
+  vip: {
+    address: true,
+    chosenAddress: true,
+    holders: true,
+    devices: false,
+    faults: true,
+    onlyAName: false,
+    outside: false,
+    balances: false,
+    failsOver: false,
+    leadsToBalancers: false,
+  },
+  'kube-vip': {
+    address: true,
+    chosenAddress: true,
+    holders: true,
+    devices: false,
+    faults: true,
+    onlyAName: false,
+    outside: false,
+    balances: false,
+    failsOver: true,
+    leadsToBalancers: false,
+  },
+  'cloud-lb': {
+    address: true,
+    chosenAddress: false,
+    holders: false,
+    devices: false,
+    faults: false,
+    onlyAName: false,
+    outside: true,
+    balances: true,
+    failsOver: true,
+    leadsToBalancers: true,
+  },
+  'external-lb': {
+    address: true,
+    chosenAddress: true,
+    holders: false,
+    devices: true,
+    faults: false,
+    onlyAName: false,
+    outside: true,
+    balances: true,
+    failsOver: true,
+    leadsToBalancers: true,
+  },
+  'node-proxy': {
+    address: false,
+    chosenAddress: false,
+    holders: false,
+    devices: false,
+    faults: true,
+    onlyAName: false,
+    outside: false,
+    balances: true,
+    failsOver: true,
+    leadsToBalancers: false,
+  },
+  dns: {
+    address: false,
+    chosenAddress: false,
+    holders: false,
+    devices: false,
+    faults: false,
+    onlyAName: true,
+    outside: false,
+    balances: false,
+    failsOver: false,
+    leadsToBalancers: true,
+  },
+  direct: {
+    address: false,
+    chosenAddress: false,
+    holders: false,
+    devices: false,
+    faults: false,
+    onlyAName: true,
+    outside: false,
+    balances: false,
+    failsOver: false,
+    leadsToBalancers: false,
+  },
+} as const satisfies { readonly [Kind in EndpointKind]: Traits<Kind> };
+
+type Trait = keyof Traits<EndpointKind>;
+
+export type EndpointKindWith<T extends Trait> = {
+  [Kind in EndpointKind]: (typeof endpointTraits)[Kind][T] extends true ? Kind : never;
+}[EndpointKind];
+
+export type EndpointWith<T extends Trait> = OfKind<EndpointKindWith<T>>;
+
+const rows: Readonly<Partial<Record<string, Readonly<Record<Trait, boolean>>>>> = endpointTraits;
+
+/** Takes the kind of any element. A master, for example, has none of the traits. */
+export function kindHas<T extends Trait>(
+  kind: string | undefined,
+  trait: T,
+): kind is EndpointKindWith<T> {
+  return kind !== undefined && rows[kind]?.[trait] === true;
+}
+
+export function endpointKindsWith<T extends Trait>(trait: T): EndpointKindWith<T>[] {
+  return Object.keys(endpointTraits).filter((kind) => kindHas(kind, trait));
+}
+
+/** @__NO_SIDE_EFFECTS__ */
+function guardFor<T extends Trait>(trait: T) {
+  return <Element extends { readonly kind: string }>(
+    element: Element | undefined,
+  ): element is Element & { readonly kind: EndpointKindWith<T> } => kindHas(element?.kind, trait);
+}
+
+export const hasAddress = guardFor('address');
+export const hasChosenAddress = guardFor('chosenAddress');
+export const hasHolders = guardFor('holders');
+export const hasDevices = guardFor('devices');
+export const canHaveFaults = guardFor('faults');
+export const isOnlyAName = guardFor('onlyAName');
+export const isOutsideBalancer = guardFor('outside');
+export const isBalancingEndpoint = guardFor('balances');
+export const failsOverByItself = guardFor('failsOver');
+export const leadsToBalancers = guardFor('leadsToBalancers');
+
+/** Ids of the load balancers or masters that may hold the address of an endpoint. */
+export function holderIds(endpoint: Endpoint | undefined): readonly string[] {
+  return hasHolders(endpoint) ? endpoint.members : [];
+}
