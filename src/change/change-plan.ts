@@ -17,7 +17,7 @@ export interface ClusterHealth {
   readonly critical: readonly string[];
 }
 
-/** The kinds of change, each a file of `changes/`. */
+/** The kinds of change, each a file of `steps/`. */
 export type PlanStepKind =
   | 'prepare'
   | 'remove-dead-host'
@@ -38,6 +38,7 @@ export type PlanStepKind =
   | 'upgrade-kubernetes'
   | 'restart-etcd'
   | 'restart-masters'
+  | 'restart-kube-vip'
   | 'prepare-keys'
   | 'encrypt-secrets'
   | 'decrypt-secrets'

@@ -24,7 +24,9 @@ it.each<[string, Roles, Roles]>([
   ] as const) {
     const { plan, obstacles } = planWithTexts(from, to);
     expect(obstacles).toEqual([]);
-    expect(plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
+    // A master that is left alone restarts without the flags for several masters.
+    const moves = plan.steps.filter(({ kind }) => kind !== 'restart-masters');
+    expect(moves.some(({ losesApi }) => losesApi)).toBe(false);
     expect(replayPlan(from, plan)).toEqual([]);
   }
 });
@@ -36,6 +38,7 @@ it('drains and resets a worker right before it joins as a master', () => {
     'Add master host-2',
     'Remove 1 worker',
     'Add master host-3',
+    'Restart the control plane with its new settings',
   ]);
   expect(steps('remove-workers')[0]?.run).toMatch(
     /drain .*host-2; .* && .*delete node.*kubeadm reset/,

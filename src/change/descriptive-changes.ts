@@ -8,6 +8,7 @@ import type {
   Host,
   Topology,
 } from '../design/model/topology.ts';
+import { inOrderOf } from './difference.ts';
 import { settingsWith } from './settings.ts';
 
 /**
@@ -47,6 +48,23 @@ export function withDescriptiveChanges(now: Topology, goal: Topology): Topology 
     endpoints: told(now.endpoints, goal.endpoints).map((each) => withWantedDevices(each, goal)),
     links: now.links,
   };
+}
+
+/**
+ * Returns the running design for a comparison of files. Where it has no address or interface, or only
+ * assumes a value, the target design says what it is.
+ */
+export function withBlanksFilled(now: Topology, goal: Topology): Topology {
+  const wanted = new Map(goal.hosts.map((host) => [host.id, host]));
+  const hosts = now.hosts.map((host): Host => {
+    const { addresses, interface: device } = wanted.get(host.id) ?? host;
+    return {
+      ...host,
+      addresses: host.addresses.length > 0 ? host.addresses : addresses,
+      interface: host.interface || device,
+    };
+  });
+  return inOrderOf(goal, { ...now, hosts, checks: goal.checks });
 }
 
 /** The network team changes its devices, and no host notices it. */

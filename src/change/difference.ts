@@ -22,20 +22,14 @@ function inOrder(topology: Topology): Topology {
 }
 
 /**
- * Whether the config files of two designs differ. No file contains locations, so these are ignored.
+ * Sorts the elements of a design as another design has them. Files list hosts in this order, and
+ * another order alone is no reason to install them.
  */
-export function filesDiffer(a: Topology, b: Topology): boolean {
-  const bare = (topology: Topology): Topology => ({
-    ...topology,
-    failureDomains: [],
-    hosts: topology.hosts.map((host) => ({ ...host, failureDomain: undefined })),
-  });
-  return designsDiffer(bare(a), bare(b));
-}
-
-/** Whether the networks of two designs differ in something that config files contain. */
-export function networkFilesDiffer({ network: a }: Topology, { network: b }: Topology): boolean {
-  const inFiles = ({ hostFirewall = true, hostSubnets }: Topology['network']): string =>
-    [hostFirewall, ...hostSubnets.map(({ cidr }) => cidr).toSorted()].join();
-  return inFiles(a) !== inFiles(b);
+export function inOrderOf(model: Topology, design: Topology): Topology {
+  const ids = [...model.hosts, ...model.components, ...model.links].map(({ id }) => id);
+  const ranks = new Map(ids.map((id, at) => [id, at]));
+  const sorted = <T extends { readonly id: string }>(elements: readonly T[]): T[] =>
+    elements.toSorted((a, b) => (ranks.get(a.id) ?? -1) - (ranks.get(b.id) ?? -1));
+  const { hosts, components, links } = design;
+  return { ...design, hosts: sorted(hosts), components: sorted(components), links: sorted(links) };
 }

@@ -6,6 +6,8 @@ import { withoutStops, stopsOf, type Stop } from '../verdict/conditions/stops.ts
 import type { ChangeStep, PlanFiles, ClusterHealth } from './change-plan.ts';
 import { withoutEmptyPlaces } from './evolve.ts';
 import { Assessor } from './cluster-health.ts';
+import { withBlanksFilled } from './descriptive-changes.ts';
+import { InstalledFiles } from './installed-files.ts';
 import { withLogins } from './logins.ts';
 import { takesApiAway, warningsOf } from './warnings.ts';
 
@@ -40,8 +42,8 @@ export class PlanDraft {
   readonly start: ClusterHealth;
   readonly steps: ChangeStep[] = [];
   readonly files: PlanFiles[] = [];
-  /** The design whose files all hosts have. Workers do not matter to it. */
-  filesOnHosts: Topology;
+  readonly notes: Message[] = [];
+  readonly installed: InstalledFiles;
   /** Addresses, or else names, of lost hosts. Their successors may have the same ones. */
   readonly lostAddresses: ReadonlySet<string>;
   /** etcd members that kubeadm runs as pods. All others run as services. */
@@ -60,7 +62,7 @@ export class PlanDraft {
     this.#stated = [running, goal].flatMap((design) => stopsOf(indexTopology(design)));
     this.goal = goal;
     this.#goalHosts = buildSite(indexTopology(goal)).hosts;
-    this.filesOnHosts = from;
+    this.installed = new InstalledFiles(withBlanksFilled(running, goal));
     this.#dead = dead;
     this.#index = indexTopology(from);
     this.#assessor = this.#assess(this.#index);

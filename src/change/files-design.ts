@@ -1,4 +1,5 @@
 import type { Topology } from '../design/model/topology.ts';
+import { inOrderOf } from './difference.ts';
 import type { PlanDraft } from './draft.ts';
 import { mainCluster } from './same-things.ts';
 import { withRunningVersions } from './versions.ts';
@@ -9,7 +10,7 @@ import { withRunningVersions } from './versions.ts';
  * two clusters for that: kubeadm runs the former members, and only the latter have their own files.
  */
 export function filesDesign(draft: PlanDraft, topology: Topology): Topology {
-  const files = withRunningVersions(topology, draft.now);
+  const files = inOrderOf(draft.goal, withRunningVersions(topology, draft.now));
   const [main, wanted] = [mainCluster(files), mainCluster(draft.goal)];
   if (main === undefined || wanted?.placement !== 'external') return files;
   const isPod = ({ component }: { readonly component: string }): boolean =>

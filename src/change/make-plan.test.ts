@@ -15,8 +15,10 @@ describe('planChange', () => {
       'Prepare the existing hosts for the new ones',
       'Add master master-2',
       'Add master master-3',
+      // With several masters, the first one needs goaway-chance too.
+      'Restart the control plane with its new settings',
     ]);
-    expect(etcdAfter(read)).toEqual(['1:0', '1:0', '2:0', '3:1']);
+    expect(etcdAfter(read)).toEqual(['1:0', '1:0', '2:0', '3:1', '3:1']);
     expect(read.steps('add-master').map(({ warnings }) => warnings)).toEqual([
       [expect.stringContaining('needs both')],
       [],

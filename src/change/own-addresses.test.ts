@@ -20,7 +20,7 @@ function bound(masters: number): Topology {
 
 it('does not give the first master’s address to the others', () => {
   const { plan, titles } = planWithTexts(bound(1), bound(3));
-  expect(titles.at(-1)).toBe('Add master master-3');
+  expect(titles).toContain('Add master master-3');
   for (const { topology } of plan.files) {
     const { apiServerOptions, controllerManagerOptions, schedulerOptions } = topology.cluster;
     expect([apiServerOptions, schedulerOptions, topology.etcdClusters[0]?.options]).toEqual([

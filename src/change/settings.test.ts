@@ -48,7 +48,8 @@ function design(cluster: Partial<Cluster> = {}, network: Partial<Topology['netwo
 }
 
 it.each(Object.entries(others))('never ignores a change of %s', (key, value) => {
-  const [usual, other] = [design(), design({ [key]: value })];
+  const base = key === 'noProxy' ? { httpProxy: others.httpProxy } : {};
+  const [usual, other] = [design(base), design({ ...base, [key]: value })];
   for (const { plan } of [planWithTexts(usual, other), planWithTexts(other, usual)]) {
     const steps = plan.steps.filter(({ kind }) => kind !== 'prepare');
     expect([...steps, ...plan.obstacles, ...plan.notes]).not.toEqual([]);
@@ -94,4 +95,22 @@ it('loads and unloads firewall rules, and installs those of other subnets', () =
   expect(kinds(design(), open)).toEqual(['prepare', 'remove-firewall', 'install-files']);
   const wider = design({}, { hostSubnets: [{ cidr: '10.0.0.0/16', stretched: true }] });
   expect(kinds(design(), wider)).toEqual(['prepare', 'install-files']);
+});
+
+it('installs the files of hosts whose imported faults are gone, although the export is the same', () => {
+  const from = design();
+  for (const each of from.components) if (each.kind === 'load-balancer') each.mode = 'http';
+  expect(planWithTexts(from, design()).plan.steps.slice(1)).toMatchObject([
+    { kind: 'install-files', hosts: ['host-lb1', 'host-lb2'] },
+  ]);
+});
+
+it('names the changed files that no host gets', () => {
+  const behind = (crossZone: boolean): Topology => {
+    const built = topology().zones(3).stacked(3).cloudLoadBalancer('aws').build();
+    return { ...built, endpoints: built.endpoints.map((each) => ({ ...each, crossZone })) };
+  };
+  const { steps, notes } = planWithTexts(behind(false), behind(true)).plan;
+  expect(steps).toEqual([]);
+  expect(notes).toMatchObject([{ data: { files: ['cloud/aws/main.tf'] } }]);
 });

@@ -40,6 +40,12 @@ const values: readonly { readonly sets: RegExp; readonly asks: RegExp }[] = [
   { sets: /#--etcd-servers=(https[^#\s]+)#/, asks: /--etcd-servers=\/\/p.* -xF "(\S+)"/ },
   { sets: /"kubeadm=(\d+\.\d+)/, asks: /gitVersion\.\*v(\d+\.\d+)/ },
   { sets: /^'sh -s (\d[\d.]+)'/, asks: /endpoint status \| grep -F \S+ (\d[\d.]+),/ },
+  { sets: /(cp) \S+kube-vip\.yaml/, asks: /cmp \S+kube-vip\.yaml/ },
+  {
+    sets: /upgrade node phase (control-plane)/,
+    asks: /grep -F -e \S+ \S+manifests\/(?:kube-|etcd)/,
+  },
+  { sets: /systemctl (restart) etcd/, asks: /ExecMainStartTimestamp/ },
   { sets: /systemctl (poweroff)/, asks: /ls \S+boot-before-move/ },
 ];
 

@@ -39,6 +39,10 @@ export function planAddEndpoint(
   // join.sh has started kube-vip there.
   const hasJoined = (at: SiteHost): boolean =>
     draft.steps.some(({ kind, hosts }) => kind === 'add-master' && hosts.includes(at.host.id));
+  draft.installed.start(
+    'kube-vip',
+    holders.map((at) => at.host.id),
+  );
   draft.add({
     kind: 'add-endpoint',
     title,

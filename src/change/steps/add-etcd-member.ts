@@ -49,6 +49,8 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
     folder: draft.folderOf(files),
     whenInstalled: [...openTo(draft, at), ...openFrom(draft, at)],
   });
+  draft.installed.install(files, [member.host]);
+  draft.installed.start('etcd', [member.host]);
   draft.add({
     kind: 'add-etcd-member',
     title: message({ en: 'Add etcd member {name}' }, { name }),

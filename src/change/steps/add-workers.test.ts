@@ -7,6 +7,11 @@ const design = (workers: number) =>
 
 it('adds workers together, after updating only the masters', () => {
   const { titles, steps } = planWithTexts(design(1), design(3));
-  expect(titles.slice(1)).toEqual(['Prepare the existing hosts for the new ones', 'Add 2 workers']);
+  expect(titles.slice(1)).toEqual([
+    'Prepare the existing hosts for the new ones',
+    'Add 2 workers',
+    // The first worker learns the names of the new ones.
+    'Install the files of the target design',
+  ]);
   expect(steps('add-workers')[0]?.run.match(/join-values\.sh --worker/g)).toHaveLength(2);
 });

@@ -32,6 +32,10 @@ export function planAddWorkers(
   const joins = hosts.map((at) =>
     joinNode({ at, through, etcd: hasEtcdService(draft, at) ? 'service' : 'none', folder }),
   );
+  draft.installed.install(
+    files,
+    hosts.map(({ host }) => host.id),
+  );
   draft.add({
     kind: 'add-workers',
     title: message({ en: 'Add {count} {count|worker|workers}' }, { count: hosts.length }),

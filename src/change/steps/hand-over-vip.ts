@@ -15,7 +15,7 @@ import { filesDesign } from '../files-design.ts';
 import { livingMaster } from '../hosts.ts';
 import { serverOf, untilResponds } from './api-responds.ts';
 import { holderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
-import { installationOf } from './install-files.ts';
+import { hostsToInstall, planInstallation } from './install-files.ts';
 import { clientChange } from './move-clients.ts';
 
 /** An endpoint of the running design, and its successor. See `predecessorOf`. */
@@ -38,8 +38,7 @@ export function handOverVip(
   const { now } = draft;
   const to = buildSite(indexTopology(after)).endpoint;
   const files = filesDesign(draft, after);
-  const installation = installationOf(draft, files);
-  draft.filesOnHosts = files;
+  const installation = planInstallation(draft, files, hostsToInstall(draft, files));
   const [before, holders] = [holderHosts(draft, now, old.id), holderHosts(draft, after, next.id)];
   const address = canonicalIp(next.address) ?? '';
   const clients = clientChange(draft, from, to);
@@ -49,6 +48,10 @@ export function handOverVip(
   const isNew = ({ host }: SiteHost): boolean => host.id !== partner?.host.id;
   const former = before.filter(
     ({ host }) => oldAddress !== address || holders.every((at) => at.host.id !== host.id),
+  );
+  draft.installed.start(
+    'kube-vip',
+    holders.map(({ host }) => host.id),
   );
   draft.add({
     kind: 'hand-over-vip',

@@ -39,7 +39,7 @@ it('also updates workers if the HTTP proxy changes', () => {
 
 it('updates only load balancers if only their settings change', () => {
   const to = stackedDesign(3);
-  for (const each of to.components) if (each.kind === 'load-balancer') each.healthCheck = 'tcp';
+  for (const each of to.components) if (each.kind === 'load-balancer') each.checkFall = 5;
   const { titles, steps } = planWithTexts(stackedDesign(3), to);
   expect(titles).toHaveLength(2);
   expect(steps('install-files')[0]?.run).not.toContain('master-1');

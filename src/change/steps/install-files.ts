@@ -3,15 +3,10 @@ import { uploadSettings } from '../../bundle/procedures/upgrade.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
-import {
-  controlPlaneBackendsOf,
-  hostOf,
-  indexTopology,
-} from '../../design/graph/topology-index.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Message } from '../../design/model/message.ts';
 import { nodeProxyOf } from '../../design/model/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { usesProxy } from '../../design/site/proxy.ts';
 import { mirrorsFile, mirrorsFolder, mirrorsOf } from '../../design/site/registry-mirrors.ts';
 import {
   kubectl,
@@ -21,10 +16,10 @@ import {
   installOn,
   retryCommand,
 } from '../../bundle/shell/remote.ts';
-import type { Site, SiteHost } from '../../design/site/site.ts';
+import { buildSite, type Site, type SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
-import { networkFilesDiffer } from '../difference.ts';
+import { filesOfHost } from '../host-files.ts';
 import { createCertificates } from './certificates.ts';
 
 /**
@@ -32,7 +27,7 @@ import { createCertificates } from './certificates.ts';
  * configuration list every host, so new hosts must be in these files before they join.
  * @param files the design whose files are installed. It can have more hosts than there are now
  * @param after the running design after the step
- * @param isMeant selects the hosts. By default all hosts that need the files
+ * @param isMeant selects the hosts. By default all but the workers that can wait
  */
 export function installFiles(
   draft: PlanDraft,
@@ -41,12 +36,12 @@ export function installFiles(
   after: Topology,
   isMeant?: (at: SiteHost) => boolean,
 ): void {
-  const { hosts, run, record, check } = installationOf(draft, files, isMeant);
-  if (isMeant === undefined) draft.filesOnHosts = files;
-  if (hosts.length === 0) {
+  const targets = hostsToInstall(draft, files, isMeant);
+  if (targets.length === 0) {
     draft.adoptUnplannedChanges(after);
     return;
   }
+  const { hosts, run, record, check } = planInstallation(draft, files, targets);
   const index = indexTopology(after);
   const held = heldAddresses(index, draft.siteOf(after)).filter(({ holders }) =>
     holders.some(({ host }) => hosts.some((at) => at.host.id === host.id)),
@@ -82,30 +77,38 @@ interface Installation {
   readonly check: readonly PlanItem[];
 }
 
-/** The parts of {@link installFiles}. */
-export function installationOf(
+export function hostsToInstall(
   draft: PlanDraft,
   files: Topology,
-  isMeant?: (at: SiteHost) => boolean,
-): Installation {
-  const proxies = proxiesChange(draft.filesOnHosts, files);
-  const mirrors = mirrorItems(draft.filesOnHosts, files);
-  const folder = draft.folderOf(files);
+  isMeant = (at: SiteHost): boolean => !canWait(draft, files, at),
+): SiteHost[] {
   const site = draft.siteOf(files);
-  const names = namesChange(draft, site) || downloadsChange(draft.filesOnHosts, files);
   // The firewalls of these members were opened by hand for members on masters, and no file contains
   // that.
   const mixed = draft.index.etcdMembers.some(({ id }) => draft.pods.has(id));
-  const hosts = site.hosts.filter(
+  return site.hosts.filter(
     (at) =>
       draft.index.hosts.has(at.host.id) &&
       !draft.isDead(at.host.id) &&
-      isMeant?.(at) !== false &&
       !startsProgram(draft, at) &&
-      (at.loadBalancer !== undefined ||
-        at.controlPlane !== undefined ||
-        (isExternalMember(site, at) && !mixed) ||
-        ((names || proxies) && at.worker !== undefined)),
+      ((at.loadBalancer ?? at.controlPlane ?? at.worker) !== undefined ||
+        (isExternalMember(site, at) && !mixed)) &&
+      isMeant(at),
+  );
+}
+
+/** The parts of {@link installFiles}. From here on, the hosts count as having the files. */
+export function planInstallation(
+  draft: PlanDraft,
+  files: Topology,
+  hosts: readonly SiteHost[],
+): Installation {
+  const folder = draft.folderOf(files);
+  const site = draft.siteOf(files);
+  const mirrors = mirrorItems(draft, files, hosts);
+  draft.installed.install(
+    files,
+    hosts.map(({ host }) => host.id),
   );
   const master = hosts.find(({ host }) => draft.at(host.id)?.controlPlane !== undefined);
   const balancers = hosts.filter(({ loadBalancer }) => loadBalancer !== undefined);
@@ -117,7 +120,7 @@ export function installationOf(
       }),
       ...createCertificates(draft, site, folder),
       stepCommands(...hosts.flatMap((at) => installOn(at, folder))),
-      ...mirrors(hosts.filter((at) => (at.controlPlane ?? at.worker) !== undefined)),
+      ...mirrors,
     ],
     record: master === undefined ? [] : recordSettings(master, folder),
     check: [
@@ -184,41 +187,33 @@ export function askInstaller(
   return [sendTo(at, `${folder}${at.folder}`), onHost(at, `./${at.name}/install.sh ${flag}`)];
 }
 
-/** Whether the proxies on the nodes get other settings or masters. */
-function proxiesChange(known: Topology, files: Topology): boolean {
-  const [old, wanted] = [known, files].map((topology) => {
-    const proxy = nodeProxyOf(topology.endpoints);
-    const index = indexTopology(topology);
-    const hosts = controlPlaneBackendsOf(index, proxy?.id ?? '').map(
-      ({ component }) => hostOf(index, component)?.addresses,
-    );
-    return proxy && { ...proxy, name: '', hosts, port: topology.cluster.apiServerPort };
+/**
+ * A worker needs its files at once only if they change its way to the API. Otherwise it gets them at
+ * the end, so that a worker that is down does not hold up the control plane.
+ */
+function canWait(draft: PlanDraft, files: Topology, at: SiteHost): boolean {
+  if ((at.loadBalancer ?? at.controlPlane ?? at.etcd) !== undefined) return false;
+  const installed = draft.installed.designOn(at.host.id);
+  const [old, wanted] = [installed, files].map((design) => {
+    const { host, addresses } = buildSite(indexTopology(design)).endpoint;
+    const proxy = nodeProxyOf(design.endpoints) && filesOfHost(design, at.host.id);
+    return { host, addresses, proxy };
   });
-  return wanted !== undefined && !sameValue(old, wanted);
+  return sameValue(old, wanted);
 }
 
 function isExternalMember({ externalClusters }: Site, at: SiteHost): boolean {
   return externalClusters.some(({ members }) => members.some((member) => member.at === at));
 }
 
-/** Whether the containerd of every node needs another proxy, registry or mirror. */
-function downloadsChange(known: Topology, files: Topology): boolean {
-  return (
-    (['httpProxy', 'noProxy', 'imageRegistry', 'registryMirrors'] as const).some(
-      (key) => !sameValue(known.cluster[key], files.cluster[key]),
-    ) ||
-    (usesProxy(files.cluster) && networkFilesDiffer(known, files))
-  );
-}
-
 /** What install.sh does not do on a running node: remove files, and change containerd's config. */
-function mirrorItems(known: Topology, files: Topology): (nodes: readonly SiteHost[]) => PlanItem[] {
-  const [old, wanted] = [mirrorsOf(known.cluster), mirrorsOf(files.cluster)];
+function mirrorItems(draft: PlanDraft, files: Topology, hosts: readonly SiteHost[]): PlanItem[] {
+  const nodes = hosts.filter((at) => (at.controlPlane ?? at.worker) !== undefined);
+  if (nodes.length === 0) return [];
+  const [old, wanted] = [mirrorsOf(draft.now.cluster), mirrorsOf(files.cluster)];
   const gone = [...old.keys()].filter((registry) => !wanted.has(registry)).map(mirrorsFile);
-  return (nodes) => [
-    ...(gone.length === 0 || nodes.length === 0
-      ? []
-      : [stepCommands(onAll(nodes, command('rm', '-f', ...gone)))]),
+  return [
+    ...(gone.length === 0 ? [] : [stepCommands(onAll(nodes, command('rm', '-f', ...gone)))]),
     ...(old.size > 0 || wanted.size === 0
       ? []
       : [
@@ -230,10 +225,4 @@ function mirrorItems(known: Topology, files: Topology): (nodes: readonly SiteHos
           ),
         ]),
   ];
-}
-
-/** Whether workers have to find the API under another name or address. */
-function namesChange(draft: PlanDraft, { endpoint }: Site): boolean {
-  const { host, addresses } = draft.site.endpoint;
-  return host !== endpoint.host || addresses.join() !== endpoint.addresses.join();
 }

@@ -71,6 +71,8 @@ it('lets masters join through the only one until clients move, and keeps its own
     'Add api.bank.example to the API server certificates',
     'Point the cluster’s hosts to the new endpoint',
     'Move clients from 10.0.0.21:6443 to api.bank.example:6443',
+    // The first master gets the flags for running behind load balancers.
+    'Restart the control plane with its new settings',
   ]);
   const [files] = plan.files;
   expect(buildSite(indexTopology(files!.topology)).endpoint).toMatchObject({

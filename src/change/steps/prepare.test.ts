@@ -28,12 +28,12 @@ it('shows what would be replaced before anything changes', () => {
   expect(step?.check).toContain('grep -F -e 10.96.0.0/16');
   expect(step?.run).toContain("./on lb-1 './lb-1/install.sh --dry-run'");
   expect(step?.run).not.toContain('master-4');
-  to.cluster.kubernetesVersion = '1.35';
+  to.cluster.kubernetesVersion = '1.35.0';
   const upgrade = planWithTexts(to, {
     ...to,
     cluster: { ...to.cluster, kubernetesVersion: '1.35.1' },
   });
-  expect(upgrade.steps('prepare')[0]?.run).not.toContain('install.sh');
+  expect(upgrade.steps('prepare')[0]?.run).not.toContain('lb-1/install.sh');
 });
 
 it('copies the images to a new registry before a host needs them', () => {

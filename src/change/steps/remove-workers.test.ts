@@ -7,7 +7,7 @@ const design = (workers: number) =>
 
 it('resets a worker only after its pods run elsewhere', () => {
   const { titles, steps } = planWithTexts(design(2), design(1));
-  expect(titles.slice(1)).toEqual(['Remove 1 worker']);
+  expect(titles.slice(1)).toEqual(['Remove 1 worker', 'Install the files of the target design']);
   expect(steps('remove-workers')[0]?.run).toMatch(
     /drain .*worker-2; .* && .*delete node .*worker-2' && .*kubeadm reset/,
   );

@@ -1,30 +1,32 @@
 import { withEtcd } from '../../bundle/shell/etcd-members.ts';
 import { stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
-import type { Topology } from '../../design/model/topology.ts';
 import { onHost, onAll } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
 import { membersNow, livingMember, untilHealthyIn } from '../members.ts';
+import { externalEtcdSettings } from '../program-settings.ts';
 
 const startedAfterItsFiles =
   'since=$(TZ=UTC systemctl show -p ExecMainStartTimestamp --value etcd) && ' +
   '[ "$(date -d "$since" +%s)" -ge "$(stat -c %Z /etc/etcd/etcd.env)" ]';
 
 /** Restarts external etcd, so that new timers, quota and flags from its files take effect. */
-export function restartEtcd(draft: PlanDraft, after: Topology): void {
+export function restartEtcd(draft: PlanDraft): void {
   const through = livingMember(draft);
-  const members = membersNow(draft);
-  if (through === undefined) {
-    draft.adoptUnplannedChanges(after);
-    return;
-  }
+  const members = membersNow(draft).filter(({ at }) =>
+    draft.installed.needsRestart('etcd', at.host.id, externalEtcdSettings),
+  );
+  if (through === undefined || members.length === 0) return;
   const hosts = members.map(({ at }) => at);
+  draft.installed.start(
+    'etcd',
+    hosts.map(({ host }) => host.id),
+  );
   const healthy = untilHealthyIn(draft);
   draft.add({
     kind: 'restart-etcd',
     title: message({ en: 'Restart etcd with its new settings' }),
     hosts: hosts.map(({ host }) => host.id),
-    after,
     away: members.map(({ id }) => [id]),
     run: [
       stepText({

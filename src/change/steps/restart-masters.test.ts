@@ -37,8 +37,8 @@ it('gives masters the kubeadm settings that an import kept, if they differ', () 
   );
   expect(titles).toEqual([
     'Save a snapshot and check the cluster',
+    // The algorithm counts when kubeadm makes a key, so nothing restarts.
     'Install the files of the target design',
-    'Restart the control plane with its new settings',
   ]);
   expect(plan.files[0]?.topology.cluster.kubeadm).toEqual({
     ClusterConfiguration: { encryptionAlgorithm: 'ECDSA-P256' },

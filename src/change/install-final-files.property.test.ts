@@ -1,0 +1,143 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { buildBundle } from '../bundle/bundle.ts';
+import { etcdSettings } from '../bundle/etcd/settings.ts';
+import { loadBalancerSettings } from '../design/model/load-balancer-settings.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { vrrpSettings } from '../design/model/vrrp-settings.ts';
+import { withAddressesByName } from '../testing/planned.ts';
+import { replayPlan } from '../testing/replay-plan.ts';
+import { topology } from '../testing/topology-builder.ts';
+import type { PlanStepKind } from './change-plan.ts';
+import { planChange } from './make-plan.ts';
+
+const designs = fc
+  .record({
+    isStacked: fc.boolean(),
+    hasKubeVip: fc.boolean(),
+    workers: fc.integer({ min: 0, max: 2 }),
+  })
+  .map(({ isStacked, hasKubeVip, workers }) => {
+    const masters = isStacked ? topology().stacked(3) : topology().controlPlanes(2).externalEtcd(3);
+    const front = hasKubeVip
+      ? masters.kubeVip('10.0.0.100')
+      : masters.loadBalancers(2).vip('10.0.0.100');
+    const design = withAddressesByName(front.workers(workers).build());
+    for (const host of design.hosts) host.interface = 'eth0';
+    return design;
+  });
+
+type Edit = (design: Topology) => void;
+
+const inCluster =
+  (patch: Partial<Topology['cluster']>): Edit =>
+  (design) =>
+    Object.assign(design.cluster, patch);
+
+const defaults: readonly Edit[] = [
+  inCluster({ auditLog: false }),
+  inCluster({ encryptSecrets: false, companyCa: false }),
+  inCluster({ imageRegistry: '', registryMirrors: [], httpProxy: '', noProxy: [] }),
+  inCluster({ installer: 'kubeadm', kubeadm: {} }),
+  inCluster({ kubeadm: { ClusterConfiguration: { encryptionAlgorithm: 'RSA-2048' } } }),
+  ({ network }) => Object.assign(network, { hostFirewall: true }),
+  ({ hosts }) => hosts.reverse(),
+  ({ etcdClusters }) => {
+    for (const each of etcdClusters) {
+      const { heartbeatInterval, electionTimeout, quotaBackendBytes } = etcdSettings(each);
+      Object.assign(each, { heartbeatInterval, electionTimeout, quotaBackendBytes });
+    }
+  },
+  ({ components }) => {
+    for (const each of components) {
+      if (each.kind === 'load-balancer') Object.assign(each, loadBalancerSettings(each));
+    }
+  },
+  ({ endpoints }) => {
+    for (const each of endpoints) if (each.kind === 'vip') Object.assign(each, vrrpSettings(each));
+  },
+];
+
+function edited(design: Topology, edits: readonly Edit[]): Topology {
+  const copy = structuredClone(design);
+  for (const edit of edits) edit(copy);
+  return copy;
+}
+
+it('has no step for defaults that are written out', () => {
+  fc.assert(
+    fc.property(designs, fc.subarray([...defaults], { minLength: 1 }), (design, edits) => {
+      const other = edited(design, edits);
+      expect([planChange(design, other).steps, planChange(other, design).steps]).toEqual([[], []]);
+    }),
+    { numRuns: 20 },
+  );
+});
+
+const flag = [{ name: 'v', value: '4' }];
+const masters = (): PlanStepKind[] => ['restart-masters'];
+const nothing = (): PlanStepKind[] => [];
+const etcd = ({ etcdClusters }: Topology): PlanStepKind[] => [
+  etcdClusters[0]?.placement === 'stacked' ? 'restart-masters' : 'restart-etcd',
+];
+const inEtcd =
+  (patch: object): Edit =>
+  ({ etcdClusters }) =>
+    Object.assign(etcdClusters[0] ?? {}, patch);
+
+/** Changes, and the restarts that they need. install.sh restarts all other programs. */
+const changes: readonly (readonly [Edit, (design: Topology) => PlanStepKind[]])[] = [
+  [inCluster({ apiServerOptions: flag }), masters],
+  [inCluster({ controllerManagerOptions: flag }), masters],
+  [inCluster({ schedulerOptions: flag }), masters],
+  [inCluster({ auditLog: true }), masters],
+  [inCluster({ httpProxy: 'http://proxy.example.com:3128' }), nothing],
+  [inCluster({ registryMirrors: ['docker.io=https://mirror.example.com'] }), nothing],
+  // It is in ClusterConfiguration and in etcd's token, but counts only at the first start.
+  [inCluster({ clusterName: 'other' }), nothing],
+  [inEtcd({ heartbeatInterval: 150, electionTimeout: 1500 }), etcd],
+  [inEtcd({ quotaBackendBytes: 2 ** 32 }), etcd],
+  [inEtcd({ options: [{ name: 'log-level', value: 'warn' }] }), etcd],
+  [
+    ({ hosts }) => {
+      for (const host of hosts) host.interface = 'ens192';
+    },
+    ({ endpoints }) => (endpoints[0]?.kind === 'kube-vip' ? ['restart-kube-vip'] : []),
+  ],
+];
+
+/** The hosts that have other files in the two bundles, apart from the hash of the design. */
+function hostsWithOtherFiles(a: Topology, b: Topology): string[] {
+  const [old, wanted] = [a, b].map((design) => {
+    const { files, hash } = buildBundle(design, { language: 'en' });
+    return design.hosts.map(({ name }) =>
+      files
+        .filter(({ path }) => path.startsWith(`hosts/${name}/`))
+        .map(({ path, content }) => path + content.replaceAll(hash, ''))
+        .join(),
+    );
+  });
+  return a.hosts.flatMap(({ id }, at) => (old?.[at] === wanted?.[at] ? [] : [id]));
+}
+
+it('installs the files that differ, and restarts the programs that read them', () => {
+  const some = fc.subarray([...changes], { minLength: 1, maxLength: 2 });
+  fc.assert(
+    fc.property(designs, some, fc.boolean(), (design, chosen, isBack) => {
+      const other = edited(
+        design,
+        chosen.map(([edit]) => edit),
+      );
+      const [from, to] = isBack ? [other, design] : [design, other];
+      const plan = planChange(from, to);
+      const installed = plan.steps.filter(({ kind }) => kind === 'install-files');
+      expect(installed.map(({ hosts }) => hosts)).toEqual([hostsWithOtherFiles(from, to)]);
+      const restarts = plan.steps
+        .map(({ kind }) => kind)
+        .filter((kind) => kind.startsWith('restart'));
+      expect(new Set(restarts)).toEqual(new Set(chosen.flatMap(([, needs]) => needs(design))));
+      expect(replayPlan(from, plan)).toEqual([]);
+    }),
+    { numRuns: 40 },
+  );
+});

@@ -1,0 +1,52 @@
+import { sameValue } from '../design/diff/same-value.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { filesOfHost, hostFilesDiffer, type FileTexts } from './host-files.ts';
+
+/** The programs that install.sh does not restart, because the quorum needs an order. */
+export type RestartedProgram = 'control-plane' | 'etcd' | 'kube-vip';
+
+/** During a plan: whose files each host has, and with whose files its programs have started. */
+export class InstalledFiles {
+  readonly #running: Topology;
+  readonly #installed = new Map<string, Topology>();
+  readonly #started = new Map<`${RestartedProgram} ${string}`, Topology>();
+
+  constructor(running: Topology) {
+    this.#running = running;
+  }
+
+  /** The design whose files a host has. */
+  designOn(host: string): Topology {
+    return this.#installed.get(host) ?? this.#running;
+  }
+
+  differFrom(design: Topology, host: string): boolean {
+    return hostFilesDiffer(this.designOn(host), design, host);
+  }
+
+  filesOn(host: string): FileTexts {
+    return filesOfHost(this.designOn(host), host);
+  }
+
+  /** The files that a program read when it started. */
+  readBy(program: RestartedProgram, host: string): FileTexts {
+    return filesOfHost(this.#started.get(`${program} ${host}`) ?? this.#running, host);
+  }
+
+  /** Whether a program runs with other settings than the files of its host have. */
+  needsRestart(
+    program: RestartedProgram,
+    host: string,
+    settingsIn: (files: FileTexts) => unknown,
+  ): boolean {
+    return !sameValue(settingsIn(this.readBy(program, host)), settingsIn(this.filesOn(host)));
+  }
+
+  install(design: Topology, hosts: readonly string[]): void {
+    for (const host of hosts) this.#installed.set(host, design);
+  }
+
+  start(program: RestartedProgram, hosts: readonly string[]): void {
+    for (const host of hosts) this.#started.set(`${program} ${host}`, this.designOn(host));
+  }
+}

@@ -1,0 +1,46 @@
+import { kubeVipFile, kubeVipManifest } from '../../bundle/kubernetes/kube-vip.ts';
+import { heldAddresses, untilHeldBy } from '../../bundle/procedures/balancers.ts';
+import { onAll, onHost } from '../../bundle/shell/remote.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
+import { message } from '../../design/model/message.ts';
+import type { PlanDraft } from '../draft.ts';
+import { livingMasters } from '../hosts.ts';
+import { kubeVipSettings } from '../program-settings.ts';
+
+/** Starts kube-vip from its new manifest, for example with another network interface. */
+export function restartKubeVip(draft: PlanDraft): void {
+  const masters = livingMasters(draft).filter(
+    ({ host }) =>
+      kubeVipFile in draft.installed.filesOn(host.id) &&
+      draft.installed.needsRestart('kube-vip', host.id, kubeVipSettings),
+  );
+  if (masters.length === 0) return;
+  const hosts = masters.map(({ host }) => host.id);
+  const isHeld = heldAddresses(draft.index, draft.site)
+    .filter(({ holders }) => holders.some(({ host }) => hosts.includes(host.id)))
+    .map((each) => untilHeldBy(1, each));
+  draft.installed.start('kube-vip', hosts);
+  draft.add({
+    kind: 'restart-kube-vip',
+    title: message({ en: 'Restart kube-vip with its new settings' }),
+    hosts,
+    run: [
+      stepText({
+        en: 'The kubelet restarts kube-vip when its manifest changes. If that master holds the VIP, clients wait a few seconds until a master takes it again.',
+      }),
+      stepCommands(
+        ...masters.flatMap((at) => [onHost(at, `cp ${kubeVipFile} ${kubeVipManifest}`), ...isHeld]),
+      ),
+    ],
+    check: [
+      stepText({ en: 'Every master has the new manifest, and exactly one master has the VIP.' }),
+      stepCommands(onAll(masters, `cmp ${kubeVipFile} ${kubeVipManifest}`), ...isHeld),
+    ],
+    undo: [
+      stepText(
+        { en: 'Copy `{file}.bak-TIME` to `{manifest}` on these masters.' },
+        { file: kubeVipFile, manifest: kubeVipManifest },
+      ),
+    ],
+  });
+}
