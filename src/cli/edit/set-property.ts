@@ -1,7 +1,7 @@
 import type { Command } from '../../design/commands/command.ts';
 import { componentsNamedAfterHost } from '../../design/commands/rename.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { localizedTexts, message } from '../../design/model/message.ts';
+import { localizedTexts, message, verbatim } from '../../design/model/message.ts';
 import { canHaveNote } from '../../design/model/notes.ts';
 import {
   partNames,
@@ -13,12 +13,15 @@ import {
 import type { Topology } from '../../design/model/topology.ts';
 import { planPlacement } from '../../design/commands/layers/etcd-placement.ts';
 import { devicesIn } from '../../design/model/devices.ts';
+import type { OptionValues } from '../command.ts';
 import { knownNames, resolvePlace } from '../names.ts';
+import { withValueAt } from './document-path.ts';
 import { idMeant, propertyOwners } from './element-names.ts';
 import { mapTexts, shapeOfProperty, shapeText } from './value-shape.ts';
 import { ownWords, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
+  set: '--set {text}: use NAME.property=value.',
   owner: '“{path}”: use NAME.property. NAME is {parts}, or one of {names}.',
   property: '“{path}”: unknown property. Known: {known}.',
   field: '“{path}”: unknown field “{field}”. Use {shape}.',
@@ -39,9 +42,24 @@ export const fieldsWithPlaceIds: ReadonlySet<string> = new Set([
   'to',
 ]);
 
+/** The values of `--set PATH=VALUE` by their path. Undefined without this option. */
+export function setOption(
+  { set }: OptionValues,
+  { refuse }: Voice,
+): Record<string, string> | undefined {
+  if (!Array.isArray(set)) return undefined;
+  return Object.fromEntries(
+    set.map(String).map((text) => {
+      const at = text.indexOf('=');
+      return at > 0 ? [text.slice(0, at), text.slice(at + 1)] : refuse(texts.set, { text });
+    }),
+  );
+}
+
 /**
- * The edit for `cluster.endpoint` or `NAME.property`. The name of a host also stands for what runs
- * on it. Unknown properties are refused, although files may have them.
+ * The edit for `cluster.endpoint`, `NAME.property`, or a path of the file such as `hosts.0.name`. The
+ * name of a host also means what runs on it. A property that is neither known nor in the file is
+ * refused.
  */
 export function settingOf(
   index: TopologyIndex,
@@ -79,6 +97,9 @@ export function settingOf(
   const fitting = owners.filter(({ owner }) => key === 'name' || propertyOf(owner, key));
   const [first] = fitting;
   if (first === undefined) {
+    const topology = withValueAt(index.topology, path.split('.'), given) as Topology | undefined;
+    // This command checks the document against the schema.
+    if (topology !== undefined) return { type: 'restore-version', label: verbatim(path), topology };
     if (devices.length > 0) {
       if (newName === undefined) return refuse(texts.property, { path, known: ['name', 'note'] });
       return { type: 'rename', id: idMeant(index, name), name: newName };
