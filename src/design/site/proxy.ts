@@ -3,7 +3,7 @@ import { canonicalIp, cidrContains, parseCidr } from '../model/ip.ts';
 import { hasAddress } from '../model/schema/endpoint-traits.ts';
 import type { Cluster } from '../model/topology.ts';
 import { dnsName, dnsNameOrIp } from './api-endpoint.ts';
-import { urlHost, type Site } from './site.ts';
+import { urlHost, type Site, hostsListedEverywhere } from './site.ts';
 
 /** File on every host with the proxy as environment variables, for containerd and installations. */
 export const proxyFile = '/etc/http-proxy.env';
@@ -35,18 +35,19 @@ export function usesProxy({ httpProxy = '' }: Pick<Cluster, 'httpProxy'>): boole
 
 /**
  * Returns the environment variables for the proxy, empty without one. Traffic inside the cluster
- * never goes through it: hosts, pods, Services and the API endpoint.
+ * never goes through it: hosts, pods, Services and the API endpoint. In a large design, only the
+ * declared subnets cover the workers, from which no host downloads.
  */
 export function proxyVariables(
   { topology }: TopologyIndex,
-  { hosts, endpoint }: Site,
+  site: Site,
 ): { readonly name: string; readonly value: string }[] {
   const { cluster, network, endpoints } = topology;
   const url = proxyUrl(cluster.httpProxy ?? '');
   if (url === undefined) return [];
   const subnets = network.hostSubnets.flatMap(({ cidr }) => parseCidr(cidr)?.text ?? []);
   const addresses = [
-    ...hosts.flatMap((at) => at.addresses),
+    ...hostsListedEverywhere(site).flatMap((at) => at.addresses),
     ...endpoints.flatMap((each) => (hasAddress(each) ? (canonicalIp(each.address) ?? []) : [])),
   ].filter((address) => !subnets.some((subnet) => cidrContains(subnet, address)));
   const exceptions = new Set([
@@ -58,7 +59,7 @@ export function proxyVariables(
     ...[...cluster.podSubnets, ...cluster.serviceSubnets].flatMap(
       (subnet) => parseCidr(subnet)?.text ?? [],
     ),
-    ...(endpoint.host === undefined ? [] : [endpoint.host]),
+    ...(site.endpoint.host === undefined ? [] : [site.endpoint.host]),
     '.svc',
     `.${dnsName(cluster.dnsDomain) ?? 'cluster.local'}`,
     ...(cluster.noProxy ?? []).flatMap((each) => proxyException(each) ?? []),

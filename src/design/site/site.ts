@@ -167,3 +167,14 @@ export function usesIpv6(addresses: Iterable<string>): boolean {
 export function urlHost(address: string): string {
   return address.includes(':') ? `[${address}]` : address;
 }
+
+const mostListedHosts = 200;
+
+/**
+ * The hosts that a file on every host may list. A large design leaves out the hosts that are only
+ * workers, or its bundle would grow with the square of its hosts.
+ */
+export function hostsListedEverywhere({ hosts }: Site): readonly SiteHost[] {
+  if (hosts.length <= mostListedHosts) return hosts;
+  return hosts.filter((at) => (at.loadBalancer ?? at.controlPlane ?? at.etcd) !== undefined);
+}
