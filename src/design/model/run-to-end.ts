@@ -5,3 +5,16 @@ export function runToEnd<T>(steps: Generator<unknown, T>): T {
     if (done === true) return value;
   }
 }
+
+/** Runs steps as one part of a longer job: their shares from 0 to 1 become those from `start` to `end`. */
+export function* scaleProgress<T>(
+  steps: Generator<number, T>,
+  start: number,
+  end: number,
+): Generator<number, T> {
+  for (;;) {
+    const { done, value } = steps.next();
+    if (done === true) return value;
+    yield start + value * (end - start);
+  }
+}

@@ -31,7 +31,7 @@ export function FilesPanel(): ReactNode {
   const language = useLanguage();
   const topology = useDocument((state) => state.topology);
   const isEmpty = topology.components.length === 0;
-  const { latest, error } = useJob('bundle', isEmpty ? null : { topology, language });
+  const { latest, error, progress } = useJob('bundle', isEmpty ? null : { topology, language });
   if (!isEmpty && error === null && latest !== null) return <Files bundle={latest.result} />;
   return (
     <PanelFrame title={t('title')}>
@@ -39,7 +39,7 @@ export function FilesPanel(): ReactNode {
         <EmptyState icon={FileCode2} title={t('empty')} text={t('emptyText')} />
       ) : error === null ? (
         <div className={styles['waiting']}>
-          <Spinner label={t('writing')} showLabel />
+          <Spinner label={t('writing')} share={progress} showLabel />
         </div>
       ) : (
         <EmptyState icon={CircleX} title={t('failed')} text={t('failedText', { error })} />
