@@ -1,7 +1,7 @@
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible, expectAccessibleInBothThemes } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { named, partOfLabel, startingWith } from './labels.ts';
+import { namedBy, partOfLabel, startingWith } from './labels.ts';
 
 /** What has come up or changed while the rest of the page is as it was. */
 const dialogs = '[role=dialog]';
@@ -106,19 +106,19 @@ test('the focus moves on when a key removes the focused element', async ({ desig
   await keyboard.press('Escape');
 
   await host.press('Enter');
-  await inspector.root.getByRole('button', named('app:actions.delete-selection')).press('Enter');
+  await inspector.root.getByRole('button', namedBy('app:actions.delete-selection')).press('Enter');
   await expect(page.locator('body :focus')).toBeVisible();
   await designer.openPanel('problems');
-  await designer.view.getByRole('button', named('app:actions.close-panel')).press('Enter');
+  await designer.view.getByRole('button', namedBy('app:actions.close-panel')).press('Enter');
   await expect(canvas.root.locator('.react-flow__node:focus')).toBeVisible();
 });
 
 test('? lists the shortcuts, Escape closes, the focus comes back', async ({ designer }) => {
   const { page } = designer;
-  const opener = page.getByRole('button', named('app:menu'));
+  const opener = page.getByRole('button', namedBy('app:menu'));
   await opener.focus();
   await page.keyboard.press('?');
-  const dialog = page.getByRole('dialog', named('app:shortcuts.title'));
+  const dialog = page.getByRole('dialog', namedBy('app:shortcuts.title'));
   await expect(
     dialog.getByRole('row', { name: startingWith('app:actions.undo', { step: '' }) }),
   ).toContainText('Z');
@@ -162,7 +162,7 @@ test('axe finds no violations in dialogs and menus, nor on a narrow page', async
   // Axe does not see that the canvas cuts off shapes, and takes them to cover the dock.
   for (const _step of [1, 2, 3, 4]) await designer.runCommand('zoom-out');
   await expectAccessible(designer, 'narrow');
-  const dock = page.getByRole('navigation', named('app:dock.label'));
+  const dock = page.getByRole('navigation', namedBy('app:dock.label'));
   for (const sheet of ['problems', 'hosts', 'mermaid', 'files'] as const) {
     await dock
       .getByRole('button', { name: partOfLabel(`app:actions.show-${sheet}`) })

@@ -1,6 +1,6 @@
 import { kindTitle } from '../src/design/model/kind-names.ts';
 import { expect, test } from './fixtures.ts';
-import { named } from './labels.ts';
+import { namedBy } from './labels.ts';
 
 test('hosts are spread over zones, and zones are selected by keyboard', async ({ designer }) => {
   const { page, canvas } = designer;
@@ -57,7 +57,7 @@ test('the quick add menu opens at the pointer', async ({ designer }) => {
   const { page, canvas } = designer;
   await canvas.arrived();
   await canvas.root.dblclick({ position: { x: 200, y: 120 } });
-  const menu = page.getByRole('menu', named('canvas:quickAdd'));
+  const menu = page.getByRole('menu', namedBy('canvas:quickAdd'));
   await canvas.addition('zone').click();
   await expect(canvas.shapes('zone')).toHaveCount(1);
   await expect(canvas.shapes('zone')).toBeFocused();

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { kindTitle } from '../src/design/model/kind-names.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, partOfLabel } from './labels.ts';
+import { label, namedBy, partOfLabel } from './labels.ts';
 import type { DroppedKind } from './pages/canvas.ts';
 import { readZip } from './zip.ts';
 
@@ -48,7 +48,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
   );
 
   await test.step('three zones, each with a master and its etcd member', async () => {
-    await walkTo(canvas.root.getByRole('tree', named('canvas:title')), 'Control+F6');
+    await walkTo(canvas.root.getByRole('tree', namedBy('canvas:title')), 'Control+F6');
     await add('region', 'region-1');
     // What the keys do is told with the canvas, not again with every shape.
     await expect(canvas.shape('region', 'region-1')).toHaveAccessibleDescription('');
@@ -84,7 +84,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     };
     await expectLinked();
     await press('Shift+F10');
-    const links = page.getByRole('menuitem', named('canvas:menu.links'));
+    const links = page.getByRole('menuitem', namedBy('canvas:menu.links'));
     await expect(links).toBeVisible();
     // One letter: a menu goes to what is typed a moment after each, and would come back for the next.
     await press(label('canvas:menu.links').charAt(0).toLowerCase());
@@ -93,7 +93,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     for (const master of ['master-1', 'master-2', 'master-3']) {
       const link = page.getByRole(
         'menuitem',
-        named('canvas:aria.link', { from: 'lb-2', to: master }),
+        namedBy('canvas:aria.link', { from: 'lb-2', to: master }),
       );
       await expect(link).toBeFocused();
       // The menu moves its focus a moment after the key, so the next one waits for it.
@@ -114,7 +114,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
   await test.step('addresses for all', async () => {
     await press('Control+k');
     await choose(label('app:actions.show-hosts'));
-    await walkTo(page.getByRole('button', named('hosts:fill.open')), 'Tab');
+    await walkTo(page.getByRole('button', namedBy('hosts:fill.open')), 'Tab');
     await press('Enter');
     await keyboard.type('10.0.0.0/24\n');
     await expect(page.getByRole('textbox', { name: 'Interface of lb-1' })).toBeFocused();

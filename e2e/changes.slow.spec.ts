@@ -6,7 +6,7 @@ import { runCommands } from '../src/testing/run-commands.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, partOfLabel } from './labels.ts';
+import { label, namedBy, partOfLabel } from './labels.ts';
 import { asChosenFile, type DesignerPage } from './pages/designer-page.ts';
 
 const mine = topology('payments').zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
@@ -47,7 +47,7 @@ test('a colleague’s file shows its changes, and each is accepted or undone', a
   await changes.decide('undo', 'master-3');
   await expect(changes.line).not.toContainText('Fails');
   await expect(canvas.shape('host', 'master-3')).toHaveCount(1);
-  await expect(changes.rows.getByRole('button', named('changes:undo'))).toBeFocused();
+  await expect(changes.rows.getByRole('button', namedBy('changes:undo'))).toBeFocused();
   await page.keyboard.press('Control+z');
   await expect(changes.rows).toHaveCount(2);
 
@@ -102,7 +102,7 @@ test('a link finds its design, changes nothing unasked, and can be kept apart', 
   await expect(changes.state('after')).toHaveText('colleague.json');
   await follow();
   await expect(changes.state('after')).toHaveText(linkTexts.link.en);
-  await changes.root.getByRole('button', named('changes:openApart')).click();
+  await changes.root.getByRole('button', namedBy('changes:openApart')).click();
   await expect(changes.root).toBeHidden();
   expect((await designer.topology()).hosts).toEqual(theirs.hosts);
 });
@@ -120,11 +120,11 @@ test('an edit is compared with the state when opened', async ({ designer }) => {
   await expect(changes.meaning(partOfLabel(sharedDomain.title))).toHaveText(['1', /^0/]);
   await expectAccessible(designer, 'what changes mean');
 
-  await changes.root.getByRole('button', named('changes:copy')).click();
+  await changes.root.getByRole('button', namedBy('changes:copy')).click();
   await expect(designer.toast('Markdown')).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/zones.*\| better \|/);
 
-  await changes.root.getByRole('button', named('changes:swap')).click();
+  await changes.root.getByRole('button', namedBy('changes:swap')).click();
   await expect(changes.meaning('zone-a')).toHaveText(outcomes.toReversed());
 });
 
@@ -144,7 +144,7 @@ test('another design and a file are compared, and stay unchanged', async ({ desi
   await addFile(colleague);
   await expect(changes.rows).toHaveCount(2);
   // Neither is the open design, so there is nothing to decide.
-  await expect(page.getByRole('button', named('changes:accept'))).toHaveCount(0);
+  await expect(page.getByRole('button', namedBy('changes:accept'))).toHaveCount(0);
   await addFile({ name: 'broken.json', content: '{"kind": "Topo' });
   await expect(changes.root.getByRole('alert')).toContainText('broken.json');
   await changes.close();

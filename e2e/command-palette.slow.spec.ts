@@ -3,15 +3,15 @@ import { rule as sharedDomain } from '../src/verdict/diagnostics/rules/lb/shared
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, partOfLabel, startingWith } from './labels.ts';
+import { label, namedBy, partOfLabel, startingWith } from './labels.ts';
 
 test('the command palette runs actions by keyboard, in either language', async ({ designer }) => {
   const { page, canvas } = designer;
   await page.keyboard.press('Control+k');
   const palette = page.getByTestId(testIds.commandPalette);
-  const field = palette.getByRole('combobox', named('command-palette:commands.title'));
+  const field = palette.getByRole('combobox', namedBy('command-palette:commands.title'));
   await expect(field).toBeFocused();
-  await expect(palette.getByRole('group', named('app:actionGroups.edit'))).toBeVisible();
+  await expect(palette.getByRole('group', namedBy('app:actionGroups.edit'))).toBeVisible();
   // What cannot be done says why.
   await field.fill(label('app:actions.undo', { step: '' }).trim());
   const undo = palette.getByRole('option', {
@@ -31,7 +31,7 @@ test('the command palette runs actions by keyboard, in either language', async (
 
   await page.keyboard.press('Control+k');
   // Used lately comes first, and Enter does it again.
-  const recent = palette.getByRole('group', named('command-palette:recent'));
+  const recent = palette.getByRole('group', namedBy('command-palette:recent'));
   await expect(recent.getByRole('option')).toHaveText([startingWith('app:actions.add-zone')]);
   await page.keyboard.press('Enter');
   await expect(canvas.shapes('zone')).toHaveCount(2);
@@ -41,7 +41,7 @@ test('the command palette runs actions by keyboard, in either language', async (
   await page.keyboard.press('Control+k');
   await field.fill(label('app:actions.show-shortcuts'));
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog', named('app:shortcuts.title'))).toBeVisible();
+  await expect(page.getByRole('dialog', namedBy('app:shortcuts.title'))).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(designer.designName).toBeFocused();
 });
@@ -59,7 +59,7 @@ test('elements are found by name, address, role and problem', async ({ designer 
   await expect(page.locator('.react-flow__node:focus')).toHaveAttribute('aria-label', /lb-2/);
 
   await page.keyboard.press('/');
-  const field = palette.getByRole('combobox', named('command-palette:find.title'));
+  const field = palette.getByRole('combobox', namedBy('command-palette:find.title'));
   await expect(field).toBeFocused();
   await field.fill('etcd zone-b');
   await expect(palette.getByRole('option').first()).toContainText('zone-b');

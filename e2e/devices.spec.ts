@@ -1,5 +1,5 @@
 import { expect, test } from './fixtures.ts';
-import { named, partOfLabel } from './labels.ts';
+import { namedBy, partOfLabel } from './labels.ts';
 import { placedIn } from './pages/canvas.ts';
 
 test('with your own load balancer, the load balancers become devices', async ({ designer }) => {
@@ -24,7 +24,7 @@ test('with your own load balancer, the load balancers become devices', async ({ 
 
   const count = (how: 'oneMore' | 'oneLess'): Promise<void> =>
     canvas.root
-      .getByRole('button', named(`canvas:count.${how}`, { name: 'Load balancers' }))
+      .getByRole('button', namedBy(`canvas:count.${how}`, { name: 'Load balancers' }))
       .click();
   await count('oneMore');
   await expect(canvas.shape('host', 'lb-3')).toHaveAccessibleName(placedIn('zone', 'zone-c'));
@@ -43,6 +43,6 @@ test('with your own load balancer, the load balancers become devices', async ({ 
   await designer.undoButton().click();
 
   await canvas.select(device);
-  await inspector.root.getByRole('button', named('inspector:showIt')).click();
+  await inspector.root.getByRole('button', namedBy('inspector:showIt')).click();
   await expect(device).toHaveAccessibleName(partOfLabel('canvas:simulation.why.failed'));
 });

@@ -1,6 +1,6 @@
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, partOfLabel } from './labels.ts';
+import { label, namedBy, partOfLabel } from './labels.ts';
 import { pickFromOwnFolder, readOwnFile, writeOwnFile } from './own-folder.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 
@@ -45,7 +45,7 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
   await designer.reload();
   await designer.designName.fill('production');
   await expect(
-    page.getByRole('button', named('app:disk.asks', { file: 'prod.topology.yaml' })),
+    page.getByRole('button', namedBy('app:disk.asks', { file: 'prod.topology.yaml' })),
   ).toBeVisible();
   await page.keyboard.press('Control+S');
   await expect(inFile).toBeVisible();
@@ -74,13 +74,13 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
   await designer.designName.fill('mine');
   const dialog = page.getByRole(
     'dialog',
-    named('app:diskChanged.title', { file: 'prod.topology.yaml' }),
+    namedBy('app:diskChanged.title', { file: 'prod.topology.yaml' }),
   );
   await expect(dialog).toContainText(partOfLabel('app:diskChanged.text'));
   await expectAccessible(designer, 'file changed elsewhere', '[role=dialog]');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+S');
-  await dialog.getByRole('button', named('app:diskChanged.theirs')).click();
+  await dialog.getByRole('button', namedBy('app:diskChanged.theirs')).click();
   await changes.decide('undo', 'mine');
   await changes.decide('accept', 'delta');
   await expect(canvas.shape('host', 'delta')).toBeVisible();
@@ -94,7 +94,7 @@ test('a file that is broken for a while is no conflict', async ({ page }) => {
   await page.addInitScript(pickFromOwnFolder);
   const designer = new DesignerPage(page);
   const file = 'prod.topology.yaml';
-  const broken = page.getByRole('button', named('app:disk.unreadable', { file }));
+  const broken = page.getByRole('button', namedBy('app:disk.unreadable', { file }));
   await designer.open();
   await writeOwnFile(page, file, yaml);
   await page.keyboard.press('Control+O');
@@ -105,7 +105,7 @@ test('a file that is broken for a while is no conflict', async ({ page }) => {
   await expect(broken).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await broken.click();
-  const dialog = page.getByRole('dialog', named('app:diskUnreadable.title', { file }));
+  const dialog = page.getByRole('dialog', namedBy('app:diskUnreadable.title', { file }));
   await expect(dialog).toContainText(partOfLabel('app:diskUnreadable.text'));
   await writeOwnFile(page, file, yaml.replace('alpha', 'omega'));
   await expect(dialog).toBeHidden();

@@ -1,7 +1,7 @@
 import { readLink } from '../src/design/share/read-link.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named } from './labels.ts';
+import { label, namedBy } from './labels.ts';
 import { bytesOf, DesignerPage } from './pages/designer-page.ts';
 import { ExportDriver } from './pages/export-dialog.ts';
 
@@ -26,9 +26,9 @@ test('a picture shows what was chosen, and is copied', async ({ designer }) => {
   expect(await dialog.svg()).toContain('10.0.0.21');
   await expectAccessible(designer, 'export', '[role=dialog]');
   await dialog.root.getByText(label('export:picture.options')).click();
-  await dialog.root.getByRole('checkbox', named('export:picture.parts.addresses')).click();
+  await dialog.root.getByRole('checkbox', namedBy('export:picture.parts.addresses')).click();
   await expect.poll(() => dialog.svg()).not.toContain('10.0.0.21');
-  await dialog.root.getByRole('button', named('export:picture.copy')).click();
+  await dialog.root.getByRole('button', namedBy('export:picture.copy')).click();
   const kinds = (): Promise<string[]> =>
     designer.page.evaluate(async () =>
       (await navigator.clipboard.read()).flatMap(({ types }) => types),
@@ -130,7 +130,7 @@ test('pictures show a simulation only while its switch is on', async ({ designer
   const dialog = new ExportDriver(designer.page);
   await designer.press('export');
   await expect.poll(() => dialog.svg()).toContain('is lost');
-  await dialog.root.getByRole('checkbox', named('export:picture.failures')).click();
+  await dialog.root.getByRole('checkbox', namedBy('export:picture.failures')).click();
   const file = await dialog.download('picture', 'SVG');
   expect((await bytesOf(file)).toString()).not.toContain('is lost');
 });

@@ -3,7 +3,7 @@ import { loadBalancerExplanations } from '../src/bundle/explanations/load-balanc
 import { localized } from '../src/design/model/message.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { named, partOfLabel } from './labels.ts';
+import { namedBy, partOfLabel } from './labels.ts';
 import { bytesOf } from './pages/designer-page.ts';
 import { readZip } from './zip.ts';
 
@@ -31,13 +31,13 @@ test('a template is a draft, and its files are explained beside their lines', as
   await expect(content.locator('mark')).toContainText(['10.0.0.21', '10.0.0.22', '10.0.0.23']);
   await expectAccessible(designer, 'a draft');
 
-  await files.root.getByRole('combobox', named('files:installer')).click();
+  await files.root.getByRole('combobox', namedBy('files:installer')).click();
   await page.getByRole('option', { name: 'Kubespray' }).click();
   await expect(files.root).toContainText('ansible-playbook -i');
   const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
   await files.open(vars);
   await expect(files.file(vars)).toContainText(partOfLabel('files:file.limits'));
-  await files.root.getByRole('button', named('files:fillIn')).click();
+  await files.root.getByRole('button', namedBy('files:fillIn')).click();
   await expect(designer.panel('hosts')).toBeVisible();
 });
 

@@ -1,6 +1,6 @@
 import type { BrowserContext } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { named } from './labels.ts';
+import { namedBy } from './labels.ts';
 
 /** Share of the pixels that two pictures of the page do not have in common. */
 async function difference(context: BrowserContext, ...pictures: readonly Buffer[]) {
@@ -68,7 +68,7 @@ test('the canvas stays in place when the verdict arrives', async ({ designer }) 
     await route.continue();
   });
   await designer.reload();
-  await page.getByRole('button', named('canvas:empty.all')).click();
+  await page.getByRole('button', namedBy('canvas:empty.all')).click();
   await designer.starters.choose('stacked-3-zones');
   await expect(canvas.shape('host', 'master-1')).toBeVisible();
   const before = await canvas.root.boundingBox();

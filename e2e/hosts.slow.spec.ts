@@ -1,7 +1,7 @@
 import { topology } from '../src/testing/topology-builder.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, partOfLabel } from './labels.ts';
+import { label, namedBy, partOfLabel } from './labels.ts';
 
 test('rows of a spreadsheet are looked at, applied as one step and undone', async ({
   designer,
@@ -10,14 +10,14 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
   await designer.startFrom('seed-stacked');
   await designer.openPanel('hosts');
   const names = designer.panel('hosts').getByRole('rowheader', { name: /^m\d$/ });
-  await page.getByRole('button', named('hosts:paste.open')).click();
+  await page.getByRole('button', namedBy('hosts:paste.open')).click();
   const dialog = page.getByRole('dialog');
   await dialog
-    .getByRole('textbox', named('hosts:paste.text'))
+    .getByRole('textbox', namedBy('hosts:paste.text'))
     .fill(
       '可用区\t主机名\t角色\tIP地址\na\tm1\tmaster, etcd\t10.0.0.11\nb\tm2\tmaster, etcd\t10.0.0.12\nc\tm3\tmaster, etcd\t10.0.0.13\nc\tm4\twizard\t10.0.0.14',
     );
-  await dialog.getByRole('radio', named('hosts:listUse.add')).click();
+  await dialog.getByRole('radio', namedBy('hosts:listUse.add')).click();
   await expectAccessible(designer, 'rows to paste', '[role=dialog]');
   await expect(dialog.getByRole('row', { name: /wizard/ })).toContainText(
     partOfLabel('hosts:paste.changes.wrong'),
@@ -26,7 +26,7 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
     dialog.getByText(partOfLabel('hosts:paste.counts', { add: 3, change: 0, same: 0 })),
   ).toBeVisible();
   await expect(dialog.getByText(partOfLabel('hosts:paste.leftOut', { count: 1 }))).toBeVisible();
-  await dialog.getByRole('button', named('hosts:paste.apply', { count: 3 })).click();
+  await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 3 })).click();
   await expect(dialog).toHaveCount(0);
   await expect(names).toHaveCount(3);
   await page.keyboard.press('Control+z');
@@ -36,24 +36,26 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
   await page.evaluate(() => navigator.clipboard.writeText('m9,10.0.0.9,worker'));
   await designer.canvas.root.click({ position: { x: 5, y: 5 } });
   await page.keyboard.press('Control+v');
-  await expect(dialog.getByRole('textbox', named('hosts:paste.text'))).toHaveValue(
+  await expect(dialog.getByRole('textbox', namedBy('hosts:paste.text'))).toHaveValue(
     'm9,10.0.0.9,worker',
   );
-  await dialog.getByRole('textbox', named('hosts:paste.text')).fill('zone\tip\na\t10.0.0.1');
+  await dialog.getByRole('textbox', namedBy('hosts:paste.text')).fill('zone\tip\na\t10.0.0.1');
   await expect(dialog.getByRole('alert')).toBeVisible();
-  await expect(dialog.getByRole('button', named('hosts:paste.applyNone'))).toBeDisabled();
+  await expect(dialog.getByRole('button', namedBy('hosts:paste.applyNone'))).toBeDisabled();
 
   // Merged cells come as one value with empty ones below it.
-  await dialog.getByRole('textbox', named('hosts:paste.text')).fill('zone\tname\nzone-a\tm1\n\tm2');
+  await dialog
+    .getByRole('textbox', namedBy('hosts:paste.text'))
+    .fill('zone\tname\nzone-a\tm1\n\tm2');
   const second = dialog.getByRole('row', { name: /m2/ });
   await expect(second).toContainText('zone-a');
-  await dialog.getByRole('checkbox', named('hosts:paste.merged')).click();
+  await dialog.getByRole('checkbox', namedBy('hosts:paste.merged')).click();
   await expect(second).not.toContainText('zone-a');
 
   // So do those of a file.
   await page.keyboard.press('Escape');
   await designer.dropFiles({ name: 'hosts.csv', content: 'name,ip\nm9,10.0.0.9\n' });
-  await dialog.getByRole('button', named('hosts:paste.apply', { count: 1 })).click();
+  await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 1 })).click();
   await expect(names).toHaveCount(1);
 });
 
@@ -80,7 +82,7 @@ test('a thousand hosts get their addresses, and only the rows in view are drawn'
   await hosts.getByRole('rowheader').nth(19).hover();
   await page.mouse.wheel(0, 20_000);
   await expect(hosts.getByRole('rowheader', { name: /\D51\d$/ }).first()).toBeAttached();
-  await hosts.getByRole('button', named('hosts:fill.open')).click();
+  await hosts.getByRole('button', namedBy('hosts:fill.open')).click();
   await page.keyboard.type('10.20.0.0/16\n');
   await expect(hosts).toContainText(label('hosts:footer.done'));
 });
@@ -117,7 +119,7 @@ test('the line leads on after IPv6 addresses, and to the cell of a duplicate', a
   const address = (name: string) => hosts.getByRole('textbox', { name: `Address of ${name}` });
   await designer.startFrom('stacked-3-zones');
   await designer.openPanel('hosts');
-  await hosts.getByRole('button', named('hosts:fill.open')).click();
+  await hosts.getByRole('button', namedBy('hosts:fill.open')).click();
   await page.keyboard.type('fd00:20::/64\n');
   await expect(verdict.sentence).toContainText('master-1, master-2, master-3');
   await verdict.root.getByRole('button', { name: 'Use IPv6 for pods and services' }).click();
@@ -125,6 +127,6 @@ test('the line leads on after IPv6 addresses, and to the cell of a duplicate', a
 
   await address('master-2').fill(await address('master-1').inputValue());
   await page.keyboard.press('Enter');
-  await verdict.root.getByRole('button', named('verdict:correct')).click();
+  await verdict.root.getByRole('button', namedBy('verdict:correct')).click();
   await expect(hosts.locator(':focus')).toHaveAttribute('aria-invalid', 'true');
 });

@@ -2,7 +2,7 @@ import type { Locator } from '@playwright/test';
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named } from './labels.ts';
+import { label, namedBy } from './labels.ts';
 import type { DesignerPage } from './pages/designer-page.ts';
 
 const cell = (designer: DesignerPage, name: string): Locator =>
@@ -18,7 +18,7 @@ test('a template becomes real with a network and the keyboard', async ({ designe
   await expect(hosts.locator('tr[data-open]')).toHaveCount(11);
   await expect(hosts).toContainText(label('hosts:footer.count', { count: 11 }));
 
-  await hosts.getByRole('button', named('hosts:fill.open')).click();
+  await hosts.getByRole('button', namedBy('hosts:fill.open')).click();
   await keyboard.type('10.20.0.0/24');
   await expect(cell(designer, 'Address of master-1')).toHaveValue('10.20.0.21');
   await expectAccessible(designer, 'filling addresses', '[data-panel=hosts]');
@@ -31,7 +31,7 @@ test('a template becomes real with a network and the keyboard', async ({ designe
   await keyboard.type('k8s.shop.internal\nbackup.shop.internal\n');
   await expect(hosts).toContainText(label('hosts:footer.done'));
   await expect(page.getByTestId(testIds.toFill)).toHaveCount(0);
-  await expect(hosts.getByRole('button', named('app:actions.download-bundle'))).toBeFocused();
+  await expect(hosts.getByRole('button', namedBy('app:actions.download-bundle'))).toBeFocused();
 });
 
 test('cells are typed over, pasted into and undone, and a wrong one says why', async ({
@@ -48,7 +48,7 @@ test('cells are typed over, pasted into and undone, and a wrong one says why', a
   await expect(address).toHaveAccessibleDescription(/10\.0\.0\.300.*not an IP address/);
   await expectAccessible(designer, 'a wrong value', '[data-panel=hosts]');
   await designer.openPanel('problems');
-  await page.getByRole('button', named('problems:inHosts')).click();
+  await page.getByRole('button', namedBy('problems:inHosts')).click();
   await expect(address).toBeFocused();
 
   await page.evaluate(() => navigator.clipboard.writeText('10.0.0.51\n10.0.0.52\n'));
@@ -58,7 +58,7 @@ test('cells are typed over, pasted into and undone, and a wrong one says why', a
   await keyboard.press('Control+z');
   await expect(address).toHaveValue('10.0.0.300');
 
-  await hosts.getByRole('button', named('hosts:add')).press('Enter');
+  await hosts.getByRole('button', namedBy('hosts:add')).press('Enter');
   await page.getByRole('menuitem', { name: 'Worker' }).press('Enter');
   await expect(cell(designer, 'Name of worker-4')).toBeFocused();
   await keyboard.type('gpu-1');
@@ -66,10 +66,10 @@ test('cells are typed over, pasted into and undone, and a wrong one says why', a
   const zone = hosts.getByRole('combobox', { name: 'Zone of gpu-1' });
   await expect(zone).toBeFocused();
   await zone.selectOption({ label: 'zone-c' });
-  await hosts.getByRole('button', named('hosts:menu.label', { name: 'worker-1' })).press('Enter');
-  await page.getByRole('menuitem', named('hosts:menu.remove')).press('Enter');
+  await hosts.getByRole('button', namedBy('hosts:menu.label', { name: 'worker-1' })).press('Enter');
+  await page.getByRole('menuitem', namedBy('hosts:menu.remove')).press('Enter');
   await expect(cell(designer, 'Name of worker-2')).toBeFocused();
-  await hosts.getByRole('button', named('hosts:copy')).click();
+  await hosts.getByRole('button', namedBy('hosts:copy')).click();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   expect(copied).toMatch(/^gpu-1\tworker\t.*\tzone-c\t/m);
   expect(copied).not.toContain('worker-1');

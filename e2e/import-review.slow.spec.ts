@@ -4,7 +4,7 @@ import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { componentSummary } from './pages/dialogs.ts';
 import { placedIn } from './pages/canvas.ts';
-import { named, partOfLabel } from './labels.ts';
+import { namedBy, partOfLabel } from './labels.ts';
 
 const drawing = [
   'flowchart TB',
@@ -27,16 +27,16 @@ test('a pasted drawing opens with its notes, and its reading is corrected by key
   const { canvas, imports } = designer;
   await designer.startFrom('stacked-3-zones');
   await designer.chooseFromMenu('import-text');
-  const source = page.getByRole('dialog', named('import:sourceTitle'));
-  await source.getByRole('textbox', named('import:sourceText')).fill('flowchart TB\n a[open');
-  await source.getByRole('button', named('import:read')).click();
+  const source = page.getByRole('dialog', namedBy('import:sourceTitle'));
+  await source.getByRole('textbox', namedBy('import:sourceText')).fill('flowchart TB\n a[open');
+  await source.getByRole('button', namedBy('import:read')).click();
   await expect(source).toContainText(partOfLabel('import:place', { line: 2 }));
   await expectAccessible(designer, 'a text that cannot be read', '[role=dialog]');
-  await source.getByRole('textbox', named('import:sourceText')).fill(drawing);
-  await source.getByRole('button', named('import:read')).click();
+  await source.getByRole('textbox', namedBy('import:sourceText')).fill(drawing);
+  await source.getByRole('button', namedBy('import:read')).click();
 
   const zoneOf = (name: string) =>
-    imports.root.getByRole('combobox', named('import:zoneOf', { name }));
+    imports.root.getByRole('combobox', namedBy('import:zoneOf', { name }));
   const counts = { 'load-balancer': 2, 'control-plane': 2 };
   await expect(imports.summary).toHaveText(componentSummary(counts));
   await expect(imports.readAs('Users')).toHaveValue('note');
@@ -46,13 +46,15 @@ test('a pasted drawing opens with its notes, and its reading is corrected by key
   await expect(imports.readAs('Some store')).toHaveValue('etcd');
   await expect(imports.summary).toHaveText(componentSummary({ ...counts, etcd: 1 }));
   await imports.root
-    .getByRole('spinbutton', named('import:countOf', { name: 'Some store' }))
+    .getByRole('spinbutton', namedBy('import:countOf', { name: 'Some store' }))
     .fill('3');
   await expect(imports.summary).toHaveText(componentSummary({ ...counts, etcd: 3 }));
   await imports.readAs('Building B').selectOption('zone');
   await expect(zoneOf('master2')).toHaveValue('bb');
   await zoneOf('LB HAProxy x2').selectOption('Zone A');
-  await imports.root.getByRole('button', named('import:takeBack', { name: 'Building B' })).click();
+  await imports.root
+    .getByRole('button', namedBy('import:takeBack', { name: 'Building B' }))
+    .click();
   await expect(imports.readAs('Building B')).not.toHaveValue('zone');
   await imports.readAs('Building B').selectOption('zone');
 

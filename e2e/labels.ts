@@ -148,7 +148,7 @@ export function partOfLabel(text: LabelText, data: Data = {}): RegExp {
 }
 
 /** Options for `getByRole`: an element with exactly this name. */
-export function named(text: LabelText, data: Data = {}): { name: RegExp } {
+export function namedBy(text: LabelText, data: Data = {}): { name: RegExp } {
   return { name: wholeLabel(text, data) };
 }
 
@@ -163,7 +163,7 @@ function phrasesIn(language: Language): readonly string[] {
  * Matches English phrases of the page that have another form in Chinese. Single words also appear in
  * file names and in the titles of sources.
  */
-export function untranslated(): RegExp {
+export function untranslatedPhrases(): RegExp {
   const chinese = phrasesIn('zh').join('\n');
   const english = phrasesIn('en')
     .map((phrase) => phrase.trim())

@@ -5,7 +5,7 @@ import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { placedIn } from './pages/canvas.ts';
-import { named, partOfLabel, startingWith, wholeLabel } from './labels.ts';
+import { namedBy, partOfLabel, startingWith, wholeLabel } from './labels.ts';
 import type { DesignerPage } from './pages/designer-page.ts';
 
 /** Three zones of 140 hosts: seen as a whole it is painted, and few shapes have elements. */
@@ -20,7 +20,7 @@ const large = topology('large')
 /** Shows the design as a whole, with the pointer on a host. Returns the shape of the host. */
 async function overHost({ page, canvas }: DesignerPage, name: string): Promise<Locator> {
   await page.keyboard.press('/');
-  await page.getByRole('combobox', named('command-palette:find.title')).fill(name);
+  await page.getByRole('combobox', namedBy('command-palette:find.title')).fill(name);
   await page.keyboard.press('Enter');
   const host = canvas.shape('host', name);
   await expect(host).toBeFocused();
@@ -72,7 +72,7 @@ test('shapes and links of a zoomed-out large design work with the mouse', async 
   expect((await designer.topology()).layout).toEqual({});
 
   await page.keyboard.press('F2');
-  await page.getByRole('textbox', named('canvas:rename', { name: 'worker-200' })).fill('build-1');
+  await page.getByRole('textbox', namedBy('canvas:rename', { name: 'worker-200' })).fill('build-1');
   await page.keyboard.press('Enter');
   await expect(canvas.shape('host', 'build-1')).toBeFocused();
 

@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, partOfLabel } from './labels.ts';
+import { label, namedBy, partOfLabel } from './labels.ts';
 import { bytesOf, type DesignerPage } from './pages/designer-page.ts';
 import { ChangesDriver } from './pages/changes.ts';
 import { LibraryDriver } from './pages/library.ts';
@@ -80,11 +80,11 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await library.button('restoreNamed', { name: copy }).click();
   await expect(library.rows).toHaveCount(1);
   await library.button('emptyTrash').click();
-  const confirm = page.getByRole('dialog', named('library:removeTitle', { count: 1 }));
-  await confirm.getByRole('button', named('library:cancel')).click();
+  const confirm = page.getByRole('dialog', namedBy('library:removeTitle', { count: 1 }));
+  await confirm.getByRole('button', namedBy('library:cancel')).click();
   await expect(library.rows).toHaveCount(1);
   await library.button('emptyTrash').click();
-  await confirm.getByRole('button', named('library:removeIt')).click();
+  await confirm.getByRole('button', namedBy('library:removeIt')).click();
   await expect(library.root).toContainText(partOfLabel('library:noTrash'));
 
   await library.show('designs');
@@ -175,7 +175,7 @@ test('all designs are exported to another browser, and overwrite nothing', async
   await otherLibrary.importZip('all.zip', zip);
   await expect(otherLibrary.note).toContainText(partOfLabel('library:imported', { count: 2 }));
   await otherLibrary.button('openNamed', { name: 'a/b' }).click();
-  await expect(there.getByRole('textbox', named('app:designName'))).toHaveValue('a/b');
+  await expect(there.getByRole('textbox', namedBy('app:designName'))).toHaveValue('a/b');
   const changes = new ChangesDriver(there);
   await changes.open();
   await expect(changes.state('before')).toContainText('as agreed');

@@ -3,7 +3,7 @@ import { loadErrorTexts } from '../src/page/app/report-load-errors.ts';
 import { storageFault } from '../src/page/platform/storage-fault.ts';
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expect, test } from './fixtures.ts';
-import { named, partOfLabel, wholeLabel } from './labels.ts';
+import { namedBy, partOfLabel, wholeLabel } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 import { serveBuildBelow } from './static-server.ts';
 
@@ -82,7 +82,7 @@ test.describe('in Firefox', () => {
     await designer.saved();
     await expect(page.locator('html')).not.toHaveAttribute('data-asked');
     await designer.chooseFromMenu('show-library');
-    await page.getByRole('button', named('library:askToKeep')).click();
+    await page.getByRole('button', namedBy('library:askToKeep')).click();
     await expect(page.locator('html')).toHaveAttribute('data-asked');
   });
 });
@@ -169,7 +169,7 @@ test.describe('without a network for a while', () => {
     await page.route('**/assets/*', (route) => route.abort());
     const told = designer.toast(partOfLabel(loadErrorTexts.notLoaded));
     const heard = async (): Promise<void> => {
-      await told.getByRole('button', named('app:toasts.dismiss')).click();
+      await told.getByRole('button', namedBy('app:toasts.dismiss')).click();
       await expect(told).toHaveCount(0);
     };
     await page.keyboard.press('?');
@@ -184,14 +184,14 @@ test.describe('without a network for a while', () => {
     await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
 
     await page.unroute('**/assets/*');
-    await missing.getByRole('button', named('app:crash.retry')).click();
+    await missing.getByRole('button', namedBy('app:crash.retry')).click();
     await expect(designer.files.tree).toBeVisible();
     // With its style sheet, which is asked for but once by itself.
     await expect(designer.files.root).toHaveCSS('display', 'flex');
     await designer.chooseFromMenu('compare-designs');
     await designer.changes.close();
     await page.keyboard.press('?');
-    await expect(page.getByRole('dialog', named('app:shortcuts.title'))).toBeVisible();
+    await expect(page.getByRole('dialog', namedBy('app:shortcuts.title'))).toBeVisible();
   });
 });
 
@@ -235,7 +235,7 @@ test('a browser that may delete designs gives advice from time to time', async (
   const hint = designer.toast(partOfLabel('app:backup.title'));
   await expect(hint).toContainText(partOfLabel('app:backup.text'));
   const download = page.waitForEvent('download');
-  await hint.getByRole('button', named('app:backup.save')).click();
+  await hint.getByRole('button', namedBy('app:backup.save')).click();
   expect((await download).suggestedFilename()).toBe('stacked-3-zones.topology.json');
   await designer.designName.fill('edited');
   await designer.saved();

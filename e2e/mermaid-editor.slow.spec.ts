@@ -5,7 +5,7 @@ import { withDesign } from '../src/picture/mermaid/design-comment.ts';
 import { viewOf, drawView } from '../src/picture/mermaid/registry.ts';
 import { viewOptions } from '../src/picture/mermaid/view-options.ts';
 import { expect, test } from './fixtures.ts';
-import { named } from './labels.ts';
+import { namedBy } from './labels.ts';
 import type { DesignerPage } from './pages/designer-page.ts';
 
 test.beforeEach(async ({ designer }) => {
@@ -75,7 +75,7 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   await page.keyboard.insertText(
     '\nthing\nclick m1 href "javascript:document.title=1"\nx["<img src=x onerror=document.title=1>"]',
   );
-  const told = mermaid.root.getByRole('list', named('mermaid:notTaken'));
+  const told = mermaid.root.getByRole('list', namedBy('mermaid:notTaken'));
   await expect(told).toContainText('thing');
   await expect.poll(() => mermaid.svg()).toContain('thing');
   expect(await mermaid.svg()).not.toMatch(/javascript|onerror|<img/);

@@ -15,7 +15,7 @@ import { leavingWorker } from '../tools/build/vite-no-worker.mjs';
 import { writeServiceWorker } from '../tools/build/vite-offline.mjs';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test as base } from './fixtures.ts';
-import { named, partOfLabel } from './labels.ts';
+import { namedBy, partOfLabel } from './labels.ts';
 import { bytesOf, DesignerPage } from './pages/designer-page.ts';
 import { DIST, serveBuildBelow } from './static-server.ts';
 import { readZip } from './zip.ts';
@@ -155,7 +155,7 @@ test('a new version is offered and loaded without losing the design', async ({
 
   // Taken at once: the name is not written yet.
   await designer.designName.fill('edited just now');
-  await offer.getByRole('button', named('app:update.reload')).click();
+  await offer.getByRole('button', namedBy('app:update.reload')).click();
   await expect(page).toHaveTitle('Quorate the next');
   await expect(designer.designName).toHaveValue('edited just now');
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
@@ -176,7 +176,7 @@ test('a tab with the previous version still works, and offers the new one', asyn
   server.deploy(nextBuild);
   await lookForUpdate(designer.page);
   const offer = designer.toast(partOfLabel('app:update.ready'));
-  await offer.getByRole('button', named('app:update.reload')).click();
+  await offer.getByRole('button', namedBy('app:update.reload')).click();
   await expect(designer.page).toHaveTitle('Quorate the next');
 
   // Parts that this tab has not loaded before, and that no server has any more.
@@ -188,7 +188,7 @@ test('a tab with the previous version still works, and offers the new one', asyn
   const told = other.toast(partOfLabel('app:update.ready'));
   await expect(told).toHaveCount(1);
   await other.designName.fill('of the other tab');
-  await told.getByRole('button', named('app:update.reload')).click();
+  await told.getByRole('button', namedBy('app:update.reload')).click();
   await expect(other.page).toHaveTitle('Quorate the next');
   await expect(other.designName).toHaveValue('of the other tab');
   await expect.poll(() => cacheNames(other.page)).toHaveLength(1);
@@ -213,7 +213,7 @@ test('an update does not reload a design that the browser cannot save', async ({
     });
   });
   await designer.designName.fill('only here');
-  await offer.getByRole('button', named('app:update.reload')).click();
+  await offer.getByRole('button', namedBy('app:update.reload')).click();
   await expect(designer.toast(partOfLabel('app:update.notKept'))).toBeVisible();
   await expect(page).toHaveTitle('Quorate');
   await expect(designer.designName).toHaveValue('only here');

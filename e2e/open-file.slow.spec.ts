@@ -6,7 +6,7 @@ import { connectAgent } from './cli/agent.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test as base } from './fixtures.ts';
 import { freePort } from './free-port.ts';
-import { label, named } from './labels.ts';
+import { label, namedBy } from './labels.ts';
 import { bytesOf, DesignerPage } from './pages/designer-page.ts';
 import { LibraryDriver } from './pages/library.ts';
 import { file, WorkingCopy } from './working-copy.ts';
@@ -161,7 +161,7 @@ test('edits wait while the file is broken or deleted', async ({ copy, page }) =>
   const whole = copy.read();
   rmSync(copy.path);
   await state(designer, 'gone').click();
-  await dialog.getByRole('button', named('app:diskGone.create')).click();
+  await dialog.getByRole('button', namedBy('app:diskGone.create')).click();
   await expect(state(designer, 'saved')).toBeVisible();
   expect(copy.read()).toBe(whole);
 });
@@ -196,7 +196,7 @@ test('edits that never reached the file are there when it is opened again', asyn
   await Promise.all([designer.page.waitForEvent('load'), designer.page.goto(copy.url)]);
   await expect(state(designer, 'changed')).toBeAttached();
   expect(copy.read()).toContain('name: theirs');
-  await designer.page.getByRole('button', named('app:diskChanged.theirs')).click();
+  await designer.page.getByRole('button', namedBy('app:diskChanged.theirs')).click();
   await expect(designer.designName).toHaveValue('theirs');
   await expect(designer.changes.rows).toHaveText([/mine.*theirs/]);
 

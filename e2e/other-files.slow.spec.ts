@@ -1,7 +1,7 @@
 import { buildWorkbook } from '../src/testing/workbook.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named } from './labels.ts';
+import { label, namedBy } from './labels.ts';
 
 test('a workbook shows its rows first, and a column can be reassigned', async ({ designer }) => {
   const { page } = designer;
@@ -15,9 +15,9 @@ test('a workbook shows its rows first, and a column can be reassigned', async ({
   });
   await designer.dropFiles({ name: 'hosts.xlsx', content });
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('combobox', named('hosts:paste.column', { number: 4 })).click();
+  await dialog.getByRole('combobox', namedBy('hosts:paste.column', { number: 4 })).click();
   await page.getByRole('option', { name: label('hosts:paste.fields.zone'), exact: true }).click();
-  await dialog.getByRole('button', named('hosts:paste.apply', { count: 2 })).click();
+  await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 2 })).click();
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(2);
   const { failureDomains } = await designer.topology();
   expect(failureDomains.map(({ name }) => name)).toEqual(['north', 'south']);
@@ -58,7 +58,7 @@ test('a folder with an unused VIP is incomplete, until the user dismisses it', a
     { name: 'prod/inventory', content: '[masters]\nm1 ansible_host=10.0.0.11\n' },
     { name: 'prod/notes.txt', content: 'VIP: 10.0.0.10\n' },
   );
-  const sign = verdict.root.getByRole('button', named('verdict:incomplete.label'));
+  const sign = verdict.root.getByRole('button', namedBy('verdict:incomplete.label'));
   await expect(sign).toBeVisible();
   await expect(page.getByText('Saved in this browser')).toBeVisible();
   await page.reload();
@@ -66,7 +66,7 @@ test('a folder with an unused VIP is incomplete, until the user dismisses it', a
   const list = page.getByRole('region', { name: /^Incomplete/ });
   await expect(list).toContainText('No element has the address 10.0.0.10. notes.txt:1');
   await expectAccessible(designer, 'incomplete import');
-  await list.getByRole('button', named('problems:dismiss')).press('Enter');
+  await list.getByRole('button', namedBy('problems:dismiss')).press('Enter');
   await expect(sign).toBeHidden();
   await expect(page.locator('body')).not.toBeFocused();
   await designer.undoButton().click();
@@ -78,7 +78,7 @@ test('pasted rows on an empty canvas give the same design as their file', async 
   const content = `name,ip,role\n${[1, 2, 3].map((n) => `m${n},10.0.0.1${n},master\n`).join('')}`;
   await page.evaluate((text) => navigator.clipboard.writeText(text), content);
   await page.keyboard.press('Control+v');
-  await page.getByRole('button', named('hosts:paste.apply', { count: 3 })).click();
+  await page.getByRole('button', namedBy('hosts:paste.apply', { count: 3 })).click();
   await expect(canvas.shapes('etcd')).toHaveCount(3);
   await expect(verdict.sentence).toContainText('unless there is a load balancer');
   const said = (await verdict.sentence.textContent()) ?? '';

@@ -6,7 +6,7 @@ import { tellSlide } from '../src/picture/slides/tell-slide.ts';
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, wholeLabel } from './labels.ts';
+import { label, namedBy, wholeLabel } from './labels.ts';
 import { readZip } from './zip.ts';
 
 const starter = 'stacked-3-zones';
@@ -28,10 +28,10 @@ test('works by keyboard alone, from start to end', async ({ designer }) => {
   const { page } = designer;
   await designer.startFrom(starter);
   await page.keyboard.press('Shift+P');
-  const setup = page.getByRole('dialog', named('presentation:title'));
+  const setup = page.getByRole('dialog', namedBy('presentation:title'));
   await expect(setup.getByRole('listitem').first()).toBeVisible();
   await expectAccessible(designer, 'choosing', '[role=dialog]');
-  await expect(setup.getByRole('button', named('presentation:start'))).toBeFocused();
+  await expect(setup.getByRole('button', namedBy('presentation:start'))).toBeFocused();
   await page.keyboard.press('Enter');
   const show = page.getByTestId(testIds.presentation);
   const picture = show.getByRole('img', { name: titleOf('intact') });
@@ -46,8 +46,8 @@ test('works by keyboard alone, from start to end', async ({ designer }) => {
 
   await page.keyboard.press('Space');
   await expect(show.locator('header')).toContainText(detailsOf('suggested:holder'));
-  await show.getByRole('button', named('presentation:notes')).press('Enter');
-  await expect(show.getByRole('list', named('presentation:times'))).toContainText(
+  await show.getByRole('button', namedBy('presentation:notes')).press('Enter');
+  await expect(show.getByRole('list', namedBy('presentation:times'))).toContainText(
     /[\d.–]+ s.*api-vip.*lb-1.*lb-2/,
   );
   await page.keyboard.press('ArrowRight');
@@ -66,12 +66,12 @@ test('works by keyboard alone, from start to end', async ({ designer }) => {
   await expect(show.getByText(progress(4, 6))).toBeVisible();
   await page.keyboard.press('Home');
   await expect(heading).toHaveText(titleOf('intact'));
-  await expect(show.getByRole('button', named('presentation:previous'))).toHaveAttribute(
+  await expect(show.getByRole('button', namedBy('presentation:previous'))).toHaveAttribute(
     'aria-disabled',
     'true',
   );
   await expectAccessible(designer, 'a page', `[data-testid=${testIds.presentation}]`);
-  await show.getByRole('button', named('presentation:leave')).click();
+  await show.getByRole('button', namedBy('presentation:leave')).click();
   await expect(show).toBeHidden();
   await expect.poll(() => page.evaluate(() => document.fullscreenElement === null)).toBe(true);
   await expect(designer.canvas.shape('host', 'lb-1')).toBeVisible();
@@ -83,18 +83,18 @@ test('shows the chosen slides in order, stores them in the design, exports them'
   const { page } = designer;
   await designer.startFrom(starter);
   await designer.chooseFromMenu('present');
-  const setup = page.getByRole('dialog', named('presentation:title'));
+  const setup = page.getByRole('dialog', namedBy('presentation:title'));
   await setup.getByRole('checkbox', { name: titleOf('suggested:master') }).uncheck();
   await setup.getByRole('checkbox', { name: titleOf('suggested:cut') }).uncheck();
   await setup
-    .getByRole('button', named('presentation:earlier', { title: titleOf('suggested:place') }))
+    .getByRole('button', namedBy('presentation:earlier', { title: titleOf('suggested:place') }))
     .click();
-  const shown = setup.getByRole('list', named('presentation:shown')).getByRole('listitem');
+  const shown = setup.getByRole('list', namedBy('presentation:shown')).getByRole('listitem');
   await expect(shown).toHaveCount(4);
   await expect(shown.nth(1)).toContainText(titleOf('suggested:place'));
 
   const download = page.waitForEvent('download');
-  await setup.getByRole('button', named('presentation:exportSvg')).click();
+  await setup.getByRole('button', namedBy('presentation:exportSvg')).click();
   const file = await download;
   expect(file.suggestedFilename()).toBe('stacked-3-zones-presentation-svg.zip');
   const pictures = readZip(await readFile(await file.path()));
@@ -109,7 +109,7 @@ test('shows the chosen slides in order, stores them in the design, exports them'
   expect(second).toContain(`>${label('presentation:progress', { number: 2, of: 4 })}</text>`);
 
   const drawn = page.waitForEvent('download');
-  await setup.getByRole('button', named('presentation:exportPng')).click();
+  await setup.getByRole('button', namedBy('presentation:exportPng')).click();
   const png = await drawn;
   const images = readZip(await readFile(await png.path()));
   expect([...images.keys()].map((name) => name.slice(-4))).toEqual(Array(4).fill('.png'));
@@ -134,8 +134,8 @@ test('shows a saved scenario', async ({ designer }) => {
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toBeHidden();
   await page.keyboard.press('Shift+P');
-  const setup = page.getByRole('dialog', named('presentation:title'));
-  await setup.getByRole('button', named('presentation:start')).click();
+  const setup = page.getByRole('dialog', namedBy('presentation:title'));
+  await setup.getByRole('button', namedBy('presentation:start')).click();
   const show = page.getByTestId(testIds.presentation);
   await expect(show.getByRole('heading', { name: titleOf('intact') })).toBeVisible();
   await page.keyboard.press('ArrowRight');

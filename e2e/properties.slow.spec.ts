@@ -4,7 +4,7 @@ import { rule as nopreemptWeight } from '../src/verdict/diagnostics/rules/lb/nop
 import { rule as masterMin } from '../src/verdict/diagnostics/rules/sizing/master-min.ts';
 import { expect, test } from './fixtures.ts';
 import { placedIn } from './pages/canvas.ts';
-import { named, partOfLabel, reportedBy } from './labels.ts';
+import { namedBy, partOfLabel, reportedBy } from './labels.ts';
 
 test.beforeEach(async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
@@ -219,11 +219,11 @@ test('flags, feature gates and versions of the control plane are set and checked
   await inspector.text('cluster.featureGates').pressSequentially('Some=false ');
   const manager = inspector.root.getByRole(
     'group',
-    named(propertyLabels('cluster', ['controllerManagerOptions'])),
+    namedBy(propertyLabels('cluster', ['controllerManagerOptions'])),
   );
-  await manager.getByRole('button', named('inspector:addOption')).click();
-  await manager.getByRole('textbox', named('inspector:fields.optionName')).fill('--leader-elect');
-  await manager.getByRole('textbox', named('inspector:fields.optionValue')).fill('false');
+  await manager.getByRole('button', namedBy('inspector:addOption')).click();
+  await manager.getByRole('textbox', namedBy('inspector:fields.optionName')).fill('--leader-elect');
+  await manager.getByRole('textbox', namedBy('inspector:fields.optionValue')).fill('false');
   await designer.openPanel('problems');
   await expect(problems.of('control-plane/leader-elect-off')).toHaveCount(1);
 
@@ -248,9 +248,9 @@ test('only operational settings of an etcd cluster are set, checked and exported
   await inspector.open('operations');
   await inspector.enter(inspector.number('etcd-cluster.certificateDays'), '90');
   await inspector.root
-    .getByRole('switch', named(propertyLabels('etcd-cluster', ['certificateRenewal'])))
+    .getByRole('switch', namedBy(propertyLabels('etcd-cluster', ['certificateRenewal'])))
     .click();
-  await inspector.root.getByRole('button', named('inspector:addOption')).click();
+  await inspector.root.getByRole('button', namedBy('inspector:addOption')).click();
   await inspector.text('fields.optionName').fill('--listen-client-urls');
   await inspector.text('fields.optionValue').fill('https://etcd.example.internal:2379');
   await expect(inspector.root).toContainText(reportedBy(listenDns));

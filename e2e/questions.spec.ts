@@ -4,7 +4,7 @@ import { renderMessage, type Message } from '../src/design/model/message.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { named } from './labels.ts';
+import { namedBy } from './labels.ts';
 
 /** Two load balancers whose addresses look like two networks, and a version that nobody chose. */
 const design = topology('two sites')
@@ -28,7 +28,7 @@ test('an open question is answered beside the problems, and returns after undo',
   await designer.openFiles({ name: 'two.topology.json', content: JSON.stringify(design) });
   await designer.judged();
   await designer.openPanel('problems');
-  const questions = page.getByRole('region', named('problems:questions'));
+  const questions = page.getByRole('region', namedBy('problems:questions'));
   const question = questionOf(indexTopology(design), { fact: 'subnet', element: 'vip' });
   await expect(questions).toContainText(said(question?.condition));
   await expect(questions).toContainText(said(question?.text));

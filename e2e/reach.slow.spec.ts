@@ -2,7 +2,7 @@ import { writeDocument } from '../src/design/persistence/write-document.ts';
 import { dialogIds, type DialogId } from '../src/page/store/open-dialog.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, type KeyIn } from './labels.ts';
+import { label, namedBy, type KeyIn } from './labels.ts';
 import { pickFromOwnFolder, readOwnFile, writeOwnFile } from './own-folder.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 import { unreachableElements } from './unreachable.ts';
@@ -83,7 +83,7 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
   present: command('present'),
   presentation: async (designer) => {
     await designer.runCommand('present');
-    await designer.page.getByRole('button', named('presentation:start')).click();
+    await designer.page.getByRole('button', namedBy('presentation:start')).click();
   },
   shortcuts: command('show-shortcuts'),
   'fix-all': command('fix-all-safe'),

@@ -4,7 +4,7 @@ import { rule as vridRange } from '../src/verdict/diagnostics/rules/lb/vrid-rang
 import { fixHeading, pageWords } from '../src/help/rule-pages/words.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, partOfLabel } from './labels.ts';
+import { label, namedBy, partOfLabel } from './labels.ts';
 import { inLanguage } from '../src/design/model/message.ts';
 
 const rule = 'lb/shared-domain';
@@ -16,7 +16,7 @@ test('a problem links to the page of its rule, with two pictures, and back', asy
   await designer.startFrom('bad-load-balancers-one-zone');
   await designer.openPanel('problems');
   await problems.expand(rule);
-  await problems.of(rule).getByRole('button', named('problems:about')).click();
+  await problems.of(rule).getByRole('button', namedBy('problems:about')).click();
   await expect(rules.title(sharedDomain.title.en)).toBeVisible();
   await expect(rules.rule(rule)).toHaveAttribute('aria-current', 'page');
   await expect(rules.page).toContainText(partOfLabel('rules:here', { count: 1 }));
@@ -26,14 +26,14 @@ test('a problem links to the page of its rule, with two pictures, and back', asy
     const width = await picture.evaluate((image) => (image as HTMLImageElement).naturalWidth);
     expect(width).toBeGreaterThan(100);
   }
-  await expect(rules.page.getByRole('heading', named(pageWords.good))).toBeVisible();
+  await expect(rules.page.getByRole('heading', namedBy(pageWords.good))).toBeVisible();
   await expect(rules.page.getByRole('link').first()).toHaveAttribute('href', /^https:/);
 
   await expectAccessible(designer, 'page of a rule', '[role=dialog]');
 
   await page.keyboard.press('Escape');
   await expect(rules.root).toBeHidden();
-  const opener = problems.of(rule).getByRole('button', named('problems:about'));
+  const opener = problems.of(rule).getByRole('button', namedBy('problems:about'));
   await expect(opener).toBeFocused();
 });
 
@@ -96,7 +96,7 @@ test.describe('on a phone', () => {
       (element) => element.scrollWidth - element.clientWidth,
     );
     expect(overflow).toBeLessThanOrEqual(0);
-    await rules.root.getByRole('button', named('rules:list')).click();
+    await rules.root.getByRole('button', namedBy('rules:list')).click();
     await expect(rules.search).toBeFocused();
     await expect(rules.page).toBeHidden();
   });

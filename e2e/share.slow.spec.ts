@@ -3,7 +3,7 @@ import { receivedTexts } from '../src/page/app/receive-design.ts';
 import { readLink } from '../src/design/share/read-link.ts';
 import { wordOfLink } from '../src/design/share/word-of-link.ts';
 import { expect, test, withoutFileAccess } from './fixtures.ts';
-import { label, named, partOfLabel } from './labels.ts';
+import { label, namedBy, partOfLabel } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 
 function clipboard(page: Page): Promise<string> {
@@ -101,8 +101,8 @@ test('a link pasted on the canvas or imported as text opens its design', async (
   await designer.press('new-design');
   await expect(canvas.shapes('control-plane')).toHaveCount(0);
   await designer.chooseFromMenu('import-text');
-  await page.getByRole('textbox', named('import:sourceText')).fill(link);
-  await page.getByRole('button', named('import:read')).click();
+  await page.getByRole('textbox', namedBy('import:sourceText')).fill(link);
+  await page.getByRole('button', namedBy('import:read')).click();
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
 });
 
@@ -119,7 +119,7 @@ test('an unreadable link gives one message and changes nothing', async ({ design
     const told = refusal(wordOfLink(address) ?? '');
     await expect(told).toHaveCount(1);
     expect(new URL(page.url()).hash).toBe('');
-    await told.getByRole('button', named('app:toasts.dismiss')).click();
+    await told.getByRole('button', namedBy('app:toasts.dismiss')).click();
     await expect(canvas.shapes('control-plane')).toHaveCount(1);
   };
   const before = await designer.topology();
@@ -169,7 +169,7 @@ test('a secret or a very large design is not shared, and a link can be copied by
     navigator.clipboard.write = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
   });
   await page.keyboard.press('Shift+L');
-  const link = page.getByRole('textbox', named('export:byHand.label'));
+  const link = page.getByRole('textbox', namedBy('export:byHand.label'));
   await expect(link).toHaveValue(/#quorate1:[\w-]+$/);
   await expect(link).toBeFocused();
   const selected = await link.evaluate((field) => {

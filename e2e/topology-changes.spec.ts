@@ -1,6 +1,6 @@
 import { layerNames } from '../src/picture/drawn/words.ts';
 import { expect, test } from './fixtures.ts';
-import { named, partOfLabel, wholeLabel } from './labels.ts';
+import { namedBy, partOfLabel, wholeLabel } from './labels.ts';
 
 test('a layer is changed where it is, as one step, and shown before', async ({ designer }) => {
   const { canvas, inspector, verdict } = designer;
@@ -9,10 +9,10 @@ test('a layer is changed where it is, as one step, and shown before', async ({ d
   const added = canvas.root.locator('div[data-mark=added]');
 
   await canvas.select(canvas.shape('etcd-cluster', 'etcd-cluster'));
-  await inspector.root.getByRole('button', named('app:actions.change-external-etcd')).click();
+  await inspector.root.getByRole('button', namedBy('app:actions.change-external-etcd')).click();
   await expect(added.first()).toBeVisible();
   expect(await designer.topology()).toEqual(before);
-  await inspector.root.getByRole('button', named('inspector:apply')).click();
+  await inspector.root.getByRole('button', namedBy('inspector:apply')).click();
   await expect(added).toHaveCount(0);
   await expect(canvas.shape('host', 'etcd-3')).toBeVisible();
   await expect(verdict.survives('zone')).toBeVisible();

@@ -1,7 +1,7 @@
 import type { CDPSession, Locator, Page } from '@playwright/test';
 import { testIds } from '../src/page/ui/test-ids.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named } from './labels.ts';
+import { label, namedBy } from './labels.ts';
 import { placedIn } from './pages/canvas.ts';
 import { linkToTemplate } from './pages/designer-page.ts';
 
@@ -54,7 +54,7 @@ async function headOf(shape: Locator): Promise<Point> {
 test('touch pans, zooms, selects, moves and opens the menu', async ({ designer }) => {
   const { page, canvas } = designer;
   const fingers = new Fingers(page);
-  await page.getByRole('button', named('canvas:empty.all')).tap();
+  await page.getByRole('button', namedBy('canvas:empty.all')).tap();
   await designer.starters.choose('stacked-3-zones');
   await designer.judged();
   const host = canvas.shape('host', 'worker-1');
@@ -107,7 +107,7 @@ test('a finger drags a card out of the palette, and each tap adds one', async ({
 test('the inspector is a sheet that can be dragged and flicked', async ({ designer }) => {
   const { page, canvas, inspector } = designer;
   const fingers = new Fingers(page);
-  const sheet = page.getByRole('separator', named('app:regions.resizeSheet'));
+  const sheet = page.getByRole('separator', namedBy('app:regions.resizeSheet'));
   await expect(canvas.root.getByText(label('canvas:empty.title'))).toBeVisible();
   await canvas.paletteEntry('worker').tap();
   await expect(canvas.shapes('host')).toHaveCount(1);
@@ -136,7 +136,7 @@ test('the inspector is a sheet that can be dragged and flicked', async ({ design
 
 test('a link opens read only, answers taps, and is saved only as a copy', async ({ designer }) => {
   const { page, canvas, simulation } = designer;
-  const dock = page.getByRole('navigation', named('app:dock.label'));
+  const dock = page.getByRole('navigation', namedBy('app:dock.label'));
   const { word } = linkToTemplate('stacked-3-zones');
   await page.goto(`./#${word}`);
   await expect(designer.editCopy).toBeVisible();
@@ -150,13 +150,13 @@ test('a link opens read only, answers taps, and is saved only as a copy', async 
   await expect(simulation.sentence).toHaveText('zone-a is lost.');
   expect(await host.boundingBox(), 'the design stays in place').toEqual(place);
 
-  await dock.getByRole('button', named('app:dock.whatIf')).tap();
+  await dock.getByRole('button', namedBy('app:dock.whatIf')).tap();
   await simulation.strip.getByRole('button', { name: /^One master \d+ s$/ }).tap();
   await expect(simulation.sentence).toHaveText(/^One master is lost/);
-  await simulation.answer.getByRole('button', named('simulation:done')).tap();
+  await simulation.answer.getByRole('button', namedBy('simulation:done')).tap();
   await host.tap();
   await expect(simulation.sentence).toHaveText(/^lb-1 is lost/);
-  await simulation.answer.getByRole('button', named('simulation:done')).tap();
+  await simulation.answer.getByRole('button', namedBy('simulation:done')).tap();
 
   await page.keyboard.press('Control+a');
   await page.keyboard.press('Delete');

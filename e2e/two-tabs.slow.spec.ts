@@ -1,6 +1,6 @@
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, partOfLabel } from './labels.ts';
+import { label, namedBy, partOfLabel } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 import { LibraryDriver } from './pages/library.ts';
 
@@ -56,9 +56,9 @@ for (const choice of ['mine', 'theirs'] as const) {
     await designer.saved();
     await other.designName.fill('mine');
 
-    const dialog = page.getByRole('dialog', named('app:parted.title'));
+    const dialog = page.getByRole('dialog', namedBy('app:parted.title'));
     await expect(dialog).toContainText(partOfLabel('app:parted.text'));
-    await expect(dialog.getByRole('button', named('app:parted.mine'))).toBeFocused();
+    await expect(dialog.getByRole('button', namedBy('app:parted.mine'))).toBeFocused();
     if (choice === 'mine') await expectAccessible(other, 'two states', '[role=dialog]');
     const library = new LibraryDriver(page);
     const copy = label('app:parted.copyOf', { name: 'mine' });
@@ -70,7 +70,7 @@ for (const choice of ['mine', 'theirs'] as const) {
       await expect(library.row(copy)).toContainText(partOfLabel('library:openNow'));
       await expect(library.row('theirs')).toBeVisible();
     } else {
-      await dialog.getByRole('button', named('app:parted.theirs')).click();
+      await dialog.getByRole('button', namedBy('app:parted.theirs')).click();
       await expect(other.designName).toHaveValue('theirs');
       await library.open();
       await expect(library.rows).toHaveCount(1);

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { named, partOfLabel } from './labels.ts';
+import { namedBy, partOfLabel } from './labels.ts';
 import type { DesignerPage } from './pages/designer-page.ts';
 
 const starter = 'stacked-3-zones';
@@ -55,14 +55,14 @@ test('two versions are compared, and one is renamed, downloaded, deleted and put
 }) => {
   const { page, changes } = designer;
   const button = (name: 'download' | 'delete' | 'putBack') =>
-    changes.root.getByRole('button', named(`changes:version.${name}`)).first();
+    changes.root.getByRole('button', namedBy(`changes:version.${name}`)).first();
   await designer.startFrom(starter);
   await changes.saveVersion('First');
   await edit(designer);
   await changes.saveVersion();
   await changes.open();
   await changes.root.getByText(partOfLabel('changes:version.edit')).click();
-  const name = changes.root.getByRole('textbox', named('changes:version.name'));
+  const name = changes.root.getByRole('textbox', namedBy('changes:version.name'));
   await name.fill('Less');
   await name.press('Enter');
   await expect(changes.state('before')).toContainText('Less');
@@ -92,8 +92,8 @@ test('if the storage is full, the version is refused and nothing is lost', async
     };
   });
   await page.keyboard.press('Shift+S');
-  await changes.saving.getByRole('textbox', named('changes:version.name')).fill('Too much');
-  await changes.saving.getByRole('button', named('changes:version.saveIt')).click();
+  await changes.saving.getByRole('textbox', namedBy('changes:version.name')).fill('Too much');
+  await changes.saving.getByRole('button', namedBy('changes:version.saveIt')).click();
   await expect(changes.saving.getByRole('alert')).toContainText(
     partOfLabel('changes:version.notKept'),
   );

@@ -2,7 +2,7 @@ import { rule as vridRange } from '../src/verdict/diagnostics/rules/lb/vrid-rang
 import type { Topology } from '../src/design/model/topology.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expect, test } from './fixtures.ts';
-import { label, named, partOfLabel, reportedBy, startingWith, wholeLabel } from './labels.ts';
+import { label, namedBy, partOfLabel, reportedBy, startingWith, wholeLabel } from './labels.ts';
 import { bytesOf, type DesignerPage } from './pages/designer-page.ts';
 import { readZip } from './zip.ts';
 
@@ -40,14 +40,14 @@ test('a problem is waived with a reason, no longer counts, and returns after und
   const errors = await verdict.counts.textContent();
 
   await problems.expand(rule);
-  await problems.of(rule).getByRole('button', named('problems:waive')).click();
+  await problems.of(rule).getByRole('button', namedBy('problems:waive')).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', named('problems:waiver.save')).click();
+  await dialog.getByRole('button', namedBy('problems:waiver.save')).click();
   await expect(dialog).toContainText(partOfLabel('problems:waiver.reasonMissing'));
   await dialog
-    .getByRole('textbox', named('problems:waiver.reason'))
+    .getByRole('textbox', namedBy('problems:waiver.reason'))
     .fill('A <lab> that is *rebuilt* nightly');
-  await dialog.getByRole('button', named('problems:waiver.save')).click();
+  await dialog.getByRole('button', namedBy('problems:waiver.save')).click();
   await expect(dialog).toHaveCount(0);
 
   await expect(problems.of(rule)).toHaveCount(0);
@@ -70,7 +70,7 @@ test('a problem is waived with a reason, no longer counts, and returns after und
   );
 
   await designer.openPanel('problems');
-  await problems.of(rule).getByRole('button', named('problems:takeBack')).click();
+  await problems.of(rule).getByRole('button', namedBy('problems:takeBack')).click();
   await expect(waived).toHaveCount(0);
   await expect(problems.of(rule)).toHaveCount(1);
   expect(await readmeOf(designer)).not.toContain('nightly');
@@ -92,17 +92,19 @@ test('the severity of a whole rule is changed, and an unused waiver is reported'
   await page.getByRole('button', { name: startingWith('problems:waived', { count: 0 }) }).click();
   const unused = problems.of('lb/vrid-collision');
   await expect(unused).toContainText(partOfLabel('problems:unused'));
-  await unused.getByRole('button', named('problems:takeBack')).click();
+  await unused.getByRole('button', namedBy('problems:takeBack')).click();
   await expect(unused).toHaveCount(0);
 
   await expect(problems.of('lb/priority-255')).toHaveCount(2);
   await problems.expand('lb/priority-255');
-  await problems.of('lb/priority-255').getByRole('button', named('problems:waive')).click();
+  await problems.of('lb/priority-255').getByRole('button', namedBy('problems:waive')).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('radio', named('problems:waiver.rule')).click();
-  await dialog.getByRole('radio', named('problems:one.info')).click();
-  await dialog.getByRole('textbox', named('problems:waiver.reason')).fill('Until the next window');
-  await dialog.getByRole('button', named('problems:waiver.save')).click();
+  await dialog.getByRole('radio', namedBy('problems:waiver.rule')).click();
+  await dialog.getByRole('radio', namedBy('problems:one.info')).click();
+  await dialog
+    .getByRole('textbox', namedBy('problems:waiver.reason'))
+    .fill('Until the next window');
+  await dialog.getByRole('button', namedBy('problems:waiver.save')).click();
   await expect(
     problems
       .of('lb/priority-255')
@@ -119,18 +121,18 @@ test('all safe fixes are previewed, applied and undone as one step', async ({ de
   const { page, problems } = designer;
   await open(designer, broken);
   const before = await designer.saveFile();
-  await page.getByRole('button', named('problems:fixAll.button')).focus();
+  await page.getByRole('button', namedBy('problems:fixAll.button')).focus();
   await page.keyboard.press('Shift+F');
-  const dialog = page.getByRole('dialog', named('problems:fixAll.title'));
+  const dialog = page.getByRole('dialog', namedBy('problems:fixAll.title'));
   await expect(dialog).toContainText(partOfLabel('problems:fixAll.resolved', { count: 6 }));
   await expect(dialog).toContainText('lb/vrid-range');
-  await dialog.getByRole('button', named('problems:files.all')).click();
-  await expect(dialog.getByRole('list', named('problems:files.label'))).toContainText('hosts/');
-  await dialog.getByRole('button', named('problems:fixAll.cancel')).click();
+  await dialog.getByRole('button', namedBy('problems:files.all')).click();
+  await expect(dialog.getByRole('list', namedBy('problems:files.label'))).toContainText('hosts/');
+  await dialog.getByRole('button', namedBy('problems:fixAll.cancel')).click();
   expect(await designer.saveFile()).toEqual(before);
 
   await page.keyboard.press('Shift+F');
-  await dialog.getByRole('button', named('problems:fixAll.apply', { count: 6 })).click();
+  await dialog.getByRole('button', namedBy('problems:fixAll.apply', { count: 6 })).click();
   await expect(dialog).toHaveCount(0);
   await expect(problems.of('lb/vrid-range')).toHaveCount(0);
   const button = page.getByRole('button', {
@@ -142,7 +144,7 @@ test('all safe fixes are previewed, applied and undone as one step', async ({ de
   // An open problem keeps its position when others appear above it.
   await problems.expand('etcd/two-zones');
   const row = problems.of('etcd/two-zones');
-  await expect(row.getByRole('button', named('problems:files.all'))).toBeVisible();
+  await expect(row.getByRole('button', namedBy('problems:files.all'))).toBeVisible();
   const place = async (): Promise<number> => Math.round((await row.boundingBox())?.y ?? 0);
   const placed = await place();
   await page.keyboard.press('Control+z');
@@ -206,20 +208,20 @@ test('groups and filters stay while other panels are looked at', async ({ design
     addresses: [`10.0.0.${150 + (at % 15)}`],
   }));
   await open(designer, { ...broken, hosts: [...broken.hosts, ...twins] });
-  await page.getByRole('combobox', named('problems:groupBy')).click();
-  await page.getByRole('option', named('problems:grouping.element')).click();
+  await page.getByRole('combobox', namedBy('problems:groupBy')).click();
+  await page.getByRole('option', namedBy('problems:grouping.element')).click();
   await expect(problems.list.getByRole('heading', { name: /^vip/ })).toBeVisible();
-  await page.getByRole('checkbox', named('problems:fixableOnly')).click();
+  await page.getByRole('checkbox', namedBy('problems:fixableOnly')).click();
   await expect(problems.of('etcd/rtt-missing')).toHaveCount(0);
   await designer.openPanel('files');
   await designer.openPanel('problems');
   await expect(problems.list.getByRole('heading', { name: /^vip/ })).toBeVisible();
-  await expect(page.getByRole('checkbox', named('problems:fixableOnly'))).toBeChecked();
-  await page.getByRole('combobox', named('problems:category')).click();
-  await page.getByRole('option', named('problems:categories.naming')).click();
+  await expect(page.getByRole('checkbox', namedBy('problems:fixableOnly'))).toBeChecked();
+  await page.getByRole('combobox', namedBy('problems:category')).click();
+  await page.getByRole('option', namedBy('problems:categories.naming')).click();
   await expect(problems.list.getByRole('listitem')).toHaveCount(1);
-  await page.getByRole('radio', named('problems:severity.error')).click();
+  await page.getByRole('radio', namedBy('problems:severity.error')).click();
   await expect(problems.of('naming/hostname-invalid')).toHaveCount(1);
-  await page.getByRole('searchbox', named('problems:search')).fill('no such words');
+  await page.getByRole('searchbox', namedBy('problems:search')).fill('no such words');
   await expect(page.getByText(label('problems:noMatch'))).toBeVisible();
 });

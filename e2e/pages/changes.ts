@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { testIds } from '../../src/page/ui/test-ids.ts';
-import { named, startingWith, type KeyIn } from '../labels.ts';
+import { namedBy, startingWith, type KeyIn } from '../labels.ts';
 
 type Side = 'before' | 'after';
 
@@ -19,7 +19,7 @@ export class ChangesDriver {
     this.root = page.getByTestId(testIds.changes);
     this.line = page.getByTestId(testIds.changesLine);
     this.rows = this.root.getByRole('tabpanel').getByRole('listitem');
-    this.saving = page.getByRole('dialog', named('changes:version.saveTitle'));
+    this.saving = page.getByRole('dialog', namedBy('changes:version.saveTitle'));
   }
 
   async open(): Promise<void> {
@@ -28,12 +28,12 @@ export class ChangesDriver {
   }
 
   async close(): Promise<void> {
-    await this.root.getByRole('button', named('changes:leave')).click();
+    await this.root.getByRole('button', namedBy('changes:leave')).click();
     await expect(this.root).toBeHidden();
   }
 
   async show(tab: KeyIn<'changes:tabs.'>): Promise<void> {
-    await this.root.getByRole('tab', named(`changes:tabs.${tab}`)).click();
+    await this.root.getByRole('tab', namedBy(`changes:tabs.${tab}`)).click();
     await this.#settled();
   }
 
@@ -43,7 +43,7 @@ export class ChangesDriver {
   }
 
   state(side: Side): Locator {
-    return this.root.getByRole('combobox', named(`changes:${side}`));
+    return this.root.getByRole('combobox', namedBy(`changes:${side}`));
   }
 
   async choose(side: Side, name: string | RegExp): Promise<void> {
@@ -55,13 +55,13 @@ export class ChangesDriver {
   /** Decides the change that has these words. */
   async decide(decision: 'accept' | 'undo', words: string | RegExp): Promise<void> {
     const row = this.rows.filter({ hasText: words });
-    await row.getByRole('button', named(`changes:${decision}`)).click();
+    await row.getByRole('button', namedBy(`changes:${decision}`)).click();
   }
 
   async decideAll(
     button: `${'acceptAll' | 'undoAll'}.${KeyIn<'changes:acceptAll.'>}`,
   ): Promise<void> {
-    await this.#page.getByRole('button', named(`changes:${button}`)).click();
+    await this.#page.getByRole('button', namedBy(`changes:${button}`)).click();
     await expect(this.root).toBeHidden();
   }
 
@@ -74,7 +74,7 @@ export class ChangesDriver {
   /** Saves a version by keyboard, under the suggested name or another one. */
   async saveVersion(name?: string, note?: string): Promise<void> {
     await this.#page.keyboard.press('Shift+S');
-    const field = this.saving.getByRole('textbox', named('changes:version.name'));
+    const field = this.saving.getByRole('textbox', namedBy('changes:version.name'));
     await expect(field).not.toHaveValue('');
     if (name !== undefined) await field.fill(name);
     if (note !== undefined) {

@@ -1,5 +1,5 @@
 import type { Download, Locator, Page } from '@playwright/test';
-import { label, named } from '../labels.ts';
+import { label, namedBy } from '../labels.ts';
 
 type Way = 'mermaid' | 'files' | 'page' | 'document' | 'firewall' | 'embed' | 'link';
 
@@ -12,8 +12,8 @@ export class ExportDriver {
 
   constructor(page: Page) {
     this.#page = page;
-    this.root = page.getByRole('dialog', named('export:title'));
-    this.preview = this.root.getByRole('img', named('export:picture.preview'));
+    this.root = page.getByRole('dialog', namedBy('export:title'));
+    this.preview = this.root.getByRole('img', namedBy('export:picture.preview'));
   }
 
   /** The button in the row of a way. */
@@ -31,7 +31,7 @@ export class ExportDriver {
   /** @param format as its list names it */
   async download(what: 'picture' | 'document' | 'firewall', format?: string): Promise<Download> {
     if (what !== 'firewall' && format !== undefined) {
-      await this.root.getByRole('combobox', named(`export:${what}.format`)).click();
+      await this.root.getByRole('combobox', namedBy(`export:${what}.format`)).click();
       await this.#page.getByRole('option', { name: format, exact: true }).click();
     }
     const download = this.#page.waitForEvent('download');

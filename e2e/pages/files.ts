@@ -1,6 +1,6 @@
 import { expect, type Download, type Locator, type Page } from '@playwright/test';
 import { testIds } from '../../src/page/ui/test-ids.ts';
-import { named } from '../labels.ts';
+import { namedBy } from '../labels.ts';
 
 /** The files of the bundle. */
 export class FilesDriver {
@@ -13,13 +13,13 @@ export class FilesDriver {
   constructor(page: Page) {
     this.#page = page;
     this.root = page.getByTestId(testIds.configs);
-    this.tree = this.root.getByRole('navigation', named('files:list.title'));
+    this.tree = this.root.getByRole('navigation', namedBy('files:list.title'));
     this.state = this.root.locator('[data-readiness]');
   }
 
   /** Opens a file by its path, using the search. */
   async open(path: string): Promise<void> {
-    const search = this.root.getByRole('searchbox', named('files:list.search'));
+    const search = this.root.getByRole('searchbox', namedBy('files:list.search'));
     await search.fill(path);
     await this.tree.getByTitle(path, { exact: true }).click();
     await expect(this.file(path)).toBeVisible();
@@ -41,8 +41,8 @@ export class FilesDriver {
   async downloadZip(): Promise<Download> {
     const download = this.#page.waitForEvent('download');
     await this.root
-      .getByRole('button', named('files:downloadZip'))
-      .or(this.root.getByRole('button', named('files:downloadDraft')))
+      .getByRole('button', namedBy('files:downloadZip'))
+      .or(this.root.getByRole('button', namedBy('files:downloadDraft')))
       .click();
     return download;
   }

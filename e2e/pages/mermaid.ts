@@ -4,7 +4,7 @@ import { viewOf } from '../../src/picture/mermaid/registry.ts';
 import type { ViewId } from '../../src/picture/mermaid/view.ts';
 import { testIds } from '../../src/page/ui/test-ids.ts';
 import { texts } from '../../src/page/features/mermaid/texts.ts';
-import { named, wholeLabel } from '../labels.ts';
+import { namedBy, wholeLabel } from '../labels.ts';
 
 function nameOf(view: ViewId): Localized {
   return view === 'failure-domains' ? { en: texts.zones } : viewOf(view).title;
@@ -23,13 +23,13 @@ export class MermaidDriver {
   constructor(page: Page) {
     this.#page = page;
     this.root = page.getByTestId(testIds.diagram);
-    this.picture = this.root.getByRole('img', named('mermaid:pictureDescribed'));
-    this.text = this.root.getByRole('textbox', named('mermaid:text'));
+    this.picture = this.root.getByRole('img', namedBy('mermaid:pictureDescribed'));
+    this.text = this.root.getByRole('textbox', namedBy('mermaid:text'));
     this.state = this.root.locator('output[data-status]');
   }
 
   tab(view: ViewId): Locator {
-    return this.#page.getByRole('tab', named(nameOf(view)));
+    return this.#page.getByRole('tab', namedBy(nameOf(view)));
   }
 
   async chooseView(view: ViewId): Promise<void> {
@@ -37,13 +37,13 @@ export class MermaidDriver {
   }
 
   option(option: 'components' | 'topDown' | 'markdown'): Locator {
-    return this.#page.getByRole('checkbox', named(`mermaid:${option}`));
+    return this.#page.getByRole('checkbox', namedBy(`mermaid:${option}`));
   }
 
   /** Clicks “Copy” and returns the clipboard text. */
   async copy(): Promise<string> {
     await this.#page.getByRole('button', { name: wholeLabel('mermaid:copy') }).click();
-    await expect(this.#page.getByRole('button', named('mermaid:copied'))).toBeVisible();
+    await expect(this.#page.getByRole('button', namedBy('mermaid:copied'))).toBeVisible();
     return this.#page.evaluate(() => navigator.clipboard.readText());
   }
 
@@ -53,7 +53,7 @@ export class MermaidDriver {
   }
 
   async decide(decision: 'apply' | 'discard'): Promise<void> {
-    await this.root.getByRole('button', named(`mermaid:${decision}`)).click();
+    await this.root.getByRole('button', namedBy(`mermaid:${decision}`)).click();
   }
 
   /** Opens a Mermaid view and waits for its picture. */
@@ -64,7 +64,7 @@ export class MermaidDriver {
 
   /** Waits for the picture of a view. Mermaid is slow, especially the first time. */
   async drawn(view: ViewId): Promise<void> {
-    const { name } = named('mermaid:pictureDescribed', { view: nameOf(view) });
+    const { name } = namedBy('mermaid:pictureDescribed', { view: nameOf(view) });
     await expect(this.picture).toHaveAccessibleName(name);
   }
 

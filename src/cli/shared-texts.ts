@@ -1,3 +1,4 @@
+import { joinWithOr } from '../design/model/join-list.ts';
 import { plainPart } from '../format/text.ts';
 import {
   localizedTexts,
@@ -10,7 +11,7 @@ import {
 export const sharedTexts = localizedTexts({
   lines: '{one}\n{next}',
   none: 'none',
-  or: '{first} or {last}',
+
   choose: '--{name} {text}: choose {known}.',
   standardInput: 'standard input',
   wroteFiles: 'Wrote {count} {count|file|files} to {output}',
@@ -29,10 +30,7 @@ export const listOrNone = (names: readonly string[]): MessageValue =>
 
 /** Refuses the value of an option, and names the others: “text, json or csv”. */
 export function chooseAmong(name: string, text: string, values: readonly string[]): Message {
-  const [last = '', ...others] = values.toReversed();
-  const known =
-    others.length === 0 ? last : message(sharedTexts.or, { first: others.toReversed(), last });
-  return message(sharedTexts.choose, { name, text, known });
+  return message(sharedTexts.choose, { name, text, known: joinWithOr(values) });
 }
 
 /** Keeps values from files on one line, so that they cannot pose as lines of the answer. */

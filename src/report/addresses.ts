@@ -3,6 +3,7 @@ import { portOf } from '../design/graph/flows.ts';
 import { domainChain, type TopologyIndex } from '../design/graph/topology-index.ts';
 import { holdersOf } from '../design/graph/virtual-ips.ts';
 import { ipFamily } from '../design/model/ip.ts';
+import { joinWithOr } from '../design/model/join-list.ts';
 import { kindNames } from '../design/model/kind-names.ts';
 import {
   comma,
@@ -26,7 +27,7 @@ const texts = localizedTexts({
   location: 'Location',
   role: { en: 'Role', as: 'table of addresses' },
   api: 'API endpoint',
-  either: '{others} or {last}',
+
   others: '{count} more hosts',
 });
 
@@ -104,15 +105,11 @@ function frontRows(index: TopologyIndex, language: Language): string[][] {
     const places = [...new Set(hosts.map((host) => locationOf(index, host)))].filter(
       (each) => each !== '',
     );
-    const either = message(texts.either, {
-      others: places.slice(0, -1),
-      last: places.at(-1) ?? '',
-    });
     const kind = inLanguage(kindNames[endpoint.kind], language);
     return [
       pictureName(endpoint),
       addressWithPort(index, endpoint),
-      places.length < 2 ? (places[0] ?? '') : renderMessage(either, language),
+      renderMessage(joinWithOr(places), language),
       endpoint === endpointTarget ? `${api}${inLanguage(comma, language)}${kind}` : kind,
     ];
   };

@@ -13,6 +13,13 @@ const lookedFor = new Set(['rule', 'texts']);
 /** Words that the glossary in `docs/development/wording.md` replaces, and that have no other use in names. */
 const avoided = new Set(['dead', 'entrance', 'excuse', 'finding', 'machine', 'mend', 'starter']);
 
+/** Functions whose one word is the usual name, or the name of the thing that they build. */
+const clearAlone = new Set(
+  `announce assignment click command cx faults git heading label list localized message migrate mount
+  number paragraph pick prerender press redo script sh sleep sum svg topology translate type undo
+  verbatim which`.split(/\s+/),
+);
+
 const exported = ['src', 'e2e', 'tools']
   .flatMap((folder) =>
     readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map(
@@ -23,9 +30,13 @@ const exported = ['src', 'e2e', 'tools']
   .flatMap((file) =>
     Array.from(
       readFileSync(path.join(root, file), 'utf8').matchAll(
-        /^export (?:async |abstract )?(?:function\*?|const|class|interface|type) (\w+)/gm,
+        /^export (?:async |abstract )?(function\*?|const|class|interface|type) (\w+)( = [(<])?/gm,
       ),
-      ([, name = '']) => ({ name, file }),
+      ([, keyword = '', name = '', arrow]) => ({
+        name,
+        file,
+        isFunction: keyword.startsWith('function') || arrow !== undefined,
+      }),
     ),
   );
 
@@ -35,6 +46,12 @@ it('exports each name from one file, so that an editor offers one import', () =>
   expect(files.size).toBeGreaterThan(1000);
   const twice = [...files].filter(([name, { size }]) => size > 1 && !lookedFor.has(name));
   expect(twice).toEqual([]);
+});
+
+it('gives exported functions more than one vague word', () => {
+  const functions = exported.filter(({ isFunction }) => isFunction).map(({ name }) => name);
+  expect(functions.length).toBeGreaterThan(1000);
+  expect(functions.filter((name) => /^[a-z]+$/.test(name) && !clearAlone.has(name))).toEqual([]);
 });
 
 it('uses the words of the glossary in exported names', () => {

@@ -1,8 +1,8 @@
+import { isRecord } from '../../design/model/values.ts';
 import { YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import {
   fieldsToKeep,
-  isTree,
   type FieldTree,
   type KubeadmFields,
   type KubeadmKind,
@@ -59,7 +59,7 @@ function mergedValue(written: YamlValue | undefined, kept: unknown): YamlValue |
   if (typeof written !== 'object' || written === null) {
     return typeof kept === 'object' ? written : (kept as YamlValue);
   }
-  return isTree(kept) ? mergedMapping(mappingOf(written), kept) : written;
+  return isRecord(kept) ? mergedMapping(mappingOf(written), kept) : written;
 }
 
 /** An item with the same name replaces the written one. Addresses can be written differently. */
@@ -72,7 +72,7 @@ function idOf(item: unknown): string {
   const name =
     item instanceof YamlMapping
       ? item.entries.find(({ key }) => key === 'name')?.value
-      : isTree(item)
+      : isRecord(item)
         ? item['name']
         : undefined;
   if (typeof name === 'string') return `name ${name}`;
@@ -95,7 +95,7 @@ function isList(value: YamlValue): value is readonly YamlValue[] {
 function plain(value: unknown): YamlValue {
   if (typeof value === 'string') return value.replaceAll(/\p{Cs}/gu, '\uFFFD');
   if (Array.isArray(value)) return value.map(plain);
-  if (isTree(value)) {
+  if (isRecord(value)) {
     return new YamlMapping(
       Object.entries(value).map(([key, child]) => ({
         key: String(plain(key)),

@@ -5,6 +5,7 @@
  */
 
 import { limits } from './schema/primitives.ts';
+import { isRecord } from './values.ts';
 
 export type FieldTree = Readonly<Record<string, unknown>>;
 
@@ -147,17 +148,13 @@ function remaining(
   return Object.fromEntries(
     Object.entries(tree).flatMap(([key, value]): [string, unknown][] => {
       const path = `${above}${key}`;
-      const same = isTree(usual) && Object.hasOwn(usual, key) ? usual[key] : undefined;
+      const same = isRecord(usual) && Object.hasOwn(usual, key) ? usual[key] : undefined;
       if (value === null || value === same || own.has(path)) return [];
-      if (!isTree(value)) return [[key, value]];
+      if (!isRecord(value)) return [[key, value]];
       const left = remaining(value, own, same, `${path}.`);
       return Object.keys(left).length === 0 ? [] : [[key, left]];
     }),
   );
-}
-
-export function isTree(value: unknown): value is FieldTree {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** One field in a line, for people. */
@@ -172,7 +169,7 @@ export interface FieldLine {
 /** Lists the fields of all documents. A list is one field. */
 export function fieldLines(fields: KubeadmFields | undefined): FieldLine[] {
   const lines = (value: unknown, path: readonly string[]): FieldLine[] =>
-    isTree(value) && Object.keys(value).length > 0
+    isRecord(value) && Object.keys(value).length > 0
       ? Object.entries(value).flatMap(([key, child]) => lines(child, [...path, key]))
       : [{ path, name: path.slice(1).join('.'), value: shown(value) }];
   return Object.entries(fields ?? {}).flatMap(([kind, tree]) =>
@@ -181,8 +178,8 @@ export function fieldLines(fields: KubeadmFields | undefined): FieldLine[] {
 }
 
 function shown(value: unknown): string {
-  if (Array.isArray(value)) return value.map(shown).join(value.some(isTree) ? '; ' : ', ');
-  if (!isTree(value)) return String(value);
+  if (Array.isArray(value)) return value.map(shown).join(value.some(isRecord) ? '; ' : ', ');
+  if (!isRecord(value)) return String(value);
   return Object.entries(value)
     .map(([key, child]) => `${key} ${shown(child)}`)
     .join(', ');
@@ -199,6 +196,6 @@ export function withoutField(
 
 function without(tree: FieldTree, [key = '', ...below]: readonly string[]): FieldTree {
   const { [key]: value, ...others } = tree;
-  const left = below.length > 0 && isTree(value) ? without(value, below) : {};
+  const left = below.length > 0 && isRecord(value) ? without(value, below) : {};
   return Object.keys(left).length === 0 ? others : { ...tree, [key]: left };
 }

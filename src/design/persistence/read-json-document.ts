@@ -1,13 +1,13 @@
 import { parseTopology } from '../model/parse-topology.ts';
 import type { Topology } from '../model/topology.ts';
-import { isFields } from '../model/values.ts';
+import { isRecord } from '../model/values.ts';
 import { migrate } from './migrations/registry.ts';
 import { normalisePlainValue } from './plain-value.ts';
 import { readText } from './read-text.ts';
 
 /** Reads a decoded document of this or an older version. */
 export const readDecoded = (value: unknown): ReturnType<typeof parseTopology> =>
-  parseTopology(isFields(value) ? migrate(value) : value);
+  parseTopology(isRecord(value) ? migrate(value) : value);
 
 /** Longer files take the way that checks all limits. */
 const mostBytes = 5_000_000;

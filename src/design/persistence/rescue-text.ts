@@ -1,5 +1,6 @@
 import { parseTopology } from '../model/parse-topology.ts';
 import type { Topology } from '../model/topology.ts';
+import { isRecord } from '../model/values.ts';
 import { migrate } from './migrations/registry.ts';
 
 /** The readable part of a damaged design. */
@@ -25,7 +26,7 @@ const mostRounds = 20;
  */
 export function rescueText(text: string): Rescued | undefined {
   const value = parseJson(text) ?? parseJson(closedAfterLastPart(text));
-  if (!isContainer(value)) return undefined;
+  if (!isRecord(value)) return undefined;
   const document = migrate(value);
   let leftOut = parseJson(text) === undefined ? 1 : 0;
   for (let round = 0; round < mostRounds; round += 1) {
@@ -63,7 +64,7 @@ function removePart(document: Container, path: string, lists: Set<unknown[]>): s
   const [key = '', ...inner] = path.split('.');
   const part = document[key];
   const [name] = inner;
-  if (name !== undefined && isContainer(part) && Object.hasOwn(part, name)) {
+  if (name !== undefined && isRecord(part) && Object.hasOwn(part, name)) {
     document[key] = Object.fromEntries(Object.entries(part).filter(([other]) => other !== name));
     return `${key}.${name}`;
   }
@@ -100,8 +101,4 @@ function parseJson(text: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-function isContainer(value: unknown): value is Container {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

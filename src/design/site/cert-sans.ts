@@ -1,8 +1,8 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import { canonicalIp } from '../model/ip.ts';
-import { isTree } from '../model/kubeadm-fields.ts';
 import { hasHolders, isOutsideBalancer } from '../model/schema/endpoint-traits.ts';
 import type { Cluster } from '../model/topology.ts';
+import { isRecord } from '../model/values.ts';
 import { dnsName, dnsNameOrIp } from './api-endpoint.ts';
 import type { Site } from './site.ts';
 
@@ -22,7 +22,7 @@ export function apiServerSans({ index, site }: Indexed): string[] {
 /** Returns the valid names in `certSANs` that an import kept. They can begin with `*.`. */
 function keptSans({ kubeadm }: Cluster): string[] {
   const server = kubeadm?.['ClusterConfiguration']?.['apiServer'];
-  const names = isTree(server) ? server['certSANs'] : undefined;
+  const names = isRecord(server) ? server['certSANs'] : undefined;
   return (Array.isArray(names) ? names : []).flatMap((name: unknown) => {
     const text = String(name);
     const wildcard = text.startsWith('*.') ? dnsName(text.slice(2)) : undefined;

@@ -1,5 +1,6 @@
-import { isTree, type FieldTree } from '../model/kubeadm-fields.ts';
+import { type FieldTree } from '../model/kubeadm-fields.ts';
 import type { Cluster } from '../model/topology.ts';
+import { isRecord } from '../model/values.ts';
 
 /** The programs of a master: where the design has their flags, and their part of kubeadm's file. */
 export const controlPlanePrograms = {
@@ -83,8 +84,8 @@ export function extraVolumes(cluster: Cluster, program: ControlPlaneProgram): Ex
 
 function keptVolumes({ kubeadm }: Cluster, part: string): readonly FieldTree[] {
   const component = kubeadm?.['ClusterConfiguration']?.[part];
-  const volumes = isTree(component) ? component['extraVolumes'] : undefined;
-  return Array.isArray(volumes) ? volumes.filter(isTree) : [];
+  const volumes = isRecord(component) ? component['extraVolumes'] : undefined;
+  return Array.isArray(volumes) ? volumes.filter(isRecord) : [];
 }
 
 export function folderOf(path: string): string {

@@ -1,4 +1,5 @@
 import { changeNames } from '../../design/diff/diff-summary.ts';
+import { joinWithOr } from '../../design/model/join-list.ts';
 import { concatInline } from '../../report/blocks/inline.ts';
 import type { Severity } from '../../verdict/diagnostics/diagnostic.ts';
 import type { Rule, StricterProfile } from '../../verdict/diagnostics/rule.ts';
@@ -63,7 +64,6 @@ const profileNames: Readonly<Record<StricterProfile, Localized>> = {
   'multi-zone': { en: 'multi-zone' },
 };
 
-const either: Localized = { en: '{one} or {next}' };
 const sometimes: Localized = { en: '{severity}, in some cases {others}' };
 
 /** Returns the default severity of a rule, and other severities that its problems can have. */
@@ -72,7 +72,7 @@ export function severityText(rule: Rule, { severities }: RuleExample, language: 
   const others = severities.filter((each) => each !== rule.severity && each !== rule.raised?.to);
   if (others.length === 0) return severity;
   const names = others.map((each) => message(severityNames[each]));
-  return fill(sometimes, language, { severity, others: inTurn(either, names) });
+  return fill(sometimes, language, { severity, others: joinWithOr(names) });
 }
 
 const partlyFixed: Localized = { en: '{kinds} (some problems have none)' };

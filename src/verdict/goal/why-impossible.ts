@@ -4,6 +4,7 @@ import {
   type Message,
   type MessageData,
   type MessageValue,
+  inTurn,
 } from '../../design/model/message.ts';
 import type { Survival, ZoneKind } from '../../design/model/demand.ts';
 import type { Goal } from './goal.ts';
@@ -139,7 +140,7 @@ function lossesIn({ hosts, zones }: Survival, kind: ZoneKind, core: readonly Goa
     );
   }
   if (core.includes('hostToo')) losses.push(message(texts.another));
-  return losses.reduce((one, next) => message(texts.and, { one, next }));
+  return inTurn(texts.and, losses);
 }
 
 function minutesReason(goal: Goal, core: readonly GoalPart[]): Message {

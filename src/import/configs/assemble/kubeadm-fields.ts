@@ -1,12 +1,12 @@
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import {
   fieldLines,
-  isTree,
   type FieldTree,
   type KubeadmFields,
 } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
+import { isRecord } from '../../../design/model/values.ts';
 import { drawnSans } from '../../../design/site/cert-sans.ts';
 import { controlPlanePrograms, extraVolumes } from '../../../design/site/extra-volumes.ts';
 import { buildSite } from '../../../design/site/site.ts';
@@ -97,7 +97,7 @@ function withoutDrawn(kubeadm: KubeadmFields, topology: Topology): KubeadmFields
   );
   const { ClusterConfiguration: document = {}, ...others } = kubeadm;
   const parts = Object.entries(document).flatMap(([part, value]): [string, unknown][] => {
-    if (!isTree(value) || !Object.hasOwn(written, part)) return [[part, value]];
+    if (!isRecord(value) || !Object.hasOwn(written, part)) return [[part, value]];
     const { certSANs, extraVolumes: volumes, ...rest } = value;
     const lists = {
       certSANs: itemsOf(certSANs).filter((name) => !sans.includes(String(name).toLowerCase())),
@@ -122,5 +122,5 @@ function itemsOf(value: unknown): readonly unknown[] {
 
 /** The entries of an object in a fixed order, for comparing. */
 function sorted(value: unknown): string {
-  return JSON.stringify(isTree(value) ? Object.entries(value).toSorted() : value);
+  return JSON.stringify(isRecord(value) ? Object.entries(value).toSorted() : value);
 }

@@ -1,11 +1,11 @@
 import { stringify } from 'yaml';
 import { canonicalIp } from '../../../design/model/ip.ts';
+import { isRecord } from '../../../design/model/values.ts';
 import { hole } from '../text/template.ts';
 import {
   asList,
   elementsOf,
   holdsTrue,
-  isDictionary,
   isOpenValue,
   isSameValue,
   LazyMapping,
@@ -207,7 +207,7 @@ const filters: Readonly<Record<string, Filter>> = {
   is_false: (value) => value === false,
   is_in: (one, [all]) => contains(all, one),
   is_iterable: (value) => value !== null && ['object', 'string'].includes(typeof value),
-  is_mapping: isDictionary,
+  is_mapping: isRecord,
   is_match: matching('y', (pattern, text) => pattern.test(text)),
   is_ne: (a, [b]) => !isSameValue(a, b),
   is_none: (value) => value === null,
@@ -244,14 +244,14 @@ const aliases: Readonly<Record<string, string>> = {
 const takeOpenValues = /^(?:append|format|indent|join|lower|string|ternary|to_json|trim)$/;
 
 function merged(a: unknown, b: unknown): unknown {
-  if (!isDictionary(a) || !isDictionary(b)) return b;
+  if (!isRecord(a) || !isRecord(b)) return b;
   const more = pairsOf(b).map(([key, value]) => [key, merged(memberOf(a, key), value)]);
   return Object.fromEntries([...pairsOf(a), ...more]);
 }
 
 /** Unlike an assignment, this takes `__proto__` for a key like any other. */
 export function setMember(owner: unknown, key: string, value: unknown): void {
-  if (!isDictionary(owner) || owner instanceof LazyMapping) return;
+  if (!isRecord(owner) || owner instanceof LazyMapping) return;
   Object.defineProperty(owner, key, { value, enumerable: true, writable: true });
 }
 

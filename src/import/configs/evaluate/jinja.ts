@@ -1,3 +1,4 @@
+import { isRecord } from '../../../design/model/values.ts';
 import { eitherText, hole } from '../text/template.ts';
 import { valueOfExpression, type JinjaFunction, type JinjaScope } from './expressions.ts';
 import { setMember } from './filters.ts';
@@ -5,7 +6,6 @@ import { parseJinja, type JinjaNode } from './jinja-syntax.ts';
 import {
   elementsOf,
   holdsTrue,
-  isDictionary,
   isOpenValue,
   isSameValue,
   LazyMapping,
@@ -48,7 +48,7 @@ export class Jinja {
   fill(value: unknown, scope: JinjaScope): unknown {
     this.#work.spendOnText(typeof value === 'string' ? value.length : 0);
     if (Array.isArray(value)) return value.map((each) => this.fill(each, scope));
-    if (isDictionary(value) && !(value instanceof LazyMapping))
+    if (isRecord(value) && !(value instanceof LazyMapping))
       return Object.fromEntries(pairsOf(value).map(([key, x]) => [key, this.fill(x, scope)]));
     if (typeof value !== 'string') return value;
     // A secret, or a word that the user must still replace.

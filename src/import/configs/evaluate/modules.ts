@@ -1,3 +1,4 @@
+import { isRecord } from '../../../design/model/values.ts';
 import { hole } from '../text/template.ts';
 import type { JinjaFunction, JinjaScope } from './expressions.ts';
 import { PlayedFiles } from './host-files.ts';
@@ -7,7 +8,6 @@ import { folderAround, lastPartOf, type AnsibleProject } from './project.ts';
 import {
   asList,
   asNamed,
-  isDictionary,
   isOpenValue,
   isSameValue,
   pairsOf,
@@ -52,7 +52,7 @@ export function moduleOf(task: Named): readonly [string, unknown] | undefined {
 
 /** Arguments can also be a text: `src=a.j2 dest="/etc/a"`. */
 export function optionsOf(given: unknown): Named {
-  if (isDictionary(given)) return given;
+  if (isRecord(given)) return given;
   const pairs = formatAsPython(given).matchAll(
     /(?<!\S)(\w+)=(?:"([^"]*)"|'([^']*)'|((?:\{\{[^{}]*\}\}|\S)*))/g,
   );
@@ -128,7 +128,7 @@ export class Modules {
     const host = formatAsPython(fill(task['delegate_to']) ?? context.host);
     const origin = { source: context.file, playbook: context.playbook, isUnsure: context.isUnsure };
     if (/^(?:shell|command|raw)$/.test(module)) {
-      const line = isDictionary(raw) ? (raw['cmd'] ?? raw['argv']) : raw;
+      const line = isRecord(raw) ? (raw['cmd'] ?? raw['argv']) : raw;
       const words = asList(fill(line)).map((each) => formatAsPython(each));
       // The command to join is a secret of the first master, so only its name tells what it does.
       const isJoin = words[0]?.trim().startsWith(hole) && /join/i.test(formatAsPython(line));
@@ -138,7 +138,7 @@ export class Modules {
     const options = asNamed(fill({ ...asNamed(task['args']), ...optionsOf(raw) }));
     const first = (): string =>
       formatAsPython(
-        isDictionary(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : fill(raw),
+        isRecord(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : fill(raw),
       ).split(' ')[0] ?? '';
     const path = formatAsPython(options['dest'] ?? options['path'] ?? options['name']);
     if (this.#isRepeated(path, host)) return;

@@ -1,4 +1,5 @@
 import { groupBy } from '../../../design/model/group-by.ts';
+import { isRecord } from '../../../design/model/values.ts';
 import type { JinjaScope } from './expressions.ts';
 import { variablesOfHost, type PlayedHosts } from './hosts.ts';
 import type { Jinja } from './jinja.ts';
@@ -8,7 +9,6 @@ import {
   asList,
   asNamed,
   holdsTrue,
-  isDictionary,
   isOpenValue,
   memberOf,
   pairsOf,
@@ -114,7 +114,7 @@ export class DryRun {
   }
 
   #folderOf(role: unknown, context: TaskContext): string | undefined {
-    const given = isDictionary(role) ? (role['role'] ?? role['name']) : role;
+    const given = isRecord(role) ? (role['role'] ?? role['name']) : role;
     const name = formatAsPython(this.#fill(given, context));
     this.#work.spend(10);
     const folder = this.#project.roleFolder(name, context.base);
@@ -236,9 +236,9 @@ export class DryRun {
     const named = all.map((context) => {
       const filled = this.#fill(given, context);
       const options = optionsOf(filled);
-      const first = isDictionary(filled) ? options['file'] : formatAsPython(filled).split(' ')[0];
+      const first = isRecord(filled) ? options['file'] : formatAsPython(filled).split(' ')[0];
       const name = formatAsPython(module.endsWith('_role') ? options['name'] : first);
-      const own = isDictionary(filled) ? [] : [options];
+      const own = isRecord(filled) ? [] : [options];
       return { name, options, context: { ...context, variables: [...context.variables, ...own] } };
     });
     for (const [name, group] of groupBy(named, (each) => each.name)) {

@@ -1,7 +1,8 @@
 import { parse } from 'yaml';
+import { isRecord } from '../../../design/model/values.ts';
 import type { GivenConfig } from '../facts.ts';
 import { looksLikePlaybook } from './playbook-file.ts';
-import { asList, asNamed, isDictionary, pairsOf, formatAsPython, type Named } from './values.ts';
+import { asList, asNamed, pairsOf, formatAsPython, type Named } from './values.ts';
 
 /** The folder of a file, with its slash. */
 export const folderAround = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
@@ -98,7 +99,7 @@ export class AnsibleProject {
   /** The playbooks that set something up, and that no other one includes. */
   playbooks(): string[] {
     const isPlay = (play: unknown): boolean =>
-      isDictionary(play) && ('hosts' in play || includedPlaybook(play) !== undefined);
+      isRecord(play) && ('hosts' in play || includedPlaybook(play) !== undefined);
     const all = [...this.texts].flatMap(([file, text]) =>
       looksLikePlaybook({ file, text }) && !isForLater(file) && asList(this.yaml(file)).some(isPlay)
         ? [file]

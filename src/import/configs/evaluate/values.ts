@@ -1,3 +1,4 @@
+import { isRecord } from '../../../design/model/values.ts';
 import { hole } from '../text/template.ts';
 
 /** A value that only a running host has. Everything computed from it is unknown too. */
@@ -27,9 +28,6 @@ export class LazyMapping {
   }
 }
 
-export const isDictionary = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Whether a value, or a part of its text, is unknown. Ansible stops at an undefined one. */
 export const isOpenValue = (value: unknown): boolean =>
   typeof value === 'symbol' ||
@@ -42,17 +40,17 @@ export function memberOf(owner: unknown, key: unknown): unknown {
   const name = formatAsPython(key);
   if (Array.isArray(owner) || typeof owner === 'string')
     return /^-?\d+$/.test(name) ? owner.at(Number(name)) : undefined;
-  return isDictionary(owner) && Object.hasOwn(owner, name) ? owner[name] : undefined;
+  return isRecord(owner) && Object.hasOwn(owner, name) ? owner[name] : undefined;
 }
 
 export function elementsOf(value: unknown): unknown[] {
   if (value instanceof LazyMapping) return value.keys();
   if (typeof value === 'string') return Array.from(value);
-  return Array.isArray(value) ? value : isDictionary(value) ? Object.keys(value) : [];
+  return Array.isArray(value) ? value : isRecord(value) ? Object.keys(value) : [];
 }
 
 export const pairsOf = (value: unknown): [string, unknown][] =>
-  isDictionary(value)
+  isRecord(value)
     ? elementsOf(value).map((key) => [formatAsPython(key), memberOf(value, key)])
     : [];
 
@@ -61,7 +59,7 @@ export const asList = (value: unknown): unknown[] => [value ?? []].flat();
 
 /** Ansible takes a list of mappings for one mapping. */
 export const asNamed = (value: unknown): Named =>
-  isDictionary(value) ? value : Object.fromEntries(asList(value).flatMap(pairsOf));
+  isRecord(value) ? value : Object.fromEntries(asList(value).flatMap(pairsOf));
 
 /** Python's truth. Undefined if only a running host can tell. */
 export function holdsTrue(value: unknown): boolean | undefined {
@@ -78,7 +76,7 @@ export function formatAsPython(value: unknown, isInner = false): string {
   if (value === null) return isInner ? 'None' : '';
   if (Array.isArray(value))
     return `[${value.map((each) => formatAsPython(each, true)).join(', ')}]`;
-  if (!isDictionary(value) || value instanceof LazyMapping) return hole;
+  if (!isRecord(value) || value instanceof LazyMapping) return hole;
   const pairs = pairsOf(value).map(([key, each]) => `'${key}': ${formatAsPython(each, true)}`);
   return `{${pairs.join(', ')}}`;
 }

@@ -1,12 +1,12 @@
 import {
   fieldsToKeep,
-  isTree,
   type FieldTree,
   type KubeadmFields,
   type KubeadmKind,
 } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
 import { findSecrets, quotedPathText, withoutSecrets } from '../../../design/model/secrets.ts';
+import { isRecord } from '../../../design/model/values.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
@@ -29,7 +29,7 @@ export function keptFields(
   // Fields had other names then.
   if (document.at('apiVersion')?.text()?.startsWith('kubeadm.k8s.io/v1alpha') === true) return {};
   const data = document.data();
-  if (!isTree(data)) {
+  if (!isRecord(data)) {
     notes.add(document.line, texts.unreadable, { kind });
     return {};
   }
@@ -50,15 +50,15 @@ export function keptFields(
  */
 function withPlainRegistration(document: FieldTree): FieldTree {
   const { nodeRegistration: registration, ...others } = document;
-  if (!isTree(registration)) return document;
+  if (!isRecord(registration)) return document;
   const { kubeletExtraArgs, taints, ...rest } = registration;
-  const flags = isTree(kubeletExtraArgs)
+  const flags = isRecord(kubeletExtraArgs)
     ? Object.entries(kubeletExtraArgs).map(([name, value]) => ({ name, value: String(value) }))
     : itemsOf(kubeletExtraArgs);
   const lists = {
-    kubeletExtraArgs: flags.filter((flag) => !isTree(flag) || flag['name'] !== 'node-ip'),
+    kubeletExtraArgs: flags.filter((flag) => !isRecord(flag) || flag['name'] !== 'node-ip'),
     taints: itemsOf(taints).filter(
-      (taint) => !isTree(taint) || !/\/(?:control-plane|master)$/.test(String(taint['key'])),
+      (taint) => !isRecord(taint) || !/\/(?:control-plane|master)$/.test(String(taint['key'])),
     ),
   };
   const left = Object.entries(lists).filter(([, list]) => list.length > 0);

@@ -2,7 +2,7 @@ import { ChevronLeft, Copy } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
 import { explainFile } from '../../../bundle/explanations/explain-file.ts';
-import { joinedNames } from '../../../design/model/joined-names.ts';
+import { joinWithAnd } from '../../../design/model/join-list.ts';
 import { message, renderMessage, type Message } from '../../../design/model/message.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -44,7 +44,7 @@ export function FileView({ bundle, path, query, onBack }: FileViewProps): ReactN
     return bundle.hosts.filter((each) => host && each !== host && same.has(each.folder + own));
   }, [bundle, file, host, own]);
   const names = renderMessage(
-    joinedNames(twins.slice(0, mostNames).map((each) => each.name)),
+    joinWithAnd(twins.slice(0, mostNames).map((each) => each.name)),
     language,
   );
   const { notes, limits } = notesOf(bundle, path);

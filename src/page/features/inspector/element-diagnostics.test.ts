@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
-import { elementDiagnostics } from './element-diagnostics.ts';
+import { elementDiagnostics, fieldOfRule } from './element-diagnostics.ts';
 import { verbatim } from '../../../design/model/message.ts';
+
+import { ruleById } from '../../../verdict/diagnostics/registry.ts';
+
+it('has fields only for rules that exist', () => {
+  expect(Object.keys(fieldOfRule).filter((id) => !ruleById.has(id))).toEqual([]);
+});
 
 const none = verbatim('');
 const texts = { title: none, message: none, rationale: none, remediation: none, references: [] };

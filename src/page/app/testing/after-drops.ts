@@ -1,9 +1,9 @@
-import { indexTopology } from '../../design/graph/topology-index.ts';
-import { blankTopology } from '../../design/model/blank-topology.ts';
-import type { Topology } from '../../design/model/topology.ts';
-import type { DropPlace } from './place-item.ts';
-import { additionTo, applyAddition } from './plan-addition.ts';
-import type { PaletteItem } from './session-store.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { blankTopology } from '../../../design/model/blank-topology.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import type { DropPlace } from '../../store/place-item.ts';
+import { additionTo, applyAddition } from '../../store/plan-addition.ts';
+import type { PaletteItem } from '../../store/session-store.ts';
 
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */
 export interface Drop {
