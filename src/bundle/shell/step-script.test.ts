@@ -1,5 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -56,6 +64,20 @@ it('runs the commands and checks of each step once, and no roll back', () => {
   );
   expect(run()).toMatchObject({ status: 0, did: ['a', 'b', 'c'] });
   expect(run()).toMatchObject({ status: 0, did: [] });
+});
+
+it('does not take the steps of an earlier export as done', () => {
+  expect(scriptOf({ run: [does('a')] })()).toMatchObject({ status: 0, did: ['a'] });
+  expect(scriptOf({ run: [does('b')] })()).toMatchObject({ status: 0, did: ['b'] });
+});
+
+it('lets no other user read its logs', () => {
+  expect(scriptOf({ run: [does('a')] })().status).toBe(0);
+  const folders = ['logs', ...readdirSync(at('logs')).map((name) => `logs/${name}`)];
+  expect(folders.map((name) => (statSync(at(name)).mode & 0o777).toString(8))).toEqual([
+    '700',
+    '700',
+  ]);
 });
 
 it('stops at a failed check with its last lines, and goes on there', () => {

@@ -61,6 +61,12 @@ describe('a design is incomplete', () => {
     expect(leftOut).toEqual(expect.arrayContaining(['file inventory', 'address 10.0.0.11']));
   });
 
+  it('if a config has a syntax error', async () => {
+    const broken = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\netcd: a: b\n';
+    const { leftOut } = await importFiles({ ...inventory, 'kubeadm.yaml': broken });
+    expect(leftOut).toEqual(['file kubeadm.yaml:3']);
+  });
+
   it('if only a page lists the workers, and no inventory lists all hosts', async () => {
     const page = { 'README.md': 'It has worker1 (10.0.0.31).\n' };
     expect((await importFiles({ 'haproxy.cfg': haproxyFile(), ...page })).leftOut).toEqual([
