@@ -74,7 +74,7 @@ describe('files of two clusters', () => {
   });
 });
 
-it('takes no values from a neighbouring file, because only a script can say which apply', async () => {
+it('takes no values from a neighbouring file that the user did not name', async () => {
   const design = await importFiles({
     '.env': 'M1=10.0.0.11\nM2=10.0.0.12\n',
     'haproxy.cfg': haproxyFile({ servers: ['m1 ${M1}:6443', 'm2 ${M2}:6443'] }),

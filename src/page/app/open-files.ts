@@ -9,6 +9,7 @@ import { wholeCandidate, type ImportCandidate } from '../../import/import-candid
 import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { configTextsAmongOthers } from '../../import/open/config-texts.ts';
+import { isEnvFile, withEnvValues } from '../../import/open/env-values.ts';
 import { candidatesOf, readAnyFile, type FileReading } from '../../import/open/read-any-file.ts';
 import { isClusterOf } from '../../import/open/same-design.ts';
 import { readForeignText } from '../../design/persistence/read-text.ts';
@@ -105,7 +106,9 @@ export async function openFiles(
   if (example !== undefined && !clusters.some(({ result }) => result.ok)) {
     session.notify('info', message(texts.aside, { count: aside.length, file: example.file }));
   }
-  const [first, ...others] = refused.filter((each) => !isAside(each));
+  const gaveValues = ({ file }: { readonly file: string }): boolean =>
+    isEnvFile(file) && clusters.some(({ result }) => result.ok);
+  const [first, ...others] = refused.filter((each) => !isAside(each) && !gaveValues(each));
   if (first !== undefined) {
     session.notify(
       'error',
@@ -226,7 +229,7 @@ export async function readSingleFile(file: File): Promise<FileReading> {
 }
 
 /** The texts of all files, as the command line reads them. */
-async function configsIn(files: readonly File[]): Promise<GivenConfig[]> {
+async function configsIn(files: readonly File[]): Promise<readonly GivenConfig[]> {
   const configs: GivenConfig[] = [];
   for (const file of files) {
     const bytesOf = async () => {
@@ -237,8 +240,11 @@ async function configsIn(files: readonly File[]): Promise<GivenConfig[]> {
     const size = file.name.includes('/') ? file.size : 0;
     configs.push(...(await configTextsAmongOthers(file.name, size, bytesOf)));
   }
-  return configs;
+  return withEnvValues(configs, isChosenAlone);
 }
+
+/** The files of a folder have their path as their name. */
+const isChosenAlone = (file: string): boolean => !file.includes('/');
 
 /**
  * Whether a file with a table becomes a design, as on the command line. Its rows need a look first if

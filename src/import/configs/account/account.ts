@@ -104,7 +104,9 @@ export class Account {
       leftOut.flatMap(({ about, place }) => about ?? place.replace(/:\d{1,9}$/, '')),
     );
     const others = this.#addresses.map(({ address }) => address);
-    const skipped = this.#files.map(({ file }) => file).filter((file) => !this.#readers.has(file));
+    const skipped = this.#files
+      .filter(({ file, isEnv }) => !isEnv && !this.#readers.has(file))
+      .map(({ file }) => file);
     const note = (text: keyof typeof texts, all: readonly string[]): Message[] => {
       const items = [...new Set(all)].filter((each) => !listed.has(each));
       const rest = items.length - mostListed;
