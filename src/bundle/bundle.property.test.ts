@@ -5,6 +5,7 @@ import { parseAllDocuments } from 'yaml';
 import { arbitraryBrokenTopology } from '../testing/arbitrary-broken-topology.ts';
 import { arbitraryTopology } from '../testing/arbitrary-topology.ts';
 import { awkwardText } from '../testing/awkward-text.ts';
+import { countCases } from '../testing/count-cases.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { inLanguage, languages, renderMessage } from '../design/model/message.ts';
 import { buildBundle, exporterFailed } from './bundle.ts';
@@ -199,11 +200,13 @@ describe('a bundle of any topology', () => {
   });
 
   it('does not let user text start a new line', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(bundles, ({ bundle }) => {
         for (const file of bundle.files) {
           const comment = file.syntax === 'keepalived' ? '!' : '#';
           const foreign = linesOf(file, comment).filter((line) => !isExpected(file, line));
+          reached(bundle);
           expect({ path: file.path, foreign }).toEqual({ path: file.path, foreign: [] });
         }
       }),
@@ -211,6 +214,7 @@ describe('a bundle of any topology', () => {
   });
 
   it('contains YAML that reads back with the same settings', () => {
+    const reached = countCases(3);
     fc.assert(
       fc.property(bundles, ({ bundle, topology: document }) => {
         for (const { path, content } of bundle.files) {
@@ -229,6 +233,7 @@ describe('a bundle of any topology', () => {
           expect(init).toMatchObject({
             localAPIEndpoint: { bindPort: document.cluster.apiServerPort },
           });
+          reached(bundle);
           expect(documents).toHaveLength(4);
         }
       }),
@@ -236,11 +241,13 @@ describe('a bundle of any topology', () => {
   });
 
   it('contains scripts with valid sh syntax', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(bundles, ({ bundle }) => {
         for (const { path, content } of bundle.files) {
           if (!/^on$|\.sh$/.test(path)) continue;
           const { status, stderr } = spawnSync('sh', ['-n'], { input: content, encoding: 'utf8' });
+          reached(bundle);
           expect({ path, status, stderr }).toEqual({ path, status: 0, stderr: '' });
         }
       }),
@@ -248,9 +255,11 @@ describe('a bundle of any topology', () => {
   });
 
   it('has complete notes in both languages', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(bundles, ({ bundle }) => {
         for (const { message } of bundle.notes) {
+          reached(bundle);
           const places = message.text.en.match(/\{\w+\}/g) ?? [];
           expect(new Set(inLanguage(message.text, 'zh').match(/\{\w+\}/g) ?? [])).toEqual(
             new Set(places),

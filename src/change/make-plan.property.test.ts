@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
 import { arbitraryTopology } from '../testing/arbitrary-topology.ts';
+import { countCases } from '../testing/count-cases.ts';
 import { evaluateScenario } from '../verdict/analysis/evaluate.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { findIntegrityIssues } from '../design/model/integrity.ts';
@@ -37,11 +38,13 @@ describe('planChange', () => {
   });
 
   it('keeps the quorum and the redundancy of both designs, or warns', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(arbitrarySoundDesign, arbitrarySoundDesign, (from, to) => {
         const { start, steps } = planChange(from, to);
         const least = Math.min(start.spareMembers, steps.at(-1)?.after.spareMembers ?? 0);
         for (const { during, after, losesApi, warnings } of steps) {
+          reached(from);
           expect(after.etcd?.quorum).toBe(true);
           // One of two members that moves or restarts takes the quorum with it for that time.
           const isAlone = losesApi && (during.etcd?.voters ?? 0) <= 2;
@@ -67,9 +70,11 @@ describe('planChange', () => {
   });
 
   it('shows the state after each step', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(arbitrarySoundDesign, arbitrarySoundDesign, (from, to) => {
         for (const { after, topology } of planChange(from, to).steps) {
+          reached(from);
           const [state] = evaluateScenario(indexTopology(topology), { failed: [] });
           expect(after.api).toBe(state?.api);
           expect(state?.etcd).toContainEqual(after.etcd);

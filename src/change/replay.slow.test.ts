@@ -37,7 +37,6 @@ function carryOut(from: Topology, to: Topology): number {
   const outages = plan.steps.filter(({ losesApi }) => losesApi);
   if (outages.some(({ kind }) => kind !== 'hand-over-vip')) return 0;
   expect(replayPlan(from, plan)).toEqual([]);
-  // The target design is reached, or the plan says what is not.
   return plan.steps.length;
 }
 
@@ -80,8 +79,9 @@ it('has no step that ends without the API, if the API works before and after the
   };
   fc.assert(
     fc.property(running, running, (from, to) => {
+      fc.pre(works(from));
       const { steps, goal } = planChange(from, to);
-      if (!works(from) || !works(goal)) return;
+      fc.pre(works(goal));
       expect(steps.filter(({ after }) => after.api === 'unavailable')).toEqual([]);
       // What is joined into one outage could not run if it needed the API.
       const joined = steps.filter(({ title }) => title.data?.['steps'] !== undefined);

@@ -8,7 +8,7 @@ import { collectedTables } from '../testing/rule-cases.ts';
 import { rules } from '../verdict/diagnostics/registry.ts';
 import { sayVerdict } from '../verdict/statement/say-verdict.ts';
 
-// The tests of the rules then only hand over their designs.
+// With this mock, importing the tests of the rules collects their designs and runs nothing.
 vi.mock('../testing/rule-tester.ts', () => import('../testing/rule-cases.ts'));
 
 import.meta.glob('../verdict/diagnostics/rules/*/*.test.ts', { eager: true });
@@ -37,11 +37,11 @@ it('never calls a design that fails green, from whichever of its files it is imp
       async (which, keeps) => {
         const { rule, topology } = rejected[which]!;
         const files = await filesWithFault(topology);
-        if (files === undefined) return;
+        fc.pre(files !== undefined);
         const some = files.filter((_, at) => keeps[at % keeps.length]);
         // No other file mentions kube-vip, so the rest can be a whole and sound cluster.
         const hasKubeVip = (list: typeof files) => list.some(({ file }) => /kube-vip/.test(file));
-        if (rule === 'lb/vip-duplicate' && hasKubeVip(files) && !hasKubeVip(some)) return;
+        fc.pre(rule !== 'lb/vip-duplicate' || !hasKubeVip(files) || hasKubeVip(some));
         const green = isGreen(await importedDesign(some)) ? some.map(({ file }) => file) : [];
         expect({ rule, green }).toEqual({ rule, green: [] });
       },

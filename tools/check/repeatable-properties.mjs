@@ -10,4 +10,7 @@ const seed = process.env['QUORATE_FC_SEED'] ?? '1';
 fc.configureGlobal({
   ...(seed === 'random' ? {} : { seed: Number(seed) }),
   numRuns: Number(process.env['QUORATE_FC_RUNS'] ?? 15),
+  // `fc.pre` replaces the cases that it skips. A generator that needs more tries than this for each
+  // case only wastes time, and fails the test.
+  maxSkipsPerRun: 20,
 });

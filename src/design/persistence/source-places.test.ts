@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { stringify } from 'yaml';
 import { describe, expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { countCases } from '../../testing/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { elementCollections } from '../model/topology.ts';
 import { sourcePlaces } from './source-places.ts';
@@ -82,11 +83,15 @@ describe('sourceTree', () => {
   });
 
   it('finds every element of any design', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(arbitraryTopology(), fc.boolean(), (any, yaml) => {
         const text = yaml ? stringify(any) : writeDocument(any);
         const places = sourcePlaces(text);
-        for (const { id } of any.hosts) expect(places.element(id)).toBeDefined();
+        for (const { id } of any.hosts) {
+          reached(any);
+          expect(places.element(id)).toBeDefined();
+        }
       }),
     );
   });

@@ -35,7 +35,7 @@ it('any config files give a valid design or a reason', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(spoilt, { minLength: 1, maxLength: 4 }), async (given) => {
       const { result } = await importConfigs(given);
-      if (!result.ok) return;
+      fc.pre(result.ok);
       const kept: unknown = JSON.parse(JSON.stringify(result.design.topology));
       expect(parseTopology(kept).ok).toBe(true);
     }),

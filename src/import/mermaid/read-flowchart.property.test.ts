@@ -43,12 +43,10 @@ describe('any flowchart', () => {
   });
 
   it('gives a valid design or a refusal, and never throws', () => {
-    let opened = 0;
     fc.assert(
       fc.property(chart, (flowchart) => {
         const read = readFlowchart(flowchart, 'any');
-        if (!read.ok) return;
-        opened += 1;
+        fc.pre(read.ok);
         expect(parseTopology(read.design.topology)).toMatchObject({ ok: true });
         const names = read.design.topology.hosts.map(({ name }) => name);
         expect(new Set(names).size).toBe(names.length);
@@ -57,6 +55,5 @@ describe('any flowchart', () => {
         }
       }),
     );
-    expect(opened).toBeGreaterThan(0);
   });
 });

@@ -124,7 +124,7 @@ it('renames the element of a label, and nothing else', async () => {
       const text = await known(topology, view);
       const shapes = editable(text).filter(({ meaning }) => meaning.names.length > 0);
       const shape = shapes[pick % Math.max(1, shapes.length)];
-      if (shape === undefined) return;
+      fc.pre(shape !== undefined);
       const relabel = <T extends { id: string }>(each: T, change: Partial<T>): T =>
         each.id === shape.id ? { ...each, ...change } : each;
       const edited: Flowchart = {
@@ -149,7 +149,7 @@ it('removes elements that are missing in the text, with their contents', async (
       const text = await known(topology, view);
       const shapes = editable(text);
       const shape = shapes[pick % Math.max(1, shapes.length)];
-      if (shape === undefined) return;
+      fc.pre(shape !== undefined);
       const gone = below(text.flowchart, shape.id);
       const edited = without(text.flowchart, gone);
       const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
@@ -180,7 +180,7 @@ it('moves hosts and domains to their location in the text', async () => {
         ({ box, meaning }) => box && index.domains.has(meaning.elements[0] ?? ''),
       );
       const host = hosts[pick % Math.max(1, hosts.length)];
-      if (host === undefined) return;
+      fc.pre(host !== undefined);
       const zone = [undefined, ...zones][place % (zones.length + 1)];
       const edited: Flowchart = {
         ...text.flowchart,
@@ -196,7 +196,7 @@ it('moves hosts and domains to their location in the text', async () => {
         }),
       };
       // An empty box is a different case.
-      if (edited.subgraphs.some(({ members }) => members.length === 0)) return;
+      fc.pre(edited.subgraphs.every(({ members }) => members.length > 0));
       const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
       expect(result.notes).toEqual([]);
       const failureDomain = zone?.meaning.elements[0] ?? null;
@@ -234,7 +234,7 @@ it('adds and removes links to match the text, or says why not', async () => {
         const flowchart = await flowchartOf(textOf(edited));
         const result = reconcileTextEdits(topology, view, text, flowchart);
         expect(made(topology, result.commands)).toEqual(result.topology);
-        if (result.notes.length > 0) return;
+        fc.pre(result.notes.length === 0);
         const after = await known(result.topology, view);
         const unsaid = saidBy(after).filter((said) => !saidBy(text).includes(said));
         expect(more.length > 0 || unsaid.length === 0).toBe(true);
@@ -257,13 +257,13 @@ it('reverts an edit of the design if the text is reverted', async () => {
         { type: 'add-endpoint', kind: 'dns' },
       ];
       const command = commands[kind];
-      if (command === undefined) return;
+      fc.pre(command !== undefined);
       const applied = applyCommand(topology, command);
-      if (!applied.ok) return;
+      fc.pre(applied.ok);
       const before = await known(topology, view);
       const wanted = await known(applied.topology, view);
       const result = reconcileTextEdits(topology, view, before, wanted.flowchart);
-      if (result.notes.length > 0) return;
+      fc.pre(result.notes.length === 0);
       expect(saidBy(await known(result.topology, view))).toEqual(saidBy(wanted));
     }),
   );

@@ -69,7 +69,7 @@ const { forest } = fc.letrec<{ forest: TreeNode[]; node: TreeNode }>((tie) => ({
 it('never walks out of a tree, whatever keys are pressed', () => {
   const keys = fc.array(
     fc.constantFrom('ArrowDown', 'ArrowUp', 'ArrowRight', 'ArrowLeft', 'Home', 'End', '*'),
-    { maxLength: 40 },
+    { minLength: 1, maxLength: 40 },
   );
   fc.assert(
     fc.property(forest, keys, (nodes, pressed) => {

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
 import { asRunning } from '../../testing/arbitrary-installer.ts';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { countCases } from '../../testing/count-cases.ts';
 import { pictureDesigns } from '../../testing/picture-designs.ts';
 import {
   linesCoincide,
@@ -197,11 +198,13 @@ it('draws a selection with everything in it, and the numbers of the whole design
 });
 
 it('keeps lines, cards and texts of any small design apart', () => {
+  const reached = countCases();
   fc.assert(
     fc.property(asRunning(arbitraryDesign), (design) => {
       const { lines, cards, texts } = shapesOf(drawPicture(indexTopology(design), english));
       lines.forEach((line, at) => {
         expect(cards.some((card) => lineCrossesArea(line, card))).toBe(false);
+        reached(design);
         expect(texts.some(({ area }) => lineCrossesArea(line, area))).toBe(false);
         expect(lines.slice(at + 1).some((other) => linesCoincide(line, other))).toBe(false);
       });

@@ -100,6 +100,11 @@ const line = fc.constantFrom(
   '> {/* quorate: a */}',
 );
 
+/** Random lines rarely form a block. */
+const block = fc
+  .array(line, { maxLength: 2 })
+  .map((content) => ['<!-- quorate: a -->', ...content, '<!-- /quorate -->']);
+
 describe('withContents', () => {
   it('changes only the content of the blocks', () => {
     const page = '\ufeffa\r\n<!-- quorate: x -->\r\nold\r\n<!-- /quorate -->\r\nb';
@@ -110,17 +115,21 @@ describe('withContents', () => {
 
   it('changes nothing if the content is the same, or its own result', () => {
     fc.assert(
-      fc.property(fc.array(line), fc.constantFrom('\n', '\r\n'), (lines, ending) => {
-        const page = lines.join(ending);
-        const found = markedBlocks(page);
-        if (!found.ok) return;
-        const { blocks } = found;
-        const same = blocks.map(({ content }) => content);
-        expect(withContents(page, blocks, same)).toBe(page);
-        const fresh = blocks.map((_, at) => `\nnew ${at}\n\n`);
-        const after = withContents(page, blocks, fresh);
-        expect(blocksOf(after).map(({ content }) => content)).toEqual(fresh);
-      }),
+      fc.property(
+        fc.array(fc.oneof(line, block)),
+        fc.constantFrom('\n', '\r\n'),
+        (parts, ending) => {
+          const page = parts.flat().join(ending);
+          const found = markedBlocks(page);
+          fc.pre(found.ok && found.blocks.length > 0);
+          const { blocks } = found;
+          const same = blocks.map(({ content }) => content);
+          expect(withContents(page, blocks, same)).toBe(page);
+          const fresh = blocks.map((_, at) => `\nnew ${at}\n\n`);
+          const after = withContents(page, blocks, fresh);
+          expect(blocksOf(after).map(({ content }) => content)).toEqual(fresh);
+        },
+      ),
     );
   });
 });

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { countCases } from '../../testing/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup, type SvgElement } from '../../format/svg-element.ts';
 import { parseSvg } from '../../format/svg-tree.ts';
@@ -68,6 +69,7 @@ it('shows long texts completely', () => {
 
 describe('any design', () => {
   it('gives a valid slide with the whole effect', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(arbitraryTopology(), fc.constantFrom('light', 'dark'), (document, theme) => {
         const index = indexTopology(document);
@@ -76,6 +78,7 @@ describe('any design', () => {
           const place = { number: 1, of: 1, design: document.metadata.name };
           const picture = slidePicture(index, told, place, { theme, language: 'en' });
           const markup = svgMarkup(picture);
+          reached(document);
           expect(parseSvg(markup)).toBeDefined();
           expect(markup).not.toMatch(/NaN|Infinity|undefined/);
           for (const text of [told.lost, told.effect, told.note].filter(

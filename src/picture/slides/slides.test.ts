@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { countCases } from '../../testing/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -86,12 +87,14 @@ describe('tellSlide', () => {
   });
 
   it('has a text for every slide of any design', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(arbitraryTopology(), (document) => {
         const index = indexTopology(document);
         for (const slide of offeredSlides(index)) {
           const told = tellSlide(index, slide);
           for (const language of ['en', 'zh'] as const) {
+            reached(document);
             expect(renderMessage(told.report.sentence, language)).not.toBe('');
           }
         }

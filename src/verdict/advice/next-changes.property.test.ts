@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
 import { asRunning } from '../../testing/arbitrary-installer.ts';
+import { countCases } from '../../testing/count-cases.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
 import { availabilityOf } from '../analysis/exact/availability.ts';
@@ -17,6 +18,7 @@ const comparable = (design: Topology): number | undefined =>
   availabilityOf(indexTopology(withComparableFigures(design)))?.own.unavailability;
 
 it('suggested changes have the promised effect on any design', () => {
+  const reached = countCases();
   fc.assert(
     fc.property(asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)), (design) => {
       const before = computeVerdict(indexTopology(design));
@@ -28,6 +30,7 @@ it('suggested changes have the promised effect on any design', () => {
         });
         if (!result.ok) throw new Error(`${change.id}: ${renderMessage(result.reason, 'en')}`);
         const index = indexTopology(result.topology);
+        reached(design);
         expect(change.after).toBe(comparable(result.topology));
         expect(change.before).toBe(comparable(design));
         expect(change.unavailability).toBe(availabilityOf(index)?.unavailability);

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { devicesOf } from '../../design/model/devices.ts';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
 import { asRunning } from '../../testing/arbitrary-installer.ts';
+import { countCases } from '../../testing/count-cases.ts';
 import { naiveState, naiveStateAt } from '../../testing/naive/evaluator.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { findIntegrityIssues } from '../../design/model/integrity.ts';
@@ -273,10 +274,12 @@ describe('computeVerdict against brute force', () => {
   });
 
   it('lists each single failure with the state that the simulation shows', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(anyDesign, (topology) => {
         const index = indexTopology(topology);
         for (const { id, state } of computeVerdict(index).single) {
+          reached(topology);
           const [simulated] = evaluateScenario(index, { failed: [id] });
           const { up: _, ...rest } = state;
           expect(simulated).toMatchObject(rest);

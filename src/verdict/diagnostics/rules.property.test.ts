@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryBrokenTopology } from '../../testing/arbitrary-broken-topology.ts';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { countCases } from '../../testing/count-cases.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { languages } from '../../design/model/message.ts';
 import { parseTopology } from '../../design/model/parse-topology.ts';
@@ -16,6 +17,7 @@ const opens = (topology: Topology): boolean =>
 describe('the rules', () => {
   it('accept any design, and name only existing elements', () => {
     const any = fc.oneof(arbitraryTopology(), arbitraryBrokenTopology());
+    const reached = countCases();
     fc.assert(
       fc.property(any, (topology) => {
         const index = indexTopology(topology);
@@ -25,6 +27,7 @@ describe('the rules', () => {
           }
           for (const language of languages) {
             const { title, message } = renderDiagnostic(diagnostic, language);
+            reached(topology);
             expect(title).not.toBe('');
             expect(message).not.toBe(diagnostic.messageId);
           }
@@ -45,6 +48,7 @@ describe('the rules', () => {
 
 describe('the fixes', () => {
   it('can be applied to their design, and the result can be opened', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(arbitraryTopology(), (topology) => {
         const index = indexTopology(topology);
@@ -52,6 +56,7 @@ describe('the fixes', () => {
           const fix = fixFor(index, diagnostic);
           expect(fix !== undefined).toBe(diagnostic.fixable);
           if (fix === undefined) continue;
+          reached(topology);
           const fixed = applyFix(topology, fix);
           const outcome =
             fixed === undefined ? 'refused' : opens(fixed) ? 'opens' : 'does not open';

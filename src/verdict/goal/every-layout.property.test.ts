@@ -97,7 +97,7 @@ it('finds a design whenever there is one, and the smallest', () => {
         zones: usual.zones.map((zone, at) => ({ ...zone, room: room[at]! })),
       });
       expect(choices.length > 0).toBe(fitting.length > 0);
-      if (choices.length === 0) return;
+      fc.pre(choices.length > 0);
       const fewest = Math.min(...fitting.map(({ layout }) => hostTotal(sizeOf(layout))));
       expect(choices[0]!.hosts).toBe(fewest);
       for (const { layout, survives } of choices) {

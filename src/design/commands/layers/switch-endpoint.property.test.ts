@@ -11,6 +11,7 @@ import { templates } from '../../model/templates/registry.ts';
 import { endpointKinds, emptyTopology, type Topology } from '../../model/topology.ts';
 import { applyCommand } from '../apply.ts';
 import type { Command } from '../command.ts';
+import { countCases } from '../../../testing/count-cases.ts';
 import { switchEndpoint } from './switch-endpoint.ts';
 
 function after(design: Topology, command: Command | undefined): Topology {
@@ -46,6 +47,7 @@ const designs = fc.oneof(
 );
 
 it('leads from any kind to any kind: the API works, and no address is made up unmarked', () => {
+  const reached = countCases();
   fc.assert(
     fc.property(
       designs,
@@ -67,6 +69,7 @@ it('leads from any kind to any kind: the API works, and no address is made up un
             stated.filter((each) => !possibleExamples(start).has(each) || isExample(start, each)),
           ).toEqual([]);
           if (index.controlPlanes.length === 0) continue;
+          reached(kinds);
           expect(explainScenario(index, { failed: [] }).api).toBe('available');
         }
       },

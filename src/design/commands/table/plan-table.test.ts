@@ -10,6 +10,7 @@ import { planTable } from './plan-table.ts';
 import { readTable } from './read-table.ts';
 import { writeRows } from './write-rows.ts';
 import { pasteRows, planRows, tableOf } from '../../../testing/pasted-rows.ts';
+import { runCommands } from '../../../testing/run-commands.ts';
 
 const empty = topology().build();
 
@@ -215,7 +216,7 @@ describe('any table', () => {
         fc.constantFrom('\t', ',', ';'),
         (rows, separator) => {
           const reading = readTable(rows.map((row) => row.join(separator)).join('\n'));
-          if (!reading.ok) return;
+          fc.pre(reading.ok);
           const { command, rows: planned } = planTable(
             empty,
             reading.table.rows,
@@ -225,13 +226,11 @@ describe('any table', () => {
           for (const { change, commands } of planned) {
             expect(commands.length > 0).toBe(change === 'add' || change === 'change');
           }
-          if (command === undefined) return;
-          const result = applyCommand(empty, command);
-          expect(result.ok).toBe(true);
-          if (!result.ok) return;
-          expect(parseTopology(result.topology)).toMatchObject({ ok: true });
+          fc.pre(command !== undefined);
+          const design = runCommands(empty, command);
+          expect(parseTopology(design)).toMatchObject({ ok: true });
           // Pasting the same rows again changes nothing.
-          const again = planTable(result.topology, reading.table.rows, reading.table.fields, true);
+          const again = planTable(design, reading.table.rows, reading.table.fields, true);
           expect(again.rows.filter(({ change }) => change === 'add')).toEqual([]);
         },
       ),
@@ -242,9 +241,9 @@ describe('any table', () => {
     fc.assert(
       fc.property(fc.string({ minLength: 1, maxLength: 20, unit: 'binary' }), (raw) => {
         const name = raw.replace(/^[\s\u200B\uFEFF']+|[\s\u200B\uFEFF]+$/gu, '');
-        if (name === '') return;
+        fc.pre(name !== '');
         const added = applyCommand(empty, { type: 'add-host', name });
-        if (!added.ok) return;
+        fc.pre(added.ok);
         const text = writeRows(indexTopology(added.topology), [added.topology.hosts[0]?.id ?? '']);
         expect(tableOf(text).rows[0]?.[0]).toBe(name);
       }),

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
 import { asRunning } from '../../../testing/arbitrary-installer.ts';
+import { countCases } from '../../../testing/count-cases.ts';
 import { naiveState } from '../../../testing/naive/evaluator.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { stopsOf } from '../../conditions/stops.ts';
@@ -194,6 +195,7 @@ describe('the exact analysis against every set of failures', () => {
   });
 
   it('computes the importance of each element', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(assumedDesign, (topology) => {
         const index = indexTopology(topology);
@@ -208,6 +210,7 @@ describe('the exact analysis against every set of failures', () => {
         const { importance } = runToEnd(analyseExactly(index));
         for (const { id, birnbaum, fussellVesely } of importance ?? []) {
           const at = events.findIndex((event) => event.id === id);
+          reached(topology);
           expect(birnbaum).toBeCloseTo(given(at, 1) - given(at, 0), 11);
           const share = whole === 0 ? 0 : (whole - given(at, 0)) / whole;
           expect(fussellVesely).toBeCloseTo(share, 8);
@@ -218,21 +221,25 @@ describe('the exact analysis against every set of failures', () => {
 
   it('agrees with the independent implementation of “survives”', () => {
     fc.assert(
-      fc.property(assumedDesign, fc.array(fc.nat(), { maxLength: 12 }), (topology, picks) => {
-        const index = indexTopology(topology);
-        const events = planEvents(failureModelOf(index));
-        const down = everySet(topology, events);
-        const stopped = stopsOf(index).flatMap(({ ids }) => ids);
-        // The other implementation knows no addresses, and fails whole parts only.
-        fc.pre(topology.hosts.every(({ addresses }) => addresses.length === 0));
-        fc.pre(stopped.every((id) => /^[^:]+(?::(?:proxy|keepalived|kube-[a-z-]+))?$/.test(id)));
-        for (const pick of picks) {
-          const set = pick % 2 ** events.length;
-          const failed = events.filter((_, at) => (set >> at) % 2 === 1).map(({ id }) => id);
-          const { api } = naiveState(topology, new Set([...failed, ...stopped]));
-          expect(down['api-writable'][set]).toBe(['available', 'degraded'].includes(api) ? 0 : 1);
-        }
-      }),
+      fc.property(
+        assumedDesign,
+        fc.array(fc.nat(), { minLength: 1, maxLength: 12 }),
+        (topology, picks) => {
+          const index = indexTopology(topology);
+          const events = planEvents(failureModelOf(index));
+          const down = everySet(topology, events);
+          const stopped = stopsOf(index).flatMap(({ ids }) => ids);
+          // The other implementation knows no addresses, and fails whole parts only.
+          fc.pre(topology.hosts.every(({ addresses }) => addresses.length === 0));
+          fc.pre(stopped.every((id) => /^[^:]+(?::(?:proxy|keepalived|kube-[a-z-]+))?$/.test(id)));
+          for (const pick of picks) {
+            const set = pick % 2 ** events.length;
+            const failed = events.filter((_, at) => (set >> at) % 2 === 1).map(({ id }) => id);
+            const { api } = naiveState(topology, new Set([...failed, ...stopped]));
+            expect(down['api-writable'][set]).toBe(['available', 'degraded'].includes(api) ? 0 : 1);
+          }
+        },
+      ),
     );
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign } from '../../../testing/arbitrary-design.ts';
 import { asRunning } from '../../../testing/arbitrary-installer.ts';
+import { countCases } from '../../../testing/count-cases.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import fc from 'fast-check';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
@@ -63,6 +64,7 @@ describe('failureMatrix', () => {
   });
 
   it('shows the same states as the simulation', () => {
+    const reached = countCases();
     fc.assert(
       fc.property(asRunning(arbitraryDesign), (document) => {
         const index = indexTopology(document);
@@ -71,6 +73,7 @@ describe('failureMatrix', () => {
           const scenario = how === 'failed' ? { failed: [id] } : { failed: [], cuts: [[id]] };
           const states = evaluateScenario(index, scenario);
           const { moves: _, ...rest } = outcome;
+          reached(document);
           expect(states[seenFrom === 'outside' ? 1 : 0]).toMatchObject(rest);
         }
       }),

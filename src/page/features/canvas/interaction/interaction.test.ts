@@ -128,7 +128,8 @@ describe('dragging shapes', () => {
     const coordinate = fc.integer({ min: -2000, max: 3000 });
     const accepted = fc.property(fc.constantFrom(...ids), coordinate, coordinate, (id, x, y) => {
       const command = drag(id, { x, y });
-      return command === undefined || applyCommand(document, command).ok;
+      fc.pre(command !== undefined);
+      return applyCommand(document, command).ok;
     });
     expect(fc.check(accepted)).toMatchObject({ failed: false });
   });
