@@ -134,28 +134,28 @@ export class Account {
         ({ address }) => address,
       ),
     );
-    const isExample = sources.every(({ file, facts }) => facts.length === 0 || isAside(file));
-    const hasList = sources.some(
-      ({ reader, facts }) => facts.length > 0 && ['ansible', 'kubectl'].includes(reader),
-    );
+    const gaps: DesignGaps = {
+      hasNoAddresses: placed.length === 0,
+      lacksBalancer: lacking.has('load-balancer'),
+      isOnlyFromAsides: sources.every(({ file, facts }) => facts.length === 0 || isAside(file)),
+      hasListOfNodes: sources.some(
+        ({ reader, facts }) => facts.length > 0 && ['ansible', 'kubectl'].includes(reader),
+      ),
+    };
     const found = new Map<string, LeftOut>();
     for (const { address, file, line, use } of this.#addresses) {
       if (found.has(address) || use === 'other' || isOfOtherProgram(file)) continue;
-      const isNear = networks.has(networkOf(address));
-      const isLacking = use !== undefined && lacking.has(use);
-      const isList = ['ansible', 'table'].includes(this.#readers.get(file) ?? '');
-      // A page lists the workers by name, and mentions examples without one.
-      const isNumbered =
-        !hasList &&
-        /(?:worker|node|minion|agent)[-_ ]?\d/i.test(this.#lines.get(file)?.[line - 1] ?? '');
-      const matters = (): boolean => {
-        if (use === 'vip' && !isLacking && explained.has(address)) return false;
-        if (isAside(file) && !own.has(file))
-          return isLacking && (use !== 'worker' || isNumbered) && (isNear || placed.length === 0);
-        if (use === undefined) return isNear && (isList || lacking.has('load-balancer'));
-        return isNear || (isLacking && use !== 'worker') || (isExample && !isAside(file));
+      const unused: UnusedAddress = {
+        use,
+        isNear: networks.has(networkOf(address)),
+        fillsGap: use !== undefined && lacking.has(use),
+        isExplained: explained.has(address),
+        isInAside: isAside(file),
+        isInUsedFile: own.has(file),
+        isInHostList: ['ansible', 'table'].includes(this.#readers.get(file) ?? ''),
+        isNumberedWorker: numberedWorker.test(this.#lines.get(file)?.[line - 1] ?? ''),
       };
-      if (matters())
+      if (mayBeMissing(unused, gaps))
         found.set(address, { kind: 'address', place: `${file}:${line}`, about: address });
     }
     return [...found.values()];
@@ -210,7 +210,88 @@ export class Account {
   }
 }
 
-/** A reader lists each host that its file gives no role. Another file can give one, or list its address. */
+const numberedWorker = /(?:worker|node|minion|agent)[-_ ]?\d/i;
+
+/** An address that a file has and the design does not. */
+interface UnusedAddress {
+  /** What the words around it say that it is for. */
+  readonly use: AddressUse | undefined;
+  /** It is in the /24 or /64 of an address of the design. */
+  readonly isNear: boolean;
+  /** The design lacks an address for this use. */
+  readonly fillsGap: boolean;
+  /** A note of the import names it. */
+  readonly isExplained: boolean;
+  /** Its file is a page, an example, a test or a saved copy. */
+  readonly isInAside: boolean;
+  /** Its file gave facts to the design. */
+  readonly isInUsedFile: boolean;
+  /** Its file is an inventory or a table. */
+  readonly isInHostList: boolean;
+  /** Its line has a name such as `worker-2`. */
+  readonly isNumberedWorker: boolean;
+}
+
+/** What the design may still need from the files. */
+interface DesignGaps {
+  readonly hasNoAddresses: boolean;
+  readonly lacksBalancer: boolean;
+  /** All its facts come from pages and examples. */
+  readonly isOnlyFromAsides: boolean;
+  /** An inventory or `kubectl` gave its nodes. */
+  readonly hasListOfNodes: boolean;
+}
+
+/** Whether an unused address makes the design incomplete. Otherwise it is only in a note. */
+function mayBeMissing(address: UnusedAddress, design: DesignGaps): boolean {
+  if (isExplainedSecondVip(address)) return false;
+  if (address.isInAside && !address.isInUsedFile) return fillsGapFromAside(address, design);
+  if (address.use === undefined) return mayBeUnlabelledHost(address, design);
+  // `master4: 10.0.0.14` next to masters in 10.0.0.0/24 is most likely of this cluster.
+  return address.isNear || fillsGapInControlPlane(address) || outranksExamples(address, design);
+}
+
+/** The design has its VIP, and a note says why another one, such as that of an ingress, is not it. */
+function isExplainedSecondVip({ use, fillsGap, isExplained }: UnusedAddress): boolean {
+  return use === 'vip' && !fillsGap && isExplained;
+}
+
+/**
+ * A README is full of examples. Its `VIP: 10.0.0.100` counts only if the design has no VIP, and is in
+ * that network or in none. A worker must also have a name such as `worker-2`, which examples lack,
+ * and counts only if no inventory lists the nodes.
+ */
+function fillsGapFromAside(address: UnusedAddress, design: DesignGaps): boolean {
+  const mayBeRealHost =
+    address.use !== 'worker' || (address.isNumberedWorker && !design.hasListOfNodes);
+  return address.fillsGap && mayBeRealHost && (address.isNear || design.hasNoAddresses);
+}
+
+/**
+ * Nothing says what a bare `10.0.0.50` is. In the cluster's network, it can be a host if an inventory
+ * or table has it, or the load balancer that the design lacks.
+ */
+function mayBeUnlabelledHost({ isNear, isInHostList }: UnusedAddress, design: DesignGaps): boolean {
+  return isNear && (isInHostList || design.lacksBalancer);
+}
+
+/**
+ * `vip: 192.0.2.10` counts in any network if the design has no VIP. A worker does not, because many
+ * imports have none, and the word “node” is everywhere.
+ */
+function fillsGapInControlPlane({ use, fillsGap }: UnusedAddress): boolean {
+  return fillsGap && use !== 'worker';
+}
+
+/** The design comes only from `examples/`, so a master in `vars.yml` can be the real one. */
+function outranksExamples({ isInAside }: UnusedAddress, design: DesignGaps): boolean {
+  return design.isOnlyFromAsides && !isInAside;
+}
+
+/**
+ * A reader reports each host to which its own file gives no role. The report is dropped if another
+ * file put the host into the design, or if its line is already reported for its address.
+ */
 function withoutFoundHosts(topology: Topology, addresses: readonly LeftOut[]): Topology {
   const known = new Set(
     topology.hosts.flatMap((host) => [host.name, shortName(host.name), ...host.addresses]),

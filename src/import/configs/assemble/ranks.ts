@@ -155,44 +155,48 @@ class Ranking {
       .map(({ list }) => list);
   }
 
+  /** Adds the hosts of one list to those that higher lists gave the role. */
   #take(role: 'control-plane' | 'etcd' | 'worker', given: readonly Entry[]): void {
     const hosts = this.#hosts[role];
     const list = given.filter(({ host }) => !this.#doubles.has(host));
-    const listed = new Set(list.map(({ host }) => host));
-    const higher = [...hosts.values()];
-    const unjoined = higher.filter(({ host }) => !listed.has(host));
-    const joins = unjoined.length < higher.length;
-    const areAllPlaced = unjoined.every(({ host }) => hasAddress(host));
-    const hasList = higher.some(({ rank }) => isBelow('own', rank));
-    const [top] = higher;
+    const higher = compareWithHigher(list, [...hosts.values()]);
     for (const entry of list) {
       const { host, rank } = entry;
-      if (hosts.has(host)) continue;
-      // A master can have the file with which workers join.
-      if (role === 'worker' && rank === 'own' && this.#hosts['control-plane'].has(host)) continue;
-      if (role === 'control-plane' && rank === 'backends' && this.#others.has(host)) {
+      if (hosts.has(host) || this.#isJoinFileOnMaster(entry)) continue;
+      if (this.#isBackendWithOtherRole(entry)) {
         this.#strays.set(host, this.#strays.get(host) ?? entry);
         continue;
       }
-      const isKnown = Object.values(this.#hosts).some((each) => each.has(host));
-      const isApart = isKnown || (hasAddress(host) ? areAllPlaced : joins);
-      const isTaken = (): boolean => {
-        // Installers write a file for workers even if the cluster has none.
-        if (rank === 'pattern') {
-          const masters = [...this.#hosts['control-plane'].values()];
-          return hosts.size === 0 && masters.every((each) => each.rank === 'pattern');
-        }
-        if (top === undefined) return true;
-        if (guesses.has(rank) && hasList && !isKnown) return false;
-        // No list needs to have all workers, and one inventory can have several files.
-        return isApart && (joins || role === 'worker' || rank === top.rank);
-      };
-      if (isTaken()) hosts.set(host, entry);
+      const hasRole = Object.values(this.#hosts).some((each) => each.has(host));
+      const isDistinct = hasRole || differsFromHigher(host, higher);
+      const isTaken =
+        rank === 'pattern'
+          ? hosts.size === 0 && this.#hasOnlyPatternsAsMasters()
+          : isTakenFromList(entry, higher, { hasRole, isDistinct });
+      if (isTaken) hosts.set(host, entry);
       else {
         this.#refused.push(entry);
-        if (!isApart && rank !== 'pattern') this.#doubles.add(host);
+        if (!isDistinct && rank !== 'pattern') this.#doubles.add(host);
       }
     }
+  }
+
+  /** A master can keep the file with which workers join. That does not make it a worker. */
+  #isJoinFileOnMaster({ role, rank, host }: Entry): boolean {
+    return role === 'worker' && rank === 'own' && this.#hosts['control-plane'].has(host);
+  }
+
+  /** HAProxy sends the API to `node-1`, which the inventory calls a worker. The inventory wins. */
+  #isBackendWithOtherRole({ role, rank, host }: Entry): boolean {
+    return role === 'control-plane' && rank === 'backends' && this.#others.has(host);
+  }
+
+  /**
+   * A pattern such as `server <ip>:6443` gives a host only if no real master is known. Installers
+   * write a file for workers even if the cluster has none, so next to real masters it proves nothing.
+   */
+  #hasOnlyPatternsAsMasters(): boolean {
+    return [...this.#hosts['control-plane'].values()].every(({ rank }) => rank === 'pattern');
   }
 
   #has(role: ConfigRole, clue: HostReference): boolean {
@@ -266,6 +270,60 @@ class Ranking {
       ...noted('backend', this.#strays.values()),
     ];
   }
+}
+
+/** How a list relates to the hosts that higher lists gave the same role. */
+interface HigherLists {
+  /** The rank of the highest one. Undefined if no host has the role yet. */
+  readonly topRank: Rank | undefined;
+  /** Whether the list names one of their hosts, so that both call hosts in the same way. */
+  readonly shareHost: boolean;
+  /** Whether each of their hosts that the list lacks has an address. */
+  readonly othersHaveAddresses: boolean;
+  /** Whether one ranks above the hosts' own files, as an inventory does. */
+  readonly haveRealList: boolean;
+}
+
+function compareWithHigher(list: readonly Entry[], higher: readonly Entry[]): HigherLists {
+  const listed = new Set(list.map(({ host }) => host));
+  const others = higher.filter(({ host }) => !listed.has(host));
+  return {
+    topRank: higher[0]?.rank,
+    shareHost: others.length < higher.length,
+    othersHaveAddresses: others.every(({ host }) => hasAddress(host)),
+    haveRealList: higher.some(({ rank }) => isBelow('own', rank)),
+  };
+}
+
+/**
+ * Whether a host cannot be a listed one in disguise. The backend 10.0.0.13 can be the inventory's
+ * `cp-3` as long as that has no address. The name `cp-4` is new if both lists also say `cp-1`.
+ */
+function differsFromHigher(host: KnownHost, higher: HigherLists): boolean {
+  return hasAddress(host) ? higher.othersHaveAddresses : higher.shareHost;
+}
+
+/**
+ * Whether an entry that no higher list has becomes a host.
+ * @param host whether it has another role already, and whether it is certainly none of the listed
+ */
+function isTakenFromList(
+  { role, rank }: Entry,
+  higher: HigherLists,
+  host: { readonly hasRole: boolean; readonly isDistinct: boolean },
+): boolean {
+  const isFirstList = higher.topRank === undefined;
+  if (isFirstList) return true;
+  // A certificate can have a spare name, such as `cp-4`, that the inventory rightly lacks.
+  const isUnconfirmedGuess = guesses.has(rank) && higher.haveRealList && !host.hasRole;
+  if (isUnconfirmedGuess || !host.isDistinct) return false;
+  // HAProxy has `cp-1` to `cp-4`, and the inventory only the first three.
+  const extendsHigherList = higher.shareHost;
+  // No list needs to have all workers: each pool can have its own.
+  const mayBeListedAnywhere = role === 'worker';
+  // One inventory can have several files, such as one for each site.
+  const isPartOfTopList = rank === higher.topRank;
+  return extendsHigherList || mayBeListedAnywhere || isPartOfTopList;
 }
 
 function hasAddress({ addresses }: KnownHost): boolean {
