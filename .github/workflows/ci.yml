@@ -18,13 +18,23 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # The lab makes network namespaces, which needs root with all capabilities. The tests install
+    # Debian's packages, and Ubuntu lacks some of them, such as firefox-esr.
+    container:
+      image: node:22-bookworm
+      options: --privileged --init --shm-size 2g
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-go@v6
         with:
-          node-version: 22
-          cache: npm
-      - run: .ci/run
+          go-version-file: e2e/lab/tools/kubernetes/go.mod
+          cache-dependency-path: e2e/lab/tools/*/go.sum
+      - name: Run all tests
+        # As root, git refuses a checkout of another user, and Firefox refuses that user's home.
+        run: |
+          chown -R root: . "$HOME"
+          .ci/run
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
