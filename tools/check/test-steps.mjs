@@ -75,7 +75,7 @@ export function quickSuite() {
   ];
   return {
     announcement:
-      'This takes about 7 minutes on two cores. It installs Chromium if there is none.\n' +
+      'This takes about 5 minutes on two cores. It installs Chromium if there is none.\n' +
       '`npm run test:deep` runs the other tests.',
     phases: [[tests, [chromium, ...checks]], [[playwright('page', 'page')]]],
   };
@@ -85,7 +85,7 @@ export function quickSuite() {
 export function deepSuite() {
   const tests = [
     build,
-    vitest('large designs', 'test:slow'),
+    vitest('slow unit tests', 'test:slow'),
     { ...vitest('real programs', 'test:configs'), needsBuild: true },
     { ...vitest('other browsers', 'test:browsers'), needsBuild: true },
     playwright('page, long tests', 'page-slow'),
@@ -98,7 +98,7 @@ export function deepSuite() {
   ];
   const packages = missingPackages();
   const announcement = [
-    'This takes about 15 minutes on two cores, and needs Linux and root for some tests.',
+    'This takes about 25 minutes on two cores, and needs Linux and root for some tests.',
     packages.length === 0
       ? 'All programs that the tests need are installed.'
       : `On Debian and Ubuntu, it first installs these packages, in about 2 minutes: ${packages.join(' ')}.`,
