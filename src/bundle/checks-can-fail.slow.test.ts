@@ -143,7 +143,7 @@ it('ends every check of runbooks and plans with an error if one of its programs 
   );
   expect(lines.size).toBeGreaterThan(30);
   const all = [...lines.values()];
-  // These programs give no real answers. setup.property.slow.test.ts proves that the installation passes.
+  // These programs give no real answers. setup.property.test.ts proves that the installation passes.
   const installing = new Set(
     runbooks.flatMap((page) => checksIn(page.split(/^## Step \d+: (?:Rehearse|Drill)/m)[0] ?? '')),
   );

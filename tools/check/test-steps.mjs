@@ -69,7 +69,7 @@ export function quickSuite() {
     check('translations', 'translations'),
   ];
   const tests = [
-    vitest('unit', 'test:unit'),
+    vitest('unit', 'test:quick'),
     build,
     { ...vitest('command line', 'test:cli'), needsBuild: true },
   ];
@@ -85,7 +85,7 @@ export function quickSuite() {
 export function deepSuite() {
   const tests = [
     build,
-    vitest('slow unit tests', 'test:slow'),
+    vitest('other unit tests', 'test:slow'),
     { ...vitest('real programs', 'test:configs'), needsBuild: true },
     { ...vitest('other browsers', 'test:browsers'), needsBuild: true },
     playwright('page, long tests', 'page-slow'),

@@ -1,5 +1,5 @@
 /**
- * `npm test` runs the checks and the tests that need only Node and a Chromium. `npm run test:deep`
+ * `npm test` runs the checks and the tests of the main job. `npm run test:deep`
  * runs all others. `test-steps.mjs` has the steps of both.
  *
  * If a step fails, the others still run, unless they need its result. At the end, there is a table
