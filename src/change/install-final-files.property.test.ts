@@ -141,3 +141,65 @@ it('installs the files that differ, and restarts the programs that read them', (
     { numRuns: 40 },
   );
 });
+
+const inBalancers =
+  (patch: object): Edit =>
+  ({ components }) => {
+    for (const each of components) if (each.kind === 'load-balancer') Object.assign(each, patch);
+  };
+const inVip =
+  (patch: object): Edit =>
+  ({ endpoints }) =>
+    Object.assign(endpoints[0] ?? {}, patch);
+
+const withBalancers = designs.filter(({ endpoints }) => endpoints[0]?.kind === 'vip');
+
+/** Changes that install.sh alone gets wrong, and what the plan says there and on the way back. */
+const beyondInstall: readonly (readonly [Edit, RegExp, RegExp?])[] = [
+  [inBalancers({ software: 'nginx' }), /disable --now haproxy/, /disable --now nginx/],
+  [inBalancers({ fileLimit: 100_000 }), /Its connections break/],
+  [inVip({ virtualRouterId: 77 }), /systemctl stop keepalived/],
+  [inVip({ unicast: false }), /systemctl stop keepalived/],
+  [inCluster({ imageRegistry: 'registry.example.com' }), /pause image/],
+  [
+    inCluster({ httpProxy: 'http://proxy.example.com:3128' }),
+    /install.sh/,
+    /rm -f [^"]*http-proxy.conf[^"]* && systemctl try-restart containerd/,
+  ],
+];
+
+it.each(beyondInstall)('does what install.sh leaves undone: %#', (edit, there, back = there) => {
+  fc.assert(
+    fc.property(withBalancers, (design) => {
+      const other = edited(design, [edit]);
+      expect(JSON.stringify(planChange(design, other).steps)).toMatch(there);
+      expect(JSON.stringify(planChange(other, design).steps)).toMatch(back);
+    }),
+    { numRuns: 3 },
+  );
+});
+
+it('neither stops nor restarts a load balancer for a change that a reload applies', () => {
+  fc.assert(
+    fc.property(withBalancers, (design) => {
+      const { steps } = planChange(design, edited(design, [inBalancers({ checkFall: 5 })]));
+      expect(steps.map(({ kind }) => kind)).toContain('install-files');
+      expect(JSON.stringify(steps)).not.toMatch(/systemctl (?:stop|disable)|connections break/);
+    }),
+    { numRuns: 3 },
+  );
+});
+
+it('has no step for a host and its components that only get another name', () => {
+  fc.assert(
+    fc.property(withBalancers, (design) => {
+      const other = edited(design, [
+        ({ hosts, components }) => {
+          for (const each of [...hosts, ...components]) each.name += '-b';
+        },
+      ]);
+      expect(planChange(design, other).steps).toEqual([]);
+    }),
+    { numRuns: 3 },
+  );
+});

@@ -77,6 +77,6 @@ export function kubeVipSettings(files: FileTexts): string[] {
   return withoutComments(files[kubeVipFile]);
 }
 
-function withoutComments(text = ''): string[] {
+export function withoutComments(text = ''): string[] {
   return text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line));
 }

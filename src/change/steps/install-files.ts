@@ -1,13 +1,13 @@
 import { heldAddresses, untilHeldBy, balancersRespond } from '../../bundle/procedures/balancers.ts';
 import { uploadSettings } from '../../bundle/procedures/upgrade.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
-import { command } from '../../format/shell.ts';
+
 import { sameValue } from '../../design/diff/same-value.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import type { Message } from '../../design/model/message.ts';
+import { message, type Localized, type Message } from '../../design/model/message.ts';
 import { nodeProxyOf } from '../../design/model/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { mirrorsFile, mirrorsFolder, mirrorsOf } from '../../design/site/registry-mirrors.ts';
+
 import {
   kubectl,
   onAll,
@@ -20,6 +20,13 @@ import { buildSite, type Site, type SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { filesOfHost } from '../host-files.ts';
+import {
+  containerdAdvice,
+  removeOldFiles,
+  restartsProxy,
+  routersToStop,
+  stopReplacedProxy,
+} from './around-install.ts';
 import { createCertificates } from './certificates.ts';
 
 /**
@@ -41,7 +48,11 @@ export function installFiles(
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const { hosts, run, record, check } = planInstallation(draft, files, targets);
+  const { hosts, run, record, check, restarted, warnings } = planInstallation(
+    draft,
+    files,
+    targets,
+  );
   const index = indexTopology(after);
   const held = heldAddresses(index, draft.siteOf(after)).filter(({ holders }) =>
     holders.some(({ host }) => hosts.some((at) => at.host.id === host.id)),
@@ -53,6 +64,8 @@ export function installFiles(
     title,
     hosts: hosts.map(({ host }) => host.id),
     after,
+    away: restarted.flatMap(({ loadBalancer }) => (loadBalancer ? [[loadBalancer.id]] : [])),
+    warnings,
     run: [...run, ...(hasApi ? record : [])],
     check: [
       stepText({ en: 'Every host has its files, and exactly one host has each VIP.' }),
@@ -75,6 +88,9 @@ interface Installation {
   /** Stores the settings in the cluster, so it needs the API. */
   readonly record: readonly PlanItem[];
   readonly check: readonly PlanItem[];
+  /** The load balancers that are down for a moment. */
+  readonly restarted: readonly SiteHost[];
+  readonly warnings: readonly Message[];
 }
 
 export function hostsToInstall(
@@ -105,7 +121,17 @@ export function planInstallation(
 ): Installation {
   const folder = draft.folderOf(files);
   const site = draft.siteOf(files);
-  const mirrors = mirrorItems(draft, files, hosts);
+  const updates = hosts.map((at) => ({
+    at,
+    old: draft.installed.filesOn(at.host.id),
+    wanted: filesOfHost(files, at.host.id),
+  }));
+  const restarted = updates.filter(restartsProxy).map(({ at }) => at);
+  const stopped = routersToStop(updates);
+  const node = hosts.find((at) => (at.controlPlane ?? at.worker) !== undefined);
+  const advice = node
+    ? containerdAdvice(draft.installed.designOn(node.host.id).cluster, files.cluster)
+    : [];
   draft.installed.install(
     files,
     hosts.map(({ host }) => host.id),
@@ -116,11 +142,25 @@ export function planInstallation(
     hosts,
     run: [
       stepText({
-        en: 'Install one host at a time. Files that are already correct are not changed. Connections through load balancers stay open.',
+        en: 'Install one host at a time. Files that are already correct are not changed.',
       }),
       ...createCertificates(draft, site, folder),
-      stepCommands(...hosts.flatMap((at) => installOn(at, folder))),
-      ...mirrors,
+      stepCommands(
+        // install.sh starts it again.
+        ...(stopped.length === 0 ? [] : [onAll(stopped, 'systemctl stop keepalived')]),
+        ...updates.flatMap((each) => [...stopReplacedProxy(each), ...installOn(each.at, folder)]),
+      ),
+      ...removeOldFiles(updates),
+      ...advice,
+    ],
+    restarted,
+    warnings: [
+      ...warningAbout(restarted, {
+        en: 'The load balancer restarts on {hosts}. Its connections break, and clients must connect again.',
+      }),
+      ...warningAbout(stopped, {
+        en: 'With old and new VRRP settings, two hosts would hold the VIP. So keepalived stops on {hosts} until they have their files, and clients can lose the API for a few seconds.',
+      }),
     ],
     record: master === undefined ? [] : recordSettings(master, folder),
     check: [
@@ -130,6 +170,10 @@ export function planInstallation(
       ),
     ],
   };
+}
+
+function warningAbout(hosts: readonly SiteHost[], text: Localized): Message[] {
+  return hosts.length === 0 ? [] : [message(text, { hosts: hosts.map(({ host }) => host.name) })];
 }
 
 /** Whether install.sh would start a load balancer or etcd there, which has a step of its own. */
@@ -204,25 +248,4 @@ function canWait(draft: PlanDraft, files: Topology, at: SiteHost): boolean {
 
 function isExternalMember({ externalClusters }: Site, at: SiteHost): boolean {
   return externalClusters.some(({ members }) => members.some((member) => member.at === at));
-}
-
-/** What install.sh does not do on a running node: remove files, and change containerd's config. */
-function mirrorItems(draft: PlanDraft, files: Topology, hosts: readonly SiteHost[]): PlanItem[] {
-  const nodes = hosts.filter((at) => (at.controlPlane ?? at.worker) !== undefined);
-  if (nodes.length === 0) return [];
-  const [old, wanted] = [mirrorsOf(draft.now.cluster), mirrorsOf(files.cluster)];
-  const gone = [...old.keys()].filter((registry) => !wanted.has(registry)).map(mirrorsFile);
-  return [
-    ...(gone.length === 0 ? [] : [stepCommands(onAll(nodes, command('rm', '-f', ...gone)))]),
-    ...(old.size > 0 || wanted.size === 0
-      ? []
-      : [
-          stepText(
-            {
-              en: 'If install.sh reports that containerd does not use `{folder}`, set it as `config_path` of the registry in `/etc/containerd/config.toml`, and restart containerd. Containers keep running.',
-            },
-            { folder: mirrorsFolder },
-          ),
-        ]),
-  ];
 }

@@ -22,7 +22,8 @@ import { ownWords, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
   set: '--set {text}: use NAME.property=value.',
-  owner: '“{path}”: use NAME.property. NAME is {parts}, or one of {names}.',
+  owner:
+    '“{path}”: use NAME.property. NAME is {parts}, or one of {names}. A path such as hosts.0.name must already be in the file.',
   property: '“{path}”: unknown property. Known: {known}.',
   field: '“{path}”: unknown field “{field}”. Use {shape}.',
   noteOwner: '“{path}”: use NAME.note with the name of a host or a zone, or design.note.',

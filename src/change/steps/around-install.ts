@@ -1,0 +1,124 @@
+/** What install.sh does not do on a host that already runs, and what it does that clients notice. */
+
+import { haproxyConfPath } from '../../bundle/load-balancer/haproxy.ts';
+import { keepalivedConfPath } from '../../bundle/load-balancer/keepalived.ts';
+import { nginxConfPath } from '../../bundle/load-balancer/nginx.ts';
+import { dropInPath } from '../../bundle/load-balancer/service-overrides.ts';
+import { proxyDropIn } from '../../bundle/proxy.ts';
+import { onAll, onHost } from '../../bundle/shell/remote.ts';
+import { byHand, stepCommands, stepText } from '../../bundle/shell/step.ts';
+import { sameValue } from '../../design/diff/same-value.ts';
+import { groupBy } from '../../design/model/group-by.ts';
+import type { Cluster } from '../../design/model/topology.ts';
+import { imageRegistry } from '../../design/site/images.ts';
+import { proxyFile } from '../../design/site/proxy.ts';
+import { mirrorsFolder, mirrorsOf } from '../../design/site/registry-mirrors.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { command } from '../../format/shell.ts';
+import type { PlanItem } from '../change-plan.ts';
+import type { FileTexts } from '../host-files.ts';
+import { withoutComments } from '../program-settings.ts';
+
+/** A host of a step, with the files that it has and those that it gets. */
+export interface HostUpdate {
+  readonly at: SiteHost;
+  readonly old: FileTexts;
+  readonly wanted: FileTexts;
+}
+
+const proxyConfigs = { haproxy: haproxyConfPath, nginx: nginxConfPath } as const;
+type ProxyProgram = keyof typeof proxyConfigs;
+
+function proxyIn(files: FileTexts): ProxyProgram | undefined {
+  return (['haproxy', 'nginx'] as const).find((program) => proxyConfigs[program] in files);
+}
+
+/** The former software of a load balancer would keep the ports. */
+export function stopReplacedProxy({ at, old, wanted }: HostUpdate): string[] {
+  const former = proxyIn(old);
+  const isReplaced = at.loadBalancer && former !== undefined && former !== proxyIn(wanted);
+  return isReplaced ? [onHost(at, `systemctl disable --now ${former}`)] : [];
+}
+
+/** Whether a load balancer closes its connections. A reload keeps them, but cannot change a unit. */
+export function restartsProxy(update: HostUpdate): boolean {
+  const { at, old, wanted } = update;
+  const program = proxyIn(old);
+  if (at.loadBalancer === undefined || program === undefined) return false;
+  const [was, becomes] = [old, wanted].map((files) => withoutComments(files[dropInPath(program)]));
+  return program !== proxyIn(wanted) || !sameValue(was, becomes);
+}
+
+/** Routers that differ in one of these ignore each other, and each takes the VIP. */
+const agreed = /^\s*(virtual_router_id \S+|advert_int \S+|version \S+|auth_type \S+|unicast_peer)/;
+
+/** What the routers of each VIP must agree on, by the name of its instance. */
+function vrrpTerms(files: FileTexts): ReadonlyMap<string, string> {
+  const [globals = '', ...instances] = (files[keepalivedConfPath] ?? '').split(/^vrrp_instance /m);
+  const version = /^\s*vrrp_version \d/m.exec(globals)?.[0];
+  return new Map(
+    instances.map((text) => {
+      const [name = '', ...lines] = withoutComments(text);
+      return [name, [version, ...lines.flatMap((line) => agreed.exec(line)?.[1] ?? [])].join()];
+    }),
+  );
+}
+
+/** The hosts whose keepalived must not run beside one with the new settings: all but the first. */
+export function routersToStop(updates: readonly HostUpdate[]): SiteHost[] {
+  const changed = updates.filter(({ old, wanted }) => {
+    const next = vrrpTerms(wanted);
+    return [...vrrpTerms(old)].some(([name, terms]) => (next.get(name) ?? terms) !== terms);
+  });
+  return changed.slice(1).map(({ at }) => at);
+}
+
+/** Files that keep working although the design no longer has them. */
+function staysInEffect(path: string): boolean {
+  return path === proxyFile || path === proxyDropIn || path.startsWith(`${mirrorsFolder}/`);
+}
+
+export function removeOldFiles(updates: readonly HostUpdate[]): PlanItem[] {
+  const commandOf = ({ old, wanted }: HostUpdate): string => {
+    const gone = Object.keys(old).filter((path) => staysInEffect(path) && !(path in wanted));
+    const restart = gone.includes(proxyDropIn)
+      ? ' && systemctl daemon-reload && systemctl try-restart containerd'
+      : '';
+    return gone.length === 0 ? '' : `${command('rm', '-f', ...gone)}${restart}`;
+  };
+  const lines = [...groupBy(updates, commandOf)].flatMap(([remote, own]) =>
+    remote === ''
+      ? []
+      : onAll(
+          own.map(({ at }) => at),
+          remote,
+        ),
+  );
+  return lines.length === 0 ? [] : [stepCommands(...lines)];
+}
+
+/** install.sh leaves the config of containerd alone on a node that has joined. */
+export function containerdAdvice(old: Cluster, wanted: Cluster): PlanItem[] {
+  const advice: PlanItem[] = [];
+  if (mirrorsOf(old).size === 0 && mirrorsOf(wanted).size > 0) {
+    advice.push(
+      stepText(
+        {
+          en: 'If install.sh reports that containerd does not use `{folder}`, set it as `config_path` of the registry in `/etc/containerd/config.toml`, and restart containerd. Containers keep running.',
+        },
+        { folder: mirrorsFolder },
+      ),
+    );
+  }
+  if (imageRegistry(old) !== imageRegistry(wanted)) {
+    advice.push(
+      byHand(
+        {
+          en: 'containerd still takes the pause image from the old registry. On every node, replace it in `/etc/containerd/config.toml` with the one that `kubeadm config images list --image-repository {registry}` prints, and restart containerd. Containers keep running.',
+        },
+        { registry: imageRegistry(wanted) ?? 'registry.k8s.io' },
+      ),
+    );
+  }
+  return advice;
+}
