@@ -10,7 +10,7 @@ const SOURCES = path.resolve(import.meta.dirname, '../../src/page');
 const LATER = new Map([['app/main.tsx', ['features/canvas/canvas.tsx']]]);
 /** A worker makes the verdict, but the page translates it. */
 const VERDICT = path.resolve(SOURCES, '../verdict/statement/say-verdict.ts');
-const WORDS_OF_VERDICT = /verdict.(?:statement|unknown|analysis.(?:counted|describe-))/;
+const WORDS_OF_VERDICT = /verdict.(?:statement|unknown|analysis.(?:counted|describe-))|join-list/;
 
 /**
  * The code of a module and of all that it imports.
