@@ -168,7 +168,7 @@ const beyondInstall: readonly (readonly [Edit, RegExp, RegExp?])[] = [
   ],
 ];
 
-it.each(beyondInstall)('does what install.sh leaves undone: %#', (edit, there, back = there) => {
+it.for(beyondInstall)('does what install.sh leaves undone: %#', ([edit, there, back = there]) => {
   fc.assert(
     fc.property(withBalancers, (design) => {
       const other = edited(design, [edit]);
@@ -199,6 +199,40 @@ it('has no step for a host and its components that only get another name', () =>
         },
       ]);
       expect(planChange(design, other).steps).toEqual([]);
+    }),
+    { numRuns: 3 },
+  );
+});
+
+it('stops the other routers only when the first one has its new software and files', () => {
+  fc.assert(
+    fc.property(withBalancers, (design) => {
+      const both = [inBalancers({ software: 'nginx' }), inVip({ virtualRouterId: 77 })];
+      const { steps } = planChange(design, edited(design, both));
+      const run = JSON.stringify(steps.find(({ kind }) => kind === 'install-files')?.run);
+      const order = [
+        'lb-1/install.sh --dry-run',
+        'disable --now haproxy',
+        'stop keepalived',
+        'lb-2/install.sh',
+      ];
+      const places = order.map((text) => run.indexOf(text));
+      expect(places).not.toContain(-1);
+      expect(places).toEqual(places.toSorted((a, b) => a - b));
+    }),
+    { numRuns: 3 },
+  );
+});
+
+it('certifies a new VIP behind the same name, and stops no router for it', () => {
+  fc.assert(
+    fc.property(withBalancers, (plain) => {
+      const design = edited(plain, [inCluster({ endpoint: 'api.example.com' })]);
+      const { steps } = planChange(design, edited(design, [inVip({ address: '10.0.0.101' })]));
+      expect(JSON.stringify(steps.filter(({ kind }) => kind === 'renew-names'))).toContain(
+        '-checkip 10.0.0.101',
+      );
+      expect(JSON.stringify(steps)).not.toContain('systemctl stop keepalived');
     }),
     { numRuns: 3 },
   );

@@ -1,7 +1,8 @@
 import { sameValue } from '../design/diff/same-value.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { freeId, usedIds } from '../design/model/ids.ts';
-import { message } from '../design/model/message.ts';
+import { canonicalIp } from '../design/model/ip.ts';
+import { message, type Localized } from '../design/model/message.ts';
 import { nodeProxyOf } from '../design/model/node-proxy.ts';
 import { hasAddress, isOnlyAName } from '../design/model/schema/endpoint-traits.ts';
 import type { Endpoint, Topology } from '../design/model/topology.ts';
@@ -17,6 +18,10 @@ import { startNodeProxies, stopNodeProxies } from './steps/node-proxies.ts';
 import { withoutElements, withArrivals, predecessorOf, withLinks } from './evolve.ts';
 import { filesDesign } from './files-design.ts';
 import { withRunningVersions } from './versions.ts';
+
+const lostName: Localized = {
+  en: 'The new files take {name} out of `/etc/hosts`, one step before the nodes stop using that name. Make sure that DNS resolves it for them until then.',
+};
 
 /** Takes the clients of a plan from the endpoint that they use to that of the target design. */
 export class Clients {
@@ -68,10 +73,16 @@ export class Clients {
     const index = indexTopology(this.#draft.goal);
     const wanted = { index, site: buildSite(index) };
     const front = wanted.site.endpoint;
-    if (front.host === this.#today.host) return;
+    const sans = apiServerSans(wanted);
+    // Behind the same name, some clients use the address.
+    const isNew = (address: string): boolean =>
+      sans.includes(address) && ![...this.#certified, ...this.#today.addresses].includes(address);
+    const keepsName = front.host === this.#today.host;
+    const host = keepsName ? front.addresses.find(isNew) : front.host;
+    if (keepsName && host === undefined) return;
     // No design says for certain which names a certificate has, so the step asks each master.
-    const names = [this.#certified, apiServerSans(this.#draft), apiServerSans(wanted)].flat();
-    renewNames(this.#draft, front, [...new Set(names)], this.#certified.includes(front.host ?? ''));
+    const names = new Set([this.#certified, apiServerSans(this.#draft), sans].flat());
+    renewNames(this.#draft, { ...front, host }, [...names], this.#certified.includes(host ?? ''));
   }
 }
 
@@ -79,6 +90,11 @@ function moveToOtherAddress(draft: PlanDraft, today: ApiEndpoint, front: ApiEndp
   const old = nodeProxyOf(draft.now.endpoints);
   const proxy = nodeProxyOf(draft.goal.endpoints);
   const after = withNewFront(draft.now, draft.goal);
+  const { host: name = '' } = today;
+  if (name !== front.host && canonicalIp(name) === undefined && today.addresses.length > 0) {
+    draft.notes.push(message(lostName, { name }));
+  }
+
   installFiles(
     draft,
     message({ en: 'Point the cluster’s hosts to the new endpoint' }),

@@ -5,7 +5,7 @@ import { keepalivedConfPath } from '../../bundle/load-balancer/keepalived.ts';
 import { nginxConfPath } from '../../bundle/load-balancer/nginx.ts';
 import { dropInPath } from '../../bundle/load-balancer/service-overrides.ts';
 import { proxyDropIn } from '../../bundle/proxy.ts';
-import { onAll, onHost } from '../../bundle/shell/remote.ts';
+import { installOn, onAll, onHost } from '../../bundle/shell/remote.ts';
 import { byHand, stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 import { groupBy } from '../../design/model/group-by.ts';
@@ -33,11 +33,39 @@ function proxyIn(files: FileTexts): ProxyProgram | undefined {
   return (['haproxy', 'nginx'] as const).find((program) => proxyConfigs[program] in files);
 }
 
-/** The former software of a load balancer would keep the ports. */
-export function stopReplacedProxy({ at, old, wanted }: HostUpdate): string[] {
+/** The former software of a load balancer, which would keep the ports. */
+function replacedProxy({ at, old, wanted }: HostUpdate): ProxyProgram | undefined {
   const former = proxyIn(old);
-  const isReplaced = at.loadBalancer && former !== undefined && former !== proxyIn(wanted);
-  return isReplaced ? [onHost(at, `systemctl disable --now ${former}`)] : [];
+  return at.loadBalancer && former !== proxyIn(wanted) ? former : undefined;
+}
+
+/** The commands that install the files of hosts, one host at a time. */
+export function installCommands(updates: readonly HostUpdate[], folder: string): string[] {
+  const [first, ...others] = changedRouters(updates);
+  return updates.flatMap((update) => {
+    const { at } = update;
+    const former = replacedProxy(update);
+    return [
+      ...installOn(at, folder, former && `systemctl disable --now ${former}`),
+      // Not earlier, so that they serve if the first one fails. install.sh starts keepalived again.
+      ...(at === first && others.length > 0 ? [onAll(others, 'systemctl stop keepalived')] : []),
+    ];
+  });
+}
+
+/** Starts again what {@link installCommands} stopped. */
+export function undoStops(updates: readonly HostUpdate[]): PlanItem[] {
+  const routers = changedRouters(updates).slice(1);
+  const commands = [
+    ...updates.flatMap((update) => {
+      const [former, next] = [replacedProxy(update), proxyIn(update.wanted)];
+      if (former === undefined) return [];
+      const stop = next === undefined ? '' : `systemctl disable --now ${next}; `;
+      return onHost(update.at, `${stop}systemctl enable --now ${former}`);
+    }),
+    ...(routers.length === 0 ? [] : [onAll(routers, 'systemctl start keepalived')]),
+  ];
+  return commands.length === 0 ? [] : [stepCommands(...commands)];
 }
 
 /** Whether a load balancer closes its connections. A reload keeps them, but cannot change a unit. */
@@ -52,25 +80,26 @@ export function restartsProxy(update: HostUpdate): boolean {
 /** Routers that differ in one of these ignore each other, and each takes the VIP. */
 const agreed = /^\s*(virtual_router_id \S+|advert_int \S+|version \S+|auth_type \S+|unicast_peer)/;
 
-/** What the routers of each VIP must agree on, by the name of its instance. */
+/** What the routers of each VIP must agree on, by its address. */
 function vrrpTerms(files: FileTexts): ReadonlyMap<string, string> {
   const [globals = '', ...instances] = (files[keepalivedConfPath] ?? '').split(/^vrrp_instance /m);
   const version = /^\s*vrrp_version \d/m.exec(globals)?.[0];
   return new Map(
     instances.map((text) => {
-      const [name = '', ...lines] = withoutComments(text);
-      return [name, [version, ...lines.flatMap((line) => agreed.exec(line)?.[1] ?? [])].join()];
+      const address = /virtual_ipaddress \{\s*([^\s/]+)/.exec(text)?.[1] ?? '';
+      const terms = withoutComments(text).flatMap((line) => agreed.exec(line)?.[1] ?? []);
+      return [address, [version, ...terms].join()];
     }),
   );
 }
 
-/** The hosts whose keepalived must not run beside one with the new settings: all but the first. */
-export function routersToStop(updates: readonly HostUpdate[]): SiteHost[] {
+/** The hosts whose keepalived must not keep running beside one with the new settings. */
+export function changedRouters(updates: readonly HostUpdate[]): SiteHost[] {
   const changed = updates.filter(({ old, wanted }) => {
     const next = vrrpTerms(wanted);
-    return [...vrrpTerms(old)].some(([name, terms]) => (next.get(name) ?? terms) !== terms);
+    return [...vrrpTerms(old)].some(([address, terms]) => (next.get(address) ?? terms) !== terms);
   });
-  return changed.slice(1).map(({ at }) => at);
+  return changed.map(({ at }) => at);
 }
 
 /** Files that keep working although the design no longer has them. */
@@ -114,7 +143,7 @@ export function containerdAdvice(old: Cluster, wanted: Cluster): PlanItem[] {
     advice.push(
       byHand(
         {
-          en: 'containerd still takes the pause image from the old registry. On every node, replace it in `/etc/containerd/config.toml` with the one that `kubeadm config images list --image-repository {registry}` prints, and restart containerd. Containers keep running.',
+          en: 'containerd still takes the pause image from the old registry. On every node, replace it in `/etc/containerd/config.toml` with the one that `kubeadm config images list --image-repository {registry}` prints, and restart containerd. Containers keep running. CoreDNS and kube-proxy keep their images until the next upgrade.',
         },
         { registry: imageRegistry(wanted) ?? 'registry.k8s.io' },
       ),

@@ -8,14 +8,7 @@ import { message, type Localized, type Message } from '../../design/model/messag
 import { nodeProxyOf } from '../../design/model/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
-import {
-  kubectl,
-  onAll,
-  onHost,
-  sendTo,
-  installOn,
-  retryCommand,
-} from '../../bundle/shell/remote.ts';
+import { kubectl, onHost, sendTo, retryCommand } from '../../bundle/shell/remote.ts';
 import { buildSite, type Site, type SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
@@ -24,8 +17,9 @@ import {
   containerdAdvice,
   removeOldFiles,
   restartsProxy,
-  routersToStop,
-  stopReplacedProxy,
+  changedRouters,
+  installCommands,
+  undoStops,
 } from './around-install.ts';
 import { createCertificates } from './certificates.ts';
 
@@ -48,7 +42,7 @@ export function installFiles(
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const { hosts, run, record, check, restarted, warnings } = planInstallation(
+  const { hosts, run, record, check, undo, restarted, warnings } = planInstallation(
     draft,
     files,
     targets,
@@ -68,16 +62,19 @@ export function installFiles(
     warnings,
     run: [...run, ...(hasApi ? record : [])],
     check: [
-      stepText({ en: 'Every host has its files, and exactly one host has each VIP.' }),
-      ...check,
       ...(held.length > 0 && hasApi
-        ? [stepCommands(...held.map((each) => untilHeldBy(1, each)))]
-        : []),
+        ? [
+            stepText({ en: 'Every host has its files, and exactly one host has each VIP.' }),
+            ...check,
+            stepCommands(...held.map((each) => untilHeldBy(1, each))),
+          ]
+        : [stepText({ en: 'Every host has its files.' }), ...check]),
     ],
     undo: [
       stepText({
         en: 'install.sh saves each replaced file next to the new one as `NAME.bak-TIME`. Put those back and reload the program.',
       }),
+      ...undo,
     ],
   });
 }
@@ -88,6 +85,7 @@ interface Installation {
   /** Stores the settings in the cluster, so it needs the API. */
   readonly record: readonly PlanItem[];
   readonly check: readonly PlanItem[];
+  readonly undo: readonly PlanItem[];
   /** The load balancers that are down for a moment. */
   readonly restarted: readonly SiteHost[];
   readonly warnings: readonly Message[];
@@ -127,7 +125,7 @@ export function planInstallation(
     wanted: filesOfHost(files, at.host.id),
   }));
   const restarted = updates.filter(restartsProxy).map(({ at }) => at);
-  const stopped = routersToStop(updates);
+  const stopped = changedRouters(updates).slice(1);
   const node = hosts.find((at) => (at.controlPlane ?? at.worker) !== undefined);
   const advice = node
     ? containerdAdvice(draft.installed.designOn(node.host.id).cluster, files.cluster)
@@ -145,21 +143,18 @@ export function planInstallation(
         en: 'Install one host at a time. Files that are already correct are not changed.',
       }),
       ...createCertificates(draft, site, folder),
-      stepCommands(
-        // install.sh starts it again.
-        ...(stopped.length === 0 ? [] : [onAll(stopped, 'systemctl stop keepalived')]),
-        ...updates.flatMap((each) => [...stopReplacedProxy(each), ...installOn(each.at, folder)]),
-      ),
+      stepCommands(...installCommands(updates, folder)),
       ...removeOldFiles(updates),
       ...advice,
     ],
+    undo: undoStops(updates),
     restarted,
     warnings: [
       ...warningAbout(restarted, {
         en: 'The load balancer restarts on {hosts}. Its connections break, and clients must connect again.',
       }),
       ...warningAbout(stopped, {
-        en: 'With old and new VRRP settings, two hosts would hold the VIP. So keepalived stops on {hosts} until they have their files, and clients can lose the API for a few seconds.',
+        en: 'With old and new VRRP settings, two hosts would hold the VIP. So keepalived stops on {hosts} as soon as the first load balancer has its files, and starts with the new ones. Clients can lose the API for a few seconds.',
       }),
     ],
     record: master === undefined ? [] : recordSettings(master, folder),

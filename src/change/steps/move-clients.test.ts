@@ -40,11 +40,12 @@ it('keeps the name, changes its target, then removes the old VIP', () => {
   );
   expect(titles.slice(1)).toEqual([
     'Prepare the existing hosts for the new ones',
+    'Add 10.0.0.101 to the API server certificates',
     'Point the cluster’s hosts to the new endpoint',
     'Point api.example to 10.0.0.101',
     'Install the files of the target design',
   ]);
-  expect(plan.steps.map(({ topology }) => topology.endpoints.length)).toEqual([1, 2, 2, 2, 1]);
+  expect(plan.steps.map(({ topology }) => topology.endpoints.length)).toEqual([1, 2, 2, 2, 2, 1]);
 });
 
 it('gives the old and the new VIP different ids', () => {
