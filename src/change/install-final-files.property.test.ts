@@ -237,3 +237,31 @@ it('certifies a new VIP behind the same name, and stops no router for it', () =>
     { numRuns: 3 },
   );
 });
+
+it.for([
+  [{ backupTarget: 's3://backups/etcd' }, /backup-copy/],
+  [{ certificateDays: 1825 }, /keep their expiry date/],
+  [{ certificateRenewal: true }, /renewal/],
+  [{ quotaBackendBytes: 2 ** 31 }, /DB SIZE/],
+] as const)('says what it does not do about a setting of etcd: %j', ([patch, note]) => {
+  fc.assert(
+    fc.property(designs, (design) => {
+      const { notes } = planChange(design, edited(design, [inEtcd(patch)]));
+      expect(JSON.stringify(notes)).toMatch(note);
+    }),
+    { numRuns: 3 },
+  );
+});
+
+it('upgrades etcd, or says that kubeadm chooses its version', () => {
+  fc.assert(
+    fc.property(designs, (design) => {
+      const { steps, notes } = planChange(design, edited(design, [inEtcd({ version: '3.6.15' })]));
+      const isStacked = design.etcdClusters[0]?.placement === 'stacked';
+      expect(JSON.stringify(isStacked ? notes : steps.map(({ title }) => title))).toContain(
+        '3.6.15',
+      );
+    }),
+    { numRuns: 6 },
+  );
+});

@@ -69,7 +69,7 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
       ...first.run,
       stepText(
         {
-          en: 'This shows kubeadm’s settings. The plan replaces them with those in the design: {settings}. If one is missing there, import this output and plan again.',
+          en: 'This shows kubeadm’s settings. A plan that installs files on a master replaces them with those in the design. Extra settings of the running design: {settings}. If one is missing there, import this output and plan again.',
         },
         { settings: settings.length === 0 ? message({ en: 'none' }) : settings },
       ),

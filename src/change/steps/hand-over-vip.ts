@@ -1,4 +1,6 @@
+import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
 import { copyVrrpPassword, untilHeldBy } from '../../bundle/procedures/balancers.ts';
+import { onAll } from '../../bundle/shell/remote.ts';
 import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
@@ -9,6 +11,7 @@ import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { buildSite } from '../../design/site/site.ts';
+import type { PlanItem } from '../change-plan.ts';
 import { PlanDraft } from '../draft.ts';
 import type { AddressedEndpoint } from '../evolve.ts';
 import { filesDesign } from '../files-design.ts';
@@ -95,10 +98,17 @@ export function handOverVip(
     ],
     undo: [
       stepText({
-        en: 'Stop the new endpoint, and start the old one. If both use the same hosts, or clients have another port now, also put the files back: install.sh keeps them as `NAME.bak-TIME`.',
+        en: 'Stop the new endpoint, and start the old one. If both use the same hosts, or clients have another port now, also put the files back in between: install.sh keeps them as `NAME.bak-TIME`. If the address changed, do the same with `/etc/hosts` on the nodes, and change DNS back.',
       }),
       ...stopEndpoint(draft, after, next),
+      ...(old.kind === 'kube-vip' && next.kind === 'kube-vip' ? formerManifest(before) : []),
       ...(isOutsideBalancer(old) ? [] : startEndpoint(draft, now, old, '')),
     ],
   });
+}
+
+/** The file that kube-vip starts from has the new address by now. */
+function formerManifest(masters: readonly SiteHost[]): PlanItem[] {
+  const restore = `for file in ${kubeVipFile}.bak-*; do last=$file; done; cp "$last" ${kubeVipFile}`;
+  return masters.length === 0 ? [] : [stepCommands(onAll(masters, restore))];
 }

@@ -1,11 +1,13 @@
 import { kubeVipFile, kubeVipManifest } from '../../bundle/kubernetes/kube-vip.ts';
 import { heldAddresses, untilHeldBy } from '../../bundle/procedures/balancers.ts';
-import { onAll, onHost } from '../../bundle/shell/remote.ts';
+import { onAll, onHost, retryCommand } from '../../bundle/shell/remote.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';
 import { kubeVipSettings } from '../program-settings.ts';
+
+const runningIds = 'crictl ps --quiet --name "^kube-vip$"';
 
 /** Starts kube-vip from its new manifest, for example with another network interface. */
 export function restartKubeVip(draft: PlanDraft): void {
@@ -26,10 +28,18 @@ export function restartKubeVip(draft: PlanDraft): void {
     hosts,
     run: [
       stepText({
-        en: 'The kubelet restarts kube-vip when its manifest changes. If that master holds the VIP, clients wait a few seconds until a master takes it again.',
+        en: 'Restart kube-vip on one master at a time, and wait until it runs. If that master holds the VIP, clients wait a few seconds until a master takes it again.',
       }),
       stepCommands(
-        ...masters.flatMap((at) => [onHost(at, `cp ${kubeVipFile} ${kubeVipManifest}`), ...isHeld]),
+        ...masters.flatMap((at) => [
+          retryCommand(
+            onHost(at, `rm -f ${kubeVipManifest} && ids=$(${runningIds}) && [ -z "$ids" ]`),
+          ),
+          onHost(at, `cp ${kubeVipFile} ${kubeVipManifest}`),
+          // Without its image, one master after the other would lose kube-vip.
+          retryCommand(onHost(at, `${runningIds} | grep .`)),
+          ...isHeld,
+        ]),
       ),
     ],
     check: [
