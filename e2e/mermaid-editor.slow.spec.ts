@@ -27,7 +27,7 @@ async function undo(page: Page): Promise<void> {
 test('typed edits are drawn, previewed, and applied as one step', async ({ designer }) => {
   const { mermaid, canvas, page } = designer;
   const before = await designer.topology();
-  await atEndOf(designer, 'm3(master-3)');
+  await atEndOf(designer, 'master-3(master-3)');
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.type('-new');
   await page.keyboard.press('End');
@@ -45,7 +45,7 @@ test('typed edits are drawn, previewed, and applied as one step', async ({ desig
   await expect(mermaid.state).toHaveCount(0);
   await expect(mermaid.text).toContainText('(master-9)');
 
-  await atEndOf(designer, 'm3(master-3-new)');
+  await atEndOf(designer, 'master-3(master-3-new)');
   await undo(page);
   await expect(mermaid.text).not.toContainText('master-9');
   expect(await designer.topology()).toEqual(before);
@@ -62,7 +62,7 @@ test('an error is located, and what cannot be applied is reported and runs nothi
 }) => {
   const { mermaid, canvas, page } = designer;
   const shapes = await canvas.shapes('control-plane').count();
-  await atEndOf(designer, 'm3(master-3)');
+  await atEndOf(designer, 'master-3(master-3)');
   await page.keyboard.type('\nm1 --> [[[');
   await expect(mermaid.state).toHaveText(/^Line 7: /);
   await expect(mermaid.text.locator('.cm-marker')).toBeVisible();
@@ -71,7 +71,7 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   await undo(page);
   await expect(mermaid.state).toHaveCount(0);
 
-  await atEndOf(designer, 'm3(master-3)');
+  await atEndOf(designer, 'master-3(master-3)');
   await page.keyboard.insertText(
     '\nthing\nclick m1 href "javascript:document.title=1"\nx["<img src=x onerror=document.title=1>"]',
   );
@@ -84,7 +84,7 @@ test('an error is located, and what cannot be applied is reported and runs nothi
 
 test('edits on the canvas and in the text both count', async ({ designer }) => {
   const { mermaid, canvas, page } = designer;
-  await atEndOf(designer, 'm3(master-3)');
+  await atEndOf(designer, 'master-3(master-3)');
   await page.keyboard.type('\nm9(master-9)');
   await page.keyboard.press('Escape');
   await designer.openPanel('problems');
@@ -95,7 +95,7 @@ test('edits on the canvas and in the text both count', async ({ designer }) => {
   await expect(mermaid.text).toContainText('edge-proxy');
   await expect(mermaid.text).toContainText('(master-9)');
 
-  await atEndOf(designer, 'm3(master-3)');
+  await atEndOf(designer, 'master-3(master-3)');
   await page.keyboard.type('\nm8(master-8)');
   await mermaid.decide('discard');
   await expect(mermaid.text).not.toContainText('master-8');
@@ -109,7 +109,7 @@ test('an exported text that was edited elsewhere shows its changes', async ({ de
   const options = viewOptions(index, viewOf('traffic'), {});
   const drawn = { view: 'traffic', options } as const;
   const { text } = withDesign(drawView(index, 'traffic', options), encodeTopology(design), drawn);
-  const edited = text.replace('m3(master-3)', 'm3(elsewhere)');
+  const edited = text.replace('master-3(master-3)', 'master-3(elsewhere)');
   const open = (content: string) =>
     designer.openFiles({ name: 'page.md', content: `# A\n\n\`\`\`mermaid\n${content}\`\`\`\n` });
   await open(edited);

@@ -40,13 +40,13 @@ test('copies exactly the text that it shows, and remembers its options', async (
   const { mermaid, page } = designer;
   const short = await mermaid.copy();
   expect(short).toBe(await mermaid.shownText());
-  expect(short).toMatch(/^flowchart LR\n[^%]*API server[^%]*$/);
+  expect(short).toMatch(/^flowchart LR\n[^%]*master, etcd[^%]*$/);
 
   await mermaid.tab('cluster').press('ArrowLeft');
   await expect(mermaid.tab('etcd')).toBeFocused();
   await mermaid.drawn('etcd');
   await mermaid.chooseView('cluster');
-  for (const option of ['components', 'topDown', 'markdown'] as const) {
+  for (const option of ['components', 'addresses', 'topDown', 'markdown'] as const) {
     await mermaid.option(option).click();
   }
   await expect(designer.undoButton()).toBeDisabled();
@@ -54,7 +54,7 @@ test('copies exactly the text that it shows, and remembers its options', async (
   await designer.reload();
   await designer.openPanel('mermaid');
   const block = await mermaid.copy();
-  expect(block).toMatch(/^```mermaid\nflowchart TD\n[^`%]*scheduler[^`%]*\n```$/);
+  expect(block).toMatch(/^```mermaid\nflowchart TD\n[^`%]*10\.0\.0\.21[^`%]*scheduler[^`%]*\n```$/);
 
   await page.evaluate(() => navigator.clipboard.writeText(''));
   await designer.press('copy-mermaid');

@@ -31,11 +31,12 @@ test('a keepalived pair, and then its masters', async ({ designer }) => {
   await add(designer, 'load-balancer', 2);
   await designer.openPanel('mermaid');
   await mermaid.drawn('load-balancing');
+  await expect(mermaid.tab('traffic')).toBeHidden();
   expect(await copiedLines(designer)).toEqual([
     'flowchart LR',
     ...[1, 2].flatMap((n) => [
       `subgraph lb-${n}`,
-      `k${n}(keepalived${n})`,
+      `k${n}(keepalived)`,
       `f${n}(haproxy)`,
       `k${n} --> f${n}`,
       'end',
@@ -48,15 +49,16 @@ test('a keepalived pair, and then its masters', async ({ designer }) => {
 
   await add(designer, 'control-plane', 3);
   await mermaid.show('traffic');
+  await expect(mermaid.tab('failure-domains')).toBeHidden();
   expect(await copiedLines(designer)).toEqual([
     'flowchart TD',
     'lb-1',
     'lb-2',
-    ...[1, 2, 3].map((n) => `m${n}(master-${n})`),
+    ...[1, 2, 3].map((n) => `master-${n}(master-${n})`),
     'api-vip(api-vip)',
     'api-vip --> lb-1',
     'api-vip -.-> lb-2',
-    'lb-1 & lb-2 --> m1 & m2 & m3',
+    'lb-1 & lb-2 --> master-1 & master-2 & master-3',
   ]);
 });
 
@@ -69,7 +71,7 @@ test('stacked etcd, with master-1 on top', async ({ designer }) => {
   await expect(canvas.shapes('etcd')).toHaveCount(3);
   await designer.openPanel('mermaid');
   await mermaid.drawn('cluster');
-  expect(await copiedLines(designer)).toHaveLength(23);
+  expect(await copiedLines(designer)).toHaveLength(12);
   expect(inPicture(await mermaid.svg(), masters, 'y')).toEqual(masters);
   await mermaid.option('components').click();
   await expect.poll(() => mermaid.svg()).toContain('scheduler');
@@ -93,8 +95,8 @@ test('external etcd', async ({ designer }) => {
     'etcd-1 ~~~ etcd-2 ~~~ etcd-3',
     'end',
     'api-vip(api-vip)',
-    'api-vip ---> lb-1',
-    'api-vip -..-> lb-2',
+    'api-vip --> lb-1',
+    'api-vip -.-> lb-2',
     'lb-1 & lb-2 ---> master-1 & master-2 & master-3',
     'master-1 & master-2 & master-3 --- etcd-cluster',
     'classDef dbclass fill:#f96,color:#333;',

@@ -17,7 +17,7 @@ export function holdsReservedWord(text: string): boolean {
 }
 
 /** One id or class name: an identifier whose first word is never a keyword of Mermaid. */
-function mermaidId(text: string): string {
+export function mermaidId(text: string): string {
   const slug = identifierSlug(text, 'n');
   const first = /^[A-Za-z0-9]+/.exec(slug)?.[0] ?? '';
   return RESERVED.has(first.toLowerCase()) ? `n-${slug}` : slug;

@@ -61,6 +61,12 @@ export interface MermaidSequence {
   readonly ids: readonly string[];
 }
 
+/** Puts a vertex that was declared before into the subgraph around this statement. */
+export interface MermaidMember {
+  readonly kind: 'member';
+  readonly id: string;
+}
+
 export interface MermaidRemark {
   readonly kind: 'remark';
   readonly text: string;
@@ -82,6 +88,7 @@ export type MermaidStatement =
   | MermaidEdge
   | MermaidSubgraph
   | MermaidSequence
+  | MermaidMember
   | MermaidRemark;
 
 export interface MermaidClass {
@@ -152,6 +159,7 @@ function collectIds(statements: readonly MermaidStatement[]): string[] {
   return statements.flatMap((statement) => {
     switch (statement.kind) {
       case 'vertex':
+      case 'member':
         return [statement.id];
       case 'edge':
         return [...statement.from, ...statement.to];
@@ -177,6 +185,9 @@ function printStatements(
     switch (statement.kind) {
       case 'vertex':
         lines.push(`${indent}${vertexText(statement, ids)}`);
+        break;
+      case 'member':
+        lines.push(`${indent}${idOf(statement.id, ids)}`);
         break;
       case 'edge':
         lines.push(`${indent}${edgeText(statement, ids)}`);

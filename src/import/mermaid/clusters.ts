@@ -1,6 +1,6 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { domainOf, type ReadDiagram } from './drawing.ts';
-import { boxesAround, type SubgraphBox } from './outline.ts';
+import { boxesAround, isInside, type SubgraphBox } from './outline.ts';
 import { partsByBox, type DiagramPart } from './parts.ts';
 import type { DrawnHost } from './places.ts';
 import type { Relations } from './relations.ts';
@@ -87,7 +87,12 @@ function clusterBoxOf(
   machine: SubgraphBox | undefined,
   member: DiagramPart,
 ): string | undefined {
-  const start = machine?.id ?? member.shapes[0] ?? '';
+  const [shape = ''] = member.shapes;
+  // A member that only names its host is drawn apart from it.
+  const start =
+    machine !== undefined && isInside(drawing.outline.boxOf, shape, machine.id)
+      ? machine.id
+      : shape;
   let found: string | undefined;
   for (const box of boxesAround(drawing.outline, start)) {
     const inside = inBoxes.get(box.id) ?? [];

@@ -3,6 +3,7 @@ import { singularLabel, wholeOf, type LabelRole } from './labels.ts';
 import type { Outline } from './outline.ts';
 import type { ShapeReading } from './reading.ts';
 import { addressesInLabel, firstLine, groupNamedBy, nameIn, type ShapeRole } from './roles.ts';
+import { workersIn } from './view-habits.ts';
 
 /** A diagram in which each shape represents one element. */
 export interface Expansion {
@@ -49,6 +50,8 @@ class Expander implements Expansion {
   /** VIPs that only appear in labels, by address. */
   readonly #vipAt = new Map<string, string>();
   #room: number;
+  /** Workers that shapes such as `40 workers` have counted so far. The next shape continues. */
+  #counted = 0;
 
   constructor(outline: Outline, readings: ReadonlyMap<string, ShapeReading>) {
     this.#outline = outline;
@@ -192,9 +195,13 @@ class Expander implements Expansion {
   #several(vertex: FlowchartVertex, role: LabelRole, origin: string, members: string[]): void {
     const count = this.#afford(role.count, 1, vertex.label);
     const addresses = addressRange(vertex.label, count);
+    const isCount = workersIn(vertex.label) !== undefined;
+    const before = isCount ? this.#counted : 0;
+    if (isCount) this.#counted += count;
     for (let n = 1; n <= count; n += 1) {
       const id = n === 1 ? vertex.id : `${vertex.id} #${n}`;
-      const label = count === 1 ? vertex.label : numbered(vertex.label, n, addresses[n - 1]);
+      const label =
+        count === 1 ? vertex.label : numbered(vertex.label, before + n, addresses[n - 1]);
       this.#add({ ...vertex, id, label }, role.role, origin, members);
     }
   }

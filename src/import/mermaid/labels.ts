@@ -7,7 +7,7 @@ import {
   type ShapeRole,
   type RoleWord,
 } from './roles.ts';
-import { listsRoles } from './view-habits.ts';
+import { listsRoles, workersIn } from './view-habits.ts';
 
 /** One of the roles that a label names. */
 export interface LabelRole {
@@ -179,6 +179,7 @@ function belongsWith(head: ShapeRole, role: ShapeRole): boolean {
 
 /** Maximum number of copies of one shape. */
 export const mostCopies = 64;
+const mostWorkers = 1_000;
 
 const several = String.raw`(?:nodes|members|replicas|instances|servers|masters|workers|hosts|machines|vms|control planes|load balancers|peers)`;
 const numberWords = new Map([
@@ -209,9 +210,12 @@ const rangePattern =
 
 /**
  * Returns the number of elements that a label describes, or 1 without a number. At most
- * {@link mostCopies}.
+ * {@link mostCopies}, except for workers.
  */
 export function countIn(label: string): number {
+  // A view writes many workers as their number, which is exact.
+  const workers = workersIn(label);
+  if (workers !== undefined && workers > 0) return Math.min(workers, mostWorkers);
   const text = label.slice(0, 400).replace(/(?<!\d)\d+(?:[.:]\d+)+(?:\/\d+)?/g, ' ');
   for (const pattern of countPatterns) {
     const found = pattern.exec(text)?.[1];

@@ -99,7 +99,10 @@ export function diagramHosts(
     placed.delete(member);
     if (place !== undefined) placed.set(member, place);
   }
-  const places = new Map([...placed].map(([part, place]) => [part, corrected(part, place)]));
+  // A component that was moved to a host comes after the one that gives the host its name.
+  const places = [...placed]
+    .map(([part, place]) => [part, corrected(part, place), place] as const)
+    .toSorted((a, b) => Number(isGuest(a)) - Number(isGuest(b)));
   const groups = new Map<string, { box: SubgraphBox | undefined; parts: DiagramPart[] }>();
   for (const [part, { key, box }] of places) {
     const known = groups.get(key);
@@ -149,6 +152,10 @@ export function diagramHosts(
     const other = components.find(({ shapes }) => originOf(drawing, shapes[0] ?? '') === said);
     return (other === undefined ? undefined : placed.get(other)) ?? place;
   }
+}
+
+function isGuest([part, { key }, drawn]: readonly [DiagramPart, Place, Place]): boolean {
+  return key !== drawn.key && key !== `#${part.shapes[0] ?? ''}`;
 }
 
 interface Place {

@@ -2,6 +2,7 @@ import type { DropTarget } from '../../design/commands/command.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { oneLine } from '../mermaid/readings.ts';
+import { workersIn } from '../mermaid/view-habits.ts';
 import type { TextShape } from './comparison.ts';
 import type { TextEdits } from './text-edits.ts';
 
@@ -55,10 +56,4 @@ function emptiestPlace({ index }: TextEdits): string | undefined {
   }
   const [fewest] = [...counts].toSorted(([, one], [, other]) => one - other);
   return fewest?.[0];
-}
-
-/** The number of workers in a label, in any language, whether its texts are loaded or not. */
-function workersIn(label: string): number | undefined {
-  const [, count] = /^\s*(\d+)\s*(?:workers?|个工作节点)\s*$/.exec(label) ?? [];
-  return count === undefined ? undefined : Number(count);
 }

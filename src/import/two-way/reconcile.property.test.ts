@@ -37,7 +37,7 @@ function textOf(flowchart: Flowchart): string {
           kind: 'vertex',
           id: shape.id,
           label: shape.label,
-          shape: shape.form === 'other' || shape.form === 'box' ? 'rect' : shape.form,
+          shape: shape.form === 'other' || shape.form === 'box' ? 'circle' : shape.form,
         };
   return printMermaidFlowchart({
     direction: flowchart.direction === 'LR' ? 'LR' : 'TD',

@@ -4,7 +4,9 @@ import type { Flowchart } from '../flowchart.ts';
 import type { Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { splitDevices } from '../mermaid/flowchart-devices.ts';
+import { withoutJunctions } from '../mermaid/flowchart-junctions.ts';
 import { splitNotes } from '../mermaid/flowchart-notes.ts';
+import { splitPlaces } from '../mermaid/flowchart-places.ts';
 import { chartOf, compareCharts } from './comparison.ts';
 import { planCount } from './counts.ts';
 import { planDevices } from './device-edits.ts';
@@ -12,6 +14,7 @@ import { planEdges } from './edges.ts';
 import { planLabel } from './labels.ts';
 import { planNewShapes } from './new-shapes.ts';
 import { planNotes } from './note-edits.ts';
+import { planNamedPlaces } from './place-edits.ts';
 import { planMoves, planRemovals } from './places.ts';
 import { TextEdits } from './text-edits.ts';
 
@@ -69,8 +72,14 @@ export function reconcileTextEdits(
     const isCount = meaning === undefined && planCount(plan, was, is, shapes.get(is.parent ?? ''));
     if (!isCount) planLabel(plan, meaning, was, is, relabelled);
   }
-  planRemovals(places);
   const meanings = { plan, before: comparison.before, shapes, oldShapes: known.shapes };
+  const isInFrame = (id: string): boolean => {
+    const box = text.subgraphs.find(({ members }) => members.includes(id));
+    const around = shapes.get(box?.id ?? '')?.elements ?? [];
+    return around.some((each) => plan.index.domains.has(each) || plan.index.hosts.has(each));
+  };
+  planNamedPlaces(meanings, oldParts.places, editedParts.places, isInFrame);
+  planRemovals(places);
   planEdges({ ...meanings, old, edited, made });
   planDevices(meanings, oldParts.devices, editedParts.devices);
   planNotes(meanings, oldParts.notes, editedParts.notes);
@@ -82,10 +91,11 @@ export function reconcileTextEdits(
   return { commands: plan.commands, notes: plan.notes, topology: plan.topology };
 }
 
-/** Notes and devices are no elements of a design, so they are compared on their own. */
+/** Notes, devices and the places in labels are no shapes of elements, so they are compared on their own. */
 function takenApart(flowchart: Flowchart) {
-  const { rest, notes } = splitNotes(flowchart);
-  return { ...splitDevices(rest), notes };
+  const { rest, notes } = splitNotes(withoutJunctions(flowchart));
+  const { rest: plain, places } = splitPlaces(rest);
+  return { ...splitDevices(plain), notes, places };
 }
 
 export function directionOf(direction: string): NonNullable<ViewOptions['direction']> {

@@ -1,6 +1,8 @@
 import { createStore } from 'zustand';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { viewIds } from '../../design/model/schema/views.ts';
 import { mermaidBlock } from '../../picture/files/formats/markdown.ts';
-import { drawShortView, firstViewOf } from '../../picture/mermaid/short-view.ts';
+import { drawShortView, firstViewOf, offeredViews } from '../../picture/mermaid/short-view.ts';
 import type { Diagram, ViewId } from '../../picture/mermaid/view.ts';
 import { topologyIndex, type Workspace } from './react/workspace.tsx';
 
@@ -22,6 +24,17 @@ export const mermaidWork = createStore<Readonly<Record<string, MermaidWork | und
   () => ({}),
 );
 
+/** The views that have a tab. One with a typed text stays, even if the design no longer fills it. */
+export function tabsOf(index: TopologyIndex, work: MermaidWork | undefined): readonly ViewId[] {
+  const offered = offeredViews(index);
+  return viewIds.filter((id) => offered.includes(id) || work?.drafts?.[id] !== undefined);
+}
+
+/** The chosen view, as long as it has a tab. */
+export function shownViewOf(index: TopologyIndex, work: MermaidWork | undefined): ViewId {
+  return tabsOf(index, work).find((id) => id === work?.view) ?? firstViewOf(index);
+}
+
 /** A diagram's text without the last line end, which an editor would show as an empty line. */
 export function shownText({ text }: Diagram): string {
   return text.trimEnd();
@@ -30,14 +43,17 @@ export function shownText({ text }: Diagram): string {
 /** Returns the text of the Mermaid panel as its button “Copy” gives it, even if the panel is closed. */
 export function mermaidToCopy({ document, session, preferences }: Workspace): string {
   const { designId, topology } = document.getState();
-  const { mermaidComponents, mermaidDirections, mermaidAsMarkdown } = preferences.getState();
+  const { mermaidComponents, mermaidAddresses, mermaidDirections, mermaidAsMarkdown } =
+    preferences.getState();
   const index = topologyIndex(topology);
-  const { view = firstViewOf(index), drafts } = mermaidWork.getState()[designId] ?? {};
+  const work = mermaidWork.getState()[designId];
+  const view = shownViewOf(index, work);
   const options = {
     language: session.getState().language,
     components: mermaidComponents,
+    addresses: mermaidAddresses,
     direction: mermaidDirections[view],
   };
-  const text = drafts?.[view]?.text ?? shownText(drawShortView(index, view, options));
+  const text = work?.drafts?.[view]?.text ?? shownText(drawShortView(index, view, options));
   return mermaidAsMarkdown ? mermaidBlock(text) : text;
 }

@@ -51,6 +51,7 @@ const preferencesSchema = z.object({
   backupDue: z.catch(z.nullable(z.number()), null),
   /** The options of the Mermaid panel. A view without a direction has its own default. */
   mermaidComponents: z.catch(z.boolean(), false),
+  mermaidAddresses: z.catch(z.boolean(), false),
   mermaidDirections: z.catch(z.partialRecord(z.enum(viewIds), z.enum(['LR', 'TD'])), {}),
   mermaidAsMarkdown: z.catch(z.boolean(), false),
 });

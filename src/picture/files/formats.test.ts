@@ -61,8 +61,8 @@ describe('text for pages', () => {
 
 it.each([
   [3, ''],
-  [11, 'GitLab'],
-  [31, 'Gitea'],
+  [31, 'GitLab'],
+  [91, 'Gitea'],
 ])('says which sites do not draw a diagram with %i masters', async (masters, site) => {
   const from = quickJob(topology().stacked(masters).loadBalancers(2).build());
   const { notes } = await docFormats.markdown.write(from);

@@ -25,18 +25,22 @@ describe('the cluster in a document', () => {
     ]);
   });
 
-  it('joins the workers to the API endpoint', () => {
-    expect(inDocument(stacked)).toContain('w1 & w2 & w3 --> api-vip');
+  it('has the load balancers outside the frames, with their zone', () => {
+    expect(inDocument(stacked)).toContain('\n    lb-2["lb-2<br/>in zone-b"]\n');
+    expect(inDocument(stacked)).toMatch(/subgraph zone-b\n +master-2\n +worker-2\n +end/);
+  });
+
+  const hosts = stacked.hosts.map((host) => ({ ...host, failureDomain: undefined }));
+
+  it('joins workers outside frames to the API endpoint', () => {
+    expect(inDocument({ ...stacked, hosts })).toContain('worker-2 & worker-3 --> api-vip');
   });
 
   it('joins them to a load balancer if there is no endpoint', () => {
     const cluster = { ...stacked.cluster, endpoint: '' };
-    expect(inDocument({ ...stacked, cluster, endpoints: [] })).toContain('w1 & w2 & w3 --> lb-1');
-  });
-
-  it('joins them without zones, too', () => {
-    const hosts = stacked.hosts.map((host) => ({ ...host, failureDomain: undefined }));
-    expect(inDocument({ ...stacked, hosts })).toContain('w1 & w2 & w3 --> api-vip');
+    expect(inDocument({ ...stacked, hosts, cluster, endpoints: [] })).toContain(
+      'worker-3 --> lb-1',
+    );
   });
 
   it('keeps the grouping that the design stores', () => {

@@ -108,13 +108,18 @@ function declared(text: string): { boxes: number; vertices: number; edges: numbe
   const sequences = lines.filter((line) => bare(line).includes(' ~~~ '));
   return {
     boxes: lines.filter((line) => line.startsWith('subgraph ')).length,
-    vertices: lines.filter(
-      (line) =>
-        line !== '' &&
-        !isEdge(line) &&
-        !sequences.includes(line) &&
-        !/^(?:flowchart|direction|subgraph|end$|classDef)/.test(line),
-    ).length,
+    // A frame names the ids of its shapes again.
+    vertices: new Set(
+      lines
+        .filter(
+          (line) =>
+            line !== '' &&
+            !isEdge(line) &&
+            !sequences.includes(line) &&
+            !/^(?:flowchart|direction|subgraph|end$|classDef)/.test(line),
+        )
+        .map((line) => /^[\w-]+/.exec(line)?.[0]),
+    ).size,
     edges: [
       ...edges.map((sides) =>
         sides.reduce((product, side) => product * side.split(' & ').length, 1),

@@ -6,7 +6,9 @@ import { drawView } from './registry.ts';
 
 function labels(design: Topology): string[] {
   const { text } = drawView(indexTopology(design), 'traffic', {});
-  return [...text.matchAll(/^ *m\d+\("?(.*?)"?\)$/gm)].map(([, label = '']) => label);
+  return [...text.matchAll(/^ *[\w-]+\("?(.*?)(?:<br\/>master)?"?\)$/gm)].map(
+    ([, label = '']) => label,
+  );
 }
 
 describe('names in a diagram', () => {
@@ -17,7 +19,7 @@ describe('names in a diagram', () => {
     ['a place that no cut shows', (n: number) => `${'a'.repeat(99)}${n}${'b'.repeat(99)}`],
   ])('stay different if they are long and differ only at the %s', (_, name) => {
     const design = topology().stacked(3).build();
-    design.components.forEach((each, at) => {
+    design.hosts.forEach((each, at) => {
       each.name = name(at);
     });
     const found = labels(design);

@@ -10,10 +10,18 @@ import { templateById } from '../../design/model/templates/registry.ts';
 import { drawView } from './registry.ts';
 import type { ViewId } from './view.ts';
 
-/** The seed document names one component in two ways and does not name the proxy. */
+/**
+ * The seed document names one component in two ways and does not name the proxy. It names programs
+ * where a view names their hosts, and numbers keepalived.
+ */
 function normalised(label: string): string {
   if (label === 'controller-mgr') return 'controller-manager';
-  return label === 'haproxy/nginx' || label === 'nginx' ? 'haproxy' : label;
+  if (label === 'haproxy/nginx' || label === 'nginx') return 'haproxy';
+  return label
+    .replace(/^(?:LB|loadbalancer)/, 'lb')
+    .replace(/<br>(?:LB|master)$/, '')
+    .replace(/^m(\d)$/, 'master$1')
+    .replace(/^keepalived\d$/, 'keepalived');
 }
 
 /**
@@ -73,10 +81,11 @@ describe('reference diagrams', () => {
     expect(text).toBe(
       [
         'flowchart LR',
-        '    LB',
+        '    lb',
         ...[3, 2, 1].flatMap((n) => [
           `    subgraph node${n}`,
           `        subgraph master${n}`,
+          '            direction LR',
           `            a${n}([api server])`,
           `            c${n}(controller-manager)`,
           `            s${n}(scheduler)`,
@@ -86,7 +95,7 @@ describe('reference diagrams', () => {
           '        end',
           '    end',
         ]),
-        '    LB ---> master1 & master2 & master3',
+        '    lb ---> master1 & master2 & master3',
         '    master1 --- etcd-node1',
         '    master2 --- etcd-node2',
         '    master3 --- etcd-node3',

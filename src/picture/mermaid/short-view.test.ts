@@ -13,7 +13,7 @@ import { flowchartOf } from '../../testing/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { devicesIn } from '../../design/model/devices.ts';
 import { widelyKnown } from '../files/page-text.ts';
-import { drawShortView, firstViewOf } from './short-view.ts';
+import { drawShortView, firstViewOf, offeredViews } from './short-view.ts';
 import { viewIds, type ViewId } from './view.ts';
 
 function textOf(design: Topology, view: ViewId, components = false): string {
@@ -74,25 +74,37 @@ it('opens on the view that shows the design', () => {
   ]);
 });
 
-it('writes five hosts in 23 lines, so that Mermaid draws master-1 first', () => {
+it('offers only the views that have something to show', () => {
+  const designs = [topology().build(), pair, stacked, shop];
+  expect(designs.map((design) => offeredViews(indexTopology(design)))).toEqual([
+    ['cluster'],
+    ['cluster', 'load-balancing'],
+    ['cluster', 'load-balancing', 'traffic', 'etcd'],
+    viewIds,
+  ]);
+});
+
+it('writes each host in one line, in order', () => {
   expect(textOf(stacked, 'cluster').split('\n')).toEqual([
     'flowchart LR',
     '    lb-1',
     '    lb-2',
-    ...[3, 2, 1].flatMap((n) => [
-      `    subgraph master-${n}`,
-      `        master${n}([API server])`,
-      `        etcd-${n}[(etcd-${n})]:::dbclass`,
-      '    end',
-    ]),
+    ...[1, 2, 3].map((n) => `    master-${n}(["master-${n}<br/>master, etcd"])`),
     '    api-vip(api-vip)',
-    '    api-vip ---> lb-1',
-    '    api-vip -..-> lb-2',
-    '    lb-1 & lb-2 ---> master1 & master2 & master3',
-    ...[1, 2, 3].map((n) => `    master${n} --- etcd-${n}`),
-    '    classDef dbclass fill:#f96,color:#333;',
+    '    each((" "))',
+    '    api-vip --> lb-1',
+    '    api-vip -.-> lb-2',
+    '    lb-1 & lb-2 --- each',
+    '    each --> master-1 & master-2 & master-3',
     '',
   ]);
+});
+
+it.each(viewIds)('shows the addresses of hosts in the view %s if they are asked for', (view) => {
+  const options = { language: 'en', components: false, addresses: true } as const;
+  const address = shop.hosts[view === 'etcd' ? 2 : 0]?.addresses[0] ?? '';
+  expect(drawShortView(indexTopology(shop), view, options).text).toContain(address);
+  expect(textOf(shop, view)).not.toContain(address);
 });
 
 it('shows the DNS name of the API', () => {
@@ -121,7 +133,7 @@ describe.each([false, true])('without the encoded design (components: %s)', (com
 
 it('draws devices between their address and the masters, without programs', () => {
   expect(devicesIn(bank).size).toBe(2);
-  expect(textOf(bank, 'traffic')).toContain('f5-1 & f5-2 --> m1 & m2 & m3');
+  expect(textOf(bank, 'traffic')).toContain('f5-1 & f5-2 --> master-1 & master-2 & master-3');
   const text = textOf(bank, 'load-balancing');
   expect(text).toContain('f5-2["f5-2<br/>your device"]');
   expect(text).not.toMatch(/haproxy|keepalived/);
@@ -131,7 +143,9 @@ describe('notes', () => {
   it('are joined to their host, lie in their zone, or stand alone', () => {
     const text = textOf(shop, 'failure-domains');
     expect(text).toContain('\n        master-3 -.- note1>"On loan until May"]:::note\n');
-    expect(text).toMatch(/FRA-1\n(?: {8}.*\n)+ {8}note2>"etcd over dark fibre"\]:::note\n {4}end/);
+    expect(text).toMatch(
+      /FRA-1\]\n(?: {8}.*\n)+ {8}note2>"etcd over dark fibre"\]:::note\n {4}end/,
+    );
     expect(text).toContain('\n    note3>"Phase 2"]:::note\n');
   });
 

@@ -60,7 +60,7 @@ describe('view options', () => {
       `subgraph master-1["master-1 (${address})"]`,
     );
     expect(lines(external, 'traffic', { detail: 'addresses' })).toContain(
-      `m1("master-1<br/>${address}")`,
+      `master-1("master-1<br/>${address}")`,
     );
     for (const view of ['load-balancing', 'failure-domains', 'etcd'] as const) {
       const text = lines(external, view, { detail: 'addresses' }).join('\n');
@@ -73,13 +73,9 @@ describe('view options', () => {
     const drawn = lines(external, 'cluster', { grouping: 'zone', detail: 'roles' });
     const zone = drawn.indexOf('subgraph zone-a');
     expect(zone).toBeGreaterThan(0);
-    expect(drawn.slice(zone, drawn.indexOf('end', zone))).toEqual([
-      'subgraph zone-a',
-      'lb-1',
-      'master-1([master-1])',
-      'etcd-1[(etcd-1)]:::dbclass',
-    ]);
-    expect(drawn).toContain('master-1 & master-2 --- etcd-1 & etcd-2');
+    expect(drawn.slice(zone, drawn.indexOf('end', zone))).toEqual(['subgraph zone-a', 'master-1']);
+    expect(drawn).toContain('etcd-1[("etcd-1<br/>in zone-a")]:::dbclass');
+    expect(drawn).toContain('master-1 & master-2 --- etcd');
   });
 
   it('turn colours off', () => {
@@ -90,7 +86,7 @@ describe('view options', () => {
   });
 });
 
-it('falls back to roles before it only counts a large cluster', () => {
+it('leaves out the processes of a large cluster, but no host', () => {
   const design = topology()
     .stacked(200)
     .with(({ hosts }) => {
@@ -100,5 +96,5 @@ it('falls back to roles before it only counts a large cluster', () => {
   const { text, notes } = drawView(indexTopology(design), 'cluster', {});
   expect(text).toContain('master-120');
   expect(text).not.toContain('scheduler');
-  expect(renderMessage(notes[0]!, 'en')).toContain('too large');
+  expect(renderMessage(notes[0]!, 'en')).toContain('drawn in rows');
 });

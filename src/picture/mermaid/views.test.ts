@@ -32,7 +32,7 @@ it('uses the requested direction, or its own', () => {
 
 it('draws a design without etcd as an empty diagram with a note', () => {
   const diagram = drawView(indexTopology(topology().build()), 'etcd', { language: 'en' });
-  expect(diagram.text).toBe('flowchart TD\n');
+  expect(diagram.text).toBe('flowchart LR\n');
   expect(diagram.notes).toHaveLength(1);
 });
 
@@ -42,9 +42,9 @@ describe('cluster', () => {
     expect(lines(design, 'cluster')).toEqual(
       expect.arrayContaining([
         'vip("vip<br/>10.0.0.100")',
-        'vip ---> lb-1',
-        'vip -..-> lb-2',
-        'lb-1 & lb-2 ---> master1',
+        'vip --> lb-1',
+        'vip -.-> lb-2',
+        'lb-1 & lb-2 ---> master-1-master',
       ]),
     );
   });
@@ -53,6 +53,7 @@ describe('cluster', () => {
     expect(lines(topology().controlPlanes(1).externalEtcd(1).build(), 'cluster')).toEqual([
       'flowchart TD',
       'subgraph master-1',
+      'direction LR',
       'a1([api server])',
       'c1(controller-manager)',
       's1(scheduler)',
@@ -79,7 +80,7 @@ describe('cluster', () => {
     expect(lines(design, 'cluster')).toContain('master-1 --- etcd-2');
   });
 
-  it('connects to external members on the hosts of masters individually', () => {
+  it('draws an external member on the host of a master in the box of its cluster', () => {
     const design = topology()
       .controlPlanes(2)
       .externalEtcd(2)
@@ -90,18 +91,21 @@ describe('cluster', () => {
       })
       .build();
     expect(lines(design, 'cluster')).toEqual(
-      expect.arrayContaining(['subgraph etcd-2', 'master1 & master-2 --- etcd & etcd-1']),
+      expect.arrayContaining([
+        'etcd-1-2[("etcd-1<br/>on host master-1")]:::dbclass',
+        'master-1 & master-2 --- etcd',
+      ]),
     );
   });
 
-  it('draws a load balancer on the host of its master', () => {
+  it('draws a load balancer before the master whose host it shares', () => {
     const drawn = lines(topology().stacked(1).loadBalancersOnMasters().build(), 'cluster');
     expect(drawn.slice(1, 4)).toEqual([
+      'lb-1["lb-1<br/>on host master-1"]',
       'subgraph master-1',
-      'subgraph master1[master]',
-      'a1([api server])',
+      'subgraph master-1-master[master]',
     ]);
-    expect(drawn).toContain('lb-1 ---> master1');
+    expect(drawn).toContain('lb-1 ---> master-1-master');
   });
 
   it('shows many workers as a number', () => {
@@ -109,7 +113,9 @@ describe('cluster', () => {
     expect(lines(design, 'cluster')).toContain('workers(30 workers)');
     expect(lines(design, 'cluster', 'zh')).toContain('workers(30 个工作节点)');
     expect(notes(design, 'cluster')[0]).toMatch('30 workers');
-    expect(lines(topology().stacked(1).workers(2).build(), 'cluster')).toContain('w2(worker-2)');
+    expect(lines(topology().stacked(1).workers(2).build(), 'cluster')).toContain(
+      'worker-2(worker-2)',
+    );
   });
 });
 
@@ -120,12 +126,12 @@ describe('load-balancing', () => {
     expect(lines(bare, 'load-balancing')).toEqual([
       'flowchart LR',
       'subgraph lb-1',
-      'k1(keepalived1)',
+      'k1(keepalived)',
       'f1(haproxy)',
       'k1 --> f1',
       'end',
       'subgraph lb-2',
-      'k2(keepalived2)',
+      'k2(keepalived)',
       'f2(haproxy)',
       'k2 --> f2',
       'end',
@@ -153,7 +159,11 @@ describe('load-balancing', () => {
   it('shows masters that an endpoint uses directly', () => {
     const design = topology().stacked(2).kubeVip('10.0.0.5').build();
     expect(lines(design, 'load-balancing')).toEqual(
-      expect.arrayContaining(['m1(master-1)', 'm2(master-2)', 'kube-vip --> m1 & m2']),
+      expect.arrayContaining([
+        'master-1(master-1)',
+        'master-2(master-2)',
+        'kube-vip --> master-1 & master-2',
+      ]),
     );
   });
 
@@ -168,7 +178,11 @@ describe('traffic', () => {
   it('shows the VIP even without standby links', () => {
     const design = topology().loadBalancers(2).stacked(2).vip('10.0.0.100').build();
     expect(lines(design, 'traffic')).toEqual(
-      expect.arrayContaining(['vip --> lb-1', 'vip -.-> lb-2', 'lb-1 & lb-2 --> m1 & m2']),
+      expect.arrayContaining([
+        'vip --> lb-1',
+        'vip -.-> lb-2',
+        'lb-1 & lb-2 --> master-1 & master-2',
+      ]),
     );
     const standby = topology()
       .loadBalancers(2)
@@ -181,8 +195,8 @@ describe('traffic', () => {
       })
       .build();
     expect(lines(standby, 'traffic').filter((line) => line.includes('->'))).toEqual([
-      'lb-1 --> m1 & m2',
-      'lb-2 -.-> m1 & m2',
+      'lb-1 --> master-1 & master-2',
+      'lb-2 -.-> master-1 & master-2',
     ]);
     expect(notes(standby, 'traffic')[0]).toMatch('The VIP vip has no separate shape');
   });
@@ -201,8 +215,11 @@ describe('failure-domains', () => {
     expect(lines(design, 'failure-domains')).toEqual([
       'flowchart TD',
       'subgraph region1[eu]',
+      'direction TB',
       'subgraph zone-a',
+      'direction TB',
       'subgraph rack1[r1]',
+      'direction TB',
       'subgraph master-1',
       'direction LR',
       'm1([master])',
@@ -214,6 +231,7 @@ describe('failure-domains', () => {
       'zone2[empty]',
       'region1 ~~~ zone2',
       'spare',
+      'zone2 ~~~ spare',
       'classDef dbclass fill:#f96,color:#333;',
       '',
     ]);
@@ -243,14 +261,11 @@ describe('etcd', () => {
       .build();
     expect(lines(design, 'etcd')).toEqual(
       expect.arrayContaining([
-        'a1([master-1])',
         'subgraph etcd["etcd (2 voters, quorum 2)"]',
-        'd1[(etcd-1)]:::dbclass',
-        'd3[("etcd-3<br/>learner")]:::dbclass',
-        'd1 <--> d2 & d3',
-        'd2 <--> d3',
-        'a1 --- d1',
-        'a3 --- d3',
+        'master-1[("master-1<br/>master, etcd")]:::dbclass',
+        'master-3[("master-3<br/>master, etcd<br/>learner")]:::dbclass',
+        'master-1 <--> master-2 & master-3',
+        'master-2 <--> master-3',
       ]),
     );
     expect(lines(design, 'etcd', 'zh').join('\n')).toMatch('法定人数 2');

@@ -5,9 +5,11 @@ export const maxAutoDrawnBoxes = 100;
 
 /** Number of boxes in a flowchart, including subgraphs. Expects one box per line. */
 export function countBoxes(text: string): number {
-  return text
+  // A frame names the ids of its boxes again.
+  const ids = text
     .split('\n')
-    .filter((line) => /^\s+(?:subgraph \S|(?!end$)[\w-]+(?:[[({]|:::|$))/.test(line)).length;
+    .flatMap((line) => /^\s+(?:subgraph )?(?!end$)([\w-]+)(?:[[({]|:::|$)/.exec(line)?.[1] ?? []);
+  return new Set(ids).size;
 }
 
 /** The direction in the first line of a view's text. */

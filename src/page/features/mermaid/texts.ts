@@ -5,6 +5,7 @@ export const texts = {
   views: 'Views',
   zones: 'Zones',
   components: 'Components',
+  addresses: 'Addresses',
   topDown: 'Top to bottom',
   markdown: 'Copy as a Markdown block',
   markdownShort: 'As a Markdown block',

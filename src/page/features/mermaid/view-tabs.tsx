@@ -1,5 +1,4 @@
 import type { KeyboardEvent, ReactNode } from 'react';
-import { viewIds } from '../../../design/model/schema/views.ts';
 import { viewOf } from '../../../picture/mermaid/registry.ts';
 import type { ViewId } from '../../../picture/mermaid/view.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -8,6 +7,7 @@ import styles from './mermaid-panel.module.css';
 import { texts } from './texts.ts';
 
 export interface ViewTabsProps {
+  readonly views: readonly ViewId[];
   readonly view: ViewId;
   readonly onChoose: (view: ViewId) => void;
   /** Id of the element that shows the view. */
@@ -22,23 +22,23 @@ export function useViewName(): (view: ViewId) => string {
 }
 
 /** The views as tabs. The arrow keys move between them and open them. */
-export function ViewTabs({ view, onChoose, panelId }: ViewTabsProps): ReactNode {
+export function ViewTabs({ views, view, onChoose, panelId }: ViewTabsProps): ReactNode {
   const t = useTexts(texts);
   const nameOf = useViewName();
   const move = (event: KeyboardEvent<HTMLElement>): void => {
-    const at = viewIds.indexOf(view);
+    const at = views.indexOf(view);
     const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: -1 }[event.key];
     if (to === undefined) return;
     event.preventDefault();
     const tab = [...(event.currentTarget.parentElement?.querySelectorAll('button') ?? [])].at(
-      to % viewIds.length,
+      to % views.length,
     );
     tab?.focus();
     tab?.click();
   };
   return (
     <div role="tablist" aria-label={t('views')} className={styles['tabs']}>
-      {viewIds.map((id) => (
+      {views.map((id) => (
         <button
           key={id}
           type="button"

@@ -1,0 +1,95 @@
+import { fileURLToPath } from 'node:url';
+import type { Page } from '@playwright/test';
+import type mermaid from 'mermaid';
+
+export interface MeasuredDiagram {
+  readonly width: number;
+  /** Lines that pass through a shape, a title, or a frame in which they neither begin nor end. */
+  readonly crossings: readonly string[];
+  /** The centres of shapes and frames, by their ids in the text. */
+  readonly centres: Readonly<Record<string, { readonly x: number; readonly y: number }>>;
+  /** The lowest contrast of a label on its shape. */
+  readonly contrast: number;
+}
+
+/** Makes an empty page a site that runs Mermaid with its default settings. */
+export async function loadMermaid(page: Page): Promise<void> {
+  await page.setContent('<main></main>');
+  await page.addScriptTag({
+    path: fileURLToPath(import.meta.resolve('mermaid/dist/mermaid.min.js')),
+  });
+}
+
+/** Draws a text into the page, and measures the picture. */
+export function measureMermaid(
+  page: Page,
+  text: string,
+  theme: 'default' | 'dark',
+): Promise<MeasuredDiagram> {
+  return page.evaluate(
+    async ([source, look]) => {
+      const library = Reflect.get(window, 'mermaid') as typeof mermaid;
+      library.initialize({ startOnLoad: false, theme: look, flowchart: { useMaxWidth: false } });
+      const main = document.querySelector('main')!;
+      main.innerHTML = '';
+      main.innerHTML = (await library.render('drawn', source)).svg;
+      const all = (selector: string) => [...main.querySelectorAll<SVGGeometryElement>(selector)];
+      const idOf = ({ id }: Element) =>
+        id.replace(/^drawn-/, '').replace(/^flowchart-(.*)-\d+$/, '$1');
+      const outlineOf = (shape: Element) => shape.firstElementChild!.getBoundingClientRect();
+      const boxes = [
+        ...all('.node').map((node) => ({ id: idOf(node), box: node.getBoundingClientRect() })),
+        ...all('.cluster').flatMap((frame) => [
+          { id: idOf(frame), box: outlineOf(frame) },
+          {
+            id: `the title of ${idOf(frame)}`,
+            box: frame.querySelector('.cluster-label')!.getBoundingClientRect(),
+          },
+        ]),
+      ];
+      const isIn = ({ x, y }: DOMPoint, { left, right, top, bottom }: DOMRect, margin: number) =>
+        x > left - margin && x < right + margin && y > top - margin && y < bottom + margin;
+      const crossings = all('path.flowchart-link, .edgePaths > path')
+        .filter(
+          (line) =>
+            !line.classList.contains('edge-thickness-invisible') &&
+            getComputedStyle(line).stroke !== 'none',
+        )
+        .flatMap((line) => {
+          const length = line.getTotalLength();
+          const matrix = line.getScreenCTM()!;
+          const steps = Math.ceil(length / 6);
+          const points = Array.from({ length: steps + 1 }, (_, n) =>
+            line.getPointAtLength((length * n) / steps).matrixTransform(matrix),
+          );
+          const ends = [points[0]!, points.at(-1)!];
+          return boxes
+            .filter(
+              ({ id, box }) => id.startsWith('the title') || !ends.some((end) => isIn(end, box, 8)),
+            )
+            .filter(({ box }) => points.some((point) => isIn(point, box, -2)))
+            .map(({ id }) => `${idOf(line)} crosses ${id}`);
+        });
+      const luminance = (colour: string) =>
+        (colour.match(/[\d.]+/g) ?? []).slice(0, 3).reduce((sum, part, at) => {
+          const value = Number(part) / 255;
+          const linear = value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
+          return sum + linear * [0.2126, 0.7152, 0.0722][at]!;
+        }, 0.05);
+      const contrasts = all('.node, .cluster').map((shape) => {
+        const ink = luminance(getComputedStyle(shape.querySelector('.nodeLabel')!).color);
+        const ground = luminance(getComputedStyle(shape.querySelector('rect, path')!).fill);
+        return Math.max(ink / ground, ground / ink);
+      });
+      return {
+        width: main.querySelector('svg')!.getBoundingClientRect().width,
+        crossings,
+        centres: Object.fromEntries(
+          boxes.map(({ id, box }) => [id, { x: box.x + box.width / 2, y: box.y + box.height / 2 }]),
+        ),
+        contrast: Math.min(...contrasts),
+      };
+    },
+    [text, theme] as const,
+  );
+}

@@ -1,0 +1,328 @@
+import type { MermaidStatement } from '../../format/mermaid-text.ts';
+import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
+import {
+  etcdAccessOf,
+  storesInLinks,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
+import { type Component, type EtcdCluster, type Host } from '../../design/model/topology.ts';
+import {
+  mermaidBox,
+  databaseVertex,
+  fanEdges,
+  inOrder,
+  isNamedLike,
+  partOf,
+  meaningOfHostBox,
+  meaningOfElements,
+  mermaidVertex,
+  reverseBoxes,
+  type DiagramWriter,
+  type Fan,
+} from './drawing.ts';
+import { drawEndpoint, forwardFans } from './entries.ts';
+import { numbersOf } from './numbers.ts';
+import { mastersInRows, mostMastersInRow } from './rows.ts';
+import { countOf } from './summary.ts';
+import {
+  earlierMostWorkers,
+  processNames,
+  kindWords,
+  summaryTexts,
+  apiServerWord,
+} from './words.ts';
+
+/**
+ * The cluster view up to version 0.3. It is never shown. A text of those versions is compared with
+ * it to find edits, so its shapes, labels and lines must not change.
+ */
+export class EarlierCluster {
+  readonly #drawing: DiagramWriter;
+  readonly #index: TopologyIndex;
+  /** The shape where a component's links end: its own, or its host's if it is alone there. */
+  readonly #shapes = new Map<string, string>();
+  /** The box of an external cluster with its hosts. */
+  readonly #clusterBoxes = new Map<string, string>();
+  readonly #etcdTargets = new Map<string, readonly string[]>();
+  readonly #numbers = new Map<string, number>();
+  readonly #workerShapes: string[] = [];
+  readonly #workersAsOne: boolean;
+  /** A component is one shape, without its parts. */
+  readonly #rolesOnly: boolean;
+
+  constructor(drawing: DiagramWriter, index: TopologyIndex, rolesOnly: boolean) {
+    this.#drawing = drawing;
+    this.#index = index;
+    this.#rolesOnly = rolesOnly;
+    for (const list of [index.controlPlanes, index.etcdMembers, index.workers]) {
+      for (const [id, n] of numbersOf(list)) this.#numbers.set(id, n);
+    }
+    this.#workersAsOne = index.workers.length > earlierMostWorkers;
+  }
+
+  draw(): void {
+    const { hosts } = this.#index.topology;
+    const inClusters = new Map<string, Host[]>();
+    for (const host of hosts) {
+      const cluster = this.#clusterAround(host);
+      if (cluster === undefined) this.#standing(host);
+      else if (!inClusters.get(cluster.id)?.push(host)) inClusters.set(cluster.id, [host]);
+    }
+    // Boxes in zones are reversed with their zones. A box with lines to itself stays in order.
+    const ends = new Set(this.#shapes.values());
+    if (!this.#drawing.hasZones) reverseBoxes(this.#statements, ({ id }) => !ends.has(id));
+    for (const cluster of this.#index.topology.etcdClusters) {
+      this.#drawCluster(cluster, inClusters.get(cluster.id) ?? []);
+    }
+    this.#drawWorkersAsOne();
+    this.#drawEdges();
+    this.#noteEmptyHosts();
+  }
+
+  #standing(host: Host): void {
+    for (const shape of this.#hostShape(host)) {
+      if (shape.kind === 'vertex' || shape.kind === 'subgraph') {
+        this.#drawing.recordZone(shape.id, this.#index, host);
+      }
+      this.#statements.push(shape);
+    }
+  }
+
+  get #statements(): MermaidStatement[] {
+    return this.#drawing.statements;
+  }
+
+  #componentsOn(host: Host): readonly Component[] {
+    return this.#index.componentsOnHost.get(host.id) ?? [];
+  }
+
+  /**
+   * Returns the external cluster whose box contains the host. The host must have only members of
+   * that cluster, and no master.
+   */
+  #clusterAround(host: Host): EtcdCluster | undefined {
+    if (this.#drawing.options.grouping === 'zone') return undefined;
+    const components = this.#componentsOn(host);
+    const members = components.filter((component) => component.kind === 'etcd');
+    const [cluster, ...others] = new Set(
+      members.map((member) => this.#index.clusterOfMember.get(member.id)),
+    );
+    const fits = others.length === 0 && !components.some(({ kind }) => kind === 'control-plane');
+    return cluster?.placement === 'external' && fits ? cluster : undefined;
+  }
+
+  #hostShape(host: Host): MermaidStatement[] {
+    const components = this.#componentsOn(host);
+    const [only, ...others] = components;
+    if (only === undefined) return [];
+    if (others.length === 0) {
+      if (only.kind === 'load-balancer' || only.kind === 'worker') return this.#leaf(only, host);
+      return [this.#isOneShape(only) ? this.#lonelyRole(host, only) : this.#lonelyBox(host, only)];
+    }
+    const id = this.#drawing.id(this.#drawing.name(host), meaningOfHostBox(host, components));
+    return [
+      mermaidBox(
+        id,
+        this.#drawing.titleAt(this.#drawing.name(host), host),
+        components.flatMap((component) => this.#inSharedHost(component, host)),
+      ),
+    ];
+  }
+
+  /** Whether to leave out the processes. Many masters with them would not fit into a page. */
+  #isOneShape({ kind }: Component): boolean {
+    const { former, grouping } = this.#drawing.options;
+    const many = this.#index.controlPlanes.length > mostMastersInRow;
+    const rows = many && former !== true && grouping !== 'zone';
+    return this.#rolesOnly || (rows && kind === 'control-plane');
+  }
+
+  /** Draws a host with a single master or etcd member as one box. Links end at the host. */
+  #lonelyBox(host: Host, component: Component): MermaidStatement {
+    const id = this.#boxId(host, component);
+    this.#shapes.set(component.id, id);
+    const parts = this.#parts(component);
+    const named =
+      component.kind === 'control-plane' && component.name.trim() !== host.name.trim()
+        ? [this.#innerBox(component, parts)]
+        : parts;
+    return mermaidBox(id, this.#drawing.titleAt(this.#drawing.name(host), host), named);
+  }
+
+  /** In a top-down diagram, masters are side by side, so their processes go below each other. */
+  #innerBox(component: Component, parts: readonly MermaidStatement[]): MermaidStatement {
+    const inner = mermaidBox(this.#boxId(component), this.#drawing.name(component), parts);
+    return this.#drawing.options.direction === 'TD' ? { ...inner, direction: 'LR' } : inner;
+  }
+
+  /** A host with one master or one etcd member, as one shape. */
+  #lonelyRole(host: Host, component: Component): MermaidStatement {
+    const id = this.#boxId(host, component);
+    this.#shapes.set(component.id, id);
+    const own = this.#drawing.name(component);
+    const name = this.#drawing.name(host);
+    return roleVertex(
+      id,
+      this.#drawing.labelAt(own === name ? name : `${name}\n${own}`, host),
+      component,
+    );
+  }
+
+  #inSharedHost(component: Component, host: Host): MermaidStatement[] {
+    if (component.kind === 'load-balancer' || component.kind === 'worker') {
+      return this.#leaf(component);
+    }
+    // Two nested boxes with the same name would make the reader look for a difference.
+    const alike = isNamedLike(component, host);
+    const role = kindWords[component.kind];
+    const name = alike ? role : this.#drawing.name(component);
+    const id = alike
+      ? this.#drawing.id(
+          `${role}${this.#numbers.get(component.id) ?? 0}`,
+          meaningOfElements(component),
+        )
+      : this.#boxId(component);
+    this.#shapes.set(component.id, id);
+    if (!this.#rolesOnly) return [mermaidBox(id, name, this.#parts(component))];
+    const isServer =
+      alike && component.kind === 'control-plane' && this.#drawing.options.beforeNotes !== true;
+    return [roleVertex(id, isServer ? apiServerWord : name, component)];
+  }
+
+  /** @param alone the host, if its shape also represents the component */
+  #leaf(component: Component, alone?: Host): MermaidStatement[] {
+    const name = this.#drawing.labelAt(this.#drawing.name(component), alone);
+    if (component.kind !== 'worker') {
+      const id = this.#boxId(component, alone);
+      this.#shapes.set(component.id, id);
+      return [mermaidVertex(id, name, 'rect')];
+    }
+    if (this.#workersAsOne) return [];
+    const n = this.#numbers.get(component.id) ?? 0;
+    const meaning = meaningOfElements(component, ...(alone === undefined ? [] : [alone]));
+    const id = this.#drawing.id(`w${n}`, meaning);
+    this.#workerShapes.push(id);
+    return [mermaidVertex(id, name, 'round')];
+  }
+
+  #parts(component: Component): MermaidStatement[] {
+    const n = this.#numbers.get(component.id) ?? 0;
+    const id = (letter: string): string => this.#drawing.id(`${letter}${n}`, partOf(component));
+    if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
+    return [
+      mermaidVertex(id('a'), processNames.apiServer, 'stadium'),
+      mermaidVertex(id('c'), processNames.controllerManager, 'round'),
+      mermaidVertex(id('s'), processNames.scheduler, 'round'),
+    ];
+  }
+
+  #boxId(element: Host | Component, together?: Host | Component): string {
+    const elements = together === undefined ? [element] : [element, together];
+    return this.#drawing.id(this.#drawing.name(element), meaningOfElements(...elements));
+  }
+
+  #drawCluster(cluster: EtcdCluster, hosts: readonly Host[]): void {
+    const name = this.#drawing.name(cluster);
+    if (hosts.length > 0) {
+      const id = this.#drawing.id(name, meaningOfElements(cluster));
+      this.#clusterBoxes.set(cluster.id, id);
+      this.#statements.push(
+        mermaidBox(id, name, inOrder(hosts.flatMap((host) => this.#hostShape(host)))),
+      );
+    } else if (cluster.placement === 'external' && cluster.members.length === 0) {
+      const id = this.#drawing.id(name, meaningOfElements(cluster));
+      this.#clusterBoxes.set(cluster.id, id);
+      this.#statements.push(databaseVertex(id, name));
+    }
+  }
+
+  #drawWorkersAsOne(): void {
+    if (!this.#workersAsOne) return;
+    const count = this.#index.workers.length;
+    const id = this.#drawing.id('workers');
+    this.#workerShapes.push(id);
+    this.#statements.push(mermaidVertex(id, countOf(this.#drawing, 'worker', count), 'round'));
+    this.#drawing.note(summaryTexts.workersAsOne, { count });
+  }
+
+  #drawEdges(): void {
+    const fans: Fan[] = [];
+    for (const endpoint of this.#index.topology.endpoints) {
+      fans.push(...drawEndpoint(this.#drawing, this.#index, endpoint, this.#shapes, longer));
+    }
+    for (const { id } of this.#index.loadBalancers) {
+      const from = this.#shapes.get(id);
+      if (from === undefined) continue;
+      fans.push(...forwardFans(this.#index, id, from, this.#shapes, longer));
+    }
+    for (const controlPlane of this.#index.controlPlanes) {
+      const from = this.#shapes.get(controlPlane.id);
+      if (from === undefined) continue;
+      const access = etcdAccessOf(this.#index, controlPlane);
+      const own = access?.placement === 'stacked' ? access.members : [];
+      const to = new Set<string>(own.flatMap(({ id }) => this.#shapes.get(id) ?? []));
+      for (const link of storesInLinks(this.#index, controlPlane.id)) {
+        for (const shape of this.#etcdShapes(link.to)) to.add(shape);
+      }
+      fans.push({ from, to: [...to], style: { head: 'open' } });
+    }
+    const masters = this.#index.controlPlanes.flatMap(({ id }) => this.#shapes.get(id) ?? []);
+    this.#statements.push(...fanEdges(mastersInRows(this.#drawing, masters, fans)));
+    this.#joinWorkers();
+  }
+
+  /**
+   * Draws lines from the workers to what they connect to. Stored texts by host have none, and an
+   * edit of such a text is found by drawing it again.
+   */
+  #joinWorkers(): void {
+    const { grouping, workersApart } = this.#drawing.options;
+    const endpointTarget = endpointTargetOf(this.#index);
+    if (grouping !== 'zone' || workersApart === true || endpointTarget === undefined) return;
+    const to = this.#shapes.get(endpointTarget.id) ?? this.#drawing.shapeOf(endpointTarget.id);
+    if (to === undefined) return;
+    this.#statements.push(
+      ...fanEdges(this.#workerShapes.map((from) => ({ from, to: [to], style: {} }))),
+    );
+  }
+
+  #etcdShapes(id: string): readonly string[] {
+    const known = this.#etcdTargets.get(id);
+    if (known !== undefined) return known;
+    const found = this.#findEtcdShapes(id);
+    this.#etcdTargets.set(id, found);
+    return found;
+  }
+
+  /** Returns the shapes of an etcd cluster or member. A cluster's box represents its contents. */
+  #findEtcdShapes(id: string): string[] {
+    const cluster = this.#index.clusters.get(id);
+    if (cluster === undefined) return [this.#shapes.get(id)].filter((shape) => shape !== undefined);
+    const around = this.#clusterBoxes.get(id);
+    const outside = cluster.members.filter(({ component }) => {
+      const host = this.#index.hosts.get(this.#index.components.get(component)?.host ?? '');
+      return host !== undefined && this.#clusterAround(host) !== cluster;
+    });
+    return [
+      ...(around === undefined ? [] : [around]),
+      ...outside.flatMap(({ component }) => this.#shapes.get(component) ?? []),
+    ];
+  }
+
+  #noteEmptyHosts(): void {
+    const count = this.#index.topology.hosts.filter(
+      (host) => this.#componentsOn(host).length === 0,
+    ).length;
+    if (count > 0) this.#drawing.note(summaryTexts.emptyHosts, { count });
+  }
+}
+
+function roleVertex(id: string, label: string, { kind }: Component): MermaidStatement {
+  return kind === 'etcd' ? databaseVertex(id, label) : mermaidVertex(id, label, 'stadium');
+}
+
+/**
+ * Load balancers are one rank further from the masters, as in the original drawing's
+ * `LB ---> master1`.
+ */
+const longer: Fan['style'] = { minLength: 2 };

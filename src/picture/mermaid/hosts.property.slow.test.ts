@@ -1,0 +1,110 @@
+// @vitest-environment jsdom
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { withDeviceCards } from '../../design/graph/device-cards.ts';
+import { domainChain, indexTopology } from '../../design/graph/topology-index.ts';
+import { detailLevels, groupings, type Topology } from '../../design/model/topology.ts';
+import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
+import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
+import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import { ordinaryDesign } from '../../testing/ordinary-design.ts';
+import { drawView } from './registry.ts';
+import { drawShortView } from './short-view.ts';
+import { viewIds } from './view.ts';
+
+/** Names that become the same id, or that of another shape. */
+const clashing = fc
+  .tuple(
+    arbitraryDesign,
+    fc.shuffledSubarray(['a.b', 'a-b', 'A-B', 'etcd', 'a1', 'workers', 'end']),
+  )
+  .map(([design, names]) => ({
+    ...design,
+    hosts: design.hosts.map((host, at) => ({ ...host, name: names[at] ?? host.name })),
+  }));
+
+it('gives a host one id, and its name as label, in all views', () => {
+  fc.assert(
+    fc.property(fc.oneof(ordinaryDesign, clashing), (design) => {
+      const index = indexTopology(design);
+      const ids = new Map<string, string>();
+      for (const view of viewIds) {
+        for (const [at, detail] of detailLevels.entries()) {
+          const { text, shapes } = drawView(index, view, { detail, grouping: groupings[at % 2]! });
+          for (const [id, { elements }] of shapes) {
+            const host = index.hosts.get(elements[0] ?? '');
+            if (host === undefined) continue;
+            expect(id).toBe(ids.get(host.id) ?? id);
+            ids.set(host.id, id);
+            const label = new RegExp(`^ *(?:subgraph )?${id}(?:[[("]+([\\w.-]+)|$)`, 'm').exec(
+              text,
+            );
+            expect(label?.[1] ?? id).toBe(host.name);
+          }
+        }
+      }
+      const masters = index.controlPlanes.map(({ host }) => host);
+      expect([...ids.keys()]).toEqual(expect.arrayContaining(masters));
+    }),
+    { numRuns: 40 },
+  );
+});
+
+it('lists the masters in the order of their hosts', () => {
+  const views = fc.constantFrom('cluster', 'traffic', 'etcd');
+  fc.assert(
+    fc.property(ordinaryDesign, views, (built, view) => {
+      const index = indexTopology({ ...built, components: built.components.toReversed() });
+      const { text } = drawShortView(index, view, { language: 'en', components: false });
+      const places = built.hosts
+        .filter(({ id }) => index.controlPlanes.some(({ host }) => host === id))
+        .map(({ name }) => text.search(new RegExp(`^ *${name.replace('.', '-')}[[(]`, 'm')));
+      expect(places).not.toContain(-1);
+      expect(places).toEqual(places.toSorted((a, b) => a - b));
+    }),
+    { numRuns: 40 },
+  );
+});
+
+/** Each host with its roles and locations, and the links. Many workers lose their names. */
+function factsOf(design: Topology, addresses: boolean): string[] {
+  const index = withDeviceCards(indexTopology(design));
+  const { hosts, links, etcdClusters, endpoints } = index.topology;
+  const nameOf = (id: string): string =>
+    index.hosts.get(index.components.get(id)?.host ?? '')?.name ?? '';
+  return [
+    ...hosts.map(({ id, name, failureDomain, addresses: own }) => {
+      const roles = (index.componentsOnHost.get(id) ?? []).map(({ kind }) => kind).toSorted();
+      const where = domainChain(index, failureDomain).map((each) => `${each.kind} ${each.name}`);
+      const isCounted = roles.join() === 'worker' && index.workers.length > 6;
+      return `${isCounted ? '' : `${name} ${addresses ? own.join() : ''}`} ${roles.join()} ${where.join()}`;
+    }),
+    ...links.map(({ kind, from, to }) => `${nameOf(from)} ${kind} ${nameOf(to)}`),
+    ...etcdClusters.map(({ placement, members }) => `${placement} ${members.length}`),
+    ...endpoints.map(({ kind }) => kind),
+  ].toSorted();
+}
+
+it('imports the text of the cluster as the design that it shows', async () => {
+  const options = fc.record({
+    language: fc.constantFrom('en', 'zh'),
+    components: fc.boolean(),
+    addresses: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(ordinaryDesign, options, async (design, asked) => {
+      const { text } = drawShortView(indexTopology(design), 'cluster', asked);
+      const read = readFlowchart(await flowchartOf(text), 'page');
+      expect(read.ok).toBe(true);
+      const [back, shown] = [read.design.topology, design].map((each) =>
+        factsOf(each, asked.addresses),
+      );
+      expect(back).toEqual(shown);
+      const [zones, ownZones] = [read.design.topology, design].map(({ failureDomains }) =>
+        failureDomains.filter(({ kind }) => kind === 'zone').map(({ name }) => name),
+      );
+      expect(zones).toEqual(ownZones);
+    }),
+    { numRuns: 40 },
+  );
+});

@@ -1,0 +1,32 @@
+import { mermaidVertex, type DiagramWriter, type Fan } from './drawing.ts';
+
+/** From the top, Mermaid draws this many lines between two layers clear of the shapes. */
+const mostDirectLines = 6;
+
+/**
+ * Leads the lines from several shapes to the same targets through one dot. Otherwise Mermaid draws
+ * the line from the first load balancer to the last master through the second load balancer.
+ */
+export function throughJunctions(drawing: DiagramWriter, fans: readonly Fan[]): readonly Fan[] {
+  const { beforeHostIds, direction } = drawing.options;
+  if (beforeHostIds === true) return fans;
+  const keyOf = ({ to, style }: Fan): string => JSON.stringify([to.toSorted(), style.head]);
+  const groups = new Map<string, Fan[]>();
+  for (const fan of fans) if (!groups.get(keyOf(fan))?.push(fan)) groups.set(keyOf(fan), [fan]);
+  return fans.flatMap((fan): Fan[] => {
+    const group = groups.get(keyOf(fan)) ?? [];
+    const isFew = direction === 'TD' && group.length * fan.to.length <= mostDirectLines;
+    if (group.length < 2 || fan.to.length < 2 || isFew) return [fan];
+    if (fan !== group[0]) return [];
+    const dot = drawing.id('each');
+    drawing.statements.push(mermaidVertex(dot, '', 'circle'));
+    return [
+      ...group.map(({ from, style: { line = 'solid' } }): Fan => ({
+        from,
+        to: [dot],
+        style: { line, head: 'open' },
+      })),
+      { from: dot, to: fan.to, style: { head: fan.style.head ?? 'arrow' } },
+    ];
+  });
+}

@@ -1,0 +1,58 @@
+import { hostOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { ComponentKind, ControlPlane, LoadBalancer } from '../../design/model/topology.ts';
+import { meaningOfElements, mermaidVertex, type DiagramWriter } from './drawing.ts';
+import { inFrames, withLocations } from './frames.ts';
+import { componentVertex, inHostOrder, standsForHost } from './hosts.ts';
+import { numbersOf } from './numbers.ts';
+
+/**
+ * Draws a load balancer as one shape, and returns its id.
+ * @param shown the kinds of components that the view has
+ */
+export function drawBalancer(
+  drawing: DiagramWriter,
+  index: TopologyIndex,
+  balancer: LoadBalancer,
+  shown: readonly ComponentKind[],
+): string {
+  const host = hostOf(index, balancer);
+  if (drawing.options.beforeHostIds === true) {
+    const name = drawing.name(balancer);
+    const id = drawing.id(name, meaningOfElements(balancer));
+    drawing.recordZone(id, index, host);
+    drawing.statements.push(mermaidVertex(id, drawing.labelAt(name, host), 'rect'));
+    return id;
+  }
+  const vertex = componentVertex(drawing, index, balancer, shown);
+  const located = standsForHost(index, balancer, shown) ? host : undefined;
+  drawing.statements.push(withLocations(drawing, index, located, vertex));
+  return vertex.id;
+}
+
+/** Draws each master as one shape, and adds its id to `shapes`. */
+export function drawMasters(
+  drawing: DiagramWriter,
+  index: TopologyIndex,
+  masters: readonly ControlPlane[],
+  shapes: Map<string, string>,
+): void {
+  if (drawing.options.beforeHostIds === true) {
+    const numbers = numbersOf(index.controlPlanes);
+    for (const master of masters) {
+      const id = drawing.id(`m${numbers.get(master.id) ?? 0}`, meaningOfElements(master));
+      const host = hostOf(index, master);
+      shapes.set(master.id, id);
+      drawing.recordZone(id, index, host);
+      drawing.statements.push(
+        mermaidVertex(id, drawing.labelAt(drawing.name(master), host), 'round'),
+      );
+    }
+    return;
+  }
+  const drawn = inHostOrder(drawing, index, masters).map((master) => {
+    const vertex = componentVertex(drawing, index, master, ['control-plane']);
+    shapes.set(master.id, vertex.id);
+    return { host: hostOf(index, master), shape: { ...vertex, shape: 'round' } } as const;
+  });
+  drawing.statements.push(...inFrames(drawing, index, drawn));
+}
