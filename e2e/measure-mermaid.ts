@@ -13,7 +13,7 @@ export interface MeasuredDiagram {
 }
 
 /** Makes an empty page a site that runs Mermaid with its default settings. */
-export async function loadMermaid(page: Page): Promise<void> {
+export async function becomeMermaidSite(page: Page): Promise<void> {
   await page.setContent('<main></main>');
   await page.addScriptTag({
     path: fileURLToPath(import.meta.resolve('mermaid/dist/mermaid.min.js')),

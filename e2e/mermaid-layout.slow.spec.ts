@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { indexTopology } from '../src/design/graph/topology-index.ts';
 import { drawShortView, offeredViews } from '../src/picture/mermaid/short-view.ts';
 import { ordinaryDesign } from '../src/testing/ordinary-design.ts';
-import { loadMermaid, measureMermaid } from './measure-mermaid.ts';
+import { becomeMermaidSite, measureMermaid } from './measure-mermaid.ts';
 
 /** A page of 830 px, as on GitHub, shrinks Mermaid's letters of 16 px to 11 px at this width. */
 const widest = 1_200;
@@ -11,7 +11,7 @@ const widest = 1_200;
 test('a site draws the views without lines through boxes, in order and readable', async ({
   page,
 }) => {
-  await loadMermaid(page);
+  await becomeMermaidSite(page);
   for (const [at, design] of fc.sample(ordinaryDesign, { seed: 1, numRuns: 16 }).entries()) {
     const index = indexTopology(design);
     const options = { language: 'en', components: false, addresses: at % 3 === 0 } as const;
@@ -35,7 +35,7 @@ test('a site draws the views without lines through boxes, in order and readable'
 });
 
 test('the measure finds a line through a box', async ({ page }) => {
-  await loadMermaid(page);
+  await becomeMermaidSite(page);
   const text = 'flowchart LR\n a[balancer one] & b[balancer two] ---> c & d & e & f & g';
   expect((await measureMermaid(page, text, 'default')).crossings).not.toEqual([]);
 });

@@ -87,7 +87,7 @@ function isRegionShown(index: TopologyIndex, [region, zone]: readonly FailureDom
 }
 
 /** Adds the locations of a host to the label of its shape, one in each line: `in zone FRA-1`. */
-export function withLocations(
+export function withLocationLines(
   drawing: DiagramWriter,
   index: TopologyIndex,
   host: Host | undefined,

@@ -1,7 +1,7 @@
 import { hostOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { ComponentKind, ControlPlane, LoadBalancer } from '../../design/model/topology.ts';
 import { meaningOfElements, mermaidVertex, type DiagramWriter } from './drawing.ts';
-import { inFrames, withLocations } from './frames.ts';
+import { inFrames, withLocationLines } from './frames.ts';
 import { componentVertex, inHostOrder, standsForHost } from './hosts.ts';
 import { numbersOf } from './numbers.ts';
 
@@ -25,7 +25,7 @@ export function drawBalancer(
   }
   const vertex = componentVertex(drawing, index, balancer, shown);
   const located = standsForHost(index, balancer, shown) ? host : undefined;
-  drawing.statements.push(withLocations(drawing, index, located, vertex));
+  drawing.statements.push(withLocationLines(drawing, index, located, vertex));
   return vertex.id;
 }
 
