@@ -197,10 +197,11 @@ test('a full storage is reported with advice, and saving resumes once there is s
   await page.keyboard.press('Escape');
 
   await page.evaluate(() => dispatchEvent(new Event('room-again')));
-  await designer.designName.fill('room again');
-  await designer.saved();
+  await expect(designer.saveState).toHaveText(wholeLabel('app:saveState.saved'), {
+    timeout: 30_000,
+  });
   await designer.reload();
-  await expect(designer.designName).toHaveValue('room again');
+  await expect(designer.designName).toHaveValue('no room');
 });
 
 test('a newer version in another tab gets the storage, and this tab says what to do', async ({

@@ -234,6 +234,7 @@ test('a browser that may delete designs gives advice from time to time', async (
   await designer.startFrom(starter);
   const hint = designer.toast(partOfLabel('app:backup.title'));
   await expect(hint).toContainText(partOfLabel('app:backup.text'));
+  await expect(hint).not.toContainText('Safari');
   const download = page.waitForEvent('download');
   await hint.getByRole('button', namedBy('app:backup.save')).click();
   expect((await download).suggestedFilename()).toBe('stacked-3-zones.topology.json');

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { hasContent } from '../../design/model/has-content.ts';
 import { requestPersistenceQuietly } from '../platform/design-storage.ts';
+import { isSafari } from '../platform/is-safari.ts';
 import { useActions } from '../platform/react/actions.tsx';
 import { useSession, useWorkspace, type Workspace } from '../platform/react/workspace.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
@@ -12,11 +13,6 @@ import { texts } from './texts.ts';
 const worthIt = 10 * 60_000;
 /** The same in Safari, which deletes the designs of a user who does not come back within a week. */
 const worthItInSafari = 60_000;
-
-/** Whether this is Safari, or a browser with its engine. Chrome names that engine, too. */
-function isSafari(): boolean {
-  return /AppleWebKit(?!.*Chrom)/.test(navigator.userAgent);
-}
 
 /**
  * Recommends a backup from time to time, if the design is in no file and the browser may delete its
@@ -37,7 +33,7 @@ export function BackupHint(): null {
         id: 'backup',
         severity: 'info',
         title: t('backup.title'),
-        text: t('backup.text'),
+        text: t(isSafari() ? 'backup.inSafari' : 'backup.text'),
         action: { label: t('backup.save'), onSelect: () => void saveFile.run(workspace) },
         duration: 0,
       });

@@ -54,7 +54,9 @@ export const texts = {
     'quorate open has stopped. Your edits stay in this browser. Run it again on the same port to save them to the file.',
   backup: {
     title: 'Your designs exist only in this browser',
-    text: 'Safari deletes them 7 days after your last visit, other browsers when disk space runs low. Save to a file, or export them all under Menu › Designs.',
+    text: 'The browser may delete them when disk space runs low. Save to a file, or export them all under Menu › Designs.',
+    inSafari:
+      'Safari deletes them 7 days after your last visit. Save to a file, or export them all under Menu › Designs.',
     save: 'Save to a file',
   },
   toasts: { label: 'Notifications', dismiss: 'Dismiss' },

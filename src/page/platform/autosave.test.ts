@@ -5,7 +5,7 @@ import { blankTopology } from '../../design/model/blank-topology.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
 import { createDocumentStore, type DocumentStore } from '../store/document-store.ts';
-import { autosaveDelay, startAutosave, type Autosave } from './autosave.ts';
+import { autosaveDelay, retryDelay, startAutosave, type Autosave } from './autosave.ts';
 import type { DesignStorage } from './design-storage.ts';
 import { readStoredDesign, type StoredDesign } from './stored-design.ts';
 
@@ -134,6 +134,20 @@ describe('one tab', () => {
     await settle();
     expect(shared.names()).toEqual(['kept']);
     expect([page.states.at(-1), page.parted]).toEqual(['saved', []]);
+  });
+
+  it('saves without another edit once there is space', async () => {
+    const shared = new Shared();
+    const page = open(shared.page());
+    shared.full = true;
+    edit(page, 'waiting');
+    await vi.advanceTimersByTimeAsync(3 * retryDelay);
+    expect(page.states.at(-1)).toBe('failed');
+    shared.full = false;
+    await vi.advanceTimersByTimeAsync(retryDelay);
+    expect(shared.names()).toEqual(['waiting']);
+    expect([page.states.at(-1), page.autosave.losesEdits()]).toEqual(['saved', false]);
+    expect(vi.getTimerCount()).toBe(0);
   });
 
   it('knows if closing the page would lose edits', async () => {

@@ -3,12 +3,16 @@ import { writeOwnText } from '../../design/persistence/own-text.ts';
 import type { DocumentState, DocumentStore } from '../store/document-store.ts';
 import type { DesignStorage } from './design-storage.ts';
 import { newId } from './new-id.ts';
+import { isStorageFull } from './storage-fault.ts';
 import { readStoredDesign, storedTextOf, type StoredDesign } from './stored-design.ts';
 
 export type SaveState = 'saved' | 'saving' | 'failed';
 
 /** Shortest time in milliseconds between two writes. */
 export const autosaveDelay = 250;
+
+/** Milliseconds between two attempts while the storage is full. No event says that there is room. */
+export const retryDelay = 5000;
 
 export interface AutosaveEvents {
   readonly onState: (state: SaveState, error?: unknown) => void;
@@ -56,6 +60,7 @@ export function startAutosave(
   now: () => number = Date.now,
 ): Autosave {
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let retry: ReturnType<typeof setTimeout> | undefined;
   let writing: Promise<void> = Promise.resolve();
   let newest = 0;
   /** When the last write began, by `performance.now()`. */
@@ -78,6 +83,7 @@ export function startAutosave(
     readOnly || (text === blankText && history.past.length + history.future.length === 0);
   const stopTimer = (): void => {
     clearTimeout(timer);
+    clearTimeout(retry);
     timer = undefined;
   };
   // Does not wait for earlier writes, because the storage keeps their order.
@@ -106,6 +112,9 @@ export function startAutosave(
     } catch (error) {
       failed = documentStore.getState().designId === state.designId;
       onState('failed', error);
+      if (failed && turn === newest && isStorageFull(error)) {
+        retry = setTimeout(() => void (writing = write(documentStore.getState())), retryDelay);
+      }
     } finally {
       inFlight -= 1;
     }
@@ -189,7 +198,7 @@ export function startAutosave(
     dispose() {
       unsubscribe();
       stopListening();
-      clearTimeout(timer);
+      stopTimer();
       removeEventListener('pagehide', onLeave);
       document.removeEventListener('visibilitychange', onHide);
     },

@@ -28,7 +28,14 @@ const knownFaults: ReadonlyMap<string, Localized> = new Map([
 
 /** Explains why a browser did not store something, as part of a sentence about that browser. */
 export function storageFault(error: unknown): Message {
-  const name = error instanceof Error || error instanceof DOMException ? error.name : '';
-  const known = knownFaults.get(name);
+  const known = knownFault(error);
   return known === undefined ? message(texts.other, { error: String(error) }) : message(known);
+}
+
+export function isStorageFull(error: unknown): boolean {
+  return knownFault(error) === texts.full;
+}
+
+function knownFault(error: unknown): Localized | undefined {
+  return knownFaults.get(error instanceof Error || error instanceof DOMException ? error.name : '');
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState, type ReactElement } from 'react';
 import { requestPersistence, storageUse, type StorageUse } from '../../platform/design-storage.ts';
+import { isSafari } from '../../platform/is-safari.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useLanguage } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -37,7 +38,8 @@ export function StorageLine({ changes }: { changes: unknown }): ReactElement | n
         </p>
       ) : (
         <p>
-          <SeverityIcon severity="warning" /> {t(refused ? 'notPromised' : 'mayEvict')}
+          <SeverityIcon severity="warning" />{' '}
+          {t(refused ? 'notPromised' : isSafari() ? 'safariEvicts' : 'mayEvict')}
         </p>
       )}
       {use.persisted === false && !refused && (
