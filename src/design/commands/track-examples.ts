@@ -45,7 +45,12 @@ function madeUpBy(command: Command, before: Topology, after: Topology): readonly
         ...(before.hosts.length === 0 ? [exampleInterface] : []),
       ];
     case 'update-element':
-      return command.example === true ? isNew([]) : [];
+      if (command.example !== true) return [];
+      // If another host has this interface, the list already says whether it is an example.
+      return [
+        ...isNew([]),
+        ...(possibleExamples(before).has(exampleInterface) ? [] : [exampleInterface]),
+      ];
     case 'paste': {
       const { topology: source } = command.part;
       return [...isNew([...possibleExamples(source)]), ...(source.checks.examples ?? [])];

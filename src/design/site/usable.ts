@@ -1,12 +1,18 @@
 import { isPrintable } from '../../format/text.ts';
 import { etcdOptionsWithProperty } from '../model/etcd-settings.ts';
+import { ipFamily } from '../model/ip.ts';
 import type { EtcdCluster, ProgramOption } from '../model/topology.ts';
 
 // Which values a config file can hold. Exporters skip the others, and one rule reports them.
 
-/** Linux allows up to 15 characters. None of these needs quoting. */
+/**
+ * Linux allows up to 15 characters. None of these needs quoting. `10.0.0.6` would fit, but is an
+ * address in the wrong field.
+ */
 export function isInterfaceName(name: string): boolean {
-  return /^[A-Za-z0-9][A-Za-z0-9_.-]{0,14}$/.test(name.trim());
+  return (
+    /^[A-Za-z0-9][A-Za-z0-9_.-]{0,14}$/.test(name.trim()) && ipFamily(name.trim()) === undefined
+  );
 }
 
 /** Whether useradd accepts the name on every system. */

@@ -67,16 +67,28 @@ ruleTester(rule, {
       }),
     },
   ],
-  invalid: Object.entries(cases).map(([messageId, design]) => ({
-    name: `a wrong value: ${messageId}`,
-    topology: design,
-    diagnostics: [{ messageId }],
-    ...(messageId === 'packageSource'
-      ? {
-          fix: 'safe' as const,
-          fixed: ({ cluster }: Topology) =>
-            expect(cluster.packageSource).toBe('https://nexus.bank.example/repository/k8s'),
-        }
-      : { fix: 'none' as const }),
-  })),
+  invalid: [
+    ...Object.entries(cases).map(([messageId, design]) => ({
+      name: `a wrong value: ${messageId}`,
+      topology: design,
+      diagnostics: [{ messageId }],
+      ...(messageId === 'packageSource'
+        ? {
+            fix: 'safe' as const,
+            fixed: ({ cluster }: Topology) =>
+              expect(cluster.packageSource).toBe('https://nexus.bank.example/repository/k8s'),
+          }
+        : { fix: 'none' as const }),
+    })),
+    {
+      name: 'an address as the interface',
+      topology: sound().with(({ hosts }) => {
+        for (const host of hosts) host.interface = 'ens3';
+        Object.assign(hosts[3]!, { interface: '10.40.1.6' });
+      }),
+      diagnostics: [{ messageId: 'interface' }],
+      fix: 'suggestion',
+      fixed: ({ checks }) => expect(checks.examples).toEqual(['eth0']),
+    },
+  ],
 });
