@@ -51,8 +51,11 @@ test('a list gives its names and addresses to the hosts of a template', async ({
   await expect(designer.designName).toHaveValue('External etcd, three zones');
   await pasteHosts(page);
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByRole('radio', namedBy('hosts:listUse.name'))).toBeChecked();
-  await expect(dialog).toContainText('will be removed: master-4, master-5, lb-3');
+  await expect(dialog.getByRole('radio', namedBy('hosts:listUse.replace'))).toBeChecked();
+  await expect(dialog).toContainText(/will be removed: lb-3, master-4, master-5, .*zone-c/);
+  await expect(dialog.getByRole('status', namedBy('hosts:paste.verdict'))).toContainText(
+    'Survives any one host or zone, if',
+  );
   await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 10 })).click();
   await expect(canvas.shapes('host')).toHaveCount(10);
   await expect(canvas.shape('control-plane', 'muc-cp-01')).toContainText('10.20.2.11');

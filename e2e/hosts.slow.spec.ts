@@ -19,9 +19,7 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
     );
   await dialog.getByRole('radio', namedBy('hosts:listUse.add')).click();
   await expectAccessible(designer, 'rows to paste', '[role=dialog]');
-  await expect(dialog.getByRole('row', { name: /wizard/ })).toContainText(
-    partOfLabel('hosts:paste.changes.wrong'),
-  );
+  await expect(dialog.getByRole('row', { name: /wizard is not a role/ })).toBeVisible();
   await expect(
     dialog.getByText(partOfLabel('hosts:paste.counts', { add: 3, change: 0, same: 0 })),
   ).toBeVisible();
@@ -43,14 +41,14 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
   await expect(dialog.getByRole('alert')).toBeVisible();
   await expect(dialog.getByRole('button', namedBy('hosts:paste.applyNone'))).toBeDisabled();
 
-  // Merged cells come as one value with empty ones below it.
+  // Merged cells come as one value with empty ones below it, and so does a missing zone.
   await dialog
     .getByRole('textbox', namedBy('hosts:paste.text'))
     .fill('zone\tname\nzone-a\tm1\n\tm2');
   const second = dialog.getByRole('row', { name: /m2/ });
-  await expect(second).toContainText('zone-a');
-  await dialog.getByRole('checkbox', namedBy('hosts:paste.merged')).click();
   await expect(second).not.toContainText('zone-a');
+  await dialog.getByRole('checkbox', namedBy('hosts:paste.merged.places')).click();
+  await expect(second).toContainText('zone-a');
 
   // So do those of a file.
   await page.keyboard.press('Escape');

@@ -50,6 +50,8 @@ export interface ImportedDesign {
   readonly shapes: readonly ImportedShape[];
   /** Assumptions, missing values and unknown parts. */
   readonly notes: readonly Message[];
+  /** Only for a table of hosts: the notes about its rows, without those about missing files. */
+  readonly listNotes?: readonly Message[];
   readonly disagreements?: readonly Disagreement[];
   /** Texts of the diagram that the topology cannot express. */
   readonly kept: readonly string[];

@@ -3,9 +3,13 @@ import { strToU8, zipSync } from 'fflate';
 const main = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main';
 const relations = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
 
-/** An Excel workbook with rows by the name of their sheet. Texts are shared, as Excel saves them. */
+/**
+ * An Excel workbook with rows by the name of their sheet. Texts are shared, as Excel saves them.
+ * @param merged ranges such as `A2:A4`
+ */
 export function buildWorkbook(
   sheets: Readonly<Record<string, readonly (readonly string[])[]>>,
+  merged: readonly string[] = [],
 ): Uint8Array {
   const all = Object.entries(sheets);
   const texts = [...new Set(all.flatMap(([, rows]) => rows.flat()))];
@@ -13,6 +17,8 @@ export function buildWorkbook(
     text === ''
       ? ''
       : `<c r="${String.fromCodePoint(65 + column)}${row}" t="s"><v>${texts.indexOf(text)}</v></c>`;
+  const ranges = merged.map((range) => `<mergeCell ref="${range}"/>`).join('');
+  const merges = ranges && `<mergeCells>${ranges}</mergeCells>`;
   const parts = {
     'xl/workbook.xml': `<workbook xmlns="${main}" xmlns:r="${relations}"><sheets>${all.map(([name], at) => `<sheet name="${name}" sheetId="${at + 1}" r:id="r${at}"/>`).join('')}</sheets></workbook>`,
     'xl/_rels/workbook.xml.rels': `<Relationships>${all.map((_, at) => `<Relationship Id="r${at}" Type="${relations}/worksheet" Target="worksheets/sheet${at}.xml"/>`).join('')}<Relationship Id="s" Type="${relations}/sharedStrings" Target="sharedStrings.xml"/></Relationships>`,
@@ -20,7 +26,7 @@ export function buildWorkbook(
     ...Object.fromEntries(
       all.map(([, rows], at) => [
         `xl/worksheets/sheet${at}.xml`,
-        `<worksheet xmlns="${main}"><sheetData>${rows.map((row, n) => `<row r="${n + 1}">${row.map((text, column) => cell(text, column, n + 1)).join('')}</row>`).join('')}</sheetData></worksheet>`,
+        `<worksheet xmlns="${main}"><sheetData>${rows.map((row, n) => `<row r="${n + 1}">${row.map((text, column) => cell(text, column, n + 1)).join('')}</row>`).join('')}</sheetData>${merges}</worksheet>`,
       ]),
     ),
   };

@@ -3,6 +3,7 @@ import { answerTo } from '../../verdict/goal/answer.ts';
 import { message, inTurn, localizedTexts } from '../../design/model/message.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
+import { listAsDrawing } from '../../import/open/list-as-drawing.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { goalOf } from '../goal-options.ts';
@@ -31,9 +32,9 @@ export async function newDesign(
   voice: Voice,
 ): Promise<DesignSource> {
   checkDesignName(file, voice);
-  const { topology, notes } = await startOf(file, changes, environment, voice);
+  const { topology, notes, isList = false } = await startOf(file, changes, environment, voice);
   const metadata = { ...topology.metadata, name: designName(file) };
-  return { topology: { ...topology, metadata }, notes };
+  return { topology: { ...topology, metadata }, notes, isList };
 }
 
 /** The extension decides the format. Throws CliError if it names none. */
@@ -54,7 +55,7 @@ async function startOf(
     const ids = templates.map(({ id }) => id);
     if (!existsSync(from) && !isLink(from) && ![...ids, '-'].includes(from))
       voice.refuse(texts.noStart, { path: from, templates: ids });
-    const source = await readSource(from, environment, voice);
+    const source = await readSource(from, environment, voice, listAsDrawing);
     return source.from === 'template' ? { ...source, notes: [voice.say(texts.examples)] } : source;
   }
   if (isSearch(changes)) return smallestDesign(changes, voice);

@@ -1,4 +1,5 @@
 import { leftOutLines } from '../../design/model/left-out.ts';
+import type { ImportCandidate } from '../../import/import-candidate.ts';
 import type { ImportedDesign } from '../../import/importer.ts';
 import { withKeptNotes } from '../../import/kept-notes.ts';
 import { localizedTexts } from '../../design/model/message.ts';
@@ -25,19 +26,24 @@ const mostGuesses = 12;
 export interface DesignSource {
   readonly topology: Topology;
   readonly notes: readonly string[];
+  /** Whether it was read from a list of hosts. */
+  readonly isList?: boolean;
 }
 
 /**
  * Reads whatever `readDesign` reads. What that says on standard error is in the notes, because an
  * agent sees only the answer. Throws CliError.
+ * @param adapt changes what an import found
  */
 export async function readSource(
   path: string,
   environment: CliEnvironment,
   voice: Voice,
+  adapt = (candidate: ImportCandidate): ImportCandidate => candidate,
 ): Promise<DesignSource & ReadDesign> {
   const { language, say, tell, refuse } = voice;
   const notes: string[] = [];
+  let isList = false;
   const log = (text: string): void => void notes.push(text.split(', ').map(shortLine).join(', '));
   const take: TakeImport = async (candidates) => {
     const count = candidates.length;
@@ -45,10 +51,11 @@ export async function readSource(
     if (count > 1 && (await isFolder(path)))
       refuse(texts.several, { file: path, titles: candidates.map(({ title }) => title) });
     // A readable file has at least one.
-    const { result } = candidates[0]!;
+    const { result } = adapt(candidates[0]!);
     if (!result.ok)
       return refuse(sharedTexts.about, { file: path, problem: result.failure.message });
     const { design } = result;
+    isList = design.listNotes !== undefined;
     notes.unshift(...leftOutLines(design.topology.checks.leftOut).map(({ whole }) => tell(whole)));
     notes.push(...design.notes.map(tell));
     if (count > 1) notes.push(say(texts.first, { file: path, count }));
@@ -57,7 +64,7 @@ export async function readSource(
   };
   const design = await readDesign(path, { ...environment, log }, language, take);
   if (design.from === 'file' && (await isFolder(path))) notes.push(say(texts.inside, { path }));
-  return { ...design, notes };
+  return { ...design, notes, isList };
 }
 
 function guessLines({ elements }: ImportedDesign, { say }: Voice): string[] {

@@ -127,7 +127,10 @@ it('gives an imported list the hosts, roles and locations of a pasted one', () =
       const reading = readTable(text);
       if (!reading.ok) throw new Error('no table');
       const blank = topology().build();
-      const { command } = planTable(blank, reading.table.rows, reading.table.fields, true);
+      const { command } = planTable(blank, reading.table.rows, reading.table.fields, [
+        'zone',
+        'role',
+      ]);
       const pasted = command && applyCommand(blank, command);
       if (pasted?.ok !== true) throw new Error('not pasted');
       const hasEtcd = rows.some(([role]) => role === 'etcd');

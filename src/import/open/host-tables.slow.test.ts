@@ -82,7 +82,7 @@ describe('a column of hypervisors', () => {
     const [candidate] = reading.ok ? await candidatesOf(reading, 'hosts.md') : [];
     const pasted = readTable(text);
     const { command } = pasted.ok
-      ? planTable(blankTopology(), pasted.table.rows, pasted.table.fields, true)
+      ? planTable(blankTopology(), pasted.table.rows, pasted.table.fields, ['zone', 'role'])
       : {};
     const [imported, planned] = [
       candidate?.result.design?.topology,
@@ -139,7 +139,7 @@ describe('a column of hypervisors', () => {
       .stacked(1, { in: ['big'] })
       .build();
     const read = readTable(writeRows(indexTopology(design), ['host-m1']));
-    const plan = read.ok && planTable(design, read.table.rows, read.table.fields, false);
+    const plan = read.ok && planTable(design, read.table.rows, read.table.fields, []);
     expect(plan).toMatchObject({ rows: [{ change: 'same' }] });
   });
 

@@ -13,7 +13,7 @@ async function pasted(text: string, chosen?: ColumnFields) {
   if (!reading.ok) throw new Error('no table');
   const { rows } = reading.table;
   const fields = chosen ?? reading.table.fields;
-  const plan = planTable(blankTopology(), rows, fields, true);
+  const plan = planTable(blankTopology(), rows, fields, ['zone', 'role']);
   return designOfRows(rows, fields, plan.rows, runCommands(blankTopology(), plan.command!));
 }
 
@@ -51,9 +51,13 @@ it('follows the preview: chosen columns, merged cells and wrong rows', async () 
   ]);
 });
 
+it('keeps an empty zone, which the reader of files skips', async () => {
+  const design = await pasted('name,ip,role\nm1,10.0.0.1,master\nzone-b,,zone\n');
+  expect(design?.failureDomains).toMatchObject([{ name: 'zone-b' }]);
+});
+
 it.each([
   ['no master', 'name,ip,role\nw1,10.0.0.1,worker\n'],
-  ['an empty zone', 'name,ip,role\nm1,10.0.0.1,master\nzone-b,,zone\n'],
   ['only names', 'm-1\nm-2\n'],
 ])('leaves rows with %s to their edits', async (_, text) => {
   expect(await pasted(text)).toBeUndefined();

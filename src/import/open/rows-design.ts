@@ -7,8 +7,9 @@ import type { Topology } from '../../design/model/topology.ts';
 import { importClusters } from '../configs/read-configs.ts';
 
 /**
- * The design that an import makes of pasted rows, with the columns that the user has chosen.
- * Undefined if the rows are no cluster, or if the import would not have all that the preview shows.
+ * Reads pasted rows as their file would be read, with the columns that the user has chosen. If the
+ * reader of files would miss something that the preview shows, the edits of the rows count.
+ * Undefined if the rows have no master.
  * @param planned the rows as the preview shows them
  * @param pasted the design that the edits of these rows make
  */
@@ -25,17 +26,21 @@ export async function designOfRows(
     return change === 'wrong' ? [] : [cells];
   });
   const text = `${writeCells([heads, ...taken])}\n`;
-  const [{ result }, second] = await importClusters([{ file: 'rows', text }]);
-  if (!result.ok || second !== undefined) return undefined;
+  const [{ result }, second] = await importClusters([{ file: 'rows', text }], 'table');
+  const edited = hasMaster(pasted) ? pasted : undefined;
+  if (!result.ok || second !== undefined) return edited;
   const { topology } = result.design;
-  const isCluster = topology.components.some(({ kind }) => kind === 'control-plane');
   const hasPorts = rows.some((row) => row[fields.indexOf('port')]);
   const has = new Set(factsOf(topology, hasPorts));
   const isWhole =
     topology.hosts.length === pasted.hosts.length &&
     (topology.checks.leftOut ?? []).length === 0 &&
     factsOf(pasted, hasPorts).every((fact) => has.has(fact));
-  return isCluster && isWhole ? topology : undefined;
+  return hasMaster(topology) && isWhole ? topology : edited;
+}
+
+function hasMaster({ components }: Topology): boolean {
+  return components.some(({ kind }) => kind === 'control-plane');
 }
 
 /** What rows can state. An import writes the names of hosts in lower case. */

@@ -17,6 +17,29 @@ export function sheetPaths(workbook: string, relations: string): string[] {
   });
 }
 
+/** Cells of one column that are merged. Rows and columns are counted from 0. */
+export interface MergedCells {
+  readonly column: number;
+  readonly first: number;
+  readonly last: number;
+}
+
+/** The merged cells of a sheet, by their left column, which has the value. */
+export function mergedCellsIn(sheet: string): MergedCells[] {
+  return tagsOf(sheet, 'mergeCell').flatMap((tag) => {
+    const [, letters, first, last] =
+      /^([A-Z]{1,3})(\d{1,7}):[A-Z]{1,3}(\d{1,7})$/.exec(attribute(tag, 'ref') ?? '') ?? [];
+    return letters === undefined
+      ? []
+      : [{ column: columnNumber(letters) - 1, first: Number(first) - 1, last: Number(last) - 1 }];
+  });
+}
+
+/** 1 for `A`, 27 for `AA`. */
+function columnNumber(letters: string): number {
+  return [...letters].reduce((sum, each) => sum * 26 + Number.parseInt(each, 36) - 9, 0);
+}
+
 function tagsOf(xml: string, name: string): string[] {
   return (xml.match(/<[^<>]*/g) ?? []).filter((tag) => nameOf(tag) === name);
 }
@@ -60,10 +83,7 @@ export function cutToLimits(sheet: string, most: number): CutSheet {
     } else if (name === 'c') {
       cell = attribute(tag, 'r') ?? '';
       const [, letters = '', digits = '0'] = /^([A-Z]*)(\d*)/.exec(cell) ?? [];
-      const column = [...letters].reduce(
-        (sum, each) => sum * 26 + Number.parseInt(each, 36) - 9,
-        0,
-      );
+      const column = columnNumber(letters);
       isOutside = column > tableLimits.columns || Number(digits) > mostRows;
       if (!isOutside) width = Math.max(width, column);
     }

@@ -1,10 +1,11 @@
 import { strFromU8, strToU8, zipSync } from 'fflate';
-import { tableLimits } from '../../design/commands/table/read-table.ts';
+import { placeFields } from '../../design/commands/table/words.ts';
+import { readTable, tableLimits } from '../../design/commands/table/read-table.ts';
 import { writeCells } from '../../design/commands/table/write-rows.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { unzipUpTo } from '../../design/persistence/unzip-up-to.ts';
 import { isConfig, type GivenConfig } from '../configs/read-configs.ts';
-import { sheetPaths, cutToLimits } from './sheet-parts.ts';
+import { sheetPaths, cutToLimits, mergedCellsIn, type MergedCells } from './sheet-parts.ts';
 
 const texts = localizedTexts({
   damaged: '{file} is a damaged workbook. Open it in Excel and save it again.',
@@ -58,11 +59,13 @@ export async function readWorkbook(bytes: Uint8Array, file: string): Promise<Wor
   const all = await readSheets(stored).catch(() => undefined);
   if (all === undefined) return no('damaged');
   const sheets: GivenConfig[] = [];
-  for (const [at, { sheet, data }] of all.entries()) {
+  for (const [at, { sheet, data: cells }] of all.entries()) {
+    const written = cells.map((row) => row.map(cellText));
+    const data = withMergedLocations(written, mergedCellsIn(cut[at]?.xml ?? ''));
     const name = all.length === 1 ? file : `${file} · ${sheet}`;
     const ofRows = (rows: typeof data): GivenConfig => ({
       file: name,
-      text: `${writeCells(rows.map((row) => row.map(cellText)))}\n`,
+      text: `${writeCells(rows)}\n`,
     });
     const outside = cut[at]?.outside ?? [];
     const whole = ofRows(data);
@@ -75,6 +78,26 @@ export async function readWorkbook(bytes: Uint8Array, file: string): Promise<Wor
     }
   }
   return sheets.length === 0 ? no('noHosts') : { ok: true, sheets };
+}
+
+/** Writes a merged location into each of its rows. In the text, nothing would show the merging. */
+function withMergedLocations(rows: string[][], merged: readonly MergedCells[]): string[][] {
+  const reading = merged.length > 0 ? readTable(writeCells(rows)) : undefined;
+  if (reading?.ok !== true) return rows;
+  const { fields, heads } = reading.table;
+  const filled = rows.map((row) => [...row]);
+  // Merged cells do not overlap, so a sound column has fewer of them than rows.
+  const located = merged.filter(({ column }) =>
+    placeFields.some((each) => each === fields[column]),
+  );
+  for (const { column, first, last } of located.slice(0, rows.length * placeFields.length)) {
+    const value = rows[first]?.[column] ?? '';
+    if (value.trim() === heads?.[column]) continue;
+    for (const row of filled.slice(first + 1, last + 1)) {
+      if (row.some((cell) => cell !== '')) row[column] = value;
+    }
+  }
+  return filled;
 }
 
 function cellText(value: unknown): string {

@@ -10,6 +10,7 @@ import { localizedTexts, message, verbatim, type Message } from '../../design/mo
 import type { Topology } from '../../design/model/topology.ts';
 import { configTextsAmongOthers } from '../../import/open/config-texts.ts';
 import { isEnvFile, withEnvValues } from '../../import/open/env-values.ts';
+import { listAsDrawing } from '../../import/open/list-as-drawing.ts';
 import { candidatesOf, readAnyFile, type FileReading } from '../../import/open/read-any-file.ts';
 import { isClusterOf } from '../../import/open/same-design.ts';
 import { readForeignText } from '../../design/persistence/read-text.ts';
@@ -90,7 +91,7 @@ export async function openFiles(
   const clusters = configs.length > 0 ? await importClusters(configs) : [];
   for (const cluster of clusters) {
     const { title, line, result } = cluster;
-    if (result.ok) candidates.push(cluster);
+    if (result.ok) candidates.push(listAsDrawing(cluster));
     else if (known.length > 0 || files.some(({ name }) => name.includes('/'))) {
       const place = line > 1 ? `${title}:${line}` : title;
       const reason = message(texts.config, { place, reason: result.failure.message });

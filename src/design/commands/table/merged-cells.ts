@@ -5,25 +5,30 @@ import { placeFields, readRoles, type TableField } from './words.ts';
 /** The cells of a row by their meaning. */
 export type Cells = Partial<Record<TableField, string>>;
 
+/** The columns that are often merged. */
+export const mergeableFields = [...placeFields, 'role'] as const;
+
 /**
  * Returns the values that empty cells take from merged cells above them. A spreadsheet copies
  * merged cells as one value followed by empty cells. A column has no merged cells if it begins with
  * an empty one or repeats a value in consecutive rows.
+ * @param merged the columns whose empty cells count as merged
  */
 export function cellsAbove(
   rows: readonly (readonly string[])[],
   fields: ColumnFields,
+  merged: readonly TableField[],
 ): readonly Cells[] {
   const taken: Cells[] = rows.map(() => ({}));
   /**
    * Rows whose location differs from that of the row above, according to the columns read so far.
    */
   const elsewhere = new Set<number>();
-  for (const field of [...placeFields, 'role'] as const) {
+  for (const field of mergeableFields) {
     const column = fields.indexOf(field);
     const cells = rows.map((row) => row[column] ?? '');
     const repeats = cells.some((cell, at) => cell !== '' && cell === cells[at - 1]);
-    const isMerged = cells[0] !== '' && !repeats;
+    const isMerged = merged.includes(field) && cells[0] !== '' && !repeats;
     let above = '';
     for (const [at, cell] of cells.entries()) {
       if (field !== 'role' && cell !== '' && cell !== above) elsewhere.add(at);

@@ -221,7 +221,7 @@ describe('any table', () => {
             empty,
             reading.table.rows,
             reading.table.fields,
-            true,
+            ['zone', 'role'],
           );
           for (const { change, commands } of planned) {
             expect(commands.length > 0).toBe(change === 'add' || change === 'change');
@@ -230,7 +230,10 @@ describe('any table', () => {
           const design = runCommands(empty, command);
           expect(parseTopology(design)).toMatchObject({ ok: true });
           // Pasting the same rows again changes nothing.
-          const again = planTable(design, reading.table.rows, reading.table.fields, true);
+          const again = planTable(design, reading.table.rows, reading.table.fields, [
+            'zone',
+            'role',
+          ]);
           expect(again.rows.filter(({ change }) => change === 'add')).toEqual([]);
         },
       ),

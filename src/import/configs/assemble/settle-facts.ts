@@ -8,7 +8,7 @@ import { isNameless } from './join-folders.ts';
 import { withDaemonSets } from './without-proxy.ts';
 
 const texts = localizedTexts({
-  byName: 'no file gives the roles of {names}, so they are taken from the names. Check them.',
+  byName: 'the roles of {names} are taken from the names. Check them.',
 });
 
 /** Decides what a fact means if that depends on the other files. */

@@ -13,7 +13,7 @@ import { texts } from './texts.ts';
 
 const undoStep: Localized = { en: 'Keep the suggested values' };
 
-/** A list of hosts says nothing of the version and the networks. A new cluster can take Quorate's. */
+/** An inventory may say nothing of the version and the networks. A new cluster can take Quorate's. */
 export function KeepUsual(): ReactNode {
   const t = useTexts(texts);
   const index = useTopologyIndex();

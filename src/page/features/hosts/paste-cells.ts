@@ -33,7 +33,7 @@ export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): P
   const names = new Set(rows.map(({ cells }) => cells.name.value.toLowerCase()));
   const named = table.rows.map((row) => row[table.fields.indexOf('name')]?.toLowerCase() ?? '');
   if (table.fields.length > 1 && named.some((name) => names.has(name))) {
-    const plan = planTable(index.topology, table.rows, table.fields, false);
+    const plan = planTable(index.topology, table.rows, table.fields, []);
     const isPlain = plan.rows.every(({ change }) => change === 'change' || change === 'same');
     return isPlain && plan.command !== undefined
       ? { is: 'edit', command: plan.command }

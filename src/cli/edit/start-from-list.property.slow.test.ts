@@ -1,0 +1,80 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, expect, it } from 'vitest';
+import { withListedHosts } from '../../design/commands/table/draw-list.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { blankTopology } from '../../design/model/blank-topology.ts';
+import { templates } from '../../design/model/templates/registry.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
+import { describeHosts, listedDesign } from '../../testing/pasted-rows.ts';
+import { runCommands } from '../../testing/run-commands.ts';
+import { documentProblem } from '../../design/commands/gate.ts';
+import type { CliEnvironment } from '../command.ts';
+import { newDesign } from './new-design.ts';
+import { voiceIn } from './voice.ts';
+
+const folder = await mkdtemp(join(tmpdir(), 'quorate-list-'));
+afterAll(() => rm(folder, { recursive: true }));
+
+async function started(text: string): Promise<Topology> {
+  const from = join(folder, 'hosts.csv');
+  await writeFile(from, text);
+  const environment = {} as CliEnvironment;
+  return (await newDesign('new.json', { from }, environment, voiceIn('en'))).topology;
+}
+
+const row = fc.record({
+  // Templates have such names too, also for other roles.
+  name: fc.constantFrom('srv-', 'Node-', 'master-', 'lb-'),
+  role: fc.constantFrom('master', 'master + etcd', 'etcd', 'worker', 'lb', 'master + lb'),
+  zone: fc.constantFrom('FRA', 'MUC', 'zone-a', 'Zone A', 'TBD', ''),
+  hypervisor: fc.constantFrom('esx-1', 'esx-2', ''),
+});
+
+const list = fc
+  .tuple(row, fc.array(row, { maxLength: 8 }), fc.boolean())
+  .map(([first, others, hasVip]) => {
+    const rows = [{ ...first, role: 'master' }, ...others].map(
+      ({ name, role, zone, hypervisor }, at) =>
+        `${name}${at + 1},10.0.0.${at + 11},${role},${zone},${hypervisor}\n`,
+    );
+    return `name,ip,role,zone,hypervisor\n${rows.join('')}${hasVip ? 'api,10.0.0.9,VIP,,\n' : ''}`;
+  });
+
+const design = fc.oneof(
+  fc.constantFrom(...templates).map((each) => each.build()),
+  arbitraryDesign,
+);
+
+it('gives the same hosts on the empty page, over a design and with --start', () =>
+  fc.assert(
+    fc.asyncProperty(list, design, async (text, before) => {
+      const listed = await listedDesign(text);
+      const expected = await started(text);
+      for (const on of [blankTopology(), before]) {
+        const topology = withListedHosts(on, listed);
+        expect(documentProblem(topology)).toBeUndefined();
+        const label = { text: { en: 'Paste' }, data: {} };
+        const after = runCommands(on, { type: 'restore-version', label, topology });
+        expect(describeHosts(after)).toEqual(describeHosts(expected));
+        expect(after.failureDomains).toHaveLength(expected.failureDomains.length);
+        expect(after.etcdClusters.map(({ placement }) => placement)).toEqual(
+          expected.etcdClusters.map(({ placement }) => placement),
+        );
+        expect(indexTopology(after).elements.size).toBe(
+          [
+            after.failureDomains,
+            after.hosts,
+            after.components,
+            after.etcdClusters,
+            after.endpoints,
+            after.links,
+          ].flat().length,
+        );
+        expect(after.cluster.kubernetesVersion).toBe(on.cluster.kubernetesVersion);
+      }
+    }),
+  ));

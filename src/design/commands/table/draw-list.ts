@@ -1,0 +1,309 @@
+import { indexTopology } from '../../graph/topology-index.ts';
+import { holdersOf, virtualIps } from '../../graph/virtual-ips.ts';
+import { blankTopology } from '../../model/blank-topology.ts';
+import { exampleInterface, isExample, withExamples } from '../../model/examples.ts';
+import { workingCheck } from '../../model/installer.ts';
+import { cidrContains } from '../../model/ip.ts';
+import { newEtcdVersion } from '../../model/releases/newest.ts';
+import { hasAddress, hasHolders, leadsToBalancers } from '../../model/schema/endpoint-traits.ts';
+import {
+  elementCollections,
+  type Component,
+  type Endpoint,
+  type Host,
+  type Topology,
+  type TopologyElement,
+} from '../../model/topology.ts';
+import { listedUnknown, type FactId } from '../../model/unknown.ts';
+import { DesignDraft } from '../draft.ts';
+import { applyPatch, idSource } from '../edit.ts';
+import { addMissingLinks, giveMastersEtcd } from '../layers/missing-parts.ts';
+import { componentPrefixes } from '../names.ts';
+import { freeNetwork, usedAddresses } from '../parts/proposed-addresses.ts';
+import { nextPriority } from '../wiring/add-load-balancer.ts';
+import { pairElements } from './pair-elements.ts';
+
+/** What a list can leave open about the topology. For all else, Quorate chooses as in any drawing. */
+const questions: readonly FactId[] = ['etcd-placement', 'load-balancers', 'masters', 'zones'];
+
+const usual = blankTopology().cluster;
+
+/**
+ * The design with exactly the hosts, roles and locations of a list. Its settings stay, and so does its
+ * API endpoint if that fits the new hosts.
+ * @param read what the list gives on its own
+ */
+export function withListedHosts(design: Topology, read: Topology): Topology {
+  const list = withEtcd(read);
+  const pairs = pairElements(design, list);
+  const listed = withIdsOf(design, pairs, list);
+  const fronts = listed.endpoints.length > 0 ? [] : fittingEndpoints(design, listed);
+  const kept = keepOnly(design, new Set([...pairs.values(), ...fronts.map(({ id }) => id)]));
+  const { hosts, components, clusters, endpoints, domains } = indexTopology(kept);
+  const examples = new Set([...(design.checks.examples ?? []), ...madeUpInterface(design)]);
+  for (const each of statedIn(listed)) examples.delete(each);
+  const drawn: Topology = {
+    ...kept,
+    cluster: { ...kept.cluster, ...versionIn(listed) },
+    failureDomains: listed.failureDomains.map(
+      (each) =>
+        applyPatch({ ...domains.get(each.id), ...each }, { parent: each.parent }) as typeof each,
+    ),
+    hosts: listed.hosts.map((each) => listedHost(each, hosts.get(each.id), design, listed)),
+    components: listed.components.reduce<Component[]>((made, each) => {
+      made.push(listedComponent(each, components.get(each.id), design, made));
+      return made;
+    }, []),
+    etcdClusters: listed.etcdClusters.map((each) => ({
+      ...(clusters.get(each.id) ?? { ...each, version: newEtcdVersion }),
+      placement: each.placement,
+      members: each.members,
+    })),
+    endpoints: [
+      ...listed.endpoints.map((each) => listedEndpoint(each, endpoints.get(each.id))),
+      ...kept.endpoints.flatMap((each) =>
+        listed.endpoints.length > 0 ? [] : [withNewHolders(each, design, listed)],
+      ),
+    ],
+    links: listed.links,
+    checks: checksOf(kept, listed, fronts.length > 0),
+    layout: {},
+  };
+  const linked = edited(withExamples(drawn, examples), addMissingLinks);
+  return withFreeNetworks(withoutOldAddresses(design, linked));
+}
+
+/** Whether a list is probably meant instead of the hosts of a design, and not in addition to them. */
+export function replacesHosts(design: Topology, listed: Topology): boolean {
+  if (design.hosts.length === 0) return true;
+  const masters = (topology: Topology): number => indexTopology(topology).controlPlanes.length;
+  const roles = new Set(listed.components.map(({ kind }) => kind));
+  // One master beside three is a fourth, and masters beside two load balancers are the next layer.
+  const isWhole =
+    masters(design) > 0
+      ? masters(listed) * 3 > masters(design)
+      : design.components.every(({ kind }) => roles.has(kind));
+  return isWhole && design.hosts.every(hasGeneratedName) && !listed.hosts.every(hasGeneratedName);
+}
+
+function hasGeneratedName({ name }: Host): boolean {
+  return ['host', ...Object.values(componentPrefixes)].includes(name.replace(/-?(?<!\d)\d+$/, ''));
+}
+
+function edited(topology: Topology, edit: (draft: DesignDraft) => void): Topology {
+  const draft = new DesignDraft(indexTopology(topology));
+  edit(draft);
+  return draft.index.topology;
+}
+
+/** A list without etcd gets the usual one, and the question whether that is right. */
+function withEtcd(listed: Topology): Topology {
+  if (listed.components.some(({ kind }) => kind === 'etcd')) return listed;
+  const stacked = edited(listed, giveMastersEtcd);
+  const unknown = [...(stacked.checks.unknown ?? []), { fact: 'etcd-placement' }];
+  return { ...stacked, checks: { ...stacked.checks, unknown } };
+}
+
+function elementsOf(topology: Topology): readonly TopologyElement[] {
+  return elementCollections.flatMap((list): readonly TopologyElement[] => topology[list]);
+}
+
+/** The list with the ids of the replaced elements, so that their notes and waivers stay. */
+function withIdsOf(design: Topology, pairs: ReadonlyMap<string, string>, list: Topology): Topology {
+  const used = new Set(elementsOf(design).map(({ id }) => id));
+  const [ours, theirs] = [idSource(design), new Set(elementsOf(list).map(({ id }) => id))];
+  const freeId = (id: string): string => {
+    const next = ours(id.replace(/-\d{1,9}$/, ''));
+    return theirs.has(next) ? freeId(id) : next;
+  };
+  const ids = new Map(
+    Array.from(theirs, (id) => [id, pairs.get(id) ?? (used.has(id) ? freeId(id) : id)]),
+  );
+  const to = (id: string): string => ids.get(id) ?? id;
+  return {
+    ...list,
+    failureDomains: list.failureDomains.map((each) => ({
+      ...each,
+      id: to(each.id),
+      ...(each.parent !== undefined && { parent: to(each.parent) }),
+    })),
+    hosts: list.hosts.map((each) => ({
+      ...each,
+      id: to(each.id),
+      ...(each.failureDomain !== undefined && { failureDomain: to(each.failureDomain) }),
+    })),
+    components: list.components.map((each) => ({ ...each, id: to(each.id), host: to(each.host) })),
+    etcdClusters: list.etcdClusters.map((each) => ({
+      ...each,
+      id: to(each.id),
+      members: each.members.map((member) => ({ ...member, component: to(member.component) })),
+    })),
+    endpoints: list.endpoints.map((each) => ({
+      ...each,
+      id: to(each.id),
+      ...(hasHolders(each) && { members: each.members.map(to) }),
+    })),
+    links: list.links.map((each) => ({
+      ...each,
+      id: to(each.id),
+      from: to(each.from),
+      to: to(each.to),
+    })),
+  };
+}
+
+/** A VIP needs load balancers. kube-vip and others go if the list brings load balancers instead. */
+function fittingEndpoints(design: Topology, listed: Topology): readonly Endpoint[] {
+  const [had, has] = [design, listed].map((each) => indexTopology(each).loadBalancers.length > 0);
+  return design.endpoints.filter((each) =>
+    each.kind === 'vip' ? has : had || !has || leadsToBalancers(each),
+  );
+}
+
+/** Removes the other elements with all that names them. The subnet of a zone goes with the zone. */
+function keepOnly(design: Topology, kept: ReadonlySet<string>): Topology {
+  const { network, failureDomains } = design;
+  const ids = elementsOf(design).flatMap(({ id }) => (kept.has(id) ? [] : id));
+  const gone = failureDomains.filter(({ id, kind }) => kind !== 'region' && !kept.has(id));
+  const hostSubnets = network.hostSubnets.filter(
+    ({ failureDomain }) => !gone.some(({ id }) => id === failureDomain),
+  );
+  // Removing a host would also remove an etcd member that the list only puts elsewhere.
+  const [stays] = design.hosts.filter(({ id }) => kept.has(id));
+  const components = design.components.map((each) =>
+    kept.has(each.id) && !kept.has(each.host) ? { ...each, host: stays?.id ?? each.host } : each,
+  );
+  return edited({ ...design, components, network: { ...network, hostSubnets } }, (draft) =>
+    draft.run({ type: 'remove', ids }),
+  );
+}
+
+/** Hosts get `eth0` if nobody names their interface. */
+function madeUpInterface({ hosts }: Topology): readonly string[] {
+  return hosts.some((each) => each.interface === exampleInterface) ? [] : [exampleInterface];
+}
+
+function statedIn(listed: Topology): readonly string[] {
+  return [
+    ...listed.hosts.flatMap((host) => [...host.addresses, host.interface]),
+    ...listed.endpoints.flatMap((each) => (hasAddress(each) ? each.address : [])),
+  ].filter((value) => !isExample(listed, value));
+}
+
+/** A column of versions says which Kubernetes the masters run. */
+function versionIn(listed: Topology): { readonly kubernetesVersion?: string } {
+  const version = indexTopology(listed).controlPlanes[0]?.version ?? '';
+  return /^1\.\d{1,3}(?:\.\d{1,3})?$/.test(version) ? { kubernetesVersion: version } : {};
+}
+
+function listedHost(host: Host, own: Host | undefined, design: Topology, listed: Topology): Host {
+  const device = isExample(listed, host.interface)
+    ? ((own ?? design.hosts.at(-1))?.interface ?? host.interface)
+    : host.interface;
+  return applyPatch(own ?? host, {
+    name: host.name,
+    addresses: host.addresses.length > 0 ? host.addresses : (own?.addresses ?? []),
+    interface: device,
+    failureDomain: host.failureDomain,
+  }) as Host;
+}
+
+/** A further load balancer is like the others, because a VIP must behave the same on every host. */
+function listedComponent(
+  component: Component,
+  own: Component | undefined,
+  design: Topology,
+  before: readonly Component[],
+): Component {
+  if (component.kind !== 'load-balancer') return { ...own, ...component };
+  const { id, host, name, port } = component;
+  const peer = [...design.components, own].findLast((each) => each?.kind === 'load-balancer');
+  if (peer === undefined) return { ...component, ...workingCheck(design.cluster) };
+  const others = before.filter((each) => each.kind === 'load-balancer');
+  const { faults: _, ...settings } = peer;
+  return {
+    ...(own === undefined ? { ...settings, priority: nextPriority([peer, ...others]) } : peer),
+    id,
+    host,
+    name,
+    // The list has another port if it states one, or if the load balancer shares a master's host.
+    port: port === usual.apiServerPort ? peer.port : port,
+  };
+}
+
+function listedEndpoint(endpoint: Endpoint, own: Endpoint | undefined): Endpoint {
+  if (own === undefined) return endpoint;
+  return {
+    ...own,
+    ...(hasAddress(endpoint) && endpoint.address !== '' && { address: endpoint.address }),
+    ...(hasHolders(endpoint) && { members: endpoint.members }),
+  };
+}
+
+function withNewHolders(endpoint: Endpoint, design: Topology, listed: Topology): Endpoint {
+  if (!hasHolders(endpoint)) return endpoint;
+  const { loadBalancers, controlPlanes } = indexTopology(listed);
+  const added = (endpoint.kind === 'vip' ? loadBalancers : controlPlanes).flatMap(({ id }) =>
+    design.components.some((each) => each.id === id) ? [] : id,
+  );
+  return { ...endpoint, members: [...endpoint.members, ...added] };
+}
+
+function checksOf(design: Topology, listed: Topology, hasEndpoint: boolean): Topology['checks'] {
+  const unknown = [
+    ...(design.checks.unknown ?? []).filter(({ fact }) => !questions.some((each) => each === fact)),
+    ...listedUnknown(listed).filter(
+      ({ fact }) => questions.includes(fact) && !(hasEndpoint && fact === 'load-balancers'),
+    ),
+  ];
+  const leftOut = [...(design.checks.leftOut ?? []), ...(listed.checks.leftOut ?? [])];
+  return applyPatch(design.checks, {
+    unknown: unknown.length > 0 ? unknown : undefined,
+    leftOut: leftOut.length > 0 ? leftOut : undefined,
+  }) as Topology['checks'];
+}
+
+/**
+ * Removes what belonged to the old hosts: subnets that are empty now, and the address of a VIP in a
+ * subnet that its hosts have left. The list does not say the new one.
+ */
+function withoutOldAddresses(before: Topology, after: Topology): Topology {
+  const isIn = (cidr: string, hosts: readonly Host[]): boolean =>
+    hosts.some(({ addresses }) => addresses.some((address) => cidrContains(cidr, address)));
+  return edited(after, (draft) => {
+    const { index } = draft;
+    for (const vip of virtualIps(index)) {
+      const isStranded = before.network.hostSubnets.some(
+        ({ cidr }) => cidrContains(cidr, vip.address) && !isIn(cidr, holdersOf(index, vip)),
+      );
+      if (isStranded) draft.patch('endpoints', vip.id, { address: '' });
+    }
+    const hostSubnets = after.network.hostSubnets.filter(
+      ({ cidr }) => isIn(cidr, after.hosts) || !isIn(cidr, before.hosts),
+    );
+    draft.run({ type: 'update-settings', part: 'network', patch: { hostSubnets } });
+    const { endpoint } = after.cluster;
+    if (
+      usedAddresses(indexTopology(before)).has(endpoint) &&
+      !usedAddresses(draft.index).has(endpoint)
+    )
+      draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
+  });
+}
+
+/** Hosts in 10.244.0.0/16 get another pod network. One that somebody chose stays. */
+function withFreeNetworks(design: Topology): Topology {
+  return edited(design, (draft) => {
+    const addresses = [...usedAddresses(draft.index)];
+    for (const purpose of ['pod', 'service'] as const) {
+      const setting = `${purpose}Subnets` as const;
+      const [network = ''] = usual[setting];
+      const networks = design.cluster[setting];
+      if (!networks.includes(network) || !addresses.some((each) => cidrContains(network, each)))
+        continue;
+      const free = freeNetwork(draft.index, purpose, 'IPv4', network) ?? network;
+      const patch = { [setting]: networks.map((each) => (each === network ? free : each)) };
+      draft.run({ type: 'update-settings', part: 'cluster', patch });
+    }
+  });
+}

@@ -1,0 +1,144 @@
+import { describe, expect, it } from 'vitest';
+import { replacesHosts, withListedHosts } from '../../design/commands/table/draw-list.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { blankTopology } from '../../design/model/blank-topology.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { templateById } from '../../design/model/templates/registry.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { openValues } from '../../design/site/open-values.ts';
+import { describeHosts, listedDesign } from '../../testing/pasted-rows.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { buildWorkbook } from '../../testing/workbook.ts';
+import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { importConfigs } from '../configs/read-configs.ts';
+import { listAsDrawing } from './list-as-drawing.ts';
+import { readWorkbook } from './workbook.ts';
+
+const template = (id = 'stacked-3-zones'): Topology => templateById(id)!.build();
+const pastedOn = async (design: Topology, text: string): Promise<Topology> =>
+  withListedHosts(design, await listedDesign(text));
+const errorsOf = (design: Topology): string[] =>
+  runDiagnostics(indexTopology(design)).flatMap(({ severity, isGap, rule }) =>
+    severity === 'error' && !isGap ? rule : [],
+  );
+
+async function drawn(text: string) {
+  const { result } = listAsDrawing(await importConfigs([{ file: 'hosts.csv', text }]));
+  if (!result.ok) throw new Error('no list');
+  const { topology: design, notes } = result.design;
+  return { design, notes: notes.map((each) => renderMessage(each, 'en')).join('\n') };
+}
+
+const threeSites = `name,ip,site,role
+fra-lb,10.40.1.5,FRA,lb
+muc-lb,10.40.1.6,MUC,lb
+fra-cp,10.40.1.11,FRA,master
+muc-cp,10.40.2.11,MUC,master
+ber-cp,10.40.3.11,BER,master
+fra-etcd,10.40.1.21,FRA,etcd
+muc-etcd,10.40.2.21,MUC,etcd
+ber-etcd,10.40.3.21,BER,etcd
+`;
+
+describe('a list that starts a design', () => {
+  it('misses no files, and asks only for what a drawing needs', async () => {
+    const { design, notes } = await drawn(`${threeSites}api,10.40.1.10,,VIP\n`);
+    expect(notes).toBe('');
+    expect(design.checks.unknown).toBeUndefined();
+    expect(design.cluster).toEqual(blankTopology().cluster);
+    expect(openValues(indexTopology(design)).map(({ what }) => what)).toEqual([
+      'interface',
+      'interface',
+    ]);
+  });
+
+  it('gets networks without its hosts', async () => {
+    const { design } = await drawn('name,ip,role\na,10.244.0.11,master\nb,10.96.0.12,worker\n');
+    const { podSubnets, serviceSubnets } = design.cluster;
+    expect([podSubnets, serviceSubnets]).toEqual([['10.32.0.0/16'], ['10.112.0.0/16']]);
+  });
+
+  it('has the version of its masters', async () => {
+    const { design } = await drawn('name,ip,role,version\na,10.0.0.1,master,v1.33.2\n');
+    expect(design.cluster.kubernetesVersion).toBe('1.33.2');
+  });
+
+  it('takes a location from above only in merged cells', async () => {
+    const rows = [
+      ['name', 'ip', 'role', 'zone'],
+      ['a', '10.0.0.1', 'master', 'north'],
+      ['b', '10.0.0.2', 'master', ''],
+      ['c', '10.0.0.3', 'master', 'south'],
+      ['d', '10.0.0.4', 'worker', ''],
+    ];
+    const zonesOf = (design: Topology): unknown[] =>
+      describeHosts(design).map((host) => /north|south/.exec(host)?.[0]);
+    const text = await drawn(rows.map((row) => `${row.join()}\n`).join(''));
+    expect(zonesOf(text.design)).toEqual(['north', undefined, 'south', undefined]);
+    expect(text.notes).toContain('b has an empty location');
+    const workbook = buildWorkbook({ Hosts: [[], ['Servers'], ...rows] }, ['A2:D2', 'D4:D5']);
+    const read = await readWorkbook(workbook, 'hosts.xlsx');
+    const sheet = await drawn(read.ok ? read.sheets[0]!.text : '');
+    expect(zonesOf(sheet.design)).toEqual(['north', 'north', 'south', undefined]);
+  });
+});
+
+describe('a list over a template', () => {
+  it('takes the stacked etcd off the masters', async () => {
+    const after = await pastedOn(template(), threeSites);
+    expect(describeHosts(after)).toEqual(describeHosts((await drawn(threeSites)).design));
+    expect(after.etcdClusters).toMatchObject([{ placement: 'external', members: { length: 3 } }]);
+    expect(errorsOf(after)).toEqual([]);
+  });
+
+  it('keeps no zone that the list does not have', async () => {
+    const list = 'name,ip,role,zone\na,10.0.0.1,master,FRA\nb,10.0.0.2,master,TBD\n';
+    const after = await pastedOn(template(), list);
+    expect(after.failureDomains).toMatchObject([{ name: 'FRA' }]);
+    expect(after.hosts[1]).not.toHaveProperty('failureDomain');
+  });
+
+  it('keeps the settings, also for further load balancers', async () => {
+    const before = topology()
+      .stacked(3)
+      .loadBalancers(1, { software: 'nginx', port: 443 })
+      .vip('10.40.1.10', { virtualRouterId: 77 })
+      .cluster({ sshUser: 'ops' })
+      .with(({ etcdClusters }) => Object.assign(etcdClusters[0]!, { backupTarget: 's3://b' }))
+      .build();
+    const after = await pastedOn(before, threeSites);
+    const { loadBalancers } = indexTopology(after);
+    expect(after.cluster).toEqual(before.cluster);
+    expect(after.etcdClusters).toMatchObject([{ backupTarget: 's3://b' }]);
+    expect(loadBalancers).toMatchObject([1, 2].map(() => ({ software: 'nginx', port: 443 })));
+    expect(after.endpoints).toMatchObject([
+      { virtualRouterId: 77, members: loadBalancers.map(({ id }) => id) },
+    ]);
+  });
+
+  it('keeps neither the subnet nor the address of the VIP that the hosts have left', async () => {
+    const after = await pastedOn(template(), threeSites);
+    expect(after.network.hostSubnets).toEqual([]);
+    expect(after.endpoints).toMatchObject([{ name: 'api-vip', address: '' }]);
+    const withVip = await pastedOn(template(), `${threeSites}api,10.40.1.10,,VIP`);
+    expect(withVip.endpoints).toMatchObject([{ name: 'api-vip', address: '10.40.1.10' }]);
+  });
+
+  it('keeps no VIP without load balancers, and finds roles in names', async () => {
+    const after = await pastedOn(
+      template(),
+      '10.0.0.1 k8s-cp1\n10.0.0.2 k8s-cp2\n10.0.0.3 k8s-cp3',
+    );
+    expect(after.endpoints).toEqual([]);
+    expect(sayVerdict(indexTopology(after)).state).toBe('depends');
+  });
+
+  it.each([
+    [true, 'a cluster', threeSites],
+    [false, 'one more master', 'name,role\nfra-cp-04,master'],
+    [false, 'masters that continue the numbers', 'name,role\nmaster-4,master\nmaster-5,master'],
+  ])('is probably meant instead of its hosts: %s for %s', async (is, _what, list) => {
+    expect(replacesHosts(template(), await listedDesign(list))).toBe(is);
+  });
+});

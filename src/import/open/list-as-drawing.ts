@@ -1,0 +1,20 @@
+import { withListedHosts } from '../../design/commands/table/draw-list.ts';
+import { emptyTopology } from '../../design/model/topology.ts';
+import type { ImportCandidate } from '../import-candidate.ts';
+
+/**
+ * A list of hosts starts a new cluster, so it lacks no config files. Any other import is returned as
+ * it is.
+ */
+export function listAsDrawing(candidate: ImportCandidate): ImportCandidate {
+  const { result } = candidate;
+  if (!result.ok || result.design.listNotes === undefined) return candidate;
+  const { name, topology: listed, listNotes: notes } = result.design;
+  const topology = withListedHosts(emptyTopology(name), listed);
+  // An assumed etcd is an open question of the design, and needs no second mention.
+  const elements = result.design.elements.filter(({ confidence }) => confidence === 'sure');
+  return {
+    ...candidate,
+    result: { ok: true, design: { ...result.design, topology, notes, elements } },
+  };
+}
