@@ -117,8 +117,6 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await walkTo(page.getByRole('button', namedBy('hosts:fill.open')), 'Tab');
     await press('Enter');
     await keyboard.type('10.0.0.0/24\n');
-    await expect(page.getByRole('textbox', { name: 'Interface of lb-1' })).toBeFocused();
-    await keyboard.type('\n');
     await expect(page.getByText(label('hosts:footer.done'))).toBeVisible();
     await press('Control+Shift+F6');
     await expect(canvas.root.locator('.react-flow__node:focus')).toBeVisible();

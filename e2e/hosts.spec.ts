@@ -23,10 +23,6 @@ test('a template becomes real with a network and the keyboard', async ({ designe
   await expect(cell(designer, 'Address of master-1')).toHaveValue('10.20.0.21');
   await expectAccessible(designer, 'filling addresses', '[data-panel=hosts]');
   await keyboard.press('Enter');
-  await expect(cell(designer, 'Interface of lb-1')).toBeFocused();
-  await keyboard.type('ens192\n');
-  await expect(cell(designer, 'Interface of lb-2')).toBeFocused();
-  await keyboard.press('Enter');
   await expect(cell(designer, 'DNS name of the API')).toBeFocused();
   await keyboard.type('k8s.shop.internal\nbackup.shop.internal\n');
   await expect(hosts).toContainText(label('hosts:footer.done'));

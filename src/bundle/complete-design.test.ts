@@ -39,7 +39,6 @@ it('points the nodes of a list of hosts to its VIP, and installs the newest vers
     expect.arrayContaining([
       'etcd runs on the masters.',
       `Kubernetes version: ${newKubernetesVersion}`,
-      'Interface of fra-lb-01: eth0',
     ]),
   );
   for (const line of chosen) expect(file('README.md')).toContain(line);

@@ -2,6 +2,7 @@ import { shellComments } from '../format/shell.ts';
 import { fileText, plainText } from '../format/text.ts';
 import { domainOfKind } from '../design/graph/topology-index.ts';
 import { message } from '../design/model/message.ts';
+import { findsInterface } from './load-balancer/keepalived.ts';
 import type { Host } from '../design/model/topology.ts';
 import type { ExportContext, Exporter, Note } from './exporter.ts';
 import { secondOnHost } from './notes.ts';
@@ -71,7 +72,7 @@ function row({ index }: ExportContext, at: SiteHost): string[] {
   return [
     at.name,
     at.address ?? '-',
-    word(at.host.interface),
+    findsInterface(index, at) ? '-' : word(at.host.interface),
     word(zone),
     rolesOn(at).join(',') || '-',
   ];

@@ -80,6 +80,6 @@ it.each(['eth0', 'ens192'])('takes the interface %s from the running cluster', (
   expect(obstacles).toEqual([]);
   expect(plan.goal.hosts.find(({ name }) => name === 'lb-1')?.interface).toBe(device);
   expect(planWithTexts(design(3, 'eth0', ['eth0']), design(5, 'eth0', ['eth0'])).obstacles).toEqual(
-    [expect.stringContaining('Interface of lb-1')],
+    [],
   );
 });

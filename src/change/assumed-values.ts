@@ -77,19 +77,12 @@ function neededOf(from: Topology, to: Topology): readonly Message[] {
     addresses.some((each) => isExample(from, each)),
   );
   // A cluster that was installed from a draft really has its example names and addresses.
-  const running = new Set(
-    openValues(indexTopology(from)).flatMap(({ what, example }) =>
-      what === 'interface' ? [] : (example ?? []),
-    ),
-  );
-  const interfaceOf = runningInterfaces(from);
-  const isAssumed = ({ example, what, element = '' }: OpenValue): boolean =>
+  const running = new Set(openValues(indexTopology(from)).flatMap(({ example }) => example ?? []));
+  const isAssumed = ({ example, what }: OpenValue): boolean =>
     // Rules report a missing address or name.
     example === undefined
       ? what !== 'address' && what !== 'api-name'
-      : !isRehearsal &&
-        !running.has(example) &&
-        (what !== 'interface' || interfaceOf(index.hosts.get(element)) !== example);
+      : what !== 'interface' && !isRehearsal && !running.has(example);
   const invented = listedUnknown(to).filter(
     ({ fact, element = '' }) =>
       (fact === 'invented' || fact === 'port') && index.components.has(element),

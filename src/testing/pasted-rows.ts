@@ -38,7 +38,7 @@ export async function listedDesign(text: string): Promise<Topology> {
 }
 
 /** Each host as `name addresses roles locations`, in alphabetical order. */
-export function describeHosts(design: Topology): string[] {
+export function hostsAsLines(design: Topology): string[] {
   const index = indexTopology(design);
   return design.hosts
     .map(({ id, name, addresses, failureDomain }) =>

@@ -62,9 +62,12 @@ export function checkAddress(hasAddress: boolean, device: string | undefined): s
  * running services.
  */
 export const stage: readonly string[] = [
-  "staged='' pending=/run/quorate-install.pending",
+  "staged='' filled='' pending=/run/quorate-install.pending",
   'stamp=$(date +%Y%m%d%H%M%S)',
-  'forget() { for path in $staged; do rm -f "$path.new"; done; }',
+  'forget() {',
+  '    for path in $staged; do rm -f "$path.new"; done',
+  '    [ -z "$filled" ] || rm -rf "$filled"',
+  '}',
   'trap forget EXIT',
   "trap 'exit 1' HUP INT TERM",
   ...shellComments(
@@ -76,6 +79,8 @@ export const stage: readonly string[] = [
   '        -e \'s/ comment ".*"$//\' "$1"',
   '}',
   'same_settings() { [ -e "$2" ] && [ "$(settings "$1")" = "$(settings "$2")" ]; }',
+  ...shellComments('given PATH: the file of the bundle, or its copy with the values of this host.'),
+  'given() { if [ -n "$filled" ] && [ -f "$filled$1" ]; then echo "$filled$1"; else echo "$PWD$1"; fi; }',
   ...shellComments(
     'stage PATH MODE OWNER GROUP: copies a file next to its final path, with its permissions.',
   ),
@@ -88,21 +93,23 @@ export const stage: readonly string[] = [
   '        if [ -e "$1" ]; then',
   '            # Do not print secrets.',
   '            case $2 in',
-  '                *[45]) diff -u -B -I "^[[:space:]]*[#!]" "$1" ".$1" | sed "s/auth_pass .*/auth_pass .../" ;;',
+  '                *[45]) diff -u -B -I "^[[:space:]]*[#!]" "$1" "$(given "$1")" | sed "s/auth_pass .*/auth_pass .../" ;;',
   '            esac',
   '        fi',
   '        return 0',
   '    fi',
   '    staged="$staged $1"',
   '    mkdir -p "${1%/*}"',
-  '    install -m "$2" -o "$3" -g "$4" ".$1" "$1.new"',
+  '    install -m "$2" -o "$3" -g "$4" "$(given "$1")" "$1.new"',
   '}',
   ...shellComments('new PATH: the copy to check, or the bundle file in a dry run.'),
-  'new() { if [ "$dry_run" = yes ]; then echo "$PWD$1"; else echo "$1.new"; fi; }',
+  'new() { if [ "$dry_run" = yes ]; then given "$1"; else echo "$1.new"; fi; }',
 ];
 
 /** How `stage` compares in a dry run. */
-export const compareFiles: readonly string[] = ['is_installed() { same_settings ".$1" "$1"; }'];
+export const compareFiles: readonly string[] = [
+  'is_installed() { same_settings "$(given "$1")" "$1"; }',
+];
 
 /** The end of a run with `--check`, after all files are compared. */
 export const endOfCheck: readonly string[] = [

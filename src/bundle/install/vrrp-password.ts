@@ -4,9 +4,9 @@ import { vrrpPasswordFile } from '../shell/remote.ts';
 /** Lets a dry run expect the password in the installed keepalived.conf, which the bundle's lacks. */
 export const comparePassword: readonly string[] = [
   'is_installed() {',
-  '    if [ "$1" != /etc/keepalived/keepalived.conf ]; then same_settings ".$1" "$1"; return; fi',
+  '    if [ "$1" != /etc/keepalived/keepalived.conf ]; then same_settings "$(given "$1")" "$1"; return; fi',
   '    grep -qs auth_pass "$1" &&',
-  '        [ "$(settings ".$1")" = "$(settings "$1" | sed "/^    authentication {/,/}/d")" ]',
+  '        [ "$(settings "$(given "$1")")" = "$(settings "$1" | sed "/^    authentication {/,/}/d")" ]',
   '}',
 ];
 

@@ -9,7 +9,7 @@ import { blankTopology } from '../../design/model/blank-topology.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
-import { describeHosts, listedDesign } from '../../testing/pasted-rows.ts';
+import { hostsAsLines, listedDesign } from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { documentProblem } from '../../design/commands/gate.ts';
 import type { CliEnvironment } from '../command.ts';
@@ -59,7 +59,7 @@ it('gives the same hosts on the empty page, over a design and with --start', () 
         expect(documentProblem(topology)).toBeUndefined();
         const label = { text: { en: 'Paste' }, data: {} };
         const after = runCommands(on, { type: 'restore-version', label, topology });
-        expect(describeHosts(after)).toEqual(describeHosts(expected));
+        expect(hostsAsLines(after)).toEqual(hostsAsLines(expected));
         expect(after.failureDomains).toHaveLength(expected.failureDomains.length);
         expect(after.etcdClusters.map(({ placement }) => placement)).toEqual(
           expected.etcdClusters.map(({ placement }) => placement),

@@ -1,4 +1,4 @@
-import { isExampleName } from '../model/examples.ts';
+import { exampleInterface, isExampleName } from '../model/examples.ts';
 import { newKubernetesVersion, newEtcdVersion } from '../model/releases/newest.ts';
 import type { Topology } from '../model/topology.ts';
 import type { OpenValue } from '../site/open-values.ts';
@@ -60,4 +60,10 @@ export function acceptValue(topology: Topology, open: OpenValue): Command | unde
     default:
       return undefined;
   }
+}
+
+/** The edit that takes back the interface that somebody named for a host. */
+export function forgetInterface(id: string): Command {
+  const patch = { interface: exampleInterface };
+  return { type: 'update-element', collection: 'hosts', id, patch, example: true };
 }

@@ -38,8 +38,17 @@ const real = (): Topology =>
 
 it('counts a row for each host and endpoint of a template, its name and its backup target', () => {
   expect(openRows(openValues(indexTopology(template())))).toHaveLength(8 + 1 + 2);
-  expect(open(template())).toContain('interface host-lb-1 eth0');
-  expect(open(template()).filter((each) => each.startsWith('interface'))).toHaveLength(2);
+  expect(open(template()).filter((each) => each.startsWith('interface'))).toEqual([]);
+});
+
+it('asks for the interface only if another installer sets up kube-vip', () => {
+  const interfaces = (installer: 'kubeadm' | 'kubespray'): string[] => {
+    const design = topology().stacked(3).kubeVip('10.0.0.100').cluster({ installer }).build();
+    const marked = { ...design, checks: { ...design.checks, examples: ['eth0'] } };
+    return open(marked).filter((each) => each.startsWith('interface'));
+  };
+  expect(interfaces('kubeadm')).toEqual([]);
+  expect(interfaces('kubespray')).toHaveLength(3);
 });
 
 it('counts six rows for a sketch of five hosts with a VIP', () => {
@@ -53,7 +62,7 @@ it('counts six rows for a sketch of five hosts with a VIP', () => {
   const values = openValues(
     indexTopology(runCommands(hosts, { type: 'add-endpoint', kind: 'vip' })),
   );
-  expect([openRows(values).length, values.length]).toEqual([6, 8]);
+  expect([openRows(values).length, values.length]).toEqual([6, 6]);
 });
 
 it('takes a value as stated when somebody enters it, even the same one', () => {

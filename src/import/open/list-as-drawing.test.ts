@@ -6,7 +6,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { openValues } from '../../design/site/open-values.ts';
-import { describeHosts, listedDesign } from '../../testing/pasted-rows.ts';
+import { hostsAsLines, listedDesign } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildWorkbook } from '../../testing/workbook.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
@@ -47,10 +47,7 @@ describe('a list that starts a design', () => {
     expect(notes).toBe('');
     expect(design.checks.unknown).toBeUndefined();
     expect(design.cluster).toEqual(blankTopology().cluster);
-    expect(openValues(indexTopology(design)).map(({ what }) => what)).toEqual([
-      'interface',
-      'interface',
-    ]);
+    expect(openValues(indexTopology(design))).toEqual([]);
   });
 
   it('gets networks without its hosts', async () => {
@@ -73,7 +70,7 @@ describe('a list that starts a design', () => {
       ['d', '10.0.0.4', 'worker', ''],
     ];
     const zonesOf = (design: Topology): unknown[] =>
-      describeHosts(design).map((host) => /north|south/.exec(host)?.[0]);
+      hostsAsLines(design).map((host) => /north|south/.exec(host)?.[0]);
     const text = await drawn(rows.map((row) => `${row.join()}\n`).join(''));
     expect(zonesOf(text.design)).toEqual(['north', undefined, 'south', undefined]);
     expect(text.notes).toContain('b has an empty location');
@@ -87,7 +84,7 @@ describe('a list that starts a design', () => {
 describe('a list over a template', () => {
   it('takes the stacked etcd off the masters', async () => {
     const after = await pastedOn(template(), threeSites);
-    expect(describeHosts(after)).toEqual(describeHosts((await drawn(threeSites)).design));
+    expect(hostsAsLines(after)).toEqual(hostsAsLines((await drawn(threeSites)).design));
     expect(after.etcdClusters).toMatchObject([{ placement: 'external', members: { length: 3 } }]);
     expect(errorsOf(after)).toEqual([]);
   });

@@ -52,6 +52,8 @@ export function differencesOf(
   const keys = new Set([...designed.values.keys(), ...running.values.keys()]);
   // Without its script, nobody knows what a health check notices.
   if (isCheckUnknown(running)) keys.delete('check');
+  // If the design names no interface, install.sh has found the one of the host.
+  if (!designed.values.has('interface')) keys.delete('interface');
   const values = [...keys].flatMap((key): HostDifference[] => {
     const [wanted, found] = [designed.values.get(key), running.values.get(key)];
     const either = wanted ?? found;

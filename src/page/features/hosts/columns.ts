@@ -23,6 +23,6 @@ export function columnWidths(rows: readonly HostRow[]): ReadonlyMap<Column, numb
     ['zone', 92],
     ['address', width('address', 150, 20)],
   ]);
-  const holdsVip = rows.some(({ cells }) => cells.interface !== undefined);
-  return holdsVip ? widths.set('interface', width('interface', 100, 20)) : widths;
+  const hasInterfaces = rows.some(({ cells }) => cells.interface !== undefined);
+  return hasInterfaces ? widths.set('interface', width('interface', 100, 20)) : widths;
 }

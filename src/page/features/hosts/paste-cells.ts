@@ -75,12 +75,15 @@ function fromCell(
   lines: readonly (readonly string[])[],
   fields: ColumnFields,
 ): PastedCells {
-  const commands = lines.flatMap((line, row) =>
-    Object.values(rows[row]?.cells ?? {}).flatMap((cell) => {
-      const value = line[fields.findIndex((field) => field === cell.what)] ?? '';
-      return value === '' ? [] : [writeCell(index, cell, value)];
-    }),
-  );
+  const commands = lines.flatMap((line, at) => {
+    const { id: element = '', cells } = rows[at] ?? {};
+    return (['name', 'address', 'interface'] as const).flatMap((what) => {
+      const value = line[fields.indexOf(what)] ?? '';
+      // A host can have an interface without a cell for it.
+      const isThere = what === 'interface' ? index.hosts.has(element) : cells?.[what] !== undefined;
+      return value === '' || !isThere ? [] : [writeCell(index, { what, element }, value)];
+    });
+  });
   const label = message(texts.label, { count: lines.length });
   return { is: 'edit', command: { type: 'batch', label, commands } };
 }
