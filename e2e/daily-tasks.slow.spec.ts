@@ -37,7 +37,8 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
     expect(await canvas.shows(canvas.shape('zone', zone)), zone).toBe(true);
   }
 
-  await canvas.root.getByTitle('What if FRA-1 fails?').click();
+  await simulation.begin();
+  await simulation.fail(canvas.shape('zone', 'FRA-1'));
   const sentence = 'FRA-1 is lost: the API keeps working';
   await expect(simulation.answer).toContainText('FRA-1 is lost. Requests hang for up to 10 s.');
   await expect(simulation.times).toContainText('Assumes that FRA-1 and MUC-2 share a subnet.');

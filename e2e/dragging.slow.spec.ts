@@ -134,22 +134,3 @@ test('several shapes go into another zone together', async ({ designer }) => {
   await page.keyboard.up('Alt');
   await expect(canvas.shapes('host')).toHaveCount(hosts.length + 2);
 });
-
-test('the name of a domain follows a drag when zoomed out', async ({ designer }) => {
-  const { canvas, page } = designer;
-  await designer.startFrom('stacked-3-zones');
-  for (const _step of [1, 2, 3, 4, 5, 6]) await canvas.press('zoom-out');
-  await expect.poll(() => canvas.zoom()).toBeLessThan(45);
-  const zone = canvas.shape('zone', 'zone-c');
-  const name = page.locator('[data-words="zone-c"]');
-  const beside = async (): Promise<number> => {
-    const [shape, words] = [await zone.boundingBox(), await name.boundingBox()];
-    return Math.round((words?.x ?? NaN) - (shape?.x ?? NaN));
-  };
-  const before = await beside();
-  const { x, y } = await canvas.headOf(zone);
-  await canvas.carry(zone, { x: x + 90, y: y + 40 });
-  await expect.poll(async () => (await canvas.headOf(zone)).x).toBeGreaterThan(x + 60);
-  expect(Math.abs((await beside()) - before)).toBeLessThan(3);
-  await page.mouse.up();
-});

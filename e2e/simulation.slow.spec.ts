@@ -45,7 +45,8 @@ test('one click asks what happens without a zone, another one adds a master', as
 }) => {
   const { canvas, simulation, page } = designer;
   const heard = page.locator('span[aria-live="polite"]');
-  await canvas.shape('zone', 'zone-a').getByTitle(partOfLabel('canvas:menu.whatIf')).click();
+  await canvas.shape('zone', 'zone-a').click({ button: 'right', position: { x: 8, y: 8 } });
+  await page.getByRole('menuitem', namedBy('canvas:menu.whatIf', { name: 'zone-a' })).click();
   await expect(simulation.sentence).toHaveText(outcomeOf('zone-a'));
   await expect(simulation.headline).toHaveText('The API keeps working');
   await expect(heard).toContainText(`The API keeps working. ${outcomeOf('zone-a')}`);

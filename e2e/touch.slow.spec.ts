@@ -146,7 +146,8 @@ test('a link opens read only, answers taps, and is saved only as a copy', async 
 
   const host = canvas.shape('host', 'lb-1');
   const place = await host.boundingBox();
-  await canvas.root.getByTitle('What if zone-a fails?').tap();
+  await dock.getByRole('button', namedBy('app:dock.whatIf')).tap();
+  await canvas.shape('zone', 'zone-a').tap({ position: { x: 60, y: 12 } });
   await expect(simulation.sentence).toHaveText('zone-a is lost.');
   expect(await host.boundingBox(), 'the design stays in place').toEqual(place);
 

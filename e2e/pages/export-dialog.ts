@@ -1,7 +1,7 @@
 import type { Download, Locator, Page } from '@playwright/test';
 import { label, namedBy } from '../labels.ts';
 
-type Way = 'mermaid' | 'files' | 'page' | 'document' | 'firewall' | 'embed' | 'link';
+type Way = 'page' | 'document' | 'firewall' | 'embed' | 'link';
 
 /** The popover with everything that leaves the page. */
 export class ExportDriver {

@@ -14,7 +14,7 @@ it('leaves out the texts that a page does not need at its start', () => {
   expect(embed).toContain('Open in Quorate');
   // A text that another meaning sets apart, by more than one word.
   expect(embed).toContain('{count|zone|zones} [same number]');
-    expect(embed).toContain('{others} or {last}');
+  expect(embed).toContain('{others} or {last}');
   expect(embed).not.toContain('Keyboard shortcuts');
   expect(load(`${file}?for=app/main.tsx`)).toContain('Draw your control plane');
 });

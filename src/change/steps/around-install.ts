@@ -83,7 +83,7 @@ const agreed = /^\s*(virtual_router_id \S+|advert_int \S+|version \S+|auth_type 
 /** What the routers of each VIP must agree on, by its address. */
 function vrrpTerms(files: FileTexts): ReadonlyMap<string, string> {
   const [globals = '', ...instances] = (files[keepalivedConfPath] ?? '').split(/^vrrp_instance /m);
-  const version = /^\s*vrrp_version \d/m.exec(globals)?.[0];
+  const version = /vrrp_version \d/.exec(globals)?.[0];
   return new Map(
     instances.map((text) => {
       const address = /virtual_ipaddress \{\s*([^\s/]+)/.exec(text)?.[1] ?? '';

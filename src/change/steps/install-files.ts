@@ -61,15 +61,14 @@ export function installFiles(
     away: restarted.flatMap(({ loadBalancer }) => (loadBalancer ? [[loadBalancer.id]] : [])),
     warnings,
     run: [...run, ...(hasApi ? record : [])],
-    check: [
-      ...(held.length > 0 && hasApi
+    check:
+      held.length > 0 && hasApi
         ? [
             stepText({ en: 'Every host has its files, and exactly one host has each VIP.' }),
             ...check,
             stepCommands(...held.map((each) => untilHeldBy(1, each))),
           ]
-        : [stepText({ en: 'Every host has its files.' }), ...check]),
-    ],
+        : [stepText({ en: 'Every host has its files.' }), ...check],
     undo: [
       stepText({
         en: 'install.sh saves each replaced file next to the new one as `NAME.bak-TIME`. Put those back and reload the program.',

@@ -1,4 +1,4 @@
-import type { Layout, Shape, ShapeKind } from './layout-topology.ts';
+import type { Layout, Shape, ShapeKind } from './layout.ts';
 import { containsPoint, type Position } from './rect.ts';
 
 /**

@@ -4,16 +4,9 @@ import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { emptyTopology, topologySchema, type Topology } from '../model/topology.ts';
 import { hitDomain, hitHost, toRelative } from './hit.ts';
-import { layoutTopology, type Layout } from './layout-topology.ts';
-import {
-  cardHeight,
-  domainInset,
-  domainPadding,
-  endpointWidth,
-  hostHeight,
-  hostWidth,
-  shapeGap,
-} from './metrics.ts';
+import { layoutTopology } from './layout-topology.ts';
+import type { Layout } from './layout.ts';
+import { cardHeight, endpointWidth, hostHeight, hostWidth, shapeGap } from './metrics.ts';
 import type { Rect } from './rect.ts';
 
 const layoutOf = (topology: Topology): Layout => layoutTopology(indexTopology(topology));
@@ -116,7 +109,7 @@ describe('layout', () => {
           expect(overlaps(layout)).toEqual([]);
           expect(strays(layout)).toEqual([]);
           const { failureDomains, hosts, components, endpoints } = topology;
-          expect(layout.shapes.size).toBe(
+          expect(new Set([...layout.shapes.keys(), ...layout.stackOf.keys()]).size).toBe(
             failureDomains.length + hosts.length + components.length + endpoints.length,
           );
           expect(layoutOf(topology)).toEqual(layout);
@@ -165,32 +158,40 @@ describe('layout', () => {
     );
   });
 
-  it('uses stored positions relative to the domain, and enlarges the domain', () => {
-    const topology = parsed({
-      failureDomains: [{ id: 'z', kind: 'zone', name: 'z' }],
-      hosts: [
-        { id: 'far', name: 'far', failureDomain: 'z' },
-        { id: 'out', name: 'out', failureDomain: 'z' },
-        { id: 'new', name: 'new', failureDomain: 'z' },
-      ],
-      layout: {
-        z: { x: 100, y: -50, width: 300, height: 200 },
-        far: { x: 500, y: 400 },
-        out: { x: -40, y: 0 },
-      },
-    });
-    const { shapes } = layoutOf(topology);
-    const far = shapes.get('far')!.rect;
-    expect(far).toMatchObject({ x: 600, y: 350 });
-    expect(shapes.get('out')?.rect).toMatchObject({
-      x: 100 + domainPadding,
-      y: -50 + domainInset.y,
-    });
-    expect(shapes.get('z')?.rect).toMatchObject({
-      x: 100,
-      y: -50,
-      width: 500 + far.width + domainPadding,
-    });
+  it('moves a placed zone with its hosts, which stay in their slots', () => {
+    const design = topology().zones(2).controlPlanes(2).build();
+    const offsetIn = ({ shapes }: Layout): number[] => {
+      const [zone, host] = [shapes.get('zone-b')!.rect, shapes.get('host-m2')!.rect];
+      return [host.x - zone.x, host.y - zone.y];
+    };
+    const layout = { 'zone-b': { x: 900, y: -50, width: 3000 }, 'host-m2': { x: 500, y: 400 } };
+    const placed = layoutOf({ ...design, layout });
+    expect(placed.shapes.get('zone-b')?.rect).toMatchObject({ x: 900, y: -50 });
+    expect(offsetIn(placed)).toEqual(offsetIn(layoutOf(design)));
+  });
+
+  it('draws a few workers as cards, and more as one stack in each column', () => {
+    const kinds = (workers: number): string[] => {
+      const { shapes } = layoutOf(topology().zones(3).stacked(3).workers(workers).build());
+      return [...shapes.values()].flatMap(({ id, kind, hosts }) =>
+        id.startsWith('host-w') ? [`${kind} ${hosts?.length ?? 1}`] : [],
+      );
+    };
+    expect(kinds(6)).toEqual(Array.from({ length: 6 }, () => 'host 1'));
+    expect(kinds(7)).toEqual(['stack 3', 'stack 2', 'stack 2']);
+    expect(kinds(999)).toEqual(['stack 333', 'stack 333', 'stack 333']);
+  });
+
+  it('leaves out the frames of hypervisors with only workers if the table gets too wide', () => {
+    const builder = topology().zones(1).domain('hypervisor', 'esx-0', 'zone-a');
+    builder.stacked(3, { in: ['esx-0'] });
+    for (let at = 1; at < 10; at += 1) {
+      builder.domain('hypervisor', `esx-${at}`, 'zone-a').workers(1, { in: [`esx-${at}`] });
+    }
+    const { shapes } = layoutOf(builder.build());
+    const frames = [...shapes.values()].filter(({ kind }) => kind === 'failure-domain');
+    expect(frames.map(({ id }) => id)).toEqual(['zone-a', 'esx-0']);
+    expect(shapes.get('host-w1')).toMatchObject({ parent: 'zone-a', hosts: { length: 9 } });
   });
 
   it('aligns the masters of neighbouring zones, and makes the zones equally high', () => {
@@ -313,7 +314,7 @@ describe('dropping', () => {
     const { x, y } = layout.shapes.get('h')!.rect;
     expect(hitDomain(layout, { x, y })).toBe('z');
     expect(hitHost(layout, { x, y })).toBe('h');
-    expect(hitDomain(layout, { x: 1010, y: 10 })).toBe('r');
+    expect(hitDomain(layout, { x: 1005, y: 5 })).toBe('r');
     expect(hitDomain(layout, { x: 10, y: 10 })).toBeUndefined();
   });
 
@@ -324,7 +325,8 @@ describe('dropping', () => {
   });
 
   it('returns the point relative to the domain, as stored', () => {
-    const point = { x: 1150, y: 170 };
+    const { x, y } = layout.shapes.get('z')!.rect;
+    const point = { x: x + 50, y: y + 70 };
     expect(toRelative(layout, 'z', point)).toEqual({ x: 50, y: 70 });
     expect(toRelative(layout, undefined, point)).toEqual(point);
   });

@@ -10,7 +10,7 @@ const card = (x: number, y: number, patch: Partial<RouteEnd> = {}): RouteEnd => 
 describe('a detour', () => {
   const pathOf = (kind: string, from: RouteEnd, to: RouteEnd, ...others: RouteEnd[]): string => {
     const cards = [from, to, ...others].map((end) => end.card);
-    const detour = detourOf({ from, to, kind, lane: undefined }, cards, cards);
+    const detour = detourOf({ from, to, kind, lane: undefined }, cards);
     return canvasPath(from, to, kind, undefined, detour)[0];
   };
 

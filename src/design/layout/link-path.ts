@@ -25,6 +25,8 @@ export interface LinkLane {
   readonly offset: number;
   /** Whether the link falls straight down from a card that is as wide as its targets. */
   readonly falls: boolean;
+  /** For a link that passes a row: where it does so, and its lane in the gap below that row. */
+  readonly passes?: { readonly x: number; readonly y: number; readonly offset: number };
 }
 
 /** The way of a link that would otherwise pass behind a card. */
@@ -71,14 +73,17 @@ function lanePath(
   lane: LinkLane,
 ): LinkPath | undefined {
   const top = a.y + a.height;
-  if (lane.y < top || lane.y >= b.y) return undefined;
-  const to = b.x + b.width / 2 + lane.offset;
+  const { passes } = lane;
+  const last = passes ?? lane;
+  if (lane.y < top || last.y >= b.y) return undefined;
+  const to = b.x + b.width / 2 + last.offset;
   const falls = lane.falls && to > a.x && to < a.x + a.width;
   const from = falls ? to : a.x + a.width / 2 + lane.offset;
   const spots = corners([
     { x: from, y: top },
     { x: from, y: lane.y },
-    { x: to, y: lane.y },
+    ...(passes === undefined ? [] : [{ x: passes.x, y: lane.y }, passes]),
+    { x: to, y: last.y },
     { x: to, y: b.y },
   ]);
   return [
@@ -126,11 +131,10 @@ export function canvasPath(
 /**
  * Returns the way around the cards for a link whose usual path passes behind one. Undefined if the
  * link needs none, or there is none.
- * @param avoided the cards that are a reason for a detour
  */
 export function detourOf(
   { from, to, kind, lane }: UsualLink,
-  avoided: readonly Rect[],
+
   cards: readonly Rect[],
 ): Detour | undefined {
   const usual = spotsOnPath(canvasPath(from, to, kind, lane)[0]);
@@ -138,7 +142,7 @@ export function detourOf(
   const isStacked = joinsPeers(kind) && rectsOverlap({ ...from.card, y: to.card.y }, to.card);
   const isInTheWay = (card: Rect): boolean =>
     card === from.card || card === to.card ? isStacked : passesBehind(usual, card);
-  if (!avoided.some(isInTheWay)) return undefined;
+  if (!cards.some(isInTheWay)) return undefined;
   const spots = wayAround(from, to, joinsPeers(kind) ? 'peer' : 'request', cards);
   return spots && { spots, from: from.card, to: to.card };
 }

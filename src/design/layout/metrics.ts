@@ -1,4 +1,5 @@
 /** Sizes on the canvas, in canvas units (CSS pixels at zoom 1). */
+import type { Rect } from './rect.ts';
 import { widthOf } from './text-size.ts';
 
 /** Width of a host that is as wide as possible. Others fit their names, see `card-width.ts`. */
@@ -17,11 +18,12 @@ export const cardIcon = { x: 4, y: 11, size: 34 } as const;
 /** Height of the placeholder in a host without components. */
 export const emptyHostBody = 26;
 
+/** The name of a domain is above its contents on a phone. Elsewhere it is below, where no line passes. */
 export const domainHeaderHeight = 34;
-export const domainPadding = 16;
-/** The upper left corner of the contents of a domain. */
-export const domainInset = { x: domainPadding, y: domainHeaderHeight + 8 };
-export const domainMinHeight = 120;
+export const domainFootHeight = 38;
+export const domainPadding = 14;
+/** Room for the contents of an empty domain. */
+export const domainMinHeight = 68;
 
 export const endpointWidth = 212;
 export const endpointHeight = 52;
@@ -35,14 +37,27 @@ export const plainRowGap = 40;
 /** Above the frames of failure domains, where links have more space inside. */
 export const frameGap = 36;
 
-/** Space in the header of a domain that its name does not have. */
+/** Icon, margins and the sign of a problem. */
 const besideDomainName = 68;
 
 /** Width of a domain with one card, or with its name if that is longer. */
 export function minWidthOfDomain(cardWidth: number, name: string): number {
   const card = cardWidth + 2 * domainPadding;
-  const wanted = Math.ceil(widthOf(name, { size: 13, bold: true })) + besideDomainName;
-  return Math.max(card, Math.min(wanted, hostWidth + 2 * domainPadding));
+  return Math.max(card, Math.min(widthOfDomainName(name) + besideDomainName, 2 * hostWidth));
+}
+
+function widthOfDomainName(name: string): number {
+  return Math.ceil(widthOf(name, { size: 13, bold: true }));
+}
+
+/** Where the icon and the name of a domain are, at the foot of its frame. */
+export function domainNameRect({ x, y, width, height }: Rect, name: string): Rect {
+  return {
+    x,
+    y: y + height - domainFootHeight,
+    width: Math.min(width, widthOfDomainName(name) + besideDomainName - domainPadding),
+    height: domainFootHeight,
+  };
 }
 
 /** Height of a host with this many components. */

@@ -1,12 +1,16 @@
 import { useEffect } from 'react';
+import { message } from '../../design/model/message.ts';
 import { useEdit } from '../platform/react/edit.ts';
 import { useSession, useText, useWorkspace } from '../platform/react/workspace.tsx';
+import { deletedHosts } from '../store/deleted-hosts.ts';
 import { useToasts } from '../ui/toast.tsx';
 
 /** Only the newest notice has a button, because the next edit outdates it. */
 const withAction = 'notice with a button';
 
-/** Shows the notices of the session as toasts. */
+const undoText = { en: 'Undo' };
+
+/** Shows the notices of the session as toasts, and one for each edit that deletes hosts. */
 export function Notices(): null {
   const notices = useSession((state) => state.notices);
   const dismiss = useSession((state) => state.dismissNotice);
@@ -16,12 +20,23 @@ export function Notices(): null {
   const { say } = useText();
   useEffect(
     () =>
-      document.subscribe((now, was) => now.topology !== was.topology && toasts.dismiss(withAction)),
-    [document, toasts],
+      document.subscribe((now, was) => {
+        if (now.topology === was.topology) return;
+        const deleted = deletedHosts(was, now);
+        if (deleted === undefined) toasts.dismiss(withAction);
+        else {
+          const action = {
+            label: say(message(undoText)),
+            onSelect: () => void document.getState().undo(),
+          };
+          toasts.show({ id: withAction, severity: 'info', title: say(deleted), action });
+        }
+      }),
+    [document, toasts, say],
   );
   useEffect(() => {
-    for (const { id, tone, message, action } of notices) {
-      const title = say(message);
+    for (const { id, tone, message: said, action } of notices) {
+      const title = say(said);
       toasts.show({
         // A repeated notice replaces the previous one.
         id: action === undefined ? `${tone}: ${title}` : withAction,

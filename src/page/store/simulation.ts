@@ -46,8 +46,19 @@ export function scenarioOf({ steps, cursor }: Simulation): Scenario {
 
 /** Fails a working element or restores a failed one. A repeated failure is a new step. */
 export function toggleFailed(simulation: Simulation, id: string): Simulation {
-  const failed = scenarioOf(simulation).failed.includes(id);
-  return withStep(simulation, { action: failed ? 'restore' : 'fail', targets: [id] });
+  return toggleAllFailed(simulation, [id]);
+}
+
+/** Fails the elements that still run, in one step. If none does, restores all. */
+export function toggleAllFailed(simulation: Simulation, ids: readonly string[]): Simulation {
+  const failed = new Set(scenarioOf(simulation).failed);
+  const running = ids.filter((id) => !failed.has(id));
+  return withStep(
+    simulation,
+    running.length > 0
+      ? { action: 'fail', targets: running }
+      : { action: 'restore', targets: [...ids] },
+  );
 }
 
 /** Disconnects the locations, or connects them again. */

@@ -1,18 +1,19 @@
 import { portOf } from '../../design/graph/flows.ts';
 import { isSketch } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { type LayerKey, layerKeyOf, layerOrder, layerOfHost } from '../../design/layout/layers.ts';
 import type { Host } from '../../design/model/topology.ts';
-import { canvasOrder } from './canvas-order.ts';
-import { CardWriter, rowOfHost, type RowFacts } from './cards.ts';
+
+import { CardWriter, type RowFacts } from './cards.ts';
 import { columnsOf, placeFinder, regionsAround } from './columns.ts';
 import { barOf, directTargetOf, missingBar } from './endpoints.ts';
 import { flowsOf, type RequestFlow } from './flows.ts';
 import { balancersFormOne } from './joined-balancers.ts';
-import { layerKeyOf, layerOrder, layerWords, type LayerWords } from './layers.ts';
+import { layerWords, type LayerWords } from './layers.ts';
 import { pictureName } from './names.ts';
 import type { ContentOptions } from './options.ts';
 import { scopeOf, type PictureScope } from './scope.ts';
-import type { Bar, Card, CardLink, DesignTable, LayerKey, Row, Slot } from './table.ts';
+import type { Bar, Card, CardLink, DesignTable, Row, Slot } from './table.ts';
 
 const noWords: LayerWords = { name: '', needs: '', lacks: false };
 
@@ -20,7 +21,7 @@ const noWords: LayerWords = { name: '', needs: '', lacks: false };
 export function designTable(index: TopologyIndex, options: ContentOptions): DesignTable {
   const { language, small = false, regionFrame = false } = options;
   const scope = scopeOf(index, options);
-  const order = canvasOrder(index);
+
   const finder = placeFinder(index);
   const flows = flowsOf(index, scope);
   const keys = layerOrder(index);
@@ -28,18 +29,19 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   const isPlaced = ({ failureDomain }: Host): boolean =>
     finder.placeOf(failureDomain) !== undefined;
   const hostsOf = new Map<LayerKey, Host[]>(keys.map((key) => [key, []]));
-  for (const host of scope.hosts) hostsOf.get(rowOfHost(index, scope, host))?.push(host);
+  for (const host of scope.hosts)
+    hostsOf.get(layerOfHost(index, scope.componentsOn(host)))?.push(host);
   const balancers = hostsOf.get('load-balancer') ?? [];
   // If all load balancers are outside the places, they get a row above them.
   const above = balancers.length > 0 && !balancers.some(isPlaced) && scope.hosts.some(isPlaced);
   const inColumns = above ? scope.hosts.filter((host) => !balancers.includes(host)) : scope.hosts;
-  const { columns, columnOf } = columnsOf(index, finder, scope, order, inColumns, options);
+  const { columns, columnOf } = columnsOf(index, finder, scope, inColumns, options);
 
   const wordsOf = (key: LayerKey): LayerWords =>
     small ? noWords : layerWords(index, scope, key, language);
   const writer = new CardWriter(index, scope, flows, options, keys);
   const rows = keys.flatMap((key): Row[] => {
-    const hosts = order(hostsOf.get(key) ?? []);
+    const hosts = hostsOf.get(key) ?? [];
     if (hosts.length === 0) return [];
     const over = above && key === 'load-balancer';
     const inside = hosts.some((host) => scope.componentsOn(host).length > 1);
@@ -67,7 +69,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     return [{ key, ...wordsOf(key), above: over, slots, cards }];
   });
 
-  const bars = order(scope.endpoints).map((each) => barOf(index, scope, each, options));
+  const bars = scope.endpoints.map((each) => barOf(index, scope, each, options));
   // A sketch shows a part of a cluster, so nothing is missing from it.
   const missing =
     scope.whole && index.topology.endpoints.length === 0 && !isSketch(index)

@@ -1,16 +1,20 @@
 import { pictureName } from './names.ts';
 import { evenLines } from './even-lines.ts';
-import { edge, margin, regionPadding } from './place-columns.ts';
+import { edge, innerPadding, margin, regionPadding } from './place-columns.ts';
 import type { PictureSheet } from './sheet.ts';
 import type { PictureColumn, DesignTable } from './table.ts';
 import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 
+/** Room for the heads of the arrows into the first cards. */
+const innerHead = 12;
 const nameStyle = { size: 12, bold: true };
 
 /** Where the places begin, and whether their names are there. */
 export interface PlacesTop {
   readonly top: number;
   readonly named: boolean;
+  /** Where the hypervisors and racks in the places begin. */
+  readonly innerTop: number;
 }
 
 /**
@@ -35,7 +39,9 @@ export function beginPlaces(
     sheet.text('labels', region, edge, top + 17, sheet.colours.muted, { size: 11 });
   }
   sheet.y += sheet.sizes.placeHead + (named ? drawNames(sheet, columns, top + 19) : -4);
-  return { top, named };
+  const innerTop = sheet.y;
+  if (columns.some(({ inner }) => inner.length > 0)) sheet.y += innerHead;
+  return { top, named, innerTop };
 }
 
 /** As the cards, which have less room around them in narrow places. */
@@ -65,9 +71,28 @@ function drawNames(sheet: PictureSheet, columns: readonly PictureColumn[], y: nu
 export function drawPlaces(
   sheet: PictureSheet,
   { columns, regions }: DesignTable,
-  { top, named }: PlacesTop,
+  { top, named, innerTop }: PlacesTop,
 ): void {
-  const { bad, frame, region: ground, zone } = sheet.colours;
+  const { bad, frame, muted, region: ground, zone } = sheet.colours;
+  const inner = columns.flatMap((column) => column.inner);
+  // Below the last row, no arrow crosses a name.
+  const innerLines = inner.map(({ name, box }) =>
+    evenLines(name, box.width - 2 * innerPadding + 1, { size: 11 }),
+  );
+  inner.forEach(({ box, down }, at) =>
+    innerLines[at]?.forEach((line, row) =>
+      sheet.text(
+        'labels',
+        line,
+        box.x + innerPadding,
+        sheet.y + 16 + 13 * row,
+        down ? bad : muted,
+        { size: 11 },
+      ),
+    ),
+  );
+  if (inner.length > 0) sheet.y += 10 + 13 * Math.max(...innerLines.map(({ length }) => length));
+  const innerHeight = sheet.y - innerTop;
   if (!named) sheet.y += 16 + drawNames(sheet, columns, sheet.y + 19);
   sheet.y += sheet.sizes.placeFoot;
   const height = sheet.y - top;
@@ -113,6 +138,12 @@ export function drawPlaces(
         'stroke-dasharray': place === undefined || cut ? '5 4' : undefined,
       },
     );
+  }
+  for (const { id, box, down } of inner) {
+    Object.assign(box, { y: innerTop, height: innerHeight });
+    sheet.shape('places', [id], box, 6, zone, down ? bad : frame, {
+      'stroke-width': down ? 2 : undefined,
+    });
   }
   sheet.y += below;
 }

@@ -1,12 +1,18 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { onlyRegion, soleComponent, type Layout } from '../../design/layout/layout-topology.ts';
+import { isFreeHost } from '../../design/layout/grid.ts';
+import { type LayerKey, layerKeyOf, layerOrder } from '../../design/layout/layers.ts';
+import {
+  type Layout,
+  onlyRegion,
+  soleComponent,
+  shapeShowing,
+} from '../../design/layout/layout.ts';
 import { hostHeaderHeight } from '../../design/layout/metrics.ts';
 import type { Rect } from '../../design/layout/rect.ts';
 import { inLanguage, type Language } from '../../design/model/message.ts';
-import { layerKeyOf, layerOrder, layerWords } from './layers.ts';
+import { layerWords } from './layers.ts';
 import { pictureName } from './names.ts';
 import { scopeOf } from './scope.ts';
-import type { LayerKey } from './table.ts';
 import { clientWords, hasUndrawnProxies } from './words.ts';
 
 /** What the margin of the canvas says beside a row. */
@@ -33,7 +39,7 @@ export interface LayerLabel {
 export const labelWidth = 126;
 export const labelHeight = 34;
 /** Between the margin and the design. */
-const gap = 10;
+const gap = 14;
 
 /** Where the margin of a drawing begins. */
 export function marginOf(bounds: Rect): number {
@@ -120,21 +126,22 @@ interface Row {
   readonly members: string[];
 }
 
-function rowsOf(index: TopologyIndex, { shapes }: Layout): ReadonlyMap<LayerKey, Row> {
+function rowsOf(index: TopologyIndex, layout: Layout): ReadonlyMap<LayerKey, Row> {
   const rows = new Map<LayerKey, Row>();
   const add = (key: LayerKey, id: string, { y, height }: Rect): void => {
     const row = rows.get(key);
     const members = row?.members ?? [];
     members.push(id);
     const middle = y + height / 2;
-    const isInSlot = !Object.hasOwn(index.topology.layout, index.components.get(id)?.host ?? id);
+    const host = index.hosts.get(index.components.get(id)?.host ?? id);
+    const isInSlot = host === undefined || !isFreeHost(index, host);
     if (row === undefined || (isInSlot === row.isInSlot ? middle < row.middle : isInSlot)) {
       rows.set(key, { middle, isInSlot, members });
     }
   };
   for (const component of index.topology.components) {
-    const card = shapes.get(component.host)?.rect;
-    const rect = shapes.get(component.id)?.rect;
+    const card = shapeShowing(layout, component.host)?.rect;
+    const rect = shapeShowing(layout, component.id)?.rect;
     if (card === undefined || rect === undefined) continue;
     // Masters have their label beside the name of the host.
     const head = component.kind === 'control-plane' ? { ...card, height: hostHeaderHeight } : rect;
@@ -145,7 +152,7 @@ function rowsOf(index: TopologyIndex, { shapes }: Layout): ReadonlyMap<LayerKey,
     );
   }
   for (const { id } of index.topology.hosts) {
-    const card = shapes.get(id)?.rect;
+    const card = shapeShowing(layout, id)?.rect;
     if (card !== undefined && !index.componentsOnHost.has(id)) add('empty', id, card);
   }
   return rows;

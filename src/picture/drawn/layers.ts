@@ -6,6 +6,7 @@ import {
   backendsOf,
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
+import type { LayerKey } from '../../design/layout/layers.ts';
 import { isDevice } from '../../design/model/devices.ts';
 import { softwareNames } from '../../design/model/load-balancer-settings.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
@@ -13,25 +14,7 @@ import type { Component } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
 import { pictureName } from './names.ts';
 import type { PictureScope } from './scope.ts';
-import type { LayerKey } from './table.ts';
 import { layerNames, pictureTexts } from './words.ts';
-
-/** The layer of a component: its kind, and of etcd the cluster. */
-export function layerKeyOf(index: TopologyIndex, { id, kind }: Component): LayerKey {
-  return kind === 'etcd' ? `etcd:${index.clusterOfMember.get(id)?.id ?? ''}` : kind;
-}
-
-/** All layers in the order that a request passes them. */
-export function layerOrder({ topology }: TopologyIndex): readonly LayerKey[] {
-  return [
-    'load-balancer',
-    'control-plane',
-    ...topology.etcdClusters.map(({ id }): LayerKey => `etcd:${id}`),
-    'etcd:',
-    'worker',
-    'empty',
-  ];
-}
 
 export interface LayerWords {
   readonly name: string;

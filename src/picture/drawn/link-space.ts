@@ -1,4 +1,4 @@
-import { stackBuses, type Bus, type Passing } from './buses.ts';
+import { placeBuses, type PictureBus, type Passing } from './buses.ts';
 import { groupedBy, type LinkGroup } from './link-groups.ts';
 import type { LinkLines } from './link-lines.ts';
 import { left } from './place-columns.ts';
@@ -27,7 +27,7 @@ interface Entry {
   readonly group: LinkGroup;
   readonly offset: number;
   readonly top: number;
-  readonly bus?: Bus;
+  readonly bus?: PictureBus;
 }
 
 /** Lines of one entry into one place, or to one card. */
@@ -42,7 +42,7 @@ interface Cell {
 export class LinkRouter {
   readonly #lines: LinkLines;
   readonly #passing: Passing[] = [];
-  #buses: readonly Bus[] = [];
+  #buses: readonly PictureBus[] = [];
   #entries: readonly Entry[] = [];
 
   constructor(lines: LinkLines) {
@@ -61,8 +61,7 @@ export class LinkRouter {
         busOf(group, group.sources.filter(isAbove), group.targets, this.#cameFor(group)),
       );
     this.#skip(buses, later, isAbove);
-    const count = stackBuses(buses);
-    for (const bus of buses) bus.y = top + above + 10 * bus.slot;
+    const last = placeBuses(buses, top + above);
     this.#buses = buses;
     this.#entries = [
       ...direct.flatMap((group) =>
@@ -72,7 +71,7 @@ export class LinkRouter {
         .filter(({ targets }) => targets.length > 0)
         .map((bus) => ({ group: bus.group, offset: bus.offset, top: bus.y, bus })),
     ];
-    return count > 0 ? top + above + 10 * (count - 1) + below : top + empty;
+    return buses.length > 0 ? last + below : top + empty;
   }
 
   /** Where the lines to the lower row enter the places. */
@@ -107,7 +106,7 @@ export class LinkRouter {
    * What skips the next row runs down left of the columns. It leaves the bus of the same sources
    * if there is one.
    */
-  #skip(buses: Bus[], later: readonly LinkGroup[], isAbove: LinkSpace['isAbove']): void {
+  #skip(buses: PictureBus[], later: readonly LinkGroup[], isAbove: LinkSpace['isAbove']): void {
     for (const group of later) {
       const sources = group.sources.filter(isAbove);
       if (sources.length === 0) continue;
@@ -185,7 +184,7 @@ export class LinkRouter {
     });
   }
 
-  #drawBus({ group, sources, came, leaves, offset, y }: Bus, cells: readonly Cell[]): void {
+  #drawBus({ group, sources, came, leaves, offset, y }: PictureBus, cells: readonly Cell[]): void {
     const dashed = isStandby(group);
     const starts = sources.map((source) => middleOf(source) + offset);
     const ends = [...starts, ...cells.map(({ x }) => x), ...leaves, ...came.map(({ x }) => x)];
@@ -204,11 +203,11 @@ export class LinkRouter {
 
 function busOf(
   group: LinkGroup,
-  sources: Bus['sources'],
+  sources: PictureBus['sources'],
   targets: readonly Card[],
   came: readonly Passing[],
-): Bus {
-  return { group, sources, targets, came, leaves: [], slot: 0, offset: 0, y: 0 };
+): PictureBus {
+  return { group, sources, targets, came, leaves: [], offset: 0, y: 0 };
 }
 
 function isStandby(group: LinkGroup): boolean {

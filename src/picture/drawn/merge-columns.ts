@@ -19,7 +19,9 @@ export function mergeEqualColumns(table: DesignTable, language: Language): Desig
   const groups = groupedBy(table.columns, (column) => {
     const { place, region, down, cut } = column;
     const cards = cardsIn(column).map((card) => `${card.row} ${lookOf(card)}`);
-    return [place?.kind, region?.id, down, cut, ...cards.toSorted()].join('\n');
+    return [place?.kind, region?.id, down, cut, column.inner[0]?.id, ...cards.toSorted()].join(
+      '\n',
+    );
   });
   const now = new Map<Card, Card>();
   const columns = Array.from(groups.values(), (equal) => {

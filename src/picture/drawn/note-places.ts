@@ -28,6 +28,8 @@ export interface NoteSurroundings {
   readonly frames: readonly Rect[];
   /** What else no note may cover. */
   readonly others: readonly Rect[];
+  /** Texts below the cards, which no note covers and no line crosses. */
+  readonly names?: readonly Rect[];
   readonly ownerOf: (id: string) => NoteOwner;
 }
 
@@ -77,7 +79,8 @@ export function notesAtOwners(
   const done: PlacedNote[] = [];
   for (const note of notes) {
     const owner = around.ownerOf(note.on ?? '');
-    const taken = [...around.cards, ...around.others, ...done.map(({ rect }) => rect)];
+    const { cards, others, names = [] } = around;
+    const taken = [...cards, ...others, ...names, ...done.map(({ rect }) => rect)];
     const near =
       owner.rect && (owner.isFrame ? inFrame : besideCard)(note, owner.rect, around, taken);
     done.push(near ?? hanging(note, owner, around, done));
@@ -162,14 +165,19 @@ function isFreeBelow(x: number, from: Rect, cards: readonly Rect[]): boolean {
 }
 
 /** The way down from a shape that passes between the cards. */
-function wayDown(from: Rect, isFrame: boolean, cards: readonly Rect[]): readonly Position[] {
+function wayDown(
+  from: Rect,
+  isFrame: boolean,
+  { cards, names = [] }: NoteSurroundings,
+): readonly Position[] {
+  const obstacles = [...cards, ...names];
   const wanted = from.x + (isFrame ? Math.min(30, from.width / 4) : from.width / 2);
   const y = bottomOf(from);
-  const lanes = [wanted, ...cards.flatMap((card) => [card.x - 3, rightOf(card) + 3])];
+  const lanes = [wanted, ...obstacles.flatMap((each) => [each.x - 3, rightOf(each) + 3])];
   const x =
     lanes
       .toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))
-      .find((lane) => isFreeBelow(lane, from, cards)) ?? wanted;
+      .find((lane) => isFreeBelow(lane, from, obstacles)) ?? wanted;
   // Requests leave a card in its middle.
   const meetsLink =
     !isFrame &&
@@ -187,10 +195,11 @@ function wayDown(from: Rect, isFrame: boolean, cards: readonly Rect[]): readonly
 function hanging(
   note: DesignNote,
   { name, rect: from, isFrame }: NoteOwner,
-  { area, cards }: NoteSurroundings,
+  around: NoteSurroundings,
   done: readonly PlacedNote[],
 ): PlacedNote {
-  const way = from === undefined ? [] : wayDown(from, isFrame, cards);
+  const { area, cards } = around;
+  const way = from === undefined ? [] : wayDown(from, isFrame, around);
   const lane = way.at(-1)?.x ?? area.x;
   const widest = Math.min(area.width, Math.max(widthForNote(note.text), from?.width ?? 0));
   const top = bottomOf(area) + drop;

@@ -1,17 +1,20 @@
+import type { LayerKey } from '../../design/layout/layers.ts';
 import type { Language } from '../../design/model/message.ts';
-import { groupedBy } from './link-groups.ts';
 import { mergeEqualColumns } from './merge-columns.ts';
 import { mergeEqualHosts } from './merge-hosts.ts';
 import {
   middleOf,
   type Bar,
+  type Boxed,
   type Card,
   type PictureColumn,
   type DesignTable,
-  type LayerKey,
   type Row,
 } from './table.ts';
-import type { PictureSizes } from './sizes.ts';
+import { pictureName } from './names.ts';
+import { usualSizes, type PictureSizes } from './sizes.ts';
+import { placeFrames, type PlacedColumns, type Span } from '../../design/layout/place-columns.ts';
+import { groupBy } from '../../design/model/group-by.ts';
 import { widestPiece, widthOf } from '../../design/layout/text-size.ts';
 
 /** Sizes of the whole picture, in pixels. */
@@ -22,6 +25,9 @@ export const left = edge + margin;
 /** Only more places than this can become one column, and only if the picture gets wider than this. */
 const mostPlaces = 6;
 const slightlyWider = 1.05;
+const mostGrowth = 1.6;
+/** Narrower cards have less room before their text. */
+export const leastWideCard = 130;
 /** Around the places inside the frame of a region. */
 export const regionPadding = 6;
 
@@ -84,22 +90,26 @@ function place(
       fullest.key === 'worker' ? sizes.narrowestWorker : sizes.narrowestCard,
       leastWidth(table, sizes),
     );
+    // The hosts of the control plane keep their own cards for longer, and the picture grows instead.
+    const limit = fullest.key === 'worker' || sizes !== usualSizes ? room : room * mostGrowth;
     if (most(fullest) < 2 || total(least) <= room) break;
     if (fullest.key !== 'worker' && spacing === wide) {
       spacing = tight;
       continue;
     }
-    table = mergeEqualHosts(table, fullest, language);
+    if (total(least) > limit) table = mergeEqualHosts(table, fullest, language);
     counts = cardCounts(table);
     rest = rest.filter((row) => row !== fullest);
   }
 
   const least = leastWidth(table, sizes);
-  let card = sizes.widestCard;
+  let card = Math.max(least, sizes.widestCard);
   while (card > least && total(card) > room) card = Math.max(least, card - 1);
+  // Just above this width, a card has less room for text than just below it.
+  if (least < leastWideCard && card >= leastWideCard) card = Math.max(card, least + 6);
   const stretch = stretchOf(total(card), room, columns.length, table.endpoints);
   const widths = widthsAt(card).map((width) => width + stretch);
-  const inColumns = table.rows.map(({ cards }) => groupedBy(cards, (each) => each.column));
+  const inColumns = table.rows.map(({ cards }) => groupBy(cards, cellOf));
   let x = left;
   columns.forEach((column, at) => {
     const inRegion = regions.some((region) => region === column.region);
@@ -108,7 +118,22 @@ function place(
     column.box.width = widths[at] ?? 0;
     x += column.box.width + spacing.between;
     if (inRegion && columns[at + 1]?.region !== column.region) x += regionPadding;
-    for (const cards of inColumns) placeCards(cards.get(column) ?? [], column, card, spacing);
+    const content = contentOf(column, counts, spacing.gap, card);
+    const inside = ({ x: from, width }: Span): Span => ({
+      x: middleOf(column) - content.width / 2 + from,
+      width,
+    });
+    for (const { id, box } of column.inner)
+      Object.assign(box, inside(content.frames.get(id) ?? box));
+    for (const cell of [column, ...column.inner]) {
+      const own = content.cells.get(cell === column ? '' : cell.id);
+      const whole = {
+        x: column.box.x + spacing.padding,
+        width: column.box.width - 2 * spacing.padding,
+      };
+      const span = column.inner.length === 0 || own === undefined ? whole : inside(own);
+      for (const cards of inColumns) placeCards(cards.get(cell) ?? [], span, card, spacing.gap);
+    }
   });
   const right = x - spacing.between;
   return {
@@ -120,19 +145,42 @@ function place(
   };
 }
 
-/** Number of cards per row and column. */
-type CardCounts = ReadonlyMap<LayerKey, ReadonlyMap<PictureColumn, number>>;
+/** Number of cards per row and cell. A cell is a column, or a hypervisor or rack in it. */
+type CardCounts = ReadonlyMap<LayerKey, ReadonlyMap<Boxed, number>>;
+
+const cellOf = ({ inner, column }: Card): Boxed | undefined => inner ?? column;
 
 function cardCounts({ rows }: DesignTable): CardCounts {
   return new Map(
-    rows.map(({ key, cards }) => {
-      const counts = new Map<PictureColumn, number>();
-      for (const { column } of cards) {
-        if (column !== undefined) counts.set(column, (counts.get(column) ?? 0) + 1);
-      }
-      return [key, counts];
-    }),
+    rows.map(({ key, cards }) => [
+      key,
+      new Map(Array.from(groupBy(cards, cellOf), ([cell, { length }]) => [cell, length])),
+    ]),
   );
+}
+
+/** Between a hypervisor or rack and its cards. */
+export const innerPadding = 6;
+
+/** Places what is inside a column, from x = 0. */
+function contentOf(
+  column: PictureColumn,
+  counts: CardCounts,
+  gap: number,
+  card: number,
+): PlacedColumns {
+  const widths = new Map<string, number>();
+  for (const cell of [column, ...column.inner]) {
+    const count = Math.max(...Array.from(counts.values(), (row) => row.get(cell) ?? 0));
+    if (count > 0) widths.set(cell === column ? '' : cell.id, count * (card + gap) - gap);
+  }
+  const frames = column.inner.map(({ id, name }) => ({
+    id,
+    parent: '',
+    padding: innerPadding,
+    leastWidth: Math.min(widestName, widthOf(name, { size: 11 })) + 2 * innerPadding,
+  }));
+  return placeFrames(frames, widths, gap);
 }
 
 function columnWidths(
@@ -142,29 +190,31 @@ function columnWidths(
   card: number,
 ): number[] {
   return columns.map((column) => {
-    const count = Math.max(1, ...Array.from(counts.values(), (row) => row.get(column) ?? 0));
     const name = Math.min(120, widestPiece(column.name, { size: 12, bold: true })) + 8;
-    return Math.max(count * card + (count - 1) * gap, name) + 2 * padding;
+    return Math.max(card, contentOf(column, counts, gap, card).width, name) + 2 * padding;
   });
 }
 
+/** A longer name breaks, because it would make every card too wide. */
+const widestName = 240;
 const nameStyle = { size: 13, bold: true };
 
-/** The least width of all cards. A short name stays on one line, a longer one breaks. */
+/** The least width of all cards. Names and addresses stay on one line. */
 function leastWidth({ rows }: DesignTable, { narrowestCard }: PictureSizes): number {
   const cards = rows.filter(({ above }) => !above).flatMap((row) => row.cards);
   return Math.max(narrowestCard, ...cards.map(leastCardWidth));
 }
 
 function leastCardWidth({ name, hosts, parts, details }: Card): number {
-  const one = hosts.length === 1;
-  const short = one && widthOf(name, nameStyle) < 70;
+  const names = new Set(hosts.flatMap((host) => [pictureName(host), ...host.addresses]));
   const widths = [
-    (short ? widthOf : widestPiece)(name, nameStyle) + 10.5,
+    (hosts.length === 1 ? widthOf : widestPiece)(name, nameStyle) + 10.5,
     ...parts.map((part) => widestPiece(part.short, { size: 12 }) + 20),
-    ...(one ? details.map((text) => widestPiece(text, { size: 11 }) + 12) : []),
+    ...details.map((text) => (names.has(text) ? widthOf : widestPiece)(text, { size: 11 }) + 12),
   ];
-  return Math.min(120, Math.max(...widths));
+  const narrow = Math.max(...widths);
+  // A wide card has more room before its text.
+  return Math.min(widestName, Math.ceil(narrow < leastWideCard ? narrow : narrow + 6));
 }
 
 /** How much wider each column gets, so that the picture has its width or an endpoint its room. */
@@ -193,23 +243,12 @@ export function barWidth({ name, address }: Bar): number {
   return 40 + widthOf(name, nameStyle) + 12 + widthOf(address, { size: 12 }) + 22;
 }
 
-function placeCards(
-  cards: readonly Card[],
-  column: PictureColumn,
-  width: number,
-  { gap, padding }: Spacing,
-): void {
-  const [first] = cards;
-  if (cards.length === 1 && first !== undefined && first.hosts.length > 1) {
-    first.box.x = column.box.x + padding;
-    first.box.width = column.box.width - 2 * padding;
-    return;
-  }
-  const run = cards.length * (width + gap) - gap;
-  cards.forEach(({ box }, at) => {
-    box.x = middleOf(column) - run / 2 + at * (width + gap);
-    box.width = width;
-  });
+function placeCards(cards: readonly Card[], cell: Span, width: number, gap: number): void {
+  const isStack = cards.length === 1 && cards.every(({ hosts }) => hosts.length > 1);
+  const start = cell.x + (cell.width - cards.length * (width + gap) + gap) / 2;
+  cards.forEach(({ box }, at) =>
+    Object.assign(box, isStack ? cell : { x: start + at * (width + gap), width }),
+  );
 }
 
 /** Distance between cards above the places. */

@@ -1,3 +1,4 @@
+import type { LayerKey } from '../../design/layout/layers.ts';
 import type {
   ComponentKind,
   EndpointKind,
@@ -52,10 +53,14 @@ export interface PictureColumn extends Boxed {
   readonly down: boolean;
   /** Whether other places cannot reach it. */
   readonly cut: boolean;
+  /** The hypervisors or racks in it. */
+  readonly inner: readonly InnerColumn[];
 }
 
-/** A kind of component, or `etcd:` with the id of a cluster. `empty` is for hosts without any. */
-export type LayerKey = ComponentKind | 'empty' | `etcd:${string}`;
+export interface InnerColumn extends Boxed {
+  readonly name: string;
+  readonly down: boolean;
+}
 
 export interface Row {
   readonly key: LayerKey;
@@ -87,6 +92,7 @@ export interface Card extends Boxed {
   readonly row: LayerKey;
   /** Undefined in a row above the places. */
   readonly column: PictureColumn | undefined;
+  readonly inner?: InnerColumn | undefined;
   /** More than one if equal hosts are drawn as one. */
   readonly hosts: readonly Host[];
   /** Ids of the hosts, and of their components if these have no part of the card. */

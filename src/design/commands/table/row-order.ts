@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import type { Host } from '../../model/topology.ts';
-import { tierOf } from '../../layout/layout-topology.ts';
+import { tierOf } from '../../layout/layers.ts';
 
 const layers: readonly ReturnType<typeof tierOf>[] = [
   'load-balancer',

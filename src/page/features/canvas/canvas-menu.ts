@@ -1,6 +1,6 @@
 import { FlaskConical, Plus, Spline } from 'lucide-react';
 import { nameOf } from '../../../design/graph/name-of.ts';
-import { soleComponent } from '../../../design/layout/layout-topology.ts';
+import { soleComponent } from '../../../design/layout/layout.ts';
 import { isDevice } from '../../../design/model/devices.ts';
 import { useAction, type ActionId, type ActionView } from '../../platform/react/actions.tsx';
 import { useEdit } from '../../platform/react/edit.ts';
@@ -64,6 +64,7 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
       ...whole,
     ];
   }
+  if (scene.layout.stackOf.has(id)) return [move, duplicate, copy, cut, remove];
   const link = index.topology.links.find((each) => each.id === id);
   const host = index.hosts.has(id) && !isDevice(id) ? id : undefined;
   const domain = index.domains.has(id) ? id : undefined;

@@ -1,15 +1,7 @@
-/** Creates the element of a shape if the canvas is painted and the shape has none. */
-let summon: ((id: string) => void) | undefined;
-
-/** Sets how missing elements are created. Undefined if all visible shapes have elements. */
-export function setElementCreator(answer: typeof summon): void {
-  summon = answer;
-}
-
 /** Focuses a shape. Returns false if it is not on the canvas. */
 export function focusShape(id: string | undefined): boolean {
   if (id === undefined) return false;
-  if (elementOf(id) === null) summon?.(id);
+
   const found = elementOf(id);
   // The host has the focus for its only component.
   const shape = found?.dataset['card'] === undefined ? found : elementOf(found.dataset['card']);

@@ -1,5 +1,6 @@
 import { useRef, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
+import { elementsShownBy } from '../../../design/layout/layout.ts';
 import { useAction } from '../../platform/react/actions.tsx';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
@@ -10,6 +11,7 @@ import { stepCommand } from './interaction/table-move.ts';
 import { nextShape, type Direction } from './interaction/walk.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { isTreeFocused } from './use-shape-tree.ts';
+import { listStack } from './use-stacks.ts';
 import { texts } from './texts.ts';
 
 const directions: Readonly<Record<string, { x: number; y: number; name: Direction }>> = {
@@ -45,7 +47,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
   const space = useRef<string | undefined>(undefined);
   const { index, layout, rects, nodes } = scene;
   const select = (ids: Iterable<string>): void =>
-    session.getState().select(ids, { inspect: false });
+    session.getState().select(elementsShownBy(layout, ids), { inspect: false });
 
   const goTo = (id: string | undefined, choose: boolean): void => {
     if (id === undefined) {
@@ -54,14 +56,13 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
     }
     if (choose) select([id]);
     const { requestView } = session.getState();
-    // A shape outside the view may have no element, so centre it first. A domain can be larger than
-    // the view, so do not scroll to show all of it.
-    if (!focusShape(id)) requestView('centre', [id]);
-    else if (!index.domains.has(id)) requestView('reveal', [id]);
+    focusShape(id);
+    // A domain can be larger than the view, so do not scroll to show all of it.
+    if (!index.domains.has(id)) requestView('reveal', [id]);
   };
   const move = (id: string, by: { x: number; y: number }): void => {
     const { selection } = session.getState();
-    const moved = selection.has(id) ? selection : new Set([id]);
+    const moved = selection.has(id) ? selection : new Set(elementsShownBy(layout, [id]));
     if (moved !== selection) select(moved);
     const command = stepCommand(index, moved, id, by.x + by.y > 0 ? 1 : -1);
     if (command === undefined) announce(t('aria.nothingThere'));
@@ -97,6 +98,10 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
         space.current = event.repeat ? space.current : id;
         return true;
       case 'Enter':
+        if (layout.stackOf.has(id)) {
+          listStack(session, elementsShownBy(layout, [id]));
+          return true;
+        }
         select([id]);
         // Synchronously, because the next key must already reach the inspector.
         flushSync(() => session.getState().set({ inspecting: true }));
@@ -123,9 +128,9 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
       const id = shapeUnder(event.target);
       if (event.key === ' ' && id !== undefined && id === space.current) {
         const { selection } = session.getState();
-        select(
-          selection.has(id) ? [...selection].filter((each) => each !== id) : [...selection, id],
-        );
+        const meant = new Set(elementsShownBy(layout, [id]));
+        const others = [...selection].filter((each) => !meant.has(each));
+        select(selection.has(id) ? others : [...others, id]);
       }
       if (event.key === ' ') space.current = undefined;
       if (id === undefined || !arrivals.has(event.key)) return;

@@ -2,6 +2,7 @@ import { useReactFlow } from '@xyflow/react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { withDeviceCards } from '../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { shapeShowing } from '../../../design/layout/layout.ts';
 import type { Rect, Position } from '../../../design/layout/rect.ts';
 import type { Message } from '../../../design/model/message.ts';
 import { addItem, planAddition } from '../../platform/react/addition.ts';
@@ -14,8 +15,8 @@ import { heldCard, type HeldCard } from './interaction/held-card.ts';
 import { hintForItem } from './interaction/hint.ts';
 import { spotForItem, spotTarget, placeAtSpot, type DropSpot } from './interaction/spot.ts';
 import { bandAround } from './interaction/table-move.ts';
-import { manyShapes } from './overview/use-large-canvas.ts';
-import { previewDropLayout } from './scene/drop-layout.ts';
+
+import { keepsColumns, previewDropLayout } from './scene/drop-layout.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { fitZoom } from './view-after.ts';
 import { paletteRoom, leastMargin, type CanvasViewport } from './view-fit.ts';
@@ -147,7 +148,7 @@ function outcomeOf(
   };
 }
 
-/** Shows the design after the drop. A host that takes the entry, or a large design, is only marked. */
+/** Shows the design after the drop. A host that takes the entry, or a location that would grow, is only marked. */
 function showPlan(
   workspace: Workspace,
   { index, layout }: Scene,
@@ -157,10 +158,14 @@ function showPlan(
   left: number,
 ): Plan {
   const { after, id, refusal } = outcomeOf(workspace, item, spot);
-  const isShown = after !== index && spot.host === undefined && layout.shapes.size <= manyShapes;
-  const dropLayout = after && isShown ? previewDropLayout(index, layout, after, left) : undefined;
+  const isShown = after !== index && spot.host === undefined;
+  const preview = after && isShown ? previewDropLayout(index, layout, after, left) : undefined;
+  // A zone that grew under the pointer would take the card that is on its way to the next one.
+  const isStill =
+    item.make === 'failure-domain' || (preview && keepsColumns(layout, preview.layout));
+  const dropLayout = isStill ? preview : undefined;
   const card = dropLayout?.index.components.get(id ?? '')?.host ?? id;
-  const slot = dropLayout?.layout.shapes.get(card ?? '')?.rect;
+  const slot = dropLayout && shapeShowing(dropLayout.layout, card ?? '')?.rect;
   ui.setState({
     dropLayout,
     row:

@@ -1,5 +1,6 @@
 import { useStoreApi, type EdgeChange, type NodeChange } from '@xyflow/react';
 import { useCallback } from 'react';
+import { type Layout, elementsShownBy } from '../../../design/layout/layout.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { existingIds } from '../../store/membership.ts';
 import { elementOfLine } from './scene/links.ts';
@@ -8,7 +9,9 @@ import { isSimulating } from '../../store/mode.ts';
 type SelectChange = Extract<NodeChange | EdgeChange, { type: 'select' }>;
 
 /** Stores React Flow's selection changes in the session store, the only place for the selection. */
-export function useSelectionChanges(): (changes: readonly (NodeChange | EdgeChange)[]) => void {
+export function useSelectionChanges(
+  layout: Layout,
+): (changes: readonly (NodeChange | EdgeChange)[]) => void {
   const { document, session } = useWorkspace();
   const flow = useStoreApi();
   return useCallback(
@@ -23,14 +26,15 @@ export function useSelectionChanges(): (changes: readonly (NodeChange | EdgeChan
       const before = session.getState().selection;
       const selection = new Set(existingIds(document.getState().topology, before));
       for (const { id: line, selected } of selects) {
-        const id = elementOfLine(line);
-        if (selected) selection.add(id);
-        else selection.delete(id);
+        for (const id of elementsShownBy(layout, [elementOfLine(line)])) {
+          if (selected) selection.add(id);
+          else selection.delete(id);
+        }
       }
       const same = selection.size === before.size && [...selection].every((id) => before.has(id));
       // A press may begin a drag, so only the click opens the inspector.
       if (!same) session.getState().select(selection, { inspect: false });
     },
-    [document, session, flow],
+    [document, session, flow, layout],
   );
 }

@@ -15,7 +15,7 @@ import { moveCommand } from './interaction/move.ts';
 import { partedPlaces } from './interaction/part-shapes.ts';
 import { spotTarget, type Moved } from './interaction/spot.ts';
 import { rowAround } from './interaction/table-move.ts';
-import { farZoom, manyShapes } from './overview/use-large-canvas.ts';
+
 import type { CanvasNode } from './scene/nodes.ts';
 import type { Scene } from './scene/use-scene.ts';
 import type { Parted, DraggedPositions } from './scene/with-dragged.ts';
@@ -76,9 +76,8 @@ export function useShapeDrag(
       const { domNode, transform } = flow.getState();
       const { nodes, links } = latest.current;
       const last = lifted.current;
-      const painted = nodes.length > manyShapes && transform[2] < farZoom;
-      // After the view has moved, React Flow decides again which shapes need an element.
-      if (last !== undefined && last.transform === transform && !painted) {
+      // After the view has moved, React must place the shapes again.
+      if (last !== undefined && last.transform === transform) {
         last.carrier ??= createCarrier(domNode, nodes, links, new Set(places.keys()));
         if (last.carrier !== 'react') {
           last.carrier.carry({ x: held.x - last.from.x, y: held.y - last.from.y });
@@ -137,14 +136,12 @@ export function useShapeDrag(
         { x: origin(each).x + each.position.x, y: origin(each).y + each.position.y },
       ]);
       moved.current = movedShapes(index, layout, node.id, new Map(corners), at);
-      if (latest.current.nodes.length <= manyShapes) {
-        const change = event.altKey ? undefined : moveCommand(index, layout, moved.current);
-        const now = JSON.stringify(change ?? null);
-        if (now !== order.current) {
-          order.current = now;
-          const ids = new Set(nodes.map(({ id }) => id));
-          setParted({ places: partedPlaces(index, layout, change), dragged: ids });
-        }
+      const change = event.altKey ? undefined : moveCommand(index, layout, moved.current);
+      const now = JSON.stringify(change ?? null);
+      if (now !== order.current) {
+        order.current = now;
+        const ids = new Set(nodes.map(({ id }) => id));
+        setParted({ places: partedPlaces(index, layout, change), dragged: ids });
       }
 
       const hint = (event.altKey ? hintForCopies : hintForMoves)(index, moved.current);

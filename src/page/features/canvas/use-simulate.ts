@@ -3,7 +3,7 @@ import { message, type Localized } from '../../../design/model/message.ts';
 import { useAction } from '../../platform/react/actions.tsx';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { simulationIn } from '../../store/mode.ts';
-import { beginSimulation } from '../../store/simulation.ts';
+import { beginSimulation, toggleAllFailed } from '../../store/simulation.ts';
 import { simulateClick } from './interaction/simulate.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { shapeUnder } from './use-canvas-keys.ts';
@@ -20,19 +20,22 @@ export interface Simulating {
 }
 
 /** Handles clicks and keys on the canvas during a simulation, or starts one. */
-export function useSimulate({ index }: Scene): Simulating {
+export function useSimulate({ index, layout }: Scene): Simulating {
   const { session } = useWorkspace();
   const { run: escape } = useAction('clear-selection');
   const press = useCallback(
     (id: string) => {
       const { enter, simulate, notify } = session.getState();
       const running = simulationIn(session.getState());
-      const next = simulateClick(index, running ?? beginSimulation(), id);
+      const hosts = layout.shapes.get(id)?.hosts;
+      const start = running ?? beginSimulation();
+      const isStack = hosts !== undefined && start.firstCutLocation === null;
+      const next = isStack ? toggleAllFailed(start, hosts) : simulateClick(index, start, id);
       if (next === undefined) notify('info', message(noFailure));
       else if (running === null) enter({ kind: 'simulate', simulation: next });
       else simulate(() => next);
     },
-    [index, session],
+    [index, layout, session],
   );
   const onKeys = useCallback(
     (event: KeyboardEvent) => {

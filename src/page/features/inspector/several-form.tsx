@@ -22,7 +22,7 @@ import styles from './inspector.module.css';
 import { CloseInspector, ElementLink, Section } from './parts.tsx';
 import { DomainProperty } from './domain-property.tsx';
 import { CommonProperties } from './common-properties.tsx';
-import { LayerChanges } from './layer-changes.tsx';
+
 import { useWrite } from './subject.ts';
 import { texts } from './texts.ts';
 
@@ -89,7 +89,7 @@ export function SeveralForm(): ReactElement {
         </Button>
         <Button onClick={() => select([])}>{t('deselect')}</Button>
       </div>
-      <LayerChanges key={`changes ${ids.join(' ')}`} ids={ids} />
+
       {canMove && (
         <Section title={t('sections.place')}>
           <DomainProperty

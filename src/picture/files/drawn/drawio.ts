@@ -117,6 +117,17 @@ class Converter {
           around,
         ),
       );
+      for (const inner of column.inner) {
+        const look = {
+          ...style,
+          ...rounded(6),
+          strokeColor: inner.down ? bad : frame,
+          dashed: undefined,
+          verticalAlign: 'bottom',
+        };
+        const label = [{ text: inner.name }];
+        this.#shapes.set(inner, this.#page.shape(inner.box, label, look, this.#shapes.get(column)));
+      }
     });
   }
 
@@ -155,7 +166,7 @@ class Converter {
       card.box,
       linesOf(card.name, card.details),
       style,
-      column && this.#shapes.get(column),
+      column && this.#shapes.get(card.inner ?? column),
     );
     this.#shapes.set(card, shape);
     for (const part of parts) {

@@ -1,6 +1,6 @@
 import { subtreeNestingProblem } from '../../../../design/commands/nesting.ts';
 import { domainChain, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { onlyRegion, type Layout } from '../../../../design/layout/layout-topology.ts';
+import { type Layout, onlyRegion } from '../../../../design/layout/layout.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 
 /** Distance from its region at which a dragged zone leaves it, in canvas units. */

@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import { type Layout, elementsShownBy } from '../../../../design/layout/layout.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 import { type Moved, spotForShape, type DropSpot } from './spot.ts';
 
@@ -15,13 +15,17 @@ export function movedShapes(
   corners: ReadonlyMap<string, Position>,
   pointer: Position,
 ): Moved[] {
-  const spot = spotForShape(index, layout, held, pointer, new Set(corners.keys()));
-  const home = homeOf(index, held);
-  const follow = index.components.has(held) ? spot.host !== home.host : spot.domain !== home.domain;
-  return Array.from(corners, ([id, corner]): Moved => {
-    if (id === held) return { id, corner, spot };
-    return { id, corner, spot: follow ? spotBeside(index, id, spot) : homeOf(index, id) };
-  });
+  const under = spotForShape(index, layout, held, pointer, new Set(corners.keys()));
+  const follows = index.components.has(held)
+    ? under.host !== homeOf(index, held).host
+    : under.domain !== layout.shapes.get(held)?.parent;
+  return [...corners].flatMap(([shape, corner]) =>
+    elementsShownBy(layout, [shape]).map((id): Moved => {
+      // In a wide design, a host can be in a rack that has no frame. It stays there.
+      const stays = !follows && (id !== held || !index.components.has(id));
+      return { id, corner, spot: stays ? homeOf(index, id) : spotBeside(index, id, under) };
+    }),
+  );
 }
 
 /** The current location of a shape. */

@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { cardWidthOf } from '../../../../design/layout/card-width.ts';
-import { soleComponent, componentRows } from '../../../../design/layout/layout-topology.ts';
+import { componentRows, soleComponent } from '../../../../design/layout/layout.ts';
 import { hostHeight, endpointHeight } from '../../../../design/layout/metrics.ts';
 import type { Size } from '../../../../design/layout/rect.ts';
 import type { ElementKind } from '../../../../design/model/kind-names.ts';

@@ -4,7 +4,7 @@ import { commandLabel } from '../../../../design/commands/describe-command.ts';
 import { storedPlacement } from '../../../../design/commands/edit.ts';
 import { withoutDeviceCards } from '../../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
 import type { Placement } from '../../../../design/model/topology.ts';
 import { spotTarget, type Moved } from './spot.ts';
@@ -29,7 +29,8 @@ export function moveCommand(
   for (const each of moved) {
     const { id } = each;
     if (index.components.has(id)) continue;
-    const placement = freePlace(index, layout, each);
+    // A stack is in a column, and so are its hosts after the drop.
+    const placement = layout.stackOf.has(id) ? undefined : freePlace(index, layout, each);
     // A column ignores stored places, so a move in it keeps them.
     const returns = layout.isColumn !== true && Object.hasOwn(index.topology.layout, id);
     if (placement !== undefined || returns) placements[id] = placement ?? null;

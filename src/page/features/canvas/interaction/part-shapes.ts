@@ -4,7 +4,8 @@ import { withoutDeviceCards, withDeviceCards } from '../../../../design/graph/de
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
 import { toRelative } from '../../../../design/layout/hit.ts';
-import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import { layoutWithGaps } from '../scene/drop-layout.ts';
 import type { DraggedPositions } from '../scene/with-dragged.ts';
 

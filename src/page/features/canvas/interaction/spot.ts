@@ -1,7 +1,7 @@
 import { nearestAllowedContainer } from '../../../../design/commands/parts/paste.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { hitDomain, hitHost } from '../../../../design/layout/hit.ts';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 import { isDevice } from '../../../../design/model/devices.ts';
 import type { DropPlace } from '../../../store/place-item.ts';

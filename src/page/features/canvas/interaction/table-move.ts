@@ -2,7 +2,8 @@ import type { Command } from '../../../../design/commands/command.ts';
 import { moveInto } from '../../../../design/commands/move-into.ts';
 import { withoutDeviceCards } from '../../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { tierOf, type Layout } from '../../../../design/layout/layout-topology.ts';
+import { layerOfHost } from '../../../../design/layout/layers.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import { cardHeight } from '../../../../design/layout/metrics.ts';
 import {
   boundsOf,
@@ -101,7 +102,7 @@ function rowOf(index: TopologyIndex, id: string, domain: string | undefined): re
   if (index.domains.has(id)) {
     return failureDomains.flatMap((each) => (each.parent === domain ? [each.id] : []));
   }
-  const tierAt = (host: string) => tierOf(index.componentsOnHost.get(host) ?? []);
+  const tierAt = (host: string) => layerOfHost(index, index.componentsOnHost.get(host));
   const tier = tierAt(id);
   return hosts.flatMap((each) =>
     each.failureDomain === domain && tierAt(each.id) === tier ? [each.id] : [],

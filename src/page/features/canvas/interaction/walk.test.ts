@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
-import { layoutTopology, soleComponent } from '../../../../design/layout/layout-topology.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import { soleComponent } from '../../../../design/layout/layout.ts';
 import { templates } from '../../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { drawnRects } from '../scene/drawn-ids.ts';

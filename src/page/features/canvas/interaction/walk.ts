@@ -1,4 +1,4 @@
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import { cardIcon } from '../../../../design/layout/metrics.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
 

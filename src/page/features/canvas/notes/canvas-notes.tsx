@@ -1,7 +1,7 @@
 import { useStore, ViewportPortal } from '@xyflow/react';
 import { useMemo, type ReactElement } from 'react';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import { noteMetrics } from '../../../../picture/drawn/note-text.ts';
 import { textScale } from '../view/text-steps.ts';
 import { NoteCard } from './note-card.tsx';

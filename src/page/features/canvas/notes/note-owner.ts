@@ -1,5 +1,5 @@
 import { hitDomain, hitHost } from '../../../../design/layout/hit.ts';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 
 /** The host or failure domain that gets a note that is dropped there. Undefined is the design. */

@@ -1,6 +1,6 @@
 import { useReactFlow } from '@xyflow/react';
 import { useRef, useState, type DOMAttributes, type PointerEvent } from 'react';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 import { useCanvasUiStore } from '../canvas-ui.ts';
 import { noteOwnerAt } from './note-owner.ts';

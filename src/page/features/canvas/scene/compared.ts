@@ -1,6 +1,7 @@
 import { diffTopologies, type TopologyDiff } from '../../../../design/diff/diff-topologies.ts';
 import { withLinkIdsOf } from '../../../../design/diff/link-ids.ts';
 import { unionOf } from '../../../../design/diff/union.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import { holderIds } from '../../../../design/model/schema/endpoint-traits.ts';
 import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import {
@@ -8,7 +9,7 @@ import {
   nodeAddress,
   type TopologyIndex,
 } from '../../../../design/graph/topology-index.ts';
-import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
 import type { Endpoint, Host, Link, Topology } from '../../../../design/model/topology.ts';
 import { membershipId } from '../../../store/membership.ts';

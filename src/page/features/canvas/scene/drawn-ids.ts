@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import type { LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
 import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
 import { parseMembershipId } from '../../../store/membership.ts';
@@ -9,10 +9,12 @@ export function shapesFor(
   index: TopologyIndex,
   shapes: ReadonlyMap<string, Rect>,
   ids: Iterable<string>,
+  stackOf?: Layout['stackOf'],
 ): ReadonlySet<string> {
   const drawn = new Set<string>();
   const add = (id: string): void => {
-    if (shapes.has(id)) drawn.add(id);
+    const shape = stackOf?.get(id) ?? id;
+    if (shapes.has(shape)) drawn.add(shape);
     for (const member of index.clusters.get(id)?.members ?? []) {
       if (shapes.has(member.component)) drawn.add(member.component);
     }
@@ -42,7 +44,8 @@ export function boundsFor(
   index: TopologyIndex,
   shapes: ReadonlyMap<string, Rect>,
   ids: Iterable<string>,
+  stackOf?: Layout['stackOf'],
 ): Rect | undefined {
-  const rects = [...shapesFor(index, shapes, ids)].flatMap((id) => shapes.get(id) ?? []);
+  const rects = [...shapesFor(index, shapes, ids, stackOf)].flatMap((id) => shapes.get(id) ?? []);
   return rects.length === 0 ? undefined : boundsOf(rects);
 }

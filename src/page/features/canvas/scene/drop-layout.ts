@@ -1,6 +1,7 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
-import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import type { Layout, Shape } from '../../../../design/layout/layout.ts';
 import type { Position, Rect } from '../../../../design/layout/rect.ts';
 import { possibleHolders } from '../../../../picture/drawn/flows.ts';
 import { marginOf } from '../../../../picture/drawn/layer-labels.ts';
@@ -49,16 +50,34 @@ export function previewDropLayout(
       { ...shape, rect: moved(shape.rect), ...(shape.slot && { slot: moved(shape.slot) }) },
     ]),
   );
+  const bands = layout.bands.map(({ top, bottom }) => ({
+    top: top + shift.y,
+    bottom: bottom + shift.y,
+  }));
   return {
     index,
-    layout: { ...layout, shapes, bounds: moved(layout.bounds) },
+    layout: { ...layout, shapes, bands, bounds: moved(layout.bounds) },
     emptyRows: emptyRows.map(({ kind, slots }) => ({ kind, slots: slots.map(moved) })),
     marks: marksOf(before, index),
     shift,
   };
 }
 
-/** Keeps the middle of the drawing, and the height of most cards. A column grows downwards. */
+/** Whether every location is as wide as before, and at the same distance from the left. */
+export function keepsColumns(shown: Layout, next: Layout): boolean {
+  return [...shown.shapes.values()].every(({ id, kind, rect }) => {
+    const then = next.shapes.get(id)?.rect;
+    return kind !== 'failure-domain' || (then?.x === rect.x && then.width === rect.width);
+  });
+}
+
+const framesOf = ({ shapes }: Layout): Shape[] =>
+  [...shapes.values()].filter(({ kind }) => kind === 'failure-domain');
+
+/**
+ * Keeps the height of most cards, and the locations where they are. Without locations, or with a new
+ * one, keeps the middle of the drawing. A column grows downwards.
+ */
 function shiftOnto(shown: Layout, next: Layout, left: number): Position {
   if (shown.shapes.size === 0 || shown.isColumn === true) return { x: 0, y: 0 };
   const rises = Array.from(shown.shapes.values())
@@ -70,9 +89,14 @@ function shiftOnto(shown: Layout, next: Layout, left: number): Position {
   const middle = ({ bounds }: Layout): number => bounds.x + bounds.width / 2;
   // The names of the rows do not go under the palette.
   const least = Math.min(left, marginOf(shown.bounds)) - marginOf(next.bounds);
+  const [[was], frames] = [framesOf(shown), framesOf(next)];
+  const is = frames.length === framesOf(shown).length ? frames[0] : undefined;
   return {
-    x: Math.round(Math.max(least, middle(shown) - middle(next))),
-    y: rises[rises.length >> 1] ?? 0,
+    x:
+      was && is
+        ? was.rect.x - is.rect.x
+        : Math.round(Math.max(least, middle(shown) - middle(next))),
+    y: rises[rises.length >> 1] ?? (was && is ? was.rect.y - is.rect.y : 0),
   };
 }
 

@@ -1,5 +1,5 @@
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
 import { componentSchema, hostSchema } from '../../../../design/model/topology.ts';
 import { isUnknown } from '../../../../design/model/unknown.ts';

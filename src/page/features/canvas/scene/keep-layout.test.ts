@@ -25,7 +25,7 @@ describe('the layout between edits', () => {
   });
 
   it.each<Command>([
-    { type: 'set-layout', placements: { 'host-m1': { x: 300, y: 300 } } },
+    { type: 'set-layout', placements: { 'zone-a': { x: 900, y: 300 } } },
     { type: 'move-host', host: 'host-m1', failureDomain: 'zone-b' },
     { type: 'move-component', component: 'e1', target: { host: 'host-lb1' } },
     { type: 'remove', ids: ['lb1'] },

@@ -1,6 +1,7 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { cardWidthOf } from '../../../../design/layout/card-width.ts';
-import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 
 /** Creates a layout function that reuses the last layout if nothing relevant changed. */
@@ -27,7 +28,7 @@ export function hasSameLayout(a: Topology, b: Topology): boolean {
     alike(
       a.failureDomains,
       b.failureDomains,
-      (one, two) => one.parent === two.parent && one.name === two.name,
+      (one, two) => one.parent === two.parent && one.kind === two.kind && one.name === two.name,
     ) &&
     alike(a.hosts, b.hosts, (one, two) => one.failureDomain === two.failureDomain) &&
     alike(
@@ -35,7 +36,10 @@ export function hasSameLayout(a: Topology, b: Topology): boolean {
       b.components,
       (one, two) => one.host === two.host && one.kind === two.kind,
     ) &&
-    alike(a.endpoints, b.endpoints, () => true)
+    // Rows follow the clusters of etcd, and an endpoint is as wide as what it reaches.
+    alike(a.etcdClusters, b.etcdClusters, (one, two) => one.members === two.members) &&
+    alike(a.endpoints, b.endpoints, (one, two) => one['members'] === two['members']) &&
+    a.links === b.links
   );
 }
 

@@ -1,18 +1,14 @@
 import { storedLinkId } from '../../../../design/graph/device-cards.ts';
 import { membersUsedBy, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import {
-  componentRows,
-  type Layout,
-  type Shape,
-} from '../../../../design/layout/layout-topology.ts';
+import { lanesOf } from '../../../../design/layout/lanes.ts';
+import { type Layout, type Shape, componentRows } from '../../../../design/layout/layout.ts';
 import { detourOf, type Detour, type LinkLane } from '../../../../design/layout/link-path.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
 import type { RouteEnd } from '../../../../design/layout/route-link.ts';
-import { canvasLanes } from '../../../../picture/drawn/canvas-lanes.ts';
+
 import { flowsOf, possibleHolders } from '../../../../picture/drawn/flows.ts';
 import { balancersFormOne } from '../../../../picture/drawn/joined-balancers.ts';
 import { scopeOf } from '../../../../picture/drawn/scope.ts';
-import type { Boxed } from '../../../../picture/drawn/table.ts';
 import { membershipId } from '../../../store/membership.ts';
 
 /**
@@ -68,7 +64,7 @@ export function drawnLines(index: TopologyIndex, layout: Layout): DrawnLines {
     ...membershipLines(index),
     ...peerLines(index, layout),
   ].filter(({ from, to }) => shapes.has(from) && shapes.has(to));
-  const lanes = lanesOf(index, layout, lines);
+  const lanes = lanesOfLines(index, layout, lines);
   const drawn = { lines, lanes, detours: detoursOf(index, layout, lines, lanes) };
   known.set(layout, { index, drawn });
   return drawn;
@@ -83,13 +79,27 @@ function linkLines(index: TopologyIndex): Line[] {
     const host = index.components.get(from)?.host;
     const isInside = (target: string): boolean =>
       host !== undefined && index.components.get(target)?.host === host;
+    // The line between the members already says that masters with a member reach each other's.
+    const isStacked = (target: string): boolean =>
+      kind === 'stores-in' && hasMember(index, host) && hasMaster(index, target);
     if (kind === 'forwards' || !index.clusters.has(to)) {
-      return [{ ...base, id, to, quiet: isInside(to) || balancers.includes(from) }];
+      return [
+        { ...base, id, to, quiet: isInside(to) || isStacked(to) || balancers.includes(from) },
+      ];
     }
     return membersUsedBy(index, link)
       .filter((member) => !isInside(member))
-      .map((member) => ({ ...base, id: `${id} ${member}`, to: member }));
+      .map((member) => ({ ...base, id: `${id} ${member}`, to: member, quiet: isStacked(member) }));
   });
+}
+
+function hasMember({ componentsOnHost }: TopologyIndex, host = ''): boolean {
+  return componentsOnHost.get(host)?.some(({ kind }) => kind === 'etcd') === true;
+}
+
+function hasMaster({ components, componentsOnHost }: TopologyIndex, member: string): boolean {
+  const beside = componentsOnHost.get(components.get(member)?.host ?? '') ?? [];
+  return beside.some(({ kind }) => kind === 'control-plane');
 }
 
 function membershipLines(index: TopologyIndex): Line[] {
@@ -124,21 +134,8 @@ function peerLines(index: TopologyIndex, { shapes }: Layout): Line[] {
     const ordered = peers
       .flatMap((peer) => shapes.get(peer) ?? [])
       .map((shape) => ({ id: shape.id, rect: inSlot(shapes, shape) }))
-      .toSorted((a, b) => a.rect.y - b.rect.y || a.rect.x - b.rect.x);
-    const pairs = ordered.slice(1).flatMap((to, at) => {
-      const from = ordered[at];
-      // Only neighbours in a row are joined.
-      const isLevel = from !== undefined && Math.abs(from.rect.y - to.rect.y) < to.rect.height;
-      return isLevel ? [[from.id, to.id] as const] : [];
-    });
-    // A moved card that has no row joins the nearest peer.
-    for (const { id: alone, rect } of ordered) {
-      const isMoved = Object.hasOwn(index.topology.layout, shapes.get(alone)?.parent ?? '');
-      if (!isMoved || pairs.some((pair) => pair.includes(alone))) continue;
-      const way = (other: Rect): number => Math.hypot(other.x - rect.x, other.y - rect.y);
-      const [, nearest] = ordered.toSorted((a, b) => way(a.rect) - way(b.rect));
-      if (nearest !== undefined) pairs.push([nearest.id, alone]);
-    }
+      .toSorted((a, b) => a.rect.x - b.rect.x || a.rect.y - b.rect.y);
+    const pairs = ordered.slice(1).map((to, at) => [ordered[at]?.id ?? '', to.id] as const);
     return pairs.map(([from, to]): Line => {
       const line = `cluster:${id}:${to}`;
       return { id: line, element: line, kind, from, to, standby: false, derived: true };
@@ -146,10 +143,10 @@ function peerLines(index: TopologyIndex, { shapes }: Layout): Line[] {
   });
 }
 
-/** Where a component would be with its card in its slot, so that a moved card keeps its lines. */
+/** Where a component would be with its card in its slot, so that a moved card keeps its neighbours. */
 function inSlot(shapes: Layout['shapes'], { parent = '', rect }: Shape): Rect {
   const card = shapes.get(parent);
-  return card?.slot === undefined ? rect : { ...rect, y: rect.y + card.slot.y - card.rect.y };
+  return card?.slot === undefined ? rect : card.slot;
 }
 
 function joinedBalancers(index: TopologyIndex): readonly string[] {
@@ -163,17 +160,14 @@ function joinedBalancers(index: TopologyIndex): readonly string[] {
 }
 
 /** The lanes of the links that run from row to row. */
-function lanesOf(
+function lanesOfLines(
   index: TopologyIndex,
   layout: Layout,
   lines: readonly Line[],
 ): ReadonlyMap<string, LinkLane> {
-  const cardOf = (id: string): Boxed | undefined => {
-    const card = index.components.get(id)?.host ?? id;
-    const rect = layout.shapes.get(card)?.rect;
-    return rect && { id: card, box: rect };
-  };
-  return canvasLanes(
+  const cardOf = (id: string) => layout.shapes.get(index.components.get(id)?.host ?? id);
+  return lanesOf(
+    layout,
     lines.flatMap(({ id, kind, from, to, standby }) => {
       const [source, target] = [cardOf(from), cardOf(to)];
       if (kind === 'member' || kind === 'peer') return [];
@@ -192,7 +186,7 @@ export function linkEndOf(index: TopologyIndex, layout: Layout, id: string): Lin
   return { host, first: rows[0]?.id === id, last: rows.at(-1)?.id === id };
 }
 
-/** Leads the lines of a moved card around the other cards, and other lines around the moved card. */
+/** Leads a line around the cards in its way, such as a moved one, or a master between two members. */
 function detoursOf(
   index: TopologyIndex,
   layout: Layout,
@@ -200,24 +194,22 @@ function detoursOf(
   lanes: ReadonlyMap<string, LinkLane>,
 ): ReadonlyMap<string, Detour> {
   const detours = new Map<string, Detour>();
-  const moved = Object.keys(index.topology.layout).flatMap((id) =>
-    index.domains.has(id) ? [] : (layout.shapes.get(id)?.rect ?? []),
-  );
-  if (moved.length === 0) return detours;
   const cards = [...layout.shapes.values()].flatMap(({ kind, rect }) =>
-    kind === 'host' || kind === 'endpoint' ? [rect] : [],
+    kind === 'component' || kind === 'failure-domain' ? [] : [rect],
   );
   const endAt = (id: string): RouteEnd | undefined => {
     const { host = id, first, last } = linkEndOf(index, layout, id);
     const [shape, card] = [layout.shapes.get(id)?.rect, layout.shapes.get(host)?.rect];
     return shape && card && { shape, card, first, last };
   };
-  for (const { id, kind, ...line } of lines) {
+  // Quiet lines come last, because they are rarely seen.
+  const ordered = lines.toSorted((a, b) => Number(a.quiet === true) - Number(b.quiet === true));
+  for (const { id, kind, ...line } of ordered) {
     if (detours.size === mostDetours) break;
     const [from, to] = [endAt(line.from), endAt(line.to)];
     if (from === undefined || to === undefined || from.card === to.card) continue;
-    const avoided = moved.includes(from.card) || moved.includes(to.card) ? cards : moved;
-    const detour = detourOf({ from, to, kind, lane: lanes.get(id) }, avoided, cards);
+
+    const detour = detourOf({ from, to, kind, lane: lanes.get(id) }, cards);
     if (detour !== undefined) detours.set(id, detour);
   }
   return detours;

@@ -1,10 +1,10 @@
 import type { Edge } from '@xyflow/react';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import type {
   PlayedLink,
   PlayedScene,
 } from '../../../../verdict/analysis/scenario/played-scene.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import type { Layout } from '../../../../design/layout/layout-topology.ts';
 import type { Detour, LinkLane } from '../../../../design/layout/link-path.ts';
 import { depthOf } from './depth-of.ts';
 import { drawnLines, linkEndOf, type LinkEnd, type LinkKind } from './lines.ts';

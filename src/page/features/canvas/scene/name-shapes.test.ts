@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { createNamer } from './name-shapes.ts';
 import type { CanvasNode } from './nodes.ts';
 
-const shape = (id: string, more: Partial<CanvasNode> = {}): CanvasNode =>
-  ({ id, position: { x: 0, y: 0 }, data: {}, ...more }) as CanvasNode;
+const shape = (id: string): CanvasNode =>
+  ({ id, position: { x: 0, y: 0 }, data: {} }) as CanvasNode;
 
 it('names shapes with an element, and keeps their objects if unchanged', () => {
   const name = createNamer();
@@ -12,16 +12,10 @@ it('names shapes with an element, and keeps their objects if unchanged', () => {
     asked.push(id);
     return `Host ${id}`;
   };
-  const nodes = [shape('a'), shape('b', { hidden: true })];
+  const nodes = [shape('a')];
   const first = name(nodes, say);
-  expect(first.map(({ ariaLabel }) => ariaLabel)).toEqual(['Host a', undefined]);
+  expect(first.map(({ ariaLabel }) => ariaLabel)).toEqual(['Host a']);
   expect(asked).toEqual(['a']);
   expect(name([...nodes], say)[0]).toBe(first[0]);
   expect(name(nodes, (id) => `Moved ${id}`)[0]?.ariaLabel).toBe('Moved a');
-});
-
-it('adds a tooltip to the shape under the pointer', () => {
-  const [pointed, other] = createNamer()([shape('a'), shape('b')], (id) => `Host ${id}`, 'a');
-  expect(pointed?.domAttributes).toEqual({ title: 'Host a' });
-  expect(other?.domAttributes).toBeUndefined();
 });

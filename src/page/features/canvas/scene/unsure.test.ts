@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
-import { rectsOverlap } from '../../../../design/layout/rect.ts';
+import { boundsOf, rectsOverlap } from '../../../../design/layout/rect.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { containsRect } from '../overview/placed.ts';
+
 import { layoutWithUnsure } from './unsure.ts';
 
 const design = topology().stacked(3).loadBalancers(1).build();
@@ -28,8 +28,8 @@ it('leaves room for hosts that may exist, without making them shapes', () => {
 it('frames all hosts while their zones are unknown', () => {
   const { layout, unsure } = laidOut('zones');
   expect(unsure).toHaveLength(1);
-  for (const { rect } of layout.shapes.values())
-    expect(containsRect(unsure[0]!.rect, rect)).toBe(true);
+  const frame = unsure[0]!.rect;
+  expect(boundsOf([frame, ...[...layout.shapes.values()].map(({ rect }) => rect)])).toEqual(frame);
 });
 
 it('asks nothing about a design that is known', () => {

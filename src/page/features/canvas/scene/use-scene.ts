@@ -1,12 +1,13 @@
 import { useCallback, useMemo, useState } from 'react';
 import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import { isSketch } from '../../../../design/graph/sketch.ts';
+import type { Layout } from '../../../../design/layout/layout.ts';
 import { sceneAtRest } from '../../../../verdict/analysis/scenario/scene-at-rest.ts';
 import type { Diagnostic } from '../../../../verdict/diagnostics/diagnostic.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { relatedTo } from '../../../../design/graph/related.ts';
 import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
-import { layoutTopology, type Layout } from '../../../../design/layout/layout-topology.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
 import { useColumn, useNarrow, useTouch } from '../../../platform/react/narrow.ts';
 import { useSimulationResult } from '../../../platform/react/simulation.ts';
@@ -161,6 +162,7 @@ export function useScene(dropLayout?: DropLayout): Scene {
 
   const say = useShapeDescriptions(t, {
     index: drawn.index,
+    layout: shown.layout,
     preview: preview?.index,
     found,
     played: played?.shapes,

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
+import { type Layout, soleComponent } from '../../../../design/layout/layout.ts';
 import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-scene.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { soleComponent } from '../../../../design/layout/layout-topology.ts';
 import { useText } from '../../../platform/react/workspace.tsx';
-import { describePlayed, describeShape, type ShapeProblems } from './describe.ts';
+import { describePlayed, describeShape, describeStack, type ShapeProblems } from './describe.ts';
 import type { Mark } from './preview.ts';
 import type { Texts } from '../texts.ts';
 
@@ -12,6 +12,7 @@ export type Say = (id: string) => string;
 
 interface Told {
   readonly index: TopologyIndex;
+  readonly layout: Layout;
   /** The previewed design, for elements that it still contains. */
   readonly preview: TopologyIndex | undefined;
   readonly found: ShapeProblems;
@@ -20,15 +21,17 @@ interface Told {
   readonly compared: ReadonlyMap<string, Mark> | undefined;
 }
 
-/** Describes shapes on request: when zoomed out, few descriptions are needed. */
+/** Describes shapes on request, each once. */
 export function useShapeDescriptions(
   t: Texts,
-  { index, preview, found, played, compared }: Told,
+  { index, layout, preview, found, played, compared }: Told,
 ): Say {
   const { pick, say } = useText();
   return useMemo(
     () =>
       saidOnce((id) => {
+        const stack = layout.shapes.get(id);
+        if (stack?.kind === 'stack') return describeStack(index, stack, found, played, t, pick);
         const only = index.hosts.has(id) ? soleComponent(index, id)?.id : undefined;
         const mark = compared?.get(id) ?? compared?.get(only ?? '');
         const [own, part] = [played?.get(id), played?.get(only ?? '')];
@@ -41,7 +44,7 @@ export function useShapeDescriptions(
           .filter((part) => part !== '')
           .join(t('aria.separator'));
       }),
-    [index, preview, found, played, compared, t, say, pick],
+    [index, layout, preview, found, played, compared, t, say, pick],
   );
 }
 

@@ -1,8 +1,8 @@
 import { useNodeId } from '@xyflow/react';
 import { ArrowRightLeft, CircleMinus, CirclePlus, PencilLine } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
+import { soleComponent } from '../../../../design/layout/layout.ts';
 import type { Severity } from '../../../../verdict/diagnostics/diagnostic.ts';
-import { soleComponent } from '../../../../design/layout/layout-topology.ts';
 import {
   topologyIndex,
   useSession,
@@ -12,7 +12,7 @@ import {
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import type { ExplainedDiagnostic } from '../../../store/assessment.ts';
 import { SeverityIcon } from '../../../ui/severity-icon.tsx';
-import type { CanvasNode } from '../scene/nodes.ts';
+import type { CanvasNode, StackData } from '../scene/nodes.ts';
 import type { Mark } from '../scene/preview.ts';
 import { PlayedCut, PlayedMark } from './played-parts.tsx';
 import styles from './shapes.module.css';
@@ -28,7 +28,13 @@ export function ShapeMarks({ data }: { data: CanvasNode['data'] }): ReactElement
     <>
       {played?.cutFrom !== undefined && <PlayedCut cutFrom={played.cutFrom} />}
       {mark !== undefined && <PreviewMark mark={mark} data={data} />}
-      {severity !== undefined && <StateBadge severity={severity} count={diagnosticCount} />}
+      {severity !== undefined && (
+        <StateBadge
+          severity={severity}
+          count={diagnosticCount}
+          hosts={'down' in data ? (data as StackData).hosts : undefined}
+        />
+      )}
       {played?.fate !== undefined && severity === undefined && (
         <PlayedMark played={played} fate={played.fate} />
       )}
@@ -43,7 +49,12 @@ const mostSaid = 4;
  * The worst problem of a shape. Its tooltip says the problems, and a click opens the worst one. By
  * keyboard, the inspector has them.
  */
-function StateBadge({ severity, count }: { severity: Severity; count: number }): ReactElement {
+function StateBadge(props: {
+  severity: Severity;
+  count: number;
+  hosts: readonly string[] | undefined;
+}): ReactElement {
+  const { severity, count, hosts } = props;
   const t = useTexts(texts);
   const { say } = useText();
   const { document, session } = useWorkspace();
@@ -51,9 +62,12 @@ function StateBadge({ severity, count }: { severity: Severity; count: number }):
   const [said, setSaid] = useState('');
   // Only on request, because hundreds of shapes can have a sign.
   const problems = (): readonly ExplainedDiagnostic[] => {
-    const part = soleComponent(topologyIndex(document.getState().topology), id)?.id;
+    const index = topologyIndex(document.getState().topology);
+    const meant = new Set(
+      (hosts ?? [id]).flatMap((each) => [each, soleComponent(index, each)?.id]),
+    );
     return (session.getState().assessment?.diagnostics ?? []).filter(({ targets }) =>
-      targets.some((target) => target.id === id || target.id === part),
+      targets.some((target) => meant.has(target.id)),
     );
   };
   return (

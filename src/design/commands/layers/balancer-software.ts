@@ -1,0 +1,31 @@
+import type { TopologyIndex } from '../../graph/topology-index.ts';
+import { softwareNames } from '../../model/load-balancer-settings.ts';
+import { message } from '../../model/message.ts';
+import type { LoadBalancer } from '../../model/topology.ts';
+import type { Command } from '../command.ts';
+
+/**
+ * Returns the edit that gives all load balancers one software, each with the best health check that
+ * the software has. NGINX cannot ask /readyz.
+ */
+export function withSoftware(
+  { loadBalancers }: TopologyIndex,
+  software: LoadBalancer['software'],
+): Command {
+  const healthCheck = software === 'haproxy' ? 'readyz' : 'tcp';
+  return {
+    type: 'batch',
+    label: message(
+      { en: 'Use {software} on the load balancers' },
+      { software: softwareNames[software] },
+    ),
+    commands: loadBalancers
+      .filter((each) => each.software !== software)
+      .map(({ id }) => ({
+        type: 'update-element',
+        collection: 'components',
+        id,
+        patch: { software, healthCheck },
+      })),
+  };
+}

@@ -1,0 +1,137 @@
+import type { TopologyIndex } from '../graph/topology-index.ts';
+import type { Component, FailureDomain } from '../model/topology.ts';
+import type { GridCard } from './grid.ts';
+import {
+  cardHeight,
+  cardIcon,
+  componentRowGap,
+  componentRowHeight,
+  hostHeaderHeight,
+  hostHeight,
+  hostPadding,
+} from './metrics.ts';
+import { boundsOf, type Rect } from './rect.ts';
+
+export type ShapeKind = 'failure-domain' | 'host' | 'stack' | 'component' | 'endpoint';
+
+export interface Shape {
+  /** That of its element. A stack has the id of its first host. */
+  readonly id: string;
+  readonly kind: ShapeKind;
+  /** Relative to the canvas, not to the parent. */
+  readonly rect: Rect;
+  /** The domain or host that contains the shape. Undefined on the canvas. */
+  readonly parent: string | undefined;
+  /** 0 on the canvas. */
+  readonly depth: number;
+  /** Where a shape that was moved to free space on the canvas belongs, if it has a row there. */
+  readonly slot?: Rect;
+  /** Ids of the hosts of a stack. They have no shapes of their own. */
+  readonly hosts?: readonly string[];
+}
+
+/** The height of a row of the table. Lines run in the gaps between two. */
+export interface Band {
+  readonly top: number;
+  readonly bottom: number;
+}
+
+export interface Layout {
+  /** By id. A parent always precedes its contents. */
+  readonly shapes: ReadonlyMap<string, Shape>;
+  /** The id of the stack of each host and component that is in one. */
+  readonly stackOf: ReadonlyMap<string, string>;
+  /** From the top. */
+  readonly bands: readonly Band[];
+  /** The smallest rectangle around all shapes. */
+  readonly bounds: Rect;
+  /** Whether everything is in one column, for a narrow screen. */
+  readonly isColumn?: true;
+}
+
+/** The shape that shows an element: its own, or its stack. */
+export function shapeShowing({ shapes, stackOf }: Layout, id: string): Shape | undefined {
+  return shapes.get(stackOf.get(id) ?? id);
+}
+
+/** The elements that shapes stand for. A stack stands for all its hosts. */
+export function elementsShownBy({ shapes }: Layout, ids: Iterable<string>): string[] {
+  return [...ids].flatMap((id) => shapes.get(id)?.hosts ?? id);
+}
+
+/** The components of a host in the order that a request passes them. */
+export function componentRows(index: TopologyIndex, host: string): readonly Component[] {
+  return (index.componentsOnHost.get(host) ?? []).toSorted(
+    (a, b) => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind),
+  );
+}
+
+const kindOrder: readonly Component['kind'][] = [
+  'load-balancer',
+  'control-plane',
+  'etcd',
+  'worker',
+];
+
+/** The only region, if everything else is in it. It has no frame, which would say nothing. */
+export function onlyRegion(index: TopologyIndex): FailureDomain | undefined {
+  const { failureDomains, hosts } = index.topology;
+  const roots = failureDomains.filter(({ parent }) => !index.domains.has(parent ?? ''));
+  const [region] = roots;
+  if (roots.length !== 1 || region?.kind !== 'region') return undefined;
+  const placed = hosts.every(({ failureDomain }) => index.domains.has(failureDomain ?? ''));
+  return placed && index.domainsIn.has(region.id) ? region : undefined;
+}
+
+/** The component that shares the card of its host, because it is the only one there. */
+export function soleComponent(index: TopologyIndex, host: string): Component | undefined {
+  const components = index.componentsOnHost.get(host);
+  return components?.length === 1 ? components[0] : undefined;
+}
+
+export function heightOfCard(index: TopologyIndex, { id, hosts }: GridCard): number {
+  return hosts.length > 1 ? cardHeight : hostHeight(index.componentsOnHost.get(id)?.length ?? 0);
+}
+
+/** What a shape has because it shows a card. */
+export function kindOfCard({ hosts }: GridCard): Pick<Shape, 'kind' | 'hosts'> {
+  return hosts.length > 1 ? { kind: 'stack', hosts: hosts.map(({ id }) => id) } : { kind: 'host' };
+}
+
+/** Adds the components to placed frames, cards and endpoints. */
+export function completeLayout(
+  index: TopologyIndex,
+  placed: readonly Shape[],
+  bands: readonly Band[],
+): Layout {
+  const shapes = new Map(placed.map((shape) => [shape.id, shape]));
+  const stackOf = new Map<string, string>();
+  for (const shape of placed) {
+    if (shape.kind === 'host') for (const part of partsOf(index, shape)) shapes.set(part.id, part);
+    for (const host of shape.hosts ?? []) {
+      stackOf.set(host, shape.id);
+      for (const { id } of index.componentsOnHost.get(host) ?? []) stackOf.set(id, shape.id);
+    }
+  }
+  return { shapes, stackOf, bands, bounds: boundsOf(placed.map(({ rect }) => rect)) };
+}
+
+function partsOf(index: TopologyIndex, host: Shape): Shape[] {
+  const components = componentRows(index, host.id);
+  const { x, y, width } = host.rect;
+  return components.map(({ id }, row) => ({
+    id,
+    kind: 'component',
+    parent: host.id,
+    depth: host.depth + 1,
+    rect:
+      components.length === 1
+        ? { x: x + cardIcon.x, y: y + cardIcon.y, width: cardIcon.size, height: cardIcon.size }
+        : {
+            x: x + hostPadding,
+            y: y + hostHeaderHeight + row * (componentRowHeight + componentRowGap),
+            width: width - 2 * hostPadding,
+            height: componentRowHeight,
+          },
+  }));
+}

@@ -1,0 +1,129 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
+import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { layerOfHost } from '../../../../design/layout/layers.ts';
+import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
+import type { Layout, Shape } from '../../../../design/layout/layout.ts';
+import { canvasPath, spotsOnPath } from '../../../../design/layout/link-path.ts';
+import { domainHeaderHeight } from '../../../../design/layout/metrics.ts';
+import { rectsOverlap, type Rect } from '../../../../design/layout/rect.ts';
+import { passesBehind } from '../../../../design/layout/way-around.ts';
+import { groupBy } from '../../../../design/model/group-by.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { drawnLines, linkEndOf } from './lines.ts';
+
+const upTo = (max: number, min = 0) => fc.integer({ min, max });
+
+/** Designs as architects have them, with each host in any location, or in none. */
+const designs = fc
+  .record({
+    zones: upTo(5),
+    hypervisors: fc.array(fc.nat(), { maxLength: 9 }),
+    masters: upTo(7, 1),
+    isStacked: fc.boolean(),
+    members: upTo(5),
+    front: fc.constantFrom('vip', 'on masters', 'kube-vip', 'both', 'cloud', 'proxies', 'none'),
+    balancers: upTo(3, 1),
+    workers: fc.constantFrom(0, 2, 5, 40),
+    places: fc.array(fc.nat(), { minLength: 60, maxLength: 60 }),
+  })
+  .map(({ zones, hypervisors, masters, isStacked, members, front, balancers, workers, places }) => {
+    const builder = topology().zones(zones);
+    const zoneIds = builder.build().failureDomains.map(({ id }) => id);
+    for (const [at, zone] of hypervisors.entries()) {
+      builder.domain('hypervisor', `esx-${at}`, zoneIds[zone % zones]);
+    }
+    if (isStacked) builder.stacked(masters);
+    else builder.controlPlanes(masters);
+    if (members > 0) builder.externalEtcd(members);
+    if (front === 'vip' || front === 'both') builder.loadBalancers(balancers).vip('10.0.0.100');
+    if (front === 'on masters') builder.loadBalancersOnMasters().vip('10.0.0.100');
+    if (front === 'kube-vip' || front === 'both') builder.kubeVip('10.0.0.101');
+    if (front === 'cloud') builder.cloudLoadBalancer();
+    if (front === 'proxies') builder.nodeProxy();
+    const design = builder.workers(workers).build();
+    const hosts = design.hosts.map((host, at) => ({
+      ...host,
+      failureDomain:
+        design.failureDomains[(places[at] ?? 0) % (design.failureDomains.length + 1)]?.id,
+    }));
+    return withDeviceCards(indexTopology({ ...design, hosts }));
+  });
+
+function forAll(check: (index: TopologyIndex, layout: Layout) => void): void {
+  fc.assert(
+    fc.property(designs, (index) => check(index, layoutTopology(index))),
+    { numRuns: 150 },
+  );
+}
+
+const cardsOf = ({ shapes }: Layout): Shape[] =>
+  [...shapes.values()].filter(({ kind }) => kind !== 'component' && kind !== 'failure-domain');
+
+/** The feet of the frames, which have their names. */
+function namesOf({ shapes }: Layout): Rect[] {
+  return [...shapes.values()].flatMap(({ kind, rect }) =>
+    kind === 'failure-domain'
+      ? [{ ...rect, y: rect.y + rect.height - domainHeaderHeight + 8, height: 18 }]
+      : [],
+  );
+}
+
+it('lets no card cover another card or the name of a location', () => {
+  forAll((_, layout) => {
+    const rects = [...cardsOf(layout).map(({ rect }) => rect), ...namesOf(layout)];
+    expect(rects.filter((a) => rects.some((b) => a !== b && rectsOverlap(a, b)))).toEqual([]);
+  });
+});
+
+it('has one row for each layer, and one layer in each row', () => {
+  forAll((index, layout) => {
+    const cards = cardsOf(layout).filter(({ kind }) => kind !== 'endpoint');
+    const layerOf = ({ id }: Shape): string => layerOfHost(index, index.componentsOnHost.get(id));
+    const ids = (groups: Map<unknown, Shape[]>) =>
+      Array.from(groups.values(), (own) => own.map(({ id }) => id));
+    expect(ids(groupBy(cards, ({ rect }) => rect.y))).toEqual(ids(groupBy(cards, layerOf)));
+  });
+});
+
+it('leads no line behind a card or through a name', () => {
+  forAll((index, layout) => {
+    const { lines, lanes, detours } = drawnLines(index, layout);
+    const endAt = (id: string) => {
+      const { host = id, first, last } = linkEndOf(index, layout, id);
+      return {
+        shape: layout.shapes.get(id)!.rect,
+        card: layout.shapes.get(host)!.rect,
+        first,
+        last,
+      };
+    };
+    const obstacles = [...cardsOf(layout).map(({ rect }) => rect), ...namesOf(layout)];
+    const hidden = lines.filter(({ id, kind, quiet, ...line }) => {
+      const [from, to] = [endAt(line.from), endAt(line.to)];
+      const spots = spotsOnPath(canvasPath(from, to, kind, lanes.get(id), detours.get(id))[0]);
+      const others = obstacles.filter((each) => each !== from.card && each !== to.card);
+      return quiet !== true && others.some((each) => passesBehind(spots, each));
+    });
+    expect(hidden.map(({ id }) => id)).toEqual([]);
+  });
+});
+
+it('draws each link between two cards, and joins all members of etcd', () => {
+  forAll((index, layout) => {
+    const { lines } = drawnLines(index, layout);
+    const drawn = new Set(lines.map(({ element }) => element));
+    const hostOf = (id: string): string => index.components.get(id)?.host ?? id;
+    const leavesCard = ({ from, to }: { from: string; to: string }): boolean =>
+      (index.clusters.get(to)?.members.map(({ component }) => component) ?? [to]).some(
+        (each) => hostOf(each) !== hostOf(from),
+      );
+    expect(index.topology.links.filter((link) => leavesCard(link) && !drawn.has(link.id))).toEqual(
+      [],
+    );
+    expect(lines.filter(({ kind }) => kind === 'member')).toHaveLength(
+      index.etcdMembers.length - index.clusters.size,
+    );
+  });
+});

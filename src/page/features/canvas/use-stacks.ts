@@ -1,0 +1,22 @@
+import { useEffect } from 'react';
+import { showCell } from '../../platform/react/hosts-cell.ts';
+import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
+import type { SessionStore } from '../../store/session-store.ts';
+import type { Scene } from './scene/use-scene.ts';
+
+/** Opens Hosts, where the rows of the selected hosts are marked. They have no cards to edit. */
+export function listStack(session: SessionStore, hosts: readonly string[]): void {
+  session.getState().select(hosts, { inspect: false });
+  session.getState().set({ panel: 'hosts' });
+}
+
+/** A host in a stack has no name on the canvas, so it is renamed in Hosts. */
+export function useRenamingInStack({ index, layout }: Scene): void {
+  const { session } = useWorkspace();
+  const renaming = useSession((state) => state.renaming);
+  useEffect(() => {
+    if (renaming === null || !layout.stackOf.has(renaming)) return;
+    session.getState().set({ renaming: null });
+    showCell(session, { what: 'name', element: index.components.get(renaming)?.host ?? renaming });
+  }, [renaming, index, layout, session]);
+}

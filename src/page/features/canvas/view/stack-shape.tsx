@@ -1,0 +1,113 @@
+import type { NodeProps } from '@xyflow/react';
+import { Minus, Plus } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import { kindFamilyOf, kindIcons } from '../../../platform/react/kind-icon.tsx';
+import { useEdit } from '../../../platform/react/edit.ts';
+import { useTexts } from '../../../platform/react/use-texts.ts';
+import {
+  topologyIndex,
+  useDocument,
+  useSession,
+  useWorkspace,
+} from '../../../platform/react/workspace.tsx';
+import { verbatim } from '../../../../design/model/message.ts';
+import { cx } from '../../../ui/cx.ts';
+import type { StackNode } from '../scene/nodes.ts';
+import { texts } from '../texts.ts';
+import { ShapeMarks } from './shape-marks.tsx';
+import { useShapeState } from './shape-parts.tsx';
+import styles from './shapes.module.css';
+
+/** Each new host gets a name and an address, and hundreds at once would stall the page. */
+const mostAdded = 200;
+
+/** Many workers as one card, with their number. */
+export function StackShape({ id, data, selected }: NodeProps<StackNode>): ReactElement {
+  const t = useTexts(texts);
+  const { kind, hosts, down } = data;
+  const state = useShapeState(id, selected, data);
+  const isEditing = useSession(({ mode }) => mode.kind === 'edit');
+  const isReadOnly = useDocument(({ readOnly }) => readOnly);
+  const canCount = kind === 'worker' && isEditing && !isReadOnly;
+  const Icon = kindIcons[kind];
+  return (
+    <div
+      className={cx(styles['host'], styles['stack'])}
+      data-shared=""
+      data-family={kindFamilyOf('worker')}
+      title={isEditing ? t('stack.open') : undefined}
+      {...state}
+    >
+      <div className={styles['hostHead']}>
+        <Icon size={18} className={styles['icon'] ?? ''} aria-hidden />
+        <span className={styles['words']}>
+          <span className={styles['name']}>{t(`stack.${kind}`, { count: hosts.length })}</span>
+          {canCount && <WorkerCounter hosts={hosts} />}
+          {down > 0 && down < hosts.length && (
+            <span className={styles['down']}>{t('stack.down', { count: down })}</span>
+          )}
+        </span>
+        <span className={styles['notes']}>
+          <ShapeMarks data={data} />
+        </span>
+      </div>
+    </div>
+  );
+}
+
+function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
+  const t = useTexts(texts);
+  const edit = useEdit();
+  const { document, session } = useWorkspace();
+  const [typed, setTyped] = useState<string | null>(null);
+  const name = t('stack.worker', { count: hosts.length });
+  const setCount = async (count: number): Promise<void> => {
+    const most = hosts.length + mostAdded;
+    if (!Number.isInteger(count) || count < 1 || count > most) {
+      session.getState().notify('warning', verbatim(t('stack.tooMany', { most })));
+      return;
+    }
+    const { withWorkerCount } = await import('../../../../design/commands/layers/count-layer.ts');
+    const command = withWorkerCount(topologyIndex(document.getState().topology), hosts, count);
+    if (command !== undefined) edit(command);
+  };
+  const commit = (): void => {
+    if (typed !== null && typed.trim() !== '') void setCount(Number(typed.normalize('NFKC')));
+    setTyped(null);
+  };
+  const button = (how: 'oneMore' | 'oneLess', Icon: typeof Plus, step: number): ReactElement => (
+    <button
+      type="button"
+      aria-label={t(`count.${how}`, { name })}
+      title={t(`count.${how}`, { name })}
+      onClick={() => void setCount(hosts.length + step)}
+    >
+      <Icon size={12} aria-hidden />
+    </button>
+  );
+  return (
+    <span
+      role="presentation"
+      className={cx(styles['workerCounter'], 'nodrag nopan')}
+      // A click on the card lists its hosts, and React Flow would take Enter and the arrow keys.
+      onClick={(event) => event.stopPropagation()}
+      onKeyDown={(event) => !event.ctrlKey && !event.metaKey && event.stopPropagation()}
+    >
+      {button('oneLess', Minus, -1)}
+      <input
+        aria-label={t('stack.number')}
+        title={t('stack.number')}
+        inputMode="numeric"
+        value={typed ?? hosts.length}
+        onChange={({ target }) => setTyped(target.value)}
+        onFocus={({ target }) => target.select()}
+        onBlur={commit}
+        onKeyDown={({ key }) => {
+          if (key === 'Enter') commit();
+          if (key === 'Escape') setTyped(null);
+        }}
+      />
+      {button('oneMore', Plus, 1)}
+    </span>
+  );
+}
