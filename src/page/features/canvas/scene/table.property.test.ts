@@ -48,7 +48,11 @@ const designs = fc
       failureDomain:
         design.failureDomains[(places[at] ?? 0) % (design.failureDomains.length + 1)]?.id,
     }));
-    return withDeviceCards(indexTopology({ ...design, hosts }));
+    // Members on masters and on hosts of their own are one cluster, as with a witness.
+    const all = design.etcdClusters.flatMap((cluster) => cluster.members);
+    const etcdClusters = design.etcdClusters.slice(-1).map((each) => ({ ...each, members: all }));
+    const links = [...new Map(design.links.map((link) => [link.id, link])).values()];
+    return withDeviceCards(indexTopology({ ...design, hosts, etcdClusters, links }));
   });
 
 function forAll(check: (index: TopologyIndex, layout: Layout) => void): void {

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
+import { indexTopology } from '../graph/topology-index.ts';
+import { gridOf } from './grid.ts';
+
+function drawn(builder: TopologyBuilder) {
+  const { frames, rows } = gridOf(indexTopology(builder.build()));
+  const workers = rows.find(({ layer }) => layer === 'worker')?.cards ?? [];
+  return { frames: frames.length, stacks: workers.map(({ hosts }) => hosts.length) };
+}
+
+it('puts two workers side by side only while the table is narrow', () => {
+  expect(drawn(topology().zones(3).stacked(3).workers(6)).stacks).toEqual([1, 1, 1, 1, 1, 1]);
+  expect(drawn(topology().zones(4).stacked(3).workers(8)).stacks).toEqual([2, 2, 2, 2]);
+});
+
+it('leaves out the zones with only workers if no name would be readable', () => {
+  expect(drawn(topology().zones(12).stacked(3).workers(24)).frames).toBe(12);
+  expect(drawn(topology().zones(15).stacked(3).workers(30))).toEqual({
+    frames: 3,
+    stacks: [2, 2, 2, 24],
+  });
+});
