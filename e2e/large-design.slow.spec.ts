@@ -34,6 +34,9 @@ test('the workers of a zone are one stack, which is counted, typed and dragged',
   await number.fill('40');
   await number.press('Enter');
   await expect(canvas.stack(40)).toHaveAccessibleName(placedIn('zone', 'zone-a'));
+  await designer.page.keyboard.press('Control+z');
+  await expect(canvas.stack(140)).toBeVisible();
+  await designer.page.keyboard.press('Control+Shift+z');
   await canvas.stack(40).getByRole('textbox').fill('many');
   await designer.page.keyboard.press('Enter');
   await expect(designer.page.getByText(partOfLabel('canvas:stack.tooMany')).first()).toBeVisible();
@@ -53,7 +56,9 @@ test('a stack lists its hosts in Hosts, and fails as a whole', async ({ designer
   await page.keyboard.press('Escape');
 
   await simulation.begin();
+  await page.keyboard.down('Shift');
   await canvas.select(stack);
+  await page.keyboard.up('Shift');
   await expect(stack).toHaveAccessibleName(partOfLabel('canvas:stack.down', { count: 139 }));
   await expect(simulation.headline).toHaveText('The API keeps working');
   await stack.press('Enter');

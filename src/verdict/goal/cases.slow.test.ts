@@ -269,7 +269,7 @@ it('recommends no design with a warning or a note on size if another has none', 
   expect(best?.problems).toEqual([]);
   expect(others[0]).toMatchObject({
     offers: ['fewer'],
-    diagnostics: [{ rule: 'sizing/stacked-large' }],
+    problems: [{ rule: 'sizing/stacked-large' }],
   });
 });
 

@@ -43,7 +43,7 @@ export function StackShape({ id, data, selected }: NodeProps<StackNode>): ReactE
         <span className={styles['words']}>
           <span className={styles['name']}>{t(`stack.${kind}`, { count: hosts.length })}</span>
           {canCount && <WorkerCounter hosts={hosts} />}
-          {down > 0 && down < hosts.length && (
+          {!isEditing && down > 0 && down < hosts.length && (
             <span className={styles['down']}>{t('stack.down', { count: down })}</span>
           )}
         </span>
@@ -102,8 +102,9 @@ function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
         onChange={({ target }) => setTyped(target.value)}
         onFocus={({ target }) => target.select()}
         onBlur={commit}
-        onKeyDown={({ key }) => {
-          if (key === 'Enter') commit();
+        onKeyDown={({ key, currentTarget }) => {
+          // Leaving the field applies the number, and Ctrl+Z then undoes that instead of the typing.
+          if (key === 'Enter') currentTarget.closest<HTMLElement>('.react-flow__node')?.focus();
           if (key === 'Escape') setTyped(null);
         }}
       />
