@@ -79,7 +79,10 @@ export class Clients {
       sans.includes(address) && ![...this.#certified, ...this.#today.addresses].includes(address);
     const keepsName = front.host === this.#today.host;
     const host = keepsName ? front.addresses.find(isNew) : front.host;
-    if (keepsName && host === undefined) return;
+    // If the name led to a master, nobody used a VIP, and the restart would take the API away.
+    const { endpoint } = this.#today;
+    const hadAddress = endpoint !== undefined && hasAddress(endpoint);
+    if (keepsName && (host === undefined || !hadAddress)) return;
     // No design says for certain which names a certificate has, so the step asks each master.
     const names = new Set([this.#certified, apiServerSans(this.#draft), sans].flat());
     renewNames(this.#draft, { ...front, host }, [...names], this.#certified.includes(host ?? ''));
