@@ -45,7 +45,7 @@ test('typed edits are drawn, previewed, and applied as one step', async ({ desig
   await expect(mermaid.state).toHaveCount(0);
   await expect(mermaid.text).toContainText('(master-9)');
 
-  await atEndOf(designer, 'master-3(master-3-new)');
+  await atEndOf(designer, 'master-3-new(master-3-new)');
   await undo(page);
   await expect(mermaid.text).not.toContainText('master-9');
   expect(await designer.topology()).toEqual(before);

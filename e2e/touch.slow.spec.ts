@@ -150,6 +150,7 @@ test('a link opens read only, answers taps, and is saved only as a copy', async 
   await canvas.shape('zone', 'zone-a').tap({ position: { x: 60, y: 12 } });
   await expect(simulation.sentence).toHaveText('zone-a is lost.');
   expect(await host.boundingBox(), 'the design stays in place').toEqual(place);
+  await simulation.answer.getByRole('button', namedBy('simulation:done')).tap();
 
   await dock.getByRole('button', namedBy('app:dock.whatIf')).tap();
   await simulation.strip.getByRole('button', { name: /^One master \d+ s$/ }).tap();
