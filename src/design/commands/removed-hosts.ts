@@ -1,15 +1,21 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../model/message.ts';
 import type { Command } from './command.ts';
+import { sameValue } from '../diff/same-value.ts';
 
-const texts = localizedTexts({ both: '{label} ({effects})', removes: 'removes {names}' });
+const texts = localizedTexts({
+  both: '{label} ({effects})',
+  clears: '{names} {count|needs|need} a new address',
+  clearsMany: '{count} hosts need a new address',
+  removes: 'removes {names}',
+});
 
 export function singleEdits(command: Command): Command[] {
   return command.type === 'batch' ? command.commands.flatMap(singleEdits) : [command];
 }
 
 /**
- * The label of a proposed change, with the hosts that it removes: “Use a proxy on each node (removes
+ * The label of a proposed change, with the hosts and addresses that it removes: “Use a proxy on each node (removes
  * lb-1, lb-2)”.
  *
  * @param others further effects, which come first
@@ -24,6 +30,18 @@ export function withRemovedHosts<Label extends Message | readonly Message[]>(
     .flatMap(singleEdits)
     .flatMap((each) => (each.type === 'remove' ? each.ids : []));
   const names = [...new Set(ids)].flatMap((id) => index.hosts.get(id)?.name ?? []);
-  const effects = [...others, ...(names.length === 0 ? [] : [message(texts.removes, { names })])];
+  const bare = commands.flatMap(singleEdits).flatMap((each) => {
+    const isCleared = each.type === 'update-element' && sameValue(each.patch, { addresses: [] });
+    return (isCleared && index.hosts.get(each.id)?.name) || [];
+  });
+  const clears = message(bare.length > 2 ? texts.clearsMany : texts.clears, {
+    names: bare,
+    count: bare.length,
+  });
+  const effects = [
+    ...others,
+    ...(bare.length === 0 ? [] : [clears]),
+    ...(names.length === 0 ? [] : [message(texts.removes, { names })]),
+  ];
   return effects.length === 0 ? label : message(texts.both, { label, effects });
 }

@@ -18,6 +18,9 @@ export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {
   const anyAddress = { ...vip, address: '' };
   const strays = holdersOutsideSubnet(index, anyAddress);
   if (!strays.some(({ subnet }) => subnet.declared)) return false;
+  // A subnet without a network is the answer that zones share none.
+  if (index.topology.network.hostSubnets.some(({ cidr, stretched }) => cidr === '' && !stretched))
+    return true;
   const subnets = holdersOf(index, vip).flatMap(
     (host) => subnetOf(index, holderAddress(index, anyAddress, host) ?? '') ?? [],
   );

@@ -3,6 +3,7 @@ import type { Component, EtcdCluster, FailureDomainKind, Host } from '../../mode
 import { domainsOfKind, groupByDomain } from '../../graph/domains.ts';
 import type { DesignDraft } from '../draft.ts';
 import { ensureDomainFor } from './places.ts';
+import { relocateHost } from './relocate.ts';
 
 /**
  * Moves hosts from the domain with the most components to the one with the fewest, until no domain
@@ -73,8 +74,7 @@ export function moveHostOf(draft: DesignDraft, component: Component, domain: str
 }
 
 function moveHost(draft: DesignDraft, host: Host, domain: string): void {
-  const failureDomain = ensureDomainFor(draft, domain, host.failureDomain);
-  draft.run({ type: 'move-host', host: host.id, failureDomain });
+  relocateHost(draft, host.id, ensureDomainFor(draft, domain, host.failureDomain));
 }
 
 /** Returns the id of the zone that contains a component. */

@@ -4,6 +4,7 @@ import { hasNoRealAddress } from '../../model/examples.ts';
 import { groupBy } from '../../model/group-by.ts';
 import type { FailureDomain, Host } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
+import { relocateHost } from './relocate.ts';
 
 /**
  * The hosts that a new zone takes. The first zone takes all that are next to it. Each further one
@@ -63,7 +64,7 @@ export function spreadFrom(draft: DesignDraft, { id, kind, parent }: FailureDoma
       const [place = id, count = 0] = [...counts].toSorted((a, b) => a[1] - b[1])[0] ?? [];
       if (count >= staying.length) break;
       counts.set(place, count + 1);
-      draft.run({ type: 'move-host', host: host.id, failureDomain: place });
+      relocateHost(draft, host.id, place);
     }
   }
 }

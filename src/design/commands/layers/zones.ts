@@ -3,6 +3,7 @@ import { planSpread } from '../spread-hosts.ts';
 import type { DesignDraft } from '../draft.ts';
 import { ensureDomainFor } from './places.ts';
 import { ensureZones } from './spread.ts';
+import { relocateHost } from './relocate.ts';
 
 /** Adds copies of a zone with everything in it, connected like the original. */
 export function addZonesLike(draft: DesignDraft, zone: string, count: number): void {
@@ -23,6 +24,6 @@ export function spreadOverZones(draft: DesignDraft, count: number): void {
     if (command.type !== 'move-host' || command.failureDomain === null) continue;
     const { host, failureDomain: zone } = command;
     const from = index.hosts.get(host)?.failureDomain;
-    draft.run({ ...command, failureDomain: ensureDomainFor(draft, zone, from) });
+    relocateHost(draft, host, ensureDomainFor(draft, zone, from));
   }
 }

@@ -47,9 +47,6 @@ function layersOf(index: TopologyIndex, ids: Iterable<string>): ReadonlySet<stri
       if (layer !== undefined) layers.add(layer);
     }
   }
-  // An empty layer has no element that could represent it.
-  const hasFront = index.endpoints.size + index.loadBalancers.length > 0;
-  if (layers.has('masters') && !hasFront) layers.add('front');
   return layers;
 }
 

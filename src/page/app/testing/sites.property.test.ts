@@ -8,6 +8,9 @@ import { listedDesign } from '../../../testing/pasted-rows.ts';
 import { frontChoices } from '../../../verdict/advice/front-choices.ts';
 import { verdictColour } from '../../../verdict/statement/statement.ts';
 import { LineUser } from './line-user.ts';
+import { subnetsByZone } from '../../../design/graph/virtual-ips.ts';
+import { statedIndex } from '../../../design/graph/stated.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 
 const english = (text: Message): string => renderMessage(text, 'en');
 const siteNames = ['FRA', 'MUC', 'BER', 'HAM', 'CGN'];
@@ -19,16 +22,18 @@ const hostList = fc
     isRouted: fc.constantFrom(true, true, false),
     isIpv6: fc.boolean(),
     hasHypervisors: fc.boolean(),
+    areBalancersTogether: fc.constantFrom(false, false, true),
     lb: fc.constantFrom(2, 2, 0, 1, 3),
     master: fc.constantFrom(3, 3, 1, 2, 5),
     etcd: fc.constantFrom(0, 3),
     worker: fc.constantFrom(0, 2),
   })
-  .map(({ sites, isRouted, isIpv6, hasHypervisors, ...counts }) => {
+  .map(({ sites, isRouted, isIpv6, hasHypervisors, areBalancersTogether, ...counts }) => {
     const rows = Object.entries(counts).flatMap(([role, count], layer) =>
       Array.from({ length: count }, (_, at) => {
-        const site = siteNames[at % sites]!;
-        const [subnet, last] = [isRouted ? (at % sites) + 1 : 1, `${layer + 1}${at + 1}`];
+        const place = role === 'lb' && areBalancersTogether ? 0 : at % sites;
+        const site = siteNames[place]!;
+        const [subnet, last] = [isRouted ? place + 1 : 1, `${layer + 1}${at + 1}`];
         const address = isIpv6 ? `fd00:40:${subnet}::${last}` : `10.40.${subnet}.${last}`;
         const hypervisor = hasHypervisors ? `esx-${site}-${Math.floor(at / sites) + 1}` : '';
         return `k8s-${role}-${at + 1},${address},${role},${site},${hypervisor}\n`;
@@ -40,7 +45,15 @@ const hostList = fc
 const pasted = async (list: string): Promise<LineUser> =>
   new LineUser(withListedHosts(blankTopology(), await listedDesign(list)));
 
-const picks = fc.array(fc.nat(11), { minLength: 14, maxLength: 14 });
+/** Whether several sites have addresses, and each has its own subnet. */
+function shareNoSubnet(design: TopologyIndex): boolean {
+  const subnets = [...subnetsByZone(statedIndex(design)).values()].flatMap((own) => [
+    ...new Set(own),
+  ]);
+  return subnets.length > 1 && new Set(subnets).size === subnets.length;
+}
+
+const picks = fc.array(fc.nat(11), { minLength: 30, maxLength: 30 });
 
 it('ends green with any answers, repeats no step, and offers nothing that was denied', () => {
   const denial = countCases();
@@ -60,6 +73,8 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
         if (user.assessment.statement.state === 'down') user.fail('The API is called down');
         const fact = user.assessment.statement.facts[0]?.fact;
         user.click(edit);
+        // The user places the etcd hosts that this answer brings, and may repeat the masters' mistake.
+        if (english(edit.label) === 'On other hosts') shown.clear();
         const added = user.index.topology.endpoints.filter(({ id }) => !before.endpoints.has(id));
         if (isVipDenied && added.length > 0) {
           denial(list);
@@ -67,11 +82,15 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
         }
         isVipDenied ||=
           (fact === 'load-balancers' || fact === 'subnet') && english(edit.label) === 'They don’t';
+        const isJoined = user.index.topology.network.hostSubnets.some(({ stretched }) => stretched);
+        if (!isJoined && shareNoSubnet(before) && !shareNoSubnet(user.index))
+          user.fail('A host takes the address of its site along');
         const gone = before.topology.hosts.filter(({ id }) => !user.index.hosts.has(id));
         expect(gone.filter(({ name }) => !english(edit.label).includes(name))).toEqual([]);
       }
       if (verdictColour(user.assessment.statement) !== 'green') user.fail('The line is not green');
     }),
+    { numRuns: 150 },
   );
 });
 
@@ -123,5 +142,57 @@ it('names the real host that the button moves to a third site', async () => {
   );
   const user = await pasted(['name,ip,site,role', ...rows].join('\n'));
   user.reachGreen();
-  expect(user.story.join()).toContain('(moves m2)');
+  expect(user.story.join()).toContain('(moves m2, m2 needs a new address)');
 });
+
+const routedMasters = ['fra', 'ams', 'lon'].map(
+  (site, at) => `m${at + 1},master+etcd,10.${at + 1}.0.11,${site}`,
+);
+
+it.each([
+  ['the button', 'fra', '10.1.0'],
+  ['the button', 'fra', '10.9.0'],
+  ['the user', 'ams', '10.1.0'],
+  ['the user', 'ams', '10.9.0'],
+])('asks for the subnet after %s has moved a load balancer (%s, %s)', async (_, site, net) => {
+  const front = [`lb1,haproxy,${net}.5,fra`, `lb2,haproxy,${net}.6,${site}`, `api,vip,${net}.100,`];
+  const list = ['name,role,ip,site', ...front, ...routedMasters].join('\n');
+  const answered = async (answer: number): Promise<LineUser> => {
+    const user = await pasted(list);
+    if (site === 'fra') user.click(user.edits[0]!);
+    expect(user.sentence).toContain('if fra and ams share a subnet');
+    user.click(user.edits[answer]!);
+    return user;
+  };
+  expect(verdictColour((await answered(0)).assessment.statement)).toBe('green');
+  const denied = await answered(1);
+  expect(denied.buttons.are).toBe('front');
+  const ruledOut = frontChoices(denied.index).filter((each) => each.ruledOut);
+  expect(ruledOut.map((each) => each.front)).toEqual(['pair', 'kubeVip']);
+  denied.reachGreen();
+});
+
+it('asks where the hosts are that an answer has added', async () => {
+  const rows = ['lb1,lb,A', 'lb2,lb,B', 'm1,master,A', 'm2,master,B'];
+  const user = await pasted(['name,role,site', ...rows].join('\n'));
+  user.click(user.edits.find(({ label }) => english(label) === 'On other hosts')!);
+  const { etcdMembers, hosts } = user.index;
+  expect(etcdMembers.map(({ host }) => hosts.get(host)?.failureDomain)).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});
+
+it.each(['', 'Ashburn'])(
+  'puts both new load balancers into racks of their own (%s)',
+  async (site) => {
+    const rows = ['m1,master+etcd,R1', 'm2,master+etcd,R2', 'm3,master+etcd,R3'];
+    const workers = [2, 2, 3, 3].map((rack, at) => `w${at},worker,R${rack}`);
+    const user = await pasted(
+      ['name,role,rack,site', ...[...rows, ...workers].map((row) => `${row},${site}`)].join('\n'),
+    );
+    user.click(frontChoices(user.index).find(({ front }) => front === 'pair')!);
+    expect(user.sentence).toBe('Survives any one host or rack');
+  },
+);

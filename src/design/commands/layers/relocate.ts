@@ -1,0 +1,32 @@
+import { statedIndex } from '../../graph/stated.ts';
+import { domainOfKind, nodeAddress, type TopologyIndex } from '../../graph/topology-index.ts';
+import { subnetOf, subnetsByZone } from '../../graph/virtual-ips.ts';
+import { cidrContains } from '../../model/ip.ts';
+import type { DesignDraft } from '../draft.ts';
+
+/**
+ * Moves a host as a change that Quorate proposes. The host leaves an address behind that works only in
+ * its old zone. With that address, the zones would seem to share a subnet.
+ */
+export function relocateHost(draft: DesignDraft, id: string, failureDomain: string): void {
+  const before = draft.index;
+  draft.run({ type: 'move-host', host: id, failureDomain });
+  if (isAddressOfZoneOnly(statedIndex(before), id, failureDomain))
+    draft.patch('hosts', id, { addresses: [] });
+}
+
+function isAddressOfZoneOnly(index: TopologyIndex, id: string, failureDomain: string): boolean {
+  const host = index.hosts.get(id);
+  const address = nodeAddress(host) ?? '';
+  const subnet = subnetOf(index, address);
+  const from = host && domainOfKind(index, host, 'zone');
+  if (host === undefined || subnet === undefined || from === undefined) return false;
+  if (from === domainOfKind(index, { ...host, failureDomain }, 'zone')) return false;
+  const { hostSubnets } = index.topology.network;
+  if (hostSubnets.some(({ cidr, stretched }) => stretched && cidrContains(cidr, address)))
+    return false;
+  const byZone = subnetsByZone(index);
+  const own = [subnet.cidr, ...(byZone.get(from) ?? [])];
+  const others = [...byZone].flatMap(([zone, subnets]) => (zone === from ? [] : subnets));
+  return others.length > 0 && others.every((cidr) => !own.includes(cidr));
+}
