@@ -18,6 +18,12 @@ function fileOf(document: Topology, path: string, language: 'en' | 'zh' = 'en'):
 }
 
 describe('network-team.md', () => {
+  it('says what is open, because the network team gets no other page', () => {
+    const page = fileOf(bank({ siteFailover: undefined }).build(), 'network-team.md');
+    expect(page).toContain('These values are examples: `api.example.internal`');
+    expect(page).toContain('Not decided. The devices are in several sites.');
+  });
+
   it('has everything that the network team configures', () => {
     const page = fileOf(bank().build(), 'network-team.md');
     for (const line of [

@@ -22,6 +22,8 @@ import type { ExportContext, Exporter, Note } from '../exporter.ts';
 import { requirementsFor, usualTimes } from './requirements.ts';
 import { isCheckedName } from '../../design/model/dns-settings.ts';
 import { checkedNameOrder } from './checked-name.ts';
+import { unknownFailovers } from '../../verdict/unknown/device-question.ts';
+import { isExample } from '../../design/model/examples.ts';
 
 export const networkTeamPage = 'network-team.md';
 
@@ -39,12 +41,12 @@ export const networkTeamExporter: Exporter = {
     );
     const names = context.index.topology.endpoints.filter(isCheckedName);
     if (balancers.length + names.length === 0) return { files: [], notes: [] };
+    const orders = [
+      balancers.map((balancer) => new Page(context, balancer).parts()),
+      names.map((name) => checkedNameOrder(context, name)),
+    ];
     const content = printMarkdown(
-      [
-        hiddenComment(context.header),
-        balancers.map((balancer) => new Page(context, balancer).parts()),
-        names.map((name) => checkedNameOrder(context, name)),
-      ],
+      [hiddenComment(context.header), draftWarning(context, orders), orders],
       context.language,
     );
     return {
@@ -53,6 +55,15 @@ export const networkTeamExporter: Exporter = {
     };
   },
 };
+
+/** The network team gets this page without the README, which says that the bundle is a draft. */
+function draftWarning({ index, language }: ExportContext, orders: BlockPart): BlockPart {
+  const words = new Set(printMarkdown(orders, language).split('`'));
+  const values = [...words]
+    .filter((word) => /^[\w.:-]+$/.test(word) && isExample(index.topology, word))
+    .map((word) => inlineCode(word));
+  return values.length > 0 && message(texts.draft, { values });
+}
 
 function notesOn({ name, address, sourceAddresses }: ExternalLoadBalancer): Note[] {
   const about = (text: Localized): Note => ({
@@ -103,7 +114,10 @@ class Page {
   }
 
   parts(): BlockPart {
-    const { name, devices, siteFailover } = this.#balancer;
+    const { id, name, devices, siteFailover } = this.#balancer;
+    const isOpen = unknownFailovers(this.#context.index).some(({ element }) => element === id);
+    const failover =
+      siteFailover === undefined ? isOpen && texts.openFailover : failovers[siteFailover];
     const { clusterName } = this.#context.index.topology.cluster;
     return [
       heading(1, message(texts.title, { name })),
@@ -119,7 +133,7 @@ class Page {
               devices.map((device) => [device.name, this.#locationName(device.failureDomain)]),
             ),
           ]),
-      siteFailover !== undefined && [heading(2, texts.sites), failovers[siteFailover]],
+      failover && [heading(2, texts.sites), failover],
       heading(2, texts.pool),
       this.#pool(),
       heading(2, texts.check),
@@ -262,6 +276,9 @@ const texts = localizedTexts({
   device: 'Device',
   location: 'Location',
   sites: 'Failover between sites',
+  openFailover:
+    'Not decided. The devices are in several sites. Tell the Kubernetes team how the address moves between them: by BGP, by DNS, in a shared subnet, or not at all.',
+  draft: 'This order is a draft. These values are examples: {values}.',
   pool: 'Pool',
   noMembers: 'The design has no masters behind this load balancer yet.',
   member: 'Member',

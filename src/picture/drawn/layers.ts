@@ -50,7 +50,13 @@ export function layerWords(
           : [];
   const standing = parts.filter(({ host }) => index.hosts.has(host));
   const count = standing.length;
-  const running = standing.filter(({ id }) => !scope.isDown(id)).length;
+  // An address that stays in one site has no use for a device that runs in another.
+  const stays = index.topology.endpoints.some(
+    (each) => each.kind === 'external-lb' && each.siteFailover === 'none',
+  );
+  const running = standing.filter(({ id }) =>
+    stays && isDevice(id) ? scope.works(id) : !scope.isDown(id),
+  ).length;
   // In a partition, only members that reach each other count.
   const up = (cluster && scope.scene?.shapes.get(cluster.id)?.up) ?? running;
   const needed = cluster === undefined ? 1 : quorumSize(count);

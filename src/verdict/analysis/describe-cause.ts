@@ -12,7 +12,7 @@ import { describeHeldTwice, describeStop } from './describe-stop.ts';
 import type { ClusterState, EtcdState, UnavailabilityCause } from './verdict.ts';
 
 const causeTexts = localizedTexts({
-  'no-endpoint': 'no endpoint, load balancer or VIP is up',
+  'no-endpoint': 'nothing answers at the address that clients use',
   'no-quorum':
     'etcd has no quorum ({up} of {voters} {voters|voter|voters} {up|is|are} up, {quorumSize} needed)',
   'no-voters': 'etcd has no voting member',

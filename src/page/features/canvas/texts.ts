@@ -24,7 +24,7 @@ export const texts = {
   },
   onHost: 'on {name}',
   yourDevice: 'your device',
-  hostEmpty: 'drop a component here',
+  hostEmpty: 'no role yet',
   domainEmpty: 'Drop hosts and components here',
   learner: 'learner',
   empty: {

@@ -41,11 +41,19 @@ interface StepButtonProps {
   readonly command: Command;
   /** The name of each change, if the label does not name them all. */
   readonly changes?: readonly Message[] | undefined;
+  /** The question that the button answers. The line can have several conditions. */
+  readonly question?: Message | undefined;
   readonly isMain: boolean;
 }
 
 /** A button of the line that changes the design. */
-export function StepButton({ label, command, changes, isMain }: StepButtonProps): ReactNode {
+export function StepButton({
+  label,
+  command,
+  changes,
+  question,
+  isMain,
+}: StepButtonProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const workspace = useWorkspace();
@@ -65,6 +73,7 @@ export function StepButton({ label, command, changes, isMain }: StepButtonProps)
       {say(label)}
     </LineButton>
   );
+  if (question !== undefined) return <Tooltip content={say(question)}>{button}</Tooltip>;
   if (changes === undefined) return button;
   const list = (
     <span className={styles['explanation']}>

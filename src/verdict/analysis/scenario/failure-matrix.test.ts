@@ -7,7 +7,8 @@ import fc from 'fast-check';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { evaluateScenario } from '../evaluate.ts';
 import { failureMatrix, type FailureMatrix } from './failure-matrix.ts';
-import { matrixCsv, matrixMarkdown, matrixTable } from '../../../report/failure-matrix-table.ts';
+import { matrixCsv, matrixTable } from '../../../report/failure-matrix-table.ts';
+import { printMarkdown } from '../../../report/blocks/print-markdown.ts';
 
 function play(index: TopologyIndex): { matrix: FailureMatrix; shares: number[] } {
   const shares: number[] = [];
@@ -116,7 +117,7 @@ describe('the table', () => {
     });
     const index = indexOf(named);
     const { matrix } = play(index);
-    const markdown = matrixMarkdown(index, matrix, 'zh');
+    const markdown = printMarkdown(matrixTable(index, matrix, 'zh'), 'zh').trimEnd();
     expect(markdown.split('\n')).toHaveLength(matrix.rows.length + 3);
     expect(markdown).not.toContain('<b>');
     const csv = matrixCsv(index, matrix, 'en');
