@@ -1,5 +1,5 @@
 /** Guards that callers without a canvas reach everything that the tables of the core have. */
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Command, CommandType } from '../../design/commands/command.ts';
 import { possibleOffers } from '../../design/commands/offers/offer.ts';
 import { offerFamilies } from '../../design/commands/offers/registry.ts';
@@ -30,17 +30,7 @@ import { listOffers } from './offers.ts';
 import { knownRequests } from './requests.ts';
 import { settingOf, settableParts } from './set-property.ts';
 import { voiceIn } from './voice.ts';
-
-const applied = vi.hoisted((): Command[] => []);
-vi.mock('../../design/commands/apply.ts', async (original) => {
-  const { applyCommand } = await original<typeof import('../../design/commands/apply.ts')>();
-  const recorded: typeof applyCommand = (design, command) => {
-    const result = applyCommand(design, command);
-    if (result.ok && result.topology !== design) applied.push(command);
-    return result;
-  };
-  return { applyCommand: recorded };
-});
+import { definitionOf } from '../../design/commands/registry.ts';
 
 const voice = voiceIn('en');
 const template = (name: string): Topology => templates.find(({ id }) => id === name)!.build();
@@ -81,15 +71,16 @@ const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
   batch: 'Every edit of a file is one.',
 };
 
-const typesIn = (command: Command): CommandType[] =>
-  command.type === 'batch' ? command.commands.flatMap(typesIn) : [command.type];
-
 it.each(
   Object.entries(ways).flatMap(([type, way]) => (typeof way === 'string' ? [] : { type, way })),
 )('reaches the command $type', ({ type, way }) => {
-  applied.length = 0;
+  const apply = vi.spyOn(definitionOf({ type } as Command), 'apply');
+  onTestFinished(() => apply.mockRestore());
   change(way);
-  expect(applied.flatMap(typesIn)).toContain(type);
+  const { calls, results } = apply.mock;
+  expect(results.some((each, at) => each.type === 'return' && each.value !== calls[at]?.[0])).toBe(
+    true,
+  );
 });
 
 it('takes and lists an edit that only the core has got', () => {
