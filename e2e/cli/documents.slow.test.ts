@@ -153,7 +153,10 @@ it('writes “first … last” only for workers whose names are a range', async
       ...names.flatMap((each, n) => ['--put', `${each} worker 10.0.0.${61 + n}`]),
     ]);
     const { out } = await quorate(['render', file, '--view', 'canvas', '--no-design']);
-    return out.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
+    return out
+      .replaceAll('&#8230;', '…')
+      .replace(/<[^>]*>/g, ' ')
+      .replace(/\s+/g, ' ');
   };
   const mixed = await cardOf(
     'mixed.json',

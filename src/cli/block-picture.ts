@@ -4,6 +4,7 @@ import { pngText, withPngText } from '../format/png-text.ts';
 import type { DocFile } from '../picture/files/doc-format.ts';
 import type { DrawnJob } from '../picture/files/drawn/drawn-job.ts';
 import { writePicture } from './canvas-view.ts';
+import { inAsciiMarkup, svgMarkup } from '../format/svg-element.ts';
 
 export const pictureFormats = ['svg', 'png'] as const;
 
@@ -28,11 +29,14 @@ export async function blockPicture(
   format: (typeof pictureFormats)[number],
   job: DrawnJob,
 ): Promise<BlockPicture> {
-  const svg = await writePicture('svg', job);
-  const drawing = createHash('sha256').update(svg.content).digest('hex');
+  const drawing = createHash('sha256')
+    .update(svgMarkup(job.draw(job.theme)))
+    .digest('hex');
   const existing = await readFile(path).catch(() => Buffer.alloc(0));
   if (format === 'svg') {
-    const isOld = !existing.equals(Buffer.from(svg.content));
+    const svg = await writePicture('svg', job);
+    // Git changes the line ends on Windows.
+    const isOld = inAsciiMarkup(existing.toString().replaceAll('\r\n', '\n')) !== svg.content;
     return { path, drawing, isOld, draw: async () => svg };
   }
   const draw = async (): Promise<DocFile> => {

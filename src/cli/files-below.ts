@@ -1,4 +1,4 @@
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { isSkippedInFolder } from '../import/open/folder-files.ts';
 
@@ -33,4 +33,15 @@ export async function designsBelow(folder: string): Promise<string[]> {
   for await (const file of filesBelow(folder))
     if (designFilePattern.test(basename(file))) designs.push(file);
   return designs;
+}
+
+export const markdownPagePattern = /\.(?:md|mdx|markdown)$/i;
+
+/** The Markdown pages in a folder and its subfolders that may have a marked block. */
+export async function markedPagesBelow(folder: string): Promise<string[]> {
+  const pages = [];
+  for await (const file of filesBelow(folder))
+    if (markdownPagePattern.test(file) && (await readFile(file)).includes('quorate:'))
+      pages.push(file);
+  return pages;
 }

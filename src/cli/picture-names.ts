@@ -2,6 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { markedBlocks } from '../picture/files/marked-blocks.ts';
 import { pictureFileName, readBlockWords, type BlockWords } from './block-words.ts';
+import { markdownPagePattern } from './files-below.ts';
 
 /** A picture that the pages of a folder need. */
 interface WantedPicture {
@@ -36,7 +37,7 @@ function keyOf(design: string, plain: string): string {
 }
 
 async function wantedPictures(folder: string): Promise<WantedPicture[]> {
-  const pages = (await readdir(folder)).filter((name) => /\.(?:md|mdx|markdown)$/i.test(name));
+  const pages = (await readdir(folder)).filter((name) => markdownPagePattern.test(name));
   const wanted: WantedPicture[] = [];
   for (const name of pages.toSorted()) {
     const text = await readFile(join(folder, name), 'utf8').catch(() => '');

@@ -55,3 +55,8 @@ function write({ name, attributes, children }: SvgElement, lines: string[]): voi
   }
   lines.push(`</${name}>`);
 }
+
+/** Writes “é” as `&#233;`. Some sites encode an SVG file as Latin-1, and fail on other characters. */
+export function inAsciiMarkup(markup: string): string {
+  return markup.replace(/\P{ASCII}/gu, (character) => `&#${character.codePointAt(0)};`);
+}

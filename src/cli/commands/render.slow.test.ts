@@ -136,11 +136,11 @@ describe('quorate render --view canvas', () => {
 
   it('draws failures, and only what is asked for', async () => {
     const { out } = await render('--fail', 'host:master-1', '--no-title', '--no-addresses');
-    expect(out).toContain('needs 2 of 3 · 2 up');
+    expect(out).toContain('needs 2 of 3 &#183; 2 up');
     expect(out).toContain('Until master-1 returns, the next failure can stop the API.');
     expect(out).not.toContain('>10.0.0.11<');
     const { out: cut } = await render('--isolate', 'zone-b');
-    expect(cut).toContain('>zone-b · isolated<');
+    expect(cut).toContain('>zone-b &#183; isolated<');
     expect(cut).toContain('From zone-b: the API stops.');
     const { out: zone } = await render('--only', 'zone:zone-a', '--language', 'zh');
     expect(zone).toContain('>master-1<');
@@ -387,7 +387,7 @@ describe('quorate render --update', () => {
   it('reports a page without blocks or with a misspelt marker', async () => {
     writeFileSync(at('plain.md'), '# Nothing\n<!-- quorat: ha.topology.json -->\n');
     const { status, err } = await quorate('render', '--check', at('plain.md'));
-    expect(status).toBe(0);
+    expect(status).toBe(2);
     expect(err).toContain('no <!-- quorate: FILE --> block');
   });
 
@@ -396,5 +396,50 @@ describe('quorate render --update', () => {
     const { status, err } = await quorate('render', '--update', '--view', 'etcd', at('README.md'));
     expect(status).toBe(2);
     expect(err).toContain('Set it in the first line of the block');
+  });
+});
+
+describe('render --check in a repository', () => {
+  const block = (view: string) =>
+    `<!-- quorate: ../ha.topology.json view=${view} -->\n<!-- /quorate -->\n`;
+  const change = (name: string, edit: (text: string) => string): void =>
+    writeFileSync(at(name), edit(readFileSync(at(name), 'utf8')));
+  const checked = async (): Promise<number> => (await quorate('render', '--check', folder)).status;
+
+  beforeEach(async () => {
+    mkdirSync(at('docs'));
+    writeFileSync(at('docs/a.md'), ['connections', 'canvas', 'cluster'].map(block).join('\n'));
+    writeFileSync(at('docs/other.md'), Buffer.from('caf\xe9', 'latin1'));
+    await quorate('render', '--update', folder);
+  });
+
+  it('passes after a formatter and with Windows line ends, and keeps that form', async () => {
+    change('docs/a.md', (text) =>
+      text.replaceAll('| --- ', '| ------ ').replaceAll(' | ', '   | '),
+    );
+    for (const name of ['docs/a.md', 'docs/ha.svg'])
+      change(name, (text) => text.replaceAll('\n', '\r\n'));
+    const before = readFileSync(at('docs/a.md'), 'utf8');
+    expect(await checked()).toBe(0);
+    await quorate('render', '--update', folder);
+    expect(readFileSync(at('docs/a.md'), 'utf8')).toBe(before);
+  });
+
+  it.each([
+    ['| 2380 |', '| 2381 |'],
+    ['flowchart LR\n', 'flowchart LR '],
+  ])('fails if %j has changed', async (was, is) => {
+    change('docs/a.md', (text) => text.replace(was, is));
+    expect(await checked()).toBe(1);
+  });
+
+  it('does not pass without any block', async () => {
+    rmSync(at('docs/a.md'));
+    expect(await checked()).toBe(2);
+  });
+
+  it('writes an SVG that a site can encode as Latin-1', () => {
+    const svg = readFileSync(at('docs/ha.svg'), 'utf8');
+    expect(atob(btoa(svg))).toContain('&#8220;needs 2 of 3&#8221;');
   });
 });

@@ -1,7 +1,6 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../model/message.ts';
 import type { Command } from './command.ts';
-import { sameValue } from '../diff/same-value.ts';
 
 const texts = localizedTexts({
   both: '{label} ({effects})',
@@ -31,7 +30,7 @@ export function withRemovedHosts<Label extends Message | readonly Message[]>(
     .flatMap((each) => (each.type === 'remove' ? each.ids : []));
   const names = [...new Set(ids)].flatMap((id) => index.hosts.get(id)?.name ?? []);
   const bare = commands.flatMap(singleEdits).flatMap((each) => {
-    const isCleared = each.type === 'update-element' && sameValue(each.patch, { addresses: [] });
+    const isCleared = each.type === 'update-element' && String(each.patch['addresses']) === '';
     return (isCleared && index.hosts.get(each.id)?.name) || [];
   });
   const clears = message(bare.length > 2 ? texts.clearsMany : texts.clears, {

@@ -1,4 +1,9 @@
-import { svgElement, svgMarkup, type SvgElement } from '../../../format/svg-element.ts';
+import {
+  inAsciiMarkup,
+  svgElement,
+  svgMarkup,
+  type SvgElement,
+} from '../../../format/svg-element.ts';
 import { withPngDensity, withPngText } from '../../../format/png-text.ts';
 import { descriptionOf } from '../../drawn/draw-picture.ts';
 import { pictureColours } from '../../drawn/colours.ts';
@@ -25,7 +30,10 @@ export async function writeDrawn(format: DrawnFormat, job: DrawnJob): Promise<Do
 }
 
 const writers: Readonly<Record<DrawnFormat, (job: DrawnJob) => Promise<DocFile>>> = {
-  svg: async (job) => ({ content: svgMarkup(withDesign(job.draw(job.theme), job)), notes: [] }),
+  svg: async (job) => ({
+    content: inAsciiMarkup(svgMarkup(withDesign(job.draw(job.theme), job))),
+    notes: [],
+  }),
   png: writePng,
   drawio: async (job) => ({ content: writeDrawio(job), notes: [] }),
   pdf: (job) => {
