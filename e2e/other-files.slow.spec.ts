@@ -64,7 +64,9 @@ test('a folder with an unused VIP is incomplete, until the user dismisses it', a
   await page.reload();
   await sign.click();
   const list = page.getByRole('region', { name: /^Incomplete/ });
-  await expect(list).toContainText('No element has the address 10.0.0.10. notes.txt:1');
+  await expect(list).toContainText(
+    '10.0.0.10 may belong to a host or the VIP, and was not used. notes.txt:1',
+  );
   await expectAccessible(designer, 'incomplete import');
   await list.getByRole('button', namedBy('problems:dismiss')).press('Enter');
   await expect(sign).toBeHidden();

@@ -1,6 +1,6 @@
 import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
 import type { Message } from '../design/model/message.ts';
-import type { Topology } from '../design/model/topology.ts';
+import type { Host, Topology } from '../design/model/topology.ts';
 import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
 import { withoutStops, stopsOf, type Stop } from '../verdict/conditions/stops.ts';
 import type { ChangeStep, PlanFiles, ClusterHealth } from './change-plan.ts';
@@ -10,6 +10,7 @@ import { withBlanksFilled } from './descriptive-changes.ts';
 import { InstalledFiles } from './installed-files.ts';
 import { withLogins } from './logins.ts';
 import { takesApiAway, warningsOf } from './warnings.ts';
+import { failedPartNotes, hostsWithFaults, withFaultsOf } from './failed-parts.ts';
 
 /** A step without the states of the cluster, which the analysis adds. */
 export interface StepDraft extends Pick<
@@ -52,6 +53,7 @@ export class PlanDraft {
   readonly #dead: ReadonlySet<string>;
   /** What never works in the two designs. */
   readonly #stated: readonly Stop[];
+  readonly #failed: readonly Host[];
   readonly #goalHosts: readonly SiteHost[];
   #index: TopologyIndex;
   #assessor: Assessor;
@@ -61,6 +63,8 @@ export class PlanDraft {
   constructor(from: Topology, goal: Topology, dead: ReadonlySet<string>, running = from) {
     this.#stated = [running, goal].flatMap((design) => stopsOf(indexTopology(design)));
     this.goal = goal;
+    this.#failed = hostsWithFaults(running, dead);
+    this.notes.push(...failedPartNotes(this.#failed));
     this.#goalHosts = buildSite(indexTopology(goal)).hosts;
     this.installed = new InstalledFiles(withBlanksFilled(running, goal));
     this.#dead = dead;
@@ -171,7 +175,7 @@ export class PlanDraft {
     const works = ({ rule, about }: Stop): boolean =>
       onlyOnPaper.has(rule) &&
       !this.#stated.some((each) => each.rule === rule && each.about === about);
-    return new Assessor(withoutStops(index, works));
+    return new Assessor(withoutStops(withFaultsOf(this.#failed, index), works));
   }
 
   #become(topology: Topology): void {

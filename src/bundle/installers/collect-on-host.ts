@@ -1,4 +1,9 @@
 /** The part of `collect.sh` that runs on a host. In these texts, `@{` stands for `${`. */
+import { installerPaths, pathsOnHosts } from '../../design/model/installer-paths.ts';
+import { command } from '../../format/shell.ts';
+
+const existing = (paths: readonly string[]): string => command('existing', ...paths);
+const { kubeadm, k3s, rke2 } = installerPaths;
 
 /**
  * Replaces whole values at known keys, so that each file keeps its syntax. A value that begins with
@@ -46,7 +51,7 @@ const withoutSecrets = String.raw`without_secrets() {
             -e 's/^([[:space:]#]*user[[:space:]].*password[[:space:]]+)[^[:space:]]+/\1removed/' \
             -e 's/((Bearer|Basic)\\? +)[A-Za-z0-9._~+/=-]{8,}/\1removed/g' \
             -e 's/((ETCDCTL_USER=|(curl|etcdctl)( [^|;]*)? (--user[= ]|-u ))"?[A-Za-z0-9_.@-]+:)[^$" '"'"'][^" '"'"']*/\1removed/g' \
-            -e 's#(://[^/:@ ]*:)[^/ ]+@#\1removed@#g'
+            -e 's#(://[^/:@ ]*:)[^ ]+@#\1removed@#g'
 }`;
 
 const readFiles = String.raw`note() { notes="$notes$*$nl"; }
@@ -119,7 +124,7 @@ given() {
 words() { printf '%s\n' "$*" | tr ' ' '\n'; }`;
 
 const readPrograms = String.raw`static_pods() {
-    for pod in $(existing '/etc/kubernetes/manifests/[!.]*'); do
+    for pod in $(${existing(kubeadm.pods)}); do
         images=$(grep -E '^[ -]*"?image"?:' "$root$pod")
         for program in kube-apiserver kube-controller-manager kube-scheduler etcd kube-vip keepalived; do
             has "$images" "[ /\"]$program(-amd64|-arm64|-iptables)?([:@\"]|\$)" || continue
@@ -154,8 +159,26 @@ units() {
         found "$program"
         [ "$program" != etcd ] || etcd=$own
     done
-    for part in $(existing /etc/rancher/k3s/config.yaml /etc/rancher/rke2/config.yaml '/etc/rancher/*/config.yaml.d/*.yaml'); do
+}
+rancher() {
+    for part in $(${existing(pathsOnHosts(['configs']))}); do
         copy "$part"
+        installer=yes
+    done
+    for unit in $(${existing(k3s.unit)}); do
+        # The installer writes each word on its own line, so a secret would be apart from its flag.
+        own=$(for part in "$unit" $(existing "$unit.d/*.conf"); do text_of "$part"; done |
+            sed -E -e ':a' -e '/\\$/{' -e '$!N' -e 's/[[:space:]]*\\\n[[:space:]]*/ /' -e 'ta' -e '}' |
+            sed -E "/^ExecStart=/{ s/[\"'](-[a-z0-9-]+)[\"']/\\1/g; s/'(-[a-z0-9-]+=)/\\1'/g; s/ -t([ =])/ --token\\1/; }")
+        # The other variables can be any secret.
+        send "$unit" "$own$nl$(sed -nE 's/^K3S_(DATASTORE_ENDPOINT|CLUSTER_INIT|NODE_NAME|URL)=/Environment=&/p' "$root$unit.env" 2>/dev/null)"
+        if runs k3s; then note "runs k3s"; else note "stopped k3s"; fi
+    done
+    for part in $(${existing([...k3s.pods, ...rke2.pods, ...pathsOnHosts(['addons'])])}); do
+        case $part in *.yaml | *.yml | *.json) ;; *) continue ;; esac
+        grep -Eqs '^[^#]*image"?:.*kube-vip(-iptables)?([:@"]|$)' "$root$part" || continue
+        if grep -Eq 'kind"?: *"?Secret' "$root$part"; then note "unread $part"; else copy "$part"; fi
+        if runs kube-vip; then note "runs kube-vip"; else note "stopped kube-vip"; fi
     done
 }
 haproxy_files() {
@@ -187,20 +210,33 @@ load_balancers() {
         copy "$part" "@{part%/*}"
         found keepalived
         device=$(pick "$text" 's/^[[:space:]]*interface[[:space:]]+([^[:space:]]+).*/\1/p' | head -n 1)
-        scripts "$(pick "$text" '/^[[:space:]]*(script|notify[a-z_]*|misc_path)[[:space:]]/p')"
+        notifiers=$(scripts_in "$(pick "$text" '/^[[:space:]]*notify[a-z_]*[[:space:]]/p')")
+        scripts "$(pick "$text" '/^[[:space:]]*(script|misc_path)[[:space:]]/p')"
+        # Notify scripts often have the credentials of a provider or a chat, so they stay here.
+        for script in $notifiers; do
+            note "notify $script"
+            ! grep -Es '^[^#]*(haproxy|nginx)' "$root$script" | grep -Eq 'st(op|art)|kill' || note "switches $script"
+        done
     done
 }
-# The scripts that a text names, and those that they name. Programs of the system are left out.
-scripts() {
+# The scripts that a text names. Programs of the system are left out.
+scripts_in() {
     for script in $(existing $(printf '%s\n' "$1" | grep -v '^[[:space:]]*#' | grep -oE '/[[:alnum:]_./-]+' | sort -u)); do
-        case $sent in *"$nl$script$nl"*) continue ;; esac
         case $script in
             *..*) continue ;;
             *.sh) ;;
             /bin/* | /sbin/* | /usr/bin/* | /usr/sbin/* | /proc/* | /sys/*) continue ;;
             *) [ "$(head -c 2 "$root$script" | tr -d '\0')" = '#!' ] || continue ;;
         esac
+        printf '%s\n' "$script"
+    done
+}
+# Copies them, and those that they name.
+scripts() {
+    for script in $(scripts_in "$1"); do
+        case $sent$notifiers$nl in *"$nl$script$nl"*) continue ;; esac
         copy "$script"
+        [ -z "$text" ] || note "script $script"
         scripts "$text"
     done
 }`;
@@ -216,7 +252,7 @@ ask() {
         !depth')"
 }
 kubernetes() {
-    config=$(existing /etc/kubernetes/admin.conf /etc/rancher/k3s/k3s.yaml /etc/rancher/rke2/rke2.yaml | head -n 1)
+    config=$(${existing(pathsOnHosts(['kubeconfig']))} | head -n 1)
     case $config:$programs in :*" kube-apiserver "*) config=$(existing /root/.kube/config) ;; esac
     [ -n "$config" ] || return 0
     cache=$(mktemp -d) || return 0
@@ -255,17 +291,22 @@ const main = String.raw`main() {
     set -f
     tab=$(printf '\t') nl='
 '
-    IFS=$nl root=@{QUORATE_ROOT:-} notes= sent=$nl all= programs= haproxy= nginx= etcd= etcd_pod= device=
+    IFS=$nl root=@{QUORATE_ROOT:-} notes= sent=$nl all= programs= haproxy= nginx= etcd= etcd_pod= device= installer= notifiers=
     export LC_ALL=C PATH="$PATH:/usr/local/bin:/usr/sbin:/sbin:/opt/kube/bin:/var/lib/rancher/rke2/bin"
     unset http_proxy https_proxy all_proxy HTTP_PROXY HTTPS_PROXY ALL_PROXY
     unset ETCDCTL_ENDPOINTS ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY
-    processes=$(set +f; cat "$root"/proc/[0-9]*/comm 2>/dev/null)
+    processes=$(set +f; cat "$root"/proc/[0-9]*/comm 2>/dev/null | sed -E 's/^\.?k3s.*/k3s/; s/^openresty$/nginx/')
     printf 'name %s\n' "$(cat "$root/proc/sys/kernel/hostname")"
     static_pods
     units
+    rancher
     load_balancers
-    for program in haproxy keepalived etcd kube-apiserver; do
-        case $programs in *" $program "*) ;; *) ! runs "$program" || note "unfound $program" ;; esac
+    for program in haproxy nginx keepalived kube-vip k3s etcd kube-apiserver kube-controller-manager kube-scheduler; do
+        runs "$(printf %.15s "$program")" && ! has "$notes" "^runs $program\$" || continue
+        case $program:$installer in
+            haproxy:* | keepalived:* | etcd: | kube-apiserver:) note "unfound $program" ;;
+            *) note "process $program" ;;
+        esac
     done
     kubernetes
     members

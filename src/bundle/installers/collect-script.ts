@@ -7,9 +7,9 @@ export const hostRecord = { path: 'etc/quorate/collected.txt', title: '# Collect
 
 const promises = [
   'Copies static pods, units, and the configs of HAProxy, NGINX and keepalived with their includes ' +
-    'and scripts. Asks for the nodes, the ConfigMap of kubeadm and the members of etcd.',
-  'Changes nothing on the hosts, and copies no key and no kubeconfig. Replaces passwords and ' +
-    'tokens at known keys. Your own scripts can contain others, so look before you share the folder.',
+    'and check scripts. Asks for the nodes, the ConfigMap of kubeadm and the members of etcd.',
+  'Changes nothing on the hosts, and copies no key, kubeconfig or notify script. Replaces passwords and ' +
+    'tokens at known keys. Check scripts can contain others, so it names them at the end.',
 ];
 
 const linesOf = (text: string): string[] => text.replaceAll('@{', '${').split('\n');
@@ -110,6 +110,7 @@ const store = String.raw`store() {
             "note "*) printf '%s\n' "@{line#note }" >>"$to/$record" ;;
         esac
     done
+    [ -z "$(find "$to" -type f -size 0)" ] || return 1
     echo "$name: collected, files: $count"
 }
 collect() {
@@ -123,17 +124,26 @@ collect() {
         echo "$to exists, and this script did not write it. Choose another folder." >&2
         exit 2
     fi
-    # A file of an earlier run would hide that the host no longer has it.
+    start_folder
+    if [ -z "$said" ]; then
+        give_up "Check that ssh works, and that sudo asks for no password."
+    elif printf '%s\n' "$said" | store; then
+        copied=$copied$(sed -n 's/^script //p' "$to/$record" | while IFS= read -r path; do printf '\n  %s' "$to$path"; done)
+    else
+        give_up "Its files came out empty. Check that the host has awk and sed, and that this disk has room."
+    fi
+}
+# A file of an earlier run would hide that the host no longer has it.
+start_folder() {
     rm -rf -- "$to"
     mkdir -p -- "$to/@{record%/*}"
     printf '%s\n' '${hostRecord.title}' "host $name" >"$to/$record"
-    if [ -n "$said" ]; then
-        printf '%s\n' "$said" | store
-    else
-        echo unreached >>"$to/$record"
-        echo "$name: not collected. Check that ssh works, and that sudo asks for no password." >&2
-        failed=1
-    fi
+}
+give_up() {
+    start_folder
+    echo unreached >>"$to/$record"
+    echo "$name: not collected. $1" >&2
+    failed=1
 }
 collect_all() {
     umask 077
@@ -143,8 +153,9 @@ collect_all() {
         ! grep -qsx unreached "$old" || rm -rf -- "@{old%/"$record"}"
     done
     for login; do collect "$login"; done
+    [ -z "$copied" ] || printf '%s\n' "These scripts can contain secrets. Read them before you share the folder:$copied"
     exit "$failed"
 }
-record=${hostRecord.path} taken=/ failed=0
+record=${hostRecord.path} taken=/ failed=0 copied=''
 # The salt is not kept. Within one run, equal VRRP passwords get equal digests.
 salt=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')`;

@@ -78,7 +78,7 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
   template: ['NAME', { en: 'the template to start from' }],
   theme: ['NAME', { en: 'light, dark or both' }],
   update: ['', { en: 'redraw the diagrams in Markdown and MDX pages' }],
-  verbose: ['', { en: 'add the figures and formulas behind the answer' }],
+  verbose: ['', { en: 'add the details behind the answer' }],
   view: [
     'NAME',
     { en: 'cluster, load-balancing, traffic, failure-domains, etcd, canvas or connections' },

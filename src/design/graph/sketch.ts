@@ -1,5 +1,6 @@
 import type { TopologyIndex } from './topology-index.ts';
 import { layerFacts, listedUnknown } from '../model/unknown.ts';
+import { message, type Localized, type Message } from '../model/message.ts';
 
 /** The layer that a sketch still lacks. Undefined for a design that has a verdict. */
 export function missingLayer({
@@ -31,4 +32,14 @@ export function isUnfinished(index: TopologyIndex): boolean {
     runningVersion !== undefined ||
     listedUnknown(index.topology).some(({ fact }) => !layerFacts.includes(fact));
   return isSketch(index) || (lacksFront(index) && !isImported);
+}
+
+const onlyEtcd: Localized = {
+  en: 'No verdict: the cluster keeps its data in {datastore}, and Quorate can judge only etcd',
+};
+
+/** Why a design has no verdict, although it lacks nothing. Undefined if it has or needs etcd. */
+export function sayOtherDatastore(index: TopologyIndex): Message | undefined {
+  const { datastore } = index.topology.checks;
+  return datastore && missingLayer(index) === 'etcd' ? message(onlyEtcd, { datastore }) : undefined;
 }

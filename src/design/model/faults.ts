@@ -81,9 +81,22 @@ export const faultTexts = {
   'deleted-node': {
     en: '{place}: “{about}” was deleted, but the first file still has it. Remove its etcd member, because it still counts for the quorum.',
   },
+  'not-ready': {
+    en: '{place}: the node “{element}” was not ready, so it counts as failed. This state describes only the kubelet. Check whether the host and its other programs run.',
+  },
+  'host-down': { en: '{place}: “{element}” is down. Start the host, or replace it.' },
+  'program-stopped': {
+    en: '{place}: {about} did not run on “{element}”. Look for the cause in the host’s logs.',
+  },
+  'program-missing': {
+    en: '{place}: Quorate found {about} on other hosts, but not on “{element}”. The verdict counts this as a failure.',
+  },
+  'member-unstarted': {
+    en: '{place}: the etcd member on “{element}” was added, but never started. Unless it is a learner, it still counts for the quorum.',
+  },
 } satisfies Readonly<Record<FaultKind, Localized>>;
 
-/** Whether the files of a load balancer or VIP have one of these faults. */
+/** Whether the files of an element have one of these faults. */
 export function hasFault(
   { faults = [] }: { readonly faults?: readonly Fault[] | undefined },
   ...kinds: readonly FaultKind[]
@@ -97,6 +110,7 @@ export function withoutFaults(topology: Topology): Topology {
     'faults' in element ? { ...element, faults: undefined } : element;
   return {
     ...topology,
+    hosts: topology.hosts.map(corrected),
     components: topology.components.map(corrected),
     endpoints: topology.endpoints.map(corrected),
   };

@@ -1,24 +1,26 @@
 import { localizedTexts, message, type Message } from './message.ts';
 import type { Topology } from './topology.ts';
+import { groupBy } from './group-by.ts';
 
 /** What an import can leave out. `{about}` is one entry, or several of one place. */
 const leftOutTexts = localizedTexts({
-  address: 'No element has the {count|address|addresses} {about}.',
+  address: '{about} may belong to a host or the VIP, and {count|was|were} not used.',
   host: 'The design lacks {about}.',
   unmatched:
-    'No file says whether {about} {count|is a further host|are further hosts} or already in the design.',
+    'Quorate did not find out whether {about} {count|is a further host|are further hosts} or already in the design.',
   backend:
     'A load balancer forwards to {about}, but the list of hosts has no such {count|master|masters}.',
   location: 'The files give {about} more than one location. The design has only one.',
+  // Only in stored designs. An import now stores a fault of the host.
   pod: 'This master lacks the static {count|pod|pods} of {about} that others have. The design assumes {count|it|them}.',
   etcd: 'etcd is stacked according to this file, but external according to {about}. The design has one stacked etcd with all members.',
   datastore:
-    'No node of this k3s has the role etcd, so its data may be in SQLite or another database. The design assumes a stacked etcd.',
+    'No node of this k3s has the role etcd, so its data may be in SQLite or another database.',
   port: 'No element has the {count|port|ports} {about}.',
   page: 'Quorate reads only the configs and tables of a page, not its text and commands. Run collect.sh to import the files of the hosts.',
   file: 'The {count|file was|files were} not read.',
   template: 'The variables of {count|this template|these templates} were not filled in.',
-  value: 'No file has the value of {about}.',
+  value: 'Quorate did not find the value of {about}.',
   variable:
     'The {count|variable|variables} {about} {count|has|have} no value. An import takes values from a .env file that you name or drop with the configs.',
   setting: 'Quorate does not understand {about}.',
@@ -33,6 +35,17 @@ const leftOutTexts = localizedTexts({
     'Quorate stopped here after too many steps. A loop is too long, or an include or a variable refers to itself.',
   program:
     'Quorate does not run scripts or Vagrantfiles. Run collect.sh to import the files of the hosts.',
+  unreached: 'collect.sh got no files from {about}, which may be down.',
+  unread: 'collect.sh did not copy {about}, because of a secret or missing rights.',
+  unfound: 'collect.sh saw {about} running, but did not find the config.',
+  unanswered: 'collect.sh got no answer to “{about}”.',
+  switches: 'collect.sh copies no notify scripts, but {about} may stop or start the load balancer.',
+  unplaced:
+    'Quorate did not find out which cluster {count|this file belongs|these files belong} to.',
+  rejected: 'The program may not start with this file, because of {about}.',
+  'line-end': 'The last line has no line break. HAProxy 2.3 and later reject the file.',
+  unjudged: 'The verdict does not consider {about}, which can change it.',
+  conflict: 'The files disagree about {about}, so the design may be wrong there.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   row: 'The {count|row|rows} of {about} {count|was|were} not used.',
   'hidden-row': 'The hidden or struck-through {count|row|rows} {about} {count|was|were} not used.',
@@ -88,10 +101,16 @@ export function leftOutLines(all: readonly StoredLeftOut[] = []): readonly LeftO
     if (group === undefined) groups.set(key, [entry]);
     else group.push(entry);
   }
-  return [...groups.values()].map((entries) => {
-    const [{ kind, place, about: first }] = entries as [StoredLeftOut];
+  // Many hosts have a copy of the same file, which is still one cause.
+  const causes = groupBy([...groups.values()], (entries) =>
+    JSON.stringify([...new Set(entries.map(({ kind, about }) => `${kind} ${about}`))]),
+  );
+  return [...causes.values()].map((files) => {
+    const entries = files.flat();
+    const [{ kind, about: first }] = entries as [StoredLeftOut];
     const about = [...new Set(entries.flatMap((each) => each.about ?? []))];
-    const places = first === undefined ? some(entries.map((each) => each.place)) : [place];
+    const named = first === undefined ? entries : files.flatMap((each) => each.slice(0, 1));
+    const places = some(named.map(({ place }) => place));
     const note = sayLeftOut(kind, about, first === undefined ? entries.length : about.length);
     return { entries, places, note, whole: message(texts.placed, { places, note }) };
   });

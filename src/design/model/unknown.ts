@@ -50,7 +50,8 @@ export const factNames = localizedTexts({
 export type FactId = keyof typeof factNames;
 
 /**
- * Facts on which files contradict each other. That is a problem whatever is true, so rules report it.
+ * Facts that the files put in doubt, as a node that is not ready does. That is a problem whatever
+ * is true, so rules report it.
  */
 export const contradictions: ReadonlySet<FactId> = new Set<FactId>(['host-state']);
 

@@ -236,7 +236,7 @@ describe('a column of programs', () => {
       ),
     );
     expect(members).toHaveLength(2);
-    expect(notes).toContain('No file says where etcd runs');
+    expect(notes).toContain('Quorate did not find out where etcd runs');
   });
 });
 

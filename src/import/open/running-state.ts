@@ -2,7 +2,7 @@ import { diffTopologies, type ElementChange } from '../../design/diff/diff-topol
 import { withLinkIdsOf } from '../../design/diff/link-ids.ts';
 import { changesIn } from '../../design/diff/list-changes.ts';
 import { applyChanges } from '../../design/diff/take-changes.ts';
-import type { GivenConfig } from '../configs/read-configs.ts';
+import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
 import { idsIn, usedIds } from '../../design/model/ids.ts';
 import { findIntegrityIssues } from '../../design/model/integrity.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
@@ -33,10 +33,21 @@ export async function runningState(
   const fits = ({ id, change }: ElementChange): boolean =>
     designed.has(id) !== (change === 'added');
   const changes = changesIn({ ...diff, elements: diff.elements.filter(fits) });
-  const topology = applyChanges(design, running, changes);
+  const topology = await withStatesIn(given, applyChanges(design, running, changes));
   if (findIntegrityIssues(topology).length > 0) return undefined;
   const said = [...compared.differences, ...compared.notCompared].map((each) => each.message);
   return { topology, notes: [message(texts.onlyFiles), ...said, ...compared.notes] };
+}
+
+/** A stopped program is no setting, so the comparison does not bring it along. */
+async function withStatesIn(given: readonly GivenConfig[], design: Topology): Promise<Topology> {
+  const { result } = await importConfigs(given);
+  const found = result.ok ? withIdsOf(result.design.topology, design, new Set()).hosts : [];
+  const hosts = design.hosts.map((host) => {
+    const faults = found.find(({ id }) => id === host.id)?.faults;
+    return faults === undefined ? host : { ...host, faults };
+  });
+  return { ...design, hosts };
 }
 
 /** The files may name a zone that the design lacks. A new host from there has no location. */

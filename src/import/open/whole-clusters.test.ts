@@ -127,11 +127,11 @@ describe('masters whose static pods differ', () => {
   const pod = (host: string, name: string): string =>
     `${host}/etc/kubernetes/manifests/${name}.yaml`;
 
-  it.each(['etcd', 'kube-vip'])('are incomplete if one lacks %s', async (program) => {
+  it.each(['etcd', 'kube-vip'])('have a fault if one lacks %s', async (program) => {
     const others = Object.entries(files).filter(([file]) => file !== pod('master-3', program));
     const { topology } = await importFiles(Object.fromEntries(others));
-    expect(topology.checks.leftOut).toMatchObject([
-      { kind: 'pod', about: program, place: expect.stringMatching(/^master-3\//) },
+    expect(topology.hosts.filter(({ faults }) => faults)).toMatchObject([
+      { name: 'master-3', faults: [{ kind: 'program-missing', about: program }] },
     ]);
   });
 

@@ -59,7 +59,11 @@ describe('collect.sh without a design', () => {
     plainBalancer(1, 'opensesame1');
     plainBalancer(2, 'opensesame2');
     const got = hosts.collect('collect.sh', '-p', '2222', '-J', 'me@gate', 'running', ...pair);
-    expect(got.output).toBe('edge-1: collected, files: 4\nedge-2: collected, files: 4\n');
+    expect(got.output).toBe(
+      'edge-1: collected, files: 4\nedge-2: collected, files: 4\n' +
+        'These scripts can contain secrets. Read them before you share the folder:\n' +
+        '  running/edge-1/opt/ha/alive\n  running/edge-2/opt/ha/alive\n',
+    );
     expect(hosts.read('logins')).toContain('-p 2222 -J me@gate ops@10.0.0.12');
     expect(JSON.stringify(got.files)).not.toMatch(/opensesa|payroll/);
     const { design, notes } = await imported(got.files);
@@ -88,12 +92,12 @@ describe('collect.sh without a design', () => {
     hosts.add('10.0.0.11', {
       '/proc/sys/kernel/hostname': '../one\n',
       '/etc/rancher/k3s/config.yaml': `token: "${secret} x"\nagent-token: |\n  ${secret}\netcd-s3-secret-key: ${secret}
-datastore-endpoint: mysql://k3s:${secret}@db/k3s\ntoken-file: /etc/token\n`,
+datastore-endpoint: mysql://k3s:a/${secret}@db/k3s\ntoken-file: /etc/token\n`,
       '/etc/kubernetes/manifests/vip.yaml': `    image: kube-vip:1\n    - name: bgp_peers\n      value: a:1:${secret}
     - --oidc-client-secret=${secret}\n    - --enable-bootstrap-token-auth=true\n`,
       '/etc/haproxy/haproxy.cfg': `stats auth a:${secret}\nuser a insecure-password ${secret} groups b
 http-check send hdr Authorization "Bearer ${secret}"`,
-      [keepalived]: `# auth_pass ${secret}\nscript /a.sh\nscript /c.sh\ninclude /admin.conf\nnotify /b.sh\n`,
+      [keepalived]: `# auth_pass ${secret}\nscript /a.sh\nscript /c.sh\ninclude /admin.conf\nscript /b.sh\n`,
       '/a.sh': `PASSWORD='${secret} y' run --token ${secret}\nTOKEN=$(cat /t)\n`,
       '/c.sh': `ETCDCTL_USER=root:${secret}\ncurl -s -u a:${secret} x\ndocker run --user 99:99\n`,
       '/b.sh': `echo '-----BEGIN PRIVATE KEY-----${secret}'\n`,
@@ -113,13 +117,69 @@ http-check send hdr Authorization "Bearer ${secret}"`,
     expect(textOf(got, 'collected.txt')).toContain('unread /b.sh\n');
   });
 
+  it('copies no notify script, and names one that stops the load balancer', async () => {
+    plainBalancer(1, 'one');
+    hosts.add('10.0.0.11', {
+      '/mail.sh': 'ROBOT_PASS=hunter2',
+      '/off.sh': 'systemctl stop nginx # hunter2',
+    });
+    hosts.edit('10.0.0.11', '/etc/keepalived/parts/vip', (text) =>
+      text.replace('\n', '\n notify /mail.sh\n notify_backup "/off.sh now"\n'),
+    );
+    const { files } = hosts.collect('collect.sh', 'running', pair[0]!);
+    expect(JSON.stringify(files)).not.toContain('hunter2');
+    expect((await imported(files)).design.checks.leftOut).toMatchObject([{ about: '/off.sh' }]);
+  });
+
+  it('fails instead of leaving empty files', () => {
+    plainBalancer(1, 'one');
+    hosts.put('bin/awk', '#!/bin/sh\nexit 127\n');
+    const got = hosts.collect('collect.sh', 'running', pair[0]!);
+    expect(got).toMatchObject({ status: 1, output: expect.stringMatching(/empty/), files: [{}] });
+  });
+
+  it('brings the unit, the datastore and kube-vip of k3s, without secrets', async () => {
+    const words = [
+      '--token',
+      'hunter2',
+      '-t',
+      'hunter2',
+      '--agent-token=a hunter2',
+      '--tls-san=10.0.0.10',
+    ];
+    const manifests = '/var/lib/rancher/k3s/server/manifests';
+    const files = {
+      '/etc/systemd/system/k3s.service': `[Service]\nExecStart=/usr/local/bin/k3s \\\n    server \\\n${words.map((word) => `\t'${word}' \\\n`).join('')}\n`,
+      '/etc/systemd/system/k3s.service.env':
+        "OWN=hunter2\nK3S_DATASTORE_ENDPOINT='mysql://a:hunter2@db/k3s'\n",
+      [`${manifests}/app.yaml`]: 'pass: hunter2',
+      [`${manifests}/vip.yaml`]:
+        'kind: DaemonSet\nspec:\n template:\n  spec:\n   containers:\n   - image: kube-vip:v1.0.1\n     env: [{ name: cp_enable, value: "true" }, { name: address, value: 10.0.0.10 }]',
+    };
+    hosts.add(
+      '10.0.0.11',
+      { ...files, '/proc/sys/kernel/hostname': 'one' },
+      'k3s-server',
+      'kube-vip',
+    );
+    hosts.add('10.0.0.12', { ...files, '/proc/sys/kernel/hostname': 'two' }, 'kube-vip');
+    const got = hosts.collect('collect.sh', 'running', ...pair);
+    expect(JSON.stringify(got.files)).not.toContain('hunter2');
+    const { design } = await imported(got.files);
+    expect(design).toMatchObject({
+      checks: { datastore: 'mysql' },
+      cluster: { endpoint: '10.0.0.10' },
+      endpoints: [{ kind: 'kube-vip' }],
+    });
+    expect(design.hosts.map(({ faults }) => faults?.[0]?.about)).toEqual([undefined, 'k3s']);
+  });
+
   it('names a host that it could not read, and leaves other folders alone', async () => {
     plainBalancer(1, 'one');
     plainBalancer(2, 'one');
     const got = hosts.collect('collect.sh', 'running', pair[0]!, 'guest@10.0.0.12');
     expect(got).toMatchObject({ status: 1, output: expect.stringMatching(/12: not collected/) });
-    const { design, notes } = await imported(got.files);
-    expect(notes).toContain('did not reach 10.0.0.12');
+    const { design } = await imported(got.files);
     expect(design.checks.leftOut).toContainEqual(expect.objectContaining({ about: '10.0.0.12' }));
     hosts.put('running/edge-2/mine', 'kept');
     expect(hosts.collect('collect.sh', 'running', ...pair).status).toBe(2);

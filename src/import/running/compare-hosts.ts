@@ -170,7 +170,7 @@ class Comparison {
     for (const designed of own?.programs ?? []) {
       const running = this.#take(left, designed);
       if (running !== undefined) {
-        const isStopped = record?.programs.get(running.name)?.runs === false;
+        const isStopped = record?.programs.get(running.name) === 'stopped';
         const stopped = createDifference(host, running, 'process', message(texts.stopped));
         this.#pair(host, designed, running, scripts, isStopped ? [stopped] : []);
         if (isCheckUnknown(running)) open(message(texts.noScript, { host }));
@@ -245,7 +245,7 @@ class Comparison {
     text: (typeof texts)[keyof typeof texts],
   ): void {
     // A config that no process reads is a leftover.
-    if (record?.programs.get(running.name)?.runs === false) return;
+    if (record?.programs.get(running.name) === 'stopped') return;
     if (isVip(running) && !this.#vips.has(running.key)) {
       this.#notes.push(message(texts.otherVip, { address: running.key, host }));
     } else if (isInput(running) && text !== texts.stranger) {
@@ -275,8 +275,7 @@ function isCounterpart(a: HostProgram, b: HostProgram): boolean {
 function isAbsent({ name }: HostProgram, given: readonly HostFiles[]): boolean {
   return given.every(({ record, programs }) => {
     const isUnread = record?.programs.has(name) && !programs.some((each) => each.name === name);
-    const isHidden = record?.gaps.some(({ kind, about }) => kind === 'unfound' && about === name);
-    return isUnread !== true && isHidden !== true;
+    return isUnread !== true;
   });
 }
 

@@ -1,7 +1,7 @@
-import { faultNotes } from '../configs/assemble/merged-notes.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { withLabel } from '../../report/blocks/inline.ts';
 import type { HostProgram } from './programs.ts';
+import { faultTexts } from '../../design/model/faults.ts';
 
 const texts = localizedTexts({
   onHost: '{program} on {host}',
@@ -77,10 +77,8 @@ export function differencesOf(
   );
   return [
     ...values,
-    ...faults.flatMap((fault) =>
-      faultNotes([fault]).map((said) =>
-        createDifference(host, running, `fault ${fault.kind}`, said),
-      ),
+    ...faults.map(({ kind, place, about = '' }) =>
+      createDifference(host, running, `fault ${kind}`, message(faultTexts[kind], { place, about })),
     ),
   ];
 }

@@ -64,7 +64,12 @@ const changes: readonly Change[] = [
 
 async function linesOf(hosts: FolderHosts, design: Topology, ...only: string[]): Promise<string[]> {
   const { status, output, files } = hosts.collect('tools/collect.sh', 'running', ...only);
-  expect([status, output.replaceAll(/.*: collected, .*\n/g, '')]).toEqual([0, '']);
+  expect([
+    status,
+    output
+      .replace(/^These scripts.*\n(?: {2}running.*\n)+/m, '')
+      .replaceAll(/.*: collected, .*\n/g, ''),
+  ]).toEqual([0, '']);
   const result = await compareRunning(design, files);
   const said = result.ok ? [...result.differences, ...result.notCompared] : [result];
   return said.map(({ message }) => renderMessage(message, 'en'));

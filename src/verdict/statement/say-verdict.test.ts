@@ -105,7 +105,7 @@ it('does not call a host fatal that it invented', async () => {
     'keepalived.conf': withoutCheck,
     'kubeadm.yaml': kubeadm('10.0.0.100:8443'),
   });
-  expect(text).toBe('What the API survives depends on parts that no file shows.');
+  expect(text).toBe('What the API survives depends on parts that Quorate did not find.');
 });
 
 it('says the same of a design whose addresses are missing', () => {

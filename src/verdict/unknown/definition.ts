@@ -56,5 +56,6 @@ export const answers = localizedTexts({
   oneForEach: 'One zone for each',
   oneForAll: 'One zone for all',
   itRuns: 'It is running',
+  itIsDown: 'It is down',
   itWasDeleted: 'It was deleted',
 });

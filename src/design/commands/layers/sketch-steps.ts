@@ -1,4 +1,4 @@
-import { missingLayer } from '../../graph/sketch.ts';
+import { sayOtherDatastore, missingLayer } from '../../graph/sketch.ts';
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import { localizedTexts, message, type Message, type Localized } from '../../model/message.ts';
 import type { EtcdCluster, Host } from '../../model/topology.ts';
@@ -32,6 +32,8 @@ export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
     const command = draft.batch(message(step));
     return command === undefined ? [] : [{ label: message(label), command }];
   };
+  const sentence = sayOtherDatastore(index);
+  if (sentence !== undefined) return { sentence, choices: [] };
   switch (missingLayer(index)) {
     case undefined:
       return undefined;

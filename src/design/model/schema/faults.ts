@@ -34,8 +34,16 @@ export const vipFaults = [
 
 export const kubeVipFaults = ['not-in-certificate', 'shared-ipvs'] as const;
 
-/** Files that contradict each other about a host. */
-export const hostFaults = ['not-a-node', 'deleted-node'] as const;
+/** What the files show about the state of a host, or of one of its programs. */
+export const hostFaults = [
+  'not-a-node',
+  'deleted-node',
+  'not-ready',
+  'host-down',
+  'program-stopped',
+  'program-missing',
+  'member-unstarted',
+] as const;
 
 /** `place`: the file and line. `about`: the setting or script that is wrong. */
 export const faults = <const Kind extends string>(kinds: readonly Kind[]) =>

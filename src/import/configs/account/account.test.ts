@@ -87,7 +87,7 @@ describe('a design is incomplete', () => {
   });
 });
 
-describe('a design is complete, and a note lists the address', () => {
+describe('a design is complete, and says nothing about the address', () => {
   it.each([
     ['a worker in a page', { 'docs/grow.md': 'Add a node, such as 10.0.0.98.\n' }, '10.0.0.98'],
     ['a gateway', { 'net.yml': 'gateway: 10.0.0.1\n' }, '10.0.0.1'],
@@ -106,7 +106,7 @@ describe('a design is complete, and a note lists the address', () => {
   ])('of %s', async (_, more, address) => {
     const { leftOut, notes } = await importFiles({ ...withVip, ...more });
     expect(leftOut).toEqual([]);
-    expect(notes).toContain(address);
+    expect(notes.split(/[ ,]|\.\s/)).not.toContain(address);
   });
 });
 

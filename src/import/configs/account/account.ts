@@ -1,6 +1,6 @@
 import { cidrContains, ipFamily } from '../../../design/model/ip.ts';
 import type { LeftOut } from '../../../design/model/left-out.ts';
-import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { message, type Localized } from '../../../design/model/message.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
 import { hasAddress } from '../../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../../design/model/topology.ts';
@@ -18,10 +18,9 @@ import {
 } from './mentions.ts';
 import { isAside, unreadFiles, unreadPages } from './unread-files.ts';
 
-const texts = localizedTexts({
-  addresses: 'These addresses seem to be of no host of the cluster, and were not used: {list}.',
-  files: 'Skipped, because these are not known config files: {list}.',
-});
+const skippedFiles: Localized = {
+  en: 'Skipped, because these are not known config files: {list}.',
+};
 
 const mostListed = 12;
 
@@ -38,8 +37,8 @@ export interface MadeDesign {
 }
 
 /**
- * Accounts for the input: each address, host name and file is in one of the designs, or is listed.
- * What may matter makes the design incomplete, and the rest is a note. Nothing else changes.
+ * Accounts for the input: an address, host name or file that may matter is in one of the designs, or
+ * makes the design incomplete. A note names the other files. Nothing else changes.
  */
 export class Account {
   readonly #files: readonly GivenConfig[];
@@ -103,20 +102,15 @@ export class Account {
     const listed = new Set(
       leftOut.flatMap(({ about, place }) => about ?? place.replace(/:\d{1,9}$/, '')),
     );
-    const others = this.#addresses.map(({ address }) => address);
     const skipped = this.#files
-      .filter(({ file, isEnv }) => !isEnv && !this.#readers.has(file))
+      .filter(({ file, isEnv }) => !isEnv && !this.#readers.has(file) && !listed.has(file))
       .map(({ file }) => file);
-    const note = (text: keyof typeof texts, all: readonly string[]): Message[] => {
-      const items = [...new Set(all)].filter((each) => !listed.has(each));
-      const rest = items.length - mostListed;
-      const list = rest > 0 ? [...items.slice(0, mostListed), `+${rest}`] : items;
-      return list.length === 0 ? [] : [message(texts[text], { list })];
-    };
+    const rest = skipped.length - mostListed;
+    const list = rest > 0 ? [...skipped.slice(0, mostListed), `+${rest}`] : skipped;
     return {
       ...design,
       topology: withLeftOut(withoutFoundHosts(design.topology, addresses), leftOut),
-      notes: [...design.notes, ...note('addresses', others), ...note('files', skipped)],
+      notes: [...design.notes, ...(list.length > 0 ? [message(skippedFiles, { list })] : [])],
     };
   }
 
@@ -242,7 +236,7 @@ interface DesignGaps {
   readonly hasListOfNodes: boolean;
 }
 
-/** Whether an unused address makes the design incomplete. Otherwise it is only in a note. */
+/** Whether an unused address makes the design incomplete. */
 function mayBeMissing(address: UnusedAddress, design: DesignGaps): boolean {
   if (isExplainedSecondVip(address)) return false;
   if (address.isInAside && !address.isInUsedFile) return fillsGapFromAside(address, design);

@@ -11,12 +11,13 @@ import { placeText, type KnownHost } from './known-hosts.ts';
 import { natBetweenMasters, directSettings } from './without-proxy.ts';
 
 const texts = localizedTexts({
-  oneMachine: 'No file says which host this load balancer runs on, so it gets its own host.',
+  oneMachine:
+    'Quorate did not find out which host this load balancer runs on, so it gets its own host.',
   second: '“{machine}” already has a load balancer ({place}), so this one is skipped.',
   unseen:
-    'The files do not show what forwards to the masters on {machines}. A load balancer that forwards to all of them is assumed. Add its haproxy.cfg or nginx.conf.',
+    'Quorate did not find out what forwards to the masters on {machines}. A load balancer that forwards to all of them is assumed. Add its haproxy.cfg or nginx.conf.',
   noMaster:
-    'No file names a master. Add the haproxy.cfg or nginx.conf from {machines}, an inventory, or the output of “kubectl get nodes -o json”.',
+    'Quorate did not find a master. Add the haproxy.cfg or nginx.conf from {machines}, an inventory, or the output of “kubectl get nodes -o json”.',
   missing: 'master “{machine}” ({place}) is not a backend of this load balancer.',
   itself:
     'this backend is the VIP that keepalived moves ({place}), so the load balancer forwards to itself.',
@@ -44,10 +45,8 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
     if (before === undefined) found.set(machine, onMachine(evidence, machine, proxy));
     else if (before.settings.port !== proxy.settings.port) {
       const [place = proxy.at] = before.places;
-      evidence.note(proxy.at, texts.second, {
-        machine: evidence.nameOf(machine, 'lb'),
-        place: placeText(place),
-      });
+      const data = { machine: evidence.nameOf(machine, 'lb'), place: placeText(place) };
+      evidence.note(proxy.at, texts.second, data, ['file']);
     }
   };
   const open: ProxyFact[] = [];
@@ -210,7 +209,9 @@ function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
     own?.software ??
     evidence.machines.find(
       (fact) => fact.software !== undefined && evidence.machineOf(fact.machine) === machine,
-    )?.software;
+    )?.software ??
+    evidence.proxies.find((proxy) => !isOnNode(proxy) && evidence.states.length > 0)?.settings
+      .software;
   const settings: Partial<LoadBalancer> = {
     ...(named === undefined ? {} : { software: named }),
     ...assumedCheck(evidence, named),
@@ -239,7 +240,10 @@ function noteBackends(evidence: Evidence, { at, backends }: ProxyFact): void {
       clue.addresses.includes(canonicalIp(settings.address ?? '') ?? ''),
     );
     if (moving !== undefined) {
-      evidence.note(place, texts.itself, { place: placeText(moving.at) });
+      evidence.note(place, texts.itself, { place: placeText(moving.at) }, [
+        'conflict',
+        moving.settings.address,
+      ]);
     }
   }
   const named = evidence.etcd

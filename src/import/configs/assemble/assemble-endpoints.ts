@@ -11,19 +11,19 @@ import { mergeKeptFields } from './kubeadm-fields.ts';
 import type { KnownHost } from './known-hosts.ts';
 
 const texts = localizedTexts({
-  endpoint: 'No file contains the API endpoint (controlPlaneEndpoint). {address} is assumed.',
+  endpoint: 'Quorate did not find the API endpoint (controlPlaneEndpoint). {address} is assumed.',
   noEndpoint:
-    'No file contains the API endpoint (controlPlaneEndpoint). Add the VIP, or enter the DNS name of the API in Hosts.',
+    'Quorate did not find the API endpoint (controlPlaneEndpoint). Add the VIP, or enter the DNS name of the API in Hosts.',
   noName:
-    'No file contains the name under which nodes reach their proxy. Enter it in Hosts, as the DNS name of the API.',
+    'Quorate did not find the name under which nodes reach their proxy. Enter it in Hosts, as the DNS name of the API.',
   certified:
-    'the API certificate also includes {names}, but no file gives their addresses. If they are masters, also import an inventory or the load balancer’s config.',
+    'the API certificate also includes {names}, but Quorate did not find their addresses. If they are masters, also import an inventory or the load balancer’s config.',
   usual:
-    'No file contains {settings}. Common values are used. Correct them in the cluster settings.',
+    'Quorate did not find {settings}. Common values are used. Correct them in the cluster settings.',
   ofInstaller:
-    'No file contains {settings}. The defaults of {installer} are used. Correct them in the cluster settings.',
+    'Quorate did not find {settings}. The defaults of {installer} are used. Correct them in the cluster settings.',
   unseen:
-    'The files do not show what responds at {address}. The design shows it as a load balancer run by others. Add its haproxy.cfg and keepalived.conf.',
+    'Quorate did not find out what responds at {address}. The design shows it as a load balancer run by others. Add its haproxy.cfg and keepalived.conf.',
 });
 
 /** An API endpoint that is neither a VIP nor a load balancer of the design. */

@@ -41,7 +41,9 @@ it('reports that settings alone describe no hosts', async () => {
   const { hosts, cluster, notes } = await designOf('kube_version: v1.34.1\n');
   expect(hosts).toEqual([]);
   expect(cluster.kubernetesVersion).toBe('1.34.1');
-  expect(notes).toContainEqual(expect.stringMatching(/^No file says what runs on a host/));
+  expect(notes).toContainEqual(
+    expect.stringMatching(/^Quorate did not find out what runs on a host/),
+  );
 });
 
 it('refuses a hosts file alone if its names do not say what runs on a host', async () => {
@@ -82,7 +84,7 @@ spec:
   expect(etcdClusters[0]?.members).toHaveLength(3);
   expect(notes).toEqual([
     expect.stringMatching(/controlPlaneEndpoint/),
-    expect.stringMatching(/^No file contains kubernetesVersion/),
+    expect.stringMatching(/^Quorate did not find kubernetesVersion/),
   ]);
 });
 

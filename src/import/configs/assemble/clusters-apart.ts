@@ -193,6 +193,7 @@ export function onlyAdds({ facts }: Pick<FactSource, 'facts'>): boolean {
   return facts.every(
     (fact) =>
       fact.kind === 'script' ||
+      fact.kind === 'state' ||
       fact.kind === 'published-port' ||
       fact.kind === 'isolated-keepalived' ||
       (fact.kind === 'machine' && fact.roles.length === 0),

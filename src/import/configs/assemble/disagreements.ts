@@ -31,15 +31,19 @@ function claimOf(value: unknown, at: FileLine): Claim {
 }
 
 /** Returns the settings of the cluster that have several values in the files. */
-export function differingSettings({ clusters }: Evidence): Disagreement[] {
+export function differingSettings(evidence: Evidence): Disagreement[] {
   return (Object.keys(keywords) as (keyof typeof keywords)[]).flatMap((about) => {
-    const all = clusters.flatMap(({ settings: { [about]: value = '' }, at }) =>
+    const all = evidence.clusters.flatMap(({ settings: { [about]: value = '' }, at }) =>
       value === '' ? [] : [claimOf(value, at)],
     );
     const claims = all.filter((claim) => all.find(({ text }) => text === claim.text) === claim);
     const [first, ...others] = claims;
     if (first === undefined || others.length === 0) return [];
     const setting = keywords[about];
+    // These decide whether clients reach the API.
+    const at = evidence.clusters.find(({ settings }) => settings[about])?.at;
+    if (at && (about === 'endpoint' || about === 'apiServerPort'))
+      evidence.leaveOut(at, 'conflict', setting);
     const notes = others.map(({ text: other, place }) => {
       const note = message(differs, { setting, value: first.text, other, place });
       return message(placed, { places: [first.place], note });

@@ -5,6 +5,8 @@ import {
   type Topology,
   type TopologyInput,
 } from '../../../design/model/topology.ts';
+import type { LeftOut } from '../../../design/model/left-out.ts';
+import { withLeftOut } from '../../left-out.ts';
 
 const leftOut: Localized = {
   en: '{setting} is {value} in these files, which a design cannot store. It is skipped.',
@@ -21,10 +23,11 @@ export function fittingTopology(document: TopologyInput): {
   readonly notes: readonly Message[];
 } {
   const notes: Message[] = [];
+  const skipped: LeftOut[] = [];
   let given: unknown = document;
   for (let round = 0; round < mostRounds; round += 1) {
     const read = topologySchema.safeParse(given);
-    if (read.success) return { topology: read.data, notes };
+    if (read.success) return { topology: withLeftOut(read.data, skipped), notes };
     // In reverse order, so that the indices of earlier list items stay valid.
     for (const { path } of read.error.issues.toReversed()) {
       const value = valueAt(given, path);
@@ -36,6 +39,7 @@ export function fittingTopology(document: TopologyInput): {
           const setting = String(path.findLast((key) => typeof key === 'string') ?? '');
           const shown = String(value).slice(0, 40);
           notes.push(message(leftOut, { setting, value: shown }));
+          skipped.push({ kind: 'setting', place: setting, about: shown });
         }
       }
     }

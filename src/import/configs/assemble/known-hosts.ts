@@ -1,5 +1,5 @@
 import { ipFamily } from '../../../design/model/ip.ts';
-import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigNote, HostReference, FileLine } from '../facts.ts';
 
 const texts = localizedTexts({
@@ -75,7 +75,7 @@ export class KnownHosts {
       if (other !== undefined && other !== machine && place !== undefined) {
         if (other.addresses.length > 0 && machine.addresses.length > 0) {
           const data = { name, address: machine.addresses[0] ?? '', place: placeText(place) };
-          this.#note(at, message(texts.otherName, data));
+          this.notes.push({ at, message: message(texts.otherName, data) });
           continue;
         }
       }
@@ -127,13 +127,13 @@ export class KnownHosts {
       if (known === undefined || alike.some((each) => clue.addresses.includes(each))) continue;
       const [name = ''] = machine.names;
       const data = { name, address, known, place: placeText(place) };
-      this.#note(at, message(texts.twoAddresses, data));
+      this.notes.push({
+        at,
+        message: message(texts.twoAddresses, data),
+        doubt: ['conflict', name],
+      });
       return;
     }
-  }
-
-  #note(at: FileLine, said: Message): void {
-    this.notes.push({ at, message: said });
   }
 }
 

@@ -2,9 +2,13 @@
 import { faultTexts, type Fault } from '../../../design/model/faults.ts';
 import type { LeftOut } from '../../../design/model/left-out.ts';
 import { message, verbatim, type Message } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
 import type { ConfigNote, FileLine } from '../facts.ts';
 import { placed } from './evidence.ts';
 import { placeText } from './known-hosts.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { faultyElements } from '../../../verdict/conditions/imported-faults.ts';
 
 /** Lists one location per file name, because many hosts have a copy of the same file. */
 export function placesMessage(places: readonly FileLine[]): Message {
@@ -29,20 +33,22 @@ export function placedNotes(notes: readonly ConfigNote[]): Message[] {
 }
 
 /** Merges equal faults of several elements into one note with all locations. */
-export function faultNotes(faults: readonly Fault[]): Message[] {
-  const places = new Map<string, { readonly fault: Fault; readonly at: Set<string> }>();
-  for (const fault of faults) {
-    const key = `${fault.kind} ${fault.about}`;
-    const known = places.get(key) ?? { fault, at: new Set() };
-    places.set(key, known);
-    known.at.add(fault.place);
-  }
-  return [...places.values()].map(({ fault: { kind, about = '' }, at }) =>
-    message(faultTexts[kind], { place: [...at], about }),
+export function faultNotes(topology: Topology): Message[] {
+  const index = indexTopology(topology);
+  const all = faultyElements(index).flatMap(({ id, faults }) =>
+    faults.map((fault: Fault) => ({ ...fault, element: index.hosts.get(id)?.name ?? '' })),
   );
+  const alike = groupBy(all, ({ kind, about, element }) => `${kind} ${about} ${element}`);
+  return [...alike.values()].map((faults) => {
+    const [{ kind, about = '', element }] = faults;
+    const place = [...new Set(faults.map((each) => each.place))];
+    return message(faultTexts[kind], { place, about, element });
+  });
 }
 
 /** The parts of the files that notes call left out. */
 export function leftOutIn(notes: readonly ConfigNote[]): LeftOut[] {
-  return notes.flatMap(({ at, leftOut }) => (leftOut ? { ...leftOut, place: placeText(at) } : []));
+  return notes.flatMap(({ at, doubt, leftOut = doubt && { kind: doubt[0], about: doubt[1] } }) =>
+    leftOut ? { ...leftOut, place: placeText(at) } : [],
+  );
 }

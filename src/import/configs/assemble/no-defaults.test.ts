@@ -20,7 +20,7 @@ const nodes = (version: string, image = 'Ubuntu 24.04'): string =>
   'NAME   STATUS   ROLES           AGE   VERSION          INTERNAL-IP   EXTERNAL-IP   OS-IMAGE\n' +
   each(
     (n) =>
-      `m${n}     Ready    control-plane   10d   ${version.padEnd(17)}10.0.0.1${n}     <none>        ${image}`,
+      `m${n}     Ready    control-plane${version.includes('k3s') ? ',etcd' : ''}   10d   ${version.padEnd(17)}10.0.0.1${n}     <none>        ${image}`,
   );
 const hosts = each((n) => `m${n} ansible_host=10.0.0.1${n}`);
 const balancers = '[haproxy]\nlb1 ansible_host=10.0.0.5\nlb2 ansible_host=10.0.0.6\n';

@@ -234,7 +234,6 @@ it('does not mix a page with files that list the masters', async () => {
     'README.md': `# Guide\n\n\`\`\`\n${old}\`\`\`\n`,
   });
   expect(design).toMatchObject({ masters: threeMasters, balancers: [] });
-  expect(design.notes).toContain('10.0.0.19');
 });
 
 describe('an etcd that the files do not settle', () => {

@@ -8,7 +8,9 @@ import type { Fact, HostFact, HostReference } from '../facts.ts';
 export function addressesOfSeveral(facts: readonly Fact[]): ReadonlySet<string> {
   const hosts = facts.filter(
     (fact): fact is HostFact =>
-      fact.kind === 'machine' && fact.roles.length > 0 && fact.machine.names.length > 0,
+      fact.kind === 'machine' &&
+      (fact.roles.length > 0 || fact.isOnlyOwn === true) &&
+      fact.machine.names.length > 0,
   );
   const lists = [
     ...[...groupBy(hosts, ({ at }) => at.file).values()].map((list) =>
@@ -29,7 +31,8 @@ export function addressesOfSeveral(facts: readonly Fact[]): ReadonlySet<string> 
     return (
       a !== b &&
       // An inventory can call one host `master-1` and `etcd-1`.
-      one.roles.some((role) => other.roles.includes(role)) &&
+      (one.roles.length + other.roles.length === 0 ||
+        one.roles.some((role) => other.roles.includes(role))) &&
       lists.some((names) => names.has(a) && names.has(b))
     );
   };

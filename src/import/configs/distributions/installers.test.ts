@@ -90,7 +90,12 @@ ${[1, 2, 3].map((n) => `    - {role: controller, ssh: {address: 10.0.0.1${n}}}`)
     expect(verdictOf(design)).not.toMatch(/^Survives/);
   });
 
-  it.each(['{type: kine}', '{etcd: {somewhere: else}}'])(
+  it('draws no etcd for kine', async () => {
+    const { topology } = await k0s('{storage: {type: kine}}');
+    expect(topology).toMatchObject({ etcdClusters: [], checks: { datastore: 'SQL (kine)' } });
+  });
+
+  it.each(['{type: other}', '{etcd: {somewhere: else}}'])(
     'does not know where the data of %s are',
     async (storage) => {
       const design = await k0s(`{storage: ${storage}}`);

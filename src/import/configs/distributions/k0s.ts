@@ -8,7 +8,6 @@ import { textAt, itemsAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
 
 const texts = localizedTexts({
-  kine: 'this cluster keeps its data in a database (kine), not in etcd. Quorate cannot check that database, and its results for etcd do not apply.',
   vip: 'k0s moves the VIP {address} between the masters with its own keepalived. The design shows it as a VIP on the masters.',
 });
 
@@ -43,6 +42,7 @@ const plainKeys = /^(?:type|etcd|kine|peerAddress|extraArgs|rawArgs|ca|externalC
 
 function storageFacts(storage: ConfigValue | undefined, at: FileLine, notes: FileNotes): Fact[] {
   const type = textAt(storage, 'type') ?? 'etcd';
+  if (type === 'kine') return [{ kind: 'cluster', at, settings: {}, datastore: 'SQL (kine)' }];
   const external = storage?.at('etcd', 'externalCluster');
   const urls = itemsAt(external, 'endpoints').flatMap((each) => each.text() ?? []);
   const [strange] = [...(storage?.entries() ?? []), ...(storage?.at('etcd')?.entries() ?? [])]
@@ -51,7 +51,6 @@ function storageFacts(storage: ConfigValue | undefined, at: FileLine, notes: Fil
   const lacksUrls = (external?.entries().length ?? 0) > 0 && urls.length === 0;
   const about = type === 'etcd' ? (lacksUrls ? 'externalCluster' : strange) : type;
   if (about !== undefined) {
-    if (type === 'kine') notes.add(at.line, texts.kine);
     notes.leaveOut(at.line, 'setting', about);
     return [];
   }

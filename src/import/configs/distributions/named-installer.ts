@@ -47,11 +47,8 @@ export function noteInstaller(evidence: Evidence, id: InstallerId): void {
   } of evidence.clusters) {
     const mayBeSame = named === id || named === 'manual' || (named === 'k3s' && id === 'rke2');
     if (mayBeSame || own === undefined) continue;
-    evidence.note(at, texts.differs, {
-      other: installers[named].name,
-      place: placeText(own.at),
-      installer,
-    });
+    const data = { other: installers[named].name, place: placeText(own.at), installer };
+    evidence.note(at, texts.differs, data, ['conflict', named]);
   }
 }
 

@@ -69,7 +69,7 @@ describe('config.yaml of k3s and RKE2', () => {
     );
     expect(etcd.members).toEqual(['etcd-1 10.0.0.31', 'etcd-2 10.0.0.32', 'etcd-3 10.0.0.33']);
     const sql = await store('postgres://k3s:letmein@10.0.0.40/k3s');
-    expect(sql.notes).toContain('keeps its data in postgres');
+    expect(sql.topology.checks.datastore).toBe('postgres');
     expect(JSON.stringify(sql)).not.toContain('letmein');
   });
 

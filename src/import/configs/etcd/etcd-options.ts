@@ -55,11 +55,12 @@ export function etcdFacts(
   if (first === undefined) return [];
   if (list !== undefined && name !== undefined && members.length > 0) {
     const isListed = hasPlaceholder(name) || members.some(({ names }) => names.includes(name));
-    if (!isListed) notes.add(list.line, texts.unlisted, { name });
+    if (!isListed) notes.add(list.line, texts.unlisted, { name }, ['rejected', 'initial-cluster']);
   }
   noteUseless(options, notes);
   const token = options.get('initial-cluster-token');
-  if (token?.value.includes('=http') === true) notes.add(token.line, texts.token);
+  if (token?.value.includes('=http') === true)
+    notes.add(token.line, texts.token, {}, ['unjudged', token.name]);
   const isKnown = self.names.length + self.addresses.length > 0;
   const host = hostOfPath(file);
   return [
@@ -101,7 +102,8 @@ function noteUseless(options: ReadonlyMap<string, GivenOption>, notes: FileNotes
     }
     const old = options.get(`${prefix}ca-file`);
     const modern = `${prefix}trusted-ca-file`;
-    if (old !== undefined) notes.add(old.line, texts.caFile, { option: old.name, modern });
+    if (old !== undefined)
+      notes.add(old.line, texts.caFile, { option: old.name, modern }, ['rejected', old.name]);
   }
 }
 

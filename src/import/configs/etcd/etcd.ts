@@ -9,6 +9,7 @@ import { FileNotes } from '../text/notes.ts';
 import { withoutShell, withVariables } from '../text/shell-text.ts';
 import { templateFault, unfilledValue } from '../text/template.ts';
 import { readYamlFile } from '../text/yaml-file.ts';
+import { unstartedFact } from './etcdctl-output.ts';
 
 const texts = localizedTexts({
   elsewhere: 'This unit contains no settings. They are in {file}. Import that file too.',
@@ -64,7 +65,10 @@ export const etcdReader: ConfigReader = {
       return { ok: true, facts: [{ kind: 'machine', at, machine, roles: ['etcd'] }], notes: [] };
     }
     if (commands.length > 1 && /^services:/m.test(text)) {
-      notes.add(first?.[0]?.line ?? 1, texts.oneMachine, { count: commands.length });
+      notes.add(first?.[0]?.line ?? 1, texts.oneMachine, { count: commands.length }, [
+        'unjudged',
+        'Docker Compose',
+      ]);
     }
     return readOptions(commands, text, notes, file);
   },
@@ -145,5 +149,8 @@ function readMemberList(text: string, file: string): ConfigReading {
     members,
     settings: unreachable.length === 0 ? {} : { options: unreachable },
   };
-  return { ok: true, facts: [fact], notes: notes.all };
+  // A member gets its name when it first starts.
+  const unstarted = members.filter((_, at) => !list?.items()?.[at]?.at('name')?.text());
+  const facts = [fact, ...unstarted.map((each) => unstartedFact(fact.at, each))];
+  return { ok: true, facts, notes: notes.all };
 }

@@ -1,5 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { ConfigReader, HostReference } from '../facts.ts';
+import type { ConfigReader, Fact, FileLine, HostReference } from '../facts.ts';
 import { clueOf, isLoopback } from '../text/address-port.ts';
 import { FileNotes } from '../text/notes.ts';
 import { hostOfUrl } from './etcd-options.ts';
@@ -8,8 +8,6 @@ const texts = localizedTexts({
   onlyItself:
     'This output only has the member of its own host. Use the output of “etcdctl member list”.',
   one: 'This output has only one member. If the cluster has more, use the output of “etcdctl member list”.',
-  damaged: 'this line is not as etcdctl prints it, so its member was skipped.',
-  unstarted: 'the member at {address} was added but has not started yet.',
 });
 
 type Member = HostReference & { readonly learner?: boolean };
@@ -27,24 +25,25 @@ export const etcdctlReader: ConfigReader = {
   read: (text, file) => {
     const notes = new FileNotes(file);
     const members: Member[] = [];
+    const states: Fact[] = [];
     const versions = new Set<string>();
     let first: number | undefined;
     for (const [at, line] of text.split('\n').entries()) {
       const found = memberIn(line);
       if (found === undefined && /^[| ]*[0-9a-f]{12,16}\b.*:2380\b/.test(line))
-        notes.add(at + 1, texts.damaged);
+        notes.leaveOut(at + 1, 'row', /[0-9a-f]{12,16}/.exec(line)?.[0]);
       if (found === undefined) continue;
       first ??= at + 1;
       const hosts = [...new Set(found.urls.map(hostOfUrl))].filter(
         (host) => host !== '' && !isLoopback(host),
       );
-      if (found.unstarted) notes.add(at + 1, texts.unstarted, { address: hosts[0] ?? '' });
       if (found.version !== undefined) versions.add(found.version);
       const clues = hosts.map((host) => clueOf(host));
       const names = [...found.names, ...clues.flatMap((clue) => clue.names)];
       const addresses = clues.flatMap((clue) => clue.addresses);
       if (names.length + addresses.length === 0) continue;
       members.push({ names, addresses, ...(found.learner && { learner: true }) });
+      if (found.unstarted) states.push(unstartedFact({ file, line: at + 1 }, { names, addresses }));
     }
     if (members.length === 0) return { ok: false, message: message(texts.onlyItself) };
     const line = first ?? 1;
@@ -53,11 +52,15 @@ export const etcdctlReader: ConfigReader = {
     const settings = versions.size === 1 && version !== undefined ? { version } : {};
     return {
       ok: true,
-      facts: [{ kind: 'etcd', at: { file, line }, members, settings }],
+      facts: [{ kind: 'etcd', at: { file, line }, members, settings }, ...states],
       notes: notes.all,
     };
   },
 };
+
+export function unstartedFact(at: FileLine, of: HostReference): Fact {
+  return { kind: 'state', at, of, fault: 'member-unstarted' };
+}
 
 interface Printed {
   readonly names: readonly string[];

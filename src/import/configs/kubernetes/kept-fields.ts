@@ -30,7 +30,7 @@ export function keptFields(
   if (document.at('apiVersion')?.text()?.startsWith('kubeadm.k8s.io/v1alpha') === true) return {};
   const data = document.data();
   if (!isRecord(data)) {
-    notes.add(document.line, texts.unreadable, { kind });
+    notes.add(document.line, texts.unreadable, { kind }, ['setting', kind]);
     return {};
   }
   const secrets = findSecrets(data).map(({ path }) => quotedPathText(path));

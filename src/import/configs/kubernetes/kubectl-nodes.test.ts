@@ -65,7 +65,8 @@ it('reads role, location and size of nodes', () => {
   expect(of('cluster')).toMatchObject([
     { settings: { kubernetesVersion: '1.33.7', environment: 'aws' } },
   ]);
-  expect(notes).toEqual([expect.stringMatching(/“w1” was not ready/)]);
+  expect(of('state')).toMatchObject([{ of: { names: ['w1'] }, fault: 'not-ready' }]);
+  expect(notes).toEqual([]);
 });
 
 it('reads a node in YAML, and notes that a managed cluster hides its masters', () => {

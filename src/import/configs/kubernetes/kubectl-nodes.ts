@@ -4,13 +4,12 @@ import { clueOf } from '../text/address-port.ts';
 import type { ConfigReader, Fact, HostFact } from '../facts.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
-import { isNodeTable, readNodeTable } from './kubectl-table.ts';
+import { isNodeTable, notReadyFact, readNodeTable } from './kubectl-table.ts';
 import { FileNotes } from '../text/notes.ts';
 import { placeLabels } from './place-labels.ts';
-import { readYamlFile, type ConfigValue } from '../text/yaml-file.ts';
+import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
-  notReady: 'node “{node}” was not ready when this list was created.',
   noMasters:
     'none of these nodes is a master. Managed clusters do not list them. Draw them, or choose a cloud load balancer as the endpoint.',
   nothing: 'This file contains no nodes. Use the full output of “kubectl get nodes -o json”.',
@@ -49,7 +48,7 @@ export const kubectlNodesReader: ConfigReader = {
       .filter((node) => node.at('metadata', 'name') !== undefined);
     const [first] = nodes;
     if (first === undefined) return { ok: false, message: message(texts.nothing) };
-    const machines = nodes.map((node) => machineOf(node, file, notes));
+    const machines = nodes.map((node) => machineOf(node, file));
     const masters = machines.filter(({ roles }) => roles.includes('control-plane'));
     if (masters.length === 0) notes.add(first.line, texts.noMasters);
     const facts: Fact[] = [
@@ -64,17 +63,23 @@ export const kubectlNodesReader: ConfigReader = {
           environment: environmentOf(nodes),
         }),
       },
+      ...machines.filter((_, at) => isNotReady(nodes[at])).map(notReadyFact),
     ];
     return { ok: true, facts, notes: notes.all };
   },
 };
+
+const isNotReady = (node: ConfigValue | undefined): boolean =>
+  itemsAt(node, 'status', 'conditions').some(
+    (each) => textAt(each, 'type') === 'Ready' && textAt(each, 'status') !== 'True',
+  );
 
 function environmentOf(nodes: readonly ConfigValue[]): Cluster['environment'] | undefined {
   const id = nodes.flatMap((node) => node.at('spec', 'providerID')?.text() ?? []).at(0);
   return id === undefined ? undefined : clouds.find(([pattern]) => pattern.test(id))?.[1];
 }
 
-function machineOf(node: ConfigValue, file: string, notes: FileNotes): HostFact {
+function machineOf(node: ConfigValue, file: string): HostFact {
   const name = node.at('metadata', 'name')?.text() ?? '';
   const labels = node.at('metadata', 'labels');
   const status = node.at('status');
@@ -83,13 +88,7 @@ function machineOf(node: ConfigValue, file: string, notes: FileNotes): HostFact 
     const isOwn = item.at('type')?.text() === 'InternalIP';
     return isOwn ? clueOf(item.at('address')?.text() ?? '').addresses : [];
   });
-  const ready = (status?.at('conditions')?.items() ?? []).find(
-    (condition) => condition.at('type')?.text() === 'Ready',
-  );
   const line = (node.at('metadata', 'name') ?? node).line;
-  if (ready !== undefined && ready.at('status')?.text() !== 'True') {
-    notes.add(line, texts.notReady, { node: name });
-  }
   const cpus = quantity(status?.at('capacity', 'cpu')?.text());
   const memory = quantity(status?.at('capacity', 'memory')?.text());
   return {

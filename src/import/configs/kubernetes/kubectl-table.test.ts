@@ -34,10 +34,10 @@ it.each([
 });
 
 it('says which nodes are not ready, and that there is no master', () => {
-  const { notes } = readConfig(
+  const { of, notes } = readConfig(
     kubectlNodesReader,
     'NAME   STATUS     ROLES    AGE   VERSION\nw1     NotReady   <none>   1d    v1.34.0',
   );
-  expect(notes.join('\n')).toMatch(/“w1” was not ready/);
+  expect(of('state')).toMatchObject([{ of: { names: ['w1'] }, fault: 'not-ready' }]);
   expect(notes.join('\n')).toMatch(/none of these nodes is a master/);
 });

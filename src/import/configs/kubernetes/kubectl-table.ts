@@ -1,12 +1,11 @@
 import { localizedTexts } from '../../../design/model/message.ts';
-import type { ConfigReading, HostFact } from '../facts.ts';
+import type { ConfigReading, Fact, HostFact } from '../facts.ts';
 import { clueOf } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import type { FileNotes } from '../text/notes.ts';
 import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
 
 const texts = localizedTexts({
-  notReady: 'node “{node}” was not ready when this table was printed.',
   less: 'This table lacks facts such as zones and sizes of hosts. “kubectl get nodes -o json” has them.',
   noMasters:
     'none of these nodes is a master. Managed clusters do not list them. Draw them, or choose a cloud load balancer as the endpoint.',
@@ -25,6 +24,7 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
   const from = lines.findIndex((line) => head.test(line));
   const heads = cellsOf(lines[from] ?? '');
   const machines: HostFact[] = [];
+  const states: Fact[] = [];
   for (const [at, line] of lines.slice(from + 1).entries()) {
     const cells = cellsOf(line);
     const cell = (name: string): string | undefined => {
@@ -35,11 +35,12 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
     // The table ends where the next prompt begins.
     if (!/^(?:Not)?Ready\b|^Unknown\b/.test(status)) break;
     const place = { file, line: from + 2 + at };
-    if (!status.startsWith('Ready')) notes.add(place.line, texts.notReady, { node: name });
+    const machine = { names: [name], addresses: clueOf(cell('INTERNAL-IP') ?? '').addresses };
+    if (!status.startsWith('Ready')) states.push(notReadyFact({ at: place, machine }));
     machines.push({
       kind: 'machine',
       at: place,
-      machine: { names: [name], addresses: clueOf(cell('INTERNAL-IP') ?? '').addresses },
+      machine,
       roles: rolesIn(cell('ROLES')),
       isNode: true,
       ...omitUndefined({
@@ -56,7 +57,11 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
   const running = (masters.length > 0 ? masters : machines).map(({ version }) => version);
   const settings = omitUndefined({ kubernetesVersion: oldestRelease(running) });
   const facts = [...machines, { kind: 'cluster', at: { file, line }, settings } as const];
-  return { ok: true, facts, notes: notes.all };
+  return { ok: true, facts: [...facts, ...states], notes: notes.all };
+}
+
+export function notReadyFact({ at, machine }: Pick<HostFact, 'at' | 'machine'>): Fact {
+  return { kind: 'state', at, of: machine, fault: 'not-ready' };
 }
 
 /** Aligned columns have at least two spaces between them. A web page can leave only one. */

@@ -105,7 +105,7 @@ it('reports a proxy without a kube-apiserver behind it', () => {
 
 it('reports a file that HAProxy refuses for its missing final line break', () => {
   expect(read('listen kube\n bind :6443\n server a 10.0.0.1:6443 check').notes).toEqual([
-    '3 the last line has no line break. HAProxy 2.3 and later reject the file.',
+    '3 The last line has no line break. HAProxy 2.3 and later reject the file.',
   ]);
 });
 

@@ -59,7 +59,8 @@ export const nginxReader: ConfigReader = {
       return { ok: false, message: message(said, { files }) };
     }
     const notes = new FileNotes(file);
-    for (const { server } of others) notes.add(server.line, texts.more);
+    for (const { server } of others)
+      notes.add(server.line, texts.more, {}, ['unjudged', 'server { … }']);
     noteMethods(proxy, notes);
     const key = lastOf(proxy.upstream?.block, 'hash');
     if (key?.words[1]?.startsWith('$') === true && isExpanded(given, key.line)) {

@@ -9,7 +9,7 @@ import { allOf, lastOf, statementNumber, valueOf, type Statement } from './state
 
 const texts = localizedTexts({
   algorithm: 'keepalived has no lb_algo “{name}” and ignores it.',
-  lvs: 'keepalived itself balances the connections here (LVS). No file shows the routes and ARP settings that LVS needs on the masters.',
+  lvs: 'keepalived itself balances the connections here (LVS). Quorate did not find the routes and ARP settings that LVS needs on the masters.',
 });
 
 /** From the Linux kernel's IPVS. */

@@ -1,4 +1,5 @@
 import type { HostReference } from '../facts.ts';
+import { folderOfHost } from '../../../design/model/installer-paths.ts';
 
 /** Common path names that do not identify a host. */
 const ordinary =
@@ -23,7 +24,8 @@ export function hostOfPath(file: string): HostReference | undefined {
   const parts = file.split(/[/\\]+/).filter(Boolean);
   const name = parts.at(-1) ?? '';
   const folders = parts.slice(0, -1);
-  const etc = folders.lastIndexOf('etc');
+  const root = folderOfHost(parts.join('/'), ['pods', 'addons']);
+  const etc = root?.split('/').length ?? folders.lastIndexOf('etc');
   const around =
     etc > 0
       ? folders[etc - 1]

@@ -9,6 +9,6 @@ const said: Localized = {
 export function withPlainBlanks(text: string, notes: FileNotes, above = 0): string {
   if (!text.includes('\u00A0')) return text;
   const line = text.split('\n').findIndex((each) => /^[^#]*\u00A0/.test(each));
-  if (line >= 0) notes.add(above + line + 1, said);
+  if (line >= 0) notes.add(above + line + 1, said, {}, ['rejected', 'U+00A0']);
   return text.replaceAll('\u00A0', ' ');
 }

@@ -1,26 +1,28 @@
 import { hostRecord } from '../../../bundle/installers/collect-script.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
-import type { ConfigReader, GivenConfig, HostReference } from '../facts.ts';
+import type { ConfigReader, Fact, GivenConfig, HostReference, StateFact } from '../facts.ts';
 import { leftOutNote } from '../text/notes.ts';
 
 const texts = localizedTexts({
   unreached: 'collect.sh did not reach {host}, so the files of this host are missing.',
   unread: 'collect.sh did not copy {about} from {host}. The file has a key, or is not readable.',
   unfound: '{about} runs on {host}, but collect.sh did not find its config.',
+  switches: 'collect.sh did not copy the notify script {about} from {host}.',
   unanswered: 'collect.sh got no answer to “{about}” on {host}.',
-  stopped: '{about} has a config on {host}, but was not running.',
 });
 
-const questions: Readonly<Record<string, string>> = {
-  'nodes.yaml': 'kubectl get nodes',
-  'kubeadm-config.yaml': 'kubectl get configmap kubeadm-config',
-  'members.txt': 'etcdctl member list',
-};
+const questions = new Map([
+  ['nodes.yaml', 'kubectl get nodes'],
+  ['kubeadm-config.yaml', 'kubectl get configmap kubeadm-config'],
+  ['members.txt', 'etcdctl member list'],
+]);
+
+const shown = (about: string): string => questions.get(about) ?? about;
 
 /** Something that `collect.sh` could not bring from a host. */
 export interface Gap {
-  readonly kind: 'unreached' | 'unread' | 'unfound' | 'unanswered';
+  readonly kind: keyof typeof texts;
   /** A path, a program, or the name of the file that would have the answer. */
   readonly about: string;
   readonly line: number;
@@ -31,8 +33,7 @@ export interface Gap {
 export interface HostRecord {
   readonly name: string;
   readonly addresses: readonly string[];
-  /** The programs whose configs were found, and whether each was running. */
-  readonly programs: ReadonlyMap<string, { readonly runs: boolean; readonly line: number }>;
+  readonly programs: NonNullable<StateFact['programs']>;
   readonly gaps: readonly Gap[];
 }
 
@@ -50,15 +51,15 @@ export function readHostRecord(text: string): HostRecord | undefined {
     name,
     addresses: all('address').flatMap(({ about }) => canonicalIp(about) ?? []),
     programs: new Map(
-      all('runs', 'stopped').map(({ kind, about, line }) => [
+      all('unfound', 'process', 'runs', 'stopped').map(({ kind, about }) => [
         about,
-        { runs: kind === 'runs', line },
+        kind === 'runs' || kind === 'stopped' ? kind : 'process',
       ]),
     ),
-    gaps: (['unreached', 'unread', 'unfound', 'unanswered'] as const).flatMap((kind) =>
+    gaps: (Object.keys(texts) as Gap['kind'][]).flatMap((kind) =>
       all(kind).map(({ about, line }) => {
-        const shown = Object.hasOwn(questions, about) ? (questions[about] ?? '') : about;
-        return { kind, about, line, message: message(texts[kind], { host: name, about: shown }) };
+        const said = message(texts[kind], { host: name, about: shown(about) });
+        return { kind, about, line, message: said };
       }),
     ),
   };
@@ -86,28 +87,19 @@ export const collectedReader: ConfigReader = {
   name: 'collect.sh',
   canRead: (text) => readHostRecord(text) !== undefined,
   read: (text, file) => {
-    const { name = '', addresses = [], programs = [], gaps = [] } = readHostRecord(text) ?? {};
-    const stopped = [...programs].flatMap(([about, { runs, line }]) =>
-      runs ? [] : [{ line, message: message(texts.stopped, { about, host: name }) }],
+    const { name = '', addresses = [], programs, gaps = [] } = readHostRecord(text) ?? {};
+    const [at, machine] = [
+      { file, line: 2 },
+      { names: [name], addresses },
+    ];
+    const facts: Fact[] = [];
+    if (addresses.length > 0)
+      facts.push({ kind: 'machine', at, machine, roles: [], isOnlyOwn: true });
+    if (programs && gaps[0]?.kind !== 'unreached')
+      facts.push({ kind: 'state', at, of: machine, programs });
+    const notes = gaps.map(({ kind, about, line }) =>
+      leftOutNote({ file, line }, kind, shown(about) || name),
     );
-    const machine = { names: [name], addresses };
-    return {
-      ok: true,
-      facts:
-        addresses.length === 0
-          ? []
-          : [{ kind: 'machine', at: { file, line: 2 }, machine, roles: [], isOnlyOwn: true }],
-      notes: [
-        ...[...gaps, ...stopped].map(({ line, message: said }) => ({
-          at: { file, line },
-          message: said,
-        })),
-        ...gaps.map(({ kind, about, line }) =>
-          kind === 'unreached'
-            ? leftOutNote({ file, line }, 'host', name)
-            : leftOutNote({ file, line }, 'value', about),
-        ),
-      ],
-    };
+    return { ok: true, facts, notes };
   },
 };

@@ -125,7 +125,8 @@ function machines(
       for (const host of hostsOfPattern(item.text() ?? '')) {
         // The host that runs kubekey 4 needs no entry and has no address here.
         if (host === 'localhost') continue;
-        if (!hosts.has(host)) notes.add(item.line, texts.unknownHost, { group, host });
+        if (!hosts.has(host))
+          notes.add(item.line, texts.unknownHost, { group, host }, ['host', host]);
         else roles.set(host, (roles.get(host) ?? new Set()).add(role ?? 'worker'));
       }
     }

@@ -11,6 +11,7 @@ export const reasons = localizedTexts({
   nothingSelected: 'Select something on the canvas first.',
   emptyDesign: 'The design is empty. Open a template or drag something from the palette.',
   nothingToUndo: 'Nothing to undo.',
+  otherDatastore: 'Quorate can simulate only clusters with etcd.',
   noComponents: 'The design has no load balancer, master, etcd member or worker yet.',
 });
 
@@ -48,6 +49,11 @@ export const components = actionCondition(
   ({ document }) => document.getState().topology.components.length > 0,
   reasons.noComponents,
 );
+
+export const knownDatastore = actionCondition(({ document }) => {
+  const { checks, etcdClusters } = document.getState().topology;
+  return !checks.datastore || etcdClusters.length > 0;
+}, reasons.otherDatastore);
 
 /** Returns the `run` of an action that opens a dialog. */
 export function opensDialog(id: OpenDialog['id']) {

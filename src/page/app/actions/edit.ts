@@ -25,6 +25,7 @@ import { describeStep } from '../../store/describe-step.ts';
 import { beginSimulation, stepBack, stepForward } from '../../store/simulation.ts';
 import { isApplePlatform } from '../../ui/shortcut.ts';
 import {
+  knownDatastore,
   components,
   needsEditing,
   actionCondition,
@@ -136,7 +137,7 @@ export const edit = {
   'toggle-simulation': {
     icon: FlaskConical,
     shortcuts: ['Shift+W'],
-    needs: [components],
+    needs: [components, knownDatastore],
     isChecked: ({ session }) => isSimulating(session.getState()),
     run: ({ session }) => {
       const { mode, enter, leave, set } = session.getState();

@@ -9,7 +9,7 @@ export const texts = {
   position: 'At line {line}, column {column} of the file.',
   disagree: 'The files disagree',
   bothRight: 'If the hosts run both files, clients cannot reach the API.',
-  questions: 'What no file says',
+  questions: 'What Quorate did not find',
   assumptions: 'Assumed or missing',
   evidence: 'What the files say',
   shapes: 'How each shape was read',

@@ -3,6 +3,7 @@ import { addToHost } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
+import { sayOtherDatastore } from '../../../../design/graph/sketch.ts';
 
 /** Applies as soon as the design has a master, or an etcd cluster without voters. */
 export const rule = ruleOnDesign({
@@ -18,6 +19,7 @@ export const rule = ruleOnDesign({
   remedy: 'Put an etcd member on each of three masters, or draw an external cluster of three.',
   references: [references.kubeadmTopology, references.etcdFaqTolerance],
   wrong: (index) => {
+    if (sayOtherDatastore(index) !== undefined) return false;
     const { etcdClusters } = index.topology;
     const masters = index.controlPlanes;
     if (etcdClusters.length === 0 && masters.length > 0) {

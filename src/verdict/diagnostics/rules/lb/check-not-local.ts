@@ -1,6 +1,7 @@
 import { references } from '../../support/references.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 import { checkLoadBalancer } from '../../support/vrrp.ts';
+import { ifUnknown } from '../../../../design/model/unknown.ts';
 
 export const rule = ruleOnVip({
   id: 'lb/check-not-local',
@@ -17,7 +18,11 @@ export const rule = ruleOnVip({
     references.keepalivedConf,
     'openshift/machine-config-operator, pull requests 1744, 2070 and 3339: https://github.com/openshift/machine-config-operator/pull/2070',
   ],
-  wrong: ({ settings: { check } }) =>
-    (check === 'vip' || check === 'api-server') && { says: check === 'vip' ? 'vip' : 'apiServer' },
+  wrong: ({ endpoint, settings: { check } }, { design }) => {
+    if (check === 'vip') return { says: 'vip' };
+    // If the assumed load balancers do not exist, the API server is the right thing to check.
+    const isAssumed = endpoint.members.some((id) => ifUnknown(design.topology, 'invented', id));
+    return check === 'api-server' && !isAssumed && { says: 'apiServer' };
+  },
   fix: checkLoadBalancer,
 });

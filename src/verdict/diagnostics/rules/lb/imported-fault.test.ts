@@ -22,7 +22,11 @@ const withFault = (element: string, ...kinds: readonly FaultKind[]) =>
   drawn().with(({ hosts, components, endpoints }) => {
     const found = [...hosts, ...components, ...endpoints].find(({ id }) => id === element);
     Object.assign(found ?? {}, {
-      faults: kinds.map((kind) => ({ kind, place: 'lb1/file:3', about: 'x' })),
+      faults: kinds.map((kind) => ({
+        kind,
+        place: 'lb1/file:3',
+        about: kind.startsWith('program-') ? 'etcd' : 'x',
+      })),
     });
   });
 

@@ -10,7 +10,7 @@ export const rule = ruleOnFaults({
   says: faultTexts,
   why: 'An import found this in the files of the running cluster. Exported files do not have the problem, but the hosts do until you change them.',
   remedy:
-    'Correct the file on the hosts, or install the exported one. Then mark the problem as corrected, or import the files again.',
+    'Correct the cause on the hosts. Then mark the problem as corrected, or import the files again.',
   apiWorks: {
     'instance-twice': 'keepalived runs the first instance.',
     'nat-between-masters': 'The API server of the VIP holder answers.',

@@ -1,0 +1,45 @@
+import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
+import { faultTexts } from '../design/model/faults.ts';
+import { message, type Localized, type Message } from '../design/model/message.ts';
+import type { Host, Topology } from '../design/model/topology.ts';
+
+// What an import found failed stays failed during a plan, whatever the target design says.
+
+const staysFailed: Localized = { en: 'The plan counts this failure in every step. {fault}' };
+
+export function hostsWithFaults({ hosts }: Topology, dead: ReadonlySet<string>): readonly Host[] {
+  return hosts.filter(({ id, faults = [] }) => faults.length > 0 && !dead.has(id));
+}
+
+export function withFaultsOf(failed: readonly Host[], index: TopologyIndex): TopologyIndex {
+  if (failed.length === 0) return index;
+  const hosts = index.topology.hosts.map((host) => {
+    const faults = failed.find(({ id }) => id === host.id)?.faults;
+    return faults === undefined ? host : { ...host, faults };
+  });
+  return indexTopology({ ...index.topology, hosts });
+}
+
+export function failedPartNotes(failed: readonly Host[]): Message[] {
+  return failed.flatMap(({ name: element, faults = [] }) =>
+    faults.map(({ kind, place, about = '' }) =>
+      message(staysFailed, { fault: message(faultTexts[kind], { element, place, about }) }),
+    ),
+  );
+}
+
+/** The successor of a lost host has its name, but not its faults. */
+export function withSoundSuccessors(
+  from: Topology,
+  to: Topology,
+  dead: readonly string[] = [],
+): Topology {
+  const lost = new Set(from.hosts.flatMap(({ id, name }) => (dead.includes(id) ? [name] : [])));
+  const isSuccessor = ({ name, faults }: Host): boolean => faults !== undefined && lost.has(name);
+  return to.hosts.some(isSuccessor)
+    ? {
+        ...to,
+        hosts: to.hosts.map((host) => (isSuccessor(host) ? { ...host, faults: undefined } : host)),
+      }
+    : to;
+}

@@ -1,0 +1,223 @@
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { expect, it } from 'vitest';
+import { checkedPlan } from '../../change/checked-plan.ts';
+import { applyCommand } from '../../design/commands/apply.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { withoutFaults } from '../../design/model/faults.ts';
+import { topologySchema } from '../../design/model/topology.ts';
+import { runningState } from '../../import/open/running-state.ts';
+import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { questionOf } from '../../verdict/unknown/questions.ts';
+import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+
+workInEmptyFolder();
+
+type Files = Readonly<Record<string, string>>;
+
+const onMasters = (path: string, text: (n: number) => string): Files =>
+  Object.fromEntries([1, 2, 3].map((n) => [`m${n}${path}`, text(n)]));
+const record = (host: string, ...lines: string[]): Files => ({
+  [`${host}/etc/quorate/collected.txt`]: [
+    '# Collected by Quorate.',
+    `host ${host}`,
+    ...lines,
+    '',
+  ].join('\n'),
+});
+const nodes = (states: string, version = 'v1.36.2'): Files => ({
+  'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${states
+    .split(' ')
+    .map((state, at) => `m${at + 1}  ${state}  control-plane  4d  ${version}  10.0.0.1${at + 1}\n`)
+    .join('')}`,
+});
+const front = (haproxy = haproxyFile()): Files => ({
+  'lb1/etc/haproxy/haproxy.cfg': haproxy,
+  'lb2/etc/haproxy/haproxy.cfg': haproxy,
+  'lb1/etc/keepalived/keepalived.conf': keepalivedFile({ priority: '101' }),
+  'lb2/etc/keepalived/keepalived.conf': keepalivedFile(),
+});
+const pod = (rest: string): string =>
+  `apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - ${rest}\n`;
+const masters = onMasters('/etc/kubernetes/manifests/kube-apiserver.yaml', (n) =>
+  pod(
+    `command: [kube-apiserver, --advertise-address=10.0.0.1${n}, "--etcd-servers=https://127.0.0.1:2379"]\n    image: kube-apiserver:v1.36.2`,
+  ),
+);
+const kubeVip = pod(
+  'image: kube-vip:v1.0.1\n    env: [{ name: cp_enable, value: "true" }, { name: vip_arp, value: "true" }, { name: address, value: 10.0.0.100 }]',
+);
+const rke2 = onMasters(
+  '/etc/rancher/rke2/config.yaml',
+  (n) =>
+    `node-ip: 10.0.0.1${n}\ntls-san: [10.0.0.100]\n${n > 1 ? 'server: https://10.0.0.100:9345\n' : ''}`,
+);
+const sound = { ...front(), ...masters };
+const notReady = { ...sound, ...nodes('Ready Ready NotReady') };
+const members = [1, 2, 3].map((n) => ({
+  ID: n,
+  name: n < 3 ? `m${n}` : '',
+  peerURLs: [`https://10.0.0.1${n}:2380`],
+}));
+
+async function imported(files: Files, flags = '') {
+  rmSync('in', { recursive: true, force: true });
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(dirname(`in/${file}`), { recursive: true });
+    writeFileSync(`in/${file}`, text);
+  }
+  const { out, err } = await runHere(`import in -o d.json --force${flags}`);
+  return {
+    said: err + out,
+    design: topologySchema.parse(JSON.parse(readFileSync('d.json', 'utf8'))),
+  };
+}
+
+it.each<[string, Files, string]>([
+  [
+    'keepalived did not run on “lb2”',
+    { ...sound, ...record('lb2', 'runs haproxy', 'stopped keepalived') },
+    'lb1',
+  ],
+  ['“m3” was not ready', notReady, 'm1'],
+  [
+    '“m3” was added',
+    {
+      ...sound,
+      'members.txt': members
+        .map(
+          ({ ID, name, peerURLs }) =>
+            `${ID}, ${name ? '' : 'un'}started, ${name}, ${peerURLs[0]}, , false\n`,
+        )
+        .join(''),
+    },
+    'm1',
+  ],
+  ['never started', { ...sound, 'members.json': JSON.stringify({ members }) }, 'm1'],
+  [
+    'kube-vip on other hosts, but not on “m2”',
+    { ...masters, 'm1/etc/kubernetes/manifests/kube-vip.yaml': kubeVip },
+    'm1',
+  ],
+  [
+    'kube-vip on other hosts, but not on “m3”',
+    { ...rke2, 'm1/var/lib/rancher/rke2/agent/pod-manifests/kube-vip.yaml': kubeVip },
+    'm1',
+  ],
+])('counts what the files show: %s', async (problem, files, fatal) => {
+  const { said } = await imported(files);
+  expect(said).toContain(problem);
+  expect(said).toContain(`\nFails if ${fatal} `);
+  expect((await runHere('check d.json')).status).toBe(1);
+  expect((await runHere(`simulate d.json --fail host:${fatal}`)).status).toBe(1);
+});
+
+it.each<[string, Files]>([
+  [
+    'a program that the cluster does not use',
+    { ...sound, ...record('m1', 'runs kube-apiserver', 'stopped haproxy', 'stopped keepalived') },
+  ],
+  [
+    'a manifest for all servers',
+    { ...rke2, 'm1/var/lib/rancher/rke2/server/manifests/kube-vip.yaml': kubeVip },
+  ],
+  [
+    'load balancers that are only assumed',
+    {
+      ...rke2,
+      ...onMasters('/etc/keepalived/keepalived.conf', (n) =>
+        keepalivedFile({ priority: `10${n}`, script: '"curl -sk https://127.0.0.1:6443/"' }),
+      ),
+    },
+  ],
+])('finds no error in %s', async (_, files) => {
+  expect((await imported(files)).said).not.toContain('error');
+});
+
+it('lets the user say whether a master that is not ready runs', async () => {
+  const { design, said } = await imported(notReady);
+  expect(said).toContain('Fails if m1 or m2 is lost, unless “m3” is still running');
+  const index = indexTopology(design);
+  const states = questionOf(index, sayVerdict(index).facts[0]!)!.answers.map(
+    ({ label, commands }) => {
+      const result = applyCommand(design, { type: 'batch', label, commands });
+      return result.ok && sayVerdict(indexTopology(result.topology)).state;
+    },
+  );
+  expect(states).toEqual(['survives', 'fails']);
+  expect((await imported({ ...sound, ...nodes('NotReady NotReady NotReady') })).said).toMatch(
+    /\nSurvives any one host, if “m1” is still/,
+  );
+});
+
+it('plans with the failed master, and removes it only if it is lost', async () => {
+  const found = (await imported(notReady)).design;
+  const design = { ...found, cluster: { ...found.cluster, installer: 'manual' as const } };
+  const { steps, start } = checkedPlan(design, withoutFaults(design));
+  expect({ steps, up: start.etcd?.up }).toEqual({ steps: [], up: 2 });
+  const dead = design.hosts.flatMap(({ id, faults }) => (faults ? [id] : []));
+  const replaced = checkedPlan(design, design, { dead });
+  expect(replaced.problems).toEqual([]);
+  expect(replaced.steps.at(-1)?.after.etcd).toMatchObject({ up: 3, voters: 3 });
+  const files = Object.entries(notReady).map(([file, text]) => ({ file, text }));
+  const running = await runningState(withoutFaults(found), files);
+  expect(running?.topology.hosts.filter(({ faults }) => faults)).toMatchObject([{ name: 'm3' }]);
+});
+
+it.each([
+  ['/etc/rancher/k3s/config.yaml', 'datastore-endpoint: postgres://k3s@db/k3s\n'],
+  [
+    '/etc/systemd/system/k3s.service',
+    "[Service]\nExecStart=/usr/local/bin/k3s \\\n    server \\\n\t'--datastore-endpoint=postgres://k3s@db/k3s' \\\n\n",
+  ],
+])('does not judge the SQL datastore in %s', async (path, text) => {
+  const { said, design } = await imported({
+    ...onMasters(path, () => text),
+    'm1/var/lib/rancher/k3s/server/manifests/vip.yaml': kubeVip,
+  });
+  expect(design).toMatchObject({ etcdClusters: [], endpoints: [{ address: '10.0.0.100' }] });
+  expect(said).toMatch(/3 masters\nNo verdict: the cluster keeps its data in postgres/);
+  expect((await runHere('simulate d.json --fail host:m1')).err).toContain('can judge only etcd');
+  expect((await runHere('plan d.json d.json --dead m1')).out).toContain(
+    'does not keep its data in etcd',
+  );
+});
+
+it('assumes no etcd on servers of k3s that lack this role', async () => {
+  const config = { 'm1/etc/rancher/k3s/config.yaml': 'node-ip: 10.0.0.11\n' };
+  const { design } = await imported({ ...config, ...nodes('Ready Ready Ready', 'v1.36.2+k3s1') });
+  expect(design.etcdClusters).toEqual([]);
+});
+
+it('keeps two collected hosts with one address apart, and names one that was not reached', async () => {
+  const lines = ['address 10.0.0.5', 'runs haproxy', 'runs keepalived'];
+  const { said } = await imported({
+    ...sound,
+    ...record('lb1', ...lines),
+    ...record('lb2', ...lines),
+    ...record('m3', 'unreached'),
+  });
+  expect(said).toMatch(
+    /Incomplete.*\n.*no files from m3[^]*2 load balancers.*\n.*error: .*10\.0\.0\.5/,
+  );
+});
+
+it('says each cause once, and the rest with --verbose', async () => {
+  const files = { ...sound, ...front(haproxyFile().trimEnd()), 'todo.txt': 'Buy disks' };
+  expect((await imported(files)).said.trim().split('\n')).toEqual(
+    [
+      /^Skipped/,
+      /^Wrote/,
+      /^Incomplete: 1 part/,
+      /lb1.*lb2.*no line break/,
+      /-> d.json/,
+      /2 load balancers, 3 masters/,
+      /^Survives/,
+      /^--verbose/,
+    ].map((line) => expect.stringMatching(line)),
+  );
+  const { said } = await imported(files, ' --verbose');
+  expect(said).toMatch(/m1: control-plane[^]*note: Quorate did not find/);
+  expect(said.match(/Skipped/g)).toHaveLength(1);
+});

@@ -1,0 +1,43 @@
+/** Where an installer keeps its files on a host. A path can be a pattern of the shell. */
+interface InstallerPaths {
+  readonly kubeconfig: readonly string[];
+  readonly configs?: readonly string[];
+  /** The unit of systemd, if it has the installer's flags. */
+  readonly unit?: readonly string[];
+  /** Static pods, which run only on their own host. */
+  readonly pods: readonly string[];
+  /** Manifests that the installer applies to the whole cluster. */
+  readonly addons?: readonly string[];
+}
+
+/** Source: k3s-io/k3s, install.sh; docs.rke2.io, “Architecture” and “Managing Packaged Components”. */
+const ofRancher = (name: string): InstallerPaths => ({
+  kubeconfig: [`/etc/rancher/${name}/${name}.yaml`],
+  configs: [`/etc/rancher/${name}/config.yaml`, `/etc/rancher/${name}/config.yaml.d/*.yaml`],
+  pods: [`/var/lib/rancher/${name}/agent/pod-manifests/*`],
+  addons: [`/var/lib/rancher/${name}/server/manifests/*`],
+});
+
+/** `collect.sh` looks at these paths, and an import knows the host of a file by them. */
+export const installerPaths = {
+  kubeadm: { kubeconfig: ['/etc/kubernetes/admin.conf'], pods: ['/etc/kubernetes/manifests/*'] },
+  k3s: { ...ofRancher('k3s'), unit: ['/etc/systemd/system/k3s.service'] },
+  rke2: ofRancher('rke2'),
+} satisfies Record<string, InstallerPaths>;
+
+type PathKind = keyof InstallerPaths;
+
+/** The paths of some kinds, of all installers. */
+export function pathsOnHosts(kinds: readonly PathKind[]): string[] {
+  return Object.values<InstallerPaths>(installerPaths).flatMap((paths) =>
+    kinds.flatMap((kind) => paths[kind] ?? []),
+  );
+}
+
+/** The folder that stands for the host of a file at such a path. */
+export function folderOfHost(file: string, kinds: readonly PathKind[]): string | undefined {
+  const end = pathsOnHosts(kinds)
+    .map((path) => file.lastIndexOf(path.split('*')[0] ?? path))
+    .find((at) => at > 0);
+  return end === undefined ? undefined : file.slice(0, end);
+}

@@ -1,0 +1,98 @@
+import { partsOfProgram } from '../../../design/graph/program-parts.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { folderOfHost } from '../../../design/model/installer-paths.ts';
+import { limits, type Host, type Topology } from '../../../design/model/topology.ts';
+import type { Fact, FileLine, StateFact } from '../facts.ts';
+import { Evidence, isOnNode } from './evidence.ts';
+import { placeText, type KnownHost } from './known-hosts.ts';
+
+type HostFault = NonNullable<Host['faults']>[number];
+
+const proxies = ['haproxy', 'nginx'];
+
+/** The name comes first, because several hosts can have one address. */
+const hostOf = (evidence: Evidence, { of }: StateFact): KnownHost | undefined =>
+  [...of.names, ...of.addresses].map((each) => evidence.find(each)).find(Boolean);
+
+/** Gives each host the faults of its state. A program counts only if the design needs it there. */
+export function withHostStates(
+  evidence: Evidence,
+  topology: Topology,
+  ids: ReadonlyMap<KnownHost | undefined, string>,
+): Topology {
+  const index = indexTopology(topology);
+  const faults = new Map<string, HostFault[]>();
+  for (const states of [evidence.states, statesOfFolders(evidence)]) {
+    const usual = new Set(states.flatMap(({ programs }) => [...(programs?.keys() ?? [])]));
+    for (const state of states) {
+      const { at, fault, programs } = state;
+      const id = ids.get(hostOf(evidence, state));
+      if (id === undefined) continue;
+      const add = (kind: HostFault['kind'], about?: string): void => {
+        const own = faults.get(id) ?? index.hosts.get(id)?.faults ?? [];
+        // Each master gives the same lists.
+        if (own.some((each) => each.kind === kind && each.about === about)) return;
+        const place = (fault ? placeText(at) : at.file).slice(-limits.name);
+        faults.set(id, [...own, { kind, place, ...(about && { about }) }]);
+      };
+      if (fault !== undefined) add(fault);
+      if (programs === undefined) continue;
+      const hasVip = evidence.virtual.size > 0;
+      if (programs.get('kube-vip') === 'process' && !hasVip)
+        evidence.leaveOut(at, 'unfound', 'kube-vip');
+      // A host can keep the config of the proxy that it had before.
+      const hasProxy = proxies.some((each) => programs.get(each) === 'runs');
+      const isBalancer = index.loadBalancers.some(({ host }) => host === id);
+      for (const program of usual) {
+        const isProxy = proxies.includes(program);
+        if ((isProxy && hasProxy) || partsOfProgram(index, id, program).length === 0) continue;
+        if (programs.get(program) === 'stopped') add('program-stopped', program);
+        // Not every installer gives each node a proxy.
+        else if (!programs.has(program) && (isBalancer || !isProxy))
+          add('program-missing', program);
+      }
+    }
+  }
+  const hosts = topology.hosts.map((host) =>
+    faults.has(host.id) ? { ...host, faults: faults.get(host.id) } : host,
+  );
+  return { ...topology, hosts };
+}
+
+/** Without a record of `collect.sh`, the folder of a master shows its static pods. */
+function statesOfFolders(evidence: Evidence): StateFact[] {
+  const folderOf = ({ file }: FileLine): string | undefined =>
+    folderOfHost(file, ['pods', 'configs', 'unit']) ??
+    /^(.*\/)(?<!server\/)manifests\/[^/]+$/.exec(file)?.[1];
+  const pods = [
+    ...evidence.etcd.flatMap(({ at, hasAllOptions }) =>
+      hasAllOptions ? { at, name: 'etcd' } : [],
+    ),
+    ...evidence.virtualAddresses.flatMap(({ at, by }) =>
+      by === 'kube-vip' ? { at, name: by } : [],
+    ),
+  ];
+  if (evidence.states.some(({ programs }) => programs)) return [];
+  return evidence.machines.flatMap(({ at, machine, roles }): StateFact[] => {
+    const folder = roles.includes('control-plane') ? folderOf(at) : undefined;
+    if (folder === undefined) return [];
+    const own = pods.filter((pod) => folderOf(pod.at) === folder);
+    const programs = new Map(own.map(({ name }) => [name, 'runs' as const]));
+    return [{ kind: 'state', at: { ...at, file: folder }, of: machine, programs }];
+  });
+}
+
+/** A collected load balancer without keepalived is a lost partner. With unicast, the others name it. */
+export function withLostPartners(facts: readonly Fact[]): readonly Fact[] {
+  if (!facts.some(({ kind }) => kind === 'state')) return facts;
+  const evidence = new Evidence(facts);
+  const [vip] = evidence.virtualAddresses;
+  if (vip?.by !== 'keepalived' || vip.peers.length > 0) return facts;
+  const balancers = evidence.proxies.flatMap(
+    (each) => (!isOnNode(each) && evidence.machineOfProxy(each)) || [],
+  );
+  const peers = evidence.states
+    .filter((state) => balancers.some((each) => each === hostOf(evidence, state)))
+    .flatMap(({ of, programs }) => (programs?.has('keepalived') === false ? [of] : []));
+  return facts.map((fact) => (fact === vip ? { ...vip, peers } : fact));
+}

@@ -1,0 +1,117 @@
+import fc from 'fast-check';
+import { expect, it, onTestFinished } from 'vitest';
+import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { countCases } from '../../testing/count-cases.ts';
+import { FolderHosts } from '../../testing/folder-hosts.ts';
+import { summarizeImport } from '../../testing/imported.ts';
+import { withAddressesByName } from '../../testing/planned.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';
+import { likelyCase, sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { importConfigs } from '../configs/read-configs.ts';
+
+const vip = '10.0.0.100';
+const pod = (name: string) => [
+  name,
+  `/etc/kubernetes/manifests/${name}.yaml`,
+  'control-plane',
+  `:${name}`,
+];
+/** The process, its file, and the component and part that fail with it. */
+const programs = [
+  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-vip'].map(pod),
+  ['etcd', '/etc/kubernetes/manifests/etcd.yaml', 'etcd', ''],
+  ['etcd', '/etc/systemd/system/etcd.service', 'etcd', ''],
+  ['haproxy', '/etc/haproxy/haproxy.cfg', 'load-balancer', ':proxy'],
+  ['nginx', '/etc/nginx/nginx.conf', 'load-balancer', ':proxy'],
+  ['keepalived', '/etc/keepalived/keepalived.conf', 'load-balancer', ':keepalived'],
+];
+
+/** The state of the API after the loss of any one or two hosts. */
+function outcomes(index: TopologyIndex, ...parts: string[]) {
+  const { hosts } = index.topology;
+  const pairs = hosts.flatMap((a) =>
+    hosts.flatMap((b) => (a.name <= b.name ? [[a, b] as const] : [])),
+  );
+  return Object.fromEntries(
+    pairs.map(([a, b]) => [
+      `${a.name} ${b.name}`,
+      // “Degraded” compares with the design at rest, in which only the import has the failure.
+      explainScenario(index, { failed: [...parts, a.id, b.id] }).api.replace(
+        'degraded',
+        'available',
+      ),
+    ]),
+  );
+}
+
+it.each([
+  ['a pair', topology().stacked(3).loadBalancers(2).vip(vip)],
+  [
+    'NGINX, multicast and external etcd',
+    topology()
+      .controlPlanes(2)
+      .externalEtcd(3)
+      .loadBalancers(2, { software: 'nginx' })
+      .vip(vip, { unicast: false }),
+  ],
+  [
+    'load balancers on the masters',
+    topology().stacked(3).loadBalancersOnMasters().vip(vip, { unicast: false }),
+  ],
+  ['kube-vip', topology().stacked(3).kubeVip(vip)],
+])('a stopped or removed program counts as failed: %s', async (_, builder) => {
+  const index = indexTopology(withAddressesByName(builder.build()));
+  const hosts = new FolderHosts();
+  onTestFinished(() => hosts.remove());
+  hosts.install(index.topology);
+  const sound = hosts.collect('tools/collect.sh').files;
+  const imported = async (files: typeof sound) => summarizeImport(await importConfigs(files));
+  const before = await imported(sound);
+  expect(sayVerdict(indexTopology(before.topology))).toMatchObject({
+    state: 'survives',
+    incomplete: undefined,
+  });
+  const cases = index.topology.components.flatMap(({ id, kind, host }) => {
+    const { name } = index.hosts.get(host)!;
+    return programs
+      .filter(
+        ([, path, own]) =>
+          own === kind && sound.some(({ file }) => file === `running/${name}${path}`),
+      )
+      .map(([process, path, , part]) => ({
+        name,
+
+        process,
+        path,
+        id: id + part,
+      }));
+  });
+  const reached = countCases(6);
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(...cases), fc.boolean(), async (each, isRemoved) => {
+      const folder = `running/${each.name}`;
+      const line = isRemoved ? '' : `stopped ${each.process}\n`;
+      // As collect.sh writes it. Running the script for each case would take minutes.
+      const after = await imported(
+        sound.flatMap(({ file, text }) => {
+          if (!file.startsWith(`${folder}/`)) return { file, text };
+          const isGone =
+            isRemoved && (file === folder + each.path || file.includes(`/etc/${each.process}/`));
+          return isGone ? [] : { file, text: text.replace(`runs ${each.process}\n`, line) };
+        }),
+      );
+      const [found, wanted] = [indexTopology(after.topology), outcomes(index, each.id)];
+      expect(outcomes(likelyCase(found))).toEqual(wanted);
+      const isFatal = index.topology.hosts.some(
+        ({ name }) => wanted[`${name} ${name}`] === 'unavailable',
+      );
+      expect(sayVerdict(found).state).toBe(isFatal ? 'fails' : 'survives');
+      expect(after.alarms.filter((alarm) => !before.alarms.includes(alarm))).toEqual([
+        isRemoved ? 'program-missing' : 'program-stopped',
+      ]);
+      reached(each);
+    }),
+    { numRuns: 25 },
+  );
+});

@@ -1,0 +1,33 @@
+import type { DesignDraft } from '../../design/commands/draft.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { hasFault, type Fault } from '../../design/model/faults.ts';
+import type { UnknownFact } from '../../design/model/unknown.ts';
+import { answers, type Definition } from './definition.ts';
+
+/** Whether a host runs, although the list of nodes lacks it or calls it not ready. */
+export function hostStateQuestion(
+  index: TopologyIndex,
+  { element = '' }: UnknownFact,
+): Definition | undefined {
+  const host = index.hosts.get(element);
+  if (host === undefined) return undefined;
+  const { faults = [], name } = host;
+  const open = faults.filter(({ kind }) => kind === 'not-a-node' || kind === 'not-ready');
+  const others = faults.filter((each) => !open.includes(each));
+  const [label, kind] = hasFault(host, 'not-a-node')
+    ? ([answers.itWasDeleted, 'deleted-node'] as const)
+    : ([answers.itIsDown, 'host-down'] as const);
+  const set = (all: readonly Fault[]) => (draft: DesignDraft) =>
+    draft.patch('hosts', element, { faults: all.length === 0 ? undefined : all });
+  return {
+    question: { en: 'Is “{name}” still running?' },
+    condition: { en: '“{name}” is still running' },
+    data: { name },
+    // An API server gave the list, so the masters cannot all be down.
+    isLikely:
+      kind === 'host-down' &&
+      index.controlPlanes.every((each) => hasFault(index.hosts.get(each.host) ?? {}, 'not-ready')),
+    yes: [answers.itRuns, set(others)],
+    no: [label, set([...others, ...open.map((each) => ({ ...each, kind }))])],
+  };
+}
