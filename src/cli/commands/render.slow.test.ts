@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
+import { inAsciiMarkup } from '../../format/svg-element.ts';
 import { runCommandLine } from '../run.ts';
 
 const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
@@ -145,7 +146,7 @@ describe('quorate render --view canvas', () => {
     const { out: zone } = await render('--only', 'zone:zone-a', '--language', 'zh');
     expect(zone).toContain('>master-1<');
     expect(zone).not.toContain('>master-2<');
-    expect(zone).toContain('至少 2/3 可用');
+    expect(zone).toContain(inAsciiMarkup('至少 2/3 可用'));
   });
 
   it.each([
