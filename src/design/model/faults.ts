@@ -25,10 +25,16 @@ export const faultTexts = {
     en: '{place}: “ssl” on {about} wraps the clients’ TLS in another one, so no client gets an answer. Use “check-ssl” instead.',
   },
   'not-in-certificate': {
-    en: '{place}: the API certificate does not contain the VIP {about}. Clients that use this address get an x509 error. Add it to certSANs.',
+    en: '{place}: the API certificate does not contain the VIP {about}. Clients that use this address get an x509 error. Add it to certSANs, or to tls-san for k3s and RKE2.',
   },
   'shared-ipvs': {
     en: '{place}: kube-vip and kube-proxy both use IPVS. kube-proxy deletes the entries of kube-vip, which interrupts the API. Add {about} to ipvs.excludeCIDRs of kube-proxy.',
+  },
+  'unused-by-nodes': {
+    en: '{place}: the VIP {about} of k0s serves clients outside the cluster. The workers probably use one master, and lose the API with it. Turn on nodeLocalLoadBalancing.',
+  },
+  'lease-through-vip': {
+    en: '{place}: kube-vip {about} asks for its lease through its own VIP, so no other master can take the VIP over. Use a later version.',
   },
   'masters-unchecked': {
     en: '{place}: no “check” on {about}, so the load balancer keeps sending clients there after a failure.',

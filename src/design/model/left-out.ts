@@ -47,6 +47,12 @@ const leftOutTexts = localizedTexts({
   unjudged: 'The verdict does not consider {about}, which can change it.',
   conflict: 'The files disagree about {about}, so the design may be wrong there.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
+  'one-master':
+    'Cilium reaches the API only through the master {about} (k8sServiceHost). The verdict does not consider that.',
+  'zone-column':
+    'Which of the columns {about} has the locations that can fail? Quorate used none of them. Choose one as the zone when you paste the list, or remove the others.',
+  comment:
+    'The {count|comment|comments} {about} may say where hosts are, and {count|was|were} not used.',
   row: 'The {count|row|rows} of {about} {count|was|were} not used.',
   'hidden-row': 'The hidden or struck-through {count|row|rows} {about} {count|was|were} not used.',
   cell: 'The {count|cell|cells} {about} {count|is|are} far outside the table, and {count|was|were} not read.',

@@ -20,11 +20,11 @@ const program =
  * Returns the configs in a text: the text itself, the code blocks and tables of a Markdown page, or
  * the files that a script writes. Empty if no reader knows any of them.
  */
-export function piecesOf(text: string, file: string): readonly ConfigPiece[] {
+export function piecesOf(text: string, file: string, isList = false): readonly ConfigPiece[] {
   // Pictures and programs decode to a text, too.
   if (program.test(file) || text.includes('\0')) return [];
   const blocks = codeBlocks(text);
-  const whole = blocks.length === 0 ? knownIn(text, file) : [];
+  const whole = isList ? [hostTableReader] : blocks.length === 0 ? knownIn(text, file) : [];
   if (whole.length > 0) {
     const tables = whole.includes(hostTableReader) ? tablesByCluster(text) : undefined;
     return whole.flatMap((reader) => (tables ?? [text]).map((each) => ({ text: each, reader })));

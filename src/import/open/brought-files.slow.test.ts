@@ -109,7 +109,7 @@ describe('files that people bring', () => {
       {
         masters: hosts('master-', '10.1.0.'),
         workers: { length: 1 },
-        topology: { cluster: { endpoint: '10.1.0.100' } },
+        endpoints: ['node-proxy'],
       },
     ],
     ['vip-lists-differ', { alarms: ['vrrp-differs'] }],

@@ -316,7 +316,7 @@ it.each(['NODE', 'Placed at'])('does not take pods for hosts by their column %s'
     'db | 10.244.1.5 | worker-1',
     'mail | 10.244.1.6 | worker-1',
   );
-  await expect(opened(pods)).rejects.toThrow('no rows with the addresses and roles');
+  await expect(opened(pods)).rejects.toThrow('no rows with the names and roles');
 });
 
 describe('a VIP in a comment of a hosts file', () => {

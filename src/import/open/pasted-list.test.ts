@@ -5,7 +5,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { hostsAsLines, listedDesign, pasteRows, tableOf } from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';
-import { markUnusedColumns, withRoleColumn } from './pasted-list.ts';
+import { markUnusedParts, withRoleColumn } from './pasted-list.ts';
 
 const empty = blankTopology();
 
@@ -16,11 +16,11 @@ it('uses a column of sites, or is incomplete until the user gives it a meaning',
       const masters = all.map((site, at) => `m${at},master,${site}\n`).join('');
       const text = `host,role,${head}\n${masters}w1,worker,Leeds\nw2,worker,York`;
       const [table, pasted] = [tableOf(text), pasteRows(empty, text)];
-      const design = runCommands(pasted, ...markUnusedColumns(pasted, table, table.fields));
+      const design = runCommands(pasted, ...markUnusedParts(pasted, table, table.fields));
       const isKnown = ['location', 'Room'].includes(head);
       expect(design.failureDomains.length > 0).toBe(isKnown);
       expect(design.checks.leftOut ?? []).toMatchObject(isKnown ? [] : [{ about: head }]);
-      const again = markUnusedColumns(design, table, ['name', 'role', 'zone']);
+      const again = markUnusedParts(design, table, ['name', 'role', 'zone']);
       expect(runCommands(design, ...again).checks.leftOut ?? []).toEqual([]);
     }),
     { numRuns: 40 },

@@ -1,14 +1,21 @@
 import type { Command } from '../../design/commands/command.ts';
 import type { ColumnFields, Table } from '../../design/commands/table/column-fields.ts';
+import type { PlannedRow } from '../../design/commands/table/plan-table.ts';
 import { isSameIgnoringCase } from '../../design/commands/table/row-plan.ts';
 import { limits, type Topology } from '../../design/model/topology.ts';
 import { hostRoleOfName, roleOfName } from '../configs/text/role-of-name.ts';
-import { unusedColumns } from '../configs/tools/table-columns.ts';
+import { isOutsideRole, unusedColumns } from '../configs/tools/table-columns.ts';
 
-/** Gives a list without roles a last column with the roles that its names suggest. */
+/** Gives a list without roles a last column with the roles that its names suggest. A bastion is a plain host. */
 export function withRoleColumn(table: Table, design: Topology): Table {
   const { rows, heads, fields } = table;
-  if (fields.includes('role')) return table;
+  const column = fields.indexOf('role');
+  if (column >= 0) {
+    const plain = rows.map((row) =>
+      isOutsideRole(row[column] ?? '') ? row.with(column, 'host') : row,
+    );
+    return { ...table, rows: plain };
+  }
   const names = rows.map((row) => row[fields.indexOf('name')] ?? '');
   // An empty cell would count as merged with the one above.
   const roles = names.map((name) =>
@@ -25,6 +32,7 @@ export function withRoleColumn(table: Table, design: Topology): Table {
   });
   if (!hasMasters || contradicts || roles.every((role) => role === 'host')) return table;
   return {
+    ...table,
     rows: rows.map((row, at) => [...row, roles[at]?.replace('control-plane', 'master') ?? '']),
     heads: heads && [...heads, ''],
     fields: [...fields, 'role'],
@@ -41,20 +49,34 @@ function drawnAs({ hosts, components, endpoints }: Topology, name: string): stri
 }
 
 /**
- * Makes a design incomplete if a list without zones has an unused column that matters, as its file
- * would. A column that the user has turned off does not count.
+ * Makes a design incomplete if a list has an unused row, or no zones and an unused column that matters,
+ * as its file would. A column that the user has turned off does not count.
  * @param chosen the meanings of the columns in the dialog
  */
-export function markUnusedColumns(design: Topology, table: Table, chosen: ColumnFields): Command[] {
+export function markUnusedParts(
+  design: Topology,
+  table: Table,
+  chosen: ColumnFields,
+  planned: readonly PlannedRow[] = [],
+): Command[] {
   const place = 'clipboard';
   const short = (head: string): string => head.slice(0, limits.name);
   const fields = chosen.map((field, at) => field ?? table.fields[at] ?? null);
   const unused = chosen.includes('zone') ? [] : unusedColumns({ ...table, fields });
-  const added = unused.flatMap(({ head, matters }) =>
-    matters ? { kind: 'column', place, about: short(head) } : [],
+  const names = table.rows.map((row, at) => row[chosen.indexOf('name')] || `#${at + 1}`);
+  const taken = new Set(names.filter((_name, at) => planned[at]?.change !== 'wrong'));
+  const rows = [...(table.unread ?? []), ...names];
+  const lost = rows.filter(
+    (name) => !taken.has(name) && !design.hosts.some((host) => host.name === name),
   );
-  // Pasting the list again, with a meaning for the column, settles it.
-  const heads = new Set(unusedColumns(table).map(({ head }) => short(head)));
+  const added = [
+    ...unused.flatMap(({ head, kind, matters }) =>
+      matters ? { kind, place, about: short(head) } : [],
+    ),
+    ...lost.slice(0, 100).map((name) => ({ kind: 'row', place, about: short(name) })),
+  ];
+  // Pasting the list again, with a meaning for the column or a corrected row, settles it.
+  const heads = new Set([...unusedColumns(table).map(({ head }) => head), ...rows].map(short));
   const before = design.checks.leftOut ?? [];
   const kept = before.filter((each) => each.place !== place || !heads.has(each.about ?? ''));
   if (added.length === 0 && kept.length === before.length) return [];

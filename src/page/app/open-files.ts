@@ -241,7 +241,10 @@ async function configsIn(files: readonly File[]): Promise<readonly GivenConfig[]
     const size = file.name.includes('/') ? file.size : 0;
     configs.push(...(await configTextsAmongOthers(file.name, size, bytesOf)));
   }
-  return withEnvValues(configs, isChosenAlone);
+  return withEnvValues(
+    configs.map((each) => ({ ...each, isInFolder: !isChosenAlone(each.file) })),
+    isChosenAlone,
+  );
 }
 
 /** The files of a folder have their path as their name. */
@@ -259,7 +262,7 @@ async function startsDesign({ document }: Workspace, file: File): Promise<boolea
   const { components, checks } = result.design.topology;
   return (
     components.some(({ kind }) => kind === 'control-plane') &&
-    !(checks.leftOut ?? []).some(({ kind }) => kind === 'column' || kind === 'row')
+    !(checks.leftOut ?? []).some(({ kind }) => ['column', 'zone-column', 'row'].includes(kind))
   );
 }
 

@@ -1,5 +1,5 @@
 import { pastedRoots, planPaste, type PastePlace } from '../../design/commands/parts/plan-paste.ts';
-import { looksLikeTable } from '../../design/commands/table/read-table.ts';
+import { looksLikeTable, whyNoList } from '../../design/commands/table/read-table.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import type { CopiedPart } from '../../design/model/part.ts';
@@ -43,7 +43,7 @@ export async function pasteText(workspace: Workspace, text: string): Promise<voi
     return;
   }
   const kind = pastedKinds.find(({ looksRight }) => looksRight(text));
-  if (kind === undefined) notify('warning', message(texts.foreign));
+  if (kind === undefined) notify('warning', whyNoList(text) ?? message(texts.foreign));
   else await kind.take(workspace, text);
 }
 

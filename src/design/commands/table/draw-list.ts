@@ -6,7 +6,12 @@ import { exampleInterface, isExample, withExamples } from '../../model/examples.
 import { workingCheck } from '../../model/installer.ts';
 import { cidrContains, ipFamily } from '../../model/ip.ts';
 import { newEtcdVersion } from '../../model/releases/newest.ts';
-import { hasAddress, hasHolders, leadsToBalancers } from '../../model/schema/endpoint-traits.ts';
+import {
+  hasAddress,
+  hasDevices,
+  hasHolders,
+  leadsToBalancers,
+} from '../../model/schema/endpoint-traits.ts';
 import { isTemplateName } from '../../model/templates/registry.ts';
 import {
   elementCollections,
@@ -24,6 +29,7 @@ import { addMissingLinks, giveMastersEtcd } from '../layers/missing-parts.ts';
 import { freeNetwork, usedAddresses } from '../parts/proposed-addresses.ts';
 import { nextPriority } from '../wiring/add-load-balancer.ts';
 import { apiNameInList, inCountingOrder, isEndpointName } from './list-names.ts';
+import { withListedSubnets } from './listed-subnets.ts';
 import { pairElements } from './pair-elements.ts';
 
 const usual = blankTopology().cluster;
@@ -72,7 +78,8 @@ export function withListedHosts(design: Topology, read: Topology, namesSoftware 
     layout: {},
   };
   const linked = edited(withExamples(drawn, examples), addMissingLinks);
-  return withFreeNetworks(withoutOldAddresses(design, linked));
+  const subnets = listed.network.hostSubnets.map(({ cidr }) => cidr);
+  return withFreeNetworks(withListedSubnets(withoutOldAddresses(design, linked), subnets));
 }
 
 /** The name of a template describes the hosts that a list replaces. */
@@ -140,6 +147,8 @@ function withIdsOf(design: Topology, pairs: ReadonlyMap<string, string>, list: T
     Array.from(theirs, (id) => [id, pairs.get(id) ?? (used.has(id) ? freeId(id) : id)]),
   );
   const to = (id: string): string => ids.get(id) ?? id;
+  const placed = <Each extends Pick<Host, 'failureDomain'>>(each: Each): Each =>
+    each.failureDomain === undefined ? each : { ...each, failureDomain: to(each.failureDomain) };
   return {
     ...list,
     failureDomains: list.failureDomains.map((each) => ({
@@ -147,11 +156,7 @@ function withIdsOf(design: Topology, pairs: ReadonlyMap<string, string>, list: T
       id: to(each.id),
       ...(each.parent !== undefined && { parent: to(each.parent) }),
     })),
-    hosts: list.hosts.map((each) => ({
-      ...each,
-      id: to(each.id),
-      ...(each.failureDomain !== undefined && { failureDomain: to(each.failureDomain) }),
-    })),
+    hosts: list.hosts.map((each) => ({ ...placed(each), id: to(each.id) })),
     components: list.components.map((each) => ({ ...each, id: to(each.id), host: to(each.host) })),
     etcdClusters: list.etcdClusters.map((each) => ({
       ...each,
@@ -162,6 +167,7 @@ function withIdsOf(design: Topology, pairs: ReadonlyMap<string, string>, list: T
       ...each,
       id: to(each.id),
       ...(hasHolders(each) && { members: each.members.map(to) }),
+      ...(hasDevices(each) && { devices: each.devices.map(placed) }),
     })),
     links: list.links.map((each) => ({
       ...each,
@@ -268,6 +274,7 @@ function listedEndpoint(endpoint: Endpoint, own: Endpoint | undefined): Endpoint
       !/^api-vip(?:-\d)?$/.test(endpoint.name) && { name: endpoint.name }),
     ...(hasAddress(endpoint) && endpoint.address !== '' && { address: endpoint.address }),
     ...(hasHolders(endpoint) && { members: endpoint.members }),
+    ...(hasDevices(endpoint) && endpoint.devices.length > 0 && { devices: endpoint.devices }),
   };
 }
 

@@ -5,6 +5,10 @@ import { placeFields, readRoles, type TableField } from './words.ts';
 /** The cells of a row by their meaning. */
 export type Cells = Partial<Record<TableField, string>>;
 
+export function cellsOfRow(row: readonly string[], fields: ColumnFields): Cells {
+  return Object.fromEntries(fields.flatMap((field, at) => (field ? [[field, row[at] ?? '']] : [])));
+}
+
 /** The columns that are often merged. */
 export const mergeableFields = [...placeFields, 'role'] as const;
 

@@ -9,9 +9,57 @@ import { readRoles, type RowRole } from './words.ts';
  * Moves what other cells say about a host into its name, role and address, so that the preview
  * shows it and every reader needs only these.
  */
-export function withWholeRows(table: Table): Table {
+export function withWholeRows(given: Table): Table {
+  const table = withOneHostInRow(given);
   const withRoles = withStorageNodes(withServers(withPrograms(withNamesOfRoles(table))));
-  return withRanges(withOwnNames(withVips(withRoles)));
+  return { ...table, ...withApiVipFirst(withRanges(withOwnNames(withVips(withRoles)))) };
+}
+
+const partsOf = (cell = '', gap = /[\n,;，；、]|<br ?\/?>/): string[] =>
+  cell.split(gap).flatMap((part) => part.trim() || []);
+
+/** A row with several names is a row for each. It is unread if its other cells do not pair up. */
+function withOneHostInRow(table: Table): Table {
+  const { fields } = table;
+  const unread = [...(table.unread ?? [])];
+  const rows = table.rows.flatMap((row) => {
+    const names = partsOf(row[fields.indexOf('name')]);
+    const cell = row[fields.indexOf('address')] ?? '';
+    const addresses = partsOf(cell, /[\s,;，；、]|<br ?\/?>/);
+    // One host seldom has several addresses in one network.
+    const areNeighbours =
+      new Set(addresses.map((each) => each.replace(/\.[\d/]{1,6}$/, ''))).size === 1;
+    const count = fields.includes('name') ? names.length : areNeighbours ? addresses.length : 1;
+    if (count < 2 || !names.every((name) => /^[\w.-]+$/.test(name))) return [row];
+    const columns = fields.map((field, at) => {
+      if (field === 'address') return rangeIn(cell).length > 0 ? rangeIn(cell) : addresses;
+      return field === null
+        ? [row[at] ?? '']
+        : partsOf(row[at], field === 'role' ? /\n/ : undefined);
+    });
+    const pairsUp = columns.every(
+      ({ length }, at) => length === count || length <= (fields[at] === 'address' ? 0 : 1),
+    );
+    if (pairsUp)
+      return Array.from({ length: count }, (_, at) =>
+        columns.map((parts) => parts[at] ?? parts[0] ?? ''),
+      );
+    for (const each of names.length > 0 ? names : addresses) unread.push(each);
+    return [];
+  });
+  return { ...table, rows, ...(unread.length > 0 && { unread }) };
+}
+
+/** Clients use the first endpoint of a design, which must not be the VIP of the ingress. */
+function withApiVipFirst(table: Table): Table {
+  const [name, role] = [table.fields.indexOf('name'), table.fields.indexOf('role')];
+  const vips = table.rows.filter((row) =>
+    /vip|virtual|虚拟 ?ip/i.test(row[role] ?? row[name] ?? ''),
+  );
+  const rank = (row: readonly string[]): number =>
+    Number(/ingress/i.test(row.join())) - Number(/api/i.test(row.join()));
+  const sorted = vips.toSorted((one, other) => rank(one) - rank(other));
+  return { ...table, rows: table.rows.map((row) => sorted[vips.indexOf(row)] ?? row) };
 }
 
 function rolesIn(cell = ''): readonly RowRole[] {
@@ -187,7 +235,11 @@ function withRanges(table: Table): Table {
   const taken = new Set(table.rows.map((row) => row[name]));
   const rows = table.rows.flatMap((row) => {
     const addresses = rangeIn((row[address] ?? '').normalize('NFKC'));
-    if (addresses.length === 0) return [row];
+    if (addresses.length === 0) {
+      // Without addresses to count, only brackets tell `node[1-3]` from a host named `node1-3`.
+      const names = !row[address] && row[name]?.endsWith(']') ? namesOfRange(row[name]) : undefined;
+      return names?.map((each) => row.with(name, each)) ?? [row];
+    }
     const kind = componentKinds.find((each) => rolesIn(row[role] ?? row[name]).includes(each));
     const names =
       namesOfRange(row[name] ?? '', addresses.length) ??
@@ -218,10 +270,11 @@ function takeName(prefix: string, taken: Set<string | undefined>): string {
 }
 
 /** `node01-03`, `node[01:03]` and `node01 ~ node03` are three names. */
-function namesOfRange(cell: string, count: number): string[] | undefined {
+function namesOfRange(cell: string, wanted?: number): string[] | undefined {
   const [, prefix = '', from = '', to] =
     /^([a-z][\w.-]{0,50}?)\[?(\d{1,4}) ?(?:[-–~:]|\.\.) ?\1?(\d{1,4})\]?$/i.exec(cell) ?? [];
-  if (Number(to) - Number(from) + 1 !== count) return undefined;
+  const count = Number(to) - Number(from) + 1;
+  if (!(count > 0 && count <= 500) || count !== (wanted ?? count)) return undefined;
   return Array.from(
     { length: count },
     (_, at) => prefix + String(Number(from) + at).padStart(from.length, '0'),

@@ -45,3 +45,6 @@ export function installerGap(
   const known = ofSameMinor ?? newest.at(-1) ?? oldest;
   return isOlder(known, wanted) ? { release, known } : undefined;
 }
+
+/** It takes the API's address from admin.conf, which has the VIP. Source: kube-vip issue 1654. */
+export const kubeVipWithoutFailover = 'v1.2.2';

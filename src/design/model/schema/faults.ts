@@ -32,7 +32,12 @@ export const vipFaults = [
   'started-by-api',
 ] as const;
 
-export const kubeVipFaults = ['not-in-certificate', 'shared-ipvs'] as const;
+export const kubeVipFaults = [
+  'not-in-certificate',
+  'shared-ipvs',
+  'unused-by-nodes',
+  'lease-through-vip',
+] as const;
 
 /** What the files show about the state of a host, or of one of its programs. */
 export const hostFaults = [

@@ -16,7 +16,7 @@ import {
   apiPortsIn,
   type AddressUse,
 } from './mentions.ts';
-import { isAside, unreadFiles, unreadPages } from './unread-files.ts';
+import { clientsOfOneMaster, isAside, unreadFiles, unreadPages } from './unread-files.ts';
 
 const skippedFiles: Localized = {
   en: 'Skipped, because these are not known config files: {list}.',
@@ -63,7 +63,12 @@ export class Account {
     this.#sources = sources;
     this.#lines = new Map(files.map((given) => [given.file, mentionsOf(given).lines]));
     this.#readers = new Map(sources.map(({ file, reader }) => [file, reader]));
-    const used = new Set(designs.flatMap(({ topology }) => accountedIn(topology)));
+    const used = new Set([
+      ...designs.flatMap(({ topology }) => accountedIn(topology)),
+      ...sources.flatMap(({ facts }) =>
+        facts.flatMap((fact) => ('explained' in fact && fact.explained) || []),
+      ),
+    ]);
     const inner = designs.flatMap(({ topology: { cluster } }) => [
       ...cluster.podSubnets,
       ...cluster.serviceSubnets,
@@ -97,6 +102,7 @@ export class Account {
       ...addresses,
       ...this.#missingNames(sources, own, addresses),
       ...this.#missingPorts(design.topology, own),
+      ...clientsOfOneMaster(this.#files, design.topology),
       ...unreadPages(this.#files, sources, design.topology),
     ];
     const listed = new Set(
@@ -144,7 +150,9 @@ export class Account {
         isNear: networks.has(networkOf(address)),
         fillsGap: use !== undefined && lacking.has(use),
         isExplained: explained.has(address),
-        isInAside: isAside(file),
+        isInAside:
+          isAside(file) ||
+          (!this.#readers.has(file) && this.#lines.get(file)?.includes('kind: ConfigMap') === true),
         isInUsedFile: own.has(file),
         isInHostList: ['ansible', 'table'].includes(this.#readers.get(file) ?? ''),
         isNumberedWorker: numberedWorker.test(this.#lines.get(file)?.[line - 1] ?? ''),
@@ -287,14 +295,19 @@ function outranksExamples({ isInAside }: UnusedAddress, design: DesignGaps): boo
  * file put the host into the design, or if its line is already reported for its address.
  */
 function withoutFoundHosts(topology: Topology, addresses: readonly LeftOut[]): Topology {
-  const known = new Set(
-    topology.hosts.flatMap((host) => [host.name, shortName(host.name), ...host.addresses]),
-  );
+  const known = new Set([
+    ...[...topology.hosts, ...topology.failureDomains].flatMap(({ name }) => [
+      name,
+      shortName(name),
+    ]),
+    ...addressesOf(topology),
+  ]);
   const places = new Set(addresses.map(({ place }) => place));
   const { leftOut = [], ...checks } = topology.checks;
   const rest = leftOut.filter(
     ({ kind, about = '', place }) =>
-      kind !== 'host' || !(known.has(about) || known.has(shortName(about)) || places.has(place)),
+      (kind !== 'host' && kind !== 'address') ||
+      !(known.has(about) || (!ipFamily(about) && known.has(shortName(about))) || places.has(place)),
   );
   return { ...topology, checks: rest.length === 0 ? checks : { ...checks, leftOut: rest } };
 }

@@ -96,6 +96,23 @@ export function unreadPages(
   });
 }
 
+/** Cilium has its own address of the API, which bypasses the endpoint if it is that of a master. */
+export function clientsOfOneMaster(
+  files: readonly GivenConfig[],
+  { hosts, components }: Topology,
+): LeftOut[] {
+  const ids = components.flatMap(({ kind, host }) => (kind === 'control-plane' ? host : []));
+  const masters = new Set(
+    hosts.flatMap(({ id, name, addresses }) => (ids.includes(id) ? [name, ...addresses] : [])),
+  );
+  return files.flatMap(({ file, text }): LeftOut[] => {
+    const [, about = ''] = /^ {0,40}k8sServiceHost: ["']?([\w.:-]+)/m.exec(text) ?? [];
+    return ids.length > 1 && masters.has(about) && !isAside(file)
+      ? [{ kind: 'one-master', place: file, about }]
+      : [];
+  });
+}
+
 const drawsSomething = (fact: Fact): boolean =>
   fact.kind === 'machine'
     ? fact.roles.length > 0 && !fact.isPattern

@@ -19,8 +19,6 @@ const texts = localizedTexts({
   noMaster:
     'Quorate did not find a master. Add the haproxy.cfg or nginx.conf from {machines}, an inventory, or the output of “kubectl get nodes -o json”.',
   missing: 'master “{machine}” ({place}) is not a backend of this load balancer.',
-  itself:
-    'this backend is the VIP that keepalived moves ({place}), so the load balancer forwards to itself.',
   only: 'the API endpoint {address} leads to this load balancer alone. Unless keepalived moves the address, its host is a single point of failure.',
   twice: 'this backend is the same host as the one in {place}.',
 });
@@ -236,15 +234,6 @@ function noteBackends(evidence: Evidence, { at, backends }: ProxyFact): void {
     const before = seen.get(machine);
     if (before === undefined) seen.set(machine, place);
     else evidence.note(place, texts.twice, { place: placeText(before) });
-    const moving = evidence.virtualAddresses.find(({ settings }) =>
-      clue.addresses.includes(canonicalIp(settings.address ?? '') ?? ''),
-    );
-    if (moving !== undefined) {
-      evidence.note(place, texts.itself, { place: placeText(moving.at) }, [
-        'conflict',
-        moving.settings.address,
-      ]);
-    }
   }
   const named = evidence.etcd
     .flatMap(({ members }) => members.map((clue) => evidence.machineOf(clue)))

@@ -35,6 +35,7 @@ export interface FoundEndpointTarget {
   readonly masters: readonly KnownHost[];
   readonly at: FileLine;
   readonly settings?: CloudBalancerFact['settings'];
+  readonly devices?: CloudBalancerFact['devices'];
   /** Whether no file shows what answers at the address. */
   readonly isInvented?: true;
 }
@@ -125,9 +126,13 @@ export function impliedEndpointTarget(
 ): FoundEndpointTarget | undefined {
   const [cloud] = evidence.cloudBalancers;
   if (cloud !== undefined) {
-    const { at, name, settings, targets } = cloud;
+    const { at, name, settings, targets, devices } = cloud;
     const { address = '', port = evidence.apiServerPort } = settings;
     const masters = targets?.map((clue) => evidence.machineOf(clue)) ?? [...evidence.masters];
+    if (devices !== undefined) {
+      const used = address || (unexplainedEndpoints(evidence)[0] ?? '');
+      return { kind: 'external-lb', name, address: used, port, masters, at, devices };
+    }
     return { kind: 'cloud-lb', name, address, port, masters, at, settings };
   }
   const fact = evidence.clusters.find(({ settings }) => (settings.endpoint ?? '') !== '');

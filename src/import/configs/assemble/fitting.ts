@@ -1,3 +1,4 @@
+import type { LeftOut } from '../../../design/model/left-out.ts';
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
 import {
   limits,
@@ -5,7 +6,6 @@ import {
   type Topology,
   type TopologyInput,
 } from '../../../design/model/topology.ts';
-import type { LeftOut } from '../../../design/model/left-out.ts';
 import { withLeftOut } from '../../left-out.ts';
 
 const leftOut: Localized = {
@@ -25,6 +25,12 @@ export function fittingTopology(document: TopologyInput): {
   const notes: Message[] = [];
   const skipped: LeftOut[] = [];
   let given: unknown = document;
+  for (const path of unfilledIn(document)) {
+    const about = /\{\{[ -]{0,9}([\w.]*)/.exec(String(valueAt(document, path)))?.[1];
+    skipped.push({ kind: 'value', place: path.join('.'), about: about || '…' });
+    const name = valueAt(document, path.with(-1, 'id')) ?? 'cluster';
+    given = changed(given, path, path.at(-1) === 'name' && path.length <= 3 ? name : undefined);
+  }
   for (let round = 0; round < mostRounds; round += 1) {
     const read = topologySchema.safeParse(given);
     if (read.success) return { topology: withLeftOut(read.data, skipped), notes };
@@ -45,6 +51,16 @@ export function fittingTopology(document: TopologyInput): {
     }
   }
   return { topology: topologySchema.parse(given), notes };
+}
+
+/** The paths of the texts that still have a variable of a template, the last one first. */
+function unfilledIn(value: unknown, path: Path = []): Path[] {
+  if (typeof value === 'string') return value.includes('{{') ? [path] : [];
+  const entries = typeof value === 'object' ? Object.entries(value ?? {}) : [];
+  // A fault quotes its file.
+  return entries
+    .toReversed()
+    .flatMap(([key, each]) => (key === 'faults' ? [] : unfilledIn(each, [...path, key])));
 }
 
 function valueAt(value: unknown, [key, ...rest]: Path): unknown {

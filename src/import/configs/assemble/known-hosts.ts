@@ -1,3 +1,4 @@
+import { groupBy } from '../../../design/model/group-by.ts';
 import { ipFamily } from '../../../design/model/ip.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigNote, HostReference, FileLine } from '../facts.ts';
@@ -135,6 +136,24 @@ export class KnownHosts {
       return;
     }
   }
+}
+
+type PlacedClue = readonly [HostReference, FileLine];
+
+/** `cp1` is `cp1.example.com`, unless it has several domains, or addresses can tell the two apart. */
+export function shortNameClues(clues: readonly PlacedClue[]): PlacedClue[] {
+  const named = clues.flatMap(([{ names, addresses }, at]) =>
+    names.map((name) => ({ name: name.toLowerCase(), isPlaced: addresses.length > 0, at })),
+  );
+  return [...groupBy(named, ({ name }) => name.split('.')[0] ?? '')].flatMap(
+    ([short, all]): PlacedClue[] => {
+      const names = [...new Set(all.map(({ name }) => name))];
+      const open = all.find(({ name }) => !all.some((each) => each.name === name && each.isPlaced));
+      return names.length === 2 && names.includes(short) && open
+        ? [[{ names, addresses: [] }, open.at]]
+        : [];
+    },
+  );
 }
 
 function newMachine(): KnownHost {

@@ -6,10 +6,14 @@ import { placeText } from './known-hosts.ts';
 
 /** kubeadm puts only the API endpoint, the master's own names and `certSANs` into the certificate. */
 export function missingCertificateNames(
-  { clusters }: Evidence,
+  evidence: Evidence,
   address: string,
 ): Fault<'not-in-certificate'>[] {
-  const configs = clusters.filter(({ certificateNames }) => certificateNames !== undefined);
+  const own = uncertifiedServers(evidence, address);
+  if (own.length > 0) return own;
+  const configs = evidence.clusters.filter(
+    ({ certificateNames }) => certificateNames !== undefined,
+  );
   const [config] = configs;
   const isIncluded = configs.some(({ certificateNames = [] }) =>
     certificateNames.some((name) => canonicalIp(name) === address),
@@ -17,6 +21,25 @@ export function missingCertificateNames(
   return config === undefined || isIncluded
     ? []
     : [{ kind: 'not-in-certificate', place: placeText(config.at), about: address }];
+}
+
+/** Each server of k3s or RKE2 has its own `tls-san`, which can be in several of its files. */
+function uncertifiedServers(evidence: Evidence, address: string): Fault<'not-in-certificate'>[] {
+  const servers = [...evidence.masters].flatMap((master) => {
+    const files = evidence.machines.filter(
+      (fact) => fact.certificateNames && evidence.machineOf(fact.machine) === master,
+    );
+    const names = files.flatMap(({ certificateNames = [] }) => certificateNames);
+    return files.slice(0, 1).map(({ at }) => ({ at, names }));
+  });
+  // Clients may use a DNS name of the VIP instead, and a variable may be the VIP.
+  const mayBeVip = (name: string): boolean =>
+    canonicalIp(name) === address || (canonicalIp(name) === undefined && !evidence.find(name));
+  return servers.flatMap(({ at, names }) =>
+    names.some(mayBeVip)
+      ? []
+      : { kind: 'not-in-certificate' as const, place: placeText(at), about: address },
+  );
 }
 
 /** kube-proxy removes all entries of IPVS that it did not make, unless it excludes their addresses. */

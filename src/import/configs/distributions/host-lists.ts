@@ -2,15 +2,18 @@ import type { InstallerId } from '../../../design/model/installer.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, HostFact, FileLine } from '../facts.ts';
-import { readKubernetesVersion, subnetsOf } from '../kubernetes/kubernetes-values.ts';
+import { filledText, readKubernetesVersion, subnetsOf } from '../kubernetes/kubernetes-values.ts';
 import { clueOf, readAddressPort } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { FileNotes } from '../text/notes.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
+import { builtInProxyFact } from './built-in-proxy.ts';
 import { k0sFacts } from './k0s.ts';
+import { talosReader } from './talos.ts';
 
 const texts = localizedTexts({
+  lvscare: 'sealos runs LVScare on each worker. The design shows it as HAProxy on each node.',
   nothing:
     'This file of {tool} contains no hosts. Import the file that was used to create the cluster.',
 });
@@ -93,6 +96,18 @@ const lists: readonly HostList[] = [
     version: (document) => textAt(document, 'kubernetes_version'),
     endpoint: () => undefined,
     isStacked: false,
+    // Source: rancher/rke-tools, templates/nginx.tmpl.
+    more: (_document, at) => {
+      const proxy = builtInProxyFact(at);
+      return [
+        {
+          ...proxy,
+          settings: { ...proxy.settings, software: 'nginx' },
+          connectTimeout: 2,
+          isUsual: true,
+        },
+      ];
+    },
   },
   {
     tool: 'talhelper',
@@ -115,9 +130,13 @@ const lists: readonly HostList[] = [
           .join(),
       ),
     vip: (document) =>
-      [document.at('controlPlane'), ...itemsAt(document, 'nodes')]
-        .flatMap((node) => itemsAt(node, 'networkInterfaces'))
-        .flatMap((device) => textAt(device, 'vip', 'ip') ?? [])
+      [document, document.at('controlPlane'), ...itemsAt(document, 'nodes')]
+        .flatMap((node) => [
+          ...itemsAt(node, 'networkInterfaces')
+            .flatMap((device) => [device, ...itemsAt(device, 'vlans')])
+            .flatMap((device) => textAt(device, 'vip', 'ip') ?? []),
+          ...itemsAt(node, 'patches').flatMap(vipsInPatch),
+        ])
         .at(0),
     isStacked: true,
   },
@@ -141,14 +160,25 @@ const lists: readonly HostList[] = [
       const image = images.find((each) => /\/?kubernetes(?:-[a-z]+)?:/.test(each.text() ?? ''));
       return image?.text()?.split(':').at(-1);
     },
-    // Each worker forwards this address to the masters itself.
-    endpoint: (document) =>
-      itemsAt(document, 'spec', 'env').flatMap(
+    endpoint: () => undefined,
+    // Each worker forwards `defaultVIP` to the masters itself. Source: sealos, “LVScare User Guide”.
+    more: (document, at, notes) => {
+      const explained = itemsAt(document, 'spec', 'env').flatMap(
         (each) => /^defaultVIP=(.+)/.exec(each.text() ?? '')?.[1] ?? [],
-      )[0],
+      );
+      notes.add(at.line, texts.lvscare);
+      return [{ ...builtInProxyFact(at), explained }];
+    },
     isStacked: true,
   },
 ];
+
+function vipsInPatch(patch: ConfigValue): string[] {
+  const reading = talosReader.read(patch.text() ?? '', '');
+  return (reading.ok ? reading.facts : []).flatMap(
+    (fact) => (fact.kind === 'virtual-address' && fact.settings.address) || [],
+  );
+}
 
 const listIn = (text: string): HostList | undefined =>
   lists.find(({ marks }) => marks.every((mark) => mark.test(text)));
@@ -191,6 +221,7 @@ function factsOf(list: HostList, document: ConfigValue, file: string): Fact[] {
       at,
       settings: omitUndefined({
         installer: list.installer,
+        clusterName: filledText(textAt(document, 'clusterName')),
         kubernetesVersion: readKubernetesVersion(list.version(document)),
         endpoint: endpoint === '' || isAddressPlaceholder(endpoint) ? undefined : endpoint,
         podSubnets: subnetsOf(pods),

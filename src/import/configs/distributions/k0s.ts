@@ -27,12 +27,24 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
     spec?.at('network', 'nodeLocalLoadBalancing'),
   ];
   const apiServerOptions = optionsToKeep(extraArgs(spec?.at('api', 'extraArgs')));
+  for (const [part, known] of [
+    [vip, 'Keepalived'],
+    [proxy, 'EnvoyProxy'],
+  ] as const) {
+    const type = textAt(part, 'type') ?? known;
+    if (textAt(part, 'enabled') === 'true' && type !== known)
+      notes.leaveOut(lineOf(part).line, 'setting', type);
+  }
+  const isBypassed =
+    textAt(proxy, 'enabled') !== 'true' &&
+    textAt(spec, 'api', 'externalAddress') === undefined &&
+    itemsAt(document, 'spec', 'hosts').some((host) => textAt(host, 'role') === 'worker');
   return [
     ...(apiServerOptions.length > 0
       ? [{ kind: 'cluster', at, settings: { apiServerOptions } } as const]
       : []),
     ...storageFacts(storage, lineOf(storage), notes),
-    ...(textAt(vip, 'enabled') === 'true' ? vipFacts(vip, lineOf(vip), notes) : []),
+    ...(textAt(vip, 'enabled') === 'true' ? vipFacts(vip, lineOf(vip), notes, isBypassed) : []),
     ...(textAt(proxy, 'enabled') === 'true' ? [builtInProxyFact(lineOf(proxy))] : []),
   ];
 }
@@ -61,7 +73,12 @@ function storageFacts(storage: ConfigValue | undefined, at: FileLine, notes: Fil
   ];
 }
 
-function vipFacts(balancing: ConfigValue | undefined, at: FileLine, notes: FileNotes): Fact[] {
+function vipFacts(
+  balancing: ConfigValue | undefined,
+  at: FileLine,
+  notes: FileNotes,
+  isBypassed: boolean,
+): Fact[] {
   const [address] = itemsAt(balancing, 'keepalived', 'vrrpInstances')
     .flatMap((instance) => itemsAt(instance, 'virtualIPs'))
     .flatMap((each) => canonicalIp(each.text()?.split('/')[0] ?? '') ?? []);
@@ -70,5 +87,8 @@ function vipFacts(balancing: ConfigValue | undefined, at: FileLine, notes: FileN
     return [];
   }
   notes.add(at.line, texts.vip, { address });
-  return [{ kind: 'virtual-address', at, by: 'kube-vip', peers: [], settings: { address } }];
+  const faults = isBypassed ? [notes.fault('unused-by-nodes', at.line, address)] : [];
+  return [
+    { kind: 'virtual-address', at, faults, by: 'kube-vip', peers: [], settings: { address } },
+  ];
 }

@@ -93,10 +93,13 @@ function resultOf(
   played: PlayedProject,
 ): (FollowedProject & { isInformative: boolean }) | undefined {
   const { file, inventory, run } = played;
+  const namesMasters = inventory.groups.some(
+    (group) => roleOfGroup(group) === 'control-plane' && inventory.hostsIn(group).length > 0,
+  );
   const roles = new Map(
     inventory.hosts.map((host) => [
       host.name,
-      playedRoles(host, run.modules.onHosts.get(played.hosts.standInFor(host.name))),
+      playedRoles(host, run.modules.onHosts.get(played.hosts.standInFor(host.name)), namesMasters),
     ]),
   );
   const isMaster = (host: string): boolean =>

@@ -20,10 +20,14 @@ export interface PlayedRoles {
   readonly doubt: PlayedText | undefined;
 }
 
-/** A host's roles follow from what is installed on it. The names of its groups are hints. */
+/**
+ * A host's roles follow from its groups, and otherwise from what is installed on it.
+ * @param namesMasters whether a group has the masters. A group such as `nodes` has all hosts otherwise
+ */
 export function playedRoles(
   { groups }: InventoryHost,
   played: PlayedFiles | undefined,
+  namesMasters: boolean,
 ): PlayedRoles {
   const { files = new Map<string, PlayedText>(), commands = [] } = played ?? {};
   const runs = (pattern: RegExp): PlayedText[] =>
@@ -58,6 +62,9 @@ export function playedRoles(
   const isSure = ({ isUnsure, text }: PlayedText): boolean =>
     !isUnsure && !/^[ \t]*if /m.test(text);
   const installer = installs.find(isSure) ?? (called.has('worker') ? undefined : installs[0]);
+  const isWorker = [...groups].some((group) => roleOfGroup(group) === 'worker');
+  if (namesMasters && isWorker && !called.has('control-plane'))
+    return { roles: [...called], installer: undefined, doubt: installer };
   const nodes = [...joins, ...placed(/\/(?:kubelet|k3s-(?:agent|node))\.service$/, /./)];
   const isMaster = called.has('control-plane') || installer !== undefined;
   const reason = isMaster ? installer : nodes[0];

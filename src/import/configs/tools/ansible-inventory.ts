@@ -201,7 +201,7 @@ export function yamlInventory(document: ConfigValue): Inventory | undefined {
       const isListed = variablesOf !== undefined && held?.items() !== undefined;
       return isListed || (held?.entries() ?? []).length > 0;
     });
-    if (isGroup) read(name, body, 0);
+    if (isGroup || body.at('vars') !== undefined) read(name, body, 0);
   }
   return found.hosts.size === 0 ? undefined : found.resolve();
 }

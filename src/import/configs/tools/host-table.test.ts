@@ -25,7 +25,7 @@ f5;F5;10.0.0.8;`,
   ]);
   expect(of('virtual-address')).toMatchObject([{ settings: { address: '10.0.0.100' } }]);
   expect(notes.join('\n')).toMatch(/“storage” of nas is unknown/);
-  expect(notes.join('\n')).toMatch(/f5 \(F5\) is neither/);
+  expect(of('cloud-balancer')).toMatchObject([{ name: 'f5', settings: { address: '10.0.0.8' } }]);
 });
 
 it.each([

@@ -1,7 +1,11 @@
+import { placeOfLabel } from '../../../design/commands/table/headings.ts';
+import { commentsOfLines } from '../../../design/commands/table/outline.ts';
 import { readRoles } from '../../../design/commands/table/words.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { isLoopback } from '../text/address-port.ts';
+import { leftOutNote } from '../text/notes.ts';
+import { hostRoleOfName } from '../text/role-of-name.ts';
 import { writesFiles } from '../text/shell-text.ts';
 import type { ConfigReader, HostFact } from '../facts.ts';
 
@@ -24,24 +28,38 @@ export const hostsFileReader: ConfigReader = {
     hasAliases(text),
   read: (text, file) => {
     const lines = text.split('\n');
+    const comments = commentsOfLines(lines);
     const facts = lines.flatMap((line, at): HostFact[] => {
       const [first = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
       const address = canonicalIp(first);
       if (address === undefined || isLoopback(address) || names.length === 0) return [];
       if (address === '255.255.255.255' || /^f[ef]0/.test(address)) return [];
+      const place = placeOfLabel(comments[at] ?? '');
       return [
         {
           kind: 'machine',
           at: { file, line: at + 1 },
           machine: { names, addresses: [address] },
           roles: [],
+          ...(place && { [place]: comments[at] }),
           ...(isCalledVip(names, line, lines[at - 1]) && { isCalledVip: true }),
         },
       ];
     });
+    const masters = facts.filter(
+      ({ machine }) => hostRoleOfName(...machine.names) === 'control-plane',
+    );
+    const groups = new Map(masters.map(({ at }) => [comments[at.line - 1] ?? '', at]));
+    groups.delete('');
+    // Whatever divides the masters into groups can be a location.
+    const notes = [...groups].flatMap(([comment, at]) =>
+      groups.size > 1 && !placeOfLabel(comment) && !hostRoleOfName(comment)
+        ? leftOutNote(at, 'comment', comment)
+        : [],
+    );
     return facts.length === 0
       ? { ok: false, message: message(nothing) }
-      : { ok: true, facts, notes: [] };
+      : { ok: true, facts, notes };
   },
 };
 

@@ -2,6 +2,7 @@ import { registryOf } from '../../../design/model/kubeadm-fields.ts';
 import type { Variables } from './ansible-inventory.ts';
 import type { EtcdFact, Fact, FileLine, ProxyAnswers } from '../facts.ts';
 import { readAddressPort } from '../text/address-port.ts';
+import type { FileNotes } from '../text/notes.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import {
   readKubernetesVersion,
@@ -14,6 +15,12 @@ import { hasPlaceholder } from '../text/placeholder.ts';
 /** Variables that only kubespray has, or KubeSphere's installer, which is based on it. */
 export const kubesprayVariables =
   /^(?:loadbalancer_apiserver(?:_localhost)?|apiserver_loadbalancer_domain_name|kube_(?:version|service_addresses|pods_subnet|network_plugin|apiserver_port|apiserver_endpoint|vip_enabled)|etcd_deployment_type)$/;
+
+/** Variables that choose a mode, with the values that Quorate knows. */
+const modes = {
+  loadbalancer_apiserver_type: /^(?:nginx|haproxy)?$/,
+  etcd_deployment_type: /^(?:host|docker|kubeadm)?$/,
+};
 
 /** The port is that of the API servers. */
 const forwarding = { mode: 'tcp', port: undefined } as const;
@@ -37,11 +44,14 @@ const localProxies = {
 } as const satisfies Record<string, { settings: ProxyAnswers; connectTimeout: number }>;
 
 /** Returns the cluster settings from kubespray's variables. */
-export function kubesprayFacts(variables: Variables, file: string): Fact[] {
-  const text = (name: string): string | undefined => {
-    const value = variables.get(name)?.text();
+export function kubesprayFacts(variables: Variables, file: string, notes: FileNotes): Fact[] {
+  // Kubespray's own guide sets one variable to another. Its playbooks are not followed.
+  const filled = (given: string | undefined): string | undefined => {
+    const [, other] = /^\{\{ ?(\w+) ?\}\}$/.exec(given ?? '') ?? [];
+    const value = other === undefined ? given : variables.get(other)?.text();
     return value === undefined || hasPlaceholder(value) ? undefined : value;
   };
+  const text = (name: string): string | undefined => filled(variables.get(name)?.text());
   const placeOf = (...names: string[]): FileLine => {
     const lines = names.flatMap((name) => variables.get(name)?.line ?? []);
     return { file, line: lines[0] ?? 1 };
@@ -62,7 +72,13 @@ export function kubesprayFacts(variables: Variables, file: string): Fact[] {
   ];
   const balancer = variables.get('loadbalancer_apiserver');
   const url = readAddressPort((text('kube_apiserver_endpoint') ?? '').replace(/(?<!\/)\/+$/, ''));
-  const address = balancer?.at('address')?.text();
+  const written = balancer?.at('address')?.text();
+  const address = filled(written);
+  // With kube-vip, another file of the inventory gives the address.
+  if (written !== undefined && address === undefined && !written.includes('kube_vip_address'))
+    notes.leaveOut(balancer?.line ?? 1, 'value', 'loadbalancer_apiserver');
+  for (const [name, known] of Object.entries(modes))
+    if (!known.test(text(name) ?? '')) notes.leaveOut(placeOf(name).line, 'setting', name);
   const endpoint =
     text('apiserver_loadbalancer_domain_name') ?? (url.host === '' ? address : url.host);
   const settings = omitUndefined({
@@ -85,7 +101,7 @@ export function kubesprayFacts(variables: Variables, file: string): Fact[] {
       settings,
       ...(usesIpv6 === true ? { ipv6: 'on' } : hasIpv6 && { ipv6: 'if-on' }),
       ...omitUndefined({
-        endpointPort: readPort(balancer?.at('port')?.text()) ?? url.port,
+        endpointPort: readPort(filled(balancer?.at('port')?.text())) ?? url.port,
         endpointAddress: address === endpoint ? undefined : address,
       }),
     });
@@ -109,12 +125,20 @@ export function kubesprayFacts(variables: Variables, file: string): Fact[] {
     facts.push({ kind: 'etcd', at: placeOf('etcd_deployment_type'), members: [], ...etcd });
   }
   const vip = text('kube_vip_address');
-  if (vip !== undefined && text('kube_vip_enabled')?.toLowerCase() === 'true') {
+  if (
+    vip !== undefined &&
+    isOn('kube_vip_enabled') &&
+    isOn('kube_vip_controlplane_enabled') !== false
+  ) {
+    const [usesBgp, usesArp] = [isOn('kube_vip_bgp_enabled'), isOn('kube_vip_arp_enabled')];
+    if (usesBgp && usesArp)
+      notes.leaveOut(placeOf('kube_vip_bgp_enabled').line, 'setting', 'kube_vip_bgp_enabled');
     facts.push({
       kind: 'virtual-address',
       at: placeOf('kube_vip_address'),
       by: 'kube-vip',
       peers: [],
+      ...(usesBgp && !usesArp && { isRouted: true }),
       settings: { address: vip },
       ...omitUndefined({ interface: text('kube_vip_interface') }),
     });

@@ -1,8 +1,9 @@
 import { addressesInCell } from '../../../design/commands/table/cell-addresses.ts';
-import { isMaster } from '../../../design/commands/table/column-fields.ts';
+import { isMaster, rivalPlaces } from '../../../design/commands/table/column-fields.ts';
 import { readTable, type PastedTable } from '../../../design/commands/table/read-table.ts';
-import { plainWord } from '../../../design/commands/table/words.ts';
+import { plainWord, readRoles } from '../../../design/commands/table/words.ts';
 import { ipFamily } from '../../../design/model/ip.ts';
+import { isOfOtherProgram } from '../account/mentions.ts';
 import { roleOfName } from '../text/role-of-name.ts';
 
 const clusterHeads =
@@ -20,6 +21,7 @@ const hardwareHeads =
 
 export interface UnusedColumn {
   readonly head: string;
+  readonly kind: 'column' | 'zone-column';
   /** Whether it may say where a host is, whether it runs, or which address it has. */
   readonly matters: boolean;
 }
@@ -31,11 +33,13 @@ export function unusedColumns({ heads, rows, fields }: PastedTable): UnusedColum
   const masters = rows.filter(
     (row) => isMaster(cell(row, 'role')) || roleOfName(cell(row, 'name')) === 'control-plane',
   );
+  const rivals = fields.includes('zone') ? [] : rivalPlaces({ heads, rows });
   return fields.flatMap((field, column): UnusedColumn[] => {
     const cells = rows.map((row) => row[column] ?? '').filter((each) => each !== '');
     const head = heads?.[column] || `#${column + 1}`;
     const word = plainWord(head);
     if (field !== null || cells.length === 0) return [];
+    if (rivals.includes(column)) return [{ head, kind: 'zone-column', matters: true }];
     // One cluster of a table that was split by this column.
     if (clusterHeads.test(word) && new Set(cells.map(plainWord)).size === 1) return [];
     const values = new Set(masters.map((row) => plainWord(row[column] ?? '')).filter(Boolean));
@@ -60,8 +64,18 @@ export function unusedColumns({ heads, rows, fields }: PastedTable): UnusedColum
         pairs.size > new Set(rows.map(roleOf)).size
       );
     };
-    return [{ head, matters: matters() }];
+    return [{ head, kind: 'column', matters: matters() }];
   });
+}
+
+/** Whether a role such as “bastion” or “MySQL master” is that of a host outside the cluster. */
+export function isOutsideRole(cell: string): boolean {
+  const role = roleOfName(cell.toLowerCase());
+  const isOther = role === 'other' || (role === undefined && isOfOtherProgram(cell));
+  // “master, nfs” is a master, too, and “ingress VIP” is no host.
+  return (
+    isOther && !/vip/i.test(cell) && !cell.split(/[,;+/&、]/).some((part) => readRoles(part).ok)
+  );
 }
 
 /**

@@ -9,7 +9,7 @@ import { planTable, type TablePlan } from '../../../design/commands/table/plan-t
 import type { TableField } from '../../../design/commands/table/words.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { markUnusedColumns } from '../../../import/open/pasted-list.ts';
+import { markUnusedParts } from '../../../import/open/pasted-list.ts';
 import { designOfRows } from '../../../import/open/rows-design.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { SegmentedControl } from '../../ui/segmented-control.tsx';
@@ -66,7 +66,7 @@ export function useListUse(
     if (!isRead || plan?.command === undefined) return undefined;
     const label = commandLabel(topology, plan.command);
     const base = isReplacing ? withListedHosts(topology, listed, namesSoftware) : topology;
-    const mark = list && markUnusedColumns(base, list.table, list.fields)[0];
+    const mark = list && markUnusedParts(base, list.table, list.fields, plan.rows)[0];
     let command = plan.command;
     if (isReplacing) {
       // In a batch, what the list leaves unknown could count as answered.

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { looksLikeTable } from '../../../design/commands/table/read-table.ts';
+import { looksLikeTable, whyNoList } from '../../../design/commands/table/read-table.ts';
 import type { ImportFailure } from '../../../import/importer.ts';
 import { candidatesOf, isKnownText, readAnyFile } from '../../../import/open/read-any-file.ts';
 import { parseFlowchart } from '../../platform/mermaid-parser.ts';
@@ -76,7 +76,10 @@ export function ImportSource({ onText }: { onText: (text: string) => void }): Re
 async function problemIn(given: string, name: string): Promise<ImportFailure | 'none' | null> {
   // Copied text often lacks the final line break, which some programs require.
   const text = `${given.trimEnd()}\n`;
-  if (!isKnownText(text, '')) return looksLikeTable(text) ? null : 'none';
+  if (!isKnownText(text, '')) {
+    const message = whyNoList(text);
+    return message ? { message } : looksLikeTable(text) ? null : 'none';
+  }
   const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchart);
   if (!reading.ok) return { message: reading.message };
   const results = (await candidatesOf(reading, name)).map(({ result }) => result);

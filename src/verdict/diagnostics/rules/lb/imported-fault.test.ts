@@ -49,19 +49,25 @@ ruleTester(rule, {
     ...hostFaults.map((kind) => rejected('host-m1', kind)),
     ...loadBalancerFaults.map((kind) => rejected('lb1', kind)),
     ...vipFaults.map((kind) => rejected('vip', kind)),
-    {
-      name: 'kube-vip and kube-proxy with IPVS',
+    ...(
+      [
+        ['shared-ipvs', 'warning'],
+        ['unused-by-nodes', 'warning'],
+        ['lease-through-vip', 'error'],
+      ] as const
+    ).map(([kind, severity]) => ({
+      name: kind,
       topology: topology()
         .stacked(3)
         .kubeVip('10.0.0.100')
         .with(({ endpoints }) => {
           Object.assign(endpoints[0] ?? {}, {
-            faults: [{ kind: 'shared-ipvs', place: 'config.yaml:3', about: '10.0.0.100/32' }],
+            faults: [{ kind, place: 'config.yaml:3', about: '10.0.0.100/32' }],
           });
         }),
-      diagnostics: [{ messageId: 'shared-ipvs', severity: 'warning' }],
-      fix: 'suggestion',
-    },
+      diagnostics: [{ messageId: kind, severity }],
+      fix: 'suggestion' as const,
+    })),
     {
       name: 'problems of two elements',
       topology: withFault('lb1', 'masters-down').with(({ endpoints }) => {

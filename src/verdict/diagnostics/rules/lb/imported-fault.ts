@@ -25,6 +25,8 @@ export const rule = ruleOnFaults({
     'Measured: HAProxy 2.6.12 and kube-apiserver 1.34, with “ssl” on a server and with HTTP/1.1 without Host',
     'LVS-HOWTO, "LVS-NAT": replies must return through the director',
     'kube-keepalived-vip issue 90: a DaemonSet holds the VIP of the API',
+    'kube-vip issue 1654: the lease is requested through the VIP',
+    'k0s documentation, "Control plane load balancing"',
     'kube-vip issues 454 and 745, kubekey issue 1702: IPVS of kube-vip and kube-proxy',
   ],
   wrong: importedFaults,

@@ -1,0 +1,47 @@
+import { addressesInCell } from './cell-addresses.ts';
+import { isEndpointName } from './list-names.ts';
+import type { Cells } from './merged-cells.ts';
+import { placeFields, placeIn, readRoles, type RowRole } from './words.ts';
+
+/** The company's own load balancer, of which a list has the devices, the address or both. */
+export interface ListedBalancer {
+  readonly name: string;
+  /** Empty if the list has only the devices' own addresses, which clients do not use. */
+  readonly address: string;
+  readonly port: string;
+  readonly devices: readonly Cells[];
+  /** The devices, and the row of the address. */
+  readonly rows: readonly Cells[];
+}
+
+/** Two rows with the role “F5” are two devices of one load balancer, and a VIP is their address. */
+export function balancerInRows(all: readonly Cells[]): ListedBalancer | undefined {
+  const withRole = (role: RowRole): Cells[] =>
+    all.filter((row) => {
+      const read = readRoles(row.role ?? '');
+      return read.ok && read.roles.includes(role) && !row.name?.startsWith('#');
+    });
+  const own = withRole('external-lb');
+  if (own.length === 0) return undefined;
+  const vips = withRole('load-balancer').every((row) => own.includes(row)) ? withRole('vip') : [];
+  const boxes = own.filter(({ name, role }) => name && !/vip|virtual/i.test(`${name} ${role}`));
+  const devices = boxes.filter(
+    (row) =>
+      placeFields.some((field) => placeIn(field, row[field]) !== '') ||
+      // Quorate writes this role for a whole load balancer.
+      (boxes.length > 1 && row.role !== 'external-lb'),
+  );
+  const front = [...own, ...vips].find((row) => !devices.includes(row));
+  const naming = front === undefined ? devices : [front];
+  const [address = '', other] = new Set(
+    naming.map((row) => addressesInCell(row.address ?? '')[0] ?? ''),
+  );
+  return {
+    name:
+      front?.name && (devices.length === 0 || isEndpointName(front.name)) ? front.name : 'api-lb',
+    address: other === undefined ? address : '',
+    port: other === undefined ? (naming[0]?.port ?? '') : '',
+    devices,
+    rows: all.filter((row) => row === front || devices.includes(row)),
+  };
+}

@@ -1,0 +1,103 @@
+import { ipFamily } from '../../model/ip.ts';
+import { isMaster, looksLikeHostName, type Table } from './column-fields.ts';
+import { headField, placeFields, readRoles, type TableField } from './words.ts';
+
+/** The kind of location that a label such as `pve1`, `hyperv-a` or `Site Leeds` says itself. */
+export function placeOfLabel(label: string): (typeof placeFields)[number] | undefined {
+  const words = label.match(/\p{L}+/gu) ?? [];
+  // “Proxmox hosts” is a topic, and no single hypervisor.
+  const isOne = /\d$|[ _-][a-z]$/i.test(label) || /^(?:[Ss]ite|[Zz]one|DC):? \p{Lu}/u.test(label);
+  if (!isOne || label.split(' ').length > 2) return undefined;
+  const fields = new Set(
+    words.map((word) => headField(word) ?? (word.length > 2 && headField(`${word}host`))),
+  );
+  return placeFields.findLast((field) => fields.has(field));
+}
+
+/** Whether a label is like “Masters”. In `node1: cp-1, cp-2`, it is where the hosts are. */
+export function isRoleLabel(label: string): boolean {
+  return (
+    !/\d$/.test(label) && placeOfLabel(label) === undefined && roleOfLabel(label) !== undefined
+  );
+}
+
+function roleOfLabel(label: string): string | undefined {
+  return [label, label.replace(/s$/i, '')].find((each) => readRoles(each).ok);
+}
+
+/**
+ * Writes headings into the rows below them, as their role or their location.
+ * @param headings those of each row, the outermost first
+ */
+export function withHeadings(table: Table, headings: readonly (readonly string[])[]): Table {
+  const all = [...new Set(headings.flat())];
+  const others = all.filter((each) => !isRoleLabel(each));
+  // “Kubernetes nodes” above all hosts does not make them workers.
+  const areRoles = all.some((each) => isRoleLabel(each) && isMaster(each));
+  const fields = [...table.fields];
+  const unread = new Set(table.unread);
+  const guessed = new Set<string>();
+  const fieldOf = (label: string, depth: number): TableField | undefined => {
+    const isBesideRoles = areRoles && headings.some((each) => isRoleLabel(each[depth] ?? '0'));
+    if (isBesideRoles) return 'role';
+    return others.includes(label) ? (placeOfLabel(label) ?? 'zone') : undefined;
+  };
+  const rows = table.rows.map((given, at) => {
+    const row = [...given];
+    for (const [depth, label] of (headings[at] ?? []).entries()) {
+      const field = fieldOf(label, depth);
+      if (field === undefined) continue;
+      if (!fields.includes(field)) fields.push(field);
+      const column = fields.indexOf(field);
+      if (!row[column] && field === 'zone' && !placeOfLabel(label)) guessed.add(label);
+      row[column] ||= field === 'role' ? (roleOfLabel(label) ?? label) : label;
+      if (field !== 'role' && row[column] !== label) unread.add(label);
+    }
+    return row;
+  });
+  return {
+    rows: rows.map((row) => fields.map((_field, at) => row[at] ?? '')),
+    heads: table.heads && fields.map((field, at) => table.heads?.[at] ?? field ?? ''),
+    fields,
+    ...(unread.size > 0 && { unread: [...unread] }),
+    ...(guessed.size > 0 && { guessedZones: [...guessed] }),
+  };
+}
+
+const stemOf = (name = ''): string => name.replace(/\d/g, '').toLowerCase();
+
+/** Between full rows, one with only a word such as “Frankfurt” is a heading, and no host. */
+export function withHeadingRows(table: Table): Table {
+  const { rows, fields, heads } = table;
+  const filled = rows.map((row) => row.filter((cell) => cell !== ''));
+  const full = rows.filter((_row, at) => filled[at]?.length !== 1);
+  const stems = new Set(full.map((row) => stemOf(row[fields.indexOf('name')])));
+  const labels = filled.map(([cell = '', second], at) => {
+    const isHost =
+      (fields.indexOf('role') > 0 && cell === rows[at]?.[fields.indexOf('role')]) ||
+      stems.has(stemOf(cell)) ||
+      ipFamily(cell) !== undefined ||
+      (looksLikeHostName(cell) && placeOfLabel(cell) === undefined);
+    return second === undefined && !isHost ? cell.replace(/^#+ ?|[:：]$/g, '') : undefined;
+  });
+  const have = (field: TableField): boolean =>
+    full.length > 1 && full.every((row) => row[fields.indexOf(field)]);
+  const isHeaded =
+    labels[0] !== undefined &&
+    full.length > 1 &&
+    (fields.includes('role') || fields.includes('address'));
+  if (!isHeaded && !have('address')) return table;
+  const isTitle = heads === undefined && labels.filter(Boolean).length === 1;
+  const unread: string[] = [];
+  const headings: string[][] = [];
+  let above: string[] = [];
+  for (const [at, label] of labels.entries()) {
+    if (label === undefined) headings.push(above);
+    else if (isHeaded && at + 1 < rows.length && labels[at + 1] === undefined)
+      above = isTitle ? [] : [label];
+    // The rest of a remark can be a password.
+    else if (at > 0) unread.push(label.split(/[\s:：=]/)[0] ?? '');
+  }
+  const hosts = rows.filter((_row, at) => labels[at] === undefined);
+  return withHeadings({ ...table, rows: hosts, unread }, headings);
+}

@@ -1,0 +1,101 @@
+import { ipFamily } from '../../model/ip.ts';
+import { addressesInCell } from './cell-addresses.ts';
+import { looksLikeHostName } from './column-fields.ts';
+import { isRoleLabel, placeOfLabel } from './headings.ts';
+
+/** A line about one host, in a list that is no table. */
+export interface OutlineItem {
+  readonly text: string;
+  readonly headings: readonly string[];
+  /** A comment that may or may not be a location. */
+  readonly comment?: string;
+}
+
+/** The hosts of `pve1: a, b`, of lines below headings, or of a hosts file with comments. */
+export function outlineItems(lines: readonly string[]): readonly OutlineItem[] | undefined {
+  return commentedItems(lines) ?? headedItems(lines.filter((line) => !/^\s*(?:#|$)/.test(line)));
+}
+
+const firstWord = (line: string): string => line.trim().split(/[\s,;[]/)[0] ?? '';
+const beginsWithAddress = (line: string): boolean =>
+  ipFamily(addressesInCell(firstWord(line))[0] ?? '') !== undefined;
+
+/** For each line of a hosts file, its own comment or the one above its block. Roles do not count. */
+export function commentsOfLines(lines: readonly string[]): string[] {
+  let above = '';
+  return lines.map((line) => {
+    const [before = '', ...after] = line.split('#');
+    const words = after
+      .join(' ')
+      .split(/\s/)
+      .filter((word) => /[\p{L}\p{N}]/u.test(word));
+    const said = words.join(' ').replace(/:$/, '');
+    // A host that is commented out does not end its block.
+    if (beginsWithAddress(said)) return above;
+    const comment = words.length > 3 || isRoleLabel(said) ? '' : said;
+    if (before.trim() === '' && (said !== '' || after.length === 0)) above = comment;
+    return placeOfLabel(above) && !placeOfLabel(comment) ? above : comment || above;
+  });
+}
+
+function commentedItems(lines: readonly string[]): OutlineItem[] | undefined {
+  const hosts = lines.map((line) => line.split('#')[0]?.trim() ?? '');
+  if (!hosts.every((text) => text === '' || (beginsWithAddress(text) && !/[,;]/.test(text))))
+    return undefined;
+  const items = commentsOfLines(lines).flatMap((comment, at): OutlineItem[] => {
+    const text = hosts[at] ?? '';
+    if (text === '') return [];
+    return [
+      placeOfLabel(comment) ? { text, headings: [comment] } : { text, headings: [], comment },
+    ];
+  });
+  return items.some(({ headings, comment }) => headings[0] ?? comment) ? items : undefined;
+}
+
+const depthOf = (line = ''): number => line.search(/[^\s*•-]/);
+
+function headedItems(lines: readonly string[]): OutlineItem[] | undefined {
+  const items: OutlineItem[] = [];
+  let open: { readonly depth: number; readonly label: string }[] = [];
+  let isList = false;
+  for (const [at, line] of lines.entries()) {
+    const depth = depthOf(line);
+    const text = line.slice(depth).trim();
+    open = open.filter((each) => each.depth < depth);
+    const headings = open.map(({ label }) => label);
+    const [head = '', rest = '', more] = text.split(/:(?: |$)|：/);
+    const label = head.replace(/\([^()]*\)$/, '').trim();
+    const isLabel = /^\p{L}[\p{L}\p{N} ._-]{0,40}$/u.test(label) && !/ {2}|\d\.\d/.test(label);
+    if (rest !== '') {
+      const names = rest.split(/[,，、]/).flatMap((each) => each.trim() || []);
+      const areNames = names.every((each) =>
+        /^[a-z][\w.:[\]-]*(?: \(?[\d./]{7,18}\)?)?$/i.test(each),
+      );
+      if (!isLabel || !areNames || more !== undefined || names.every(isRoleLabel)) return undefined;
+      isList ||= names.length > 1;
+      for (const name of names)
+        items.push({ text: name.replace(/[()]/g, ''), headings: [...headings, label] });
+    } else if (isLabel && depthOf(lines[at + 1]) > depth) open.push({ depth, label });
+    else if (open.length > 0 && !/[={}<>|"]/.test(text)) {
+      isList = true;
+      items.push({ text, headings });
+    } else if (at > 0 || !isLabel || looksLikeHostName(label)) return undefined;
+  }
+  // YAML and the configs of many programs have the same shape.
+  const hosts = items.filter(
+    ({ text, headings }) =>
+      (isList && (looksLikeHostName(firstWord(text)) || beginsWithAddress(text))) ||
+      (!text.includes(' ') &&
+        headings.every((each) => placeOfLabel(each) ?? (isList && isRoleLabel(each)))),
+  );
+  if (items.length < 2 || hosts.length * 2 <= items.length) return undefined;
+  // A heading above all other headings is the title.
+  const hasTitle = items.every(
+    ({ headings: [first, second] }) =>
+      first === items[0]?.headings[0] &&
+      second !== undefined &&
+      !placeOfLabel(second) &&
+      !isRoleLabel(second),
+  );
+  return hasTitle ? items.map((each) => ({ ...each, headings: each.headings.slice(1) })) : items;
+}

@@ -1,0 +1,83 @@
+import { isSameLocation } from '../../../design/model/location-name.ts';
+import { message, type Localized } from '../../../design/model/message.ts';
+import type { ElementCollection, TopologyInput } from '../../../design/model/topology.ts';
+import type { ImportedElement } from '../../importer.ts';
+import type { FileLine } from '../facts.ts';
+import type { Evidence } from './evidence.ts';
+import { locatingFact } from './host-location.ts';
+import { placesMessage } from './merged-notes.ts';
+
+const implied: Localized = { en: 'Inferred from the other files.' };
+
+type Rows = { readonly [List in ElementCollection]: NonNullable<TopologyInput[List]> };
+
+/** The elements of a design in the making, each with the lines that it comes from. */
+export class DesignRows {
+  readonly rows: Rows = {
+    failureDomains: [],
+    hosts: [],
+    components: [],
+    etcdClusters: [],
+    endpoints: [],
+    links: [],
+  };
+  readonly #elements: ImportedElement[] = [];
+  readonly #counters = new Map<string, number>();
+
+  /** Sorts elements so that the components of a host follow it. */
+  byMachine(): readonly ImportedElement[] {
+    const { failureDomains, hosts, components } = this.rows;
+    const onHost = new Map(hosts.map(({ id }) => [id, [id]]));
+    for (const { host, id } of components) onHost.get(host)?.push(id);
+    const ids = [...failureDomains.map(({ id }) => id), ...[...onHost.values()].flat()];
+    const places = new Map(ids.map((id, at) => [id, at]));
+    const placeOf = ({ id }: ImportedElement): number => places.get(id) ?? ids.length;
+    return this.#elements.toSorted((a, b) => placeOf(a) - placeOf(b));
+  }
+
+  newId(prefix: string): string {
+    const n = (this.#counters.get(prefix) ?? 0) + 1;
+    this.#counters.set(prefix, n);
+    return `${prefix}-${n}`;
+  }
+
+  tell(id: string, name: string, readAs: string, places: readonly FileLine[]): void {
+    const [first] = places;
+    this.#elements.push({
+      id,
+      name,
+      readAs,
+      evidence: first === undefined ? message(implied) : placesMessage(places),
+      confidence: first === undefined ? 'guess' : 'sure',
+      alternatives: [],
+    });
+  }
+
+  /**
+   * Returns the id of the innermost failure domain that a file names. Missing domains are created.
+   */
+  domainOf(evidence: Evidence, facts: Evidence['machines']): string | undefined {
+    let parent: string | undefined;
+    for (const kind of ['region', 'zone', 'rack', 'hypervisor'] as const) {
+      const fact = locatingFact(evidence, facts, kind);
+      const name = fact?.[kind];
+      if (fact === undefined || name === undefined) continue;
+      const known = this.rows.failureDomains.find(
+        (each) => each.kind === kind && isSameLocation(each.name, name) && each.parent === parent,
+      );
+      if (known !== undefined) parent = known.id;
+      else {
+        const id = this.newId(kind);
+        this.rows.failureDomains.push({
+          id,
+          kind,
+          name,
+          ...(parent === undefined ? {} : { parent }),
+        });
+        this.tell(id, name, kind, [fact.at]);
+        parent = id;
+      }
+    }
+    return parent;
+  }
+}

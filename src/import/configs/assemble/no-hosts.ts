@@ -1,0 +1,75 @@
+import { cidrContains } from '../../../design/model/ip.ts';
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import type { ConfigNote, Fact, FileLine, HostReference } from '../facts.ts';
+import { leftOutNote } from '../text/notes.ts';
+import type { FactSource } from './clusters-apart.ts';
+import { Evidence } from './evidence.ts';
+import { placeText } from './known-hosts.ts';
+
+const texts = localizedTexts({
+  itself:
+    'this backend is the VIP that keepalived moves ({place}), so the load balancer forwards to itself.',
+});
+
+/** Takes the addresses of VIPs and pods out of the facts in which they would become hosts. */
+export function withOnlyHosts(given: readonly FactSource[]): {
+  readonly sources: readonly FactSource[];
+  readonly notes: readonly ConfigNote[];
+} {
+  const { virtual, virtualAddresses, machines, masters, clusters } = new Evidence(
+    given.flatMap(({ facts }) => facts),
+  );
+  const pods = clusters.flatMap(({ settings }) => settings.podSubnets ?? []);
+  const isOfPod = (address: string): boolean => pods.some((cidr) => cidrContains(cidr, address));
+  // A pod network that covers the masters, or a VIP that a list gives to a host, is a fault for the rules.
+  const arePodsApart = [...masters].some(
+    ({ addresses }) => addresses.length > 0 && !addresses.some(isOfPod),
+  );
+  const listed = new Set(
+    machines.flatMap(({ machine }) =>
+      machine.names.length > 0 ? machine.addresses.slice(0, 1) : [],
+    ),
+  );
+  const notes: ConfigNote[] = [];
+  const isHost = (
+    { names, addresses: [address = names[0] ?? '-'] }: HostReference,
+    at: FileLine,
+    kind: 'backend' | 'address' | 'unmatched',
+  ): boolean => {
+    // OpenShift's bootstrap server only serves until the masters run.
+    const isPassing = kind === 'backend' && masters.size > 3 && names.includes('bootstrap');
+    const isOther = isPassing || virtual.has(address) || (arePodsApart && isOfPod(address));
+    if (listed.has(address) || !isOther) return true;
+    notes.push(leftOutNote(at, kind, address));
+    return false;
+  };
+  const cleaned = (fact: Fact): Fact | [] => {
+    if (fact.kind === 'etcd')
+      return {
+        ...fact,
+        members: fact.members.filter((each) => isHost(each, fact.at, 'unmatched')),
+      };
+    if (fact.kind === 'proxy') {
+      for (const { machine, at } of fact.backends) {
+        const vip = virtualAddresses.find(({ settings }) =>
+          machine.addresses.includes(settings.address ?? ''),
+        );
+        if (vip) notes.push({ at, message: message(texts.itself, { place: placeText(vip.at) }) });
+      }
+      return {
+        ...fact,
+        backends: fact.backends.filter(({ machine, at }) => isHost(machine, at, 'backend')),
+      };
+    }
+    if (fact.kind !== 'machine' || !fact.machine.addresses.some((each) => virtual.has(each)))
+      return fact;
+    const { names } = fact.machine;
+    const addresses = fact.machine.addresses.filter((each) => !virtual.has(each));
+    // The holder of a VIP can report it as an address of its own.
+    if (addresses.length > 0 || fact.isNode) return { ...fact, machine: { names, addresses } };
+    return masters.size < 2 || fact.roles.length === 0 || isHost(fact.machine, fact.at, 'address')
+      ? fact
+      : [];
+  };
+  return { sources: given.map((each) => ({ ...each, facts: each.facts.flatMap(cleaned) })), notes };
+}

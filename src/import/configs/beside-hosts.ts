@@ -1,0 +1,56 @@
+import { message, type Localized } from '../../design/model/message.ts';
+import type { ConfigNote, GivenConfig } from './facts.ts';
+import { piecesOf } from './pieces.ts';
+import { hostListReader } from './distributions/host-lists.ts';
+import { ansibleReader } from './tools/ansible.ts';
+
+const skipped: Localized = {
+  en: 'this file gives hosts of the cluster, so Quorate did not read the pages, examples, scripts and Terraform files next to it, such as {files}. To read one, name it or drop it with the folder.',
+};
+
+const script = /\.(?:ba)?sh$/;
+const pageOrProgram = /\.(?:md|markdown|rst|a(?:scii)?doc|tf|tfvars)$|(?:^|\/)Vagrantfile$/i;
+const example =
+  /(?:^|\/)(?:docs?|examples?|samples?|tests|contrib|molecule)\/|[/._-](?:example|sample)(?:\.\w+)?$/i;
+
+/** A folder with an inventory or collected hosts is one cluster, whatever its pages and scripts show. */
+export function withoutFilesBeside(given: readonly GivenConfig[]): {
+  readonly files: readonly GivenConfig[];
+  readonly notes: readonly ConfigNote[];
+} {
+  const beside = new Set(
+    given.filter(
+      ({ file, host, isInFolder }) =>
+        isInFolder && !host && [script, pageOrProgram, example].some((kind) => kind.test(file)),
+    ),
+  );
+  const used = new Set(given.filter((each) => !beside.has(each)));
+  const list =
+    beside.size === 0 ? undefined : [...used].find((each) => each.host ?? listsMasters(each));
+  if (list === undefined) return { files: given, notes: [] };
+  const scripts = [...beside].filter(({ file }) => script.test(file));
+  for (const each of used) {
+    const named = scripts.filter(({ file }) => each.text.includes(file.split('/').at(-1) ?? file));
+    // keepalived names its check, which can name further scripts.
+    if (named.length > 0 && (beside.has(each) || piecesOf(each.text, each.file).length > 0))
+      for (const other of named) used.add(other);
+    if (each.isInFolder && isOnlyLocal(each.text)) used.delete(each);
+  }
+  const files = given.flatMap((each) => (used.has(each) ? [] : each.file)).slice(0, 3);
+  const note = { at: { file: list.file, line: 1 }, message: message(skipped, { files }) };
+  return { files: given.filter((each) => used.has(each)), notes: files.length > 0 ? [note] : [] };
+}
+
+/** Kubespray comes with an inventory whose only host is the computer that runs it. */
+function isOnlyLocal(text: string): boolean {
+  return /^node1 ansible_connection=local\b/.test(text) && !/ansible_host|node2/.test(text);
+}
+
+function listsMasters({ text, file }: GivenConfig): boolean {
+  const reader = [hostListReader, ansibleReader].find((each) => each.canRead(text, file));
+  const reading = isOnlyLocal(text) ? undefined : reader?.read(text, file);
+  return (
+    reading?.ok === true &&
+    reading.facts.some((fact) => fact.kind === 'machine' && fact.roles.includes('control-plane'))
+  );
+}

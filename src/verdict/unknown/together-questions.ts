@@ -1,0 +1,49 @@
+import { nameOf } from '../../design/graph/name-of.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { hasFault } from '../../design/model/faults.ts';
+import type { UnknownFact } from '../../design/model/unknown.ts';
+import { closeUnknownFact } from './as-found.ts';
+import { answers, type Definition } from './definition.ts';
+
+// What the files of all hosts together put in doubt, and only the running cluster can show.
+
+export function founderQuestion(index: TopologyIndex, unknown: UnknownFact): Definition {
+  return {
+    question: { en: 'Are the servers already in one cluster?' },
+    condition: { en: 'the servers already form one cluster' },
+    yes: [answers.theyAre, (draft) => draft.run(closeUnknownFact(index, unknown))],
+  };
+}
+
+export function routesQuestion(index: TopologyIndex, unknown: UnknownFact): Definition {
+  return {
+    question: {
+      en: 'Are the routes to “{name}” announced by each master, and dropped when it fails?',
+    },
+    condition: { en: 'each master announces “{name}” and the routers drop a failed master' },
+    data: { name: nameOf(index, unknown.element ?? '') },
+    yes: [answers.theyAre, (draft) => draft.run(closeUnknownFact(index, unknown))],
+  };
+}
+
+/** The VIPs that may serve only clients outside the cluster. */
+export function unknownNodeAddresses({ topology }: TopologyIndex): UnknownFact[] {
+  return topology.endpoints
+    .filter((each) => each.kind === 'kube-vip' && hasFault(each, 'unused-by-nodes'))
+    .map(({ id }) => ({ fact: 'node-address', element: id }));
+}
+
+export function nodeAddressQuestion(
+  index: TopologyIndex,
+  { element = '' }: UnknownFact,
+): Definition | undefined {
+  const vip = index.endpoints.get(element);
+  if (vip?.kind !== 'kube-vip') return undefined;
+  const faults = vip.faults?.filter(({ kind }) => kind !== 'unused-by-nodes');
+  return {
+    question: { en: 'Are the workers connected to “{name}”?' },
+    condition: { en: 'the workers use “{name}” and not one master' },
+    data: { name: vip.name },
+    yes: [answers.theyAre, (draft) => draft.patch('endpoints', element, { faults })],
+  };
+}
