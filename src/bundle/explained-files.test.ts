@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { distributionSamples } from '../testing/distribution-designs.ts';
 import { topology } from '../testing/topology-builder.ts';
 import type { BundleFile } from './exporter.ts';
 import { explainFile, explanations } from './explanations/explain-file.ts';
@@ -27,6 +28,7 @@ const files: readonly BundleFile[] = [
     .kubeVip('10.0.0.100')
     .build(),
   topology().stacked(3).externalLoadBalancer().build(),
+  ...distributionSamples().map(({ design }) => design),
   topology().cluster({ installer: 'rke2' }).stacked(3).externalLoadBalancer().build(),
   topology()
     .stacked(3)

@@ -1,3 +1,4 @@
+import { installerIds } from '../design/model/schema/cluster.ts';
 import type { Survival, ZoneKind } from '../design/model/demand.ts';
 import { zoneKinds, environments } from '../design/model/topology.ts';
 import {
@@ -34,6 +35,7 @@ export const goalOptions = {
   'max-hosts': { type: 'string' },
   'max-minutes': { type: 'string' },
   environment: { type: 'string' },
+  installer: { type: 'string' },
   nodes: { type: 'string' },
   'round-trip': { type: 'string' },
   'separate-networks': { type: 'boolean' },
@@ -61,7 +63,8 @@ function optionsOf(options: OptionValues, kind: ZoneKind): Goal {
     zones: zonesOption(options, kind),
     mostHosts: whole(options, 'max-hosts', 1, mostGoalHosts) ?? mostGoalHosts,
     mostMinutes: number(options, 'max-minutes', 0, 1e6) ?? Infinity,
-    environment: environmentOption(options),
+    environment: oneOf(options, 'environment', environments) ?? usualGoal.environment,
+    installer: oneOf(options, 'installer', installerIds),
     nodes: whole(options, 'nodes', 1, 1e6) ?? usualGoal.nodes,
     roundTrip: number(options, 'round-trip', 0, 60_000),
     sharedNetwork: options['separate-networks'] !== true,
@@ -120,15 +123,15 @@ function zonesOption(options: OptionValues, kind: ZoneKind): readonly GoalZone[]
   return zones;
 }
 
-function environmentOption(options: OptionValues): Goal['environment'] {
-  const text = textOption(options, 'environment') ?? usualGoal.environment;
-  const environment = environments.find((each) => each === text);
-  if (environment === undefined) {
-    throw new CliError(
-      message(sharedTexts.choose, { name: 'environment', text, known: environments }),
-    );
-  }
-  return environment;
+function oneOf<Id extends string>(
+  options: OptionValues,
+  name: string,
+  known: readonly Id[],
+): Id | undefined {
+  const text = textOption(options, name);
+  const found = known.find((each) => each === text);
+  if (text === undefined || found !== undefined) return found;
+  throw new CliError(message(sharedTexts.choose, { name, text, known }));
 }
 
 function whole(

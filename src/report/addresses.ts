@@ -1,3 +1,4 @@
+import { shownKind } from '../design/model/installer.ts';
 import { endpointTargetOf, endpointPort, apiNameOf } from '../design/graph/endpoint-target.ts';
 import { portOf } from '../design/graph/flows.ts';
 import { domainChain, type TopologyIndex } from '../design/graph/topology-index.ts';
@@ -105,7 +106,7 @@ function frontRows(index: TopologyIndex, language: Language): string[][] {
     const places = [...new Set(hosts.map((host) => locationOf(index, host)))].filter(
       (each) => each !== '',
     );
-    const kind = inLanguage(kindNames[endpoint.kind], language);
+    const kind = inLanguage(kindNames[shownKind(cluster, endpoint.kind)], language);
     return [
       pictureName(endpoint),
       addressWithPort(index, endpoint),

@@ -1,5 +1,6 @@
 import { localized, type Localized } from '../../design/model/message.ts';
 import type { BundleFile } from '../exporter.ts';
+import { distributionExplanations } from './distributions.ts';
 import { etcdExplanations } from './etcd.ts';
 import type { Explanation } from './explanation.ts';
 import { loadBalancerExplanations } from './load-balancer.ts';
@@ -11,6 +12,7 @@ export const explanations: readonly Explanation[] = [
   ...etcdExplanations,
   ...nodeExplanations,
   ...siteExplanations,
+  ...distributionExplanations,
 ];
 
 export interface ExplainedLine {

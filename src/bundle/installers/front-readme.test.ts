@@ -24,9 +24,7 @@ it('forwards the port of RKE2’s supervisor, and checks it on that of the API',
   expect(file('haproxy.cfg')).toMatch(/server (\S+) \S+:9345 track kube-apiservers\/\1\n/);
   expect(file('haproxy.cfg')).not.toContain('/readyz');
   expect(file('firewall.csv')).toMatch(/,10\.0\.0\.100,9345,TCP/);
-  expect(file('README.md')).toContain(
-    'Installer: RKE2. Quorate sets up the nodes only with kubeadm',
-  );
+  expect(file('README.md')).toContain('Installer: RKE2. These files have its settings');
 });
 
 it('forwards both ports of k0s with NGINX', () => {
@@ -66,7 +64,7 @@ it('names the VIP of Talos, and has nothing that needs ssh', () => {
       .kubeVip('10.0.0.100')
       .with(({ endpoints }) => Object.assign(endpoints[0]!, { name: 'api' })),
   );
-  expect(file('README.md')).toContain('Layer2VIPConfig');
+  expect(file('talos.yaml')).toContain('Layer2VIPConfig');
   expect([file('collect.sh'), file('ssh_config'), file('kube-vip.yaml')]).toEqual(['', '', '']);
   expect(file('cluster.mmd')).toContain('api (VIP)');
 });

@@ -1,4 +1,5 @@
 import {
+  isDistribution,
   installers,
   installerOf,
   answersReadyz,
@@ -8,14 +9,23 @@ import {
 } from '../../design/model/installer.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { urlHost } from '../../design/site/site.ts';
-import { hiddenComment, heading, listBlock, tableBlock } from '../../report/blocks/block.ts';
+import {
+  numberedGroup,
+  shellBlock,
+  hiddenComment,
+  heading,
+  listBlock,
+  tableBlock,
+} from '../../report/blocks/block.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { connectionCsv, connectionTable, connectionLimits } from '../../report/connection-table.ts';
 import { generalNoteBlocks, ownedNoteBlocks } from '../../report/note-blocks.ts';
 import { waiversSection } from '../../report/review-problems.ts';
 import { zoneFile } from '../cloud/dns.ts';
-import type { Exporter, ExportContext, BundleFile, Note } from '../exporter.ts';
+import type { ReadmeStep } from '../distributions/distribution.ts';
+import { distributionReadme } from '../distributions/readme-parts.ts';
+import type { Exporter, ExportContext, BundleFile, Remarks } from '../exporter.ts';
 import { pictureBlock } from '../readme-picture.ts';
 import { fileAt } from '../files.ts';
 import { verdictBlocks } from '../installed-design.ts';
@@ -28,9 +38,11 @@ const firewallTable = 'docs/firewall.csv';
 
 const texts = localizedTexts({
   scope:
-    'Installer: {installer}. Quorate sets up the nodes only with kubeadm, so these files have only what is in front of the masters, and the documents.',
+    'Installer: {installer}. Quorate does not set up its nodes, so these files have only what is in front of the masters, and the documents.',
   toolScope:
     'Installer: {installer}. These files have its settings, what is in front of the masters, and the documents.',
+  neverRun:
+    'They follow the documentation and source code of {installer}, but Quorate’s tests have never installed a cluster with them. Try them on test hosts first.',
   kubeadmToo:
     '`setup.sh`, `RUNBOOK.md` and the folders of the nodes set up the same design with plain kubeadm. Do not use them on hosts of {installer}.',
   draftTitle: 'This bundle is a draft',
@@ -49,9 +61,8 @@ const texts = localizedTexts({
   tcp: 'a TCP check',
   further: 'Also forward {ports} to the same port of the masters, and check them on {target}.',
   records: 'Add the records in `dns/api.zone` to your DNS servers.',
-  ownVip: 'Set up the VIP {address} on the masters with {feature}.',
-  kubeVip:
-    'Set up kube-vip with the VIP {address} on the masters. The bundle has its manifest only for kubeadm.',
+  ownVip: 'Set up the VIP {address} on the masters with {installer}.',
+  kubeVip: 'Set up kube-vip with the VIP {address} on the masters.',
   ownProxy: 'Turn on {proxy} on every node.',
   proxy: 'Set up the proxy on each node. The bundle has its files only for kubeadm.',
   nodes: 'Set up the nodes and etcd with the installer. Give it the settings of the design.',
@@ -75,11 +86,11 @@ const texts = localizedTexts({
 export const frontReadmeExporter: Exporter = {
   id: 'front-readme',
   title: { en: 'README' },
-  export: (context, written, { notes }) => ({
+  export: (context, written, remarks) => ({
     files: [
       {
         path: 'README.md',
-        content: readme(context, written, notes),
+        content: readme(context, written, remarks),
         mode: 0o644,
         syntax: 'markdown',
       },
@@ -97,6 +108,8 @@ export const frontReadmeExporter: Exporter = {
 /** Says what the bundle of another installer is for. */
 export function describeScope(installer: InstallerId, isAlsoForKubeadm = false): Message {
   const data = { installer: installers[installer].name };
+  if (isDistribution(installer))
+    return joinWithSpaces(message(texts.toolScope, data), message(texts.neverRun, data));
   const scope = message(hasHostFile(installer) ? texts.toolScope : texts.scope, data);
   return isAlsoForKubeadm ? joinWithSpaces(scope, message(texts.kubeadmToo, data)) : scope;
 }
@@ -104,11 +117,17 @@ export function describeScope(installer: InstallerId, isAlsoForKubeadm = false):
 function readme(
   context: ExportContext,
   written: readonly BundleFile[],
-  notes: readonly Note[],
+  { notes, limits }: Remarks,
 ): string {
   const { index, site, source, header, chosen, errors, language } = context;
   const { metadata, cluster } = index.topology;
   const { name: installer, proxy, etcd } = installerOf(cluster);
+  const own = distributionReadme(context, limits);
+  const steps: readonly ReadmeStep[] = [
+    [texts.firewalls],
+    ...frontSteps(context, written).map((text) => [text] as const),
+    ...(own?.steps ?? nodeSteps(context, written).map((text) => [text] as const)),
+  ];
   return printMarkdown(
     [
       hiddenComment(header),
@@ -119,12 +138,12 @@ function readme(
       pictureBlock(written),
       errors.length > 0 && [heading(2, texts.errorsTitle), listBlock(errors)],
       chosen.length > 0 && [heading(2, texts.draftTitle), texts.draft, listBlock(chosen)],
+      own?.before,
       heading(2, texts.steps),
-      listBlock([
-        message(texts.firewalls),
-        ...frontSteps(context, written),
-        ...nodeSteps(context, written),
-      ]),
+      steps.map(([text, ...commands], at) =>
+        numberedGroup(at + 1, text, commands.length > 0 && shellBlock(commands)),
+      ),
+      own?.after,
       heading(2, texts.hostsTitle),
       tableBlock(
         [texts.host, texts.address, texts.roles],
@@ -146,7 +165,8 @@ function readme(
           ? [message(texts.noReadyz, { installer })]
           : []),
         ...(proxy?.isAlways === true ? [message(texts.builtIn, { proxy: proxy.name })] : []),
-        ...(etcd === undefined ? [] : [message(texts.data, { folder: inlineCode(etcd.folder) })]),
+        ...(own?.facts ??
+          (etcd === undefined ? [] : [message(texts.data, { folder: inlineCode(etcd.folder) })])),
         message(texts.topology),
       ]),
     ],
@@ -187,7 +207,7 @@ function frontSteps({ index, site }: ExportContext, written: readonly BundleFile
 function nodeSteps({ index, site }: ExportContext, written: readonly BundleFile[]): Message[] {
   const { cluster, endpoints } = index.topology;
   const { installer = 'kubeadm' } = cluster;
-  const { vip, proxy } = installerOf(cluster);
+  const { name, vip, proxy } = installerOf(cluster);
   const { host, port } = site.endpoint;
   const certificate =
     host === undefined
@@ -206,7 +226,7 @@ function nodeSteps({ index, site }: ExportContext, written: readonly BundleFile[
     joinWithSpaces(message(texts.nodes), ...certificate),
     ...endpoints.flatMap((endpoint): Message[] => {
       if (endpoint.kind === 'kube-vip') {
-        const data = { address: inlineCode(endpoint.address), feature: inlineCode(vip ?? '') };
+        const data = { address: inlineCode(endpoint.address), installer: name };
         return [message(vip === undefined ? texts.kubeVip : texts.ownVip, data)];
       }
       if (endpoint.kind !== 'node-proxy' || proxy?.isAlways === true) return [];

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { answersReadyz } from '../../design/model/installer.ts';
+import { answersReadyz, isDistribution } from '../../design/model/installer.ts';
 import { cloudProviders } from '../../design/model/schema/endpoints.ts';
 import {
   arbitraryInstaller,
@@ -18,7 +18,7 @@ import { explainFile } from '../explanations/explain-file.ts';
 /** The two scripts only read whatever a host has. The design can have any text. */
 const isExempt = (path: string): boolean => /(?:collect\.sh|verify\.sh|topology\.json)$/.test(path);
 
-it('has no command of kubeadm and no file for a node in the bundle of another installer', () => {
+it('has no command of kubeadm and no script for a node in the bundle of another installer', () => {
   fc.assert(
     fc.property(arbitraryInstaller, asRunning(arbitraryLikelyDesign), (installer, given) => {
       const design = installedBy(installer, given);
@@ -31,7 +31,12 @@ it('has no command of kubeadm and no file for a node in the bundle of another in
             ? []
             : (kubeadmCommand.exec(content)?.map((found) => `${path}: ${found}`) ?? []),
         ),
-        nodes: hosts.filter(({ id }) => !balancers.includes(id)),
+        nodes: hosts.filter(
+          ({ id, folder }) =>
+            !balancers.includes(id) &&
+            (!isDistribution(installer) ||
+              files.some(({ path }) => path === `${folder}install.sh`)),
+        ),
         failed: notes.filter(({ message }) => message.text === exporterFailed),
         unexplained: files
           .filter((file) => explainFile(file) === undefined)

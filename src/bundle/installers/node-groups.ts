@@ -52,7 +52,7 @@ export const nodeGroups = memoizeWeak((context: ExportContext): NodeGroups | und
     site.hosts.map(({ name }) => name),
     (name) => (reserved.has(name) ? `host-${name}` : name),
   );
-  const labelsOf = placeLabels(context);
+  const labelsOf = topologyLabels(context);
   const nodeByHost = new Map(
     site.hosts.flatMap((at, i): [SiteHost, ToolNode][] =>
       at.address === undefined
@@ -91,7 +91,7 @@ function votersOf(
 }
 
 /** Well-known labels of a node, from its failure domains. Each zone has a different value. */
-function placeLabels({ index }: ExportContext): (at: SiteHost) => Record<string, string> {
+export function topologyLabels({ index }: ExportContext): (at: SiteHost) => Record<string, string> {
   const valuesOf = (kind: 'zone' | 'region'): ReadonlyMap<string, string> => {
     const domains = [...index.domains.values()].filter((domain) => domain.kind === kind);
     const values = uniqueNames(
@@ -216,7 +216,7 @@ export function nodeGroupRemarks(context: ExportContext, groups: NodeGroups): Re
     notes,
     limits: [
       ...limits.flatMap((said) => everyTool.map((path): Note => ({ ...said, path }))),
-      ...(Object.keys(hostFiles) as ReleasedInstaller[]).flatMap((tool): Note[] => {
+      ...(Object.keys(hostFiles) as (keyof typeof hostFiles)[]).flatMap((tool): Note[] => {
         const said = unknownRelease(tool, cluster);
         return said === undefined ? [] : [{ ...said, path: hostFiles[tool] }];
       }),

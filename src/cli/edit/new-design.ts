@@ -80,8 +80,13 @@ function smallestDesign(
     .filter(({ roles }) => roles === undefined)
     .map(({ name, address = '', zone = '' }) => [name, address, zone].map(shortLine).join('\t'));
   const list = rows.length === 0 ? undefined : ['name\taddress\tzone', ...rows].join('\n');
-  const environment = set['cluster.environment'];
-  const options = { survive, zones, ...(typeof environment === 'string' && { environment }) };
+  const { 'cluster.environment': environment, 'cluster.installer': installer } = set;
+  const options = {
+    survive,
+    zones,
+    ...(typeof environment === 'string' && { environment }),
+    ...(typeof installer === 'string' && installer !== '' && { installer }),
+  };
   const { heading, choices, impossible } = answerTo(goalOf(options, list));
   const [recommended] = choices;
   const notes = [voice.say(list === undefined ? texts.examples : texts.someExamples)];

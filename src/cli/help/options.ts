@@ -31,6 +31,7 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
       en: 'edits lists what --do takes, offers what --apply takes, and a name its properties for --set',
     },
   ],
+  installer: ['NAME', { en: 'the installer, such as kubeadm, k3s, rke2, talos or k0s' }],
   environment: ['NAME', { en: 'the environment, such as on-premises or aws' }],
   fail: ['KIND:NAME', { en: 'let an element fail, such as host:master-1 or zone:zone-a' }],
   'fail-on': ['LEVEL', { en: 'error, warning, unknown (also examples and unknown facts) or none' }],

@@ -1,3 +1,4 @@
+import { shownKind } from '../model/installer.ts';
 import { componentPrefixes } from '../model/kind-names.ts';
 import { freeName } from '../model/ids.ts';
 import type {
@@ -67,7 +68,7 @@ function letters(n: number): string {
 /** `vip-1`, `cloud-lb-1`… */
 export function newEndpointName(topology: Topology, kind: EndpointKind): string {
   return freeName(
-    kind,
+    shownKind(topology.cluster, kind),
     topology.endpoints.map((endpoint) => endpoint.name),
   );
 }

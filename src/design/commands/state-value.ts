@@ -1,5 +1,6 @@
+import { usualKubernetesVersion } from '../model/releases/installers.ts';
 import { exampleInterface, isExampleName } from '../model/examples.ts';
-import { newKubernetesVersion, newEtcdVersion } from '../model/releases/newest.ts';
+import { newEtcdVersion } from '../model/releases/newest.ts';
 import type { Topology } from '../model/topology.ts';
 import type { OpenValue } from '../site/open-values.ts';
 import type { Command } from './command.ts';
@@ -8,7 +9,7 @@ import type { Command } from './command.ts';
 export function usualValue({ cluster }: Topology, { what }: OpenValue): string | undefined {
   switch (what) {
     case 'kubernetes-version':
-      return newKubernetesVersion;
+      return usualKubernetesVersion(cluster);
     case 'etcd-version':
       return newEtcdVersion;
     case 'pod-network':
@@ -34,7 +35,7 @@ export function acceptValue(topology: Topology, open: OpenValue): Command | unde
   });
   switch (what) {
     case 'kubernetes-version':
-      return setting({ kubernetesVersion: newKubernetesVersion });
+      return setting({ kubernetesVersion: usualKubernetesVersion(cluster) });
     case 'pod-network':
       return setting({ podSubnets: cluster.podSubnets });
     case 'service-network':

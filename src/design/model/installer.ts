@@ -1,9 +1,19 @@
+import { defaultEtcdTimers, type EtcdTimers } from './timers.ts';
 import { optionValue } from './control-plane-timers.ts';
 import { flagValue } from './flag-value.ts';
 import type { Localized } from './message.ts';
 import type { Cluster } from './topology.ts';
 
 export type InstallerId = NonNullable<Cluster['installer']>;
+
+const distributionIds = ['k3s', 'rke2', 'talos', 'k0s'] as const;
+
+/** The installers that bring their own Kubernetes. The bundle has their input files. */
+export type DistributionId = (typeof distributionIds)[number];
+
+export function isDistribution(id: InstallerId | undefined): id is DistributionId {
+  return distributionIds.some((each) => each === id);
+}
 
 /** A TCP port of the masters that a load balancer in front of them must forward, too. */
 export interface FurtherPort {
@@ -18,8 +28,10 @@ export interface FurtherPort {
 export interface BuiltInProxy {
   readonly name: string;
   readonly port: number;
-  /** Whether it cannot be switched off. */
+  /** Whether the nodes have it also if the design does not show it. */
   readonly isAlways: boolean;
+  /** Whether a setting can turn it off all the same, so that an import needs a file that shows it. */
+  readonly canBeOff?: true;
   /** Whether it finds the masters by the addresses that they advertise. */
   readonly followsAdvertised?: true;
 }
@@ -36,6 +48,12 @@ export interface Installer {
   /** Whether the API servers answer /readyz without credentials. */
   readonly answersReadyz?: boolean;
   readonly ports: readonly FurtherPort[];
+  /** The port of the API servers, if no setting changes it. */
+  readonly fixedApiPort?: number;
+  /** The port of each node that administrators use instead of ssh. */
+  readonly adminPort?: number;
+  /** Whether logs and exec use a connection that the node opens, so only metrics need its kubelet. */
+  readonly hasKubeletTunnel?: true;
   /** TCP ports that nodes use directly, so that firewalls must allow them. */
   readonly hostPorts?: readonly {
     readonly port: number;
@@ -49,12 +67,17 @@ export interface Installer {
     /** In milliseconds, unless they are etcd's own. */
     readonly timers?: { readonly heartbeatInterval: number; readonly electionTimeout: number };
   };
+  /** Whether it can set up nodes that run etcd and no API server. */
+  readonly hasEtcdServers?: true;
+  readonly hasOnlyStackedEtcd?: true;
+  /** Whether its own etcd serves clients only on 127.0.0.1. */
+  readonly hasLocalEtcdClients?: true;
   /** Whether kube-apiserver, the controllers and a stacked etcd member are one process. */
   readonly isOneProcess?: true;
   /** Whether it saves snapshots of etcd on the masters. */
   readonly savesSnapshots?: true;
-  /** Its own way to move a VIP between the masters. The design has it as a `kube-vip` endpoint. */
-  readonly vip?: string;
+  /** How its masters elect the holder of its own VIP. The design has it as a `kube-vip` endpoint. */
+  readonly vip?: 'etcd' | 'vrrp';
   /** Whether kube-vip can keep running, and keep the VIP, when the installer's service is stopped. */
   readonly outlivedByKubeVip?: true;
   /** Whether the nodes have no shell, so that no other program can be installed on them. */
@@ -127,6 +150,8 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
       folder: '/var/lib/rancher/k3s/server/db',
       timers: { heartbeatInterval: 500, electionTimeout: 5000 },
     },
+    hasKubeletTunnel: true,
+    hasEtcdServers: true,
     isOneProcess: true,
     savesSnapshots: true,
   },
@@ -148,6 +173,9 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     },
     savesSnapshots: true,
     outlivedByKubeVip: true,
+    fixedApiPort: 6443,
+    hasKubeletTunnel: true,
+    hasEtcdServers: true,
   },
   /**
    * Source: siderolabs/talos, pkg/machinery/constants/constants.go, pkg/machinery/config/types/network,
@@ -157,7 +185,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     name: 'Talos',
     usesKubeadm: false,
     networks: { pods: '10.244.0.0/16', services: '10.96.0.0/12' },
-    proxy: { name: 'KubePrism', port: 7445, isAlways: false },
+    proxy: { name: 'KubePrism', port: 7445, isAlways: true, canBeOff: true },
     answersReadyz: false,
     ports: [],
     hostPorts: [
@@ -165,12 +193,14 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
       { port: 50_001, from: 'nodes', to: 'masters' },
     ],
     etcd: { placement: 'stacked', folder: '/var/lib/etcd' },
-    vip: 'Layer2VIPConfig',
+    hasOnlyStackedEtcd: true,
+    adminPort: 50_000,
+    vip: 'etcd',
     isSealed: true,
   },
   /**
    * Source: k0sproject/k0s, pkg/apis/k0s/v1beta1/{network,nllb,cplb}.go, pkg/config/cfgvars.go,
-   * pkg/component/controller/apiserver.go, docs/high-availability.md, docs/networking.md.
+   * pkg/component/controller/{apiserver,etcd}.go, docs/high-availability.md, docs/networking.md.
    */
   k0s: {
     name: 'k0s',
@@ -183,7 +213,8 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
       { port: 9443, service: 'join', isForWorkers: false },
     ],
     etcd: { placement: 'stacked', folder: '/var/lib/k0s/etcd' },
-    vip: 'controlPlaneLoadBalancing',
+    hasLocalEtcdClients: true,
+    vip: 'vrrp',
   },
   /** The programs run as services of the host, with their own defaults. */
   manual: { name: { en: 'By hand' }, usesKubeadm: false, answersReadyz: true, ports: [] },
@@ -201,6 +232,22 @@ export function installerOf({ installer = 'kubeadm' }: Pick<Cluster, 'installer'
  */
 export function isPlainKubeadm({ installer = 'kubeadm' }: Pick<Cluster, 'installer'>): boolean {
   return installer === 'kubeadm';
+}
+
+/** The kind by which readers know an element. The VIP of Talos or k0s is not kube-vip. */
+export function shownKind<Kind extends string>(cluster: Cluster, kind: Kind): Kind | 'vip' {
+  return kind === 'kube-vip' && installerOf(cluster).vip !== undefined ? 'vip' : kind;
+}
+
+/** The timers of etcd in a new design. */
+export function usualEtcdTimers(cluster: Cluster): EtcdTimers {
+  const own = isDistribution(cluster.installer) ? installerOf(cluster).etcd?.timers : undefined;
+  return own ?? defaultEtcdTimers;
+}
+
+/** The port on which a node of k3s or RKE2 registers, at an address that has the API on `apiPort`. */
+export function joinPortOf(cluster: Cluster, apiPort: number): number {
+  return installerOf(cluster).ports[0]?.port ?? apiPort;
 }
 
 type ApiSettings = Pick<Cluster, 'installer' | 'apiServerOptions'>;

@@ -101,7 +101,7 @@ export interface EtcdTimers {
   readonly electionTimeout: number;
 }
 
-const usualEtcd: EtcdTimers = { heartbeatInterval: 100, electionTimeout: 1000 };
+export const defaultEtcdTimers: EtcdTimers = { heartbeatInterval: 100, electionTimeout: 1000 };
 
 /**
  * Whether etcd starts with these timers: a timeout of at least five heartbeats and at most 50 s.
@@ -114,6 +114,8 @@ export function etcdTimersAreUsable({ heartbeatInterval, electionTimeout }: Etcd
 
 /** The timers of a cluster, or the defaults if etcd would reject them. */
 export function etcdTimersOf(cluster: EtcdCluster): EtcdTimers {
-  const { heartbeatInterval, electionTimeout } = etcdTimersAreUsable(cluster) ? cluster : usualEtcd;
+  const { heartbeatInterval, electionTimeout } = etcdTimersAreUsable(cluster)
+    ? cluster
+    : defaultEtcdTimers;
   return { heartbeatInterval, electionTimeout };
 }

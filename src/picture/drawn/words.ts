@@ -72,6 +72,7 @@ export const pictureTexts = localizedTexts({
   allMasters: 'all masters',
   heldByBalancer: 'held by one load balancer',
   heldByMaster: 'held by one master',
+  heldByInstaller: '{installer} VIP, held by one master',
   heldByKubeVip: 'kube-vip, held by one master',
   providerBalancer: '{provider} load balancer',
   cloudBalancer: 'cloud load balancer',

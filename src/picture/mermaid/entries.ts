@@ -1,6 +1,6 @@
 import { addressIn, dnsNameOf } from '../../design/graph/endpoint-target.ts';
 import { backendsOf, vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { installerOf } from '../../design/model/installer.ts';
+import { shownKind } from '../../design/model/installer.ts';
 import type { Localized } from '../../design/model/message.ts';
 import type { Endpoint, ForwardsLink, VipEndpoint } from '../../design/model/topology.ts';
 import { meaningOfElements, mermaidVertex, type DiagramWriter, type Fan } from './drawing.ts';
@@ -73,9 +73,7 @@ export function forwardFans(
 function endpointLabel(drawing: DiagramWriter, index: TopologyIndex, endpoint: Endpoint): string {
   const address = addressIn(endpoint) ?? index.topology.cluster.endpoint;
   const name = drawing.name(endpoint);
-  const isBuiltIn =
-    endpoint.kind === 'kube-vip' && installerOf(index.topology.cluster).vip !== undefined;
-  const kind = drawing.say(kindLabels[isBuiltIn ? 'vip' : endpoint.kind]);
+  const kind = drawing.say(kindLabels[shownKind(index.topology.cluster, endpoint.kind)]);
   const named = drawing.options.beforeHostIds === true ? `${kind} ${name}` : `${name} (${kind})`;
   const first = name.toLowerCase().includes(kind.toLowerCase()) ? name : named;
   const dnsName = drawing.options.beforeNotes === true ? '' : dnsNameOf(index, endpoint);

@@ -1,6 +1,6 @@
 import type { Command } from '../../design/commands/command.ts';
 import { DesignDraft } from '../../design/commands/draft.ts';
-import { frontOf, frontTitles } from '../../design/commands/layers/front-names.ts';
+import { frontOf, frontTitle } from '../../design/commands/layers/front-names.ts';
 import {
   endpointKindOfFront,
   frontKinds,
@@ -122,7 +122,7 @@ export function frontChoices(index: TopologyIndex, only?: string): readonly Fron
     return [
       {
         front,
-        title: message(frontTitles[front]),
+        title: frontTitle(index, front),
         label,
         commands,
         verdict,

@@ -1,3 +1,4 @@
+import { fixedSettings, onSealedHost, unsupportedEtcd } from './installer-limits.ts';
 import { statedIndex } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { MessageData } from '../../design/model/message.ts';
@@ -19,12 +20,15 @@ const design = (index: TopologyIndex): TopologyIndex[] => [index];
 const hosts = ({ topology }: TopologyIndex) => topology.hosts;
 const clusters = ({ topology }: TopologyIndex) => topology.etcdClusters;
 
-/** What kubeadm or etcd can refuse, by the rule that reports it. */
+/** What the installer or etcd can refuse, by the rule that reports it. */
 const conditions = {
   'control-plane/api-version': violationsOf(design, kubeadm.oldConfigApi),
   'control-plane/feature-gate': violationsOf(design, kubeadm.unknownGate),
   'etcd/kubeadm-min-version': violationsOf(clusters, kubeadm.oldExternalEtcd),
   'etcd/initial-cluster': violationsOf(clusters, wrongInitialCluster),
+  'control-plane/installer-setting': violationsOf(design, fixedSettings),
+  'etcd/installer-placement': violationsOf(clusters, unsupportedEtcd),
+  'lb/sealed-host': violationsOf(({ loadBalancers }) => loadBalancers, onSealedHost),
   'naming/hostname-invalid': violationsOf(hosts, kubeadm.invalidHostName),
   'naming/hostname-duplicate': violationsOf(design, kubeadm.sameHostName),
   'network/family-mismatch': violationsOf(design, familyMismatch),

@@ -13,6 +13,8 @@ export interface Goal extends Demand {
   /** Whether the company has a load balancer for the API, such as an F5. */
   readonly ownBalancer: boolean;
   readonly environment: Cluster['environment'];
+  /** If absent, kubeadm. */
+  readonly installer?: Cluster['installer'];
   /** Number of nodes of the cluster. */
   readonly nodes: number;
   /** Most hosts for masters, etcd and load balancers. Workers do not count. */

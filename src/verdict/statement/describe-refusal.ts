@@ -7,6 +7,9 @@ const texts = localizedTexts({
   'control-plane/feature-gate': 'kubeadm {version} does not have the feature gate {gate}',
   'etcd/kubeadm-min-version': 'etcd {version} is too old for kubeadm {kubernetes}',
   'etcd/initial-cluster': 'initial-cluster does not match the etcd members',
+  'control-plane/installer-setting': '{installer} does not allow a setting',
+  'etcd/installer-placement': '{installer} runs etcd only on its masters',
+  'lb/sealed-host': 'a node of {installer} cannot run a load balancer',
   'naming/hostname-invalid': '“{name}” is not a valid host name',
   'naming/hostname-duplicate': 'two hosts are named {name}',
   'network/family-mismatch': '{networks} are all {family}',
@@ -17,7 +20,7 @@ const texts = localizedTexts({
   'sizing/master-min': '{host} is too small for a master',
 });
 
-/** Says why kubeadm or etcd refuses to install the cluster. */
+/** Says why the installer or etcd refuses to install the cluster. */
 export function describeRefusal({ rule, data }: InstallRefusal): Message {
   return message(texts.refused, { why: message(texts[rule], data) });
 }

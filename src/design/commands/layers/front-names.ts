@@ -1,12 +1,13 @@
+import { installerOf } from '../../model/installer.ts';
 import { backendsOf, type TopologyIndex } from '../../graph/topology-index.ts';
-import { localizedTexts, type Localized } from '../../model/message.ts';
+import { message, type Message, localizedTexts, type Localized } from '../../model/message.ts';
 import type { Endpoint } from '../../model/topology.ts';
 import type { FrontKind } from './front.ts';
 
 export const frontQuestion: Localized = { en: 'How do clients reach the API?' };
 
 /** The answers to {@link frontQuestion}. */
-export const frontTitles: Readonly<Record<FrontKind, Localized>> = localizedTexts({
+const frontTitles: Readonly<Record<FrontKind, Localized>> = localizedTexts({
   pair: 'A VIP that load balancers share',
   onMasters: 'A VIP, with a load balancer on each master',
   kubeVip: 'A VIP on the masters (kube-vip)',
@@ -18,6 +19,15 @@ export const frontTitles: Readonly<Record<FrontKind, Localized>> = localizedText
   external: 'Your own load balancer',
   direct: 'One host, directly',
 });
+
+const ownVip: Localized = { en: 'A VIP on the masters ({installer})' };
+
+export function frontTitle({ topology }: TopologyIndex, front: FrontKind): Message {
+  const { name: installer, vip } = installerOf(topology.cluster);
+  return front === 'kubeVip' && vip !== undefined
+    ? message(ownVip, { installer })
+    : message(frontTitles[front]);
+}
 
 /** The answer that an endpoint of the design stands for. */
 export function frontOf(index: TopologyIndex, endpoint: Endpoint): FrontKind {

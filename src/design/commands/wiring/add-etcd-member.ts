@@ -1,3 +1,4 @@
+import { usualEtcdTimers } from '../../model/installer.ts';
 import { newEtcdVersion } from '../../model/releases/newest.ts';
 import { etcdAccessOf, indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
 import { freeName } from '../../model/ids.ts';
@@ -37,6 +38,7 @@ export function addEtcdMember(topology: Topology, host: string, name: string): T
     name: clusterName(topology),
     placement,
     version: newEtcdVersion,
+    ...usualEtcdTimers(topology.cluster),
     members: [{ component: member.id }],
   });
   const withCluster = appendElement(added, 'etcdClusters', founded);

@@ -1,3 +1,6 @@
+import { isDistribution, type DistributionId } from '../installer.ts';
+import type { Cluster } from '../topology.ts';
+import { newKubernetesVersion } from './newest.ts';
 import { isOlder, parseRelease } from './release.ts';
 
 /** A release of an installer, and the Kubernetes versions that it can install. */
@@ -6,6 +9,7 @@ interface InstallerRelease {
   readonly oldest: string;
   /** The newest known patch of each minor version, oldest first. Without a patch: every patch. */
   readonly newest: readonly string[];
+  readonly skipped?: readonly string[];
 }
 
 /**
@@ -21,6 +25,19 @@ const installers = {
   kubekey: { release: 'v4.0.7', oldest: '1.23.0', newest: ['1.37'] },
   /** Source: README.md, release 3.7.0 of 2026-08-09. */
   kubeasz: { release: '3.7.0', oldest: '1.33.0', newest: ['1.36'] },
+  /** Source: the releases of k3s-io/k3s; later ones may exist. */
+  k3s: { release: 'v1.36.3+k3s1', oldest: '1.34.1', newest: ['1.34.12', '1.35.6', '1.36.3'] },
+  /** Source: the tags of rancher/rke2, up to August 2026. */
+  rke2: { release: 'v1.36.3+rke2r1', oldest: '1.34.1', newest: ['1.34.10', '1.35.7', '1.36.3'] },
+  /** Source: DefaultKubernetesVersion and pkg/machinery/compatibility of this release, August 2026. */
+  talos: { release: 'v1.13.9', oldest: '1.34.0', newest: ['1.34', '1.35', '1.36.3'] },
+  /** Source: the tags of k0sproject/k0s, up to August 2026. */
+  k0s: {
+    release: 'v1.36.3+k0s.2',
+    oldest: '1.34.1',
+    newest: ['1.34.10', '1.35.7', '1.36.3'],
+    skipped: ['1.35.0', '1.36.0'],
+  },
 } as const satisfies Record<string, InstallerRelease>;
 
 export type ReleasedInstaller = keyof typeof installers;
@@ -36,14 +53,46 @@ export function installerGap(
   name: ReleasedInstaller,
   kubernetesVersion: string,
 ): InstallerGap | undefined {
-  const { release, oldest, newest }: InstallerRelease = installers[name];
+  const { release, oldest, newest, skipped = [] }: InstallerRelease = installers[name];
   const wanted = parseRelease(kubernetesVersion);
   if (wanted === undefined) return undefined;
   const [first = oldest] = newest;
   if (isOlder(wanted, oldest)) return { release, known: first };
   const ofSameMinor = newest.find((each) => parseRelease(each)?.minor === wanted.minor);
   const known = ofSameMinor ?? newest.at(-1) ?? oldest;
-  return isOlder(known, wanted) ? { release, known } : undefined;
+  return isOlder(known, wanted) || skipped.includes(kubernetesVersion)
+    ? { release, known }
+    : undefined;
+}
+
+/** The Kubernetes version of a new design: the newest one that its installer is known to have. */
+export function usualKubernetesVersion({ installer }: Pick<Cluster, 'installer'>): string {
+  const own = isDistribution(installer) ? installers[installer].newest.at(-1) : undefined;
+  return own ?? newKubernetesVersion;
+}
+
+const firstBuilds = { k3s: '+k3s1', rke2: '+rke2r1', talos: '', k0s: '+k0s.0' } as const;
+
+/** What an installer calls its build of a Kubernetes version. Without a patch, the newest known one. */
+export function distributionTag(id: DistributionId, version: string): string {
+  const { release, newest }: InstallerRelease = installers[id];
+  const whole =
+    parseRelease(version)?.patch === undefined
+      ? (newest.find((each) => each.startsWith(`${version}.`)) ?? `${version}.0`)
+      : version;
+  return release.startsWith(`v${whole}+`) ? release : `v${whole}${firstBuilds[id]}`;
+}
+
+/** The version of Talos whose form the patches have. Later versions read it, too. */
+export const talosConfigForm = '1.12';
+
+/**
+ * The oldest Talos that reads the patches and runs a Kubernetes version. Source: siderolabs/talos,
+ * pkg/machinery/compatibility: 1.12 runs up to 1.35, 1.13 up to 1.36, and 1.14 up to 1.37.
+ */
+export function talosMinorFor(kubernetesVersion: string): string {
+  const { minor = 0 } = parseRelease(kubernetesVersion) ?? {};
+  return minor <= 35 ? talosConfigForm : `1.${minor - 23}`;
 }
 
 /** It takes the API's address from admin.conf, which has the VIP. Source: kube-vip issue 1654. */

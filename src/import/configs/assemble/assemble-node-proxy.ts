@@ -25,7 +25,10 @@ export interface FoundNodeProxy {
 export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodeProxy | undefined {
   const builtIn = installerOf({ installer: installerIn(evidence) }).proxy;
   const isBehindFront = builtIn === undefined ? hasFront : hasFront && !namesOnlyMaster(evidence);
-  const found = [...evidence.proxies, ...(builtIn?.isAlways === true ? usualProxies(evidence) : [])]
+  const found = [
+    ...evidence.proxies,
+    ...(builtIn?.isAlways === true && builtIn.canBeOff !== true ? usualProxies(evidence) : []),
+  ]
     .filter((proxy) => isOnNode(proxy) && !(proxy.isUsual === true && isBehindFront))
     .toSorted((a, b) => Number(a.backends.length === 0) - Number(b.backends.length === 0));
   const [first] = found;

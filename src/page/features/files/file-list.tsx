@@ -52,7 +52,7 @@ export function FileList(props: FileListProps): ReactNode {
     if (folder.endsWith('.service.d')) return folder;
     if (kind === 'firewall') return t('list.firewall');
     if (kind === 'system') return folder;
-    return kind === 'install' || name.includes(kind) ? undefined : kind;
+    return kind === 'install' || kind === 'node' || name.includes(kind) ? undefined : kind;
   };
   const startHints = new Map([
     ['setup.sh', t('list.setup')],

@@ -43,6 +43,8 @@ export const texts = {
     unfinishedText: 'The zip has the files of the hosts that you have drawn so far.',
     front: 'Your installer sets up the nodes.',
     frontText: 'These files have only what is in front of the masters. Begin with README.md.',
+    readme: 'Then unpack it and follow README.md.',
+    neverRun: 'Quorate’s tests have never installed a cluster with this installer.',
     broken: 'Do not install these files.',
   },
   list: {

@@ -1,4 +1,8 @@
 import type { ReactElement } from 'react';
+import { installers } from '../../../design/model/installer.ts';
+import { inWords } from '../../../design/model/properties.ts';
+import { installerIds } from '../../../design/model/schema/cluster.ts';
+import { useLanguage } from '../../platform/react/workspace.tsx';
 import { mostGoalHosts } from '../../../verdict/goal/goal.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { ChoiceChips } from '../../ui/chips.tsx';
@@ -14,10 +18,22 @@ const durations = Object.keys(minutes) as readonly (keyof typeof minutes)[];
 /** Questions that most people need not answer. */
 export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
+  const language = useLanguage();
   const { mostMinutes, nodes, zones } = goal;
   return (
     <details className={styles['limits']}>
       <summary>{t('limits.title')}</summary>
+      <GoalQuestion title={t('limits.installer')}>
+        <ChoiceChips
+          label={t('limits.installer')}
+          choices={installerIds.map((value) => ({
+            value,
+            label: inWords(installers[value].name, language),
+          }))}
+          value={goal.installer ?? 'kubeadm'}
+          onChange={(installer) => onChange({ ...goal, installer })}
+        />
+      </GoalQuestion>
       <GoalQuestion title={t('limits.minutes')}>
         <ChoiceChips
           label={t('limits.minutes')}

@@ -43,6 +43,7 @@ export const texts = {
   },
   limits: {
     title: 'More limits',
+    installer: 'Installer',
     minutes: 'How long may the API be down in a year?',
     tenMinutes: '10 minutes',
     oneHour: '1 hour',

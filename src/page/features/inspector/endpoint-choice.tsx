@@ -1,9 +1,5 @@
 import type { ReactElement } from 'react';
-import {
-  frontOf,
-  frontQuestion,
-  frontTitles,
-} from '../../../design/commands/layers/front-names.ts';
+import { frontOf, frontQuestion, frontTitle } from '../../../design/commands/layers/front-names.ts';
 import { message } from '../../../design/model/message.ts';
 import type { Endpoint } from '../../../design/model/topology.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -28,7 +24,7 @@ export function EndpointChoice({ endpoint }: { endpoint: Endpoint }): ReactEleme
   return (
     <fieldset className={styles['choice']}>
       <legend>{say(message(frontQuestion))}</legend>
-      <span>{say(message(frontTitles[frontOf(index, endpoint)]))}</span>
+      <span>{say(frontTitle(index, frontOf(index, endpoint)))}</span>
       <Button size="s" disabled={readOnly} onClick={() => set({ dialog: { id: 'front', only } })}>
         {t('changeFront')}
       </Button>

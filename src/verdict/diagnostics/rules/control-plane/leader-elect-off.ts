@@ -18,8 +18,8 @@ export const rule = ruleOnDesign({
     scheduler:
       'kube-scheduler runs with {option}={value}, so its instances on all {masters} masters are active at once.',
   },
-  why: 'Only one instance may be active. Two controller managers create the same objects twice, and two schedulers compete for the same pods. kubeadm therefore turns leader election on.',
-  remedy: 'Remove the flag. kubeadm sets it to true.',
+  why: 'Only one instance may be active. Two controller managers create the same objects twice, and two schedulers compete for the same pods.',
+  remedy: 'Remove the flag. Leader election is on by default.',
   apiWorks: 'The API servers do not elect a leader.',
   references: [
     'kubeadm, Implementation details, "Generate static Pod manifests for control plane components": https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/',

@@ -20,7 +20,7 @@ export const rule = ruleOnCloudBalancer({
     answeredItself:
       'On Google Cloud, a master behind “{endpoint}” handles its own connections to it, even without an API server. Make it a target only after it has joined.',
   },
-  why: 'On a master, kubeadm join, kube-proxy and kubectl use the endpoint too. Some of their connections are sent back to the same master, and these load balancers cannot handle that.',
+  why: 'On a master, the installer, kube-proxy and kubectl use the endpoint too. Some of their connections are sent back to the same master, and these load balancers cannot handle that.',
   remedy: 'Resolve the endpoint’s name to each master’s own address (/etc/hosts).',
   apiWorks: 'Programs on a master use the API server on their own host.',
   references: [

@@ -24,5 +24,11 @@ ruleTester(rule, {
       diagnostics: [{ messageId: 'lease' }],
       fix: 'none',
     },
+    {
+      name: 'the VIP of Talos',
+      topology: topology().cluster({ installer: 'talos' }).stacked(3).kubeVip('10.0.0.100'),
+      diagnostics: [{ messageId: 'election' }],
+      fix: 'none',
+    },
   ],
 });

@@ -17,7 +17,7 @@ export const rule = ruleOnDesign({
     unsure:
       '“{loadBalancer}” checks /readyz. It is not known whether the API servers answer that without credentials. If not, every master counts as down.',
   },
-  why: 'Health checks send no credentials, and neither does “kubeadm join” when it reads cluster-info. An AuthenticationConfiguration can limit anonymous access to certain paths.',
+  why: 'Health checks send no credentials. An AuthenticationConfiguration can limit anonymous access to certain paths.',
   remedy:
     'With kubeadm, remove the flag, or allow only the health checks and cluster-info. With other installers, use a TCP check.',
   references: [

@@ -13,9 +13,9 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'a load balancer on a master of Talos',
-      topology: masters('talos').loadBalancersOnMasters(),
+      topology: masters('talos').loadBalancersOnMasters().vip('10.0.0.100'),
       diagnostics: [{ messageId: 'sealed' }],
-      fix: 'none',
+      fix: 'suggestion',
     },
   ],
 });

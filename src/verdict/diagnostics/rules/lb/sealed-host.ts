@@ -1,9 +1,11 @@
-import { installerOf } from '../../../../design/model/installer.ts';
+import { apiEndpointOf } from '../../../../design/graph/endpoint-target.ts';
+import { switchFront } from '../../../../design/commands/layers/front.ts';
+import { onSealedHost } from '../../../conditions/installer-limits.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 
 export const rule = ruleOnLoadBalancer({
   id: 'lb/sealed-host',
-  severity: 'warning',
+  severity: 'error',
   title: 'Load balancer on a node without a shell',
   says: {
     sealed:
@@ -12,12 +14,10 @@ export const rule = ruleOnLoadBalancer({
   why: 'Talos runs only its own services and containers. The files for HAProxy, NGINX and keepalived need systemd.',
   remedy: 'Put the load balancers on their own hosts, or use the VIP that Talos has built in.',
   references: ['Talos, README: https://github.com/siderolabs/talos'],
-  wrong: ({ host }, { index }) => {
-    const { name, isSealed } = installerOf(index.topology.cluster);
-    const isNode = (index.componentsOnHost.get(host) ?? []).some(
-      ({ kind }) => kind === 'control-plane' || kind === 'worker',
-    );
-    return isSealed === true && isNode && { data: { installer: name } };
-  },
-  fix: null,
+  wrong: onSealedHost,
+  fix: (_, { index }) =>
+    apiEndpointOf(index)?.kind === 'vip' && {
+      suggestion: 'Use the VIP of Talos instead',
+      edit: (draft) => switchFront(draft, 'kubeVip'),
+    },
 });

@@ -12,7 +12,7 @@ export const rule = ruleOnDesign({
       'The firewall for “{domain}” blocks VRRP between {inside} and {outside}, so both would hold “{endpoint}”.',
   },
   why: 'A host that receives no advertisements takes the VIP. If a firewall drops VRRP (IP protocol 112), each side does so, and clients reach either one by chance.',
-  remedy: 'Allow IP protocol 112 between load balancers that share a VIP.',
+  remedy: 'Allow IP protocol 112 between the hosts that share a VIP.',
   references: [
     references.vrrp,
     'Measured: while VRRP was blocked between two hosts, both held the VIP. Afterwards, one did.',

@@ -9,8 +9,7 @@ export const rule = ruleOnVirtualIp({
   says: {
     keepalived:
       '“{endpoint}” needs VRRP and gratuitous ARP, which the {cloud} network does not support.',
-    kubeVip:
-      '“{endpoint}” needs gratuitous ARP for kube-vip, which the {cloud} network does not support.',
+    kubeVip: '“{endpoint}” needs gratuitous ARP, which the {cloud} network does not support.',
   },
   why: 'Cloud networks deliver packets by the provider’s own records. An address can move only through the provider, for example with its load balancer or a HAVIP.',
   remedy: 'Use the cloud’s own internal load balancer as the endpoint.',

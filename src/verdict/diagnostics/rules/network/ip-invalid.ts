@@ -29,7 +29,7 @@ export const rule = ruleOnDesign({
     missingAll:
       'No host has an address yet ({count} {count|needs|need} one), so the config files contain examples.',
   },
-  why: 'Load balancers, etcd and kubeadm find their peers by address. A wrong one stops them at startup or sends traffic nowhere.',
+  why: 'Load balancers, etcd and the nodes find their peers by address. A wrong one stops them at startup or sends traffic nowhere.',
   remedy:
     'Enter plain unicast IPv4 or IPv6 addresses without a prefix length, and networks with one.',
   apiWorks: {

@@ -16,6 +16,8 @@ export const rule = ruleOnDesign({
       'The firewall for “{domain}” blocks {ports} from {from} to {to}. With this installer, nodes need that connection.',
     kubelet:
       'The firewall for “{domain}” blocks {ports}, so the API server on {from} cannot reach the kubelet on {to} (logs, exec).',
+    metrics:
+      'The firewall for “{domain}” blocks {ports}, so metrics-server on {from} cannot reach the kubelet on {to}.',
     etcdClients:
       'The firewall for “{domain}” blocks {ports}, so {from} cannot reach the etcd member on {to}.',
     etcdPeers:
@@ -23,7 +25,10 @@ export const rule = ruleOnDesign({
   },
   why: 'The control plane needs these connections between its hosts. If a firewall drops one, you see timeouts, often long after setup.',
   remedy: 'Allow the port between these hosts, and add it to the firewall in the design.',
-  apiWorks: { installer: 'Clients of the API endpoint do not use these ports.' },
+  apiWorks: {
+    installer: 'Clients of the API endpoint do not use these ports.',
+    metrics: 'Only metrics need this port.',
+  },
   references: [references.portsProtocols, 'etcd, Clustering Guide: ports 2379 and 2380'],
   wrong: portBlocked,
   fix: (index, _, { targets: [target], data }) =>

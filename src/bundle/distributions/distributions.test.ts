@@ -1,0 +1,94 @@
+import { expect, it } from 'vitest';
+import type { Cluster } from '../../design/model/topology.ts';
+import { distributionDesign, type DistributionShape } from '../../testing/distribution-designs.ts';
+import { buildDesignBundle } from '../design-bundle.ts';
+import { readinessOf } from '../readiness.ts';
+
+function exported(shape: DistributionShape, cluster: Partial<Cluster> = {}) {
+  const design = distributionDesign(shape);
+  const { files } = buildDesignBundle(
+    { ...design, cluster: { ...design.cluster, ...cluster } },
+    'en',
+  );
+  return (end: string): string =>
+    files.flatMap(({ path, content }) => (path.endsWith(end) ? content : [])).join('');
+}
+
+it.each([
+  [{ installer: 'k3s' }, '100:6443 100:6443 100:6443 100:6443'],
+  [{ installer: 'k3s', front: 'on masters' }, '100:8443 100:8443 100:8443 100:8443'],
+  [{ installer: 'rke2', front: 'pair' }, '100:9345 100:9345 100:9345 100:9345'],
+  [{ installer: 'rke2', front: 'on masters' }, '12:9345 11:9345 11:9345 100:9345'],
+  [{ installer: 'k3s', front: 'proxy' }, '12:6443 11:6443 11:6443 11:6443'],
+] as const)('lets the nodes of %o join where a server responds', (shape, servers) => {
+  expect(
+    exported(shape)('config.yaml')
+      .match(/(?<=^server: https:\/\/10\.0\.0\.).*/gm)
+      ?.join(' '),
+  ).toBe(servers);
+});
+
+it('keeps the files of a node out of the script of its load balancer', () => {
+  const file = exported({ installer: 'k3s', front: 'on masters' });
+  expect(file('install.sh')).toContain('haproxy');
+  expect(file('install.sh')).not.toContain('rancher');
+  expect(file('setup.sh')).toBe('');
+});
+
+it('lets the masters run pods only if there is no worker', () => {
+  expect(exported({ installer: 'k3s', workers: 0 })('config.yaml')).not.toContain('node-taint');
+  expect(exported({ installer: 'k3s' })('config.yaml')).toContain('node-taint');
+  expect(exported({ installer: 'k0s', workers: 0 })('k0sctl.yaml')).toContain('noTaints: true');
+});
+
+it.each([
+  ['pair', 'externalAddress'],
+  ['masters', 'nodeLocalLoadBalancing'],
+  ['on masters', 'nodeLocalLoadBalancing'],
+] as const)('gives k0s with the front “%s” only %s', (front, key) => {
+  expect(
+    exported({ installer: 'k0s', front })('k0sctl.yaml').match(/externalAddress|nodeLocal\w+/g),
+  ).toEqual([key]);
+});
+
+it('keeps k0sctl from reading a flag as a variable', () => {
+  const apiServerOptions = [{ name: 'oidc-client-id', value: 'a$HOME' }];
+  expect(exported({ installer: 'k0s' }, { apiServerOptions })('k0sctl.yaml')).toContain('a$$HOME');
+});
+
+it('names what the files ignore, an unknown release, and the DNS record', () => {
+  const readme = exported(
+    { installer: 'k0s', setting: 'company' },
+    { companyCa: true, kubernetesVersion: '1.36.0' },
+  )('README.md');
+  expect(readme).toContain('Audit log, Encrypt Secrets, Company CA, Registry mirrors');
+  expect(readme).toContain('does not know whether k0s offers');
+  expect(readme).toContain('Make `api.corp.internal` resolve to “10.0.0.100”');
+  expect(readme).toContain('never installed a cluster');
+});
+
+it('is not ready with an etcd that no file installs', () => {
+  const design = distributionDesign({ installer: 'k0s', hasEtcdHosts: true });
+  expect(readinessOf(buildDesignBundle(design, 'en'))).toBe('incomplete');
+});
+
+it('has the connections of each installer in the firewall table', () => {
+  const k0s = exported({ installer: 'k0s' })('firewall.csv');
+  expect(k0s).toContain('224.0.0.18');
+  expect(k0s).not.toContain(',2379,');
+  const talos = exported({ installer: 'talos', front: 'pair' })('firewall.csv');
+  expect(talos).toMatch(/^Clients outside.*10\.0\.0\.14,50000,/m);
+  expect(talos).toMatch(/10\.0\.0\.14,[^,]+,10\.0\.0\.11,6443,/);
+  const k3s = exported({ installer: 'k3s' })('firewall.csv');
+  expect(k3s).toMatch(/10\.0\.0\.14,[^,]+,10\.0\.0\.11,10250,TCP,metrics/);
+  expect(k3s).not.toContain('logs and exec');
+});
+
+it.each(['talos', 'k0s'] as const)('does not call the VIP of %s kube-vip', (installer) => {
+  const file = exported({ installer });
+  const lines = ['.md', '.mmd', 'inventory.txt'].flatMap((end) => file(end).split('\n'));
+  // Ids of rules and of shapes stay.
+  expect(lines.filter((line) => !line.includes('%%') && /(?<![/:])kube-vip/.test(line))).toEqual(
+    [],
+  );
+});

@@ -1,0 +1,94 @@
+import { installerOf, isDistribution, type DistributionId } from '../../design/model/installer.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import type { ExportContext, Exporter } from '../exporter.ts';
+import { topologyLabels } from '../installers/node-groups.ts';
+import { clusterEtcd } from '../kubernetes/etcd-access.ts';
+import type { Distribution } from './distribution.ts';
+import { k0sGuide } from './k0s-steps.ts';
+import { k0sctlPath, k0sFiles } from './k0s.ts';
+import type { AddressedHost, ClusterNodes } from './nodes.ts';
+import { rancherGuide } from './rancher-steps.ts';
+import { rancherFiles, rancherFolder, type RancherId } from './rancher.ts';
+import { talosGuide } from './talos-steps.ts';
+import { talosFiles, talosHostPatch } from './talos.ts';
+import { distributionLimits } from './unused-settings.ts';
+
+const texts = localizedTexts({
+  address:
+    'The files for {installer} need a valid IP address for “{host}”. Enter its first address.',
+  noEtcd: 'The files for {installer} need masters and their etcd. Add them to the design.',
+  outside:
+    'This design needs an etcd outside {installer}, for which Quorate writes no files. Use a stacked etcd on the masters, or set up etcd and the nodes yourself.',
+});
+
+const rancher = (id: RancherId): Distribution => ({
+  fileOf: ({ folder }) => `${folder}${rancherFolder(id)}/config.yaml`,
+  files: (nodes) => rancherFiles(id, nodes),
+  guide: (nodes) => rancherGuide(id, nodes),
+});
+
+export const distributions: Readonly<Record<DistributionId, Distribution>> = {
+  k3s: rancher('k3s'),
+  rke2: rancher('rke2'),
+  talos: { fileOf: talosHostPatch, files: talosFiles, guide: talosGuide },
+  k0s: { fileOf: () => k0sctlPath, files: k0sFiles, guide: k0sGuide },
+};
+
+/** The input files of k3s, RKE2, Talos or k0s: for all nodes, or for none. */
+export const distributionExporter: Exporter = {
+  id: 'distribution',
+  title: { en: 'Installer' },
+  export: (context) => {
+    const { installer } = context.index.topology.cluster;
+    if (!isDistribution(installer)) return { files: [], notes: [] };
+    const { files, fileOf } = distributions[installer];
+    const nodes = clusterNodesOf(context);
+    if ('founder' in nodes) {
+      const path = fileOf(nodes.founder);
+      const limits = distributionLimits(installer, nodes).map((each) => ({ ...each, path }));
+      return { files: files(nodes), notes: [], limits };
+    }
+    const paths = new Set([...context.site.controlPlanes, ...context.site.workers].map(fileOf));
+    return { files: [], notes: Array.from(paths, (path) => ({ ...nodes, path, absent: true })) };
+  },
+};
+
+const isAddressed = (at: SiteHost): at is AddressedHost => at.address !== undefined;
+
+/** Returns the nodes, or the reason why there are no files for them. */
+export function clusterNodesOf(context: ExportContext): ClusterNodes | Message {
+  const { index, site } = context;
+  const { cluster } = index.topology;
+  const { name: installer, hasEtcdServers } = installerOf(cluster);
+  const { cluster: etcd } = clusterEtcd(context);
+  const members = site.hosts.filter(
+    (at) => at.etcd !== undefined && index.clusterOfMember.get(at.etcd.id) === etcd,
+  );
+  const lacking = [...site.controlPlanes, ...members, ...site.workers].find(
+    ({ address }) => address === undefined,
+  );
+  if (lacking !== undefined) return message(texts.address, { installer, host: lacking.host.name });
+  const [first, ...others] = site.controlPlanes.filter(isAddressed);
+  const all = [...new Set([...site.controlPlanes, ...members])].filter(isAddressed);
+  const founder = all.find((at) => members.includes(at));
+  if (etcd === undefined || first === undefined || founder === undefined)
+    return message(texts.noEtcd, { installer });
+  // A server with both roles uses only its own member, which is not what external means.
+  const isOutside =
+    hasEtcdServers === true
+      ? etcd.placement === 'external' && founder.controlPlane !== undefined
+      : etcd.placement === 'external' || all.length > site.controlPlanes.length;
+  if (isOutside) return message(texts.outside, { installer });
+  const servers = [...new Set([founder, ...all])];
+  return {
+    ...context,
+    cluster,
+    etcd,
+    masters: [first, ...others],
+    founder,
+    servers,
+    workers: site.workers.filter(isAddressed).filter((at) => !servers.includes(at)),
+    labelsOf: topologyLabels(context),
+  };
+}

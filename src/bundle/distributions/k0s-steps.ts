@@ -1,0 +1,58 @@
+import { installers } from '../../design/model/installer.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { sh } from '../../format/shell.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
+import { makePrivateFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
+import { k0sctlPath, k0sExternalAddress, k0sPasswordVariable } from './k0s.ts';
+import { bringsPodNetwork, clientUrl, mastersVip, type ClusterNodes } from './nodes.ts';
+
+const texts = localizedTexts({
+  prepare:
+    'Run all commands in this folder, on a computer with k0sctl that reaches the nodes over ssh. Begin every session with this step.',
+  apply: 'Read what k0sctl will do, and then install the cluster.',
+  kubeconfig:
+    'Get the kubeconfig, and list the nodes. A host with the role `controller` is not listed.',
+  lost: 'On a running master, remove the etcd member of the lost one as root. Then run `k0sctl apply` again, which joins the new host.',
+  snapshots: 'k0s saves no snapshots of etcd. Run {command} regularly.',
+  routerId: 'No other keepalived in the subnet may use the `virtualRouterID` of `k0sctl.yaml`.',
+});
+
+export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
+  const { cluster, founder } = nodes;
+  const config = `--config ${k0sctlPath}`;
+  const hasVip = mastersVip(nodes) !== undefined;
+  const external = k0sExternalAddress(nodes);
+  const password = [
+    // At most eight characters. With a letter first, YAML cannot read them as a number.
+    '[ -s private/vrrp-password ] || echo "k$(openssl rand -hex 4 | cut -c 2-)" >private/vrrp-password',
+    `export ${k0sPasswordVariable}="$(cat private/vrrp-password)"`,
+  ];
+  return {
+    steps: [
+      [texts.prepare, makePrivateFolder, ...(hasVip ? password : [])],
+      [
+        texts.apply,
+        `k0sctl apply ${config} --dry-run`,
+        // It would wait for nodes that cannot be Ready yet.
+        `k0sctl apply ${config}${bringsPodNetwork(cluster) ? ' --no-wait' : ''}`,
+      ],
+      [
+        texts.kubeconfig,
+        `k0sctl kubeconfig ${config} --address ${sh(clientUrl(nodes))} >private/kubeconfig`,
+        'kubectl --kubeconfig private/kubeconfig get nodes',
+      ],
+      ...ownPodNetworkSteps(cluster),
+    ],
+    replacement: [texts.lost, `k0s etcd leave --peer-address ${sh(founder.address)}`],
+    facts: [
+      message(texts.snapshots, { command: inlineCode(`k0sctl backup ${config}`) }),
+      ...(hasVip ? [texts.routerId] : []),
+    ],
+    podNetwork: { name: 'kube-router', ports: ['tcp/179', 'IP-in-IP'] },
+    localApi:
+      external === undefined
+        ? { host: 'localhost', port: installers.k0s.proxy?.port ?? cluster.apiServerPort }
+        : { host: external, port: cluster.apiServerPort },
+    withoutKubeProxy: 'network.kubeProxy.disabled: true',
+  };
+}

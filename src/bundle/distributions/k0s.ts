@@ -1,0 +1,164 @@
+import { freeRouterId } from '../../design/commands/add-endpoint.ts';
+import { forwardsAllPorts } from '../../design/graph/flows.ts';
+import { podNetworks } from '../../design/graph/pod-networks.ts';
+import { subnetOf } from '../../design/graph/virtual-ips.ts';
+import { parseCidr } from '../../design/model/ip.ts';
+import { distributionTag } from '../../design/model/releases/installers.ts';
+import type { Cluster, ProgramOption } from '../../design/model/topology.ts';
+import { dnsName } from '../../design/site/api-endpoint.ts';
+import { hostnameSlug } from '../../format/slug.ts';
+import { printYaml, type YamlValue } from '../../format/yaml.ts';
+import type { BundleFile } from '../exporter.ts';
+import {
+  bringsPodNetwork,
+  commonInterface,
+  distributionEtcdFlags,
+  flagMapping,
+  frontSans,
+  mastersVip,
+  nodeIps,
+  orderedNetworks,
+  unlessEmpty,
+  runsWorkloads,
+  unlessBlank,
+  upperCaseProxy,
+  type AddressedHost,
+  type ClusterNodes,
+} from './nodes.ts';
+
+// Source: k0sproject/k0sctl, README.md; k0sproject/k0s, docs/{configuration,cplb,nllb,dual-stack}.md.
+
+export const k0sctlPath = 'tools/k0s/k0sctl.yaml';
+export const k0sPasswordVariable = 'K0S_VRRP_PASS';
+
+export function k0sFiles(nodes: ClusterNodes): BundleFile[] {
+  const { cluster, header, masters, workers } = nodes;
+  const environment = flagMapping(upperCaseProxy(nodes));
+  const value = {
+    apiVersion: 'k0sctl.k0sproject.io/v1beta1',
+    kind: 'Cluster',
+    metadata: { name: hostnameSlug(cluster.clusterName, 'kubernetes') },
+    spec: {
+      hosts: [...masters, ...workers].map((at) => ({ ...hostOf(nodes, at), environment })),
+      k0s: {
+        version: distributionTag('k0s', cluster.kubernetesVersion),
+        config: {
+          apiVersion: 'k0s.k0sproject.io/v1beta1',
+          kind: 'ClusterConfig',
+          metadata: { name: 'k0s' },
+          spec: clusterSpec(nodes),
+        },
+      },
+    },
+  };
+  const content = printYaml([{ heading: [header, 'README.md has the commands.'], value }]);
+  return [{ path: k0sctlPath, content, mode: 0o644, syntax: 'yaml' }];
+}
+
+/** The address that the nodes use. Without it, each worker gets a proxy. k0s cannot have both. */
+export function k0sExternalAddress({ index, site }: ClusterNodes): string | undefined {
+  return forwardsAllPorts(index) ? site.endpoint.host : undefined;
+}
+
+/** The jump host of the design. Undefined if it has none, or several. */
+export function k0sBastion({ sshJumpHost = '' }: Cluster): YamlValue | undefined {
+  if (sshJumpHost.includes(',')) return undefined;
+  const at = sshJumpHost.lastIndexOf('@');
+  const [, bracketed, plain, port = '22'] =
+    /^(?:\[([^\]]+)\]|([^:[]+))(?::(\d{1,5}))?$/.exec(sshJumpHost.slice(at + 1)) ?? [];
+  const address = bracketed ?? plain;
+  const user = at < 0 ? undefined : sshJumpHost.slice(0, at);
+  return address === undefined ? undefined : { address, user, port: Number(port) };
+}
+
+function hostOf(nodes: ClusterNodes, at: AddressedHost) {
+  const { name, address, access } = at;
+  const isNode = runsWorkloads(nodes, at);
+  const ips = nodeIps(nodes, at).join();
+  const isMaster = at.controlPlane !== undefined;
+  const labels = Object.entries(nodes.labelsOf(at)).map((pair) => pair.join('='));
+  return {
+    role: isMaster ? (isNode ? 'controller+worker' : 'controller') : 'worker',
+    noTaints: (isMaster && isNode) || undefined,
+    hostname: name,
+    privateAddress: address,
+    ssh: { address, user: access.user, port: access.port, bastion: k0sBastion(nodes.cluster) },
+    uploadBinary: true,
+    installFlags: unlessEmpty([
+      ...(isNode && labels.length > 0 ? [`--labels=${labels.join()}`] : []),
+      // k0sctl would give the kubelet only the private address.
+      ...(isNode && ips !== address ? [`--kubelet-extra-args=--node-ip=${ips}`] : []),
+      ...(isMaster && nodes.cluster.podSubnets.every(isIpv6)
+        ? ['--feature-gates=IPv6SingleStack=true']
+        : []),
+    ]),
+  };
+}
+
+/** k0sctl replaces `$NAME` anywhere in its file, and `$$` with one dollar. */
+function extraArgs(flags: readonly ProgramOption[]): YamlValue | undefined {
+  return flagMapping(
+    flags.map(({ name, value }) => ({ name, value: value.split('$').join('$$') })),
+  );
+}
+
+const isIpv6 = (cidr: string): boolean => parseCidr(cidr)?.family === 'IPv6';
+
+function clusterSpec(nodes: ClusterNodes): YamlValue {
+  const { cluster, index } = nodes;
+  const externalAddress = k0sExternalAddress(nodes);
+  const ipv4First = (key: 'podSubnets' | 'serviceSubnets'): string[] =>
+    orderedNetworks(cluster, key).toSorted((a, b) => Number(isIpv6(a)) - Number(isIpv6(b)));
+  const [podCIDR, IPv6podCIDR] = ipv4First('podSubnets');
+  const [serviceCIDR, IPv6serviceCIDR] = ipv4First('serviceSubnets');
+  const isDual = IPv6podCIDR !== undefined;
+  // k0s would give each node a /117, which is too small a part of a usual network.
+  const masks = podNetworks(index)
+    .filter(({ cidr }) => isIpv6(cidr))
+    .map(({ nodeMask }) => ({
+      name: `node-cidr-mask-size${isDual ? '-ipv6' : ''}`,
+      value: String(nodeMask),
+    }));
+  return {
+    api: {
+      externalAddress,
+      port: cluster.apiServerPort,
+      sans: frontSans(nodes),
+      extraArgs: extraArgs(cluster.apiServerOptions),
+    },
+    controllerManager: unlessBlank({
+      extraArgs: extraArgs([...masks, ...cluster.controllerManagerOptions]),
+    }),
+    scheduler: unlessBlank({ extraArgs: extraArgs(cluster.schedulerOptions) }),
+    storage: {
+      type: 'etcd',
+      etcd: unlessBlank({ extraArgs: extraArgs(distributionEtcdFlags(nodes)) }),
+    },
+    network: {
+      provider: bringsPodNetwork(cluster) ? 'custom' : 'kuberouter',
+      podCIDR,
+      serviceCIDR,
+      dualStack: isDual ? { enabled: true, IPv6podCIDR, IPv6serviceCIDR } : undefined,
+      primaryAddressFamily: isDual && isIpv6(cluster.serviceSubnets[0] ?? '') ? 'IPv6' : undefined,
+      clusterDomain: dnsName(cluster.dnsDomain),
+      controlPlaneLoadBalancing: builtInVip(nodes),
+      nodeLocalLoadBalancing:
+        externalAddress === undefined ? { enabled: true, type: 'EnvoyProxy' } : undefined,
+    },
+  };
+}
+
+/** By multicast, because unicast needs other values on each master, and k0sctl gives all the same. */
+function builtInVip(nodes: ClusterNodes): YamlValue | undefined {
+  const { index, masters } = nodes;
+  const vip = mastersVip(nodes);
+  const subnet = vip && parseCidr(subnetOf(index, vip.address)?.cidr ?? '');
+  if (vip === undefined || subnet === undefined) return undefined;
+  const instance = {
+    virtualIPs: [`${vip.address}/${subnet.prefixLength}`],
+    interface: commonInterface(nodes, masters),
+    virtualRouterID: freeRouterId(index.topology),
+    authPass: `\${${k0sPasswordVariable}}`,
+  };
+  return { enabled: true, type: 'Keepalived', keepalived: { vrrpInstances: [instance] } };
+}

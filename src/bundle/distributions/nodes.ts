@@ -1,0 +1,161 @@
+import { virtualAddress } from '../../design/graph/virtual-ips.ts';
+import { usualEtcdTimers } from '../../design/model/installer.ts';
+import { parseCidr } from '../../design/model/ip.ts';
+import { etcdTimersOf } from '../../design/model/timers.ts';
+import type { Cluster, EtcdCluster, ProgramOption } from '../../design/model/topology.ts';
+import { drawnSans } from '../../design/site/cert-sans.ts';
+import { proxyVariables } from '../../design/site/proxy.ts';
+import { anyRegistry, mirrorsOf } from '../../design/site/registry-mirrors.ts';
+import { addressInFamily, urlHost, type SiteHost } from '../../design/site/site.ts';
+import { hasUsableQuota } from '../../design/site/usable.ts';
+import { isPrintable } from '../../format/text.ts';
+import { YamlMapping } from '../../format/yaml.ts';
+import { writtenOptions } from '../etcd/options.ts';
+import type { ExportContext } from '../exporter.ts';
+import { findsInterface, interfaceOf } from '../load-balancer/keepalived.ts';
+
+export type AddressedHost = SiteHost & { readonly address: string };
+
+/** A design that has all that the files of a distribution need. */
+export interface ClusterNodes extends ExportContext {
+  readonly cluster: Cluster;
+  readonly etcd: EtcdCluster;
+  readonly masters: readonly [AddressedHost, ...AddressedHost[]];
+  /** The host that starts the cluster. It has an etcd member. */
+  readonly founder: AddressedHost;
+  /** The hosts with a master or an etcd member, in the order in which they start. */
+  readonly servers: readonly AddressedHost[];
+  /** The hosts that are only workers. */
+  readonly workers: readonly AddressedHost[];
+  readonly labelsOf: (at: SiteHost) => Readonly<Record<string, string>>;
+}
+
+export function httpsUrl(host: string, port: number): string {
+  return `https://${urlHost(host)}:${port}`;
+}
+
+/** Where clients reach the API. A proxy on each node has no address, so they use a master. */
+export function clientHost({ site: { endpoint }, masters }: ClusterNodes): string {
+  const host = endpoint.endpoint?.kind === 'node-proxy' ? undefined : endpoint.host;
+  return host ?? masters[0].address;
+}
+
+export function clientUrl(nodes: ClusterNodes): string {
+  return httpsUrl(clientHost(nodes), nodes.site.endpoint.port);
+}
+
+/** The names in front of the masters. Each installer adds those of the master itself. */
+export function frontSans(nodes: ClusterNodes): string[] | undefined {
+  const own = new Set(nodes.masters.flatMap(({ name, address }) => [name, address]));
+  const further = new Set(nodes.masters.flatMap(({ addresses }) => addresses));
+  const isInFront = (name: string): boolean =>
+    name !== '127.0.0.1' && !own.has(name) && (!further.has(name) || name === clientHost(nodes));
+  return unlessEmpty(drawnSans(nodes).filter(isInFront));
+}
+
+/** Without any worker, pods could otherwise run nowhere. */
+export function runsWorkloads({ index }: ClusterNodes, at: SiteHost): boolean {
+  return at.worker !== undefined || (index.workers.length === 0 && at.controlPlane !== undefined);
+}
+
+/** One address for each family of the cluster, in the order of the service networks. */
+export function nodeIps({ cluster }: ClusterNodes, at: AddressedHost): string[] {
+  const families = new Set(cluster.serviceSubnets.flatMap((each) => parseCidr(each)?.family ?? []));
+  const found = [...families].flatMap((family) => addressInFamily(at, family) ?? []);
+  return unlessEmpty(found) ?? [at.address];
+}
+
+/** The valid networks, with the family of the first service network first. */
+export function orderedNetworks(cluster: Cluster, key: 'podSubnets' | 'serviceSubnets'): string[] {
+  const first = parseCidr(cluster.serviceSubnets[0] ?? '')?.family;
+  return cluster[key]
+    .flatMap((each) => parseCidr(each) ?? [])
+    .toSorted((a, b) => Number(b.family === first) - Number(a.family === first))
+    .map(({ text }) => text);
+}
+
+export interface MastersVip {
+  readonly id: string;
+  readonly address: string;
+  readonly holders: readonly AddressedHost[];
+}
+
+/** The VIP on the masters that the files set up: that of the API, or else the first one. */
+export function mastersVip({ index, site, masters }: ClusterNodes): MastersVip | undefined {
+  const vip = [site.endpoint.endpoint, ...index.topology.endpoints].find(
+    (each) => each?.kind === 'kube-vip',
+  );
+  const address = vip && virtualAddress(vip);
+  if (vip === undefined || address === undefined) return undefined;
+  const holders = masters.filter((at) => vip.members.includes(at.controlPlane?.id ?? ''));
+  return holders.length === 0 ? undefined : { id: vip.id, address, holders };
+}
+
+/** The interface that the design names for all these hosts. Undefined if it is open, or differs. */
+export function commonInterface(
+  { index }: ClusterNodes,
+  hosts: readonly SiteHost[],
+): string | undefined {
+  const names = new Set(
+    hosts.map((at) => (findsInterface(index, at) ? undefined : interfaceOf(at))),
+  );
+  return names.size === 1 ? [...names][0] : undefined;
+}
+
+/** Whether the user installs the pod network, so that the installer's own must be off. */
+export function bringsPodNetwork({ podNetwork = '' }: Cluster): boolean {
+  return !['', 'flannel'].includes(podNetwork.trim().toLowerCase());
+}
+
+/** The flags that make the installer's etcd that of the design. */
+export function distributionEtcdFlags({ cluster, etcd }: ClusterNodes): ProgramOption[] {
+  const { heartbeatInterval, electionTimeout } = etcdTimersOf(etcd);
+  const usual = usualEtcdTimers(cluster);
+  const differs =
+    heartbeatInterval !== usual.heartbeatInterval || electionTimeout !== usual.electionTimeout;
+  const values = {
+    ...(differs && {
+      'heartbeat-interval': heartbeatInterval,
+      'election-timeout': electionTimeout,
+    }),
+    ...(hasUsableQuota(etcd) &&
+      etcd.quotaBackendBytes > 0 && { 'quota-backend-bytes': etcd.quotaBackendBytes }),
+  };
+  return [
+    ...Object.entries(values).map(([name, value]) => ({ name, value: String(value) })),
+    ...writtenOptions(etcd, undefined),
+  ];
+}
+
+/** Flags as `extraArgs`, which has one value for each name. */
+export function flagMapping(flags: readonly ProgramOption[]): YamlMapping | undefined {
+  const values = new Map(
+    flags.flatMap(({ name, value }) => (isPrintable(value) ? [[name, value] as const] : [])),
+  );
+  const entries = unlessEmpty(Array.from(values, ([key, value]) => ({ key, value })));
+  return entries && new YamlMapping(entries);
+}
+
+/** The mirrors by registry, with `*` for all others. */
+export function starredMirrors(cluster: Cluster): (readonly [string, readonly string[]])[] {
+  return Array.from(mirrorsOf(cluster), ([name, urls]) => [
+    name === anyRegistry ? '*' : name,
+    urls,
+  ]);
+}
+
+export function upperCaseProxy({ index, site }: ClusterNodes): ProgramOption[] {
+  return proxyVariables(index, site).map(({ name, value }) => ({
+    name: name.toUpperCase(),
+    value,
+  }));
+}
+
+export function unlessEmpty<Item>(items: Item[]): Item[] | undefined {
+  return items.length === 0 ? undefined : items;
+}
+
+/** A part of a YAML file, unless it has no value. */
+export function unlessBlank<Part extends object>(part: Part): Part | undefined {
+  return Object.values(part).some((value) => value !== undefined) ? part : undefined;
+}

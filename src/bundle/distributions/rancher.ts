@@ -1,0 +1,209 @@
+import { joinPortOf } from '../../design/model/installer.ts';
+import { hasAddress } from '../../design/model/schema/endpoint-traits.ts';
+import type { ProgramOption } from '../../design/model/topology.ts';
+import {
+  apiServerOptions,
+  auditPolicyFile,
+  usesAuditPolicy,
+} from '../../design/site/api-server-settings.ts';
+import { printEnvFile } from '../../format/env-file.ts';
+import { isPrintable } from '../../format/text.ts';
+import { printYaml, YamlMapping, type YamlValue } from '../../format/yaml.ts';
+import type { BundleFile } from '../exporter.ts';
+import { hostFile } from '../files.ts';
+import { auditPolicyText } from '../kubernetes/audit-policy.ts';
+import { kubeVipDaemonSet } from './kube-vip-daemon-set.ts';
+import {
+  bringsPodNetwork,
+  clientHost,
+  commonInterface,
+  distributionEtcdFlags,
+  frontSans,
+  httpsUrl,
+  mastersVip,
+  nodeIps,
+  orderedNetworks,
+  runsWorkloads,
+  starredMirrors,
+  unlessEmpty,
+  upperCaseProxy,
+  type AddressedHost,
+  type ClusterNodes,
+} from './nodes.ts';
+
+// Source: k3s-io/docs, cli/server.md and installation/server-roles.md; rancher/rke2-docs,
+// install/ha.md and reference/server_config.md.
+
+export type RancherId = 'k3s' | 'rke2';
+export type RancherMode = 'server' | 'agent';
+type Keys = Readonly<Record<string, YamlValue | undefined>>;
+
+export const rancherFolder = (id: RancherId) => `/etc/rancher/${id}` as const;
+
+/** Outside `etc/`, so that nobody installs it together with the other files. */
+export const firstStartFile = 'first-start.yaml';
+
+export function rancherUnit(id: RancherId, mode: RancherMode): string {
+  return id === 'k3s' && mode === 'server' ? id : `${id}-${mode}`;
+}
+
+export function rancherFiles(id: RancherId, nodes: ClusterNodes): BundleFile[] {
+  const { header, founder, servers, workers } = nodes;
+  const config = `${rancherFolder(id)}/config.yaml` as const;
+  const yaml = (at: AddressedHost, path: `/${string}`, about: string, value: Keys): BundleFile =>
+    hostFile(at, path, 'yaml', printYaml([{ heading: [header, about], value }]));
+  const shared = sharedKeys(id, nodes);
+  const serverKeys = (at: AddressedHost): Keys => ({
+    ...nodeKeys(id, nodes, at),
+    ...roleKeys(nodes, at),
+    ...shared,
+  });
+  const joins = `${id} joins the cluster with this file, also after a reinstallation.`;
+  const further = (mode: RancherMode, hosts: readonly AddressedHost[]): BundleFile[] =>
+    rancherFurtherFiles(id, nodes, mode).flatMap(({ path, syntax, content }) =>
+      hosts.map((at) => hostFile(at, path, syntax, content)),
+    );
+  return [
+    yaml(
+      founder,
+      serverToJoin(nodes, founder) === undefined ? config : `/${firstStartFile}`,
+      `On an empty disk, ${id} makes a NEW cluster with this file as ${config}.`,
+      { 'cluster-init': id === 'k3s' || undefined, ...serverKeys(founder) },
+    ),
+    ...servers.flatMap((at) => {
+      const server = serverToJoin(nodes, at);
+      return server === undefined ? [] : yaml(at, config, joins, { server, ...serverKeys(at) });
+    }),
+    ...workers.map((at) =>
+      yaml(at, config, joins, {
+        server: registrationUrl(nodes),
+        ...nodeKeys(id, nodes, at),
+        'token-file': `${rancherFolder(id)}/agent-token`,
+      }),
+    ),
+    ...further('server', servers),
+    ...further('agent', workers),
+  ];
+}
+
+/** Where new nodes register through the API endpoint. */
+export function registrationUrl(nodes: ClusterNodes): string {
+  return httpsUrl(clientHost(nodes), joinPortOf(nodes.cluster, nodes.site.endpoint.port));
+}
+
+/** Undefined for the only host with etcd, which has nobody to join. */
+export function serverToJoin(nodes: ClusterNodes, at: AddressedHost): string | undefined {
+  const { cluster, servers } = nodes;
+  const other = servers.find((each) => each !== at && each.etcd !== undefined);
+  if (other === undefined) return undefined;
+  return serversJoinAtEndpoint(nodes)
+    ? registrationUrl(nodes)
+    : httpsUrl(other.address, joinPortOf(cluster, cluster.apiServerPort));
+}
+
+/** Whether the endpoint leads to the founder at first, and never back to the server that joins. */
+export function serversJoinAtEndpoint(nodes: ClusterNodes): boolean {
+  const { cluster, site, servers, founder } = nodes;
+  const { endpoint } = site.endpoint;
+  if (!hasAddress(endpoint) || site.endpoint.host === undefined) return false;
+  if (founder.controlPlane === undefined) return false;
+  if (endpoint.kind === 'kube-vip') return mastersVip(nodes)?.holders.includes(founder) === true;
+  // On Google Cloud, a target answers its own connections to the load balancer.
+  if (endpoint.kind === 'cloud-lb' && endpoint.provider === 'gcp') return false;
+  // RKE2 itself has its port for joining, so a load balancer on a server cannot forward that.
+  return cluster.installer === 'k3s' || servers.every((at) => at.loadBalancer === undefined);
+}
+
+function nodeKeys(id: RancherId, nodes: ClusterNodes, at: AddressedHost): Keys {
+  const hasFlannel = id === 'k3s' && !bringsPodNetwork(nodes.cluster);
+  return {
+    'node-name': at.name,
+    'node-ip': nodeIps(nodes, at).join(),
+    'flannel-iface': hasFlannel ? commonInterface(nodes, [at]) : undefined,
+    'node-label': unlessEmpty(Object.entries(nodes.labelsOf(at)).map((pair) => pair.join('='))),
+  };
+}
+
+function roleKeys(nodes: ClusterNodes, at: AddressedHost): Keys {
+  const isOnlyEtcd = at.controlPlane === undefined || undefined;
+  return {
+    'node-taint': runsWorkloads(nodes, at) ? undefined : ['CriticalAddonsOnly=true:NoExecute'],
+    'disable-apiserver': isOnlyEtcd,
+    'disable-controller-manager': isOnlyEtcd,
+    'disable-scheduler': isOnlyEtcd,
+    'disable-etcd': at.etcd === undefined || undefined,
+  };
+}
+
+/** A server does not join if its networks or features differ, so all servers get the same keys. */
+function sharedKeys(id: RancherId, nodes: ClusterNodes): Keys {
+  const { cluster } = nodes;
+  const pods = orderedNetworks(cluster, 'podSubnets');
+  const isOwn = bringsPodNetwork(cluster);
+  const auditLog = cluster.auditLog === true && usesAuditPolicy(cluster);
+  return {
+    'token-file': `${rancherFolder(id)}/token`,
+    'agent-token-file': `${rancherFolder(id)}/agent-token`,
+    'tls-san': frontSans(nodes),
+    'cluster-cidr': pods.join() || undefined,
+    'service-cidr': orderedNetworks(cluster, 'serviceSubnets').join() || undefined,
+    'cluster-domain': cluster.dnsDomain,
+    ...(id === 'k3s'
+      ? {
+          'https-listen-port': cluster.apiServerPort === 6443 ? undefined : cluster.apiServerPort,
+          'flannel-backend': isOwn ? 'none' : undefined,
+          'disable-network-policy': isOwn || undefined,
+          // Nobody routes the private addresses of IPv6 back to the pods.
+          'flannel-ipv6-masq': (!isOwn && pods.some((each) => /^f[cd]/.test(each))) || undefined,
+          'secrets-encryption': cluster.encryptSecrets === true || undefined,
+        }
+      : {
+          cni: isOwn ? 'none' : 'canal',
+          'audit-policy-file': auditLog ? auditPolicyFile : undefined,
+        }),
+    'kube-apiserver-arg': flagList(
+      id === 'k3s'
+        ? apiServerOptions({ ...cluster, encryptSecrets: false })
+        : cluster.apiServerOptions,
+    ),
+    'kube-controller-manager-arg': flagList(cluster.controllerManagerOptions),
+    'kube-scheduler-arg': flagList(cluster.schedulerOptions),
+    'etcd-arg': flagList(distributionEtcdFlags(nodes)),
+  };
+}
+
+function flagList(flags: readonly ProgramOption[]): string[] | undefined {
+  return unlessEmpty(flags.map(({ name, value }) => `${name}=${value}`).filter(isPrintable));
+}
+
+type FurtherFile = Pick<BundleFile, 'syntax' | 'content'> & { readonly path: `/${string}` };
+
+/** The files that are the same on all servers, or on all agents. */
+export function rancherFurtherFiles(
+  id: RancherId,
+  nodes: ClusterNodes,
+  mode: RancherMode,
+): FurtherFile[] {
+  const { cluster, header } = nodes;
+  const heading = [header];
+  const files: FurtherFile[] = [];
+  const mirrors = starredMirrors(cluster).map(([key, endpoint]) => ({ key, value: { endpoint } }));
+  if (mirrors.length > 0) {
+    const content = printYaml([{ heading, value: { mirrors: new YamlMapping(mirrors) } }]);
+    files.push({ path: `${rancherFolder(id)}/registries.yaml`, syntax: 'yaml', content });
+  }
+  const variables = upperCaseProxy(nodes);
+  if (variables.length > 0) {
+    const content = printEnvFile({ heading, variables });
+    files.push({ path: `/etc/default/${rancherUnit(id, mode)}`, syntax: 'ini', content });
+  }
+  if (mode === 'agent') return files;
+  if (cluster.auditLog === true && usesAuditPolicy(cluster))
+    files.push({ path: auditPolicyFile, syntax: 'yaml', content: auditPolicyText(header) });
+  const vip = mastersVip(nodes);
+  if (vip !== undefined) {
+    const path = `/var/lib/rancher/${id}/server/manifests/kube-vip.yaml` as const;
+    files.push({ path, syntax: 'yaml', content: kubeVipDaemonSet(nodes, vip) });
+  }
+  return files;
+}

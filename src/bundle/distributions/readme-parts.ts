@@ -1,0 +1,98 @@
+import { dnsName } from '../../design/site/api-endpoint.ts';
+import { installerOf, installers, isDistribution } from '../../design/model/installer.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import {
+  heading,
+  listBlock,
+  paragraph,
+  shellBlock,
+  type BlockPart,
+} from '../../report/blocks/block.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
+import type { ExportContext, Note } from '../exporter.ts';
+import { noteList } from '../runbook/left-out-section.ts';
+import type { DistributionGuide, ReadmeStep } from './distribution.ts';
+import { clusterNodesOf, distributions } from './distributions.ts';
+import { bringsPodNetwork, clientHost, orderedNetworks, type ClusterNodes } from './nodes.ts';
+
+const texts = localizedTexts({
+  limitsTitle: 'What these files leave out',
+  never:
+    'They do not cover an etcd outside {installer}, an installation without the Internet, your company’s CA or upgrades.',
+  record:
+    'Make {name} resolve to “{endpoint}” in your DNS servers, for the nodes and for your computer.',
+  lostTitle: 'If {host} is lost',
+  same: 'After the installation, this host has no special role. While etcd has its quorum, replace it like any other.',
+  few: 'With fewer than three members, etcd has no quorum without this host. Restore a snapshot, as the documentation of {installer} describes.',
+  networkTitle: 'Pod network',
+  builtIn:
+    '{installer} installs {plugin}, which needs {ports} between all nodes. For Cilium or Calico, set “Pod network” to `none` before you install.',
+  own: 'The design has the pod network {value}, so these files turn off {plugin}. They do not install another one.',
+  cilium:
+    'Cilium needs `ipam.mode=kubernetes`, and `udp/8472`, `tcp/4240` and ICMP between all nodes. To replace kube-proxy, give it {values}, and give {installer} {setting}.',
+  calico:
+    'Calico needs the IP pool {pods}. With VXLAN, it needs `udp/4789` and `tcp/5473` between all nodes.',
+});
+
+export interface DistributionReadme extends Pick<DistributionGuide, 'steps' | 'facts'> {
+  /** The sections before and after the steps. */
+  readonly before: BlockPart;
+  readonly after: BlockPart;
+}
+
+/** What the README says about the nodes. Undefined if the bundle has no files of a distribution. */
+export function distributionReadme(
+  context: ExportContext,
+  limits: readonly Note[],
+): DistributionReadme | undefined {
+  const { installer: id } = context.index.topology.cluster;
+  if (!isDistribution(id)) return undefined;
+  const nodes = clusterNodesOf(context);
+  if (!('founder' in nodes)) return undefined;
+  const { name: installer } = installers[id];
+  const guide = distributions[id].guide(nodes);
+  const [replace, ...commands] = guide.replacement;
+  return {
+    facts: guide.facts,
+    steps: [...nameSteps(nodes), ...guide.steps],
+    before: [heading(2, texts.limitsTitle), message(texts.never, { installer }), noteList(limits)],
+    after: [
+      heading(2, message(texts.lostTitle, { host: nodes.founder.name })),
+      nodes.etcd.members.length < 3
+        ? message(texts.few, { installer })
+        : [texts.same, paragraph(replace), shellBlock(commands)],
+      podNetworkSection(nodes, guide),
+    ],
+  };
+}
+
+/** No file puts the name into `/etc/hosts`. A DNS endpoint has its own step. */
+function nameSteps(nodes: ClusterNodes): ReadmeStep[] {
+  const { endpoint, drawn = endpoint?.name ?? '' } = nodes.site.endpoint;
+  const name = dnsName(clientHost(nodes));
+  if (name === undefined || name === drawn || endpoint?.kind === 'dns') return [];
+  return [[message(texts.record, { name: inlineCode(name), endpoint: drawn })]];
+}
+
+function podNetworkSection(
+  { cluster }: ClusterNodes,
+  { podNetwork: { name: plugin, ports }, localApi, withoutKubeProxy }: DistributionGuide,
+): BlockPart {
+  const { name: installer } = installerOf(cluster);
+  const codes = (all: readonly string[]) => all.map((each) => inlineCode(each));
+  const values = codes([
+    'kubeProxyReplacement=true',
+    `k8sServiceHost=${localApi.host}`,
+    `k8sServicePort=${localApi.port}`,
+  ]);
+  return [
+    heading(2, texts.networkTitle),
+    bringsPodNetwork(cluster)
+      ? message(texts.own, { plugin, value: inlineCode(cluster.podNetwork ?? '') })
+      : message(texts.builtIn, { installer, plugin, ports: codes(ports) }),
+    listBlock([
+      message(texts.cilium, { installer, values, setting: inlineCode(withoutKubeProxy) }),
+      message(texts.calico, { pods: codes(orderedNetworks(cluster, 'podSubnets')) }),
+    ]),
+  ];
+}

@@ -1,0 +1,104 @@
+import { installers } from '../../design/model/installer.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import {
+  distributionTag,
+  talosConfigForm,
+  talosMinorFor,
+} from '../../design/model/releases/installers.ts';
+import { command, sh } from '../../format/shell.ts';
+import { hostnameSlug } from '../../format/slug.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
+import { makePrivateFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
+import { clientUrl, type AddressedHost, type ClusterNodes } from './nodes.ts';
+import { talosHostPatch, talosPatches, talosType } from './talos.ts';
+
+const texts = localizedTexts({
+  boot: 'Reserve the address of each node in your DHCP server, and boot the nodes from the image of Talos {version}. Run all commands in this folder, with talosctl of the same version. First list the disks and interfaces of each node, and compare the interface with its `talos.yaml`.',
+  disk: 'Fill in the installation disk, such as `/dev/sda`. **Talos overwrites this disk.** If a node has another one, set `machine.install.disk` in its `talos.yaml`.',
+  generate:
+    'Make the secrets and the configuration of each node. Keep `private/secrets.yaml` with your backups.',
+  apply: 'Send each node its configuration. It then installs Talos and restarts.',
+  bootstrap:
+    'When {host} has restarted, start etcd there. **Run `bootstrap` only once, and on no other master.**',
+  health: 'Check the cluster.',
+  lost: 'Remove the etcd member of the lost master, with its ID from the first command. Then boot the new host, and send it its configuration. **Do not run `bootstrap` again.**',
+  snapshots: 'Talos saves no snapshots of etcd. Run {command} regularly.',
+  addresses:
+    'A design has no gateway, so the nodes use DHCP for IPv4. For a static address, or for IPv6 without autoconfiguration, add a `LinkConfig` to `talos.yaml`.',
+  cilium:
+    'On Talos, Cilium needs further values. See “Deploy Cilium CNI” in the documentation of Talos.',
+});
+
+const configOf = ({ name }: AddressedHost): string => sh(`private/node-${name}.yaml`);
+
+export function talosGuide(nodes: ClusterNodes): DistributionGuide {
+  const { cluster, masters, workers, founder } = nodes;
+  const all = [...masters, ...workers];
+  const first = `--nodes ${sh(founder.address)}`;
+  const other = `--nodes ${sh((masters.find((at) => at !== founder) ?? founder).address)}`;
+  const form = `--talos-version v${talosConfigForm}`;
+  const login = 'export TALOSCONFIG=private/talosconfig';
+  return {
+    steps: [
+      [
+        message(texts.boot, { version: talosMinorFor(cluster.kubernetesVersion) }),
+        `talosctl get disks --insecure ${first}`,
+        `talosctl get links --insecure ${first}`,
+      ],
+      [texts.disk, 'DISK='],
+      [
+        texts.generate,
+        makePrivateFolder,
+        `[ -s private/secrets.yaml ] || talosctl gen secrets ${form} -o private/secrets.yaml`,
+        [
+          command(
+            'talosctl',
+            'gen',
+            'config',
+            hostnameSlug(cluster.clusterName, 'kubernetes'),
+            clientUrl(nodes),
+          ),
+          `${form} --kubernetes-version ${sh(distributionTag('talos', cluster.kubernetesVersion))}`,
+          '--with-secrets private/secrets.yaml --install-disk "${DISK:?}"',
+          `--config-patch @${talosPatches.all} --config-patch-control-plane @${talosPatches.masters}`,
+          '--force -o private',
+        ].join(' \\\n  '),
+        ...all.map(
+          (at) =>
+            `talosctl machineconfig patch private/${talosType(at)}.yaml --patch ${sh(`@${talosHostPatch(at)}`)} -o ${configOf(at)}`,
+        ),
+        'for file in private/node-*.yaml; do talosctl validate --strict --mode metal --config "$file"; done',
+      ],
+      [
+        texts.apply,
+        ...all.map(
+          (at) =>
+            `talosctl apply-config --insecure --nodes ${sh(at.address)} --file ${configOf(at)}`,
+        ),
+      ],
+      [
+        message(texts.bootstrap, { host: inlineCode(founder.name) }),
+        login,
+        // Not the VIP, which is gone when etcd needs repair.
+        command('talosctl', 'config', 'endpoint', ...masters.map(({ address }) => address)),
+        `talosctl bootstrap ${first}`,
+        `talosctl kubeconfig private/kubeconfig ${first}`,
+      ],
+      ...ownPodNetworkSteps(cluster),
+      [texts.health, `talosctl health ${first}`],
+    ],
+    replacement: [
+      texts.lost,
+      `${login}; talosctl etcd members ${other}`,
+      `talosctl etcd remove-member ID ${other}`,
+    ],
+    facts: [
+      message(texts.snapshots, { command: inlineCode(`talosctl etcd snapshot FILE ${first}`) }),
+      texts.addresses,
+      texts.cilium,
+    ],
+    podNetwork: { name: 'Flannel', ports: ['udp/4789'] },
+    localApi: { host: 'localhost', port: installers.talos.proxy?.port ?? cluster.apiServerPort },
+    withoutKubeProxy: 'cluster.proxy.disabled: true',
+  };
+}

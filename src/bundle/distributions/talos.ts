@@ -1,0 +1,123 @@
+import { installers } from '../../design/model/installer.ts';
+import { ipFamily } from '../../design/model/ip.ts';
+import { proxyVariables } from '../../design/site/proxy.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { printYaml, type YamlValue } from '../../format/yaml.ts';
+import type { BundleFile } from '../exporter.ts';
+import {
+  bringsPodNetwork,
+  clientUrl,
+  distributionEtcdFlags,
+  flagMapping,
+  frontSans,
+  mastersVip,
+  nodeIps,
+  orderedNetworks,
+  runsWorkloads,
+  starredMirrors,
+  unlessBlank,
+  unlessEmpty,
+  type AddressedHost,
+  type ClusterNodes,
+} from './nodes.ts';
+
+// Source: siderolabs/talos, pkg/machinery/config/types/{v1alpha1,network,cri}.
+
+export const talosPatches = {
+  all: 'tools/talos/all.yaml',
+  masters: 'tools/talos/masters.yaml',
+} as const;
+
+export const talosHostPatch = ({ folder }: SiteHost): string => `${folder}/talos.yaml`;
+
+export const talosType = ({ controlPlane }: SiteHost): string =>
+  controlPlane === undefined ? 'worker' : 'controlplane';
+
+const apiVersion = 'v1alpha1';
+
+export function talosFiles(nodes: ClusterNodes): BundleFile[] {
+  const patch = (path: string, about: string, values: readonly YamlValue[]): BundleFile => {
+    const heading = [nodes.header, `Talos patch for ${about}. README.md has the commands.`];
+    const documents = values.map((value, at) => ({ value, heading: at === 0 ? heading : [] }));
+    return { path, content: printYaml(documents), mode: 0o644, syntax: 'yaml' };
+  };
+  return [
+    patch(talosPatches.all, 'all nodes', forAll(nodes)),
+    patch(talosPatches.masters, 'the masters', [forMasters(nodes)]),
+    ...[...nodes.masters, ...nodes.workers].map((at) =>
+      patch(talosHostPatch(at), at.name, forHost(nodes, at)),
+    ),
+  ];
+}
+
+function forAll(nodes: ClusterNodes): YamlValue[] {
+  const { cluster, index, site } = nodes;
+  return [
+    {
+      machine: {
+        features: { kubePrism: { enabled: true, port: installers.talos.proxy?.port } },
+        env: flagMapping(proxyVariables(index, site)),
+      },
+      cluster: {
+        controlPlane: {
+          endpoint: clientUrl(nodes),
+          localAPIServerPort: cluster.apiServerPort === 6443 ? undefined : cluster.apiServerPort,
+        },
+        network: {
+          dnsDomain: cluster.dnsDomain,
+          podSubnets: unlessEmpty(orderedNetworks(cluster, 'podSubnets')),
+          serviceSubnets: unlessEmpty(orderedNetworks(cluster, 'serviceSubnets')),
+          cni: bringsPodNetwork(cluster) ? { name: 'none' } : undefined,
+        },
+      },
+    },
+    ...starredMirrors(cluster).map(([name, urls]) => ({
+      apiVersion,
+      kind: 'RegistryMirrorConfig',
+      name,
+      endpoints: urls.map((url) => ({ url })),
+    })),
+  ];
+}
+
+function forMasters(nodes: ClusterNodes): YamlValue {
+  const { cluster } = nodes;
+  return {
+    machine: { type: 'controlplane' },
+    cluster: unlessBlank({
+      apiServer: unlessBlank({
+        certSANs: frontSans(nodes),
+        extraArgs: flagMapping(cluster.apiServerOptions),
+      }),
+      controllerManager: unlessBlank({ extraArgs: flagMapping(cluster.controllerManagerOptions) }),
+      scheduler: unlessBlank({ extraArgs: flagMapping(cluster.schedulerOptions) }),
+      etcd: unlessBlank({ extraArgs: flagMapping(distributionEtcdFlags(nodes)) }),
+    }),
+  };
+}
+
+const only = (address: string): string => `${address}/${ipFamily(address) === 'IPv6' ? 128 : 32}`;
+
+/** No document configures a link, because that would turn off DHCP on all others. */
+function forHost(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
+  const vip = mastersVip(nodes);
+  const link = at.host.interface.trim();
+  const addresses = nodeIps(nodes, at);
+  return [
+    {
+      machine: {
+        type: talosType(at),
+        kubelet: { nodeIP: { validSubnets: addresses.map(only) } },
+        nodeLabels: unlessBlank(nodes.labelsOf(at)),
+      },
+      cluster: at.controlPlane && {
+        allowSchedulingOnControlPlanes: runsWorkloads(nodes, at) || undefined,
+        etcd: { advertisedSubnets: [only(at.address)] },
+      },
+    },
+    { apiVersion, kind: 'HostnameConfig', hostname: at.name, auto: 'off' },
+    ...(vip?.holders.includes(at) === true
+      ? [{ apiVersion, kind: 'Layer2VIPConfig', name: vip.address, link }]
+      : []),
+  ];
+}

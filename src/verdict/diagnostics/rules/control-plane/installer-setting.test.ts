@@ -1,0 +1,29 @@
+import type { Cluster } from '../../../../design/model/topology.ts';
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { rule } from './installer-setting.ts';
+
+const design = (cluster: Partial<Cluster>) => topology().cluster(cluster).stacked(3);
+const flag = (name: string) =>
+  design({ installer: 'talos', apiServerOptions: [{ name, value: 'x' }] });
+
+ruleTester(rule, {
+  valid: [
+    { name: 'another port with k3s', topology: design({ installer: 'k3s', apiServerPort: 7443 }) },
+    { name: 'a flag that Talos allows', topology: flag('oidc-client-id') },
+  ],
+  invalid: [
+    {
+      name: 'another port with RKE2',
+      topology: design({ installer: 'rke2', apiServerPort: 7443 }),
+      diagnostics: [{ messageId: 'port' }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'another etcd with Talos',
+      topology: flag('etcd-servers'),
+      diagnostics: [{ messageId: 'flag' }],
+      fix: 'suggestion',
+    },
+  ],
+});

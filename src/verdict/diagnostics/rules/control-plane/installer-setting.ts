@@ -1,0 +1,46 @@
+import type { DesignDraft } from '../../../../design/commands/draft.ts';
+import type { ProgramOption } from '../../../../design/model/topology.ts';
+import { controlPlanePrograms } from '../../../../design/site/extra-volumes.ts';
+import { fixedSettings, isTalosFlag } from '../../../conditions/installer-limits.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+export const rule = ruleOnDesign({
+  id: 'control-plane/installer-setting',
+  severity: 'error',
+  title: 'The installer does not allow a setting',
+  says: {
+    port: 'The API server port is {port}, but {installer} always uses {fixed}.',
+    flag: '{installer} sets the flag {flag} of {program} itself, and does not start the program if you set it too.',
+  },
+  why: 'RKE2 has no setting for the port of its API servers. Talos reserves the flags for its own certificates, addresses and files.',
+  remedy: 'Use the installer’s own value. A load balancer can still offer the API on another port.',
+  remedies: { flag: 'Remove the flags that the installer sets itself.' },
+  references: [
+    'rancher/rke2, pkg/cli/defaults/defaults.go',
+    'siderolabs/talos 1.12, controllers/k8s/control_plane_static_pod.go and system/services/etcd.go',
+  ],
+  wrong: fixedSettings,
+  fix: (_index, _, { messageId, data }) =>
+    messageId === 'port'
+      ? {
+          suggestion: 'Use the installer’s port',
+          cluster: { apiServerPort: Number(data['fixed']) },
+        }
+      : { suggestion: 'Remove the installer’s own flags', edit: removeFlags },
+});
+
+const allowed = (program: string, options: readonly ProgramOption[]): ProgramOption[] =>
+  options.filter(({ name }) => !isTalosFlag(program, name));
+
+function removeFlags(draft: DesignDraft): void {
+  const { cluster, etcdClusters } = draft.index.topology;
+  const patch = Object.fromEntries(
+    Object.entries(controlPlanePrograms).map(([program, { options }]) => [
+      options,
+      allowed(program, cluster[options]),
+    ]),
+  );
+  draft.run({ type: 'update-settings', part: 'cluster', patch });
+  for (const { id, options } of etcdClusters)
+    draft.patch('etcdClusters', id, { options: allowed('etcd', options) });
+}

@@ -1,0 +1,39 @@
+import type { InstallerId } from '../../../../design/model/installer.ts';
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { rule } from './installer-placement.ts';
+
+const external = (installer: InstallerId) =>
+  topology().cluster({ installer }).controlPlanes(3).externalEtcd(3);
+const witness = (installer: InstallerId) =>
+  topology()
+    .cluster({ installer })
+    .stacked(3)
+    .with((design) => {
+      design.components = design.components.filter(({ id }) => id !== 'm3');
+    });
+
+ruleTester(rule, {
+  valid: [
+    {
+      name: 'stacked etcd of Talos',
+      topology: topology().cluster({ installer: 'talos' }).stacked(3),
+    },
+    { name: 'external etcd of k0s', topology: external('k0s') },
+    { name: 'a server of k3s with only etcd', topology: witness('k3s') },
+  ],
+  invalid: [
+    {
+      name: 'external etcd of Talos',
+      topology: external('talos'),
+      diagnostics: [{ messageId: 'external' }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'a member of k0s without a master',
+      topology: witness('k0s'),
+      diagnostics: [{ messageId: 'alone' }],
+      fix: 'suggestion',
+    },
+  ],
+});

@@ -1,0 +1,22 @@
+import { placementTexts, stackEtcd } from '../../../../design/commands/layers/etcd-placement.ts';
+import { unsupportedEtcd } from '../../../conditions/installer-limits.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+export const rule = ruleOnEtcd({
+  id: 'etcd/installer-placement',
+  severity: 'error',
+  title: 'The installer cannot run etcd there',
+  says: {
+    external: '“{cluster}” is external, but {installer} can use only its own etcd on the masters.',
+    alone:
+      'Member “{member}” of the stacked cluster “{cluster}” is on a host without a master. {installer} does not create such members.',
+  },
+  why: 'Talos and k0s start one etcd member with each master. Talos also refuses the flag that points an API server to another etcd.',
+  remedy: 'Put each etcd member on a master, or choose another installer.',
+  references: [
+    'siderolabs/talos 1.12, controllers/k8s/control_plane_static_pod.go (etcd-servers)',
+    'k0s, Architecture: https://docs.k0sproject.io/stable/architecture/',
+  ],
+  wrong: unsupportedEtcd,
+  fix: { suggestion: placementTexts.stacked, edit: stackEtcd },
+});
