@@ -30,6 +30,10 @@ jobs:
         with:
           go-version-file: e2e/lab/tools/kubernetes/go.mod
           cache-dependency-path: e2e/lab/tools/*/go.sum
+      # For talosctl, which Debian does not have.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: Run all tests
         # As root, git refuses a checkout of another user, and Firefox refuses that user's home.
         run: |

@@ -7,7 +7,14 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { findBrowser, findHeadlessShell, findTestBrowser } from './browser.mjs';
-import { PROGRAM_NAMES, findProgram, missingPackages, which } from './tools.mjs';
+import {
+  CONDA_PREFIX,
+  PROGRAM_NAMES,
+  findProgram,
+  missingCondaPackages,
+  missingPackages,
+  which,
+} from './tools.mjs';
 
 const onlyBrowser = process.argv.includes('--browser');
 const programs = onlyBrowser ? [] : PROGRAM_NAMES;
@@ -78,7 +85,25 @@ function downloadBrowser(canInstallLibraries) {
   run(process.execPath, [cli, 'install', ...libraries, 'chromium']);
 }
 
+function condaInstall() {
+  const packages = onlyBrowser ? [] : missingCondaPackages();
+  const micromamba = which('micromamba');
+  if (packages.length === 0 || micromamba === null) return;
+  console.log(`Installing ${packages.join(' ')}`);
+  const channel = ['--override-channels', '--channel', 'conda-forge'];
+  run(micromamba, [
+    'create',
+    '--yes',
+    '--quiet',
+    '--prefix',
+    CONDA_PREFIX,
+    ...channel,
+    ...packages,
+  ]);
+}
+
 function install() {
+  condaInstall();
   const prefix = process.platform === 'linux' && which('apt-get') ? rootPrefix() : null;
   if (prefix) aptInstall(prefix);
   if (!process.env['QUORATE_CHROMIUM'] && 'missing' in findBrowser()) {

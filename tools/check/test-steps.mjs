@@ -3,7 +3,7 @@ import path from 'node:path';
 import { labProblem } from '../lab/lab-problem.mjs';
 import { findTestBrowser } from './browser.mjs';
 import { RESULTS } from './run-step.mjs';
-import { missingPackages, which } from './tools.mjs';
+import { missingCondaPackages, missingPackages, which } from './tools.mjs';
 
 /**
  * @typedef {object} Step
@@ -100,8 +100,11 @@ export function deepSuite() {
   const announcement = [
     'This takes about 25 minutes on two cores, and needs Linux and root for some tests.',
     packages.length === 0
-      ? 'All programs that the tests need are installed.'
+      ? 'All Debian packages that the tests need are installed.'
       : `On Debian and Ubuntu, it first installs these packages, in about 2 minutes: ${packages.join(' ')}.`,
+    ...missingCondaPackages().map(
+      (name) => `If micromamba is installed, it gets ${name} from conda-forge.`,
+    ),
     which('go') === null
       ? 'Go is not installed, so a stand-in plays kube-apiserver, and kubeadm reads no file.'
       : 'The first run downloads and compiles kubeadm, kube-apiserver and etcd with Go. That takes about 10 minutes more.',

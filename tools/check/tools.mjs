@@ -9,6 +9,7 @@ import path from 'node:path';
 /**
  * @typedef {object} Program
  * @property {readonly string[]} apt Debian packages that bring it.
+ * @property {string} [conda] The package of conda-forge, if Debian has none.
  * @property {(executable: string) => string | null} [defect] What is wrong with the one found, or
  *   null when it will do.
  */
@@ -37,6 +38,7 @@ export const PROGRAMS = {
   openssl: { apt: ['openssl'] },
   'ansible-inventory': { apt: ['ansible-core'] },
   promtool: { apt: ['prometheus'] },
+  talosctl: { apt: [], conda: 'talosctl=1.12' },
   hugo: { apt: ['hugo'] },
   asciidoctor: { apt: ['asciidoctor'] },
   'asciidoctor-pdf': { apt: ['ruby-asciidoctor-pdf'] },
@@ -62,6 +64,12 @@ export const PROGRAM_NAMES = /** @type {ProgramName[]} */ (Object.keys(PROGRAMS)
 /** Contain daemons and network tools, but are not on the PATH of ordinary users. */
 const SYSTEM_DIRECTORIES = ['/usr/local/sbin', '/usr/sbin', '/sbin'];
 
+/** Where `setup-tools.mjs` installs the packages of conda-forge. */
+export const CONDA_PREFIX = path.resolve(
+  import.meta.dirname,
+  '../../node_modules/.cache/quorate-conda',
+);
+
 /** @param {string} file */
 export function isExecutable(file) {
   try {
@@ -81,6 +89,7 @@ export function which(name) {
   const directories = [
     ...(process.env['PATH'] ?? '').split(path.delimiter).filter(path.isAbsolute),
     ...SYSTEM_DIRECTORIES,
+    path.join(CONDA_PREFIX, 'bin'),
   ];
   return directories.map((directory) => path.join(directory, name)).find(isExecutable) ?? null;
 }
@@ -124,15 +133,28 @@ function nginxDefect(executable) {
  */
 export function findProgram(name) {
   /** @type {Program} */
-  const { apt, defect } = PROGRAMS[name];
+  const { apt, conda, defect } = PROGRAMS[name];
   const executable = which(name);
   const problem = executable === null ? 'is not installed' : (defect?.(executable) ?? null);
   if (executable !== null && problem === null) return { path: executable };
-  return { missing: `${name} ${problem}: apt-get install ${apt.join(' ')}` };
+  const remedy =
+    conda === undefined
+      ? `apt-get install ${apt.join(' ')}`
+      : `install it, or install micromamba, with which the tests get ${conda} from conda-forge`;
+  return { missing: `${name} ${problem}: ${remedy}` };
 }
 
 /** The Debian packages of the programs that are missing. */
 export function missingPackages() {
   const missing = PROGRAM_NAMES.filter((name) => 'missing' in findProgram(name));
   return [...new Set(missing.flatMap((name) => PROGRAMS[name].apt))];
+}
+
+/** The packages of conda-forge of the programs that are missing. */
+export function missingCondaPackages() {
+  return PROGRAM_NAMES.flatMap((name) => {
+    /** @type {Program} */
+    const { conda } = PROGRAMS[name];
+    return conda !== undefined && 'missing' in findProgram(name) ? [conda] : [];
+  });
 }

@@ -1,0 +1,157 @@
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { parse, parseAllDocuments } from 'yaml';
+import type { Topology } from '../../src/design/model/topology.ts';
+import { distributionDesign, distributionSamples } from '../../src/testing/distribution-designs.ts';
+import { unpackBundle } from './bundles.ts';
+import { describeWith, programPath, runProgram } from './tools.ts';
+
+const samplesOf = (...ids: string[]) =>
+  distributionSamples().filter(({ installer }) => ids.includes(installer));
+const read = (...parts: string[]): string => readFileSync(path.join(...parts), 'utf8');
+
+function unpack(design: Topology) {
+  const unpacked = unpackBundle(design);
+  onTestFinished(unpacked.remove);
+  const blocks = read(unpacked.folder, 'README.md').match(/(?<=```sh\n)[^`]+/g) ?? [];
+  /** The first commands of the README that have this text. */
+  const commands = (text: string): string => blocks.find((each) => each.includes(text)) ?? 'false';
+  return { ...unpacked, commands };
+}
+
+/** The keys of a file that a list from the installer's source lacks, or has with another type. */
+function strangeKeys(list: string, file: unknown): string[] {
+  const rows = read(import.meta.dirname, 'installer-keys', `${list}.txt`)
+    .split('\n')
+    .map((line) => line.split(' '));
+  const visit = (value: unknown, at: string): string[] => {
+    const row = rows.find(([key]) => key === at || key === at.replace(/\.[^.]+$/, '.*'));
+    if (row !== undefined) {
+      const [, type, choices] = row;
+      const fits = type === undefined || type.replace('integer', 'number') === typeof value;
+      return fits && choices?.split('|').includes(String(value)) !== false ? [] : [at];
+    }
+    if (Array.isArray(value)) return value.flatMap((each) => visit(each, `${at}[]`));
+    if (typeof value !== 'object' || value === null) return [at];
+    return Object.entries(value).flatMap(([key, each]) =>
+      visit(each, at === '' ? key : `${at}.${key}`),
+    );
+  };
+  return visit(file, '');
+}
+
+it.each(samplesOf('k3s', 'rke2'))('$installer has every key: $setting', ({ installer, design }) => {
+  const { hosts, bundle } = unpack(design);
+  const checked = hosts.flatMap(({ folder, controlPlane, etcd }) =>
+    bundle.files
+      .filter(
+        (file) =>
+          file.path.startsWith(`${folder}/`) && /(?:config|first-start)\.yaml$/.test(file.path),
+      )
+      .map(({ content }) =>
+        strangeKeys(`${installer}-${(controlPlane ?? etcd) ? 'server' : 'agent'}`, parse(content)),
+      ),
+  );
+  expect(checked.length).toBeGreaterThan(3);
+  expect(checked.flat()).toEqual([]);
+});
+
+it.each(samplesOf('k0s'))('k0s has every key: $setting', ({ design }) => {
+  const file = parse(read(unpack(design).folder, 'tools/k0s/k0sctl.yaml')) as {
+    spec: { k0s: { config: { spec: object } } };
+  };
+  expect(strangeKeys('k0sctl', file)).toEqual([]);
+  expect(strangeKeys('k0s', { spec: file.spec.k0s.config.spec })).toEqual([]);
+});
+
+it.each([
+  ['k3s-server', 'cni: canal'],
+  ['k3s-agent', 'tls-san: [a]'],
+  ['rke2-server', 'cluster-init: true'],
+  ['rke2-agent', 'flannel-iface: eth0'],
+  ['k0sctl', 'spec: { hosts: [{ name: a }] }'],
+  ['k0s', 'spec: { network: { podCidr: a } }'],
+  ['k0s', 'spec: { api: { extraArgs: { v: 2 } } }'],
+])('the list %s refuses %s', (list, text) => {
+  expect(strangeKeys(list, parse(text))).toHaveLength(1);
+});
+
+it.each(['k3s', 'rke2'] as const)(
+  'the README starts %s only after all files are in place',
+  async (installer) => {
+    const { folder, hosts, commands } = unpack(distributionDesign({ installer }));
+    const [cwd, root] = [path.join(folder, hosts[0]!.folder), path.join(folder, 'root')];
+    mkdirSync(root);
+    await runProgram('sh', ['-ec', `${commands('openssl')}cp private/*token "$0"`, cwd], {
+      cwd: folder,
+    });
+    const standIns = `install() { command install "$1" "$2" "$3" "$4" "$ROOT$5"; }
+curl() { echo 'echo started'; }
+systemctl() { :; }
+`;
+    const start = () =>
+      runProgram('sh', ['-c', standIns + commands('first-start')], { cwd, env: { ROOT: root } });
+    expect(await start()).toMatchObject({ status: 0, stdout: 'started\n' });
+    const config = parse(read(root, `etc/rancher/${installer}/config.yaml`)) as Record<
+      string,
+      string
+    >;
+    expect(read(root, config['token-file']!)).toMatch(/^[\da-f]{64}\n$/);
+    expect(read(root, `var/lib/rancher/${installer}/server/manifests/kube-vip.yaml`)).toContain(
+      '10.0.0.100',
+    );
+    rmSync(path.join(cwd, 'token'));
+    expect(await start()).toMatchObject({ status: 1, stdout: '' });
+  },
+);
+
+/** Runs the step of the README that makes and validates the configurations. It contacts no node. */
+function generate({ folder, commands }: ReturnType<typeof unpack>, DISK = '/dev/vdb') {
+  const script = `talosctl() { "$TALOSCTL" "$@"; }\n${commands('gen config')}`;
+  return runProgram('sh', ['-ec', script], {
+    cwd: folder,
+    env: { DISK, HOME: folder, TALOSCTL: programPath('talosctl') },
+  });
+}
+
+describeWith(['talosctl'], 'talosctl', () => {
+  it.each(samplesOf('talos'))('accepts the patches: $setting', async ({ design }) => {
+    const unpacked = unpack(design);
+    const { status, stdout, stderr } = await generate(unpacked);
+    expect(status, `${stderr}`).toBe(0);
+    const nodes = unpacked.hosts.filter((at) => (at.controlPlane ?? at.worker) !== undefined);
+    expect(stdout.match(/is valid/g)).toHaveLength(nodes.length);
+    const [main] = parseAllDocuments(read(unpacked.folder, `private/node-${nodes[0]!.name}.yaml`));
+    const { podSubnets, serviceSubnets } = design.cluster;
+    expect(main?.toJS()).toMatchObject({
+      machine: {
+        type: 'controlplane',
+        kubelet: { image: `ghcr.io/siderolabs/kubelet:v${design.cluster.kubernetesVersion}` },
+        install: { disk: '/dev/vdb' },
+      },
+      cluster: { network: { podSubnets, serviceSubnets } },
+    });
+  });
+
+  it.each([
+    ['advertisedSubnets', 'advertisedSubnet', /unknown keys/],
+    ['auto: "off"', '', /hostname/],
+  ])('refuses a patch without %s', async (right, wrong, reason) => {
+    const unpacked = unpack(distributionDesign({ installer: 'talos' }));
+    const [file = ''] = unpacked.find(/\/talos\.yaml$/);
+    writeFileSync(file, read(file).replace(right, wrong));
+    const { status, stderr } = await generate(unpacked);
+    expect(status).toBe(1);
+    expect(stderr).toMatch(reason);
+  });
+
+  it('gets no disk that nobody has named', async () => {
+    const { status, stderr } = await generate(
+      unpack(distributionDesign({ installer: 'talos' })),
+      '',
+    );
+    expect(status).not.toBe(0);
+    expect(stderr).toContain('DISK');
+  });
+});
