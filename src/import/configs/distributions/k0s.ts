@@ -1,9 +1,12 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
-import { etcdEndpoints } from '../etcd/etcd-options.ts';
+import { etcdFlagSettings, etcdEndpoints } from '../etcd/etcd-options.ts';
 import type { Fact, FileLine } from '../facts.ts';
-import { optionsToKeep, extraArgs } from '../kubernetes/kubernetes-values.ts';
+import { readPort, optionsToKeep, extraArgs } from '../kubernetes/kubernetes-values.ts';
+import { isLoopback } from '../text/address-port.ts';
 import { FileNotes } from '../text/notes.ts';
+import { omitUndefined } from '../text/omit-undefined.ts';
+import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { textAt, itemsAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
 
@@ -40,6 +43,7 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
     textAt(spec, 'api', 'externalAddress') === undefined &&
     itemsAt(document, 'spec', 'hosts').some((host) => textAt(host, 'role') === 'worker');
   return [
+    apiFact(spec?.at('api'), at),
     ...(apiServerOptions.length > 0
       ? [{ kind: 'cluster', at, settings: { apiServerOptions } } as const]
       : []),
@@ -47,6 +51,19 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
     ...(textAt(vip, 'enabled') === 'true' ? vipFacts(vip, lineOf(vip), notes, isBypassed) : []),
     ...(textAt(proxy, 'enabled') === 'true' ? [builtInProxyFact(lineOf(proxy))] : []),
   ];
+}
+
+/** Without an external address, only the certificate shows what clients use. */
+function apiFact(api: ConfigValue | undefined, at: FileLine): Fact {
+  const possibleEndpoints = itemsAt(api, 'sans')
+    .flatMap((each) => each.text() ?? [])
+    .filter((each) => !isLoopback(each) && !isAddressPlaceholder(each));
+  return {
+    kind: 'cluster',
+    at,
+    settings: omitUndefined({ apiServerPort: readPort(textAt(api, 'port')) }),
+    ...(textAt(api, 'externalAddress') === undefined && { possibleEndpoints }),
+  };
 }
 
 /** Keys that do not change where the data are. */
@@ -69,7 +86,13 @@ function storageFacts(storage: ConfigValue | undefined, at: FileLine, notes: Fil
   return [
     urls.length > 0
       ? { ...etcdEndpoints(urls), at, placement: 'external' }
-      : { kind: 'etcd', at, members: [], placement: 'stacked', settings: {} },
+      : {
+          kind: 'etcd',
+          at,
+          members: [],
+          placement: 'stacked',
+          settings: etcdFlagSettings(extraArgs(storage?.at('etcd', 'extraArgs'))),
+        },
   ];
 }
 

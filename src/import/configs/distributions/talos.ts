@@ -1,3 +1,4 @@
+import { etcdFlagSettings } from '../etcd/etcd-options.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, HostFact } from '../facts.ts';
@@ -31,6 +32,7 @@ export const talosReader: ConfigReader = {
     !/^[ \t]*```/m.test(text) &&
     (/^[ -]+path: +["']?\/machine\/network\b/m.test(text) ||
       /^kind: +(?:HostnameConfig|Layer2VIPConfig)\b/m.test(text) ||
+      (/^cluster:/m.test(text) && /^ {2}controlPlane:\n {4}endpoint:/m.test(text)) ||
       (/^machine:/m.test(text) &&
         /^ +(?:type: +["']?(?:controlplane|worker|init|join)\b|hostname:|interfaces:)/m.test(
           text,
@@ -63,6 +65,11 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
       (each) =>
         canonicalIp((each.text() ?? textAt(each, 'address') ?? '').split('/')[0] ?? '') ?? [],
     );
+  // With DHCP, only a subnet of one address shows which one the host has.
+  if (addresses.length === 0) {
+    const subnets = itemsAt(main, 'machine', 'kubelet', 'nodeIP', 'validSubnets');
+    addresses.push(...subnets.flatMap((each) => onlyAddressIn(each.text() ?? '')));
+  }
   const [vip] = [
     ...devices.map((device) => textAt(device, 'vip', 'ip')),
     ...ofKind(/VIPConfig$/).map((document) => textAt(document, 'name')),
@@ -73,7 +80,8 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
   ].flatMap((name) => (name === undefined || hasPlaceholder(name) ? [] : [name]));
   const roles = rolesOf(textAt(main, 'machine', 'type'), vip, names[0]);
   const isPattern = names.length + addresses.length === 0;
-  if (isPattern && roles.length === 0) return [];
+  const isForAll = isPattern && roles.length === 0;
+  if (isForAll && main?.at('cluster', 'controlPlane', 'endpoint') === undefined) return [];
   const labels = main?.at('machine', 'nodeLabels') ?? ofKind(/^KubeNodeConfig$/)[0]?.at('labels');
   const cluster = main?.at('cluster');
   const [own] = ofKind(/^KubeClusterConfig$/);
@@ -104,16 +112,17 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
   const hasPrism =
     textAt(main, 'machine', 'features', 'kubePrism', 'enabled') === 'true' ||
     ofKind(/^KubePrismConfig$/).length > 0;
+  const machine: HostFact = {
+    kind: 'machine',
+    at,
+    machine: { names, addresses },
+    roles,
+    isOnlyOwn: true,
+    ...(isPattern && { isPattern }),
+    ...placeLabels(labels),
+  };
   return [
-    {
-      kind: 'machine',
-      at,
-      machine: { names, addresses },
-      roles,
-      isOnlyOwn: true,
-      ...(isPattern && { isPattern }),
-      ...placeLabels(labels),
-    },
+    ...(isForAll ? [] : [machine]),
     {
       kind: 'cluster',
       at: { file, line: (cluster ?? own ?? at).line },
@@ -134,7 +143,13 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
     // With a VIP or a load balancer, the verdict is about that, because clients outside need it.
     ...(hasPrism ? [{ ...builtInProxyFact(at), isUsual: true } as const] : []),
     // Talos always runs etcd on its masters.
-    { kind: 'etcd', at, members: [], placement: 'stacked', settings: {} },
+    {
+      kind: 'etcd',
+      at,
+      members: [],
+      placement: 'stacked',
+      settings: etcdFlagSettings(extraArgs(cluster?.at('etcd', 'extraArgs'))),
+    },
     // The masters elect the holder of the VIP in etcd, so it depends on the quorum like kube-vip.
     ...(vip === undefined
       ? []
@@ -148,6 +163,12 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
           } as const,
         ]),
   ];
+}
+
+function onlyAddressIn(subnet: string): string[] {
+  const [text = '', length] = subnet.split('/');
+  const address = canonicalIp(text);
+  return address !== undefined && length === (text.includes(':') ? '128' : '32') ? [address] : [];
 }
 
 /** A patch has no type. Only masters can hold the VIP. */

@@ -184,6 +184,11 @@ export function readEtcdSettings(options: ReadonlyMap<string, GivenOption>): Etc
     : settings;
 }
 
+/** The same from the flags that an installer passes on to its etcd. */
+export function etcdFlagSettings(flags: readonly GivenOption[]): EtcdFact['settings'] {
+  return readEtcdSettings(new Map(flags.map((flag) => [flag.name, flag])));
+}
+
 function isOfCluster({ name, value }: GivenOption): boolean {
   return ofCluster.test(name) && usual[name] !== value && !hasPlaceholder(value);
 }
