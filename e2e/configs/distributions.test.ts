@@ -24,6 +24,7 @@ function unpack(design: Topology) {
 function strangeKeys(list: string, file: unknown): string[] {
   const rows = read(import.meta.dirname, 'installer-keys', `${list}.txt`)
     .split('\n')
+    .filter((line) => /^\w/.test(line))
     .map((line) => line.split(' '));
   const visit = (value: unknown, at: string): string[] => {
     const row = rows.find(([key]) => key === at || key === at.replace(/\.[^.]+$/, '.*'));

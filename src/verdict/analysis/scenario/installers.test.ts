@@ -16,7 +16,8 @@ it('keeps the nodes of k3s working without the endpoint', () => {
     told(by(installer).loadBalancers(1, { healthCheck: 'tcp' }), 'host-lb1');
   expect(behindOne('k3s')).toContain('The nodes keep working');
   expect(behindOne('k3s')).not.toContain('NotReady');
-  expect(behindOne('talos')).toMatch(/NotReady.*on which KubePrism is turned on/);
+  expect(behindOne('talos')).toMatch(/keep working.*turned KubePrism off/);
+  expect(behindOne('k0s')).toMatch(/NotReady.*on which Envoy is turned on/);
   expect(behindOne('kubeadm')).toContain('NotReady');
 });
 

@@ -38,6 +38,17 @@ ruleTester(rule, {
       diagnostics: [{ messageId: 'blocked', targets: ['zone-b', 'vip', 'host-lb2', 'host-lb1'] }],
       fix: 'suggestion',
     },
+    {
+      name: 'the VIP of k0s',
+      topology: topology()
+        .cluster({ installer: 'k0s' })
+        .zones(3)
+        .stacked(3)
+        .kubeVip('10.0.0.100')
+        .with(({ network }) => network.firewalls.push({ failureDomain: 'zone-a', allow: [] })),
+      diagnostics: [{ messageId: 'blocked' }],
+      fix: 'suggestion',
+    },
   ],
 });
 

@@ -87,6 +87,16 @@ ruleTester(rule, {
       fix: 'suggestion',
     },
     {
+      name: 'the kubelets of k3s, which only metrics need',
+      topology: walled(stacked().cluster({ installer: 'k3s' }), 'zone-a', [
+        'tcp/6443',
+        'tcp/2379',
+        'tcp/2380',
+      ]),
+      diagnostics: [{ messageId: 'metrics', data: { ports: 'tcp/10250' } }],
+      fix: 'suggestion',
+    },
+    {
       name: 'the supervisor of RKE2',
       topology: walled(stacked().cluster({ installer: 'rke2' }), 'zone-a', allNeeded),
       diagnostics: [{ messageId: 'installer', data: { ports: 'tcp/9345' } }],
