@@ -13,7 +13,7 @@ test('three masters with kube-vip become a zip for k3s in two more actions', asy
     await designer.judged();
   }
   await click('On the masters');
-  await click('How do clients reach the API?');
+  await click('Choose…');
   await designer.frontChoice('kubeVip').click();
   await page.locator('[data-action=show-files]').click();
 

@@ -108,3 +108,7 @@ it('the example pages are up to date', async () => {
   const pages = ['README.md', 'README.zh-CN.md'].map((name) => path.join(examples, name));
   expect(await quorate(['render', '--check', ...pages])).toEqual({ status: 0, out: '', err: '' });
 });
+
+it('“k3s, RKE2, Talos and k0s” ends with a zip for k3s', () => {
+  expect(typed(blocksOf('installers', 'sh'))).toContain('Installer: k3s');
+});

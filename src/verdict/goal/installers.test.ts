@@ -1,4 +1,8 @@
 import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { templates } from '../../design/model/templates/registry.ts';
+import { chooseInstaller } from '../../testing/distribution-designs.ts';
+import { runDiagnostics } from '../diagnostics/run.ts';
 import { answerTo } from './answer.ts';
 import { usualGoal } from './goal.ts';
 
@@ -12,5 +16,14 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
     expect(
       choices.flatMap(({ problems }) => problems).filter(({ severity }) => severity === 'error'),
     ).toEqual([]);
+  },
+);
+
+it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
+  'has no warning only because somebody chose %s',
+  (installer) => {
+    const design = templates.find(({ id }) => id === 'stacked-3-zones')!.build();
+    const found = runDiagnostics(indexTopology(chooseInstaller(installer, design)));
+    expect(found.filter(({ severity }) => severity !== 'info').map(({ rule }) => rule)).toEqual([]);
   },
 );

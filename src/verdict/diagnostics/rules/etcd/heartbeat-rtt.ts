@@ -1,3 +1,4 @@
+import { usualEtcdTimers } from '../../../../design/model/installer.ts';
 import { electionTimeoutFor, heartbeatFor, longestRoundTrip } from '../../support/etcd-timing.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
@@ -33,11 +34,15 @@ export const rule = ruleOnEtcd({
     'Set the heartbeat to the longest round trip, but at least 100 ms, and the election timeout to ten heartbeats.',
   references: [references.etcdTuning],
   needs: { rtt: longestRoundTrip },
-  wrong: ({ heartbeatInterval: heartbeat }, { rtt }) =>
+  wrong: ({ heartbeatInterval: heartbeat }, { rtt, index }) =>
     !fits(heartbeat, rtt) &&
     (heartbeat < rtt
       ? { data: { heartbeat, rtt } }
-      : { says: 'long', data: { heartbeat, rtt, fitting: heartbeatFor(rtt) } }),
+      : // The installer's own default is no mistake of the design.
+        heartbeat !== usualEtcdTimers(index.topology.cluster).heartbeatInterval && {
+          says: 'long',
+          data: { heartbeat, rtt, fitting: heartbeatFor(rtt) },
+        }),
   fix: (_, { rtt }) => {
     const heartbeat = heartbeatFor(rtt);
     const election = electionTimeoutFor(heartbeat, rtt);
