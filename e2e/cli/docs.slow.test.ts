@@ -112,3 +112,24 @@ it('the example pages are up to date', async () => {
 it('“k3s, RKE2, Talos and k0s” ends with a zip for k3s', () => {
   expect(typed(blocksOf('installers', 'sh'))).toContain('Installer: k3s');
 });
+
+it.each([
+  ['choosing.md', 'en'],
+  ['choosing.zh-CN.md', 'zh'],
+])('%s states the verdicts of its designs', async (page, language) => {
+  const text = readFileSync(path.join(root, 'docs', page), 'utf8');
+  const rows = [...text.matchAll(/\((choices\/[^)]+)\) \| ([^|]+) \|/g)];
+  expect(rows).toHaveLength(10);
+  for (const [, file = '', stated] of rows) {
+    const { out } = await quorate([
+      'analyze',
+      path.join(root, 'docs', file),
+      '--format',
+      'json',
+      '--language',
+      language,
+    ]);
+    const { verdict, condition } = JSON.parse(out) as { verdict: string; condition: unknown };
+    expect([verdict.split(/[.。]/)[0], condition]).toEqual([stated, null]);
+  }
+});

@@ -1,0 +1,174 @@
+apiVersion: quorate/v1
+kind: Topology
+metadata:
+  name: three-hypervisors
+  description: ""
+cluster:
+  clusterName: kubernetes
+  kubernetesVersion: 1.37.4
+  dnsDomain: cluster.local
+  podSubnets:
+    - 10.244.0.0/16
+  serviceSubnets:
+    - 10.96.0.0/16
+  apiServerPort: 6443
+  environment: on-premises
+  endpoint: ""
+  apiServerOptions: []
+  controllerManagerOptions: []
+  schedulerOptions: []
+failureDomains:
+  - id: hypervisor-1
+    kind: hypervisor
+    name: esx-1
+  - id: hypervisor-2
+    kind: hypervisor
+    name: esx-2
+  - id: hypervisor-3
+    kind: hypervisor
+    name: esx-3
+hosts:
+  - id: host-1
+    name: lb-1
+    addresses:
+      - 10.1.0.5
+    interface: eth0
+    failureDomain: hypervisor-1
+  - id: host-2
+    name: lb-2
+    addresses:
+      - 10.1.0.6
+    interface: eth0
+    failureDomain: hypervisor-2
+  - id: host-3
+    name: master-1
+    addresses:
+      - 10.1.0.11
+    interface: eth0
+    failureDomain: hypervisor-1
+  - id: host-4
+    name: master-2
+    addresses:
+      - 10.1.0.12
+    interface: eth0
+    failureDomain: hypervisor-2
+  - id: host-5
+    name: master-3
+    addresses:
+      - 10.1.0.13
+    interface: eth0
+    failureDomain: hypervisor-3
+components:
+  - id: load-balancer-1
+    host: host-1
+    name: lb-1
+    kind: load-balancer
+    software: haproxy
+    priority: 110
+    port: 6443
+    healthCheck: readyz
+  - id: load-balancer-2
+    host: host-2
+    name: lb-2
+    kind: load-balancer
+    software: haproxy
+    priority: 100
+    port: 6443
+    healthCheck: readyz
+  - id: control-plane-1
+    host: host-3
+    name: master-1
+    kind: control-plane
+  - id: control-plane-2
+    host: host-4
+    name: master-2
+    kind: control-plane
+  - id: control-plane-3
+    host: host-5
+    name: master-3
+    kind: control-plane
+  - id: etcd-1
+    host: host-3
+    name: master-1
+    kind: etcd
+  - id: etcd-2
+    host: host-4
+    name: master-2
+    kind: etcd
+  - id: etcd-3
+    host: host-5
+    name: master-3
+    kind: etcd
+etcdClusters:
+  - id: etcd-cluster-1
+    name: etcd
+    placement: stacked
+    version: 3.7.5
+    members:
+      - component: etcd-1
+        learner: false
+      - component: etcd-2
+        learner: false
+      - component: etcd-3
+        learner: false
+    heartbeatInterval: 100
+    electionTimeout: 1000
+    quotaBackendBytes: 8589934592
+    options: []
+endpoints:
+  - id: vip-1
+    name: api-vip
+    kind: vip
+    address: 10.1.0.10
+    virtualRouterId: 51
+    unicast: true
+    members:
+      - load-balancer-1
+      - load-balancer-2
+links:
+  - id: link-1
+    kind: forwards
+    from: load-balancer-1
+    to: control-plane-1
+    mode: active
+  - id: link-2
+    kind: forwards
+    from: load-balancer-1
+    to: control-plane-2
+    mode: active
+  - id: link-3
+    kind: forwards
+    from: load-balancer-1
+    to: control-plane-3
+    mode: active
+  - id: link-4
+    kind: forwards
+    from: load-balancer-2
+    to: control-plane-1
+    mode: active
+  - id: link-5
+    kind: forwards
+    from: load-balancer-2
+    to: control-plane-2
+    mode: active
+  - id: link-6
+    kind: forwards
+    from: load-balancer-2
+    to: control-plane-3
+    mode: active
+network:
+  roundTripTimes: []
+  hostSubnets: []
+  firewalls: []
+  dhcpRanges: []
+  dnsServers: []
+assumptions:
+  availability: {}
+scenarios: []
+checks:
+  profile: production
+  waivers: []
+  examples:
+    - eth0
+layout: {}
+views: {}
