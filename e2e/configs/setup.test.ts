@@ -3,6 +3,11 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { buildBundle } from '../../src/bundle/bundle.ts';
 import { hasNoNeighbour } from '../../src/bundle/runbook/free-address.ts';
+import { runnerParts, runnerSource } from '../../src/bundle/runner/runner-files.ts';
+import { tellFunction } from '../../src/bundle/runner/texts.ts';
+import { checkedPlan } from '../../src/change/checked-plan.ts';
+import { planBundle } from '../../src/change/plan-bundle.ts';
+import { stackedDesign } from '../../src/testing/planned.ts';
 import { sh } from '../../src/format/shell.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
@@ -16,19 +21,40 @@ describeWith(['shellcheck'], 'the blocks in setup.sh of every design', () => {
     );
     const blocks = scripts.flatMap(({ content }) =>
       Array.from(
-        content.matchAll(/^(?:\w+_block \w+|done_if) <<'EOF'\n(.*?)^EOF$/gms),
+        content.matchAll(
+          /^(?:commands \w+ \w+|done_if \w+|shared_functions) <<'EOF'\n(.*?)^EOF$/gms,
+        ),
         ([, block = '']) => block,
       ),
     );
     expect(blocks.length).toBeGreaterThan(10 * scripts.length);
-    const stdin = [...new Set(blocks)].join('');
+    const stdin = ['export through due one partner\n', ...new Set(blocks)].join('');
     // SC1003 takes a backslash in a quoted name for a mistake.
-    // What expands here and what expands there is meant so. Each block defines its functions again.
+    // What expands here and what expands there is meant so. Each design defines its functions again.
     const words = ['--shell=sh', '--exclude=SC1003,SC2016,SC2218,SC2317', '-'];
     expect(await runProgram(programPath('shellcheck'), words, { stdin })).toMatchObject({
       stdout: '',
     });
     expect(await runProgram('sh', ['-n'], { stdin })).toMatchObject({ status: 0 });
+  });
+});
+
+describeWith(['shellcheck'], 'the runner', () => {
+  it.each(['setup', 'change'] as const)('of %s.sh pleases shellcheck as one file', async (kind) => {
+    const [three, five] = [stackedDesign(3), stackedDesign(5)];
+    const files = [
+      ...buildBundle(three, { language: 'en' }).files,
+      ...planBundle(checkedPlan(three, five), { from: 'a', to: 'b' }, 'en'),
+    ];
+    const script = files.find((file) => file.path === `${kind}.sh`)?.content ?? '';
+    const stdin = [
+      ...tellFunction(kind, 'en'),
+      ...runnerParts[kind].flatMap(runnerSource),
+      ...(script.match(/^page=.*(?:\n\w+=.*)*/m) ?? []),
+    ].join('\n');
+    // Texts have curly quotes. Each script leaves the step settings of the other one unused.
+    const words = ['--shell=sh', '--exclude=SC1112,SC2016,SC2034', '-'];
+    expect((await runProgram(programPath('shellcheck'), words, { stdin })).stdout).toBe('');
   });
 });
 

@@ -5,8 +5,8 @@ import { buildBundle } from './bundle.ts';
 
 const design = bankDesign();
 const { files, notes } = buildBundle(design, { language: 'en' });
-/** All files but the design itself, whose fields can have any name. */
-const written = files.filter(({ path }) => path !== 'topology.json');
+/** All files but the design itself, whose fields can have any name, and the runner of all designs. */
+const written = files.filter(({ path }) => path !== 'topology.json' && !path.startsWith('runner/'));
 
 /** Every match in all files, without repetitions. */
 function found(pattern: RegExp, among = written): string[] {

@@ -2,6 +2,7 @@ import { groupBy } from '../design/model/group-by.ts';
 import { sh, command, shellComments, hereDocument, script } from '../format/shell.ts';
 import type { SiteHost } from '../design/site/site.ts';
 import type { ExportContext, Exporter } from './exporter.ts';
+import { markFile, servedPorts } from './host-mark.ts';
 import { nodeProxyHosts } from './load-balancer/node-proxy.ts';
 import { downloadCheckPath, downloadersOn } from './downloads/check-script.ts';
 
@@ -28,6 +29,8 @@ problems= note=
 wrong() { problems="$problems\${problems:+; }$*"; }
 [ "$(uname -n | cut -d. -f1)" = "\${name%%.*}" ] || wrong "the name of this host is $(uname -n)"
 [ "$(timedatectl show -p NTPSynchronized --value)" = yes ] || wrong "the clock is not in sync"
+# The ports of a marked host are those of the cluster itself.
+[ ! -s ${markFile} ] || set --
 for port; do
     [ -z "$(ss -Hltn "sport = :$port")" ] || wrong "port $port is in use"
 done
@@ -69,7 +72,7 @@ function hostChecks(context: ExportContext): string {
   const groups = groupBy(site.hosts, (at) =>
     [
       at.etcd === undefined ? 'no' : 'yes',
-      ...portsOf(at, index.topology.cluster.apiServerPort, proxied.has(at)),
+      ...servedPorts(at, index.topology.cluster.apiServerPort, proxied.has(at)),
     ].join(' '),
   );
   return script(
@@ -105,20 +108,4 @@ function downloadChecks(context: ExportContext): string[] {
     const remote = sh(`sh -s -- ${roles}`.trim());
     return `${askAll} ${sh(namesOf(hosts))} ${remote} <${downloadCheckPath} || failed=1`;
   });
-}
-
-/** The ports on which the programs of a host are going to listen. */
-function portsOf(
-  { loadBalancer, controlPlane, worker, etcd }: SiteHost,
-  apiServerPort: number,
-  hasProxy: boolean,
-): readonly number[] {
-  const ports = new Set([
-    ...(loadBalancer === undefined ? [] : [loadBalancer.port, 8404, 8405]),
-    ...(etcd === undefined ? [] : [2379, 2380, 2381]),
-    ...(hasProxy ? [apiServerPort] : []),
-    ...(controlPlane === undefined ? [] : [apiServerPort, 10257, 10259]),
-    ...(controlPlane === undefined && worker === undefined ? [] : [10250]),
-  ]);
-  return [...ports].toSorted((a, b) => a - b);
 }

@@ -127,7 +127,7 @@ it.each([
   ['master-1', 'token', 'Clean up'],
 ])('stops if %s only pretends “%s”, at the step %s', (host, action, title) => {
   const hosts = hostsFor(designOf({ ...usual, external: action === 'member' }));
-  const { status, said } = hosts.setup([], [host, action]);
+  const { status, said } = hosts.setup([], { lazy: [host, action] });
   expect({ status, said }).toEqual({ status: 1, said });
   expect(said.match(/^Step \d+: .*/gm)?.at(-1)).toContain(title);
 });
@@ -137,13 +137,13 @@ it('names the host of a broken connection during kubeadm init, and goes on there
   hosts.happen('master-1/breaks');
   const broken = hosts.setup();
   expect(broken.status).toBe(1);
-  expect(broken.said).toMatch(/^ +\d+:\d\d {2}master-1 {2}\S+init\.sh$/m);
+  expect(broken.said).toMatch(/^ +\d+:\d\d {2}master-1: kubeadm creates the cluster/m);
   expect(broken.said).toMatch(
-    /no answer from root@10\.0\.0\.21\nStep \d+ has failed on master-1\./,
+    /no answer from root@10\.0\.0\.21\nCheck that master-1 is running.*\nStep \d+ has failed on master-1\./,
   );
   const { status, said } = hosts.setup();
   expect({ status, said }).toEqual({ status: 0, said });
-  expect(said).not.toContain('lb-1');
+  expect(said).not.toMatch(/lb-1: The files|kubeadm creates the cluster/);
   expect(said).toContain('worker-1,worker-2');
 });
 
@@ -185,7 +185,7 @@ it('has commands that check each step, in any design', () => {
       const { files } = buildBundle(design, { language: 'en' });
       const script = files.find((file) => file.path === 'setup.sh')?.content ?? '';
       const steps = script.split(/^(?=step \d+ )/m).slice(1);
-      const unchecked = steps.filter((step) => !/^check_block /m.test(step));
+      const unchecked = steps.filter((step) => !/^commands check /m.test(step));
       expect(/^has_errors <</m.test(script) ? [] : unchecked).toEqual([]);
     }),
     { numRuns: 30 },

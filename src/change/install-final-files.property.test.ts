@@ -106,14 +106,14 @@ const changes: readonly (readonly [Edit, (design: Topology) => PlanStepKind[]])[
   ],
 ];
 
-/** The hosts that have other files in the two bundles, apart from the hash of the design. */
+/** The hosts that have other files in the two bundles, apart from the hash and the mark, which stays. */
 function hostsWithOtherFiles(a: Topology, b: Topology): string[] {
   const [old, wanted] = [a, b].map((design) => {
     const { files, hash } = buildBundle(design, { language: 'en' });
     return design.hosts.map(({ name }) =>
       files
         .filter(({ path }) => path.startsWith(`hosts/${name}/`))
-        .map(({ path, content }) => path + content.replaceAll(hash, ''))
+        .map(({ path, content }) => path + content.replaceAll(hash, '').replace(/^mark=.*/m, ''))
         .join(),
     );
   });

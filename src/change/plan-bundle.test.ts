@@ -31,7 +31,7 @@ const scriptOf = (from: Topology, to: Topology, path = 'change.sh'): string | un
 it('has a script that asks only before an outage or a step without a way back', () => {
   const asked = (from: Topology, to: Topology): string[] =>
     Array.from(
-      (scriptOf(from, to) ?? '').matchAll(/^step \d+ '(.*)'\nconfirm /gm),
+      (scriptOf(from, to) ?? '').matchAll(/^step \d+ '(.*)'\n.*\nconfirm ask /gm),
       ([, title = '']) => title,
     );
   expect(asked(stackedDesign(1), stackedDesign(3))).toEqual([]);

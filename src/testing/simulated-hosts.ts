@@ -7,6 +7,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readFileSync,
+  readdirSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -14,17 +15,30 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { buildBundle } from '../bundle/bundle.ts';
+import type { BundleFile } from '../bundle/exporter.ts';
+import { kubernetesRelease } from '../bundle/kubernetes/versions.ts';
+import { authorityFolder } from '../bundle/shell/etcd-members.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { buildSite, urlHost } from '../design/site/site.ts';
+import { buildSite, urlHost, type SiteHost } from '../design/site/site.ts';
 
 /** The programs that `simulated-hosts.sh` plays. */
 const played = `ssh scp sudo sleep timeout bash script install.sh containerd kubelet init.sh join-values.sh
-join.sh encryption.sh kubeadm kubectl crictl etcdctl systemctl ip ss getent curl gen-certs.sh openssl terraform`;
+join.sh encryption.sh kubeadm kubectl crictl etcdctl systemctl ip ss getent curl gen-certs.sh openssl terraform
+nft uname flock cmp`;
 
 /** The only real programs. None of them reaches a network. */
 const real = `sh sed grep cat cut tr head tail ls mkdir mv rm mktemp date dirname basename cksum xargs
-base64 ps sort paste wc`;
+base64 ps sort paste wc awk find uniq cp`;
+
+export interface Circumstances {
+  /** A host, and the action that does nothing there although it reports success. */
+  readonly lazy?: readonly [string, string];
+  /** What the operator types. */
+  readonly input?: string;
+  /** The number of ssh calls after which no host can be reached. */
+  readonly calls?: number | undefined;
+}
 
 /**
  * Unpacks the bundle of a design next to hosts that are folders. `setup.sh`, `on` and the commands of
@@ -38,20 +52,32 @@ export function simulatedHosts(design: Topology, exported?: string) {
     writeFileSync(path.join(root, file), content, { mode });
   };
   const folder = path.join(root, 'bundle');
-  if (exported === undefined) {
-    const { files } = buildBundle(design, { language: 'en' });
-    for (const file of files) write(`bundle/${file.path}`, file.content, file.mode);
-  } else cpSync(exported, folder, { recursive: true });
-  write('bundle/pki/gen-certs.sh', 'gen-certs.sh\n');
-  write('bundle/checks/hosts.sh', 'echo ready\n');
-
-  const site = buildSite(indexTopology(design));
-  for (const { name, address = name } of site.hosts) {
+  const unpack = (to: string, files: readonly BundleFile[]): void => {
+    for (const file of files) write(`${to}/${file.path}`, file.content, file.mode);
+  };
+  const known = new Map<string, SiteHost>();
+  /** Installs the system of a host again. */
+  const wipe = (name: string): void => {
+    const address = known.get(name)?.address ?? name;
+    rmSync(path.join(root, 'hosts', name), { recursive: true, force: true });
     write(`hosts/addresses/${address}`, `${name}\n`);
     write(`hosts/${name}/url`, `https://${urlHost(address)}\n`);
-    write(`hosts/${name}/etc/kubernetes/admin.conf`, 'kind: Config\n');
-    write(`hosts/${name}/var/backups/etcd/.keep`);
-  }
+    for (const each of ['var/backups/etcd', 'root']) write(`hosts/${name}/${each}/.keep`);
+  };
+  /** Exports a design into the same folder, and starts its new hosts. */
+  const exportDesign = (next: Topology, from?: string): void => {
+    if (from === undefined) unpack('bundle', buildBundle(next, { language: 'en' }).files);
+    else cpSync(from, folder, { recursive: true });
+    write('bundle/pki/gen-certs.sh', 'gen-certs.sh\n');
+    write('bundle/checks/hosts.sh', 'echo ready\n');
+    for (const at of buildSite(indexTopology(next)).hosts) {
+      if (known.has(at.name)) continue;
+      known.set(at.name, at);
+      wipe(at.name);
+    }
+  };
+  exportDesign(design, exported);
+  const site = buildSite(indexTopology(design));
   for (const folder of ['hosts/cluster', 'hosts/operator', 'bin']) write(`${folder}/.keep`);
   const program = path.join(root, 'program');
   copyFileSync(path.join(import.meta.dirname, 'simulated-hosts.sh'), program);
@@ -62,15 +88,23 @@ export function simulatedHosts(design: Topology, exported?: string) {
     if (found !== undefined) symlinkSync(found, path.join(root, 'bin', name));
   }
 
-  const shell = (words: readonly string[], lazy: readonly [string, string] = ['none', 'none']) => {
+  const shell = (
+    words: readonly string[],
+    { lazy = ['none', 'none'], input = '', calls }: Circumstances = {},
+  ) => {
+    write('hosts/calls');
     const { status, stdout, stderr } = spawnSync('/bin/sh', words, {
       cwd: root,
+      input,
       encoding: 'utf8',
       timeout: 540_000,
       env: {
         PATH: path.join(root, 'bin'),
         HOSTS: path.join(root, 'hosts'),
         API: site.endpoint.addresses.join(' '),
+        RELEASE: kubernetesRelease(design.cluster).tag,
+        AUTHORITY: design.etcdClusters.map(authorityFolder)[0],
+        CALLS: calls?.toString(),
         LAZY: lazy[0],
         SKIPS: lazy[1],
       },
@@ -78,6 +112,10 @@ export function simulatedHosts(design: Topology, exported?: string) {
     return { status, said: stdout + stderr };
   };
 
+  const read = (fact: string): string | undefined => {
+    const file = path.join(root, 'hosts', fact);
+    return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+  };
   const script = readFileSync(path.join(folder, 'setup.sh'), 'utf8');
   return {
     site,
@@ -91,12 +129,24 @@ export function simulatedHosts(design: Topology, exported?: string) {
       }),
     ),
     /** Notes a fact of `simulated-hosts.sh`, such as `cluster/dns`. */
-    happen: (fact: string): void => write(`hosts/${fact}`),
-    /** @param lazy a host, and the action that does nothing there although it reports success */
-    setup: (words: readonly string[] = [], lazy?: readonly [string, string]) =>
-      shell(['bundle/setup.sh', ...words], lazy),
+    happen: (fact: string, content?: string): void => write(`hosts/${fact}`, content),
+    forget: (fact: string): void =>
+      rmSync(path.join(root, 'hosts', fact), { recursive: true, force: true }),
+    /** The content of a fact, or of a file of a host. Undefined if it does not exist. */
+    read,
+    /** All files of a host with their content. */
+    filesOn: (name: string): string[] =>
+      readdirSync(path.join(root, 'hosts', name), { recursive: true, withFileTypes: true })
+        .filter((entry) => entry.isFile())
+        .map((entry) => path.join(entry.parentPath, entry.name))
+        .map((file) => `${file}: ${readFileSync(file, 'utf8')}`),
+    wipe,
+    exportDesign,
+    unpack,
+    setup: (words: readonly string[] = [], circumstances?: Circumstances) =>
+      shell(['bundle/setup.sh', ...words], circumstances),
     /** Runs a command of the operator, next to the folder `bundle`. */
-    run: (command: string) => shell(['-c', command]),
+    run: (command: string, circumstances?: Circumstances) => shell(['-c', command], circumstances),
     remove: (): void => rmSync(root, { recursive: true, force: true }),
   };
 }

@@ -17,7 +17,7 @@ it('runs on every master with stacked etcd, by a timer from install.sh', () => {
     );
   }
   expect(textOf('RUNBOOK.md')).toContain(
-    "./on --together master-1,master-2,master-3 'systemctl start etcd-backup.service'",
+    "./on --together master-1,master-2,master-3 'systemctl enable --now etcd-backup.timer && systemctl start etcd-backup.service'",
   );
 });
 

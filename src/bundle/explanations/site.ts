@@ -14,6 +14,17 @@ export const siteExplanations: readonly Explanation[] = [
     lines: [],
   },
   {
+    path: /^runner\//,
+    about:
+      'The logic of setup.sh, which asks the hosts what they are and runs the steps. It is the same for every design.',
+    lines: [],
+  },
+  {
+    path: /^checks\/settings\.txt$/,
+    about: 'Checksums of the design. With them, setup.sh finds changes that need a plan.',
+    lines: [],
+  },
+  {
     path: /^docs\/firewall\.csv$/,
     about: 'The connections that firewalls must allow, one row for each source and target.',
     lines: [],

@@ -4,7 +4,14 @@ import type { LoadBalancer, VipEndpoint } from '../../design/model/topology.ts';
 import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import type { Site } from '../../design/site/site.ts';
-import { onAll, retryCommand, onHost, vrrpPasswordFile, installOn } from '../shell/remote.ts';
+import {
+  feedHosts,
+  onAll,
+  retryCommand,
+  onHost,
+  vrrpPasswordFile,
+  installOn,
+} from '../shell/remote.ts';
 import { byHand, stepText, stepCommands, type StepText, type StepCommands } from '../shell/step.ts';
 
 /** A VIP of keepalived or kube-vip, with the hosts that may hold it. */
@@ -84,9 +91,23 @@ export function copyVrrpPassword(
   ];
 }
 
+const inPrivate = 'mkdir -p /etc/keepalived && umask 077';
+const writePassword = `${inPrivate} && cat >${vrrpPasswordFile} && [ -s ${vrrpPasswordFile} ]`;
+const random = 'head -c 48 /dev/urandom | base64 | tr -d +/ | cut -c 1-8';
+const makePassword = `${inPrivate} && { [ -s ${vrrpPasswordFile} ] || ${random} >${vrrpPasswordFile}; }`;
+
 export function sendVrrpPassword(partner: SiteHost, at: SiteHost): StepCommands {
-  const write = `mkdir -p /etc/keepalived && umask 077 && cat >${vrrpPasswordFile} && [ -s ${vrrpPasswordFile} ]`;
-  return stepCommands(`${onHost(partner, `cat ${vrrpPasswordFile}`)} | ${onHost(at, write)}`);
+  return stepCommands(
+    `${onHost(partner, `cat ${vrrpPasswordFile}`)} | ${onHost(at, writePassword)}`,
+  );
+}
+
+/** Like {@link createVrrpPassword}, for hosts that a script chooses. The partner can be among them. */
+export function shareVrrpPassword(partner: SiteHost, hosts: readonly SiteHost[]): StepCommands {
+  return stepCommands(
+    `password=$(${onHost(partner, `${makePassword} && cat ${vrrpPasswordFile}`)})`,
+    `echo "$password" | ${feedHosts(hosts, writePassword)}`,
+  );
 }
 
 /** Makes a VRRP password on the first host, unless it has one, and gives it to the others. */
@@ -96,7 +117,6 @@ export function createVrrpPassword([first, ...others]: readonly SiteHost[]): (
 )[] {
   if (first === undefined) return [];
   const file = vrrpPasswordFile;
-  const random = 'head -c 48 /dev/urandom | base64 | tr -d +/ | cut -c 1-8';
   return [
     stepText(
       {
@@ -104,12 +124,7 @@ export function createVrrpPassword([first, ...others]: readonly SiteHost[]): (
       },
       { file, name: first.name },
     ),
-    stepCommands(
-      onHost(
-        first,
-        `mkdir -p /etc/keepalived && umask 077 && { [ -s ${file} ] || ${random} >${file}; }`,
-      ),
-    ),
+    stepCommands(onHost(first, makePassword)),
     ...others.map((at) => sendVrrpPassword(first, at)),
   ];
 }

@@ -63,6 +63,7 @@ export const authorityStep: MakeStep = (context, written) => {
   const all = names.map(([name]) => name).join(' ');
   return {
     title: { en: 'Certificate authorities' },
+    role: 'founding',
     run: [
       stepText({
         en: 'These commands make the keys of the cluster’s authorities on the first master, and fetch a request for each. The keys stay there.',

@@ -46,8 +46,9 @@ export const loadBalancerStep: MakeStep = (context, written) => {
       : [stopUnits(at, balancerUnits(at.loadBalancer, guarded.includes(at)))];
   return {
     title: { en: 'Load balancers' },
+    role: 'balancers',
     run: [
-      ...createVrrpPassword(hosts.filter((at) => usesPassword(at, written))),
+      ...createVrrpPassword(hosts.filter((at) => usesVrrpPassword(at, written))),
       ...(holder === undefined
         ? [stepCommands(...installTogether(hosts))]
         : [
@@ -106,7 +107,7 @@ function oneHolder({ index, site }: ExportContext, hosts: readonly SiteHost[]): 
 }
 
 /** Whether install.sh of a host reads the password of its VIPs. */
-function usesPassword(at: SiteHost, written: readonly BundleFile[]): boolean {
+export function usesVrrpPassword(at: SiteHost, written: readonly BundleFile[]): boolean {
   return fileAt(`${at.folder}/install.sh`, written)?.content.includes(vrrpPasswordFile) === true;
 }
 

@@ -20,6 +20,7 @@ export const cloudLoadBalancerStep: MakeStep = (context) => {
   if (items.length === 0) return undefined;
   return {
     title: { en: 'Cloud load balancer' },
+    role: 'founding',
     run: items,
     check: balancerChecks(context),
     undo: [

@@ -1,7 +1,14 @@
 import { sh } from '../../format/shell.ts';
 import { fileAt } from '../files.ts';
 import { printKubeconfig } from '../kubernetes/company-ca.ts';
-import { kubectl, onHost, retryCommand, runOnAll } from '../shell/remote.ts';
+import {
+  kubectl,
+  makePrivateFolder,
+  onHost,
+  privateFolder,
+  retryCommand,
+  runOnAll,
+} from '../shell/remote.ts';
 import {
   stepCommands,
   ifItFails,
@@ -24,6 +31,7 @@ export const testPodsStep: MakeStep = (context, written) => {
   const nodes = [...controlPlanes, ...workers].filter((at) => isInstalled(at, written));
   return {
     title: { en: 'Test pods' },
+    role: 'after-join',
     run: [
       stepText({ en: 'Start a pod on each node.' }),
       stepCommands(runOnAll([first], testPods.start)),
@@ -52,6 +60,7 @@ export const cleanUpStep: MakeStep = (context, written) => {
   const objects = `--ignore-not-found secret/kubeadm-certs ${daemonSet}`;
   return {
     title: { en: 'Clean up' },
+    role: 'clean-up',
     run: [
       stepText({
         en: 'Remove the test pods, the tokens for joining and the uploaded certificates.',
@@ -96,12 +105,17 @@ export const kubeconfigStep: MakeStep = (context, written) => {
     title: { en: 'Get the kubeconfig' },
     run: [
       stepCommands(
-        `(umask 077; ${fetch} >${kubeconfig}.new)`,
-        `mv ${kubeconfig}.new ${kubeconfig}`,
+        makePrivateFolder,
+        `{ grep -qsx /${kubeconfig} .gitignore || printf '\\n/${kubeconfig}\\n' >>.gitignore; }`,
+        `(umask 077; ${fetch} >${privateFolder}/${kubeconfig})`,
+        `mv ${privateFolder}/${kubeconfig} ${kubeconfig}`,
       ),
-      stepReminder(
+      stepReminder({
+        en: 'Keep the file `kubeconfig` secret, because it gives full access to the cluster.',
+      }),
+      stepText(
         {
-          en: 'Keep the file `kubeconfig` secret, because it gives full access to the cluster. Use it on a machine that reaches {host}: `kubectl --kubeconfig kubeconfig get nodes`.',
+          en: 'Use it on a machine that reaches {host}: `kubectl --kubeconfig kubeconfig get nodes`.',
         },
         { host },
       ),

@@ -14,6 +14,7 @@ export const networkStep: MakeStep = (context, written) => {
   if (at === undefined) return undefined;
   return {
     title: { en: 'Pod network' },
+    role: 'network',
     run: installItems(at, context.index.topology.cluster),
     check: [
       stepText({ en: 'The node is Ready, and CoreDNS runs, which needs the pod network.' }),

@@ -3,6 +3,7 @@ import type { SiteHost } from '../../design/site/site-host.ts';
 import { assignment, shellComments, script, sh } from '../../format/shell.ts';
 import { fileText } from '../../format/text.ts';
 import type { BundleFile, Exporter } from '../exporter.ts';
+import { runnerSource } from '../runner/runner-files.ts';
 
 /** `on` and `ssh_config`: the only files that know how to log in to the hosts. */
 export const loginExporter: Exporter = {
@@ -37,7 +38,12 @@ export function loginFiles(
         addressesByName(hosts),
         ([name, address]) => `        ${sh(name)}) ${assignment('address', address)} ;;`,
       ),
-      ...body.split('\n'),
+      `        '' | *[!0-9a-f.:]*) fail "$1 is not a host of this design" ;;`,
+      '        *.*.*.* | *:*) address=$1 ;;',
+      '        *) fail "$1 is not a host of this design" ;;',
+      '    esac',
+      '}',
+      ...runnerSource('on'),
     ],
   );
   return [
@@ -82,120 +88,3 @@ function sshConfig(header: string): string {
     ].map((line) => `    ${line}`),
   ]);
 }
-
-/** Eight at a time, because the sshd of a jump host drops connections when ten log in at once. */
-const body = String.raw`        '' | *[!0-9a-f.:]*) fail "$1 is not a host of this design" ;;
-        *.*.*.* | *:*) address=$1 ;;
-        *) fail "$1 is not a host of this design" ;;
-    esac
-}
-fail() { echo "on: $*" >&2; exit 2; }
-each=no together=no shared=no input=
-while :; do
-    case @{1:-} in
-        --each) each=yes ;;
-        --together) together=yes ;;
-        --input) shared=yes ;;
-        '' | -*) fail "usage: ./on [--each] [--together] [--input] HOST[,HOST...] ['COMMAND' | --send PATH | --forget]" ;;
-        *) break ;;
-    esac
-    shift
-done
-list=$1
-shift
-quote() { printf '%s\n' "$1" | sed "s/'/'\\\\''/g"; }
-variables=
-while [ $# -gt 1 ]; do
-    case @{1%%=*} in "$1" | '' | *[!a-z_]*) break ;; esac
-    variables="$variables@{1%%=*}='$(quote "@{1#*=}")'; "
-    shift
-done
-action=@{1:-} path=@{2:-} command=@{*:-} what=@{*:-}
-case $action in
-    --send) [ -n "$path" ] || fail "--send needs a path" ;;
-    '') command='sh -s' shared=yes ;;
-esac
-set -f
-IFS=,
-# shellcheck disable=SC2086
-set -- $list
-unset IFS
-for host; do find_address "$host"; done
-case $0 in */*) cd -- "@{0%/*}" ;; esac
-proxies='http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY'
-quoted=$(quote "$variables$command")
-[ "$user" = root ] && sudo= || sudo='sudo -n '
-
-# Replaces the shell that calls it.
-connect() {
-    exec 4>&-
-    find_address "$host"
-    case $action in
-        --forget)
-            [ -z "$port" ] || address="[$address]:$port"
-            ssh-keygen -F "$address" >/dev/null 2>&1 || exit 0
-            exec ssh-keygen -R "$address"
-            ;;
-        --send)
-            case $path in *\$host) path=@{path%\$host}$host ;; esac
-            case $address in *:*) address="[$address]" ;; esac
-            exec scp -F ssh_config @{port:+-P "$port"} @{jump:+-J "$jump"} -pr "./$path" "$user@$address:"
-            ;;
-    esac
-    exec ssh -F ssh_config @{port:+-p "$port"} @{jump:+-J "$jump"} "$user@$address" \
-        "@{sudo}sh -c 'unset $proxies; umask 022; export host=$host; $quoted'"
-}
-# setup.sh shows these lines as its progress.
-report() { [ -z "@{ON_REPORTS:-}" ] || printf '%s\n' "$*" >&4; }
-failed=0 failed_on=
-finish() { report ended "$failed_on"; exit "$failed"; }
-ended() {
-    failed=$1 failed_on=$failed_on@{failed_on:+,}$host
-    if [ "$1" = 255 ]; then
-        find_address "$host"
-        echo "$host: no answer from $user@$address" >&2
-    elif [ "$list" != "$host" ]; then
-        echo "$host: failed" >&2
-    fi
-}
-
-if [ $# = 1 ] && [ "$together" = no ]; then
-    report begins "$host" "$what"
-    (connect) || ended $?
-    finish
-fi
-[ "$shared" = no ] || input=$(cat)
-if [ "$together" = no ]; then
-    for host; do
-        echo "$host:" >&2
-        report begins "$host" "$what"
-        printf '%s\n' "$input" | (connect) || ended $?
-        [ "$failed" = 0 ] || [ "$each" = yes ] || break
-    done
-    finish
-fi
-outputs=$(mktemp -d) running=
-trap 'rm -rf "$outputs"' EXIT
-trap 'for job in $running; do kill "@{job%%=*}" 2>/dev/null || :; done; exit 130' HUP INT TERM
-while [ $# -gt 0 ] && { [ "$failed" = 0 ] || [ "$each" = yes ]; }; do
-    running='' broken='' batch=''
-    for _ in 1 2 3 4 5 6 7 8; do
-        [ $# -gt 0 ] || break
-        host=$1
-        shift
-        printf '%s\n' "$input" | connect >"$outputs/$host" 2>&1 &
-        running="$running $!=$host" batch=$batch@{batch:+,}$host
-    done
-    report begins "$batch" "$what"
-    # The hosts that failed come last, where a reader looks first.
-    for job in $running; do
-        host=@{job#*=}
-        if wait "@{job%%=*}"; then sed "s/^/$host: /" "$outputs/$host"; else broken="$broken $?=$host"; fi
-    done
-    for job in $broken; do
-        host=@{job#*=}
-        sed "s/^/$host: /" "$outputs/$host"
-        ended "@{job%%=*}"
-    done
-done
-finish`.replaceAll('@{', '${');

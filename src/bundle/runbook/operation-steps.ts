@@ -20,7 +20,12 @@ export const backupStep: MakeStep = (context, written) => {
         en: 'Every day, a timer saves a snapshot to `/var/backups/etcd` on each member’s host. To copy it off the host, write the executable script `/etc/etcd/backup-copy` there. It gets the path of the snapshot as `$1`. Also back up `/etc/kubernetes/pki` of one master.',
       }),
       ...backupTargetItems(context),
-      stepCommands(runOnHosts(hosts, 'systemctl start etcd-backup.service')),
+      stepCommands(
+        runOnHosts(
+          hosts,
+          'systemctl enable --now etcd-backup.timer && systemctl start etcd-backup.service',
+        ),
+      ),
     ],
     check: [
       stepText({ en: 'Each host has a snapshot, and its timer runs.' }),

@@ -3,7 +3,7 @@ import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
-import { stepCommands, stepText, ifItFails } from '../shell/step.ts';
+import { stepCommands, stepText } from '../shell/step.ts';
 import { hasNoNeighbour } from './free-address.ts';
 import { networkItems } from './network-items.ts';
 import { onHost, runOnHosts } from '../shell/remote.ts';
@@ -30,8 +30,8 @@ export const preflightStep: MakeStep = (context) => {
         en: 'All commands of this runbook run on your own machine, in the folder of this bundle. `./on HOST COMMAND` runs a command as root on a host.',
       }),
       isRoot(site.access)
-        ? ifItFails({ en: 'Your ssh key must let you log in to every host as root.' })
-        : ifItFails(
+        ? stepText({ en: 'Your ssh key must let you log in to every host as root.' })
+        : stepText(
             {
               en: 'Your ssh key must let you log in to every host as {user}, and sudo must not ask for a password there.',
             },
@@ -42,15 +42,15 @@ export const preflightStep: MakeStep = (context) => {
     ],
     check: [
       stepText({ en: 'Every host is “ready”. Otherwise the line says what is wrong.' }),
-      ifItFails({
-        en: 'Ports are in use once the installation has begun. To go on with a new bundle, skip the finished steps with `--from`.',
-      }),
       stepCommands(`sh ${hostChecksPath}`),
       ...(vips.length === 0
         ? []
         : [
             stepText({ en: 'No device uses the VIP yet.' }),
-            stepCommands(...vips.map((vip) => onHost(holder, hasNoNeighbour(vip)))),
+            {
+              ...stepCommands(...vips.map((vip) => onHost(holder, hasNoNeighbour(vip)))),
+              only: 'no-vip-yet',
+            },
           ]),
     ],
     undo: [stepText({ en: 'Nothing to roll back.' })],
@@ -64,6 +64,7 @@ export const programsStep: MakeStep = (context, written) => {
   const versions = 'containerd --version && kubelet --version && kubeadm version -o short';
   return {
     title: { en: 'containerd and Kubernetes packages' },
+    role: 'programs',
     run: groups.flatMap((hosts, place) =>
       programItems(context, hosts).filter((item) => place === 0 || 'commands' in item),
     ),
@@ -79,6 +80,7 @@ export const certificatesStep: MakeStep = ({ site }, written) => {
     .map(({ at }) => `${at.folder}/etc/etcd/pki`);
   return {
     title: { en: 'etcd certificates' },
+    role: 'certificates',
     run: [
       stepText({
         en: 'Run this on your own machine. The CA key stays in `pki/out`. Store it offline afterwards.',

@@ -10,6 +10,18 @@ export interface RunbookStep extends Step {
   readonly when?: Localized;
   /** It disturbs a working cluster, so `setup.sh` leaves it out. */
   readonly rehearsal?: true;
+  /** How `setup.sh` treats it on a running cluster. Without a role, it runs whenever its check fails. */
+  readonly role?:
+    | 'founding'
+    | 'programs'
+    | 'certificates'
+    | 'balancers'
+    | 'etcd'
+    | { readonly master: SiteHost }
+    | 'network'
+    | 'workers'
+    | 'after-join'
+    | 'clean-up';
 }
 
 /** Creates a step. Undefined if the design does not need it. */
@@ -23,14 +35,15 @@ export const caseList = (...items: readonly StepItem[]): StepItem => ({
   list: items.flatMap((item) => ('text' in item ? item.text : [])),
 });
 
-/** The master that initialises, if its files were written. */
+/** The master that initialises, if its files were written. A script logs in to one that works. */
 export function firstMaster(
-  { site }: ExportContext,
+  { site, isForScript }: ExportContext,
   written: readonly BundleFile[],
 ): SiteHost | undefined {
   const at = site.controlPlanes[0];
   const init = at && written.some(({ path }) => path === `${at.folder}${kubeadmFolder}/init.yaml`);
-  return init === true ? at : undefined;
+  if (at === undefined || init !== true) return undefined;
+  return isForScript ? { ...at, login: '$through' } : at;
 }
 
 export function isInstalled(at: SiteHost, written: readonly BundleFile[]): boolean {

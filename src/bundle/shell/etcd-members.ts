@@ -10,6 +10,8 @@ import {
   retryCommand,
   installOn,
   fetchFrom,
+  makePrivateFolder,
+  privateFolder,
 } from '../shell/remote.ts';
 import { stepCommands, stepText, byHand, type StepCommands, type StepText } from '../shell/step.ts';
 
@@ -171,14 +173,15 @@ export function addMember({
   };
 }
 
-/** Saves a snapshot on the host of a member, and copies it to this machine. */
+/** Saves a snapshot on the host of a member, and copies it to the private folder of this machine. */
 export function saveSnapshot(through: RunningMember, file: string): StepCommands {
   // The only folder that the pod of a member shares with its host.
   const snapshot = `/var/lib/etcd/${file}`;
   return withEtcd(
     through,
     `etcd_ctl snapshot save ${snapshot}`,
-    fetchFrom(through.at, [snapshot], '.'),
+    makePrivateFolder,
+    fetchFrom(through.at, [snapshot], privateFolder),
     onHost(through.at, `rm ${snapshot}`),
   );
 }

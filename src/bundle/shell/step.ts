@@ -19,7 +19,12 @@ export interface Step {
 
 export type StepItem = StepText | StepCommands | { readonly list: readonly Message[] };
 
-export interface StepText {
+interface Conditional {
+  /** `setup.sh` plays it only if some hosts have these facts. See `pick` in `runner/sort-hosts.sh`. */
+  readonly only?: string;
+}
+
+export interface StepText extends Conditional {
   readonly text: Message;
   /**
    * Only a person can do this. A script stops here until the commands `isDone` pass. Without them, it
@@ -31,7 +36,7 @@ export interface StepText {
 }
 
 /** Never optional: a condition belongs in the commands, not in the sentence before them. */
-export interface StepCommands {
+export interface StepCommands extends Conditional {
   readonly commands: readonly string[];
   /** A script writes their output to a log, unless they ask a question or show a result. */
   readonly terminal?: 'asks' | 'shows';
@@ -45,7 +50,7 @@ export const byHand = (said: Localized, data?: MessageData, isDone?: StepCommand
   ...stepText(said, data),
   byHand: isDone === undefined ? {} : { isDone: isDone.commands },
 });
-/** What to do if the step fails. */
+/** What to do if the commands fail. In a check, it explains only the commands after it. */
 export const ifItFails = (said: Localized, data?: MessageData): StepText => ({
   ...stepText(said, data),
   shown: 'on-failure',

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import {
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readFileSync,
-  readdirSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -12,8 +12,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { verbatim, type Message } from '../../design/model/message.ts';
-import { retryCommand } from './remote.ts';
-import { stepScript, type StepScript } from './step-script.ts';
+import { retryCommand } from '../shell/remote.ts';
+import { runnerParts, runnerSource } from './runner-files.ts';
+import { runnerTexts } from './texts.ts';
+import { stepScriptFiles, type StepScript } from './step-script.ts';
 import {
   interactiveCommands,
   byHand,
@@ -23,7 +25,7 @@ import {
   stepReminder,
   commandsWithOutput,
   type Step,
-} from './step.ts';
+} from '../shell/step.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -34,22 +36,39 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const at = (name: string): string => path.join(folder, name);
 const does = (word: string) => stepCommands(`echo ${word} >>did`);
 
+/** One master, whose `/etc` is a folder here. */
+const on = `#!/bin/sh
+for last; do :; done
+sh -c "$(printf %s "$last" | sed 's#/etc/#etc/#g')" | sed 's/^/master: /'
+`;
+
 type Part = Partial<Step> & { readonly confirm?: Message };
 
 /** Writes the script of some steps. Returns a function that runs it and reports its calls. */
 function scriptWith(more: Partial<StepScript>, ...parts: readonly Part[]) {
   const steps = parts.map(({ confirm, ...part }, number) => ({
-    number,
+    number: number + 1,
+    settings: { keepers: 'master' },
     confirm,
     step: { title: verbatim(`part ${number}`), run: [], check: [], undo: [does('undo')], ...part },
   }));
-  writeFileSync(
-    at('setup.sh'),
-    stepScript({ header: 'test', page: 'RUNBOOK.md', steps, language: 'en', ...more }),
-  );
+  const variables = { cluster: 'shop', all_masters: 'master', final_masters: 'master' };
+  const files = stepScriptFiles({
+    kind: 'change',
+    header: 'test',
+    variables,
+    steps,
+    procedures: {},
+    language: 'en',
+    ...more,
+  });
+  for (const each of ['runner', 'etc/kubernetes/admin.conf'])
+    mkdirSync(at(each), { recursive: true });
+  for (const file of files) writeFileSync(at(file.path), file.content);
+  writeFileSync(at('on'), on, { mode: 0o755 });
   return (args: readonly string[] = [], input = '') => {
     writeFileSync(at('did'), '');
-    const ran = spawnSync('sh', [at('setup.sh'), ...args], { encoding: 'utf8', input });
+    const ran = spawnSync('sh', ['change.sh', ...args], { cwd: folder, encoding: 'utf8', input });
     const did = readFileSync(at('did'), 'utf8').split('\n').filter(Boolean);
     return { status: ran.status, did, said: ran.stdout + ran.stderr };
   };
@@ -73,7 +92,7 @@ it('does not take the steps of an earlier export as done', () => {
 
 it('lets no other user read its logs', () => {
   expect(scriptOf({ run: [does('a')] })().status).toBe(0);
-  const folders = ['logs', ...readdirSync(at('logs')).map((name) => `logs/${name}`)];
+  const folders = ['private', 'private/logs'];
   expect(folders.map((name) => (statSync(at(name)).mode & 0o777).toString(8))).toEqual([
     '700',
     '700',
@@ -85,7 +104,7 @@ it('stops at a failed check with its last lines, and goes on there', () => {
   const run = scriptOf({ run: [does('a')], check: [check] }, { run: [does('c')] });
   const first = run();
   expect(first).toMatchObject({ status: 1, did: ['a'] });
-  expect(first.said).toMatch(/not ready\nStep 0 has failed/);
+  expect(first.said).toMatch(/not ready\nStep 1 has failed/);
   writeFileSync(at('ready'), '');
   expect(run()).toMatchObject({ status: 0, did: ['b', 'c'] });
 });
@@ -113,7 +132,7 @@ it('changes nothing in a dry run', () => {
   const ran = scriptOf({ run: [byHand({ en: 'Sign' }), does('a')] })(['--dry-run']);
   expect(ran).toMatchObject({ status: 0, did: [] });
   expect(ran.said).toContain('echo a >>did');
-  expect(existsSync(at('logs'))).toBe(false);
+  expect(existsSync(at('private'))).toBe(false);
 });
 
 it('repeats from a step, and never returns to the steps before it', () => {
@@ -121,10 +140,10 @@ it('repeats from a step, and never returns to the steps before it', () => {
     { run: [byHand({ en: 'Sign' }), does('a')] },
     { run: [does('b'), stepCommands('[ -e ready ]'), does('c')] },
   );
-  expect(run(['--from', '1'])).toMatchObject({ status: 1, did: ['b'] });
+  expect(run(['--from', '2'])).toMatchObject({ status: 1, did: ['b'] });
   writeFileSync(at('ready'), '');
   expect(run()).toMatchObject({ status: 0, did: ['c'] });
-  expect(run(['--from', '1']).did).toEqual(['b', 'c']);
+  expect(run(['--from', '2']).did).toEqual(['b', 'c']);
 });
 
 it.each([
@@ -132,8 +151,10 @@ it.each([
   ['--from', '7'],
   ['--from', '.'],
   ['--force'],
-  ['--to', '1'],
-  ['--check', '0', '--from', '0'],
+  ['--to', '2'],
+  ['--reset'],
+  ['--undo', '1', '--dry-run'],
+  ['--check', '1', '--from', '1'],
 ])('refuses %s %s', (...args) => {
   expect(scriptOf({ run: [does('a')] })(args)).toMatchObject({ status: 2, did: [] });
 });
@@ -144,14 +165,14 @@ it('does not start for a draft unless it is told that the examples are right', (
     { examples: [verbatim(example)] },
     { run: [does('a'), stepCommands('false')] },
   );
-  for (const refused of [run(), run(['--from', '0'])]) {
+  for (const refused of [run(), run(['--from', '1'])]) {
     expect(refused).toMatchObject({ status: 2, did: [] });
     expect(refused.said).toContain(example);
   }
   expect(run(['--dry-run']).said).toContain('echo a');
-  expect(['logs', 'hacked'].filter((name) => existsSync(at(name)))).toEqual([]);
+  expect(['private', 'hacked'].filter((name) => existsSync(at(name)))).toEqual([]);
   const ran = run(['--examples-are-right']);
-  expect(ran.said).toContain('sh setup.sh --examples-are-right');
+  expect(ran.said).toContain('sh change.sh --examples-are-right');
   expect(ran.did).toEqual(['a']);
 });
 
@@ -168,10 +189,10 @@ it('waits until a person has done it, and not at all if it is done already', () 
   expect(run().status).toBe(3);
   const second = run();
   expect(second).toMatchObject({ status: 3, did: [] });
-  expect(second.said).toMatch(/no signature\n.*sh setup\.sh --from 1\n/);
+  expect(second.said).toMatch(/no signature\n.*sh change\.sh --from 2\n/);
   writeFileSync(at('signed'), '');
   expect(run()).toMatchObject({ status: 0, did: ['a'] });
-  expect(run(['--from', '0'])).toMatchObject({ status: 0, did: ['a'] });
+  expect(run(['--from', '1'])).toMatchObject({ status: 0, did: ['a'] });
 });
 
 it('asks before a step, and goes on only at “yes”', () => {
@@ -194,10 +215,10 @@ it('asks again before it goes on with a step that has failed', () => {
   expect(run()).toMatchObject({ status: 0, did: [] });
 });
 
-it('does not say “Done” from its notes alone if a check shows the result', () => {
+it('does not say “Done” if the check of its last finished step fails', () => {
   const run = scriptOf({
     run: [stepCommands('touch ready')],
-    check: [commandsWithOutput('ls ready')],
+    check: [stepCommands('ls ready')],
   });
   expect(run().status).toBe(0);
   rmSync(at('ready'));
@@ -210,10 +231,10 @@ it('stops after a step, and runs a single check once', () => {
     { run: [stepCommands('touch ready')], check: [check] },
     { run: [does('b')] },
   );
-  expect(run(['--check', '0'])).toMatchObject({ status: 1, did: [] });
-  expect(run(['--to', '0'])).toMatchObject({ status: 0, did: ['checked'] });
-  expect(run(['--check', '0'])).toMatchObject({ status: 0, did: ['checked'] });
-  expect(run()).toMatchObject({ status: 0, did: ['b'] });
+  expect(run(['--check', '1'])).toMatchObject({ status: 1, did: [] });
+  expect(run(['--to', '1'])).toMatchObject({ status: 0, did: ['checked'] });
+  expect(run(['--check', '1'])).toMatchObject({ status: 0, did: ['checked'] });
+  expect(run()).toMatchObject({ status: 0, did: ['checked', 'b'] });
 });
 
 it('gives advice at a failure, and shows results and reminders at the end', () => {
@@ -223,15 +244,64 @@ it('gives advice at a failure, and shows results and reminders at the end', () =
   });
   expect(run().said).toMatch(/has failed\.\nLook at the disk\.\n(?!.*Store)/s);
   writeFileSync(at('ready'), '');
-  expect(run().said).toMatch(/^Step 0: part 0\n3 nodes\nDone, after .*\n {2}- Store the key\.\n$/s);
+  expect(run().said).toMatch(/^Step 1: part 0\n3 nodes\nDone, after .*\n {2}- Store the key\.\n$/s);
 });
 
 it('does not run twice at the same time', () => {
-  const run = scriptOf({ run: [commandsWithOutput('{ sh setup.sh; echo "status $?"; }')] });
-  expect(run().said).toMatch(/Another setup\.sh is running .*\nstatus 2\n/);
+  const run = scriptOf({ run: [commandsWithOutput('{ sh change.sh; echo "status $?"; }')] });
+  expect(run().said).toMatch(/Another change\.sh is running .*\nstatus 2\n/);
 });
 
 it('speaks the language of the bundle', () => {
   const { said } = scriptWith({ language: 'zh' }, { run: [stepCommands('false')] })();
-  expect(said).toMatch(/^步骤 0：part 0\n步骤 0 失败/);
+  expect(said).toMatch(/^步骤 1：part 0\n步骤 1 失败/);
+});
+
+it('says how to go on after Ctrl+C', () => {
+  const interrupt = stepCommands('{ [ -e ready ] || kill -INT "$(cat private/running)"; }');
+  const run = scriptOf({ run: [does('a'), interrupt, does('b')] });
+  const first = run();
+  expect(first).toMatchObject({ status: 1, did: ['a'] });
+  expect(first.said).toContain('interrupted. Go on with: sh change.sh');
+  writeFileSync(at('ready'), '');
+  expect(run()).toMatchObject({ status: 0, did: ['b'] });
+});
+
+it('rolls back only its last step, after the name, and stops at each task for a person', () => {
+  const undo = [stepText({ en: 'Put the file back.' }), stepCommands('rm ready')];
+  const run = scriptOf(
+    {},
+    { run: [stepCommands('touch ready'), does('a')], check: [stepCommands('ls ready')], undo },
+  );
+  expect(run().status).toBe(0);
+  expect(run(['--undo', '1'], 'shop\n')).toMatchObject({ status: 2, did: [] });
+  for (const input of ['yes\nyes\n', 'shop\n']) expect(run(['--undo', '2'], input).status).toBe(3);
+  expect(existsSync(at('ready'))).toBe(true);
+  expect(run(['--undo', '2'], 'shop\nyes\n').status).toBe(0);
+  expect(run()).toMatchObject({ status: 0, did: ['a'] });
+});
+
+it('does not go on after another plan, or without a master', () => {
+  const first = () => scriptOf({}, { run: [does('a')] }, { run: [does('b')] });
+  expect(first()(['--to', '2']).did).toEqual(['a']);
+  expect(scriptOf({}, { run: [does('c')] })().did).toEqual(['c']);
+  const run = first();
+  expect(run()).toMatchObject({ status: 2, did: [] });
+  rmSync(at('etc'), { recursive: true });
+  expect(run()).toMatchObject({ status: 1, did: [] });
+});
+
+it('defines each function once, and tells those with the same name apart', () => {
+  const block = (word: string) =>
+    stepCommands(`put_word() { echo ${word} >>did; }`, 'is_put() { put_word; } && retry is_put');
+  expect(scriptOf({ run: ['a', 'b', 'a'].map(block) })().did).toEqual(['a', 'b', 'a']);
+  const defined = readFileSync(at('change.sh'), 'utf8').match(/^\w+\(\)/gm) ?? [];
+  expect(defined).toEqual([...new Set(defined)]);
+});
+
+it.each(['setup', 'change'] as const)('has exactly the texts that %s.sh says', (kind) => {
+  const code = runnerParts[kind].flatMap(runnerSource).filter((line) => !/^ *#/.test(line));
+  const calls = code.join('\n').matchAll(/\b(?:tell |stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);
+  const said = new Set(Array.from(calls, ([, names = '']) => names.trim().split(' ')).flat());
+  expect(new Set([...Object.keys(runnerTexts[kind]), 'actions'])).toEqual(said);
 });

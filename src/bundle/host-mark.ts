@@ -1,0 +1,46 @@
+import type { Cluster } from '../design/model/topology.ts';
+import type { Site, SiteHost } from '../design/site/site.ts';
+import { assignment, shellComments } from '../format/shell.ts';
+import { plainText } from '../format/text.ts';
+
+/** Says which cluster a host belongs to. `runner/ask-host.sh` reads it. */
+export const markFile = '/etc/quorate/cluster';
+
+/** The name in the mark, which a person types before something is destroyed. */
+export function markedName({ clusterName }: Cluster): string {
+  return plainText(clusterName).trim() || 'kubernetes';
+}
+
+/** The masters in the mark. They tell clusters with the same name apart. */
+export function markedMasters({ controlPlanes }: Site): string {
+  return controlPlanes.map(({ name, address = name }) => address).join(' ');
+}
+
+/** The lines of install.sh that mark the host. */
+export function markHost(cluster: Cluster): string[] {
+  return [
+    ...shellComments('This mark says which cluster the host belongs to.'),
+    '# shellcheck disable=SC1003,SC1112,SC2016',
+    assignment('mark', markedName(cluster)),
+    `if [ "$dry_run" = no ] && [ ! -s ${markFile} ]; then`,
+    '    mkdir -p /etc/quorate',
+    `    printf '%s\\n' "$mark" >${markFile}`,
+    'fi',
+  ];
+}
+
+/** The ports on which the programs of a host are going to listen. */
+export function servedPorts(
+  { loadBalancer, controlPlane, worker, etcd }: SiteHost,
+  apiServerPort: number,
+  hasProxy: boolean,
+): readonly number[] {
+  const ports = new Set([
+    ...(loadBalancer === undefined ? [] : [loadBalancer.port, 8404, 8405]),
+    ...(etcd === undefined ? [] : [2379, 2380, 2381]),
+    ...(hasProxy ? [apiServerPort] : []),
+    ...(controlPlane === undefined ? [] : [apiServerPort, 10257, 10259]),
+    ...(controlPlane === undefined && worker === undefined ? [] : [10250]),
+  ]);
+  return [...ports].toSorted((a, b) => a - b);
+}

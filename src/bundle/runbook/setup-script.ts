@@ -1,0 +1,84 @@
+import { groupBy } from '../../design/model/group-by.ts';
+import type { Message } from '../../design/model/message.ts';
+import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
+import { dnsName } from '../../design/site/api-endpoint.ts';
+import { urlHost } from '../../design/site/site.ts';
+import { command } from '../../format/shell.ts';
+import type { BundleFile } from '../exporter.ts';
+import { markedMasters, markedName, servedPorts } from '../host-mark.ts';
+import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { nodeProxyHosts } from '../load-balancer/node-proxy.ts';
+import { heldAddresses } from '../procedures/balancers.ts';
+import { settingsRecord } from '../runner/settings-record.ts';
+import { stepScriptFiles } from '../runner/step-script.ts';
+import { etcdOn } from './cluster-steps.ts';
+import { setupProcedures, stepInSetup, type SetupScope } from './setup-steps.ts';
+import { isInstalled, type RunbookStep } from './step.ts';
+
+/** `setup.sh` with its runner, and the settings that it compares with those of a running cluster. */
+export function setupFiles(
+  scope: SetupScope,
+  steps: readonly RunbookStep[],
+  errors: readonly Message[],
+): BundleFile[] {
+  const { header, language, chosen, index, site } = scope.context;
+  const { cluster, endpoints } = index.topology;
+  const { host = '', port, addresses } = site.endpoint;
+  const vips = heldAddresses(index, site).map((vip) => vip.address);
+  const [address] = addresses;
+  const hasOutside = endpoints.some((each) => each.kind === 'dns' || isOutsideBalancer(each));
+  return [
+    settingsRecord(index, header, 'checks/settings.txt'),
+    ...stepScriptFiles({
+      kind: 'setup',
+      header,
+      language,
+      errors,
+      examples: chosen,
+      variables: {
+        cluster: markedName(cluster),
+        masters: markedMasters(site),
+        release: kubernetesRelease(cluster).tag,
+        port: cluster.apiServerPort,
+        ...(vips.length > 0 && { vips: vips.join(' ') }),
+        endpoint: `${urlHost(host)}:${port}`,
+        api_name: dnsName(host) ?? '',
+        api_addresses: addresses.join(' '),
+        api_url:
+          address === undefined
+            ? `https://${urlHost(scope.through.address ?? host)}:${cluster.apiServerPort}`
+            : `https://${urlHost(address)}:${port}`,
+        has_outside: hasOutside ? 'yes' : 'no',
+        founder: steps.findIndex(({ role }) => typeof role === 'object'),
+      },
+      declarations: hostLines(scope),
+      steps: steps.flatMap((step, number) =>
+        step.rehearsal ? [] : [{ number, step, ...stepInSetup(step, scope) }],
+      ),
+      procedures: setupProcedures(scope),
+    }),
+  ];
+}
+
+/** The roles and ports of the hosts. The first master comes first, because it creates the cluster. */
+function hostLines({ context, written }: SetupScope): string[] {
+  const { site, index } = context;
+  const proxied = new Set(nodeProxyHosts(context));
+  const hosts = [...new Set([...site.controlPlanes, ...site.hosts])].filter((at) =>
+    isInstalled(at, written),
+  );
+  const groups = groupBy(hosts, (at) =>
+    [
+      ...(at.controlPlane ? ['master'] : at.worker ? ['worker'] : []),
+      ...(at.loadBalancer ? ['load-balancer'] : []),
+      ...(etcdOn(context, at) === 'service' ? ['etcd'] : []),
+      ...servedPorts(at, index.topology.cluster.apiServerPort, proxied.has(at)).map(
+        (port) => `port=${port}`,
+      ),
+    ].join(' '),
+  );
+  return Array.from(
+    groups,
+    ([facts, alike]) => `${command('in_design', alike.map(({ name }) => name).join(','))} ${facts}`,
+  );
+}

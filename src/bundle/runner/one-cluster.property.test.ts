@@ -1,0 +1,80 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { SiteHost } from '../../design/site/site.ts';
+import { shopDesign, watchedHosts, type SimulatedHosts } from '../../testing/simulated-cluster.ts';
+
+const anyNumber = fc.noBias(fc.nat(999));
+/** One start of the script, and the hosts that are reinstalled after it. */
+const start = fc.record({
+  flag: fc.constantFrom('', '--from', '--from', '--to', '--undo', '--undo', '--reset', '--adopt'),
+  step: anyNumber,
+  calls: fc.option(fc.noBias(fc.integer({ min: 1, max: 120 })), { nil: undefined, freq: 2 }),
+  wiped: fc.array(anyNumber, { maxLength: 2 }),
+});
+const stories = fc.noBias(
+  fc.record({ external: fc.boolean(), starts: fc.array(start, { minLength: 2, maxLength: 3 }) }),
+);
+
+/** Read from the hosts, and not from the script: why no script could finish this cluster. */
+function obstacleOn({ site, read }: SimulatedHosts): string | undefined {
+  const having = (file: string) =>
+    site.hosts.filter(({ name }) => read(`${name}/${file}`) !== undefined);
+  const data = ['etc/kubernetes/kubelet.conf', 'var/lib/etcd/member/keys'].flatMap(having);
+  if (data.length === 0) return undefined;
+  const voters = site.hosts.filter(({ name }) => read(`cluster/member.${name}`) !== undefined);
+  const up = having('var/lib/etcd/member/db').filter((at) => voters.includes(at));
+  if (having('master').length === 0 || 2 * up.length <= voters.length) return 'the restore';
+  // A roll back that was interrupted just after etcd had removed the member.
+  const isLeft = ({ name }: SiteHost) =>
+    read(`${name}/etc/quorate/unfinished-joined`) === undefined;
+  if (having('stacked').some((at) => !voters.includes(at) && isLeft(at))) return 'has failed';
+  return site.externalClusters.length > 0 && up.length < 3 ? 'Replace an etcd member' : undefined;
+}
+
+function missingOn({ site, read, steps, setup }: SimulatedHosts): string[] {
+  const authority = `BEGIN ${read('cluster/api')}`;
+  return [
+    ...[...site.controlPlanes, ...site.workers]
+      .map(({ name }) => name)
+      .filter((name) => read(`${name}/etc/kubernetes/pki/ca.crt`) !== authority),
+    // The step after it removes the test pods.
+    ...steps
+      .filter(
+        ({ title, number }) =>
+          !title.includes('Test pods') && setup(['--check', number]).status !== 0,
+      )
+      .map(({ title }) => title),
+  ];
+}
+
+const reached = { finished: 0, stopped: 0, interrupted: 0 };
+
+// Each story takes seconds, so it is a test with its own time limit.
+it.each(fc.sample(stories))('ends with one cluster or with the cause: %j', (story) => {
+  const hosts = watchedHosts(shopDesign(story.external ? 2 : 3, 1, story.external));
+  const names = hosts.site.hosts.map(({ name }) => name);
+  for (const [at, { flag: chosen, step, calls, wiped }] of story.starts.entries()) {
+    const flag = at === 0 ? '' : chosen;
+    const number = /from|to|undo/.test(flag) ? String(step % hosts.steps.length) : '';
+    const input = /undo|reset|adopt/.test(flag) ? 'shop\n' : 'yes\nyes\n';
+    const { said } = hosts.setup([flag, number].filter(Boolean), { input, calls });
+    if (said.includes('no answer')) reached.interrupted += 1;
+    for (const each of wiped) hosts.wipe(names[each % names.length] ?? '');
+  }
+  const obstacle = obstacleOn(hosts);
+  const { status, said } = hosts.setup([], { input: 'yes\nyes\n' });
+  reached[obstacle === undefined ? 'finished' : 'stopped'] += 1;
+  expect(said).toContain(obstacle ?? 'Done, after');
+  expect({
+    status,
+    harm: hosts.read('harm'),
+    missing: status === 0 ? missingOn(hosts) : [],
+  }).toEqual({
+    status: obstacle === undefined ? 0 : 1,
+    missing: [],
+  });
+});
+
+it('has met interruptions, and both ends, often enough', () => {
+  expect(Object.entries(reached).filter(([, count]) => count < 2)).toEqual([]);
+});

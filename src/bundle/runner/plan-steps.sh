@@ -1,0 +1,104 @@
+#!/bin/sh
+# How change.sh goes through its steps. A later step can undo what an earlier one checks, so the checks
+# cannot say where the plan is. The masters keep a journal instead. Those of a step are its $keepers.
+
+usage=usageOfChange actions='--check --undo' finished_items=0
+this_plan=$(cksum <"$self" | cut -d' ' -f1)
+
+is_due() { [ "$part" != run ] || [ "$item" -gt "$finished_items" ]; }
+item_is_done() { [ "$part" != run ] || note_progress "$number" "$item"; }
+# One master is enough, because a step can take a master down.
+note_progress() {
+    say "$this_plan $1 $2" >>private/progress
+    kept=/etc/quorate/progress
+    ./on --each --together --input "$keepers" \
+        "[ -e /etc/kubernetes/admin.conf ] && mkdir -p /etc/quorate && cat >$kept.new && tail -n 1 $kept.new | grep -qx '$this_plan $1 $2' && mv $kept.new $kept && echo noted" \
+        <private/progress >"$logs/progress.log" 2>&1 || :
+    grep -q ': noted$' "$logs/progress.log" || stop 1 notNoted goOn
+}
+# Sets the step that was $reached, and its $state: a number of finished items, passed, or end.
+find_progress() {
+    read_progress "$all_masters" || { show_hosts "$all_masters" >&2 || :; stop 1 noProgress goOn; }
+    state=$(awk -v plan="$this_plan" 'BEGIN { last = "1 0" } $1 == plan { last = $2 " " $3 } END { print last }' private/progress)
+    reached=${state% *} state=${state#* }
+    if [ -z "$from" ] && [ "$reached" -gt 1 ]; then
+        case $(last_change) in "$this_plan "*) ;; *) stop 2 overtaken ;; esac
+    fi
+}
+check_again() {
+    select_step "$reached"
+    tell step
+    if play check once; then tell doneAlready | indent; return; fi
+    if [ -n "$looks" ]; then state=0; return; fi
+    show_failure
+    # Repeating it unasked could restart a master while another one is down.
+    stop 1 noLonger
+}
+take_step() {
+    tell step
+    play ask
+    note_progress "$number" "$finished_items"
+    if ! play run || ! play check; then
+        show_failure
+        [ -z "$looks" ] || stop 1 goOn
+        stop 1 goOn rollBack
+    fi
+    note_progress "$number" passed
+    end_step
+}
+# Only a cluster that setup.sh has installed or adopted has a record.
+record_target() {
+    must "./on --together $final_masters '[ ! -s /etc/quorate/settings ] || echo recorded'"
+    grep -q ': recorded$' "$log" || return 0
+    keep_on "$final_masters" target/topology.json topology.json
+    keep_on "$final_masters" target/settings.txt settings
+    say "$masters" >private/mark
+    keep_on "$final_hosts" private/mark masters
+    say "$cluster" >private/mark
+    keep_on "$final_hosts" private/mark cluster
+}
+
+do_run() {
+    # A plan can put the key of etcd's authority there.
+    (umask 077; mkdir -p pki)
+    echo '*' >pki/.gitignore
+    find_progress
+    if [ -n "$from" ]; then reached=$from state=0; fi
+    case $state in passed | end) check_again ;; esac
+    for current in $numbers; do
+        if [ "$current" -lt "$reached" ] || ! is_chosen "$current"; then continue; fi
+        finished_items=0
+        if [ "$current" = "$reached" ]; then
+            case $state in passed | end) continue ;; *) finished_items=$state ;; esac
+        fi
+        select_step "$current"
+        # Its snapshot is on the machine that began it, which may be another one.
+        [ "$current${looks:+ looks}" != '1 looks' ] || finished_items=0
+        take_step
+    done
+    stop_at_to
+    play check patiently procedures || fail
+    if [ "$state" != end ]; then
+        record_target
+        keepers=$final_masters
+        note_progress "$number" end
+    fi
+    finish
+}
+do_check() { check_step; }
+do_undo() {
+    find_progress
+    [ "$chosen" = "$reached" ] || stop 2 undoOrder
+    select_step "$chosen"
+    tell step
+    list_undo undo
+    ask_name
+    # First, so that an interrupted roll back does not count as a finished step.
+    note_progress "$number" 0
+    play undo || fail
+    if [ -z "$looks" ] && play check once && [ "$played" != 0 ]; then stop 3 stillPasses; fi
+    # Without its second step, the plan has changed nothing, and setup.sh may run again.
+    [ "$number" != 2 ] || note_progress 2 end
+    [ "$number" = 1 ] || note_progress $((number - 1)) passed
+    tell undone
+}

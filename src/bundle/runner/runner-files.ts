@@ -1,0 +1,43 @@
+import type { Language } from '../../design/model/message.ts';
+import { shellComments } from '../../format/shell.ts';
+import { fileText } from '../../format/text.ts';
+import type { BundleFile } from '../exporter.ts';
+import { tellFunction, type RunnerKind } from './texts.ts';
+
+const sources = import.meta.glob<string>('./*.sh', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+/** A script of this folder, without its first line. git on Windows changes the line ends. */
+export function runnerSource(name: string): string[] {
+  return (sources[`./${name}.sh`] ?? '').trimEnd().split(/\r?\n/).slice(1);
+}
+
+/** What a script reads at its start, in this order. */
+export const runnerParts = {
+  setup: ['texts', 'steps', 'sort-hosts', 'install-steps'],
+  change: ['texts', 'steps', 'plan-steps'],
+} as const;
+
+/** The folder `runner/`. Apart from the header and the language, it is the same for every design. */
+export function runnerFiles(kind: RunnerKind, header: string, language: Language): BundleFile[] {
+  const file = (name: string, ...more: string[]): BundleFile => ({
+    path: `runner/${name}.sh`,
+    content: fileText([
+      '#!/bin/sh',
+      ...shellComments(header, ...more),
+      ...(name === 'texts' ? tellFunction(kind, language) : runnerSource(name)),
+    ]),
+    mode: 0o755,
+    syntax: 'shell',
+  });
+  return [
+    // They share their variables. A test checks them as one file.
+    ...runnerParts[kind].map((name) =>
+      file(name, 'shellcheck disable=SC1112,SC2016,SC2034,SC2154'),
+    ),
+    ...(kind === 'setup' ? [file('ask-host'), file('reset-host')] : []),
+  ];
+}

@@ -1,0 +1,81 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { holderIds } from '../../design/model/schema/endpoint-traits.ts';
+import { isRecord } from '../../design/model/values.ts';
+import { buildSite } from '../../design/site/site.ts';
+import { shellComments } from '../../format/shell.ts';
+import { fileText } from '../../format/text.ts';
+import type { BundleFile } from '../exporter.ts';
+
+/** Fields that no running host has. Every other one needs a plan, so a new field is safe by default. */
+const freeFields: ReadonlySet<string> = new Set(
+  `id name host members faults availability clusterName sshUser sshPort sshJumpHost containerdSource
+  etcdSource environment plannedNodes controlPlaneCpus eventsEtcd installer backupTarget runningVersion
+  certificateDays certificateRenewal zones devices takeover siteFailover ttl failureDomain ownMachine
+  storage redundantStorage cpus memoryGiB disk fsyncP99 etcdDisk timeSync`.split(/\s+/),
+);
+
+const settingsOf = (element: object = {}): [string, unknown][] =>
+  sortedEntries(element).filter(([key, value]) => value !== undefined && !freeFields.has(key));
+
+const sortedEntries = (element: object): [string, unknown][] =>
+  Object.entries(element).toSorted(([a], [b]) => (a < b ? -1 : 1));
+
+function digest(value: unknown): string {
+  const text = JSON.stringify(value, (_, each: unknown) =>
+    isRecord(each) ? Object.fromEntries(sortedEntries(each)) : each,
+  );
+  return bytesToHex(sha256(utf8ToBytes(text))).slice(0, 12);
+}
+
+/**
+ * The design in lines that a shell can compare, see `compare_design` in `sort-hosts.sh`. The masters
+ * keep them for later versions of Quorate, so a design must keep its lines. They depend on no id.
+ */
+export function settingsRecord(index: TopologyIndex, header: string, path: string): BundleFile {
+  const { cluster, network, endpoints, etcdClusters, links } = index.topology;
+  const site = buildSite(index);
+  const members = site.externalClusters.flatMap((each) => each.members);
+  const services = new Set(members.map(({ at }) => at.name));
+  const lines = (kind: string, prefix: string, settings: [string, unknown][]): string[] =>
+    settings.map(
+      ([key, value]) => `${kind} ${prefix}.${key.replaceAll(/\W/g, '_')} ${digest(value)}`,
+    );
+  const nameOf = (id: string): string =>
+    site.hostById.get(index.components.get(id)?.host ?? '')?.name ??
+    `(${index.endpoints.get(id)?.kind ?? 'etcd'})`;
+  // A setting of the cluster that is off is the same as one that is not set.
+  const stated = settingsOf(cluster).filter(([, value]) => Boolean(value));
+  const all = [
+    ...lines('setting', 'cluster', stated),
+    `setting endpoint ${digest([site.endpoint.host, site.endpoint.port])}`,
+    `setting network.hostFirewall ${network.hostFirewall !== false}`,
+    `setting network.hostSubnets ${digest(network.hostSubnets.map(({ cidr }) => cidr).toSorted())}`,
+    ...endpoints.flatMap((each) => lines('setting', each.kind, settingsOf(each))),
+    ...etcdClusters.flatMap((each) => lines('etcd', 'etcd', settingsOf(each))),
+    ...members.map(
+      ({ at, name, learner }) => `etcd ${at.name} ${digest([name, at.address, learner])}`,
+    ),
+    ...site.hosts.flatMap(
+      ({ name, address = name, host, loadBalancer, controlPlane, worker, etcd }) => {
+        const roles = [loadBalancer, controlPlane, worker, etcd];
+        if (roles.every((each) => each === undefined)) return [];
+        const joins = (controlPlane ?? worker) !== undefined && !services.has(name);
+        const settings = digest([host, ...roles].map((each) => settingsOf(each)));
+        return `host ${name} ${address} ${joins ? 'node' : 'other'} ${settings}`;
+      },
+    ),
+    ...endpoints.flatMap((each) =>
+      holderIds(each).map((id) => `link ${nameOf(id)} ${nameOf(each.id)} holds`),
+    ),
+    ...links.map(
+      (link) =>
+        `link ${nameOf(link.from)} ${nameOf(link.to)} ${link.kind === 'forwards' ? link.mode : link.kind}`,
+    ),
+  ];
+  const about =
+    'The masters keep these checksums of the design. setup.sh compares them, to find changes that need a plan.';
+  const content = fileText([...shellComments(header, about), ...new Set(all)]);
+  return { path, content, mode: 0o644, syntax: 'text' };
+}

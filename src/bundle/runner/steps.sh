@@ -1,0 +1,310 @@
+#!/bin/sh
+# What setup.sh and change.sh share: options, running a part of a step, progress and failures.
+# A step is a function that lists its items. Each item acts only if its part is being played.
+
+self=${0##*/} start=$0 folder='' began=$(date +%s)
+case $0 in */*) folder=${0%/*}/ ;; esac
+action=run dry_run=no confirmed='' from='' to='' chosen='' numbers='' functions='' errors='' examples=''
+reminders='' number=0 title='' part='' gives='' logs=private/logs log=/dev/null
+exec 3<&0
+
+say() { printf '%s\n' "$*"; }
+indent() { sed 's/^/    /'; }
+# Prints a path so that it can be pasted.
+quoted() {
+    case $1 in
+        *[!A-Za-z0-9_./:-]*) say "'$(say "$1" | sed "s/'/'\\\\''/g")'" ;;
+        *) say "$1" ;;
+    esac
+}
+# stop STATUS TEXT...
+stop() {
+    status=$1
+    shift
+    for text; do tell "$text" >&2; done
+    exit "$status"
+}
+clock() {
+    seconds=$(($(date +%s) - began))
+    elapsed=$((seconds / 60)):$((seconds % 60 / 10))$((seconds % 10))
+}
+
+has_errors() { errors=$(cat); }
+is_draft() { examples=$(cat); }
+shared_functions() { functions=$(cat); }
+remind() { reminders=$(cat); }
+step() {
+    numbers=$numbers${numbers:+ }$1
+    eval "title_$1=\$2 looks_$1=\${3:-}"
+}
+
+wrong_usage() { stop 2 "$usage" steps; }
+is_step() {
+    for each in $numbers; do [ "$each" != "$1" ] || return 0; done
+    wrong_usage
+}
+choose() {
+    [ "$action" = run ] || wrong_usage
+    case " $actions " in *" $1 "*) action=${1#--} ;; *) wrong_usage ;; esac
+}
+read_options() {
+    while [ $# -gt 0 ]; do
+        case $1 in
+            --dry-run) dry_run=yes ;;
+            --examples-are-right) confirmed=" $1" ;;
+            --from) is_step "${2:-}"; from=$2; shift ;;
+            --to) is_step "${2:-}"; to=$2; shift ;;
+            --check | --undo) choose "$1"; is_step "${2:-}"; chosen=$2; shift ;;
+            --reset | --adopt) choose "$1" ;;
+            --help) tell "$usage"; tell steps; exit 0 ;;
+            *) wrong_usage ;;
+        esac
+        shift
+    done
+    [ "$action" = run ] || [ "$from$to$dry_run" = no ] || wrong_usage
+    [ "${from:-0}" -le "${to:-${from:-0}}" ] || wrong_usage
+    again="sh $(quoted "$start")$confirmed"
+    resume=$again
+    [ "$action" = run ] || resume="$again --$action${chosen:+ $chosen}"
+}
+begin() {
+    [ -z "$errors" ] || { { tell errors; say "$errors"; } >&2; stop 2 correct; }
+    if [ -n "$examples" ] && [ -z "$confirmed" ]; then
+        { tell draft; say "$examples"; } >&2
+        stop 2 enter confirmExamples
+    fi
+    (umask 077; mkdir -p "$logs")
+    echo '*' >private/.gitignore
+    # A zip that was unpacked by another program than unzip has lost its modes.
+    [ -x on ] || find . \( -name on -o -name '*.sh' \) -type f -exec chmod +x {} +
+    other=$(cat private/running 2>/dev/null) || other=
+    if [ -n "$other" ] && ps -p "$other" -o args= 2>/dev/null | grep -qF "$self"; then stop 2 running; fi
+    echo $$ >private/running
+    trap 'rm -f private/running' EXIT
+    trap 'stop 1 interrupted' HUP INT TERM
+}
+
+# The script “on” reports each command that it starts, and the hosts on which it has failed.
+follow() {
+    while read -r event hosts what; do
+        if [ "$event" = ended ]; then say "$hosts" >"$logs/failed"; continue; fi
+        [ "$1" != quiet ] || continue
+        case "$part $what" in
+            check* | known*) doing=doesCheck ;;
+            *--send*) doing=doesSend ;;
+            *install.sh\ --check | *install.sh\ --dry-run) doing=doesCompare ;;
+            */install.sh*) doing=doesInstall ;;
+            */init.sh*) doing=doesInit ;;
+            */join-values.sh*) doing=doesToken ;;
+            */join.sh*) doing=doesJoin ;;
+            *'kubeadm reset'*) doing=doesReset ;;
+            *etcdctl*) doing=doesEtcd ;;
+            *) if [ "$gives" = programs ]; then doing=doesPackages; else doing=doesStep; fi ;;
+        esac
+        read -r seen <"$logs/said"
+        case $seen in *"<$hosts $doing>"*) continue ;; esac
+        say "$seen<$hosts $doing>" >"$logs/said"
+        clock
+        printf '    %6s  %s: ' "$elapsed" "$hosts"
+        tell "$doing"
+    done
+}
+# carry_out OUTPUT COMMANDS: runs them in a shell that has none of the options of this one.
+carry_out() {
+    log=$logs/$number-$part-$item.log
+    printf '%s\n' "$functions" "$2" >"$logs/block"
+    : >"$log"
+    : >"$logs/failed"
+    if [ "$1" = asks ]; then sh "$logs/block" <&3; return; fi
+    : >"$logs/passed"
+    { ON_REPORTS=yes sh "$logs/block" 4>&1 </dev/null >>"$log" 2>&1 5>&1 && echo yes >"$logs/passed"; } | follow "$1"
+    [ -s "$logs/passed" ]
+}
+# Hosts that run together have their name before each line. Others have it above their lines.
+lines_of() {
+    awk -v host="$1" -v name="$1:" '
+        $0 == name { count = 0; inside = 1; next }
+        /^[^ ]+,[^ ]+:$/ { inside = 0; if (index("," $0, "," host ",") || index($0, "," name)) count = 0; next }
+        $0 == name " failed" { inside = 0; next }
+        inside || $1 == name { lines[++count] = $0 }
+        END { for (at = count > 12 ? count - 11 : 1; at <= count; at++) print lines[at] }' "$log"
+}
+# Explains the lines of $host. Fails for a cause that is not the connection or the disk.
+advise() {
+    case $1 in
+        *'IDENTIFICATION HAS CHANGED'* | *'Host key verification failed'*) on=$(quoted "${folder:-./}on"); tell causeKey ;;
+        *'Permission denied ('*) tell causeLogin ;;
+        *'sudo: a password'* | *sudoers* | *'sudo: '*'not found'*) tell causeSudo ;;
+        *'no answer from'*) tell causeSilent ;;
+        *'No space left on device'*) tell causeDisk ;;
+        *) return 1 ;;
+    esac
+}
+# show_hosts HOSTS: their last lines in the log. Fails if the cause of one is not known.
+show_hosts() {
+    unexplained=0
+    for host in $(say "$1" | tr , ' '); do
+        lines=$(lines_of "$host")
+        [ -z "$lines" ] || say "$lines" | indent
+        advise "$lines" || unexplained=1
+    done
+    return "$unexplained"
+}
+show_failure() {
+    hosts=$(cat "$logs/failed")
+    if [ -z "$hosts" ]; then
+        tail -n 12 "$log" | indent
+        tell failed
+    else
+        ! show_hosts "$hosts" || hint=
+        tell failedOn
+    fi
+    [ -z "$hint" ] || say "$hint"
+    [ ! -s "$log" ] || { file=$folder$log; tell log; }
+} >&2
+fail() { show_failure; stop 1 goOn; }
+
+# play PART [MANNER [FUNCTION]]: goes through the items of a part, and fails if one does.
+# MANNER is patiently, once (no second attempt, and no progress) or print.
+play() {
+    part=$1 manner=${2:-patiently} item=0 played=0 good=yes hint='' condition='' proof=''
+    [ "$dry_run" = yes ] || echo >"$logs/said"
+    "${3:-step_$number}"
+    [ "$good" = yes ]
+}
+# must COMMANDS: a block of the runner itself.
+must() {
+    part=own item=0 hint=''
+    carry_out quiet "$1" || fail
+}
+only() { condition=$*; }
+is_played() {
+    wanted=$condition condition=''
+    [ "$1 $good" = "$part yes" ] || return 1
+    item=$((item + 1))
+    [ "$dry_run" = yes ] || is_due "$wanted" || return 1
+    played=$((played + 1))
+}
+if_it_fails() { [ "$1 $good" != "$part yes" ] || hint=$(cat); }
+commands() {
+    is_played "$1" || return 0
+    case $manner in
+        print) indent; return ;;
+        once) carry_out quiet "export ATTEMPTS=1; $(cat)" || good=no ;;
+        *) carry_out "$2" "$(cat)" || good=no ;;
+    esac
+    [ "$good" = yes ] || return 0
+    [ "$2" != shows ] || cat "$log"
+    item_is_done
+}
+done_if() { [ "$1" != "$part" ] || proof=$(cat); }
+by_hand() {
+    evidence=$proof proof=''
+    is_played "$1" || return 0
+    task=$(cat)
+    if [ "$manner" = print ]; then { tell yourTurn; say "$task"; } | indent; return; fi
+    # No host knows what a person has read, so this is the only note on this machine.
+    shown=$logs/$number-$(say "$task" | cksum | cut -d' ' -f1).shown
+    if [ -n "$evidence" ]; then
+        if carry_out quiet "export ATTEMPTS=1; $evidence"; then item_is_done; return; fi
+        if [ "$manner" = once ]; then good=no; return; fi
+    elif [ "$manner" = once ]; then
+        played=$((played - 1))
+        return
+    elif [ -e "$shown" ]; then
+        item_is_done
+        return
+    fi
+    { tell yourTurn; say "$task"; } | indent
+    if [ -e "$shown" ]; then
+        { tell notYet; tail -n 12 "$log" | indent; } | indent
+        [ -z "$next" ] || tell skip
+    fi
+    : >"$shown"
+    tell seeStep
+    exit 3
+}
+ask_yes() {
+    tell question
+    read -r answer <&3 || :
+    [ "$answer" = yes ] || stop 3 declined
+}
+ask_name() {
+    tell typeName
+    read -r answer <&3 || :
+    [ "$answer" = "$cluster" ] || stop 3 otherName
+}
+# A text that a person must answer with “yes”.
+confirm() {
+    is_played "$1" || return 0
+    indent
+    [ "$manner" = print ] || ask_yes
+}
+# A text for the list of what a roll back does.
+explain() { [ "$1 $manner" != "$part print" ] || indent; }
+
+# Makes a step the current one, and reads its settings.
+select_step() {
+    number=$1 kind='' takes='' gives='' keeps='' keepers='' looks=''
+    eval "title=\$title_$1 looks=\$looks_$1"
+    next=" $numbers " && next=${next#* "$number" } && next=${next%% *}
+    play settings
+}
+is_chosen() { [ "$1" -ge "${from:-0}" ] && [ "$1" -le "${to:-$1}" ]; }
+end_step() { rm -f "$logs/$number"-*.shown; }
+check_step() {
+    select_step "$chosen"
+    tell step
+    play check once || { show_failure; exit 1; }
+    if [ "$played" = 0 ]; then tell noCheck; else tell passes; fi
+}
+# list_undo PART: shows a roll back, and ends the script if it has no commands.
+list_undo() {
+    tell undoList
+    play "$1" print
+    [ "$played" != 0 ] || stop 3 undoByHand
+}
+print_steps() {
+    [ -z "$functions" ] || { tell functions; say "$functions" | indent; }
+    for each in $numbers; do
+        is_chosen "$each" || continue
+        select_step "$each"
+        tell step
+        [ -z "$takes" ] || { hosts=$(hosts_of_step); tell dueHosts | indent; }
+        play ask print
+        play run print
+        [ "$played" != 0 ] || play mend print
+        play check print
+    done
+}
+stop_at_to() { [ -z "$to" ] || [ "$to" = "${numbers##* }" ] || { tell stopped; exit 0; }; }
+finish() {
+    clock
+    tell finished
+    [ -z "$reminders" ] || { tell remind; say "$reminders"; }
+}
+
+# Each file is replaced at once, so that a broken connection leaves the old one.
+keep_on() {
+    [ -n "$1" ] || return 0
+    sum=$(cksum <"$2" | cut -d' ' -f1) kept=/etc/quorate/$3
+    must "./on --together --input $1 'mkdir -p /etc/quorate && umask 077 && cat >$kept.new && cksum <$kept.new | grep -q ^$sum && mv $kept.new $kept' <$2"
+}
+# read_progress MASTERS: the journal of all plans. A line has a plan, a step, and how far that came.
+# The longest copy is the newest. Fails unless a master of a cluster has answered.
+read_progress() {
+    log=$logs/progress.log
+    ./on --each --together "$1" '[ -e /etc/kubernetes/admin.conf ] || exit 0; [ ! -e /etc/quorate/progress ] || sed "s/^/journal /" /etc/quorate/progress && echo complete' >"$log" 2>&1 || :
+    awk '$2 == "journal" { count[$1]++; text[$1] = text[$1] $3 " " $4 " " $5 "\n" }
+        $2 == "complete" && (best == "" || count[$1] > count[best]) { best = $1 }
+        END { printf "%s", text[best]; exit best == "" }' "$log" >private/progress
+}
+# The newest line of the journal that stands for a change. A plan's first step only looks.
+last_change() { awk '$2 > 1 { last = $0 } END { print last }' private/progress; }
+
+main() {
+    read_options "$@"
+    if [ "$dry_run" = yes ]; then print_steps; return; fi
+    begin
+    "do_$action"
+}

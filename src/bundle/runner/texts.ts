@@ -1,0 +1,183 @@
+import {
+  localizedTexts,
+  message,
+  renderMessage,
+  type Language,
+  type Localized,
+} from '../../design/model/message.ts';
+import { sh } from '../../format/shell.ts';
+
+/** The scripts of this folder say these with `tell NAME`. The names in braces are their variables. */
+const shared = localizedTexts({
+  steps: 'The steps are: {numbers}',
+  errors: 'The design has errors:',
+  correct: 'Nothing was changed. Fix or waive these errors in the design, and export again.',
+  draft: 'This bundle is a draft. Nobody has stated the following, so Quorate chose it:',
+  enter: 'Nothing was changed. Enter the real values in the design, and export again.',
+  confirmExamples: 'If all of these are right, start with: {resume} --examples-are-right',
+  running: 'Another {self} is running in this folder, as process {other}.',
+  interrupted: 'The script was interrupted. Go on with: {resume}',
+  functions: 'The steps use these functions:',
+  dueHosts: '$due stands for those of these hosts that need the step: {hosts}',
+  step: 'Step {number}: {title}',
+  doneAlready: 'Its check passes, so there is nothing to do.',
+  doesCheck: 'The check runs.',
+  doesSend: 'The files are being copied.',
+  doesCompare: 'The files are being compared.',
+  doesInstall: 'The files are being installed.',
+  doesPackages: 'The packages are being installed, which can take some minutes.',
+  doesInit: 'kubeadm creates the cluster, which can take five minutes.',
+  doesToken: 'kubeadm creates a token for joining.',
+  doesJoin: 'kubeadm joins the cluster, which can take five minutes.',
+  doesReset: 'kubeadm resets the node.',
+  doesEtcd: 'etcdctl sends a request to etcd.',
+  doesStep: 'The commands of this step run.',
+  yourTurn: 'Your turn:',
+  notYet: 'The check for this does not pass yet:',
+  seeStep: 'See step {number} in {page}. Then go on with: {resume}',
+  skip: 'If the whole step is done although its check fails: {again} --from {next}',
+  question: 'Type “yes” to go on:',
+  declined: 'The answer was not “yes”. Go on with: {resume}',
+  typeName: 'Type the cluster’s name, “{cluster}”, to go on:',
+  otherName: 'That is not the cluster’s name. Nothing was changed.',
+  failed: 'Step {number} has failed.',
+  failedOn: 'Step {number} has failed on {hosts}.',
+  causeKey: '{host} has another ssh key. If you reinstalled this host, run: {on} {host} --forget',
+  causeLogin: '{host} refuses the login. Load your key with ssh-add, and check the ssh user.',
+  causeSudo: 'On {host}, the ssh user needs sudo without a password.',
+  causeSilent: 'Check that {host} is running, and that its address in the design is right.',
+  causeDisk: 'A disk of {host} is full.',
+  log: 'The whole output is in {file}.',
+  goOn: 'Remove the cause. Then go on with: {resume}',
+  passes: 'The check passes.',
+  noCheck: 'This step has no check that a script can run.',
+  noProgress: 'No master has said how far plans have come.',
+  undoList: 'The rollback of this step:',
+  undoByHand: 'This rollback has no commands. Nothing was changed.',
+  undone: 'Step {number} is rolled back. Do it again with: {again}',
+  stopped: 'Stopped after step {to}. Go on with: {resume}',
+  finished: 'Done, after {elapsed}.',
+  remind: 'Still to do:',
+});
+
+const setup = localizedTexts({
+  usageOfSetup:
+    'Usage: sh {self} [--examples-are-right] [--dry-run] [--from STEP] [--to STEP] | --check STEP | --undo STEP | --reset | --adopt',
+  unchanged: 'The script stops here, and changes nothing more.',
+  busy: 'kubeadm is still running on {hosts}, and must end first.',
+  silent: 'The script goes on only if every host responds. These do not: {silent}',
+  silentForGood: 'If they are permanently lost, make a plan: {plan} --dead {value}',
+  misnamed:
+    'The host at the address of {host} has the name {value}. Correct the design or the host name.',
+  foreignMark:
+    '{host}: foreign. Its mark in /etc/quorate lacks the name or the masters of this cluster.',
+  foreignData: '{host}: foreign. It has {value}, but not the mark of this cluster.',
+  foreignPort: '{host}: foreign. Another program uses its port {value}.',
+  foreign: 'The script never changes a foreign host. Check the addresses in the design.',
+  howToAdopt:
+    'If an older bundle or the runbook installed this cluster, export the design exactly as it runs, and start: {again} --adopt',
+  twoClusters:
+    'These groups of hosts have different certificate authorities, so they are not one cluster.',
+  differs: 'This design differs from the installed one in:',
+  needsPlan: 'Nothing was changed. A running cluster needs a plan for this: {plan}',
+  changedByHand: 'If the cluster already runs exactly as this design says: {again} --adopt',
+  etcdDiffers: 'etcd already runs with the old settings, and is empty. Start with: {again} --reset',
+  otherVersion:
+    'The design has Kubernetes {release}, but {hosts} reports {value}. Export the design with the version that runs.',
+  otherEndpoint:
+    'The API endpoint on {hosts} is not {endpoint}. Export the design with the endpoint that runs.',
+  noRecord: 'The masters have no copy of the installed design.',
+  planUnderWay: 'A plan has begun on this cluster. First finish it with its change.sh.',
+  failedInit:
+    'kubeadm init has failed. /var/log/kubeadm-init.log on the first master shows why. Remove the cause, and roll the step back with: {again} --undo {founder}',
+  noQuorum:
+    'No API server is ready, but there is a cluster’s data on {hosts}. The script does not create a second cluster.',
+  restore:
+    'If the hosts have just started, try again. Otherwise see “The API does not respond” and the restore in {page}. To give up the data instead: {again} --reset',
+  damaged:
+    'There is {value} on {hosts}, but no /etc/kubernetes/kubelet.conf. Repair this, or reinstall the system there.',
+  lostMember: 'etcd has lost its data on {hosts}. First follow “Replace an etcd member” in {page}.',
+  isJoined: '{hosts}: in this cluster, and joined.',
+  isOurs: '{hosts}: in this cluster. The script installs only what is missing.',
+  isUnfinished: '{hosts}: in this cluster. The script finishes the installation.',
+  isBare: '{hosts}: bare. The script installs everything.',
+  isNew: '{hosts}: bare, and new in the design. The script installs and joins each.',
+  isBack: '{hosts}: bare, but in the installed design. The script installs and joins each again.',
+  ready: '{hosts}: ready for the installation.',
+  founds: 'No host has a cluster’s data, so {through} creates the cluster.',
+  appeared: 'There is now a cluster’s data on {hosts}, so the script does not run kubeadm init.',
+  sickMaster: 'The API server on {hosts} is not ready. Repair it before nodes join or leave.',
+  updates: 'First, these hosts get files that list the new nodes, one at a time: {hosts}',
+  edited:
+    'These files differ from the copy that was last sent to their host. The script replaces them, and keeps each as NAME.bak-TIME.',
+  lost: 'These masters were reinstalled, or have failed to join: {hosts}. The script saves a snapshot, removes their nodes and stacked etcd members, and joins them again. Labels and taints that you added are lost.',
+  halfWorker:
+    'The join has failed on {hosts}. The script runs kubeadm reset there, and joins again.',
+  noCluster: 'This step needs the cluster, which step {founder} creates. Start with: {again}',
+  clusterExists: 'The cluster exists, so this step is not needed.',
+  nobodyJoined: 'No node has joined since the last test, so this step is not needed.',
+  onlyChecks: 'The cluster uses this already, so the script only waits for the check.',
+  notChecked: 'The steps before step {from} were not checked.',
+  addOutside: 'Make sure that your load balancer or DNS name also points to: {grown}',
+  addRecord: 'This machine does not resolve {api_name} to the API yet. Add these DNS records:',
+  addName: 'This machine does not resolve {api_name} yet. Point this name to the load balancer.',
+  use: 'Use the cluster with:',
+  undoInUse:
+    'The cluster on {hosts} needs this step. Roll back the later steps first, or use: {again} --reset',
+  undoLastMaster:
+    'No other master is ready, so this one cannot leave. To destroy the whole cluster: {again} --reset',
+  undoDestroys: 'This destroys the cluster with all its data.',
+  undoStopsApi: 'This takes the API down until you do the step again.',
+  nothingMarked: 'No host has the mark of this cluster. Nothing was changed.',
+  resetOther:
+    'The cluster has hosts that this design lacks. Export {file}, and reset with that bundle.',
+  resetList: 'This permanently destroys the cluster “{cluster}”:',
+  resetEtcd: '{hosts}: the etcd data, with all objects and Secrets',
+  resetNodes: '{hosts}: all pods, and /etc/kubernetes with its certificates and keys',
+  resetBalancers: '{hosts}: the load balancer and its VIP',
+  resetFiles: '{hosts}: the config files of the bundle, and the mark',
+  resetKeeps:
+    'The file kubeconfig is deleted. Packages stay, and snapshots move to /var/backups/etcd-before-reset.',
+  resetDone: 'The hosts are bare. The network rules of Kubernetes stay until they reboot.',
+  nothingToAdopt: 'No host has the files of a bundle. Nothing was changed.',
+  adoptIncomplete:
+    'These hosts are not in the running cluster: {hosts}. Adopt it with a design that has only its present hosts.',
+  adoptList:
+    'This marks {hosts} as hosts of “{cluster}”, and saves this design on the masters as the installed one. The script compares only masters, minor version and API endpoint, so go on only if the rest is right, too.',
+  adopted: 'The hosts are adopted. From now on, use: {again}',
+});
+
+const change = localizedTexts({
+  usageOfChange:
+    'Usage: sh {self} [--dry-run] [--from STEP] [--to STEP] | --check STEP | --undo STEP',
+  rollBack: 'Or roll the step back with: {again} --undo {number}',
+  notNoted: 'No master could save the progress of step {number}.',
+  overtaken:
+    'Another change has followed this plan. Make a new plan. If this one fits the cluster again: {again} --from 1',
+  noLonger:
+    'This step was finished, but its check no longer passes. Remove the cause, or repeat the step with: {again} --from {number}',
+  undoOrder: 'The plan is at step {reached}, and only that step can be rolled back now.',
+  stillPasses: 'The step’s check still passes. Finish its rollback by hand, as in {page}.',
+});
+
+export const runnerTexts = { setup: { ...shared, ...setup }, change: { ...shared, ...change } };
+export type RunnerKind = keyof typeof runnerTexts;
+
+/** Defines `tell`. */
+export function tellFunction(kind: RunnerKind, language: Language): string[] {
+  const word = (text: Localized): string => {
+    const names = Array.from(text.en.matchAll(/\{(\w+)\}/g), ([, name = '']) => name);
+    const data = Object.fromEntries(names.map((name) => [name, `@${name}@`]));
+    const parts = renderMessage(message(text, data), language).split('@');
+    return parts.map((part, at) => (at % 2 === 1 ? `"$${part}"` : part && sh(part))).join('');
+  };
+  return [
+    'tell() {',
+    '    case $1 in',
+    ...Object.entries(runnerTexts[kind]).map(
+      ([name, text]) => `        ${name}) say ${word(text)} ;;`,
+    ),
+    '    esac',
+    '}',
+  ];
+}

@@ -1,0 +1,91 @@
+import { completeDesign } from '../bundle/complete-design.ts';
+import type { BundleFile } from '../bundle/exporter.ts';
+import { markedMasters, markedName } from '../bundle/host-mark.ts';
+import { inGroups } from '../bundle/runbook/step.ts';
+import { settingsRecord } from '../bundle/runner/settings-record.ts';
+import { stepScriptFiles } from '../bundle/runner/step-script.ts';
+import { untilNodesReady } from '../bundle/shell/nodes.ts';
+import { ifItFails, stepCommands } from '../bundle/shell/step.ts';
+import { withoutPasswords } from '../bundle/topology-json.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import type { Language, Message } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { shortTopologyHash } from '../design/persistence/topology-hash.ts';
+import { writeDocument } from '../design/persistence/write-document.ts';
+import { buildSite, type SiteHost } from '../design/site/site.ts';
+import { joinWithSpaces } from '../report/blocks/inline.ts';
+import type { CheckedPlan, ChangeStep } from './change-plan.ts';
+import { problemText, planTexts } from './plan-report.ts';
+
+/** By address, because a plan can give the name of a host to another one. */
+const listOf = (hosts: readonly SiteHost[]): string =>
+  [...new Set(hosts.map(({ name, address = name }) => address))].join(',');
+
+const mastersOf = (design: Topology) => buildSite(indexTopology(design)).controlPlanes;
+
+/** `change.sh` with its runner, and the record of the target design that it leaves on the masters. */
+export function changeScriptFiles(
+  header: string,
+  plan: CheckedPlan,
+  language: Language,
+): BundleFile[] {
+  const { steps, goal } = plan;
+  const site = buildSite(indexTopology(goal));
+  const [master] = site.controlPlanes;
+  const lost = new Set(
+    steps.flatMap(({ kind, hosts }) => (kind === 'remove-dead-host' ? hosts : [])),
+  );
+  const lastLoss = steps.findLastIndex(({ kind }) => kind === 'remove-dead-host');
+  // The masters before each step. A host that is still to join could be anybody's.
+  const keepers = steps.map((step, at) =>
+    mastersOf((steps[at - 1] ?? step).topology).filter(
+      ({ host }) => at > lastLoss || !lost.has(host.id),
+    ),
+  );
+  const groups = inGroups([...site.controlPlanes, ...site.workers]);
+  const allReady = master && [
+    ifItFails({
+      en: 'At the end, every node of the target design must be Ready. If one is missing, repeat its step with `--from`.',
+    }),
+    stepCommands(...groups.map((nodes) => untilNodesReady(master, nodes))),
+  ];
+  return [
+    ...stepScriptFiles({
+      kind: 'change',
+      header,
+      language,
+      errors: plan.problems.map(problemText),
+      variables: {
+        cluster: markedName(goal.cluster),
+        masters: markedMasters(site),
+        all_masters: listOf([...keepers.flat(), ...site.controlPlanes]),
+        final_masters: listOf(site.controlPlanes),
+        final_hosts: listOf(
+          site.hosts.filter((at) => at.controlPlane ?? at.worker ?? at.etcd ?? at.loadBalancer),
+        ),
+        // The journal knows a plan by its checksum, and two plans can differ only in their files.
+        target: shortTopologyHash(goal),
+      },
+      steps: steps.map((step, at) => ({
+        number: at + 1,
+        step,
+        confirm: reasonToAsk(step),
+        settings: { keepers: listOf(keepers[at] ?? []) },
+      })),
+      procedures: { check: allReady ?? [] },
+    }),
+    settingsRecord(completeDesign(goal).index, header, 'target/settings.txt'),
+    {
+      path: 'target/topology.json',
+      content: writeDocument(withoutPasswords(goal)),
+      mode: 0o644,
+      syntax: 'json',
+    },
+  ];
+}
+
+function reasonToAsk({ losesApi, noReturn, warnings }: ChangeStep): Message | undefined {
+  if (!losesApi && !noReturn) return undefined;
+  // A step that takes the API away always has a warning that says so.
+  return joinWithSpaces(...warnings, ...(noReturn ? [planTexts.noReturn] : []));
+}

@@ -1,0 +1,40 @@
+import { expect, onTestFinished } from 'vitest';
+import type { Topology } from '../design/model/topology.ts';
+import { withAddressesByName } from './planned.ts';
+import { simulatedHosts } from './simulated-hosts.ts';
+import { topology } from './topology-builder.ts';
+
+export type SimulatedHosts = ReturnType<typeof simulatedHosts>;
+
+/** The cluster “shop”, behind two load balancers. */
+export function shopDesign(masters: number, workers: number, external = false): Topology {
+  const bare = topology().cluster({ clusterName: 'shop' });
+  const nodes = external ? bare.controlPlanes(masters).externalEtcd(3) : bare.stacked(masters);
+  const vrrp = { authentication: true, vrrpVersion: 2 } as const;
+  return withAddressesByName(
+    nodes.workers(workers).loadBalancers(2).vip('10.0.0.100', vrrp).build(),
+  );
+}
+
+/** Bare hosts for one test, which fails if a script has done them harm. */
+export function watchedHosts(design: Topology): SimulatedHosts {
+  const hosts = simulatedHosts(design);
+  onTestFinished(() => {
+    const harm = hosts.read('harm');
+    hosts.remove();
+    expect(harm).toBeUndefined();
+  });
+  return hosts;
+}
+
+/** Returns what a script has said, and shows it if the status is another one. */
+export function saidWith(status: number, ran: ReturnType<SimulatedHosts['setup']>): string {
+  if (ran.status !== status) throw new Error(`Status ${ran.status}, not ${status}:\n${ran.said}`);
+  return ran.said;
+}
+
+export function installedHosts(design: Topology): SimulatedHosts {
+  const hosts = watchedHosts(design);
+  saidWith(0, hosts.setup());
+  return hosts;
+}
