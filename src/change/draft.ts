@@ -1,6 +1,7 @@
 import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Host, Topology } from '../design/model/topology.ts';
+import { isUnknown } from '../design/model/unknown.ts';
 import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
 import { withoutStops, stopsOf, type Stop } from '../verdict/conditions/stops.ts';
 import type { ChangeStep, PlanFiles, ClusterHealth } from './change-plan.ts';
@@ -49,6 +50,8 @@ export class PlanDraft {
   readonly lostAddresses: ReadonlySet<string>;
   /** etcd members that kubeadm runs as pods. All others run as services. */
   readonly pods: ReadonlySet<string>;
+  /** Whether the running design states its version of Kubernetes. */
+  readonly knowsVersion: boolean;
   readonly #end: ClusterHealth;
   readonly #dead: ReadonlySet<string>;
   /** What never works in the two designs. */
@@ -63,6 +66,7 @@ export class PlanDraft {
   constructor(from: Topology, goal: Topology, dead: ReadonlySet<string>, running = from) {
     this.#stated = [running, goal].flatMap((design) => stopsOf(indexTopology(design)));
     this.goal = goal;
+    this.knowsVersion = !isUnknown(running, 'kubernetes-version');
     this.#failed = hostsWithFaults(running, dead);
     this.notes.push(...failedPartNotes(this.#failed));
     this.#goalHosts = buildSite(indexTopology(goal)).hosts;

@@ -37,6 +37,11 @@ function upgradeNodes(draft: PlanDraft, stacked: boolean): void {
   const [running, target] = [versionsIn(draft.now), versionsIn(draft.goal)];
   const nodes = livingNodes(draft).map((at) => {
     const has = running.get(at.host.id) ?? from;
+    const isStated = draft.now.components.some(
+      (each) => each.host === at.host.id && each['version'],
+    );
+    // No step and no note may start from a version that was only assumed.
+    if (!isStated && !draft.knowsVersion) return { at, has, wanted: has };
     // A node that leaves only follows the cluster.
     return { at, has, wanted: target.get(at.host.id) ?? (from === to ? has : to) };
   });
