@@ -101,7 +101,7 @@ it.each<[string, Files, string]>([
     'm1',
   ],
   [
-    'kube-vip on other hosts, but not on “m3”',
+    'kube-vip on other hosts, but not on “m2”. The verdict counts this as a failure. The same applies to m3.',
     { ...rke2, 'm1/var/lib/rancher/rke2/agent/pod-manifests/kube-vip.yaml': kubeVip },
     'm1',
   ],
@@ -178,6 +178,12 @@ it.each([
   });
   expect(design).toMatchObject({ etcdClusters: [], endpoints: [{ address: '10.0.0.100' }] });
   expect(said).toMatch(/3 masters\nNo verdict: the cluster keeps its data in postgres/);
+  expect(JSON.parse((await runHere('analyze d.json --format json')).out)).toMatchObject({
+    available: null,
+    tolerates: { host: null },
+    downtimeMinutesPerYear: null,
+    cutSets: { smallest: [] },
+  });
   expect((await runHere('simulate d.json --fail host:m1')).err).toContain('can judge only etcd');
   expect((await runHere('plan d.json d.json --dead m1')).out).toContain(
     'does not keep its data in etcd',
@@ -220,4 +226,18 @@ it('says each cause once, and the rest with --verbose', async () => {
   const { said } = await imported(files, ' --verbose');
   expect(said).toMatch(/m1: control-plane[^]*note: Quorate did not find/);
   expect(said.match(/Skipped/g)).toHaveLength(1);
+});
+
+it('says in one line that two hosts lack a program', async () => {
+  const { said } = await imported({ ...masters, 'm1/etc/kubernetes/manifests/vip.yaml': kubeVip });
+  expect(said.match(/found kube-vip.*/g)).toEqual([expect.stringMatching(/“m2”.*applies to m3/)]);
+});
+
+it.each(['v1.30.2', 'v1.36.2'])('plans nothing from an assumed version to %s', async (version) => {
+  const { design } = await imported({ ...front(), ...nodes('Ready Ready Ready', version) });
+  writeFileSync('target.json', JSON.stringify(design));
+  await imported(front());
+  const { out } = await runHere('plan d.json target.json');
+  expect(out).toContain('the version that runs now is unknown');
+  expect(out).not.toMatch(/will run Kubernetes|\d\. Upgrade/);
 });

@@ -100,6 +100,9 @@ export const faultTexts = {
   'member-unstarted': {
     en: '{place}: the etcd member on “{element}” was added, but never started. Unless it is a learner, it still counts for the quorum.',
   },
+  'member-unhealthy': {
+    en: '{place}: etcdctl got no healthy answer from the member on “{element}”, so it counts as failed. Check its logs, and the address and certificates that etcdctl used.',
+  },
 } satisfies Readonly<Record<FaultKind, Localized>>;
 
 /** Whether the files of an element have one of these faults. */

@@ -45,6 +45,12 @@ const leftOutTexts = localizedTexts({
   rejected: 'The program may not start with this file, because of {about}.',
   'line-end': 'The last line has no line break. HAProxy 2.3 and later reject the file.',
   unjudged: 'The verdict does not consider {about}, which can change it.',
+  alarm:
+    'etcd reports {about}, and rejects writes until the alarm is cleared. The verdict does not consider that.',
+  leaders:
+    'Several etcd members call themselves the leader, so they may be separate clusters. The verdict assumes one cluster.',
+  unequal:
+    'The servers of k3s must have the same {about}, but their files differ. The verdict assumes that all of them have joined.',
   conflict: 'The files disagree about {about}, so the design may be wrong there.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   'one-master':

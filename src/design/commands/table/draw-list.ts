@@ -175,6 +175,13 @@ function withIdsOf(design: Topology, pairs: ReadonlyMap<string, string>, list: T
       from: to(each.from),
       to: to(each.to),
     })),
+    checks: {
+      ...list.checks,
+      unknown: listedUnknown(list).map((each) => ({
+        ...each,
+        ...(each.element !== undefined && { element: to(each.element) }),
+      })),
+    },
   };
 }
 
@@ -294,6 +301,13 @@ function checksOf(design: Topology, listed: Topology, hasEndpoint: boolean): Top
     ),
     ...listedUnknown(listed).filter(
       ({ fact }) => layerFacts.includes(fact) && !(hasEndpoint && fact === 'load-balancers'),
+    ),
+    // An address alone does not show what answers there, unless the design has that endpoint.
+    ...listedUnknown(listed).filter(
+      ({ fact, element }) =>
+        fact === 'invented' &&
+        listed.endpoints.some(({ id }) => id === element) &&
+        !design.endpoints.some(({ id }) => id === element),
     ),
   ];
   const leftOut = [...(design.checks.leftOut ?? []), ...(listed.checks.leftOut ?? [])];

@@ -48,6 +48,7 @@ export const hostFaults = [
   'program-stopped',
   'program-missing',
   'member-unstarted',
+  'member-unhealthy',
 ] as const;
 
 /** `place`: the file and line. `about`: the setting or script that is wrong. */

@@ -27,7 +27,10 @@ const mostListed = 12;
 /** A project is accounted for once for each of its inventories. */
 const mentionsOf = memoizeWeak(({ text }: GivenConfig) => {
   const lines = statedLines(text);
-  return { lines, addresses: addressesIn(lines) };
+  // Quorate's firewall rules for two families list each host twice.
+  const isTwice = /^table inet k8s_ha_/m.test(text) && text.includes('type ipv4_addr');
+  const addresses = addressesIn(lines).filter(({ address }) => !(isTwice && address.includes(':')));
+  return { lines, addresses };
 });
 
 /** What one design was made of. */

@@ -150,7 +150,7 @@ export function impliedEndpointTarget(
     );
     return {
       kind: isCloud ? 'cloud-lb' : 'external-lb',
-      name,
+      name: fact.endpointLabel ?? name,
       address,
       port,
       masters,

@@ -1,3 +1,4 @@
+import { isEndpointName } from '../../../design/commands/table/list-names.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigNote, Fact, HostReference, HostFact, VirtualAddressFact } from '../facts.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
@@ -5,6 +6,7 @@ import { hostRoleOfName, roleOfName, type ConfigRole } from '../text/role-of-nam
 import { Evidence } from './evidence.ts';
 import { withSharedFlags } from './host-flags.ts';
 import { isNameless } from './join-folders.ts';
+import { withoutAdvertised } from './shared-addresses.ts';
 import { withDaemonSets } from './without-proxy.ts';
 
 const texts = localizedTexts({
@@ -16,7 +18,7 @@ export function settleFacts(given: readonly Fact[]): {
   readonly facts: readonly Fact[];
   readonly notes: readonly ConfigNote[];
 } {
-  const flags = withSharedFlags(given);
+  const flags = withSharedFlags(withoutAdvertised(given));
   const named = withRolesOfNames(withPublishedPorts(withUsedNetworks(flags.facts)));
   const facts = withEndpoint(withHolders(withDaemonSets(named.facts)));
   return { facts, notes: [...flags.notes, ...named.notes] };
@@ -94,7 +96,15 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
       const [address] = machine.addresses;
       const isVip = fact.isCalledVip ?? machine.names.map(roleOfName).includes('vip');
       if (!hasEndpointTarget && address !== undefined && isVip) {
-        return { kind: 'virtual-address', at, by: 'keepalived', peers: [], settings: { address } };
+        const named = omitUndefined({ name: machine.names.find(isEndpointName) });
+        return {
+          kind: 'virtual-address',
+          at,
+          ...named,
+          by: 'keepalived',
+          peers: [],
+          settings: { address },
+        };
       }
       const role = roles.get(fact);
       return role === undefined ? fact : { ...fact, roles: [role], isOnlyOwn: true };
@@ -138,7 +148,8 @@ function withHolders(facts: readonly Fact[]): readonly Fact[] {
     const isMoved = vips.some((each) => each.machine && each.settings.address === settings.address);
     if (fact.peers.length === 0 && clues.length > 0 && !isMoved) return [];
     if (peers.length > 0 || clues.length > 0) return [{ ...fact, peers }];
-    return [{ kind: 'cluster', at, settings: { endpoint: settings.address ?? '' } }];
+    const label = omitUndefined({ endpointLabel: fact.name });
+    return [{ kind: 'cluster', at, ...label, settings: { endpoint: settings.address ?? '' } }];
   });
 }
 

@@ -47,6 +47,18 @@ export function addressesOfSeveral(facts: readonly Fact[]): ReadonlySet<string> 
   );
 }
 
+/** An address that several servers advertise is that of their load balancer, and not their own. */
+export function withoutAdvertised(facts: readonly Fact[]): readonly Fact[] {
+  const shared = addressesOfSeveral(
+    facts.filter((fact) => fact.kind === 'machine' && fact.isAdvertised),
+  );
+  return facts.map((fact) => {
+    if (fact.kind !== 'machine' || !fact.isAdvertised || shared.size === 0) return fact;
+    const addresses = fact.machine.addresses.filter((each) => !shared.has(each));
+    return { ...fact, machine: { ...fact.machine, addresses } };
+  });
+}
+
 function nameOf({ names }: HostReference): string | undefined {
   return names[0]?.toLowerCase().split('.')[0];
 }

@@ -3,7 +3,7 @@ import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, HostFact, FileLine } from '../facts.ts';
 import { filledText, readKubernetesVersion, subnetsOf } from '../kubernetes/kubernetes-values.ts';
-import { clueOf, readAddressPort } from '../text/address-port.ts';
+import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { FileNotes } from '../text/notes.ts';
@@ -206,7 +206,11 @@ function factsOf(list: HostList, document: ConfigValue, file: string): Fact[] {
   const machines = list.hosts(document).map(({ line, at, name, roles }): HostFact => ({
     kind: 'machine',
     at: { file, line },
-    machine: clueOf(at ?? '', ...(name === undefined ? [] : [name])),
+    // ssh can reach each host at a forwarded port of the user's computer.
+    machine: clueOf(
+      at === undefined || isLoopback(at) ? '' : at,
+      ...(name === undefined ? [] : [name]),
+    ),
     roles,
   }));
   const at = { file, line: document.line };

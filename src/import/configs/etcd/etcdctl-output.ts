@@ -10,49 +10,65 @@ const texts = localizedTexts({
   one: 'This output has only one member. If the cluster has more, use the output of “etcdctl member list”.',
 });
 
-type Member = HostReference & { readonly learner?: boolean };
-
 const url = /^https?:\/\/\S+$/;
+const memberId = /^[0-9a-f]{1,16}$/;
+const endpoint = /^\S+:\d+$/;
 
 /**
- * What `etcdctl member list` and `etcdctl endpoint status` print, as lines or as a table. The order
- * of the columns is the same in all versions, but newer ones have more of them.
+ * What `etcdctl` prints about members and their health, as lines or as a table. The order of the
+ * columns is the same in all versions, but newer ones have more of them.
  */
 export const etcdctlReader: ConfigReader = {
   id: 'etcdctl',
   name: 'etcdctl',
-  canRead: (text) => text.split('\n', 400).some((line) => memberIn(line) !== undefined),
+  canRead: (text) =>
+    text.split('\n', 400).some((line) => {
+      const found = memberIn(line);
+      return found?.id !== undefined || found?.isHealthy === false;
+    }),
   read: (text, file) => {
     const notes = new FileNotes(file);
-    const members: Member[] = [];
-    const states: Fact[] = [];
-    const versions = new Set<string>();
-    let first: number | undefined;
+    const rows: Row[] = [];
+    const alarms = new Map<string, number>();
+    let isWhole = true;
     for (const [at, line] of text.split('\n').entries()) {
-      const found = memberIn(line);
-      if (found === undefined && /^[| ]*[0-9a-f]{12,16}\b.*:2380\b/.test(line))
+      const found = memberIn(line) ?? healthById(line, rows);
+      const alarm = /\balarm:(NOSPACE|CORRUPT)\b/.exec(line)?.[1];
+      if (alarm !== undefined) alarms.set(alarm, at + 1);
+      if (found !== undefined)
+        rows.push({ ...found, of: hostOf(found), at: { file, line: at + 1 } });
+      else if (/^[| ]*[0-9a-f]{12,16}\b.*:2380\b/.test(line)) {
         notes.leaveOut(at + 1, 'row', /[0-9a-f]{12,16}/.exec(line)?.[0]);
-      if (found === undefined) continue;
-      first ??= at + 1;
-      const hosts = [...new Set(found.urls.map(hostOfUrl))].filter(
-        (host) => host !== '' && !isLoopback(host),
-      );
-      if (found.version !== undefined) versions.add(found.version);
-      const clues = hosts.map((host) => clueOf(host));
-      const names = [...found.names, ...clues.flatMap((clue) => clue.names)];
-      const addresses = clues.flatMap((clue) => clue.addresses);
-      if (names.length + addresses.length === 0) continue;
-      members.push({ names, addresses, ...(found.learner && { learner: true }) });
-      if (found.unstarted) states.push(unstartedFact({ file, line: at + 1 }, { names, addresses }));
+        isWhole = false;
+      }
     }
-    if (members.length === 0) return { ok: false, message: message(texts.onlyItself) };
-    const line = first ?? 1;
-    if (members.length === 1) notes.add(line, texts.one);
-    const [version] = [...versions];
-    const settings = versions.size === 1 && version !== undefined ? { version } : {};
+    const listed = rows.filter(({ isHealthy }) => isHealthy === undefined).length;
+    const members = rows
+      // A user can still ask an endpoint whose member was removed.
+      .filter(({ id, of }) => (listed === 0 || id !== undefined) && keyOf(of) !== undefined)
+      .map(({ of, learner }) => ({ ...of, ...(learner && { learner }) }));
+    const at = rows[0]?.at;
+    if (!at || members.length === 0) return { ok: false, message: message(texts.onlyItself) };
+    if (members.length === 1) notes.add(at.line, texts.one);
+    for (const [alarm, line] of alarms) notes.leaveOut(line, 'alarm', alarm);
+    // A terminal can have several runs of a command, of which the last one counts.
+    const latest = (some: Row[]) => [...new Map(some.map((row) => [keyOf(row.of), row])).values()];
+    const answers = rows.filter(({ isHealthy, of }) => isHealthy !== undefined && keyOf(of));
+    const leaders = latest(answers.filter(({ id, isHealthy }) => id ?? !isHealthy));
+    if (leaders.filter(({ leads }) => leads).length > 1) notes.leaveOut(at.line, 'leaders');
+    const [version, other] = new Set(rows.flatMap((row) => row.version ?? []));
+    const settings = version !== undefined && other === undefined ? { version } : {};
     return {
       ok: true,
-      facts: [{ kind: 'etcd', at: { file, line }, members, settings }, ...states],
+      facts: [
+        { kind: 'etcd', at, members, settings, ...(isWhole && listed > 0 && { listed }) },
+        ...rows.flatMap((row) => (row.unstarted ? unstartedFact(row.at, row.of) : [])),
+        ...latest(answers).flatMap((row): Fact[] =>
+          row.isHealthy
+            ? []
+            : [{ kind: 'state', at: row.at, of: row.of, fault: 'member-unhealthy' }],
+        ),
+      ],
       notes: notes.all,
     };
   },
@@ -63,29 +79,75 @@ export function unstartedFact(at: FileLine, of: HostReference): Fact {
 }
 
 interface Printed {
-  readonly names: readonly string[];
   readonly urls: readonly string[];
-  readonly learner: boolean;
-  readonly unstarted: boolean;
+  readonly id?: string;
+  readonly name?: string;
+  readonly learner?: boolean;
+  readonly leads?: boolean;
+  readonly unstarted?: boolean;
+  /** Absent in the list of members, which calls a dead one “started”. */
+  readonly isHealthy?: boolean;
   readonly version?: string;
+}
+
+type Row = Printed & { readonly of: HostReference; readonly at: FileLine };
+
+const keyOf = ({ names, addresses }: HostReference): string | undefined => addresses[0] ?? names[0];
+
+function hostOf({ name, urls }: Printed): HostReference {
+  const clues = [...new Set(urls.map(hostOfUrl))]
+    .filter((host) => host !== '' && !isLoopback(host))
+    .map((host) => clueOf(host));
+  return {
+    names: [...(name ? [name] : []), ...clues.flatMap(({ names }) => names)],
+    addresses: clues.flatMap(({ addresses }) => addresses),
+  };
+}
+
+/** `cluster-health` of API version 2 names a member by its ID. */
+function healthById(line: string, rows: readonly Row[]): Printed | undefined {
+  const [, id, state] = /^member ([0-9a-f]+) is (healthy|unhealthy|unreachable)/.exec(line) ?? [];
+  const row = id === undefined ? undefined : rows.find((each) => each.id === id);
+  return row && { urls: row.urls, isHealthy: state === 'healthy' };
+}
+
+/** Rows of `talosctl etcd members` and of API version 2 get the cells of `member list`. */
+function cellsOf(line: string): string[] {
+  const words = line.split(/\s+/);
+  const [first = '', second = '', third = '', fourth = ''] = words;
+  if (memberId.test(second) && url.test(fourth)) return [second, 'started', ...words.slice(2)];
+  if (second.startsWith('name=') && third.startsWith('peerURLs='))
+    return [
+      first.slice(0, -1),
+      'started',
+      ...words.slice(1, 4).map((each) => each.replace(/^\w+=/, '')),
+    ];
+  const boxed = /^\|(.*)\|$/.exec(line)?.[1];
+  return (boxed?.split('|') ?? line.split(/[,;\t]/)).map((cell) => cell.trim());
 }
 
 function memberIn(printed: string): Printed | undefined {
   // Text from a web page can have no-break spaces.
-  const line = printed.normalize('NFKC');
-  const boxed = /^\s*\|(.*)\|\s*$/.exec(line)?.[1];
-  const cells = (boxed?.split('|') ?? line.split(/[,;\t]/)).map((cell) => cell.trim());
+  const line = printed.normalize('NFKC').trim();
+  const [, asked = '', state] =
+    /^(\S+) is (healthy|unhealthy): (?:successfully|failed to) /.exec(line) ??
+    /^Failed to get the status of endpoint (\S+)/.exec(line) ??
+    [];
+  if (endpoint.test(asked)) return { urls: [asked], isHealthy: state === 'healthy' };
+  const cells = cellsOf(line);
   const [first = '', second = '', third = ''] = cells;
   const flags = cells.filter((cell) => cell === 'true' || cell === 'false');
-  if (/^[0-9a-f]{1,16}$/.test(first) && (second === 'started' || second === 'unstarted')) {
+  if (memberId.test(first) && (second === 'started' || second === 'unstarted')) {
     const urls = cells.slice(3).flatMap((cell) => cell.split(',').filter((part) => url.test(part)));
     if (urls.length === 0) return undefined;
-    const names = third === '' ? [] : [third];
-    return { names, urls, learner: flags[0] === 'true', unstarted: second === 'unstarted' };
+    const unstarted = second === 'unstarted';
+    return { id: first, name: third, urls, learner: flags[0] === 'true', unstarted };
   }
-  const isEndpoint = /^(?:https?:\/\/)?\S+:\d+$/.test(first) && /^[0-9a-f]{1,16}$/.test(second);
-  if (!isEndpoint || !/^\d+\.\d+\.\d+$/.test(third)) return undefined;
-  // The first flag marks the leader.
-  const learner = flags[1] === 'true';
-  return { names: [], urls: [first], learner, unstarted: false, version: third };
+  if (!endpoint.test(first)) return undefined;
+  if (second === flags[0] && /^[\d.]+[mμ]?s$/.test(third))
+    return { urls: [first], isHealthy: second === 'true' };
+  if (!memberId.test(second) || !/^\d+\.\d+\.\d+$/.test(third)) return undefined;
+  const [leads, learner] = [flags[0] === 'true', flags[1] === 'true'];
+  const isHealthy = !line.includes('etcdserver: no leader');
+  return { id: second, urls: [first], leads, learner, isHealthy, version: third };
 }

@@ -14,15 +14,19 @@ const texts = localizedTexts({
 /** The first line of the output of `kubectl get nodes`, also with `-o wide`, `-L` and a context. */
 const head = /^[ \t\xA0]*NAME[ \t\xA0]+STATUS[ \t\xA0]+ROLES[ \t\xA0]+AGE[ \t\xA0]+VERSION\b.*$/m;
 
+/** A row, for output with `--no-headers` or without its first line. */
+const row = /^[a-z\d][\w.-]* +(?:Not)?Ready\S* +\S+ +\d\w* +v1\.\d/;
+const usualHead = 'NAME STATUS ROLES AGE VERSION INTERNAL-IP';
+
 export function isNodeTable(text: string): boolean {
-  return head.test(text);
+  return head.test(text) || row.test(text);
 }
 
 /** Reads the table that `kubectl get nodes` prints. It has no sizes, and zones only with `-L`. */
 export function readNodeTable(text: string, file: string, notes: FileNotes): ConfigReading {
   const lines = text.split('\n');
   const from = lines.findIndex((line) => head.test(line));
-  const heads = cellsOf(lines[from] ?? '');
+  const heads = cellsOf(lines[from] ?? usualHead);
   const machines: HostFact[] = [];
   const states: Fact[] = [];
   for (const [at, line] of lines.slice(from + 1).entries()) {
@@ -42,7 +46,8 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
       at: place,
       machine,
       roles: rolesIn(cell('ROLES')),
-      isNode: true,
+      // Without its first line, this can be what grep has left of the table.
+      ...(from < 0 ? { isOnlyOwn: true } : { isNode: true }),
       ...omitUndefined({
         version: readKubernetesVersion(cell('VERSION')),
         region: cell('REGION'),
@@ -50,7 +55,7 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
       }),
     });
   }
-  const line = from + 1;
+  const line = Math.max(from + 1, 1);
   const masters = machines.filter(({ roles }) => roles.includes('control-plane'));
   if (masters.length === 0) notes.add(line, texts.noMasters);
   notes.add(line, texts.less);

@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import { buildBundle } from '../../bundle/bundle.ts';
+import { completeDesign } from '../../bundle/complete-design.ts';
+import { withListedHosts } from '../../design/commands/table/draw-list.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { blankTopology } from '../../design/model/blank-topology.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { importFiles } from '../../testing/imported.ts';
+import { listedDesign } from '../../testing/pasted-rows.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { wholeStatement } from '../../verdict/statement/statement.ts';
+
+type Line = (n: number) => string;
+
+const all = [1, 2, 3];
+const lines = (line: Line, some = all): string => some.map((n) => `${line(n)}\n`).join('');
+const url = (n: number, port = 2379): string => `https://10.0.0.1${n}:${port}`;
+const node: Line = (n) => `s${n}  Ready  control-plane,etcd  4d  v1.36.2+k3s1  10.0.0.1${n}`;
+const nodes = { 'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${lines(node)}` };
+const member: Line = (n) => `a${n}, started, s${n}, ${url(n, 2380)}, ${url(n)}, false`;
+const oldMember: Line = (n) => `a${n}: name=s${n} peerURLs=${url(n, 2380)} clientURLs=${url(n)}`;
+const status = (n: number, leads = n === 1): string =>
+  `${url(n)}, a${n}, 3.6.5, 2 MB, ${leads}, false, 6, 9, 9, `;
+const healthy: Line = (n) => `${url(n)} is healthy: successfully committed proposal: took = 9ms`;
+const unhealthy: Line = (n) => `${url(n)} is unhealthy: failed to commit proposal: timeout`;
+const withOutput = (text: string) => importFiles({ ...nodes, 'output.txt': text });
+const verdictOf = (design: Topology): string =>
+  renderMessage(wholeStatement(sayVerdict(indexTopology(design))), 'en');
+const servers = (more: Line) =>
+  Object.fromEntries(
+    all.map((n) => [
+      `s${n}/etc/rancher/k3s/config.yaml`,
+      `tls-san: [10.0.0.100]\n${n === 1 ? 'cluster-init: true' : 'server: https://10.0.0.100:6443'}\n${more(n)}\n`,
+    ]),
+  );
+
+describe('what etcd prints', () => {
+  it.each<[string, Line, Line]>([
+    ['endpoint health', healthy, unhealthy],
+    ['its table', (n) => `| ${url(n)} | true | 9ms | |`, (n) => `| ${url(n)} | false | 5s | x |`],
+    ['endpoint status', status, (n) => `Failed to get the status of endpoint ${url(n)} (timeout)`],
+    ['cluster-health', oldMember, (n) => `${oldMember(n)}\nmember a${n} is unhealthy`],
+  ])('fails exactly the members that %s calls failed', async (_name, good, bad) => {
+    for (let set = 0; set < 8; set += 1) {
+      const failed = all.filter((n) => set & (1 << (n - 1)));
+      const read = await withOutput(lines((n) => (failed.includes(n) ? bad(n) : good(n))));
+      expect(read.topology.hosts.flatMap(({ name, faults }) => (faults ? name : []))).toEqual(
+        failed.map((n) => `s${n}`),
+      );
+      expect(verdictOf(read.topology).startsWith('Survives')).toBe(set === 0);
+    }
+  });
+
+  it('believes the later of two answers', async () => {
+    const text = lines(unhealthy) + lines(status) + lines((n) => status(n, n === 2));
+    expect(await withOutput(text)).toMatchObject({ alarms: [], leftOut: [] });
+  });
+
+  it('adds no member that the list lacks', async () => {
+    expect((await withOutput(lines(member) + unhealthy(4))).members).toHaveLength(3);
+    const read = await withOutput(lines(member, [1, 2]));
+    expect(verdictOf(read.topology)).toContain('Fails if s1 or s2');
+    expect((await withOutput(lines(status, [1, 2]))).members).toHaveLength(3);
+  });
+
+  it.each<[string, Line]>([
+    ['alarm NOSPACE', (n) => `${status(n)}memberID:1 alarm:NOSPACE`],
+    ['leaders output.txt:1', (n) => status(n, true)],
+  ])('is incomplete with %s', async (entry, line) => {
+    expect((await withOutput(lines(line))).leftOut).toEqual([entry]);
+  });
+
+  it('has the learners of Talos', async () => {
+    const row: Line = (n) => `10.0.0.11  a${n}  s${n}  ${url(n, 2380)}  ${url(n)}  ${n === 3}`;
+    expect(verdictOf((await withOutput(lines(row))).topology)).toContain('Fails if s1 or s2');
+  });
+});
+
+it('reads nodes without the first line of their table', async () => {
+  const { masters } = await importFiles({ 'nodes.txt': lines(node).replace(/ {2}10\..*/g, '') });
+  expect(masters).toEqual(['s1', 's2', 's3']);
+});
+
+it('gives no server the address that several advertise', async () => {
+  const { masters } = await importFiles(servers(() => 'advertise-address: 10.0.0.100'));
+  expect(masters).toEqual(['s1', 's2', 's3']);
+});
+
+it('gives no host the address of a forwarded ssh port', async () => {
+  const host: Line = (n) =>
+    `  - { role: controller, hostname: s${n}, ssh: { address: 127.0.0.1, port: 220${n} } }`;
+  const text = `apiVersion: k0sctl.k0sproject.io/v1beta1\nspec:\n  hosts:\n${lines(host)}`;
+  expect((await importFiles({ 'k0sctl.yaml': text })).masters).toEqual(['s1', 's2', 's3']);
+});
+
+it.each([
+  ['cluster-cidr: 10.50.0.0/16', ['unequal cluster-cidr']],
+  ['secrets-encryption: true', ['unequal secrets-encryption']],
+  ['cluster-cidr: 10.42.0.0/16', []],
+])('compares servers of k3s if only one has %s', async (line, entries) => {
+  expect((await importFiles(servers((n) => (n === 3 ? line : '')))).leftOut).toEqual(entries);
+});
+
+it('names a host once if several of its parts have stopped', async () => {
+  const read = await importFiles({
+    ...nodes,
+    's2/etc/quorate/collected.txt': '# Collected by Quorate.\nhost s2\nstopped k3s\n',
+  });
+  expect(verdictOf(read.topology)).toContain(': s2 does not work');
+});
+
+it('keeps the name of a VIP without holders, and asks what answers there', async () => {
+  const text = `10.0.0.10 k8s-api-vip\n${lines((n) => `10.0.0.1${n} mgmt-cp-0${n}`)}`;
+  const listed = await listedDesign(text);
+  const pasted = withListedHosts(blankTopology(), listed);
+  const again = withListedHosts(pasted, listed);
+  for (const design of [pasted, again, (await importFiles({ hosts: text })).topology]) {
+    expect(design.endpoints).toMatchObject([{ name: 'k8s-api-vip', address: '10.0.0.10' }]);
+    expect(verdictOf(design)).toContain('a redundant load balancer answers at 10.0.0.10');
+  }
+});
+
+it('takes the second addresses in its own firewall rules for no further hosts', async () => {
+  const design = topology()
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .cluster({
+      podSubnets: ['10.244.0.0/16', 'fd01::/56'],
+      serviceSubnets: ['10.96.0.0/16', 'fd02::/112'],
+    })
+    .with(({ hosts }) => {
+      for (const [at, host] of hosts.entries())
+        Object.assign(host, { addresses: [...(host.addresses ?? []), `fd00::1${at}`] });
+    })
+    .build();
+  const { files } = buildBundle(design, { language: 'en', complete: completeDesign(design) });
+  const leftOutWith = async (table: string) => {
+    const texts = files
+      .filter(({ path }) => /^hosts\/[^/]+\/etc\//.test(path))
+      .map(({ path, content }) => [path, content.replaceAll('inet k8s_ha_', table)] as const);
+    return (await importFiles(Object.fromEntries(texts))).leftOut;
+  };
+  expect(await leftOutWith('inet k8s_ha_')).toEqual([]);
+  expect((await leftOutWith('inet other_')).join()).toContain('address fd00::');
+});
