@@ -16,14 +16,14 @@ const texts = localizedTexts({
 
 /** Lists the values that Quorate chose, the errors and the verdict of a bundle. */
 export function bundleSummary(
-  { verdict, chosen, errors, installer, isAlsoForKubeadm }: DesignBundle,
+  { verdict, chosen, errors, installer, files, isAlsoForKubeadm }: DesignBundle,
   language: Language,
 ): string[] {
   const say = (text: Message): string => plainText(renderMessage(text, language));
   const list = (title: Message, items: readonly Message[]): string[] =>
     items.length === 0 ? [] : [say(title), ...items.map((item) => `  ${say(item)}`)];
   return [
-    ...(installer === 'kubeadm' ? [] : [say(describeScope(installer, isAlsoForKubeadm))]),
+    ...(installer === 'kubeadm' ? [] : [say(describeScope(installer, files, isAlsoForKubeadm))]),
     ...list(message(texts.draft), chosen),
     ...list(message(texts.errors, { count: errors.length }), errors),
     say(verdict),

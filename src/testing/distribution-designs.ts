@@ -19,7 +19,10 @@ export function chooseInstaller(installer: InstallerId, design: Topology): Topol
 
 const company: Partial<Cluster> = {
   endpoint: 'api.corp.internal',
-  registryMirrors: ['docker.io=https://mirror.corp.internal', '_default=https://all.corp.internal'],
+  registryMirrors: [
+    'docker.io=https://mirror.corp.internal/v2/hub',
+    '_default=https://all.corp.internal',
+  ],
   httpProxy: 'http://proxy.corp.internal:3128',
   auditLog: true,
   encryptSecrets: true,

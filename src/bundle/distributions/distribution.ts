@@ -24,7 +24,7 @@ export interface DistributionGuide {
 
 export interface Distribution {
   /** The path in the bundle of the file that sets up a node. */
-  readonly fileOf: (at: SiteHost) => string;
+  readonly fileOf: (at: Pick<SiteHost, 'folder'>) => string;
   readonly files: (nodes: ClusterNodes) => readonly BundleFile[];
   readonly guide: (nodes: ClusterNodes) => DistributionGuide;
 }

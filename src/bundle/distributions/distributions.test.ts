@@ -92,3 +92,33 @@ it.each(['talos', 'k0s'] as const)('does not call the VIP of %s kube-vip', (inst
     [],
   );
 });
+
+it('keeps Talos from adding /v2 to a mirror that has it', () => {
+  const registryMirrors = ['docker.io=https://m.corp/v2/hub', 'quay.io=https://q.corp'];
+  const patch = exported({ installer: 'talos' }, { registryMirrors })('all.yaml');
+  expect(patch).toContain('/v2/hub\n    overridePath: true');
+  expect(patch.match(/overridePath/g)).toHaveLength(1);
+});
+
+it('tells k0s its family, which a DNS name does not show', () => {
+  const file = exported(
+    { installer: 'k0s', front: 'pair', setting: 'company' },
+    { podSubnets: ['fd10::/56'], serviceSubnets: ['fd20::/112'] },
+  );
+  expect(file('k0sctl.yaml')).toContain('primaryAddressFamily: IPv6');
+});
+
+it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
+  'has a step for the backup target of %s',
+  (installer) => {
+    const readme = exported({ installer })('README.md');
+    expect(readme).toMatch(/^\d+\. Set up a job .*`backup\.example\.internal`/m);
+    expect(readme).not.toMatch(/ignore these.*Backup target/);
+  },
+);
+
+it('does not claim to have the settings of an installer without its files', () => {
+  expect(exported({ installer: 'k0s', hasEtcdHosts: true })('README.md')).not.toContain(
+    'have its settings',
+  );
+});

@@ -54,6 +54,15 @@ export const distributionExporter: Exporter = {
   },
 };
 
+/** Whether a bundle has the input files of the installer, in the folder of any host. */
+export function hasDistributionFiles(
+  id: DistributionId,
+  files: readonly { readonly path: string }[],
+): boolean {
+  const end = distributions[id].fileOf({ folder: '' });
+  return files.some(({ path }) => path.endsWith(end));
+}
+
 const isAddressed = (at: SiteHost): at is AddressedHost => at.address !== undefined;
 
 /** Returns the nodes, or the reason why there are no files for them. */

@@ -1,5 +1,5 @@
 import { freeRouterId } from '../../design/commands/add-endpoint.ts';
-import { forwardsAllPorts } from '../../design/graph/flows.ts';
+import { forwardsAllPorts } from '../../design/graph/installer-proxy.ts';
 import { podNetworks } from '../../design/graph/pod-networks.ts';
 import { subnetOf } from '../../design/graph/virtual-ips.ts';
 import { parseCidr } from '../../design/model/ip.ts';
@@ -55,7 +55,10 @@ export function k0sFiles(nodes: ClusterNodes): BundleFile[] {
   return [{ path: k0sctlPath, content, mode: 0o644, syntax: 'yaml' }];
 }
 
-/** The address that the nodes use. Without it, each worker gets a proxy. k0s cannot have both. */
+/**
+ * The address that the nodes use. Without it, each worker gets a proxy. k0s cannot have both.
+ * It has no port, because k0s would send joining masters to that port, too.
+ */
 export function k0sExternalAddress({ index, site }: ClusterNodes): string | undefined {
   return forwardsAllPorts(index) ? site.endpoint.host : undefined;
 }
@@ -139,7 +142,8 @@ function clusterSpec(nodes: ClusterNodes): YamlValue {
       podCIDR,
       serviceCIDR,
       dualStack: isDual ? { enabled: true, IPv6podCIDR, IPv6serviceCIDR } : undefined,
-      primaryAddressFamily: isDual && isIpv6(cluster.serviceSubnets[0] ?? '') ? 'IPv6' : undefined,
+      // Behind a DNS name, k0s assumes IPv4, and then looks up only the A records of that name.
+      primaryAddressFamily: isIpv6(cluster.serviceSubnets[0] ?? '') ? 'IPv6' : undefined,
       clusterDomain: dnsName(cluster.dnsDomain),
       controlPlaneLoadBalancing: builtInVip(nodes),
       nodeLocalLoadBalancing:

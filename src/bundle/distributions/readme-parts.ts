@@ -21,6 +21,8 @@ const texts = localizedTexts({
     'They do not cover an etcd outside {installer}, an installation without the Internet, your company’s CA or upgrades.',
   record:
     'Make {name} resolve to “{endpoint}” in your DNS servers, for the nodes and for your computer.',
+  backup:
+    'Set up a job that regularly copies a snapshot of etcd to {target}. These files do not do that. “Good to know” says how to get a snapshot.',
   lostTitle: 'If {host} is lost',
   same: 'After the installation, this host has no special role. While etcd has its quorum, replace it like any other.',
   few: 'With fewer than three members, etcd has no quorum without this host. Restore a snapshot, as the documentation of {installer} describes.',
@@ -54,7 +56,7 @@ export function distributionReadme(
   const [replace, ...commands] = guide.replacement;
   return {
     facts: guide.facts,
-    steps: [...nameSteps(nodes), ...guide.steps],
+    steps: [...nameSteps(nodes), ...guide.steps, ...backupSteps(nodes)],
     before: [heading(2, texts.limitsTitle), message(texts.never, { installer }), noteList(limits)],
     after: [
       heading(2, message(texts.lostTitle, { host: nodes.founder.name })),
@@ -72,6 +74,11 @@ function nameSteps(nodes: ClusterNodes): ReadmeStep[] {
   const name = dnsName(clientHost(nodes));
   if (name === undefined || name === drawn || endpoint?.kind === 'dns') return [];
   return [[message(texts.record, { name: inlineCode(name), endpoint: drawn })]];
+}
+
+function backupSteps({ etcd }: ClusterNodes): ReadmeStep[] {
+  const target = etcd.backupTarget?.trim() ?? '';
+  return target === '' ? [] : [[message(texts.backup, { target: inlineCode(target) })]];
 }
 
 function podNetworkSection(

@@ -1,3 +1,4 @@
+import { hasRegistryApiPath } from '../../format/hosts-toml.ts';
 import { installers } from '../../design/model/installer.ts';
 import { ipFamily } from '../../design/model/ip.ts';
 import { proxyVariables } from '../../design/site/proxy.ts';
@@ -28,7 +29,8 @@ export const talosPatches = {
   masters: 'tools/talos/masters.yaml',
 } as const;
 
-export const talosHostPatch = ({ folder }: SiteHost): string => `${folder}/talos.yaml`;
+export const talosHostPatch = ({ folder }: Pick<SiteHost, 'folder'>): string =>
+  `${folder}/talos.yaml`;
 
 export const talosType = ({ controlPlane }: SiteHost): string =>
   controlPlane === undefined ? 'worker' : 'controlplane';
@@ -75,7 +77,7 @@ function forAll(nodes: ClusterNodes): YamlValue[] {
       apiVersion,
       kind: 'RegistryMirrorConfig',
       name,
-      endpoints: urls.map((url) => ({ url })),
+      endpoints: urls.map((url) => ({ url, overridePath: hasRegistryApiPath(url) || undefined })),
     })),
   ];
 }

@@ -106,11 +106,7 @@ function ignoredSettings(id: DistributionId, { cluster, etcd, index }: ClusterNo
   if (hosts.some(({ kubeadm }) => isSet(kubeadm))) ofCluster.push('kubeadm');
   if (id === 'k0s' && isSet(cluster.sshJumpHost) && k0sBastion(cluster) === undefined)
     ofCluster.push('sshJumpHost');
-  const ofEtcd = [
-    'backupTarget',
-    'certificateDays',
-    ...(etcd.placement === 'external' ? ['version'] : []),
-  ];
+  const ofEtcd = ['certificateDays', ...(etcd.placement === 'external' ? ['version'] : [])];
   return [
     ...Array.from(new Set(ofCluster), (key) => propertyLabels('cluster', [key])),
     ...ofEtcd.filter((key) => isSet(etcd[key])).map((key) => propertyLabels('etcd-cluster', [key])),

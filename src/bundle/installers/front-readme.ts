@@ -1,9 +1,10 @@
+import { furtherPortNames, impliedProxyOf } from '../../design/graph/installer-proxy.ts';
+import { hasDistributionFiles } from '../distributions/distributions.ts';
 import {
   isDistribution,
   installers,
   installerOf,
   answersReadyz,
-  furtherPortNames,
   outsideAsksReadyz,
   type InstallerId,
 } from '../../design/model/installer.ts';
@@ -106,9 +107,13 @@ export const frontReadmeExporter: Exporter = {
 };
 
 /** Says what the bundle of another installer is for. */
-export function describeScope(installer: InstallerId, isAlsoForKubeadm = false): Message {
+export function describeScope(
+  installer: InstallerId,
+  files: readonly Pick<BundleFile, 'path'>[],
+  isAlsoForKubeadm = false,
+): Message {
   const data = { installer: installers[installer].name };
-  if (isDistribution(installer))
+  if (isDistribution(installer) && hasDistributionFiles(installer, files))
     return joinWithSpaces(message(texts.toolScope, data), message(texts.neverRun, data));
   const scope = message(hasHostFile(installer) ? texts.toolScope : texts.scope, data);
   return isAlsoForKubeadm ? joinWithSpaces(scope, message(texts.kubeadmToo, data)) : scope;
@@ -121,7 +126,8 @@ function readme(
 ): string {
   const { index, site, source, header, chosen, errors, language } = context;
   const { metadata, cluster } = index.topology;
-  const { name: installer, proxy, etcd } = installerOf(cluster);
+  const { name: installer, etcd } = installerOf(cluster);
+  const proxy = impliedProxyOf(index);
   const own = distributionReadme(context, limits);
   const steps: readonly ReadmeStep[] = [
     [texts.firewalls],
@@ -132,7 +138,7 @@ function readme(
     [
       hiddenComment(header),
       heading(1, metadata.name || 'Kubernetes'),
-      describeScope(cluster.installer ?? 'kubeadm', context.isAlsoForKubeadm),
+      describeScope(cluster.installer ?? 'kubeadm', written, context.isAlsoForKubeadm),
       verdictBlocks(context),
       generalNoteBlocks(source),
       pictureBlock(written),
@@ -164,7 +170,7 @@ function readme(
         ...(installerOf(cluster).answersReadyz === false && answersReadyz(cluster) === false
           ? [message(texts.noReadyz, { installer })]
           : []),
-        ...(proxy?.isAlways === true ? [message(texts.builtIn, { proxy: proxy.name })] : []),
+        ...(proxy === undefined ? [] : [message(texts.builtIn, { proxy: proxy.name })]),
         ...(own?.facts ??
           (etcd === undefined ? [] : [message(texts.data, { folder: inlineCode(etcd.folder) })])),
         message(texts.topology),
@@ -181,7 +187,7 @@ function frontSteps({ index, site }: ExportContext, written: readonly BundleFile
     has(`${folder}/install.sh`) ? [inlineCode(folder)] : [],
   );
   const target = inlineCode(`tcp/${cluster.apiServerPort}`);
-  const ports = furtherPortNames(cluster).map((port) => inlineCode(port));
+  const ports = furtherPortNames(index).map((port) => inlineCode(port));
   const check = outsideAsksReadyz(cluster) ? texts.readyz : texts.tcp;
   return [
     ...(folders.length > 0 ? [message(texts.balancers, { folders })] : []),

@@ -1,4 +1,5 @@
-import { answersReadyz, furtherPortNames } from '../../design/model/installer.ts';
+import { furtherPortNames } from '../../design/graph/installer-proxy.ts';
+import { answersReadyz } from '../../design/model/installer.ts';
 import { command } from '../../format/shell.ts';
 import { backendsOf } from '../../design/graph/topology-index.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
@@ -151,7 +152,7 @@ class Page {
     const { cluster } = this.#context.index.topology;
     const { request, status, login, interval, timeout, fall, rise } = requirementsFor(usualTimes);
     const asksReadyz = answersReadyz(cluster) === true;
-    const ports = furtherPortNames(cluster).map((port) => inlineCode(port));
+    const ports = furtherPortNames(this.#context.index).map((port) => inlineCode(port));
     const rows = [...(asksReadyz ? [request, status, login] : []), interval, timeout, fall, rise];
     return [
       this.#settings([
@@ -200,7 +201,7 @@ class Page {
     const sources = networksOf(sourceAddresses);
     const front = address.trim() === '' ? name : address.trim();
     const from = sources.length === 0 ? texts.askSources : sources.join(', ');
-    const further = furtherPortNames(this.#context.index.topology.cluster);
+    const further = furtherPortNames(this.#context.index);
     const ports = (first: number): Inline => inlineCode([`tcp/${first}`, ...further].join(', '));
     return tableBlock(
       [texts.from, texts.to, texts.port],

@@ -9,7 +9,7 @@ import {
 } from '../model/installer.ts';
 import { installerGap, usualKubernetesVersion } from '../model/releases/installers.ts';
 import type { Cluster, Component, Endpoint, Topology } from '../model/topology.ts';
-import { isUnknown } from '../model/unknown.ts';
+import { isImportedDesign } from '../model/unknown.ts';
 
 /**
  * Changes what belongs to the installer, after another one was chosen: version, API port, timers of
@@ -17,7 +17,7 @@ import { isUnknown } from '../model/unknown.ts';
  */
 export function followInstaller(before: Cluster, topology: Topology): Topology {
   const { cluster } = topology;
-  if (installerOf(before) === installerOf(cluster) || isImported(topology)) return topology;
+  if (installerOf(before) === installerOf(cluster) || isImportedDesign(topology)) return topology;
   const old = usualEtcdTimers(before);
   const checked = <Each extends Component | Endpoint>(each: Each): Each => {
     const healthCheck = checkAfter(before, cluster, each);
@@ -39,10 +39,6 @@ export function followInstaller(before: Cluster, topology: Topology): Topology {
     components: topology.components.map(checked),
     endpoints: withShownNames(topology).map(checked),
   };
-}
-
-function isImported(topology: Topology): boolean {
-  return topology.checks.runningVersion !== undefined || isUnknown(topology, 'kubernetes-version');
 }
 
 function versionAfter(before: Cluster, cluster: Cluster): string {

@@ -69,6 +69,8 @@ export interface Installer {
   };
   /** Whether it can set up nodes that run etcd and no API server. */
   readonly hasEtcdServers?: true;
+  /** Whether a node exits unless it has an address in each family of the pod networks. */
+  readonly needsEachFamily?: true;
   readonly hasOnlyStackedEtcd?: true;
   /** Whether its own etcd serves clients only on 127.0.0.1. */
   readonly hasLocalEtcdClients?: true;
@@ -152,6 +154,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     },
     hasKubeletTunnel: true,
     hasEtcdServers: true,
+    needsEachFamily: true,
     isOneProcess: true,
     savesSnapshots: true,
   },
@@ -176,6 +179,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     fixedApiPort: 6443,
     hasKubeletTunnel: true,
     hasEtcdServers: true,
+    needsEachFamily: true,
   },
   /**
    * Source: siderolabs/talos, pkg/machinery/constants/constants.go, pkg/machinery/config/types/network,
@@ -251,11 +255,6 @@ export function joinPortOf(cluster: Cluster, apiPort: number): number {
 }
 
 type ApiSettings = Pick<Cluster, 'installer' | 'apiServerOptions'>;
-
-/** The further ports, as `tcp/9345`. */
-export function furtherPortNames(cluster: Cluster): string[] {
-  return installerOf(cluster).ports.map(({ port }) => `tcp/${port}`);
-}
 
 /**
  * Whether the API servers answer /readyz without credentials, which health checks do not have.

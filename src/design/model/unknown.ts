@@ -214,3 +214,8 @@ export function withoutAssumedValues(topology: Topology): Topology {
 export function factKey({ fact, element = '' }: UnknownFact): string {
   return `${fact} ${element}`;
 }
+
+/** Whether the design describes a running cluster, which the exported files did not set up. */
+export function isImportedDesign(topology: Topology): boolean {
+  return topology.checks.runningVersion !== undefined || isUnknown(topology, 'kubernetes-version');
+}

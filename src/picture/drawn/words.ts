@@ -1,4 +1,4 @@
-import { builtInProxyOf } from '../../design/graph/node-proxy.ts';
+import { impliedProxyOf } from '../../design/graph/installer-proxy.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { hasProxy, softwareNames } from '../../design/model/load-balancer-settings.ts';
 import { localizedTexts, type Localized } from '../../design/model/message.ts';
@@ -125,7 +125,5 @@ export function programInstead(component: Component): string | undefined {
 
 /** Whether the installer gives each worker a proxy that the design does not show. */
 export function hasUndrawnProxies(index: TopologyIndex): boolean {
-  return (
-    builtInProxyOf(index)?.isAlways === true && nodeProxyOf(index.topology.endpoints) === undefined
-  );
+  return impliedProxyOf(index) !== undefined && nodeProxyOf(index.topology.endpoints) === undefined;
 }

@@ -13,6 +13,7 @@ const texts = localizedTexts({
   'naming/hostname-invalid': '“{name}” is not a valid host name',
   'naming/hostname-duplicate': 'two hosts are named {name}',
   'network/family-mismatch': '{networks} are all {family}',
+  nodeFamily: '{installer} needs an {family} address on every node',
   'network/ip-invalid': '{cidr} is not a network',
   'network/pod-mask-diff': 'the pod network {cidr} is too large',
   'network/service-large': 'the service network {cidr} is too large',
@@ -22,5 +23,6 @@ const texts = localizedTexts({
 
 /** Says why the installer or etcd refuses to install the cluster. */
 export function describeRefusal({ rule, data }: InstallRefusal): Message {
-  return message(texts.refused, { why: message(texts[rule], data) });
+  const isOfNode = rule === 'network/family-mismatch' && 'installer' in data;
+  return message(texts.refused, { why: message(texts[isOfNode ? 'nodeFamily' : rule], data) });
 }

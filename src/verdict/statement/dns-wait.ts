@@ -1,3 +1,4 @@
+import { impliedProxyOf } from '../../design/graph/installer-proxy.ts';
 import { apiEndpointOf } from '../../design/graph/endpoint-target.ts';
 import { backendsOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { openConnectionWait, waitForNextAddress } from '../../design/model/dns-settings.ts';
@@ -5,6 +6,8 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 
 const texts = localizedTexts({
   wait: 'kubectl and kubelets wait up to {wait} s for each lost address, and {open} s on open connections. Other clients can differ',
+  outside:
+    'kubectl waits up to {wait} s for each lost address, and {open} s on open connections. Other clients can differ',
 });
 
 /** A DNS name survives a loss because its clients try the next address, which takes time. */
@@ -12,7 +15,6 @@ export function dnsWaitNotes(index: TopologyIndex): Message[] {
   const endpoint = apiEndpointOf(index);
   const addresses = endpoint?.kind === 'dns' ? backendsOf(index, endpoint.id).length : 0;
   if (addresses < 2) return [];
-  return [
-    message(texts.wait, { wait: waitForNextAddress(1, addresses), open: openConnectionWait }),
-  ];
+  const text = impliedProxyOf(index) === undefined ? texts.wait : texts.outside;
+  return [message(text, { wait: waitForNextAddress(1, addresses), open: openConnectionWait })];
 }

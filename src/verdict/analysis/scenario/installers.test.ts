@@ -4,6 +4,7 @@ import type { InstallerId } from '../../../design/model/installer.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import { scenarioTexts } from '../../../testing/tell-scenario.ts';
 import { topology, TopologyBuilder } from '../../../testing/topology-builder.ts';
+import { dnsWaitNotes } from '../../statement/dns-wait.ts';
 import { sayVerdict } from '../../statement/say-verdict.ts';
 import { wholeStatement } from '../../statement/statement.ts';
 
@@ -53,4 +54,23 @@ it('gives built-in programs no times of others', () => {
 it('blames no load balancer that the clients pass by', () => {
   const design = topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100', { port: 6443 });
   expect(told(design, 'm1:kube-apiserver')).toContain('clients reach only the API server on');
+});
+
+it('counts the proxy that the files give k0s, unless the cluster already runs', () => {
+  const design = () => by('k0s').loadBalancers(1, { healthCheck: 'tcp', port: 443 });
+  expect(told(design(), 'host-lb1')).toContain('The nodes keep working');
+  const running = design().with(({ checks, cluster }) => {
+    checks.runningVersion = cluster.kubernetesVersion;
+  });
+  expect(told(running, 'host-lb1')).toContain('NotReady');
+});
+
+it('lets kubelets wait for a DNS name only if they have no proxy', () => {
+  const note = (installer: InstallerId) => {
+    const masters = indexTopology(by(installer).build()).controlPlanes.map(({ id }) => id);
+    const design = by(installer).dnsName(masters).build();
+    return JSON.stringify(dnsWaitNotes(indexTopology(design)));
+  };
+  expect(note('kubeadm')).toContain('kubelets wait');
+  expect(note('rke2')).toContain('kubectl waits');
 });

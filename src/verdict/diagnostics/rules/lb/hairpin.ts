@@ -1,4 +1,4 @@
-import { builtInProxyOf } from '../../../../design/graph/node-proxy.ts';
+import { impliedProxyOf } from '../../../../design/graph/installer-proxy.ts';
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
 import { exampleDomain } from '../../../../design/model/examples.ts';
 import { reachesItself, selfAccessProblem } from '../../../../design/model/self-access.ts';
@@ -32,7 +32,7 @@ export const rule = ruleOnCloudBalancer({
     const problem = problemOf(endpoint);
     if (problem === undefined || reachesItself(index.topology.cluster, endpoint)) return false;
     // Programs on a master then never use the endpoint.
-    if (builtInProxyOf(index)?.isAlways === true) return false;
+    if (impliedProxyOf(index) !== undefined) return false;
     if (controlPlaneBackendsOf(index, endpoint.id).length === 0) return false;
     const assumes = ifUnknown(index.topology, 'master-access', endpoint.id);
     return { ...problem, data: { provider: endpoint.provider }, assumes };

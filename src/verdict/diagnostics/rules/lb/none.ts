@@ -1,3 +1,4 @@
+import { impliedProxyOf } from '../../../../design/graph/installer-proxy.ts';
 import { ensureFront } from '../../../../design/commands/layers/front.ts';
 import { hasLoadBalancing } from '../../../../design/graph/load-balancing.ts';
 import { installerOf } from '../../../../design/model/installer.ts';
@@ -24,7 +25,7 @@ export const rule = ruleOnDesign({
   references: [references.kubeadmHa, references.kubeadmConsiderations],
   wrong: (index) => {
     const masters = index.controlPlanes;
-    const { name: installer, proxy } = installerOf(index.topology.cluster);
+    const { name: installer } = installerOf(index.topology.cluster);
     const hasName = index.topology.endpoints.some(
       ({ kind, id }) => kind === 'dns' && controlPlaneBackendsOf(index, id).length > 1,
     );
@@ -32,7 +33,7 @@ export const rule = ruleOnDesign({
       masters.length > 1 &&
       !hasName &&
       !hasLoadBalancing(index) && {
-        ...(proxy?.isAlways === true
+        ...(impliedProxyOf(index)
           ? { says: 'builtIn', data: { masters: masters.length, installer } }
           : { data: { masters: masters.length } }),
         on: [clusterSettings, ...masters],

@@ -73,5 +73,17 @@ ruleTester(rule, {
       diagnostics: [{ messageId: 'nodes', targets: ['host-m3'], data: { families: 'IPv4' } }],
       fix: 'none',
     },
+    {
+      name: 'k3s with dual stack on hosts without IPv6',
+      topology: topology()
+        .cluster({
+          installer: 'k3s',
+          podSubnets: ['10.244.0.0/16', ...v6.podSubnets],
+          serviceSubnets: ['10.96.0.0/16', ...v6.serviceSubnets],
+        })
+        .stacked(3),
+      diagnostics: [{ messageId: 'installer' }],
+      fix: 'none',
+    },
   ],
 });

@@ -25,6 +25,8 @@ export const rule = ruleOnDesign({
       'Services are {families}, but there is no such address on {hosts}. kube-apiserver cannot advertise itself there.',
     masters:
       'Services are {families}, but no master has such an address, so kube-apiserver does not start.',
+    installer:
+      'Pods use {family}, but there is no such address on {hosts}. {installer} does not start there.',
   },
   why: 'An address works only on hosts with the same IP family. Kubernetes also rejects service networks in a family that pods or API servers do not have.',
   remedy: 'Use one family throughout, or give networks, masters and endpoints both.',

@@ -1,0 +1,56 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { hasUndrawnProxies } from '../../picture/drawn/words.ts';
+import { countCases } from '../../testing/count-cases.ts';
+import {
+  arbitraryDistributionShape,
+  distributionDesign,
+} from '../../testing/distribution-designs.ts';
+import { refusalsOf } from '../../verdict/conditions/refusals.ts';
+import { buildBundle } from '../bundle.ts';
+
+it('asks for the ports of k0s at the endpoint only if its nodes get no proxy', () => {
+  const reached = countCases(4);
+  fc.assert(
+    fc.property(arbitraryDistributionShape('k0s'), fc.boolean(), (shape, hasOtherPort) => {
+      const design = distributionDesign(shape);
+      for (const each of [...design.components, ...design.endpoints]) {
+        if (hasOtherPort && (each.kind === 'external-lb' || each.kind === 'load-balancer'))
+          each.port = 443;
+      }
+      if (hasOtherPort && (shape.front === 'outside' || shape.front === 'pair')) reached(design);
+      const { files } = buildBundle(design, { language: 'en' });
+      const file = (end: string) => files.find(({ path }) => path.endsWith(end))?.content ?? '';
+      const hasProxy = file('k0sctl.yaml').includes('EnvoyProxy');
+      expect(file('README.md').includes('its own proxy (Envoy)')).toBe(hasProxy);
+      expect(hasUndrawnProxies(indexTopology(design))).toBe(hasProxy && shape.front !== 'proxy');
+      expect(file('network-team.md').includes('tcp/8132')).toBe(
+        !hasProxy && shape.front === 'outside',
+      );
+      const targets = new Set(file('firewall.csv').match(/(?<=,)[\w-]+(?=,[^,]*,9443,)/g));
+      expect(targets.size === shape.masters).toBe(hasProxy);
+    }),
+    { numRuns: 40 },
+  );
+});
+
+it.each(['k3s', 'rke2'] as const)(
+  'refuses %s if a node-ip lacks a family of the pods',
+  (installer) => {
+    const reached = countCases(5);
+    fc.assert(
+      fc.property(arbitraryDistributionShape(installer), fc.nat(9), (shape, at) => {
+        const design = distributionDesign({ ...shape, setting: 'dual stack' });
+        design.hosts[at]?.addresses.splice(1);
+        const { files } = buildBundle(design, { language: 'en' });
+        const lacksOne = files.some(({ content }) => /^node-ip: [\d.]+$/m.test(content));
+        if (lacksOne) reached(design);
+        expect(refusalsOf(indexTopology(design)).map(({ rule }) => rule)).toEqual(
+          lacksOne ? ['network/family-mismatch'] : [],
+        );
+      }),
+      { numRuns: 20 },
+    );
+  },
+);
