@@ -39,4 +39,4 @@ export function ownPodNetworkSteps(cluster: Cluster): ReadmeStep[] {
 }
 
 /** Makes the folder for secrets, which git ignores, because bundles are often in a repository. */
-export const makePrivateFolder = "mkdir -p -m 700 private && echo '*' >private/.gitignore";
+export const makeSecretsFolder = "mkdir -p -m 700 private && echo '*' >private/.gitignore";

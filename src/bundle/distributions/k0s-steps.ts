@@ -2,7 +2,7 @@ import { installers } from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
-import { makePrivateFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
+import { makeSecretsFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
 import { k0sctlPath, k0sExternalAddress, k0sPasswordVariable } from './k0s.ts';
 import { bringsPodNetwork, clientUrl, mastersVip, type ClusterNodes } from './nodes.ts';
 
@@ -29,7 +29,7 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
   ];
   return {
     steps: [
-      [texts.prepare, makePrivateFolder, ...(hasVip ? password : [])],
+      [texts.prepare, makeSecretsFolder, ...(hasVip ? password : [])],
       [
         texts.apply,
         `k0sctl apply ${config} --dry-run`,

@@ -5,7 +5,7 @@ import { usesProxy } from '../../design/site/proxy.ts';
 import { command, sh } from '../../format/shell.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import {
-  makePrivateFolder,
+  makeSecretsFolder,
   ownPodNetworkSteps,
   type DistributionGuide,
   type ReadmeStep,
@@ -68,7 +68,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
   const steps: readonly (ReadmeStep | false)[] = [
     [
       texts.tokens,
-      makePrivateFolder,
+      makeSecretsFolder,
       ...['token', 'agent-token'].map(
         (name) => `[ -s private/${name} ] || (umask 077; openssl rand -hex 32 >private/${name})`,
       ),

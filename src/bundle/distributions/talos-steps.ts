@@ -8,7 +8,7 @@ import {
 import { command, sh } from '../../format/shell.ts';
 import { hostnameSlug } from '../../format/slug.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
-import { makePrivateFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
+import { makeSecretsFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
 import { clientUrl, type AddressedHost, type ClusterNodes } from './nodes.ts';
 import { talosHostPatch, talosPatches, talosType } from './talos.ts';
 
@@ -48,7 +48,7 @@ export function talosGuide(nodes: ClusterNodes): DistributionGuide {
       [texts.disk, 'DISK='],
       [
         texts.generate,
-        makePrivateFolder,
+        makeSecretsFolder,
         `[ -s private/secrets.yaml ] || talosctl gen secrets ${form} -o private/secrets.yaml`,
         [
           command(
