@@ -54,7 +54,7 @@ cat >/usr/local/sbin/apt-get <<'END'
 echo "\${0##*/} $*" >>/run/calls
 if [ "$1" = update ]; then exit 0; fi
 for package; do
-  case $package in install | -* | Dpkg*) continue ;; esac
+  case $package in install | -* | D[Pp]kg*) continue ;; esac
   if [ "\${0##*/}" = dnf ]; then
     package=$(sed -n "s|^$package ||p" /run/rpms)
   fi
@@ -192,7 +192,7 @@ echo ==
         said,
         calls,
         installed: [...calls.matchAll(/^(?:apt-get|dnf) install (.*)$/gm)].map(([, packed = '']) =>
-          packed.replaceAll(/(^| )(-\S+|Dpkg\S+)/g, '').trim(),
+          packed.replaceAll(/(^| )(-\S+|D[Pp]kg\S+)/g, '').trim(),
         ),
       };
     }

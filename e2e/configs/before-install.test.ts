@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle, type Unpacked } from './bundles.ts';
 import { describeWith, inNetns } from './tools.ts';
+import { flannelRelease } from '../../src/design/site/images.ts';
 
 /** Connects to hosts that differ in a few answers. fio prints what matters of its JSON. */
 const operator = `
@@ -36,6 +37,18 @@ cat >/run/bin/sudo <<'END'
 shift
 exec "$@"
 END
+cat >/run/bin/ip <<'END'
+#!/bin/sh
+[ -z "\${UNFIT:-}" ] || exit 1
+echo "2: eth0 inet $5/24"
+END
+cat >/run/bin/getenforce <<'END'
+#!/bin/sh
+[ -z "\${UNFIT:-}" ] || echo Enforcing
+END
+printf '#!/bin/sh\\necho ${flannelRelease.sha256}\\n' >/run/bin/sha256sum
+mount -t tmpfs tmpfs /sys/fs/cgroup
+: >/sys/fs/cgroup/cgroup.controllers
 printf '#!/bin/sh\\n' | tee /run/bin/containerd /run/bin/curl /run/bin/apt-get >/run/bin/apt-cache
 chmod +x /run/bin/*
 export PATH=/run/bin:$PATH
@@ -65,6 +78,20 @@ sh ${unpacked.folder}/checks/hosts.sh
       ],
     });
     expect(stderr).toContain('master-3: no answer from root@10.0.0.13');
+  });
+
+  it('name a wrong address, SELinux without a policy for containers, and cgroup v1', async () => {
+    const ask = `sh ${unpacked.folder}/checks/hosts.sh`;
+    const { stdout } = await inNetns(`${operator}rm /sys/fs/cgroup/cgroup.controllers
+UNFIT=yes ${ask} || echo ---
+mount -t tmpfs tmpfs /etc/default
+echo KUBELET_EXTRA_ARGS=--fail-cgroupv1=false >/etc/default/kubelet
+${ask}`);
+    const [unfit, permitted] = stdout.split('---');
+    expect(unfit).toMatch(
+      /^master-1: [^;]*address 10\.0\.0\.11[^;]*; SELinux[^;]*; this host uses cgroup v1/,
+    );
+    expect(permitted).toContain('master-1: ready');
   });
 
   it('use sudo if the design has another user than root', async () => {
@@ -140,7 +167,7 @@ sh ${reaching.folder}/checks/hosts.sh || echo failed
     writeFileSync(path.join(overlay, 'etc/fstab'), '/dev/sda2 none swap sw 0 0\n');
     const { stdout, stderr, status } = await inNetns(
       `${operator}
-for name in apt-get apt-mark curl gpg swapoff; do
+for name in apt-get apt-mark curl gpg swapoff systemctl; do
   printf '#!/bin/sh\\ncat >/dev/null\\necho "%s $*" >>/run/calls\\n' "$name" >"/run/bin/$name"
 done
 printf '#!/bin/sh\\necho "containerd github.com/containerd/containerd 1.7.24~ds1 1.7.24"\\n' >/run/bin/containerd
@@ -155,6 +182,7 @@ cat /run/calls /etc/fstab /etc/apt/sources.list.d/kubernetes.list
     expect(stdout).toContain('containerd.io\napt-mark hold kubelet kubeadm kubectl\n');
     expect(stdout).toMatch(/install .*kubelet=1\.36\.2-\* kubeadm=1\.36\.2-\* kubectl=1\.36\.2-\*/);
     expect(stdout).toContain('\n#/dev/sda2 none swap');
+    expect(stdout).toContain('systemctl mask swap.target');
     expect(stdout).toMatch(/pkgs\.k8s\.io\/core:\/stable:\/v1\.36\/deb\/ \/\n$/);
   });
 });

@@ -22,7 +22,7 @@ PATH=/run/bin:$PATH
 say() { echo "$*"; }
 die() { echo "$*" >&2; exit 1; }
 systemctl() { echo "systemctl $*"; }
-dry_run=no stamp=1 release=v1.34.9
+dry_run=no stamp=1
 `;
 
 describeWith(['namespaces', 'containerd'], 'containerd', () => {
@@ -33,7 +33,7 @@ describeWith(['namespaces', 'containerd'], 'containerd', () => {
   });
 
   it('takes the pause image from the registry', async () => {
-    const lines = configureContainerd({ imageRegistry: registry }).join('\n');
+    const lines = configureContainerd({ imageRegistry: registry }, 'v1.34.9').join('\n');
     const { status, stdout, stderr } = await inNetns(
       `${before}${lines}\n${lines}\ncontainerd config dump`,
       { overlay: folder },
@@ -48,7 +48,7 @@ describeWith(['namespaces', 'containerd'], 'containerd', () => {
   });
 
   it('finds the network plugins, also if the default config has no line for cgroups', async () => {
-    const lines = configureContainerd({}).join('\n');
+    const lines = configureContainerd({}, 'v1.34.9').join('\n');
     const { status, stdout, stderr } = await inNetns(
       `${before}containerd() {
   if [ "$2" != default ]; then command containerd "$@"; return; fi
@@ -69,7 +69,7 @@ ${lines}\ncontainerd config dump`,
       ),
     };
     const unpacked = unpackBundle(topology().cluster(cluster).stacked(1).build());
-    const lines = configureContainerd(cluster).join('\n');
+    const lines = configureContainerd(cluster, 'v1.34.9').join('\n');
     const mirror = `require('http').createServer((request, answer) => {
       console.log('asked', request.url); answer.writeHead(404).end() }).listen(5001, '127.0.0.1')`;
     const { stdout } = await inNetns(

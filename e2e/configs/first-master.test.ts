@@ -95,6 +95,13 @@ cmp /etc/kubernetes/kubeadm/kube-vip.yaml /etc/kubernetes/manifests/kube-vip.yam
     expect(lines).toEqual(['3', expect.stringContaining('roll this step back first'), '1']);
   });
 
+  it('remove the bridge of an earlier membership, but not that of a node that runs', async () => {
+    const attempt = `ip link add cni0 type bridge; touch /run/flannel/subnet.env
+${initScript} >/dev/null; ip -o link | grep -c cni0`;
+    const script = `touch /run/go; mkdir /run/flannel; ${attempt}; ${attempt}`;
+    expect(await onHost(proxies(), 'master-1', script)).toEqual(['0', '1']);
+  });
+
   it('move the kubelet of a new worker to its proxy, once', async () => {
     const listen = `require('net').createServer().listen(6443, process.argv[1])`;
     const connect = `require('net').connect(6443, process.argv[1])`;
@@ -121,7 +128,7 @@ kill $kubelet; wait $kubelet 2>/dev/null; kubelet_to 127.0.0.1; report`,
     const lines = await onHost(
       proxies(),
       'master-1',
-      `rm /run/calls; install --check; echo $?
+      `: >/run/calls; install --check; echo $?
 echo 'vm.swappiness = 1' >>/etc/sysctl.d/90-k8s.conf; install --check; echo $?
 grep 'would install' /run/said; grep -c systemctl /run/calls`,
     );

@@ -27,7 +27,7 @@ const files: readonly BundleFile[] = [
     .stacked(3)
     .kubeVip('10.0.0.100')
     .build(),
-  topology().stacked(3).externalLoadBalancer().build(),
+  topology().cluster({ podNetwork: 'cilium' }).stacked(3).externalLoadBalancer().build(),
   ...distributionSamples().map(({ design }) => design),
   topology().cluster({ installer: 'rke2' }).stacked(3).externalLoadBalancer().build(),
   topology()

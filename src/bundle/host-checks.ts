@@ -5,6 +5,8 @@ import type { ExportContext, Exporter } from './exporter.ts';
 import { markFile, servedPorts } from './host-mark.ts';
 import { nodeProxyHosts } from './load-balancer/node-proxy.ts';
 import { downloadCheckPath, downloadersOn } from './downloads/check-script.ts';
+import { askHostNeeds } from './host-needs.ts';
+import { printPluginManifest } from './pod-network/pod-network.ts';
 
 export const hostChecksPath = 'checks/hosts.sh';
 
@@ -23,12 +25,11 @@ export const hostChecksExporter: Exporter = {
 };
 
 /** Runs on the host. Prints one line, and fails if something is wrong. */
-const onHost = `name=$host disk=$1
+const onHost = (context: ExportContext): string => `disk=$1
 shift
 problems= note=
 wrong() { problems="$problems\${problems:+; }$*"; }
-[ "$(uname -n | cut -d. -f1)" = "\${name%%.*}" ] || wrong "the name of this host is $(uname -n)"
-[ "$(timedatectl show -p NTPSynchronized --value)" = yes ] || wrong "the clock is not in sync"
+${askHostNeeds(context).join('\n')}
 # The ports of a marked host are those of the cluster itself.
 [ ! -s ${markFile} ] || set --
 for port; do
@@ -75,11 +76,13 @@ function hostChecks(context: ExportContext): string {
       ...servedPorts(at, index.topology.cluster.apiServerPort, proxied.has(at)),
     ].join(' '),
   );
+  const manifest =
+    site.controlPlanes.length === 0 ? undefined : printPluginManifest(index.topology.cluster);
   return script(
     [
       header,
       'hosts.sh: checks over ssh whether every host is ready for the installation, and prints one line ' +
-        'for each: its name, clock and free ports, and the speed of the disk for etcd, which takes up to a ' +
+        'for each: its name, address, clock, SELinux, cgroups and free ports, and the speed of the disk for etcd, which takes up to a ' +
         'minute. Then it names the downloads that a host cannot reach. Fails if something is wrong. Saves the ssh keys of hosts that this machine does not know yet.',
     ],
     [
@@ -89,13 +92,14 @@ function hostChecks(context: ExportContext): string {
       'check() {',
       '    hosts=$1',
       '    shift',
-      hereDocument(`${askAll} "$hosts" "export host; sh -s -- $*"`, onHost),
+      hereDocument(`${askAll} "$hosts" "export host; sh -s -- $*"`, onHost(context)),
       '}',
       ...Array.from(
         groups,
         ([needs, hosts]) => `${command('check', namesOf(hosts))} ${needs} || failed=1`,
       ),
       ...downloadChecks(context),
+      ...(manifest === undefined ? [] : [`${manifest} >/dev/null || failed=1`]),
       'exit "$failed"',
     ],
   );

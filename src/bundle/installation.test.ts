@@ -29,9 +29,8 @@ it('names the image registry in every file that pulls images', () => {
   expect(file('checks/downloads.sh')).toContain(
     'reach_registry https://registry.example.com:5000/v2/ ',
   );
-  const runbook = file('RUNBOOK.md');
   expect(file('what-to-mirror.md')).toContain(`"docker://${registry}/\${image##*/}"`);
-  expect(runbook).toContain(`sed "s#image: .*/#image: ${registry}/#" | ./on master-1`);
+  expect(file('flannel.sh')).toContain(`s#image: .*/#image: ${registry}/#`);
   // Their own settings would move only some of their images.
   expect(file('k8s-cluster.yml') + file('kubekey/config.yaml')).not.toContain(registry);
   expect(file('tools/README.md')).toContain('not included: Image registry.');
@@ -80,7 +79,7 @@ no_proxy=${exceptions}
   expect(file('master-1/install.sh')).toContain('then . ./etc/http-proxy.env; fi\n');
   expect(file('checks/downloads.sh')).toContain('reach_registry https://registry.k8s.io/v2/ ');
   expect(file('RUNBOOK.md')).toContain('. /etc/http-proxy.env && set +a && if [ -e');
-  expect(file('RUNBOOK.md')).toMatch(/kube-flannel.yml \| \.\/on master-1/);
+  expect(file('RUNBOOK.md')).toMatch(/flannel.sh \| \.\/on master-1/);
   expect(file('all/all.yml')).toContain('additional_no_proxy: .example.com,192.168.0.0/16\n');
   expect(notes).toContainEqual(expect.stringContaining('skipped: a"; reboot #'));
 });
@@ -153,7 +152,10 @@ it.each([
     'https://mirror.example.com/a.yaml?raw=1',
     "curl -fsSL 'https://mirror.example.com/a.yaml?raw=1' | ./on",
   ],
-  ['../calico $(reboot).yaml', "apply -f -' <'../calico $(reboot).yaml'"],
+  ['../calico $(reboot).yaml', "cat <'../calico $(reboot).yaml' | ./on"],
+  ['Cilium', '<pod-network/cilium-values.yaml'],
+  ['calico', '<pod-network/calico-values.yaml'],
+  ['weave', 'The design leaves the network plugin to you.'],
   ['none', 'The design leaves the network plugin to you.'],
 ])('installs the pod network from %s', (podNetwork, line) => {
   const runbook = bundle(design({ podNetwork, imageRegistry: registry })).file('RUNBOOK.md');

@@ -5,6 +5,7 @@ import { localizedTexts, message, type Message } from '../design/model/message.t
 import type { clusterSchema } from '../design/model/schema/cluster.ts';
 import type { Cluster } from '../design/model/topology.ts';
 import { sourceIn } from '../design/site/package-source.ts';
+import { networkPluginOf } from '../design/site/network-plugin.ts';
 
 /**
  * What a plan does if a cluster setting changes. A new setting does not compile without its row, so
@@ -67,6 +68,7 @@ export function settingsWith<T extends Treatments[Setting]>(treatment: T): Setti
 export function hasChanged(key: Setting, from: Cluster, to: Cluster): boolean {
   if (key === 'podSubnets' || key === 'serviceSubnets')
     return networkList(from[key]) !== networkList(to[key]);
+  if (key === 'podNetwork') return !sameValue(networkPluginOf(from), networkPluginOf(to));
   return !sameValue(from[key] || undefined, to[key] || undefined);
 }
 

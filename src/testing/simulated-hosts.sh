@@ -75,7 +75,7 @@ case $self in
             *QUORATE_TEST_POD*) has pod && [ -e "$cluster/network" ] || no 'no test pod' ;;
             *'Installs containerd'*)
                 ! has node || harm 'new packages on a running node'
-                note packages && put etc/release "$RELEASE"
+                note packages && put etc/systemd/system/swap.target && put etc/release "$RELEASE"
                 ;;
             *) echo ready ;;
         esac
@@ -138,6 +138,10 @@ case $self in
             'get nodes --ignore-not-found -o name'*) [ ! -e "$cluster/node.$6" ] || echo "node/$6" ;;
             *configmap*) cat "$here/etc/kubernetes/kubeadm/init.yaml" ;;
             --kubeconfig*) [ -s "$2" ] && for node in "$HOSTS"/*/node; do node=${node%/*} && echo "${node##*/} Ready"; done ;;
+            *endpointslices*nodeName*) if [ -e "$cluster/spread" ]; then echo one two; else echo one one; fi ;;
+            *endpointslices*) echo coredns-1 coredns-2 ;;
+            *'delete pod coredns'*) : >"$cluster/spread" ;;
+            'delete --ignore-not-found -f -') cat >/dev/null; rm -f "$cluster/network" ;;
             *apply*) cat >/dev/null; : >"$cluster/network"; put etc/cni/net.d/10.conflist ;;
             *rollout*quorate-test*) any pod || no 'not found' ;;
             *wait* | *rollout*)

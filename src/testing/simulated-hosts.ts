@@ -68,6 +68,7 @@ export function simulatedHosts(design: Topology, exported?: string) {
   const exportDesign = (next: Topology, from?: string): void => {
     if (from === undefined) unpack('bundle', buildBundle(next, { language: 'en' }).files);
     else cpSync(from, folder, { recursive: true });
+    write('bundle/pod-network/flannel.sh', 'echo manifest\n');
     write('bundle/pki/gen-certs.sh', 'gen-certs.sh\n');
     write('bundle/checks/hosts.sh', 'echo ready\n');
     for (const at of buildSite(indexTopology(next)).hosts) {

@@ -2,8 +2,10 @@
  * `npm run lab:tools` builds kubeadm, kube-apiserver and etcd for the lab, from the Go modules
  * pinned in `e2e/lab/tools`. Without Go, it prints a message and changes nothing. The lab then uses
  * a stand-in for kube-apiserver and says so.
+ *
+ * With `--whole`, it builds the programs of whole clusters instead. Only their preparation asks for it.
  */
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { which } from '../check/tools.mjs';
@@ -18,22 +20,78 @@ function moduleFile(folder) {
   return readFileSync(path.join(MODULES, folder, 'go.mod'), 'utf8');
 }
 
-/** The Kubernetes version in go.mod. */
-function kubernetesRelease() {
-  return /k8s\.io\/kubernetes v(\d+\.\d+\.\d+)/.exec(moduleFile('kubernetes'))?.[1] ?? '0.0.0';
+/**
+ * The pinned version of a module, with its `v`.
+ * @param {string} folder
+ * @param {string} module
+ */
+function versionOf(folder, module) {
+  const words = moduleFile(folder).split(/\s+/);
+  return words[words.indexOf(module) + 1] ?? '';
+}
+
+/** @typedef {{ name: string, folder: string, source: string, linked?: string[], tags?: string }} Program */
+
+/**
+ * @param {string} name
+ * @returns {Program}
+ */
+function ofKubernetes(name) {
+  const gitVersion = versionOf('kubernetes', 'k8s.io/kubernetes');
+  const [gitMajor, gitMinor] = gitVersion.slice(1).split('.');
+  const linked = Object.entries({ gitVersion, gitMajor, gitMinor }).map(
+    ([key, value]) => `k8s.io/component-base/version.${key}=${value}`,
+  );
+  return { name, folder: 'kubernetes', source: `k8s.io/kubernetes/cmd/${name}`, linked };
+}
+
+const FLANNEL = 'github.com/flannel-io/flannel';
+
+/** Writes the main file of flanneld without the backend for Tencent Cloud, so that it needs no SDK. */
+function flannelMain() {
+  const about = execFileSync('go', ['mod', 'download', '-json', FLANNEL], {
+    cwd: path.join(MODULES, 'node'),
+    encoding: 'utf8',
+  });
+  const main = readFileSync(path.join(JSON.parse(about).Dir, 'main.go'), 'utf8');
+  const file = path.join(TARGET, 'flanneld.go');
+  mkdirSync(TARGET, { recursive: true });
+  writeFileSync(file, main.replace(`_ "${FLANNEL}/pkg/backend/tencentvpc"`, ''));
+  return file;
+}
+
+/** @returns {Program[]} */
+function wholePrograms() {
+  const folder = 'node';
+  return [
+    ...['kubeadm', 'kubelet', 'kubectl'].map(ofKubernetes),
+    ...['apiserver', 'controller-manager', 'scheduler', 'proxy'].map((name) =>
+      ofKubernetes(`kube-${name}`),
+    ),
+    ...['containerd', 'containerd-shim-runc-v2', 'ctr'].map((name) => ({
+      name,
+      folder,
+      source: `github.com/containerd/containerd/v2/cmd/${name}`,
+      tags: 'no_btrfs,no_devmapper,no_zfs',
+    })),
+    { name: 'etcd', folder, source: 'go.etcd.io/etcd/server/v3' },
+    { name: 'etcdctl', folder, source: 'go.etcd.io/etcd/etcdctl/v3' },
+    { name: 'etcdutl', folder, source: 'go.etcd.io/etcd/etcdutl/v3' },
+    { name: 'flanneld', folder, source: flannelMain() },
+    { name: 'install-conf', folder, source: `${FLANNEL}/cmd/install_conf` },
+    { name: 'crictl', folder, source: 'sigs.k8s.io/cri-tools/cmd/crictl' },
+  ];
 }
 
 /**
  * @param {string} go
- * @param {string} folder
- * @param {string} name
- * @param {string} source
- * @param {readonly string[]} flags
+ * @param {Program} program
  */
-function build(go, folder, name, source, flags) {
+function build(go, { name, folder, source, linked = [], tags = '' }) {
   console.log(`Building ${name}`);
-  const file = path.join(TARGET, name);
-  const { status } = spawnSync(go, ['build', '-mod=mod', ...flags, '-o', file, source], {
+  const linker = ['-s', '-w', ...linked.map((value) => `-X ${value}`)].join(' ');
+  const flags = ['-mod=mod', `-tags=${tags}`, `-ldflags=${linker}`];
+  const { status } = spawnSync(go, ['build', ...flags, '-o', path.join(TARGET, name), source], {
     cwd: path.join(MODULES, folder),
     stdio: ['ignore', 'inherit', 'inherit'],
     timeout: 20 * 60_000,
@@ -41,24 +99,20 @@ function build(go, folder, name, source, flags) {
   return status === 0;
 }
 
+const programs = process.argv.includes('--whole')
+  ? wholePrograms()
+  : [
+      { name: 'etcd', folder: 'etcd', source: '.' },
+      ...['kubeadm', 'kube-apiserver'].map(ofKubernetes),
+    ];
 const go = which('go');
 const stamp = path.join(TARGET, 'modules.txt');
-const wanted = moduleFile('kubernetes') + moduleFile('etcd');
+const wanted = Array.from(new Set(programs.map(({ folder }) => folder)), moduleFile).join('');
 if (go === null) {
   console.log('Go is not installed: the lab will play kube-apiserver by a stand-in.');
 } else if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== wanted) {
   mkdirSync(TARGET, { recursive: true });
-  const release = kubernetesRelease();
-  const [major, minor] = release.split('.');
-  const version = 'k8s.io/component-base/version';
-  const values = { gitVersion: `v${release}`, gitMajor: major, gitMinor: minor };
-  const linked = Object.entries(values).map(([name, value]) => `-X ${version}.${name}=${value}`);
-  const flags = ['-ldflags', linked.join(' ')];
-  const built =
-    build(go, 'etcd', 'etcd', '.', []) &&
-    build(go, 'kubernetes', 'kubeadm', 'k8s.io/kubernetes/cmd/kubeadm', flags) &&
-    build(go, 'kubernetes', 'kube-apiserver', 'k8s.io/kubernetes/cmd/kube-apiserver', flags);
-  if (built) writeFileSync(stamp, wanted);
+  if (programs.every((program) => build(go, program))) writeFileSync(stamp, wanted);
   else {
     console.error(
       'Not everything could be built: the lab will use a stand-in for what is missing.',

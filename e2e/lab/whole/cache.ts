@@ -6,8 +6,8 @@ import path from 'node:path';
 import { LabError } from '../lab-error.ts';
 import { environment, outputOf } from '../run.ts';
 
-/** conda-forge has both, and both run with the etcd and the containerd of Debian 13. */
-export const labReleases = { older: '1.32.3', newer: '1.33.4' } as const;
+/** Go builds the newest release. The two others come from conda-forge, for the upgrade. */
+export const labReleases = { newest: '1.37.3', older: '1.32.3', newer: '1.33.4' } as const;
 
 /** Folder of the lab's shell scripts. The lab starts in the root of the repository. */
 export const scriptFolder = path.resolve('e2e/lab/whole');
@@ -19,7 +19,7 @@ export const labCache = path.resolve(
 );
 
 const programs =
-  'micromamba apt-get dpkg-scanpackages gpg openssl ssh-keygen gcc ip nsenter unshare flock';
+  'go micromamba apt-get dpkg-scanpackages gpg openssl ssh-keygen gcc ip nsenter unshare flock';
 
 /** Throws LabError with what this computer lacks. */
 export async function requireComputer(): Promise<void> {
@@ -34,10 +34,11 @@ export async function requireComputer(): Promise<void> {
 }
 
 /** Downloads and builds what the cache lacks. */
-export async function fillCache(): Promise<void> {
+export async function fillCache(needed: readonly string[]): Promise<void> {
   const script = path.join(scriptFolder, 'prepare.sh');
+  const releases = new Set([labReleases.newest, ...needed]);
   // `timeout` ends the script with all that it has started, also when it is ended itself.
-  const child = spawn('timeout', ['1h', 'bash', script, labCache, ...Object.values(labReleases)], {
+  const child = spawn('timeout', ['1h', 'bash', script, labCache, ...releases], {
     env: environment,
     stdio: ['ignore', 'inherit', 'inherit'],
   });

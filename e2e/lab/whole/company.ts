@@ -17,6 +17,8 @@ export const operatorComputer = { name: 'lab-operator', address: '10.0.0.9' } as
 const internet = [
   'pkgs.k8s.io',
   'github.com',
+  'raw.githubusercontent.com',
+  'download.docker.com',
   'registry.k8s.io',
   'registry-1.docker.io',
   'ghcr.io',
@@ -93,6 +95,7 @@ export function bootBareHost(hosts: WholeHosts, at: SiteHost): Promise<void> {
   return hosts.bootNew(computerOf(at), {
     ...commonFiles(at.name, user, port, jumpHost === undefined ? '*' : servers.address),
     ...Object.fromEntries(sessions),
+    '/etc/default/kubelet': lines('KUBELET_EXTRA_ARGS=--fail-cgroupv1=false'),
     '/etc/environment': lines(
       ...['http_proxy', 'https_proxy', 'HTTP_PROXY', 'HTTPS_PROXY'].map(
         (variable) => `${variable}=${refusing}`,
@@ -102,12 +105,36 @@ export function bootBareHost(hosts: WholeHosts, at: SiteHost): Promise<void> {
   });
 }
 
+/** Turns on firewalld, or ufw on the second host of each role. Both allow only ssh. */
+async function startHostFirewall(hosts: WholeHosts, { name }: SiteHost): Promise<void> {
+  const install =
+    'apt-get update -q; DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends';
+  await hosts.sh(
+    name,
+    name.endsWith('-2')
+      ? `${install} ufw; ufw logging off; ufw allow 22/tcp; ufw --force enable`
+      : `${install} firewalld; systemctl enable --now firewalld; firewall-cmd --state`,
+  );
+}
+
+/** Boots the hosts of a design that have no power, and the company around them. */
+export async function bootMissing(hosts: WholeHosts, design: LabDesign): Promise<void> {
+  const running = hosts.running();
+  if (running.length === 0) {
+    await bootServers(hosts, design);
+    await bootOperator(hosts);
+  }
+  const missing = design.site.hosts.filter(({ name }) => !running.includes(name));
+  await Promise.all(missing.map((at) => bootBareHost(hosts, at)));
+  if (design.name === 'pair-begun') for (const at of missing) await startHostFirewall(hosts, at);
+}
+
 /** The folder of the operator, as seen from outside and on the operator's computer. */
 export function operatorFolder(hosts: WholeHosts, name = ''): { outside: string; inside: string } {
   return { outside: path.join(hosts.folder, 'work', name), inside: path.join('/root/work', name) };
 }
 
-export function bootOperator(hosts: WholeHosts): Promise<void> {
+function bootOperator(hosts: WholeHosts): Promise<void> {
   const { outside, inside: at } = operatorFolder(hosts);
   mkdirSync(outside, { recursive: true });
   return hosts.bootNew(
@@ -121,7 +148,7 @@ export function bootOperator(hosts: WholeHosts): Promise<void> {
   );
 }
 
-export async function bootServers(hosts: WholeHosts, { topology, site }: LabDesign): Promise<void> {
+async function bootServers(hosts: WholeHosts, { topology, site }: LabDesign): Promise<void> {
   const { httpProxy, packageSource, imageRegistry } = topology.cluster;
   const hasOwnWay = httpProxy !== undefined || (packageSource ?? imageRegistry) !== undefined;
   const jumpUser = /^([^@]+)@/.exec(site.access.jumpHost ?? '')?.[1];
@@ -179,8 +206,8 @@ http {
   ${temporary.map((name) => `${name}_temp_path /tmp;`).join(' ')}
   server { listen 80; listen 443 ssl; server_name deb.debian.org mirror.bank.example; root /srv/www/$host; }
   server {
-    listen 443 ssl; server_name pkgs.k8s.io github.com; root /srv/www/$host; ${rule}
-    location ~ /kube-flannel.yml$ { root /srv/www/mirror.bank.example; try_files /manifests/network.yaml =404; }
+    listen 443 ssl; server_name pkgs.k8s.io github.com raw.githubusercontent.com download.docker.com;
+    root /srv/www/$host; ${rule}
   }
   server {
     listen 443 ssl; server_name registry.k8s.io registry-1.docker.io ghcr.io; root /srv/www/registry; ${rule}

@@ -4,6 +4,8 @@ import type { Topology } from '../../../src/design/model/topology.ts';
 import { bankSettings } from '../../../src/testing/bank-design.ts';
 import { labReleases } from './cache.ts';
 import type { PlayName } from './plays.ts';
+import { stackedEtcd } from '../../../src/design/model/releases/etcd.ts';
+import { releaseText } from '../../../src/design/model/releases/release.ts';
 
 /** A cluster: the design that is installed, the designs that plans lead to, and the plays after them. */
 export interface WholeRun {
@@ -13,6 +15,13 @@ export interface WholeRun {
 }
 
 export const everyWholeRun: readonly WholeRun[] = [
+  { design: 'default', plans: [], plays: ['power-cut', 'reinstall-master', 'reboot'] },
+  {
+    design: 'pair-begun',
+    plans: [],
+    plays: ['grow', 'foreign', 'undo', 'reset', 'reboot'],
+  },
+  { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: [] },
   { design: 'external-etcd', plans: [], plays: ['replace-etcd-member', 'restore', 'no-quorum'] },
@@ -38,16 +47,22 @@ export const everyWholeRun: readonly WholeRun[] = [
   },
 ];
 
-/** A template without examples and with one worker, in a release that the lab has. */
-function small(template: string, release: string = labReleases.newer): Topology {
+/** A template, in a release that the lab has. */
+function inRelease(template: string, release: string = labReleases.newest): Topology {
   const topology = templateById(template)?.build();
   if (topology === undefined) throw new Error(`no template ${template}`);
+  return { ...topology, cluster: { ...topology.cluster, kubernetesVersion: release } };
+}
+
+/** The same without examples, and with one worker. */
+function small(template: string, release: string = labReleases.newest): Topology {
+  const topology = inRelease(template, release);
+  const version = stackedEtcd(release);
   return {
     ...without(topology, /^worker-[23]/),
-    cluster: { ...topology.cluster, kubernetesVersion: release },
     etcdClusters: topology.etcdClusters.map((etcd) => ({
       ...etcd,
-      version: release === labReleases.newer ? '3.5.21' : '3.5.16',
+      ...(version && { version: releaseText(version) }),
       // A client can fill this in a minute.
       quotaBackendBytes: 2 ** 27,
     })),
@@ -60,7 +75,11 @@ function without(topology: Topology, names: RegExp): Topology {
     ...topology,
     hosts: topology.hosts.filter(({ name }) => !names.test(name)),
     components: topology.components.filter(({ name }) => !names.test(name)),
-    links: topology.links.filter(({ from }) => !names.test(from)),
+    links: topology.links.filter(({ from, to }) => !names.test(from) && !names.test(to)),
+    etcdClusters: topology.etcdClusters.map((etcd) => ({
+      ...etcd,
+      members: etcd.members.filter(({ component }) => !names.test(component)),
+    })),
   };
 }
 
@@ -135,6 +154,7 @@ function bank(): Topology {
     cluster: {
       ...topology.cluster,
       ...bankSettings,
+      containerdSource: 'https://mirror.bank.example/docker',
       podNetwork: 'https://mirror.bank.example/manifests/network.yaml',
     },
   };
@@ -144,10 +164,13 @@ const nodeProxy = { id: 'proxy', name: 'node-proxy', software: 'haproxy', port: 
 
 export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
   ['one-master', () => small('single-master')],
+  ['default', () => inRelease('stacked-3-zones')],
   ['pair', pair],
+  ['pair-begun', () => without(pair(), /^(?:worker-|(?:master|etcd)-[23])/)],
+  ['dns-name', () => behind({ kind: 'dns', id: 'name', name: 'api-name', port: 6443 }, /^lb-/)],
   ['pair-moved', pairMoved],
   ['external-etcd', externalEtcd],
-  ['vip-on-masters', () => small('lb-on-masters')],
+  ['vip-on-masters', () => small('lb-on-masters', labReleases.newer)],
   ['vip-on-masters-older', () => small('lb-on-masters', labReleases.older)],
   ['node-proxies', () => behind({ kind: 'node-proxy', ...nodeProxy }, /^lb-/)],
   ['bank', bank],

@@ -6,21 +6,22 @@ import { repeatUntil, sleep } from '../run.ts';
 import { chapterOf, OperatorShell, type TypedChapter } from './chapters.ts';
 import { collectPlays } from './collect.ts';
 import { bootBareHost, computerOf } from './company.ts';
-import { PlayFailure, type WholeStage } from './stage.ts';
-
-/** One row of the report. A client writes while it runs. */
-export interface WholePlay {
-  readonly title: string;
-  readonly run: () => Promise<void>;
-  /** Seconds that the API may be away. */
-  readonly predicted?: () => number;
-  /** The runbook says that writes are lost. */
-  readonly losesWrites?: true;
-}
+import { PlayFailure, type WholePlay, type WholeStage } from './stage.ts';
+import { testPods } from '../../../src/bundle/test-pods.ts';
+import { measureClientWaits } from './client-waits.ts';
+import { setupPlays } from './setup-plays.ts';
 
 const plays = {
   collect: collectPlays,
+  ...setupPlays,
   'power-cut': powerCuts,
+  'client-waits': (stage) => [
+    {
+      title: 'One address of the API’s name fails',
+      run: () => measureClientWaits(stage, firstMaster(stage)),
+    },
+  ],
+  reboot: (stage) => [{ title: 'Reboot every host', run: () => rebootAll(stage) }],
   'replace-master': (stage) => [
     { title: 'Replace the first master', run: () => replaceMaster(stage, firstMaster(stage)) },
   ],
@@ -80,12 +81,56 @@ function powerCuts(stage: WholeStage): WholePlay[] {
         await takeVips(stage, at),
       ).outside;
       predicted = seen === 'writable' ? recovery : Infinity;
-      await stage.hosts.cut(at.name);
-      await sleep((recovery + 20) * 1000);
-      await stage.hosts.boot(computerOf(at));
+      await withTestPods(stage, async (resolveNames) => {
+        await stage.hosts.cut(at.name);
+        await Promise.all([sleep((recovery + 20) * 1000), resolveNames()]);
+        await stage.hosts.boot(computerOf(at));
+      });
     };
     return { title: `Power cut of ${at.name}`, run, predicted: () => predicted };
   });
+}
+
+/** One host after the other, without a shutdown. */
+function rebootAll(stage: WholeStage): Promise<void> {
+  return withTestPods(stage, async (resolveNames) => {
+    for (const at of stage.design.site.hosts) {
+      await stage.hosts.cut(at.name);
+      await stage.hosts.boot(computerOf(at));
+      // The API still has the state of the node from before the boot.
+      if ((at.controlPlane ?? at.worker) !== undefined) {
+        await stage.hosts.sh(
+          at.name,
+          'until crictl ps -q --name ^pause$ | grep .; do sleep 2; done',
+        );
+      }
+      await stage.settle();
+    }
+    await resolveNames();
+  });
+}
+
+/** @param action gets a function with which a pod on each node that has power resolves a name */
+async function withTestPods(
+  stage: WholeStage,
+  action: (resolveNames: () => Promise<unknown>) => Promise<void>,
+): Promise<void> {
+  const { site, files } = stage.design;
+  const runOn = ({ name }: SiteHost, file: string) =>
+    stage.hosts.sh(name, 'sh -s', files.get(file)?.text);
+  await runOn(lastMaster(stage), testPods.start);
+  await stage.kubectl(`-n kube-system rollout status --timeout=110s daemonset/${testPods.name}`);
+  await action(() =>
+    Promise.all(
+      [...site.controlPlanes, ...site.workers]
+        .filter(({ name }) => stage.hosts.running().includes(name))
+        .map((at) =>
+          runOn(at, testPods.ask).catch(() => stage.fault(`A pod on ${at.name} resolves no name.`)),
+        ),
+    ),
+  );
+  await stage.settle();
+  await stage.kubectl(`-n kube-system delete --cascade=foreground daemonset/${testPods.name}`);
 }
 
 /** Moves the VIPs to a load balancer, which is the worst case. Returns their holders by endpoint. */
@@ -156,7 +201,9 @@ async function replaceMember(stage: WholeStage): Promise<void> {
 async function stopApi(stage: WholeStage): Promise<void> {
   const onMasters = (command: string) =>
     Promise.all(stage.design.site.controlPlanes.map(({ name }) => stage.hosts.sh(name, command)));
-  await onMasters('systemctl stop kubelet; crictl stop "$(crictl ps --name ^kube-apiserver$)"');
+  await onMasters(
+    'systemctl stop kubelet; crictl stop "$(crictl ps --quiet --name ^kube-apiserver$)"',
+  );
   await typeChapter(stage, 'The API does not respond', {}, async (shell, { run, verify }) => {
     const statusOf = async (blocks: readonly string[]): Promise<number[]> => {
       const all: number[] = [];

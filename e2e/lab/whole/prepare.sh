@@ -1,9 +1,10 @@
 #!/bin/bash
-# prepare.sh CACHE RELEASE…: fills CACHE with what the hosts are made of, and with all that they can download.
+# prepare.sh CACHE BUILT [RELEASE…]: fills CACHE with what the hosts are made of, and with all that they can download.
+# BUILT is the release of Kubernetes that Go builds. The other releases come from conda-forge.
 # It installs nothing on this computer. A second run does only the stages that have not ended, or have changed.
 set -euo pipefail
 umask 022
-here=$(cd "$(dirname "$0")" && pwd) cache=$1 releases=("${@:2}")
+here=$(cd "$(dirname "$0")" && pwd) cache=$1 built=$2 releases=("${@:2}")
 root=$cache/root www=$cache/www services=$cache/services keys=$cache/keys build=$cache/build
 debian=${QUORATE_LAB_DEBIAN:-http://deb.debian.org/debian} mirror=$www/deb.debian.org/debian
 mkdir -p "$build" "$cache/done"
@@ -49,12 +50,22 @@ sign() {
     gpgconf --homedir "$keys/gpg" --kill all
 }
 hash_of() { sha256sum <"$1" | cut -d' ' -f1; }
+# module FIELD NAME: of a pinned Go module.
+module() { go list -C "$here/../tools/node" -m -f "{{.$1}}" "$2"; }
 # tag_of IMAGE: as kubeadm of $release asks for it.
-tag_of() { "$conda/bin/kubeadm" config images list --kubernetes-version "v$release" | sed -n "s#^registry.k8s.io/\(.*/\)\?$1:##p"; }
+tag_of() { "$bin/kubeadm" config images list --kubernetes-version "v$release" | sed -n "s#^registry.k8s.io/\(.*/\)\?$1:##p"; }
 
+stage_addons() {
+    [ -x "$cache/addons/bin/coredns" ] || micromamba create -q -y -p "$cache/addons" -c conda-forge cni-plugins coredns
+}
 stage_programs() {
-    [ -x "$conda/bin/coredns" ] ||
-        micromamba create -q -y -p "$conda" -c conda-forge kubernetes-{node,server,client}="$release" cni-plugins coredns
+    if [ "$release" = "$built" ]; then
+        QUORATE_LAB_TOOLS=$bin node "$here/../../../tools/lab/lab-tools.mjs" --whole
+        install -m 755 "$bin/kubeadm" "$bin/kubectl" "$services/usr/bin/"
+    else
+        [ -x "$bin/kubelet" ] || micromamba create -q -y -p "${bin%/bin}" -c conda-forge kubernetes-{node,server,client}="$release"
+        install -m 755 "$services"/usr/bin/etcd{,ctl,utl} "$bin/"
+    fi
 }
 stage_lists() {
     mkdir -p apt/lists/partial apt/cache/archives/partial
@@ -62,7 +73,7 @@ stage_lists() {
         echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $debian $suite main"
     done >apt/sources.list
     apt update
-    # Debian 13 has an etcd and a containerd that are new enough, and both run on Debian 12.
+    # Debian 13 has an etcd and a containerd that are new enough for the older releases, and both run on Debian 12.
     rm -f ./*.deb
     apt download debootstrap/bookworm etcd-server/trixie etcd-client/trixie containerd/trixie
 }
@@ -79,7 +90,6 @@ stage_layers() {
     # One layer for the company's servers and the operator's computer, and one for the hosts.
     download "$build/services" nginx dnsmasq-base tinyproxy-bin docker-registry skopeo haproxy busybox-static iptables conntrack
     unpack "$services" services/*.deb etcd-*.deb
-    install -m 755 "$conda/bin/kubeadm" "$conda/bin/kubectl" "$services/usr/bin/"
     download "$build/fio" fio
     unpack "$cache/fio" fio/*.deb
 }
@@ -117,25 +127,45 @@ stage_settings() {
 stage_sources() {
     rm -rf parts "$mirror"
     mkdir parts
-    download "$mirror" gpg nftables iptables conntrack runc haproxy keepalived
+    download "$mirror" gpg nftables iptables conntrack runc haproxy keepalived nginx libnginx-mod-stream firewalld ufw
     # The distribution's containerd is that of Debian 13.
     unpack parts/containerd containerd_*.deb
     package containerd "$(dpkg-deb -f containerd_*.deb Version)" runc "$mirror" 'systemctl enable --now containerd'
     (cd "$mirror" && dpkg-scanpackages -m . >Packages)
     mkdir -p "$www/mirror.bank.example/manifests"
     ln -sfn ../pkgs.k8s.io "$www/mirror.bank.example/kubernetes"
+    ln -sfn ../download.docker.com/linux "$www/mirror.bank.example/docker"
     ln -sfn ../github.com/etcd-io/etcd/releases/download "$www/mirror.bank.example/etcd"
     install -m 644 "$here/stand-ins/network.yaml" "$www/mirror.bank.example/manifests/"
+}
+stage_docker() {
+    out=$www/download.docker.com/linux/debian
+    rm -rf parts "$out"
+    install -D -m 755 -t parts/containerd.io/usr/bin "$bin"/{containerd,containerd-shim-runc-v2,ctr}
+    install -D -m 644 -t parts/containerd.io/usr/lib/systemd/system "$(module Dir github.com/containerd/containerd/v2)/containerd.service"
+    sed -i s#/usr/local/bin#/usr/bin# parts/containerd.io/usr/lib/systemd/system/containerd.service
+    # Like Docker's package, it turns off the plug-in that the kubelet needs.
+    echo 'disabled_plugins = ["cri"]' | install -D -m 644 /dev/stdin parts/containerd.io/etc/containerd/config.toml
+    package containerd.io "$(module Version github.com/containerd/containerd/v2 | tr -d v)-1" runc "$out/pool" 'systemctl enable --now containerd'
+    install -m 644 "$keys/packages.asc" "$out/gpg"
+    cd "$out"
+    dpkg-scanpackages -m pool | install -D -m 644 /dev/stdin dists/bookworm/stable/binary-amd64/Packages
+    cd dists/bookworm
+    sign stable/binary-amd64/Packages 'Suite: bookworm\nComponents: stable\nArchitectures: amd64\n'
 }
 stage_packages() {
     out="$www/pkgs.k8s.io/core:/stable:/v${release%.*}/deb"
     rm -rf parts "$out"
-    for name in kubeadm kubelet kubectl; do install -D -m 755 "$conda/bin/$name" "parts/$name/usr/bin/$name"; done
+    for name in kubeadm kubelet kubectl; do install -D -m 755 "$bin/$name" "parts/$name/usr/bin/$name"; done
+    if [ "$release" = "$built" ]; then
+        install -D -m 755 -t parts/kubeadm/usr/libexec "$bin/kubeadm"
+        install -m 755 "$here/stand-ins/kubeadm" parts/kubeadm/usr/bin/
+    fi
     install -D -m 644 -t parts/kubelet/usr/lib/systemd/system "$here/stand-ins/kubelet.service"
     install -D -m 644 -t parts/kubeadm/usr/lib/systemd/system/kubelet.service.d "$here/stand-ins/10-kubeadm.conf"
     install -D -m 644 /dev/null parts/kubelet/etc/kubernetes/manifests/.kubelet-keep
-    install -D -m 755 -t parts/cri-tools/usr/bin "$here/stand-ins/crictl"
-    install -D -m 755 -t parts/kubernetes-cni/opt/cni/bin "$conda"/lib/cni/{bridge,host-local,loopback,portmap}
+    install -D -m 755 -t parts/cri-tools/usr/bin "$cache/programs-$built/bin/crictl"
+    install -D -m 755 -t parts/kubernetes-cni/opt/cni/bin "$cache"/addons/lib/cni/{bridge,host-local,loopback,portmap}
     package kubeadm "$release-1.1" cri-tools "$out"
     package kubectl "$release-1.1" '' "$out"
     package kubelet "$release-1.1" 'iptables, kubernetes-cni, mount, util-linux' "$out" "[ -n \"\$2\" ] || systemctl enable kubelet"
@@ -143,11 +173,11 @@ stage_packages() {
     package kubernetes-cni 1.3.0-1.1 '' "$out"
     install -m 644 "$keys/packages.asc" "$out/Release.key"
     (cd "$out" && dpkg-scanpackages -m . >Packages && sign Packages)
-    # Debian's etcd, as the archive of the version that this kubeadm installs.
+    # As the archive of the version that this kubeadm installs.
     version=v$(tag_of etcd | cut -d- -f1)
     name=etcd-$version-linux-amd64 out=$www/github.com/etcd-io/etcd/releases/download/$version
     mkdir -p "$out"
-    tar -C "$services/usr/bin" --transform "s#^#$name/#" -c etcd etcdctl etcdutl | gzip -1 >"$out/$name.tar.gz"
+    tar -C "$bin" --transform "s#^#$name/#" -c etcd etcdctl etcdutl | gzip -1 >"$out/$name.tar.gz"
     (cd "$out" && sha256sum "$name.tar.gz" >SHA256SUMS)
 }
 
@@ -161,7 +191,12 @@ add() {
 }
 add_shell() {
     install -D -m 755 "$services/usr/bin/busybox" layer/bin/sh
-    ln -s sh layer/bin/sed
+    for program in sed cp; do ln -s sh "layer/bin/$program"; done
+}
+add_iptables() {
+    add usr/sbin/multi "$services/usr/sbin/xtables-nft-multi"
+    for program in ip{,6}tables{,-save,-restore}; do ln -s multi "layer/usr/sbin/$program"; done
+    for module in "$services"/usr/lib/x86_64-linux-gnu/xtables/*.so; do add "${module#"$services"}" "$module"; done
 }
 # image NAME TAGS [FIELDS]: of the added programs, as files that a web server offers as a registry.
 image() {
@@ -183,30 +218,41 @@ stage_images() {
     rm -rf layer
     mkdir layer
     gcc -static -Os -o layer/pause "$here/stand-ins/pause.c"
-    # The default config of containerd names 3.8.
-    image pause "$(tag_of pause) 3.8" '"Entrypoint":["/pause"]'
+    # The default config of each containerd names its own version. That of Debian is 3.8.
+    own=$("$cache/programs-$built/bin/containerd" config default | sed -n "s#.*/pause:\([0-9.]*\).*#\1#p")
+    image pause "$(tag_of pause) $own 3.8" '"Entrypoint":["/pause"]'
     for program in kube-apiserver kube-controller-manager kube-scheduler; do
-        add "usr/local/bin/$program" "$conda/bin/$program"
+        add "usr/local/bin/$program" "$bin/$program"
         image "$program" "v$release"
     done
-    for program in etcd etcdctl etcdutl; do add "usr/local/bin/$program" "$services/usr/bin/$program"; done
+    for program in etcd etcdctl etcdutl; do add "usr/local/bin/$program" "$bin/$program"; done
     image etcd "$(tag_of etcd)"
     add_shell
     add coredns "$here/stand-ins/coredns"
-    add real "$conda/bin/coredns"
+    add real "$cache/addons/bin/coredns"
     image coredns/coredns "$(tag_of coredns)" '"Entrypoint":["/coredns"]'
     add_shell
     add usr/local/bin/kube-proxy "$here/stand-ins/kube-proxy"
-    add real "$conda/bin/kube-proxy"
-    add usr/sbin/multi "$services/usr/sbin/xtables-nft-multi"
-    for program in ip{,6}tables{,-save,-restore}; do ln -s multi "layer/usr/sbin/$program"; done
-    for module in "$services"/usr/lib/x86_64-linux-gnu/xtables/*.so; do add "${module#"$services"}" "$module"; done
+    add real "$bin/kube-proxy"
+    add_iptables
     image kube-proxy "v$release"
     add_shell
     image lab-network 1
     # Like the official image, it does not run as root.
     add usr/local/bin/haproxy "$services/usr/sbin/haproxy"
     image library/haproxy 3.2-alpine '"User":"99"'
+}
+stage_flannel() {
+    rm -rf layer
+    version=$(module Version github.com/flannel-io/flannel) manifest=$(module Dir github.com/flannel-io/flannel)/Documentation/kube-flannel.yml
+    install -D -m 644 -t "$www/raw.githubusercontent.com/flannel-io/flannel/$version/Documentation" "$manifest"
+    add_shell
+    add_iptables
+    for program in flanneld install-conf; do add "opt/bin/$program" "$bin/$program"; done
+    image flannel-io/flannel "$version"
+    add_shell
+    add flannel "$here/stand-ins/flannel"
+    image flannel-io/flannel-cni-plugin "$(sed -n 's/.*flannel-cni-plugin://p' "$manifest")"
 }
 
 # stage NAME [RELEASE]: it is done again if it, or a stage before it, has changed.
@@ -228,11 +274,12 @@ stage() {
     echo "$state" >"$mark"
 }
 state=''
-for release in "${releases[@]}"; do conda=$cache/conda-$release && stage programs "$release"; done
-for name in lists debian layers keys; do stage "$name"; done
+for name in addons lists debian layers keys; do stage "$name"; done
 state=$({ echo "$state"; uname -r; cat "$here"/stand-ins/*; } | cksum)
 for name in settings sources; do stage "$name"; done
+state=$({ echo "$state"; cat "$here"/../tools/{kubernetes,node}/go.mod; } | cksum)
 for release in "${releases[@]}"; do
-    conda=$cache/conda-$release
-    for name in packages images; do stage "$name" "$release"; done
+    bin=$cache/programs-$release/bin
+    for name in programs packages images; do stage "$name" "$release"; done
+    [ "$release" != "$built" ] || for name in docker flannel; do stage "$name"; done
 done

@@ -1,5 +1,5 @@
 /** Runs `setup.sh` and `change.sh` as an operator does, and tests their checks. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { LabDesign } from '../design.ts';
 import { operatorComputer, operatorFolder } from './company.ts';
@@ -37,14 +37,24 @@ export function stepsOfScript(script: string): ScriptStep[] {
 const waitsForPerson = 3;
 const mostStops = 12;
 
+/** Types a command on the operator's computer. */
+export function typeInFolder(stage: WholeStage, folder: string, command: string): Promise<Ended> {
+  stage.record(`$ ${command}\n`);
+  const words = ['sh', '-c', `cd "$0" && ${command}`, operatorFolder(stage.hosts, folder).inside];
+  return stage.follow(stage.hosts.start(operatorComputer.name, words));
+}
+
 export async function runStepScript(stage: WholeStage, run: ScriptRun): Promise<void> {
-  const { outside, inside } = operatorFolder(stage.hosts, run.folder);
-  const start = (options: string): Promise<Ended> => {
-    const command = `sh ${run.script} --examples-are-right ${options}`;
-    stage.record(`$ ${command}\n`);
-    const words = ['sh', '-c', `cd "$0" && yes yes | ${command}`, inside];
-    return stage.follow(stage.hosts.start(operatorComputer.name, words));
-  };
+  await runSteps(stage, run);
+  if (run.script !== 'setup.sh') return;
+  const written = path.join(operatorFolder(stage.hosts, run.folder).outside, 'kubeconfig');
+  copyFileSync(written, path.join(stage.hosts.folder, 'kubeconfig'));
+}
+
+async function runSteps(stage: WholeStage, run: ScriptRun): Promise<void> {
+  const { outside } = operatorFolder(stage.hosts, run.folder);
+  const start = (options: string): Promise<Ended> =>
+    typeInFolder(stage, run.folder, `yes yes | sh ${run.script} --examples-are-right ${options}`);
   const finish = async (options: string, first = ''): Promise<void> => {
     let ended = await start(`${first} ${options}`);
     for (let stops = 0; ended.status === waitsForPerson && stops < mostStops; stops += 1) {

@@ -8,6 +8,18 @@ import type { WholeHosts } from './hosts.ts';
 /** Something of the product did not work, and the cluster cannot be used further. */
 export class PlayFailure extends Error {}
 
+/** One row of the report. A client writes while it runs. */
+export interface WholePlay {
+  readonly title: string;
+  readonly run: () => Promise<void>;
+  /** Seconds that the API may be away. */
+  readonly predicted?: () => number;
+  /** The runbook says that writes are lost. */
+  readonly losesWrites?: true;
+  /** It creates the cluster, so no client writes. */
+  readonly startsEmpty?: true;
+}
+
 /** How a command ended, with all that it printed. */
 export interface Ended {
   readonly status: number;

@@ -31,7 +31,7 @@ describe('the arguments for whole clusters', () => {
   });
 
   it('refuse a release that the lab does not have', () => {
-    expect(() => readWholeDesign('stacked-3-zones')).toThrow('cluster.kubernetesVersion=1.33.4');
+    expect(() => readWholeDesign('stacked-3-zones')).toThrow('cluster.kubernetesVersion=1.37.3');
   });
 });
 

@@ -1,5 +1,5 @@
 /** `npm run lab -- --whole`: installs, changes and breaks whole clusters with the exported scripts. */
-import { copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { checkedPlan } from '../../../src/change/checked-plan.ts';
 import { planBundle } from '../../../src/change/plan-bundle.ts';
@@ -9,13 +9,13 @@ import type { WholeArguments } from '../arguments.ts';
 import { labDesignOf, readLabDesign, writeFiles, type LabDesign } from '../design.ts';
 import { LabError } from '../lab-error.ts';
 import { fillCache, labReleases, requireComputer } from './cache.ts';
-import { bootBareHost, bootOperator, bootServers, operatorFolder } from './company.ts';
+import { bootMissing, operatorFolder } from './company.ts';
 import { wholeDesigns, type WholeRun } from './designs.ts';
 import { WholeHosts } from './hosts.ts';
 import { faultsOfWrites, outcomeBlocks, type PlayOutcome } from './outcome.ts';
-import { playsNamed, type WholePlay } from './plays.ts';
+import { playsNamed } from './plays.ts';
 import { runStepScript } from './scripts.ts';
-import { WholeStage } from './stage.ts';
+import { WholeStage, type WholePlay } from './stage.ts';
 import { whileWriting } from './writer.ts';
 
 /** Reads a design. Throws LabError if the lab cannot build it. */
@@ -26,7 +26,7 @@ export function readWholeDesign(source: string): LabDesign {
   const releases: readonly string[] = Object.values(labReleases);
   if (!releases.includes(design.topology.cluster.kubernetesVersion ?? '')) {
     throw new LabError(
-      `${source}: the lab has Kubernetes ${releases.join(' and ')}. Run: quorate edit FILE --set cluster.kubernetesVersion=${labReleases.newer}`,
+      `${source}: the lab has Kubernetes ${releases.join(', ')}. Run: quorate edit FILE --set cluster.kubernetesVersion=${labReleases.newest}`,
     );
   }
   const outside = design.site.hosts.find(({ address }) => !/^10\.0\.0\.\d\d+$/.test(address ?? ''));
@@ -44,7 +44,11 @@ export async function runWholeClusters(wanted: WholeArguments, output: string): 
     targets: run.plans.map(readWholeDesign),
   }));
   await requireComputer();
-  await fillCache();
+  await fillCache(
+    runs
+      .flatMap(({ first, targets }) => [first, ...targets])
+      .map(({ topology }) => topology.cluster.kubernetesVersion),
+  );
   mkdirSync(output, { recursive: true });
   let status = 0;
   for (const run of runs) {
@@ -89,7 +93,7 @@ async function playAll(
 ): Promise<PlayOutcome[]> {
   const outcomes: PlayOutcome[] = [];
   /** Returns whether the cluster can be used further. */
-  const played = async (play: WholePlay, hasClient = true): Promise<boolean> => {
+  const played = async (play: WholePlay): Promise<boolean> => {
     stage.say(play.title);
     stage.faults = [];
     const began = Date.now();
@@ -97,8 +101,8 @@ async function playAll(
     let writes;
     let isUsable = true;
     try {
-      if (hasClient) writes = await whileWriting(stage, run);
-      else await run();
+      if (play.startsEmpty) await run();
+      else writes = await whileWriting(stage, run);
     } catch (error) {
       stage.fault((error as Error).message);
       isUsable = false;
@@ -126,41 +130,29 @@ async function playAll(
     writeFiles(operatorFolder(stage.hosts, design.name).outside, design.files);
     if (at > reached) {
       const play = at === 0 ? install(stage, straight) : change(stage, design, straight);
-      if (!(await played(play, at > 0))) return outcomes;
+      if (!(await played(play))) return outcomes;
       writeFileSync(mark, String(at));
     }
     stage.design = design;
   }
-  for (const play of plays.flatMap((name) => playsNamed(stage, name))) {
-    if (!(await played(play))) break;
+  for (const name of plays) {
+    for (const play of playsNamed(stage, name)) if (!(await played(play))) return outcomes;
   }
   return outcomes;
-}
-
-async function bootMissing({ hosts }: WholeStage, design: LabDesign): Promise<void> {
-  const running = hosts.running();
-  if (running.length === 0) {
-    await bootServers(hosts, design);
-    await bootOperator(hosts);
-  }
-  const missing = design.site.hosts.filter(({ name }) => !running.includes(name));
-  await Promise.all(missing.map((at) => bootBareHost(hosts, at)));
 }
 
 function install(stage: WholeStage, straight: boolean): WholePlay {
   const { design, hosts } = stage;
   const run = async (): Promise<void> => {
-    await bootMissing(stage, design);
+    await bootMissing(hosts, design);
     await runStepScript(stage, {
       folder: design.name,
       script: 'setup.sh',
       target: design,
       straight,
     });
-    const written = path.join(operatorFolder(hosts, design.name).outside, 'kubeconfig');
-    copyFileSync(written, path.join(hosts.folder, 'kubeconfig'));
   };
-  return { title: `setup.sh of ${design.name}`, run };
+  return { title: `setup.sh of ${design.name}`, run, startsEmpty: true };
 }
 
 /** The operator keeps the authority of external etcd, and takes it to each new folder. */
@@ -180,7 +172,7 @@ function change(stage: WholeStage, target: LabDesign, straight: boolean): WholeP
       files.map(({ path: file, content, mode }) => [file, { text: content, mode }]),
     );
     handOverKeys(hosts, design.name, folder);
-    await bootMissing(stage, target);
+    await bootMissing(hosts, target);
     await runStepScript(stage, { folder, script: 'change.sh', target, straight });
     handOverKeys(hosts, folder, target.name);
     stage.design = target;

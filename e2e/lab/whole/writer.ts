@@ -87,7 +87,9 @@ function startWriter({ hosts }: WholeStage, { site }: LabDesign): ChildProcess {
   // A proxy on each node serves only that node.
   const { endpoint, addresses, port } = site.endpoint;
   const node = endpoint?.kind === 'node-proxy' ? site.workers.at(-1) : undefined;
-  const address = endpoint?.kind === 'node-proxy' ? addresses.at(-1) : addresses[0];
+  // This client knows one address, and plays lose the first masters.
+  const hasSeveral = endpoint?.kind === 'node-proxy' || endpoint?.kind === 'dns';
+  const address = hasSeveral ? addresses.at(-1) : addresses[0];
   const settings: ClientSettings = {
     ...writerPace,
     url: `https://${node === undefined ? address : '127.0.0.1'}:${port}`,

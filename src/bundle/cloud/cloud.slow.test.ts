@@ -92,6 +92,14 @@ describe.each(providers)('cloud/%s', (provider) => {
   });
 });
 
+it('gives azurerm the block that it needs, and the threshold that Azure uses', () => {
+  const design = topology().zones(3).stacked(3).cloudLoadBalancer('azure').build();
+  const { files } = buildBundle(design, { language: 'en' });
+  const main = files.find(({ path }) => path.endsWith('main.tf'))?.content;
+  expect(main).toMatch(/provider "azurerm" \{\s+features \{\}/);
+  expect(main).toContain('probe_threshold');
+});
+
 it('does not let names become code', () => {
   fc.assert(
     fc.property(fc.array(awkwardText(), { minLength: 20, maxLength: 20 }), (texts) => {
@@ -127,6 +135,7 @@ const string = String.raw`"[\w ./:;,’*=~>-]*"`;
 const known = new RegExp(
   `^(?:${[
     String.raw`\}`,
+    String.raw`features \{\}`,
     String.raw`${word}(?: ${string})* \{`,
     String.raw`${word} += \{\}?`,
     String.raw`${word} += (?:${string}|\d+|${word}|\[(?:(?:${string}|${word})(?:, )?)*\])`,

@@ -13,7 +13,7 @@ const read = (design: Topology, name: string): string =>
   filesOf(design).find(({ path }) => path === name)?.content ?? '';
 
 const publicServers =
-  /\b(?:pkgs\.k8s\.io|registry\.k8s\.io|download\.docker\.com|github\.com|ghcr\.io|docker\.io)\b/g;
+  /\b(?:pkgs\.k8s\.io|registry\.k8s\.io|download\.docker\.com|github(?:usercontent)?\.com|ghcr\.io|docker\.io)\b/g;
 
 const designs = {
   'external etcd': () => topology().controlPlanes(3).externalEtcd(3).workers(1).nodeProxy(),
@@ -27,7 +27,7 @@ it.each(Object.entries(designs))('lists every server that the hosts ask: %s', (_
       files.flatMap(({ path, content }) => (part.test(path) && content.match(publicServers)) || []),
     );
   const listed = servers(/^what-to-mirror/);
-  const used = [...servers(/^hosts\/|^tools\/packages|^setup\.sh/)];
+  const used = [...servers(/^hosts\/|^tools\/packages|^pod-network\/|^setup\.sh/)];
   expect(used.length).toBeGreaterThan(3);
   expect(used.filter((server) => !listed.has(server))).toEqual([]);
   expect(files.filter(({ content }) => /[/:]latest\b/.test(content))).toEqual([]);

@@ -19,7 +19,6 @@ import {
 import { packageFolder, mirrorIn, sourceIn } from '../../design/site/package-source.ts';
 import { mirrorsOf, anyRegistry } from '../../design/site/registry-mirrors.ts';
 import { command } from '../../format/shell.ts';
-import { plainText } from '../../format/text.ts';
 import { etcdPatch } from '../etcd/programs.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
@@ -27,7 +26,8 @@ import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { listImages } from '../shell/copy-images.ts';
 import { packagesOf } from '../shell/nodes.ts';
 import { dockerSource, oldestContainerd } from './containerd-source.ts';
-import { installsFlannel } from './flannel.ts';
+import { networkPluginOf } from '../../design/site/network-plugin.ts';
+import { pluginCharts } from '../pod-network/charts.ts';
 
 /** Who downloads. `operator` is the machine with the bundle. */
 export type Downloader = 'hosts' | 'nodes' | 'etcd' | 'masters' | 'operator';
@@ -58,6 +58,8 @@ const texts = localizedTexts({
   etcdutl: 'etcdutl for a restore, if the image of etcd lacks it',
   manifest: 'Manifest of the pod network',
   ownManifest: 'Manifest of the pod network. The nodes also pull the images that it names.',
+  chart: 'Helm chart of the pod network. The nodes also pull the images that it names.',
+  pinned: 'SHA-256 checksum in this bundle',
   signed: 'signature of the source',
   digest: 'digests from the registry',
   sums: 'SHA256SUMS of the release, from the same source',
@@ -119,7 +121,10 @@ function packages(cluster: Cluster): Download[] {
 
 /** The images that the nodes need besides those of Kubernetes, by their public names. */
 export function otherImages({ cluster, endpoints }: Topology): readonly string[] {
-  return [...endpointImages(endpoints), ...(installsFlannel(cluster) ? flannelRelease.images : [])];
+  return [
+    ...endpointImages(endpoints),
+    ...(networkPluginOf(cluster).kind === 'flannel' ? flannelRelease.images : []),
+  ];
 }
 
 function images({ index: { topology } }: ExportContext): Download[] {
@@ -179,17 +184,31 @@ function etcdArchives(context: ExportContext): Download[] {
 }
 
 function manifests(cluster: Cluster): Download[] {
-  const own = plainText(cluster.podNetwork ?? '');
-  const isFlannel = installsFlannel(cluster);
-  if (!isFlannel && (own === '' || own === 'none')) return [];
-  return [
-    {
-      what: isFlannel ? texts.manifest : texts.ownManifest,
-      names: [],
-      by: 'operator',
-      from: [isFlannel ? flannelRelease.manifest : own],
-      settings: ['podNetwork'],
-      proof: texts.none,
-    },
-  ];
+  const plugin = networkPluginOf(cluster);
+  const common = {
+    names: [],
+    by: 'operator',
+    settings: ['podNetwork'],
+    proof: texts.none,
+  } as const;
+  switch (plugin.kind) {
+    case 'flannel':
+      return [
+        { ...common, what: texts.manifest, from: [flannelRelease.manifest], proof: texts.pinned },
+      ];
+    case 'manifest':
+      return [{ ...common, what: texts.ownManifest, from: [plugin.source] }];
+    case 'cilium':
+    case 'calico':
+      return [
+        {
+          ...common,
+          what: texts.chart,
+          by: 'masters',
+          from: [pluginCharts[plugin.kind].repository],
+        },
+      ];
+    default:
+      return [];
+  }
 }

@@ -157,7 +157,7 @@ export const nodeExplanations: readonly Explanation[] = [
       'Installs the files of this host. Run it again whenever they change. With --dry-run it changes nothing.',
     lines: [
       {
-        line: /^die "this is \$name, but/,
+        line: /^wrong "this is \$name, but/,
         reason: 'Another host’s files would take over its address.',
         source: 'uname(1)',
       },

@@ -96,6 +96,17 @@ export const siteExplanations: readonly Explanation[] = [
     lines: [],
   },
   {
+    path: /^pod-network\/flannel\.sh$/,
+    about:
+      'Downloads Flannel’s manifest, compares its checksum, and fills in the values of this design.',
+    lines: [],
+  },
+  {
+    path: /^pod-network\/\w+-values\.yaml$/,
+    about: 'The values of this design for the Helm chart of the network plugin.',
+    lines: [],
+  },
+  {
     path: /^checks\/downloads\.sh$/,
     about: 'Runs on each host, and checks whether the host reaches the sources of its downloads.',
     lines: [],

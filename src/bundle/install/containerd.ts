@@ -22,21 +22,25 @@ const driver: Wanted = {
   edits: ['/SystemdCgroup/d', '/runtimes[.]runc[.]options]/a SystemdCgroup = true'],
 };
 
-/** Debian's build looks in /usr/lib/cni, so nodes would be Ready, but no pod would start. */
+/**
+ * Debian's build looks in /usr/lib/cni, so nodes would be Ready, but no pod would start. containerd 2
+ * has another `bin_dir`, whose programs must approve every image.
+ */
 const networkPlugins: Wanted = {
   pattern: '*/opt/cni/bin*',
   inWords: 'bin_dir = /opt/cni/bin',
-  edits: [`/^ *bin_dirs* = /s#/[^\\"']*#/opt/cni/bin#`],
+  edits: [`/^ *bin_dirs* = .*cni/s#/[^\\"']*#/opt/cni/bin#`],
 };
 
 /**
  * Every pod needs the pause image. containerd asks for another version than kubeadm lists, and the
  * registry need not have that one.
  */
-const pauseImage = (registry: string): Wanted => ({
+const pauseImage = (registry: string, release: string): Wanted => ({
   define: [
     ...shellComments('The pause image of every pod comes from the registry of the design, too.'),
     assignment('registry', registry),
+    assignment('release', release),
     'pause=$(kubeadm config images list --image-repository "$registry" --kubernetes-version "$release" 2>/dev/null |',
     '    grep /pause:) || pause=',
   ],
@@ -65,12 +69,13 @@ export const restartForProxy: readonly string[] = [
  */
 export function configureContainerd(
   cluster: Pick<Cluster, 'imageRegistry' | 'registryMirrors'>,
+  release: string,
 ): string[] {
   const registry = imageRegistry(cluster);
   const wanted = [
     driver,
     networkPlugins,
-    ...(registry === undefined ? [] : [pauseImage(registry)]),
+    ...(registry === undefined ? [] : [pauseImage(registry, release)]),
     ...(mirrorsOf(cluster).size === 0 ? [] : [mirrors]),
   ];
   const inWords = wanted.map((each) => each.inWords).join(' and ');
@@ -89,11 +94,13 @@ export function configureContainerd(
         ]),
     '    found=$(containerd config dump 2>/dev/null)',
     ...wanted.map(({ pattern }) => `    case $found in ${pattern}) ;; *) return 1 ;; esac`),
+    '    # An earlier bundle has made the network plugins verify images, so that pulls fail.',
+    '    ! echo "$found" | grep -A1 image-verifier | grep -q /opt/cni/bin',
     '}',
     'if ! command -v containerd >/dev/null || has_settings; then',
     '    :',
     'elif [ -e /etc/kubernetes/kubelet.conf ]; then',
-    `    say "note: this node runs already, but containerd does not use ${inWords}"`,
+    `    say "kept the config of containerd, because this node runs already. It does not use ${inWords}"`,
     'elif [ "$dry_run" = yes ]; then',
     '    say "would replace the config of containerd"',
     'else',

@@ -1,5 +1,6 @@
 import { proxyFile } from '../../design/site/proxy.ts';
 import { command, shellComments } from '../../format/shell.ts';
+import { aptInstall, defineAptUpdate } from '../shell/package-source.ts';
 
 interface Program {
   /** A command that succeeds if the host has the program. */
@@ -61,6 +62,7 @@ export const packageFunctions: readonly string[] = [
   'done',
   ...shellComments('package DEB RPM: the name of a package on this system.'),
   'package() { if [ "$manager" = dnf ]; then echo "$2"; else echo "$1"; fi; }',
+  ...defineAptUpdate,
   'install_packages() (',
   '    if [ "$#" -eq 0 ]; then exit 0; fi',
   '    # Only downloads use the proxy.',
@@ -70,9 +72,9 @@ export const packageFunctions: readonly string[] = [
   '    case $manager in',
   '        apt-get)',
   '            export DEBIAN_FRONTEND=noninteractive',
-  '            run apt-get update',
+  '            run apt_update',
   '            # A removed package can have left config files. Keep them without a question.',
-  '            run apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-confold "$@"',
+  `            run ${aptInstall} --no-install-recommends -o Dpkg::Options::=--force-confold "$@"`,
   '            ;;',
   '        dnf) run dnf install -y "$@" ;;',
   '        *)',

@@ -5,7 +5,6 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { checkHost, compareFiles, stage } from './parts.ts';
 import { configureContainerd } from './containerd.ts';
-import { checkKubernetes } from './program-parts.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -26,13 +25,6 @@ it.each([
 ])('compares host names like Kubernetes, ignoring case: %s', (name, status) => {
   const own = ['id() { echo 0; }', `uname() { echo ${name}; }`, 'host=prodmaster1'];
   expect(sh([...own, ...checkHost]).status).toBe(status);
-});
-
-it.each([
-  ['v1.34.13', false],
-  ['v1.35.0', true],
-])('looks for cgroup v2 only if kubelet %s needs it', (tag, looks) => {
-  expect(checkKubernetes(tag).some((line) => line.includes('cgroup'))).toBe(looks);
 });
 
 it('shows in a dry run what it would replace, but no secrets', () => {
@@ -71,7 +63,9 @@ it.each([
     'systemctl() { echo "$*"; }',
     'dry_run=no stamp=1',
   ];
-  const lines = configureContainerd({}).map((line) => line.replaceAll('/etc/', `${folder}/`));
+  const lines = configureContainerd({}, 'v1.34.9').map((line) =>
+    line.replaceAll('/etc/', `${folder}/`),
+  );
   const { status, stdout } = sh([...programs, ...lines]);
   const config = path.join(folder, 'containerd/config.toml');
   const written = existsSync(config) ? readFileSync(config, 'utf8') : '';
@@ -80,4 +74,25 @@ it.each([
   expect(readFileSync(path.join(folder, 'crictl.yaml'), 'utf8')).toMatch(
     /^runtime-endpoint: unix:/,
   );
+});
+
+it('keeps the network plugins out of the image verifier of containerd 2', () => {
+  const usual = `[plugins.'io.containerd.image-verifier.v1.bindir']
+  bin_dir = '/opt/containerd/image-verifier/bin'
+[cni]
+  bin_dirs = ['/opt/cni/bin']
+[runtimes.runc.options]
+SystemdCgroup = true
+`;
+  const config = path.join(folder, 'containerd/config.toml');
+  mkdirSync(path.dirname(config));
+  writeFileSync(config, usual.replace('containerd/image-verifier', 'cni'));
+  writeFileSync(path.join(folder, 'default'), usual);
+  const { status } = sh([
+    'containerd() { if [ "$2" = dump ]; then cat containerd/config.toml; else cat default; fi; }',
+    'systemctl() { :; }',
+    'dry_run=no stamp=1',
+    ...configureContainerd({}, 'v1.34.9').map((line) => line.replaceAll('/etc/', `${folder}/`)),
+  ]);
+  expect([status, readFileSync(config, 'utf8')]).toEqual([0, usual]);
 });

@@ -1,4 +1,5 @@
 import { assignment, shellComments } from '../../format/shell.ts';
+import { hostNeeds } from '../host-needs.ts';
 
 /** The pieces of `install.sh` that every host has, each a list of lines of POSIX sh. */
 
@@ -26,26 +27,15 @@ export const scriptStart: readonly string[] = [
 /** Checks that the script runs as root and on the right host. */
 export const checkHost: readonly string[] = [
   '[ "$(id -u)" -eq 0 ] || die "must run as root"',
-  "name=$(uname -n | tr '[:upper:]' '[:lower:]')",
-  '[ "$name" = "$host" ] || [ "${name%%.*}" = "$host" ] || [ "$name" = "${host%%.*}" ] ||',
-  '    die "this is $name, but these files are for $host"',
+  'wrong() { die "$@"; }',
+  ...hostNeeds.name,
 ];
 
 /** Checks the addresses. Otherwise the host could take over the address of another one. */
 export function checkAddress(hasAddress: boolean, device: string | undefined): string[] {
   const checks = [
-    ...(device === undefined
-      ? []
-      : [
-          assignment('interface', device),
-          'ip link show dev "$interface" >/dev/null 2>&1 ||',
-          '    die "this host has no network interface $interface: correct it in the design"',
-        ]),
-    ...(hasAddress
-      ? [
-          '[ -n "$(ip -o address show to "$address")" ] || die "this host does not have the address $address"',
-        ]
-      : []),
+    ...(device === undefined ? [] : [assignment('interface', device), ...hostNeeds.interface]),
+    ...(hasAddress ? hostNeeds.address : []),
   ];
   if (checks.length === 0) return [];
   return [

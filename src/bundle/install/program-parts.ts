@@ -1,14 +1,12 @@
-import { assignment, command, shellComments, sh } from '../../format/shell.ts';
-import { firstMinorWithoutCgroupV1 } from '../../design/model/releases/kubernetes.ts';
+import { command, shellComments, sh } from '../../format/shell.ts';
 import { etcdInstallScript } from '../etcd/programs.ts';
 import { activeNodeProxyManifest, nodeProxyManifest } from '../shell/remote.ts';
-import { etcdPrograms, etcdRelease } from '../etcd/settings.ts';
+import { etcdPrograms } from '../etcd/settings.ts';
 
 /** The pieces of `install.sh` for the programs of a host: their checks and start. */
 
 /** @param version the planned etcd version of the host */
 export function checkEtcd(version: string | undefined): string[] {
-  const release = etcdRelease(version ?? '');
   return [
     'if systemctl is-active --quiet etcd 2>/dev/null && [ ! -d /var/lib/etcd/member ]; then',
     '    die "the etcd that runs here has its data elsewhere than in /var/lib/etcd, and would start empty: move them there first"',
@@ -19,32 +17,6 @@ export function checkEtcd(version: string | undefined): string[] {
     `for program in ${etcdPrograms(version).join(' ')}; do`,
     `    if [ ! -x "/usr/local/bin/$program" ]; then run .${etcdInstallScript} --missing; break; fi`,
     'done',
-    ...(release === undefined
-      ? []
-      : [
-          assignment('etcd_release', release),
-          'found=$(/usr/local/bin/etcd --version 2>/dev/null | sed -n "s/^etcd Version: //p")',
-          '[ "${found:-$etcd_release}" = "$etcd_release" ] || say "note: this host needs etcd $etcd_release but has $found"',
-        ]),
-  ];
-}
-
-/** @param tag the planned Kubernetes version of the host, with a `v` */
-export function checkKubernetes(tag: string): string[] {
-  return [
-    assignment('release', tag),
-    'for program in containerd kubelet kubeadm; do',
-    '    command -v "$program" >/dev/null || say "note: install $program, then run this script again"',
-    'done',
-    'if command -v kubelet >/dev/null && [ "$(kubelet --version)" != "Kubernetes $release" ]; then',
-    '    say "note: this host needs kubelet $release but has $(kubelet --version)"',
-    'fi',
-    ...(Number(tag.split('.')[1]) < firstMinorWithoutCgroupV1
-      ? []
-      : [
-          '[ -e /sys/fs/cgroup/cgroup.controllers ] ||',
-          '    say "note: this host uses cgroup v1, and kubelet $release does not start there"',
-        ]),
   ];
 }
 
@@ -138,24 +110,13 @@ export function startFirewall(unit: string): string[] {
   ];
 }
 
-/**
- * Without VRRP, for example, several load balancers hold the VIP at the same time.
- *
- * @param needed what other hosts must reach here
- */
-export function noteOtherFirewall(needed: readonly string[]): string[] {
-  if (needed.length === 0) return [];
-  return [
-    ...shellComments('These two drop everything that they do not allow.'),
-    'if firewall-cmd --state >/dev/null 2>&1 || ufw status 2>/dev/null | grep -q "^Status: active"; then',
-    `    say "note: firewalld or ufw is active. Allow this there for the other hosts: ${needed.join(', ')}, and the ports of your network plugin"`,
-    'fi',
-  ];
-}
-
 export const applyNodeSettings: readonly string[] = [
-  ...shellComments('The kubelet does not start with swap on.'),
-  'if [ -n "$(tail -n +2 /proc/swaps)" ]; then say "note: turn swap off, also in /etc/fstab"; fi',
+  ...shellComments(
+    'Small images of RHEL 10 lack these modules. Without the version, dnf could take those of another kernel.',
+  ),
+  'if [ "$manager" = dnf ] && ! modprobe -qn br_netfilter 2>/dev/null; then',
+  '    install_packages "kernel-modules-extra-$(uname -r)"',
+  'fi',
   'run modprobe -a overlay br_netfilter',
   'run sysctl -q -p /etc/sysctl.d/90-k8s.conf',
 ];
@@ -210,7 +171,7 @@ export const startEtcd: readonly string[] = [
   'run systemctl enable etcd',
   'if systemctl is-active --quiet etcd 2>/dev/null; then',
   '    if has_changed /etc/etcd/etcd.env || has_changed /etc/systemd/system/etcd.service; then',
-  '        say "note: when all other members are healthy, restart etcd: systemctl restart etcd"',
+  '        say "etcd keeps its old settings. When all other members are healthy, restart etcd: systemctl restart etcd"',
   '    fi',
   'else',
   '    run systemctl start --no-block etcd',

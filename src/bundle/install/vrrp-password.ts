@@ -37,7 +37,7 @@ export function addVrrpPassword(instances: readonly string[]): string[] {
     'case $password in',
     '    "" | *[!A-Za-z0-9]* | ?????????*)',
     '        [ "$dry_run" = yes ] || die "no VRRP password: $password_help"',
-    '        say "note: no VRRP password yet: $password_help"',
+    '        say "would stop, because there is no VRRP password yet: $password_help"',
     '        ;;',
     'esac',
     'if [ "$dry_run" = no ]; then',

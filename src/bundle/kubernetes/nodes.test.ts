@@ -11,6 +11,7 @@ function fileOf(document: Topology, path: string): string | undefined {
 
 describe('version of a node', () => {
   const mixed = topology()
+    .cluster({ imageRegistry: 'registry.example.com/k8s' })
     .stacked(2)
     .workers(1)
     .loadBalancers(1)
@@ -22,7 +23,7 @@ describe('version of a node', () => {
     })
     .build();
 
-  it("is required by install.sh, with the cluster's version as default", () => {
+  it("decides the pause image in install.sh, with the cluster's version as default", () => {
     const releases = ['master-1', 'master-2', 'worker-1'].map(
       (host) => fileOf(mixed, `hosts/${host}/install.sh`)?.match(/^release='?(v[\d.]+)/m)?.[1],
     );

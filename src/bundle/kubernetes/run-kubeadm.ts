@@ -40,6 +40,13 @@ export function runKubeadm(
   const flags = action === 'init' ? ' --skip-token-print' : '';
   return [
     ...shellComments(
+      'A node that has left a cluster still has its old pod subnet on this bridge, so no pod would start.',
+    ),
+    'if [ ! -e /etc/kubernetes/kubelet.conf ] && [ -e /run/flannel/subnet.env ]; then',
+    '    ip link delete cni0 2>/dev/null || :',
+    '    rm /run/flannel/subnet.env',
+    'fi',
+    ...shellComments(
       'kubeadm writes to a file, so that it goes on if the connection to this host breaks. Half a master ' +
         'would have an etcd member, but no role and no taint.',
     ),

@@ -22,6 +22,7 @@ export const bundleContents: readonly (readonly [path: string, about: Localized]
     mirrorPage,
     { en: 'What the hosts download, and from where. Read it if they have no Internet access' },
   ],
+  ['pod-network/', { en: 'The network plugin, with the values of this design' }],
   ['dns/', { en: 'Records for your DNS servers' }],
   ['docs/', { en: 'Diagrams, and what the design survives' }],
   ['pki/', { en: 'Creates the certificates for the external etcd' }],

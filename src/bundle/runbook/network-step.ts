@@ -1,13 +1,18 @@
-import { command, sh } from '../../format/shell.ts';
-import { plainText } from '../../format/text.ts';
+import { sh } from '../../format/shell.ts';
 import type { Cluster } from '../../design/model/topology.ts';
-import { fullRegistry, flannelRelease } from '../../design/site/images.ts';
-import { flannelNetwork } from '../downloads/flannel.ts';
+import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
+import { usesProxy } from '../../design/site/proxy.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
+import { pluginCharts } from '../pod-network/charts.ts';
+import { printPluginManifest } from '../pod-network/pod-network.ts';
+import { spreadCoreDns } from '../procedures/spread-dns.ts';
+import { downloadCommand } from '../shell/downloading.ts';
 import { untilNodesReady } from '../shell/nodes.ts';
-import { kubectl, onHost, retryCommand } from '../shell/remote.ts';
+import { kubectl, onHost, retryCommand, runOnHosts } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { byHand, stepCommands, stepText, type StepItem } from '../shell/step.ts';
-import { firstMaster, type MakeStep } from './step.ts';
+import { firstMaster, inGroups, type MakeStep } from './step.ts';
+import type { ExportContext } from '../exporter.ts';
 
 export const networkStep: MakeStep = (context, written) => {
   const at = firstMaster(context, written);
@@ -28,64 +33,83 @@ export const networkStep: MakeStep = (context, written) => {
         ),
       ),
     ],
-    undo: [
-      stepText({
-        en: 'Run `kubectl delete -f` with the manifest that you installed the plugin from. Then delete the plugin’s files in `/etc/cni/net.d` on every node.',
-      }),
-    ],
+    undo: removalItems(at, context),
   };
 };
 
-function installItems(at: SiteHost, cluster: Cluster): StepItem[] {
-  const apply = onHost(at, `${kubectl} apply -f -`);
-  const isReady = stepCommands(
-    onHost(at, `${kubectl} wait --for=condition=Ready --timeout=0 node/${at.name}`),
-  );
-  const manifest = plainText(cluster.podNetwork ?? '');
-  if (manifest === 'none') {
-    return [
-      byHand(
-        {
-          en: 'The design leaves the network plugin to you. Install it now, with the pod network in `init.yaml`, because the next steps wait until the nodes are Ready.',
-        },
-        undefined,
-        isReady,
-      ),
-    ];
-  }
-  if (manifest !== '') {
+function removalItems(at: SiteHost, { index, site }: ExportContext): StepItem[] {
+  const manifest = printPluginManifest(index.topology.cluster);
+  if (manifest === undefined) {
     return [
       stepText({
-        en: 'This installs the network plugin of the design. Its manifest must have the pod network in `init.yaml`, and images that the hosts can pull.',
+        en: 'Remove the plugin as its documentation describes. Then delete its files in `/etc/cni/net.d` on every node.',
       }),
-      stepCommands(
-        /^https?:\/\//i.test(manifest)
-          ? `${command('curl', '-fsSL', manifest)} | ${apply}`
-          : `${apply} <${sh(manifest)}`,
-      ),
     ];
   }
-  const flannel = flannelNetwork(cluster.podSubnets);
-  if (flannel === undefined) {
-    return [
-      byHand(
-        {
-          en: 'Install a network plugin that supports the pod network in `init.yaml`, such as Cilium or Calico, and open its ports.',
-        },
-        undefined,
-        isReady,
-      ),
-    ];
-  }
-  const registry = fullRegistry(cluster);
-  const images = registry === undefined ? '' : `sed "s#image: .*/#image: ${registry}/#" | `;
   return [
     stepText({
-      en: 'Install one network plugin. This command installs Flannel, the simplest one. It needs UDP port 8472 between all nodes. If you need network policies, install Cilium or Calico instead, with the pod network in `init.yaml`.',
+      en: 'This removes the network plugin. No new pod gets a network until you install one again.',
     }),
-    // The host need not reach the Internet.
     stepCommands(
-      `${command('curl', '-fsSL', flannelRelease.manifest)} | ${flannel}${images}${apply}`,
+      `${manifest} | ${onHost(at, `${kubectl} delete --ignore-not-found -f -`)}`,
+      ...inGroups([...site.controlPlanes, ...site.workers]).map((nodes) =>
+        runOnHosts(nodes, 'rm -f /etc/cni/net.d/*.conf*'),
+      ),
     ),
   ];
 }
+
+function installItems(at: SiteHost, cluster: Cluster): StepItem[] {
+  const { kind } = networkPluginOf(cluster);
+  const manifest = printPluginManifest(cluster);
+  if (manifest !== undefined) {
+    return [
+      stepText(
+        kind === 'flannel'
+          ? {
+              en: 'Install Flannel. It needs UDP port 8472 between all nodes. If you need network policies, choose Cilium or Calico in the design instead.',
+            }
+          : {
+              en: 'This installs the network plugin of the design. Its manifest must have the pod network in `init.yaml`, and images that the hosts can pull.',
+            },
+      ),
+      stepCommands(`${manifest} | ${onHost(at, `${kubectl} apply -f -`)}`),
+    ];
+  }
+  const isReady = stepCommands(
+    onHost(at, `${kubectl} wait --for=condition=Ready --timeout=0 node/${at.name}`),
+  );
+  if (kind === 'cilium' || kind === 'calico') {
+    const { install, path } = pluginCharts[kind];
+    const line = `${onHost(at, downloadCommand(install, usesProxy(cluster)))} <${sh(path)}`;
+    return [
+      byHand(
+        {
+          en: 'Install Helm on {host}. Then install the newest {plugin} with this command, in the folder of this bundle: {line}',
+        },
+        { host: at.name, plugin: networkPlugins[kind].name, line: inlineCode(line) },
+        isReady,
+      ),
+    ];
+  }
+  return [
+    byHand(
+      {
+        en: 'The design leaves the network plugin to you. Install it now, with the pod network in `init.yaml`, because the next steps wait until the nodes are Ready.',
+      },
+      undefined,
+      isReady,
+    ),
+  ];
+}
+
+export const coreDnsStep: MakeStep = (context, written) => {
+  const at = firstMaster(context, written);
+  const { controlPlanes, workers } = context.site;
+  if (at === undefined || controlPlanes.length + workers.length < 2) return undefined;
+  return {
+    title: { en: 'CoreDNS on two hosts' },
+    ...spreadCoreDns(at),
+    undo: [stepText({ en: 'Nothing to roll back.' })],
+  };
+};

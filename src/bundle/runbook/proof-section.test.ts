@@ -43,6 +43,13 @@ describe('tested versions in the README', () => {
     expect(section(topology().stacked(3))).not.toMatch(/kube-vip|cloud/);
   });
 
+  it('say which parts of this design never ran', () => {
+    const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
+    expect(
+      section(design.cluster({ kubernetesVersion: '1.35.2', podNetwork: 'cilium' })),
+    ).toContain('never run with these parts of this design: Kubernetes 1.35.2, Cilium.');
+  });
+
   it('are in the README, except for an empty design', () => {
     const readme = (builder: TopologyBuilder): string =>
       buildBundle(builder.build(), { language: 'zh' }).files.find(

@@ -1,8 +1,15 @@
-import { localizedTexts, message } from '../../design/model/message.ts';
-import { triedReleases } from '../../design/model/releases/tried.ts';
+import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
+import {
+  playedClusters,
+  playedSystem,
+  triedReleases,
+  type InstallationTrait,
+} from '../../design/model/releases/tried.ts';
 import type { Site } from '../../design/site/site.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { heading, type BlockPart } from '../../report/blocks/block.ts';
+import { heading, listBlock, type BlockPart } from '../../report/blocks/block.ts';
+import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { installationTraits } from './installation-traits.ts';
 
 /**
  * Program versions that the lab has run with generated bundles. The designs are those that
@@ -31,25 +38,70 @@ export function proofSection(index: TopologyIndex, site: Site): BlockPart {
     ...(site.controlPlanes.length > 0 ? [played.kubernetes] : []),
   ];
   if (programs.length === 0) return [];
-  const untested = [
-    ...(kinds.has('cloud-lb') ? [texts.cloud] : []),
-    ...(kinds.has('external-lb') ? [texts.external] : []),
-    ...(kinds.has('kube-vip') ? [texts.kubeVip] : []),
-    ...(kinds.has('node-proxy') ? [texts.nodeProxy] : []),
-    ...(kinds.has('dns') ? [texts.dns] : []),
-    texts.site,
+  return [
+    heading(2, texts.title),
+    listBlock([
+      ...(site.controlPlanes.length === 0 ? [] : wholeClusters(index, site)),
+      message(texts.programs, { programs }),
+    ]),
   ];
-  return [heading(2, texts.title), message(texts.intro, { programs, untested })];
 }
+
+function wholeClusters(index: TopologyIndex, site: Site) {
+  const current = playedClusters.filter(({ isEarlier }) => isEarlier !== true);
+  const own = kubernetesRelease(index.topology.cluster).tag.slice(1);
+  const parts = [
+    { name: `Kubernetes ${own}`, runs: playedClusters.filter(({ release }) => release === own) },
+    ...installationTraits(index, site).map((trait) => ({
+      name: traitNames[trait],
+      runs: playedClusters.filter(({ traits }) => traits.includes(trait)),
+    })),
+  ];
+  const never = parts.filter(({ runs }) => runs.length === 0).map(({ name }) => name);
+  const earlier = parts
+    .filter(({ runs }) => runs.length > 0 && runs.every(({ isEarlier }) => isEarlier))
+    .map(({ name }) => name);
+  const releases = [...new Set(current.map(({ release }) => release))];
+  return [
+    message(texts.installed, { system: playedSystem, releases }),
+    ...(never.length === 0 ? [] : [message(texts.never, { parts: never })]),
+    ...(earlier.length === 0 ? [] : [message(texts.earlier, { parts: earlier })]),
+    texts.systems,
+  ];
+}
+
+const traitNames: Readonly<Record<InstallationTrait, string | Localized>> = {
+  vip: 'keepalived',
+  direct: { en: 'a master as the API endpoint' },
+  dns: { en: 'a DNS name with several addresses' },
+  'external-lb': { en: 'the external load balancer' },
+  'cloud-lb': { en: 'the cloud load balancer and its Terraform files' },
+  'kube-vip': 'kube-vip',
+  'node-proxy': { en: 'the proxy on each node' },
+  haproxy: 'HAProxy',
+  nginx: 'NGINX',
+  'balancer-on-master': { en: 'load balancers on the masters' },
+  'external-etcd': { en: 'external etcd' },
+  ipv6: 'IPv6',
+  flannel: 'Flannel',
+  cilium: 'Cilium',
+  calico: 'Calico',
+  'own-plugin': { en: 'your network plugin' },
+  mirrors: { en: 'downloads from mirrors' },
+  'http-proxy': { en: 'the HTTP proxy' },
+  'company-ca': { en: 'the company CA' },
+  encryption: { en: 'encrypted Secrets' },
+  'audit-log': { en: 'the audit log' },
+};
 
 const texts = localizedTexts({
   title: 'How this was tested',
-  intro:
-    'Bundles like this one were installed with {programs}. Then hosts, failure domains and single processes were stopped, and the results compared with `docs/verdict.md`. Not tested: {untested}.',
-  cloud: 'the cloud load balancer',
-  external: 'the external load balancer',
-  kubeVip: 'kube-vip',
-  nodeProxy: 'the proxy on each node',
-  dns: 'the DNS servers for the endpoint',
-  site: 'your disks, switches and clocks',
+  installed:
+    '`setup.sh` has installed whole clusters in a lab, on {system} with Kubernetes {releases}. The lab builds its own packages and images.',
+  never: 'It has never run with these parts of this design: {parts}.',
+  earlier: 'Only an earlier version of it has run with these parts: {parts}.',
+  systems:
+    'It has never run on Ubuntu, RHEL or another system, with SELinux or cgroup v2, or with real disks and switches. Try it on test hosts first.',
+  programs:
+    'Single programs have run with files like these, and their failures were compared with the verdict: {programs}.',
 });

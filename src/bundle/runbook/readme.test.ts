@@ -8,6 +8,6 @@ const readme = (builder: TopologyBuilder): string =>
 
 it('speaks only of programs that the design has', () => {
   const pair = readme(topology().stacked(3).loadBalancers(2).vip('10.0.0.100'));
-  expect(pair).toMatch(/allow VRRP.+\n.+\n- keepalived must be .+\n- HAProxy must be /);
+  expect(pair).toMatch(/allow VRRP.+\n- keepalived must be .+\n- HAProxy must be /);
   expect(readme(topology().stacked(3).cloudLoadBalancer())).not.toMatch(/VRRP|keepalived|HAProxy/);
 });

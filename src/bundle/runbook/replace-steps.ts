@@ -31,6 +31,7 @@ import { programItems } from './program-items.ts';
 import { mainExternal } from './restore-step.ts';
 import { isInstalled, type MakeStep } from './step.ts';
 import { chapters } from './chapters.ts';
+import { spreadCoreDns } from '../procedures/spread-dns.ts';
 
 /** The first commands for a host that takes the place of a lost one. */
 function newHost(at: SiteHost): StepItem[] {
@@ -73,6 +74,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
     through,
     etcd: hasService ? 'service' : stacked ? 'pod' : 'none',
   });
+  const dns = spreadCoreDns(through);
   const pod = (at: SiteHost): RunningMember => ({ at, name: at.name, runs: 'pod' });
   const port = context.index.topology.cluster.apiServerPort;
   return {
@@ -110,8 +112,9 @@ export const replaceMasterStep: MakeStep = (context, written) => {
       ...programItems(context, [lost]),
       ...copyVrrpPassword(vipsOn(context, lost), lost, through),
       ...join.run,
+      ...dns.run,
     ],
-    check: [stepCommands(allApiServersReady([lost], port)), ...join.check],
+    check: [stepCommands(allApiServersReady([lost], port)), ...join.check, ...dns.check],
     undo: join.undo,
   };
 };

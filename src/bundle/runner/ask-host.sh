@@ -66,7 +66,8 @@ ask_data() {
 }
 ask_node() {
     kubelet=$(kubelet --version 2>/dev/null)
-    [ "${kubelet#* }" != "$release" ] || [ -e "$own/unfinished-programs" ] || is programs
+    # An image can have a kubelet, and still swap. packages.sh masks this unit last.
+    [ "${kubelet#* }" != "$release" ] || [ ! -e /etc/systemd/system/swap.target ] || [ -e "$own/unfinished-programs" ] || is programs
     has kube || return 0
     if [ -e "$own/unfinished-joined" ] &&
         ! grep -qsE 'has initialized successfully|has joined the cluster' /var/log/kubeadm-init.log /var/log/kubeadm-join.log; then

@@ -10,6 +10,23 @@ export const sourceFiles = {
 /** Installs packages that the source excludes, so that no upgrade of the system changes them. */
 export const dnfInstall = 'dnf install -y --setopt=disable_excludes=kubernetes';
 
+/** On a new host, automatic updates can hold the lock of dpkg for minutes. */
+export const aptInstall = 'apt-get install -y -o DPkg::Lock::Timeout=600';
+
+/** Defines `apt_update`. The lists have a lock of their own, for which apt never waits. */
+export const defineAptUpdate: readonly string[] = [
+  'apt_update() {',
+  '    tries=0',
+  '    until said=$(LC_ALL=C apt-get update 2>&1); do',
+  '        tries=$((tries + 1))',
+  '        case $said in *"Could not get lock"*) ;; *) tries=120 ;; esac',
+  '        [ "$tries" -lt 120 ] || { echo "$said" >&2; return 1; }',
+  '        sleep 5',
+  '    done',
+  '    echo "$said"',
+  '}',
+];
+
 /**
  * One command that edits the source of a node, and then runs that of its package manager.
  * @param edit an expression of sed

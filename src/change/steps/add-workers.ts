@@ -8,6 +8,7 @@ import type { PlanDraft } from '../draft.ts';
 import { withArrivals } from '../evolve.ts';
 import { hasEtcdService, livingMaster } from '../hosts.ts';
 import { forgetKeyItems } from './forget-key.ts';
+import { spreadCoreDns } from '../../bundle/procedures/spread-dns.ts';
 
 /** Adds all workers in one step, because they do not affect the quorum. */
 export function planAddWorkers(
@@ -36,6 +37,7 @@ export function planAddWorkers(
     files,
     hosts.map(({ host }) => host.id),
   );
+  const dns = spreadCoreDns(through);
   draft.add({
     kind: 'add-workers',
     title: message({ en: 'Add {count} {count|worker|workers}' }, { count: hosts.length }),
@@ -46,10 +48,12 @@ export function planAddWorkers(
       { text: programs.text },
       stepCommands(programs.command),
       ...joins.flatMap(({ run }) => run),
+      ...dns.run,
     ],
     check: [
       stepText({ en: 'All nodes are Ready.' }),
       stepCommands(untilNodesReady(through, hosts)),
+      ...dns.check,
     ],
     undo: joins.flatMap(({ undo }) => undo),
   });

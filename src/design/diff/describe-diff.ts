@@ -281,7 +281,10 @@ export class DiffDescriber {
     other: unknown,
     names: ReadonlyMap<string, TopologyElement>,
   ): Message {
-    if (value === undefined || value === null || value === '') return message(texts.none);
+    if (value === undefined || value === null || value === '') {
+      // For the pod network, “none” is another value than the default.
+      return field === 'podNetwork' ? verbatim('Flannel') : message(texts.none);
+    }
     if (typeof value === 'boolean') return message(value ? texts.yes : texts.no);
     if (Array.isArray(value)) {
       if (value.length === 0) return message(texts.none);

@@ -16,10 +16,11 @@ const flannelVersion = 'v0.28.9';
 
 /**
  * The network plugin for designs that name none.
- * Source: flannel-io/flannel, Documentation/kustomization/kube-flannel, of v0.28.9 (2026-08-07).
+ * Source: flannel-io/flannel, Documentation/kube-flannel.yml, of v0.28.9 (2026-08-07).
  */
 export const flannelRelease = {
-  manifest: `https://github.com/flannel-io/flannel/releases/download/${flannelVersion}/kube-flannel.yml`,
+  manifest: `https://raw.githubusercontent.com/flannel-io/flannel/${flannelVersion}/Documentation/kube-flannel.yml`,
+  sha256: 'e875824be2f552b45711dbda91af81b17eb961d00025d914d9fef18fad8f09c0',
   images: [
     `ghcr.io/flannel-io/flannel:${flannelVersion}`,
     'ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3',

@@ -3,3 +3,120 @@ export const triedReleases = {
   etcd: ['3.4.23', '3.5.24', '3.6.8'],
   kubernetes: ['1.37.3'],
 } as const;
+
+/** What can distinguish one installation from another. */
+export type InstallationTrait =
+  | 'vip'
+  | 'direct'
+  | 'dns'
+  | 'external-lb'
+  | 'cloud-lb'
+  | 'kube-vip'
+  | 'node-proxy'
+  | 'haproxy'
+  | 'nginx'
+  | 'balancer-on-master'
+  | 'external-etcd'
+  | 'ipv6'
+  | 'flannel'
+  | 'cilium'
+  | 'calico'
+  | 'own-plugin'
+  | 'mirrors'
+  | 'http-proxy'
+  | 'company-ca'
+  | 'encryption'
+  | 'audit-log';
+
+/** A cluster that `setup.sh` has installed in the lab. */
+export interface PlayedCluster {
+  /** Its name in e2e/lab/whole/designs.ts. */
+  readonly design: string;
+  readonly release: string;
+  readonly traits: readonly InstallationTrait[];
+  /** An earlier version of the scripts ran, with a stand-in for the network plugin. */
+  readonly isEarlier?: true;
+  /** What passed afterwards, with the seconds without a write, and those that were predicted. */
+  readonly plays: readonly (readonly [play: string, gap?: number, predicted?: number])[];
+}
+
+/** The system of all hosts in the lab. */
+export const playedSystem = 'Debian 12';
+
+const earlier = { release: '1.33.4', isEarlier: true } as const;
+
+/**
+ * What was played on whole clusters. Add a row only from the report of a run that has passed. The
+ * README of each bundle and docs/development/lab.md print from this table.
+ */
+export const playedClusters: readonly PlayedCluster[] = [
+  {
+    design: 'default',
+    release: '1.37.3',
+    traits: ['vip', 'haproxy', 'flannel'],
+    plays: [
+      ['cut-master', 4],
+      ['cut-vip', 3.6],
+      ['reinstall-master', 2],
+    ],
+  },
+  { ...earlier, design: 'one-master', traits: ['direct'], plays: [['plan-three-masters', 1.1]] },
+  {
+    ...earlier,
+    design: 'pair',
+    traits: ['vip', 'haproxy'],
+    plays: [
+      ['plan-external-etcd', 1.4],
+      ['plan-move-vip', 1],
+    ],
+  },
+  {
+    ...earlier,
+    design: 'vip-on-masters-older',
+    release: '1.32.3',
+    traits: ['vip', 'haproxy', 'balancer-on-master'],
+    plays: [
+      ['plan-upgrade', 2],
+      ['cut-master', 3.5, 19.4],
+    ],
+  },
+  {
+    ...earlier,
+    design: 'external-etcd',
+    traits: ['vip', 'haproxy', 'external-etcd'],
+    plays: [
+      ['cut-master', 0.7, 19.4],
+      ['cut-vip', 3.5, 3.6],
+      ['cut-etcd', 1.5, 10],
+      ['replace-etcd-member', 1.1],
+      ['replace-load-balancer', 0.6],
+      ['no-quorum', 137],
+      ['restore', 58],
+      ['collect', 0.8],
+    ],
+  },
+  {
+    ...earlier,
+    design: 'node-proxies',
+    traits: ['node-proxy'],
+    plays: [
+      ['cut-master', 1.5, 19.4],
+      ['replace-master', 1],
+      ['kubelet-certificate', 0.5],
+    ],
+  },
+  {
+    ...earlier,
+    design: 'bank',
+    traits: ['external-lb', 'mirrors', 'http-proxy', 'company-ca', 'encryption', 'audit-log'],
+    plays: [
+      ['cut-master', 2.5, 19.4],
+      ['no-api', 87],
+      ['no-quorum', 97],
+      ['etcd-full', 6.5],
+      ['restore', 44],
+      ['certificates', 0.5],
+      ['secrets-key', 0.6],
+    ],
+  },
+];

@@ -21,6 +21,7 @@ const cases: Readonly<Record<string, TopologyBuilder>> = {
   exception: sound().cluster({ httpProxy: 'proxy.bank.example:3128', noProxy: ['a b'] }),
   mirror: sound().cluster({ registryMirrors: ['https://mirror.bank.example'] }),
   registry: sound().cluster({ imageRegistry: 'registry.bank.example/k8s:1' }),
+  podNetwork: sound().cluster({ podNetwork: 'weave' }),
   name: sound().cluster({ endpoint: 'https://api.bank.example:6443' }),
   address: topology().stacked(3).nodeProxy().cluster({ endpoint: '10.0.0.11' }),
   balancer: topology()

@@ -1,0 +1,81 @@
+import { firstMinorWithoutCgroupV1 } from '../design/model/releases/kubernetes.ts';
+import type { SiteHost } from '../design/site/site-host.ts';
+import { assignment, sh } from '../format/shell.ts';
+import type { ExportContext } from './exporter.ts';
+import { printInterfaceWith } from './install/find-interface.ts';
+import { nodeTag } from './kubernetes/versions.ts';
+import { findsInterface, interfaceOf } from './load-balancer/keepalived.ts';
+import { hasHolders } from '../design/model/schema/endpoint-traits.ts';
+
+/**
+ * What a host must bring, because the installation cannot supply it. Each is shell code that calls
+ * `wrong` with the cause and its remedy. Step 0 asks all of them, and install.sh repeats those that
+ * show that it runs on the right host.
+ */
+export const hostNeeds = {
+  name: [
+    "name=$(uname -n | tr '[:upper:]' '[:lower:]')",
+    '[ "$name" = "$host" ] || [ "${name%%.*}" = "$host" ] || [ "$name" = "${host%%.*}" ] ||',
+    '    wrong "this is $name, but these files are for $host: correct the host name, or the name or address in the design"',
+  ],
+  address: [
+    '[ -n "$(ip -o address show to "$address")" ] ||',
+    '    wrong "this host does not have the address $address: correct it in the design"',
+  ],
+  interface: [
+    'ip link show dev "$interface" >/dev/null 2>&1 ||',
+    `    wrong "this host has no network interface $interface: correct it in the design. Its address is on $(${printInterfaceWith('"${address:-0}"')})"`,
+  ],
+  clock: [
+    '[ "$(timedatectl show -p NTPSynchronized --value)" = yes ] || wrong "the clock is not in sync"',
+  ],
+  selinux: [
+    'if [ "$(getenforce 2>/dev/null)" = Enforcing ] && ! rpm -q container-selinux >/dev/null 2>&1; then',
+    '    wrong "SELinux is enforcing, but has no policy for containers: install the package container-selinux"',
+    'fi',
+  ],
+  cgroups: [
+    '[ -e /sys/fs/cgroup/cgroup.controllers ] ||',
+    '    grep -Eiqs "^[^#]*fail-?cgroupv1[=:] *false" /etc/default/kubelet /etc/sysconfig/kubelet /var/lib/kubelet/config.yaml ||',
+    `    wrong "this host uses cgroup v1, which the kubelet refuses from 1.${firstMinorWithoutCgroupV1} on: boot it with systemd.unified_cgroup_hierarchy=1"`,
+  ],
+} as const satisfies Record<string, readonly string[]>;
+
+/** Shell code for any host of the design, which has its name in `$host`. */
+export function askHostNeeds(context: ExportContext): string[] {
+  const only = (condition: string, lines: readonly string[]): string[] => [
+    `if ${condition}; then`,
+    ...lines.map((line) => `    ${line}`),
+    'fi',
+  ];
+  return [
+    'PATH=$PATH:/usr/sbin:/sbin',
+    "address='' interface='' kubelet=''",
+    'case $host in',
+    ...context.site.hosts.map((at) => `    ${sh(at.name)}) ${factsOf(context, at).join(' ')} ;;`),
+    'esac',
+    ...hostNeeds.name,
+    ...only('[ -n "$address" ] && command -v ip >/dev/null', hostNeeds.address),
+    ...only('[ -n "$interface" ] && command -v ip >/dev/null', hostNeeds.interface),
+    ...hostNeeds.clock,
+    ...only('[ -n "$kubelet" ]', hostNeeds.selinux),
+    ...only('[ "$kubelet" = cgroup2 ]', hostNeeds.cgroups),
+  ];
+}
+
+function factsOf({ index }: ExportContext, at: SiteHost): string[] {
+  const { cluster, endpoints } = index.topology;
+  const node = at.controlPlane ?? at.worker;
+  const holdsVip = endpoints.some(
+    (each) =>
+      hasHolders(each) && each.members.some((id) => index.components.get(id)?.host === at.host.id),
+  );
+  const takesV1 =
+    Number(nodeTag(cluster, node?.version).split('.')[1]) < firstMinorWithoutCgroupV1 ||
+    cluster.kubeadm?.['KubeletConfiguration']?.['failCgroupV1'] === false;
+  return Object.entries({
+    address: at.address,
+    interface: holdsVip && !findsInterface(index, at) ? interfaceOf(at) : undefined,
+    kubelet: node && (takesV1 ? 'any' : 'cgroup2'),
+  }).flatMap(([name, value]) => (value === undefined ? [] : assignment(name, value)));
+}

@@ -1,0 +1,90 @@
+import { parseCidr, type IpFamily } from '../../design/model/ip.ts';
+import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
+import { YamlMapping, type YamlValue } from '../../format/yaml.ts';
+import type { ExportContext } from '../exporter.ts';
+import { kubectl } from '../shell/remote.ts';
+
+/** A network plugin that a person installs with Helm. */
+export interface PluginChart {
+  readonly path: string;
+  readonly repository: string;
+  readonly values: (context: ExportContext) => YamlValue;
+  /** A command on a master, which reads the values from its input. */
+  readonly install: string;
+}
+
+const helmInstall = 'helm --kubeconfig /etc/kubernetes/admin.conf upgrade --install';
+const cilium = 'https://helm.cilium.io';
+const calico = 'https://docs.tigera.io/calico/charts';
+
+/**
+ * Sources: cilium/cilium, Documentation/network/concepts/ipam; projectcalico/calico,
+ * charts/tigera-operator/values.yaml. From Calico 3.32 on, the CRDs have their own chart.
+ */
+export const pluginCharts: Readonly<Record<'cilium' | 'calico', PluginChart>> = {
+  cilium: {
+    path: 'pod-network/cilium-values.yaml',
+    repository: cilium,
+    values: ciliumValues,
+    install: `${helmInstall} cilium cilium --repo ${cilium} -n kube-system -f -`,
+  },
+  calico: {
+    path: 'pod-network/calico-values.yaml',
+    repository: calico,
+    values: calicoValues,
+    install:
+      `helm template calico-crds crd.projectcalico.org.v1 --repo ${calico} | ${kubectl} apply --server-side -f - && ` +
+      `${helmInstall} calico tigera-operator --repo ${calico} -n tigera-operator --create-namespace -f -`,
+  },
+};
+
+const subnetsOf = ({ index }: ExportContext) =>
+  index.topology.cluster.podSubnets.flatMap((subnet) => parseCidr(subnet) ?? []);
+
+const has = (context: ExportContext, wanted: IpFamily): boolean =>
+  subnetsOf(context).some(({ family }) => family === wanted);
+
+function ciliumValues(context: ExportContext): YamlValue {
+  const { host, port } = context.site.endpoint;
+  const subnets = subnetsOf(context).map(({ text }) => text);
+  return new YamlMapping([
+    {
+      key: 'k8sServiceHost',
+      value: host,
+      comment: 'The API endpoint, so that Cilium does not depend on one master.',
+    },
+    { key: 'k8sServicePort', value: port },
+    {
+      key: 'ipam',
+      value: { mode: 'kubernetes' },
+      comment: `Each node uses its part of ${subnets.join(' and ')}. By default, Cilium would take 10.0.0.0/8.`,
+    },
+    { key: 'ipv4', value: { enabled: has(context, 'IPv4') } },
+    { key: 'ipv6', value: { enabled: has(context, 'IPv6') } },
+    { key: 'routingMode', value: 'tunnel' },
+    { key: 'tunnelProtocol', value: 'vxlan' },
+  ]);
+}
+
+function calicoValues(context: ExportContext): YamlValue {
+  const { endpoint, addresses, port } = context.site.endpoint;
+  // Pods do not read /etc/hosts of their node, so the name may be unknown to them. Without a VIP,
+  // Calico reaches all masters through the Service “kubernetes”.
+  const host = endpoint !== undefined && hasHolders(endpoint) ? addresses[0] : undefined;
+  const ofNode = { kubernetes: 'NodeInternalIP' };
+  return {
+    ...(host !== undefined && { kubernetesServiceEndpoint: { host, port: String(port) } }),
+    installation: {
+      calicoNetwork: {
+        bgp: 'Disabled',
+        ipPools: subnetsOf(context).map(({ text }) => ({
+          cidr: text,
+          encapsulation: 'VXLAN',
+          natOutgoing: 'Enabled',
+        })),
+        ...(has(context, 'IPv4') && { nodeAddressAutodetectionV4: ofNode }),
+        ...(has(context, 'IPv6') && { nodeAddressAutodetectionV6: ofNode }),
+      },
+    },
+  };
+}

@@ -1,0 +1,72 @@
+import { spawnSync } from 'node:child_process';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { Cluster } from '../../design/model/topology.ts';
+import { flannelRelease } from '../../design/site/images.ts';
+import { connectionCsv } from '../../report/connection-table.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { buildBundle } from '../bundle.ts';
+
+const design = (cluster: Partial<Cluster>, workers = 1) =>
+  topology()
+    .stacked(3)
+    .workers(workers)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .cluster({ podSubnets: ['10.32.0.0/16'], ...cluster })
+    .build();
+const pluginFile = (cluster: Partial<Cluster>): string =>
+  buildBundle(design(cluster), { language: 'en' }).files.find(({ path }) =>
+    path.startsWith('pod-network/'),
+  )?.content ?? '';
+
+const manifest = `net: {"Network": "10.244.0.0/16"}
+pod:
+  image: ghcr.io/flannel-io/flannel:v1
+  env:
+  - name: POD_NAME`;
+
+function runFlannel(before: string) {
+  const script = pluginFile({ imageRegistry: 'registry.example.com/k8s' });
+  return spawnSync('sh', ['-c', `curl() { echo '${manifest}'; }\n${before}\n${script}`], {
+    encoding: 'utf8',
+  });
+}
+
+it('prints nothing of a manifest with another checksum', () => {
+  expect(runFlannel('')).toMatchObject({ status: 1, stdout: '' });
+});
+
+it('gives Flannel the subnet, the registry and the address of its node', () => {
+  expect(parse(runFlannel(`sha256sum() { echo '${flannelRelease.sha256}  -'; }`).stdout)).toEqual({
+    net: { Network: '10.32.0.0/16' },
+    pod: {
+      image: 'registry.example.com/k8s/flannel:v1',
+      env: [
+        { name: 'FLANNELD_IFACE', valueFrom: { fieldRef: { fieldPath: 'status.hostIP' } } },
+        { name: 'POD_NAME' },
+      ],
+    },
+  });
+});
+
+it('gives Cilium and Calico the API endpoint and the pod subnet', () => {
+  expect(parse(pluginFile({ podNetwork: 'cilium', endpoint: 'api.example.com' }))).toMatchObject({
+    k8sServiceHost: 'api.example.com',
+    k8sServicePort: 6443,
+    ipam: { mode: 'kubernetes' },
+  });
+  expect(parse(pluginFile({ podNetwork: 'calico' }))).toMatchObject({
+    kubernetesServiceEndpoint: { host: '10.0.0.100', port: '6443' },
+    installation: { calicoNetwork: { ipPools: [{ cidr: '10.32.0.0/16' }] } },
+  });
+});
+
+it('lists the ports of the plugin for each pair of nodes, or once for many nodes', () => {
+  const rows = (workers: number) =>
+    connectionCsv(indexTopology(design({ podNetwork: 'calico' }, workers)), 'en').match(
+      /,4789,UDP,/g,
+    );
+  expect([rows(1)?.length, rows(40)?.length]).toEqual([12, 1]);
+});
