@@ -1,0 +1,52 @@
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { runHere, workInEmptyFolder } from './testing/run-here.ts';
+
+workInEmptyFolder();
+
+describe('render --check in a repository', () => {
+  const block = (view: string) =>
+    `<!-- quorate: ../ha.topology.json view=${view} -->\n<!-- /quorate -->\n`;
+  const change = (name: string, edit: (text: string) => string): void =>
+    writeFileSync(name, edit(readFileSync(name, 'utf8')));
+  const checked = async (): Promise<number> => (await runHere('render --check .')).status;
+
+  beforeEach(async () => {
+    rmSync('docs', { recursive: true, force: true });
+    mkdirSync('docs');
+    await runHere('new --template stacked-3-zones --force -o ha.topology.json');
+    writeFileSync('docs/a.md', ['connections', 'canvas', 'cluster'].map(block).join('\n'));
+    writeFileSync('docs/other.md', Buffer.from('caf\xe9', 'latin1'));
+    await runHere('render --update .');
+  });
+
+  it('passes after a formatter and with Windows line ends, and keeps that form', async () => {
+    change('docs/a.md', (text) =>
+      text.replaceAll('| --- ', '| ------ ').replaceAll(' | ', '   | '),
+    );
+    for (const name of ['docs/a.md', 'docs/ha.svg'])
+      change(name, (text) => text.replaceAll('\n', '\r\n'));
+    const before = readFileSync('docs/a.md', 'utf8');
+    expect(await checked()).toBe(0);
+    await runHere('render --update .');
+    expect(readFileSync('docs/a.md', 'utf8')).toBe(before);
+  });
+
+  it.each([
+    ['| 2380 |', '| 2381 |'],
+    ['flowchart LR\n', 'flowchart LR '],
+  ])('fails if %j has changed', async (was, is) => {
+    change('docs/a.md', (text) => text.replace(was, is));
+    expect(await checked()).toBe(1);
+  });
+
+  it('does not pass without any block', async () => {
+    rmSync('docs/a.md');
+    expect(await checked()).toBe(2);
+  });
+
+  it('writes an SVG that a site can encode as Latin-1', () => {
+    const svg = readFileSync('docs/ha.svg', 'utf8');
+    expect(atob(btoa(svg))).toContain('&#8220;needs 2 of 3&#8221;');
+  });
+});
