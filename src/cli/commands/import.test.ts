@@ -184,7 +184,7 @@ it.each([
     downtimeMinutesPerYear: null,
     cutSets: { smallest: [] },
   });
-  expect((await runHere('simulate d.json --fail host:m1')).err).toContain('can judge only etcd');
+  expect((await runHere('simulate d.json --fail host:m1')).err).toContain('models only etcd');
   expect((await runHere('plan d.json d.json --dead m1')).out).toContain(
     'does not keep its data in etcd',
   );

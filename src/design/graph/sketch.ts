@@ -35,7 +35,7 @@ export function isUnfinished(index: TopologyIndex): boolean {
 }
 
 const onlyEtcd: Localized = {
-  en: 'No verdict: the cluster keeps its data in {datastore}, and Quorate can judge only etcd',
+  en: 'No verdict: the cluster keeps its data in {datastore}, and Quorate models only etcd',
 };
 
 /** Why a design has no verdict, although it lacks nothing. Undefined if it has or needs etcd. */
