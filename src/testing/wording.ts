@@ -30,7 +30,7 @@ export const wordings: Readonly<Record<Language, readonly Wording[]>> = {
     },
     { say: 'API endpoint', not: ['way in', 'name of the API'], except: ['DNS name of the API'] },
     { say: 'minor version', not: ['minor release', 'minor releases'] },
-    { say: 'failed', not: ['dead', 'dies', 'died'], except: ['dead peers'] },
+    { say: 'failed', not: ['dead', 'dies', 'died'], except: ['dead peers', '--dead'] },
     { say: 'isolate or disconnect', not: ['cut off', 'cut from', 'cuts off'] },
     { say: 'takes the API down', not: ['brings the API down', 'takes the API away'] },
     { say: 'survives', not: ['is survived', 'not survived', 'can be missed'] },

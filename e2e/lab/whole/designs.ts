@@ -1,51 +1,10 @@
-/** The designs that prove the bundle, and the order in which `--whole all` plays them. */
+/** The designs that prove the bundle. */
 import { templateById } from '../../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../../src/design/model/topology.ts';
 import { bankSettings } from '../../../src/testing/bank-design.ts';
 import { labReleases } from './cache.ts';
-import type { PlayName } from './plays.ts';
 import { stackedEtcd } from '../../../src/design/model/releases/etcd.ts';
 import { releaseText } from '../../../src/design/model/releases/release.ts';
-
-/** A cluster: the design that is installed, the designs that plans lead to, and the plays after them. */
-export interface WholeRun {
-  readonly design: string;
-  readonly plans: readonly string[];
-  readonly plays: readonly PlayName[];
-}
-
-export const everyWholeRun: readonly WholeRun[] = [
-  { design: 'default', plans: [], plays: ['power-cut', 'reinstall-master', 'reboot'] },
-  {
-    design: 'pair-begun',
-    plans: [],
-    plays: ['grow', 'foreign', 'undo', 'reset', 'reboot'],
-  },
-  { design: 'dns-name', plans: [], plays: ['client-waits'] },
-  { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
-  { design: 'one-master', plans: ['pair', 'pair-moved'], plays: [] },
-  { design: 'external-etcd', plans: [], plays: ['replace-etcd-member', 'restore', 'no-quorum'] },
-  { design: 'vip-on-masters-older', plans: ['vip-on-masters'], plays: ['power-cut'] },
-  {
-    design: 'node-proxies',
-    plans: [],
-    plays: ['power-cut', 'replace-master', 'kubelet-certificate'],
-  },
-  {
-    design: 'bank',
-    plans: [],
-    plays: [
-      'collect',
-      'power-cut',
-      'no-api',
-      'etcd-full',
-      'certificates',
-      'secrets-key',
-      'restore',
-      'no-quorum',
-    ],
-  },
-];
 
 /** A template, in a release that the lab has. */
 function inRelease(template: string, release: string = labReleases.newest): Topology {

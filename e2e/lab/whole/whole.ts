@@ -10,7 +10,8 @@ import { labDesignOf, readLabDesign, writeFiles, type LabDesign } from '../desig
 import { LabError } from '../lab-error.ts';
 import { fillCache, labReleases, requireComputer } from './cache.ts';
 import { bootMissing, operatorFolder } from './company.ts';
-import { wholeDesigns, type WholeRun } from './designs.ts';
+import { wholeDesigns } from './designs.ts';
+import type { WholeRun } from './runs.ts';
 import { WholeHosts } from './hosts.ts';
 import { faultsOfWrites, outcomeBlocks, type PlayOutcome } from './outcome.ts';
 import { playsNamed } from './plays.ts';

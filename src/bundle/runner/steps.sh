@@ -99,7 +99,8 @@ follow() {
             */join.sh*) doing=doesJoin ;;
             *'kubeadm reset'*) doing=doesReset ;;
             *etcdctl*) doing=doesEtcd ;;
-            *) if [ "$gives" = programs ]; then doing=doesPackages; else doing=doesStep; fi ;;
+            run* | mend*) if [ "$gives" = programs ]; then doing=doesPackages; else doing=doesStep; fi ;;
+            *) doing=doesStep ;;
         esac
         read -r seen <"$logs/said"
         case $seen in *"<$hosts $doing>"*) continue ;; esac

@@ -46,7 +46,7 @@ export const playedSystem = 'Debian 12';
 const earlier = { release: '1.33.4', isEarlier: true } as const;
 
 /**
- * What was played on whole clusters. Add a row only from the report of a run that has passed. The
+ * What was played on whole clusters. Add only a play that has run and passed. The
  * README of each bundle and docs/development/lab.md print from this table.
  */
 export const playedClusters: readonly PlayedCluster[] = [
@@ -58,6 +58,16 @@ export const playedClusters: readonly PlayedCluster[] = [
       ['cut-master', 4],
       ['cut-vip', 3.6],
       ['reinstall-master', 2],
+    ],
+  },
+  {
+    design: 'pair-begun',
+    release: '1.37.3',
+    traits: ['vip', 'haproxy', 'flannel'],
+    plays: [
+      ['grow', 1],
+      ['foreign', 0.8],
+      ['undo', 1.3],
     ],
   },
   { ...earlier, design: 'one-master', traits: ['direct'], plays: [['plan-three-masters', 1.1]] },
