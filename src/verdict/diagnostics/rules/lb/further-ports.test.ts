@@ -6,8 +6,12 @@ import { rule } from './further-ports.ts';
 const behindOthers = (installer: InstallerId) =>
   topology().cluster({ installer }).stacked(3).externalLoadBalancer();
 
+const inCloud = (provider: 'aws' | 'other') =>
+  topology().cluster({ installer: 'rke2' }).stacked(3).cloudLoadBalancer(provider);
+
 ruleTester(rule, {
   valid: [
+    { name: 'a load balancer from the exported Terraform', topology: inCloud('aws') },
     { name: 'k3s, which has one port', topology: behindOthers('k3s') },
     {
       name: 'a VIP on the masters',
@@ -21,6 +25,20 @@ ruleTester(rule, {
       diagnostics: [{ messageId: 'outside' }],
       fix: 'none' as const,
     })),
+    {
+      name: 'a cloud without Terraform',
+      topology: inCloud('other'),
+      diagnostics: [{ messageId: 'outside' }],
+      fix: 'none',
+    },
+    {
+      name: 'a cloud load balancer that already runs',
+      topology: inCloud('aws').with(({ checks, cluster }) => {
+        checks.runningVersion = cluster.kubernetesVersion;
+      }),
+      diagnostics: [{ messageId: 'outside' }],
+      fix: 'none',
+    },
     {
       name: 'a name behind which no file shows anything',
       topology: topology()
