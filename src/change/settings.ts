@@ -68,7 +68,9 @@ export function settingsWith<T extends Treatments[Setting]>(treatment: T): Setti
 export function hasChanged(key: Setting, from: Cluster, to: Cluster): boolean {
   if (key === 'podSubnets' || key === 'serviceSubnets')
     return networkList(from[key]) !== networkList(to[key]);
-  if (key === 'podNetwork') return !sameValue(networkPluginOf(from), networkPluginOf(to));
+  // Another installer is a change of its own.
+  if (key === 'podNetwork')
+    return !sameValue(networkPluginOf({ ...from, installer: to.installer }), networkPluginOf(to));
   return !sameValue(from[key] || undefined, to[key] || undefined);
 }
 

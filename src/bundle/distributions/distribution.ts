@@ -14,8 +14,8 @@ export interface DistributionGuide {
   /** How the first master is replaced while the others have the quorum. */
   readonly replacement: ReadmeStep;
   readonly facts: readonly Inline[];
-  /** Its own pod network, and the ports that this needs between all nodes. */
-  readonly podNetwork: { readonly name: string; readonly ports: readonly string[] };
+  /** What a plugin needs only with this installer. */
+  readonly pluginNotes?: Readonly<Partial<Record<'cilium' | 'calico', Inline>>>;
   /** Where a pod in the network of any node reaches the API without kube-proxy. */
   readonly localApi: { readonly host: string; readonly port: number };
   /** The setting that turns kube-proxy off. */

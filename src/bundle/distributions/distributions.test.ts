@@ -1,5 +1,7 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Cluster } from '../../design/model/topology.ts';
+import { connectionCsv } from '../../report/connection-table.ts';
 import { distributionDesign, type DistributionShape } from '../../testing/distribution-designs.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { readinessOf } from '../readiness.ts';
@@ -121,4 +123,48 @@ it('does not claim to have the settings of an installer without its files', () =
   expect(exported({ installer: 'k0s', hasEtcdHosts: true })('README.md')).not.toContain(
     'have its settings',
   );
+});
+
+describe.each([
+  ['k3s', 'udp/8472', true],
+  ['rke2', 'udp/8472 tcp/9099', false],
+  ['talos', 'udp/4789', true],
+  ['k0s', 'tcp/179 IP-in-IP', false],
+] as const)('the pod network of %s', (installer, builtIn, isFlannel) => {
+  const off = /flannel-backend: none|cni: none|name: none|provider: custom/;
+
+  it.each([
+    ['', builtIn, false],
+    ['flannel', builtIn, false],
+    ['Cilium', 'udp/8472 tcp/4240', true],
+    ['calico', 'udp/4789 tcp/5473', true],
+    ['network.yaml', '', true],
+  ])('is the same in files, text and firewall table for “%s”', (podNetwork, ports, isOff) => {
+    const file = exported({ installer }, { podNetwork });
+    const readme = file('README.md');
+    const rows = Array.from(
+      readme.matchAll(/\| (\d*) \| (\S+) \| the network plugin/g),
+      ([, port, protocol]) => (port ? `${protocol?.toLowerCase()}/${port}` : protocol),
+    );
+    expect(rows.join(' ')).toBe(ports);
+    expect(readme.match(/(?<=`)(?:(?:udp|tcp)\/\d+|IP-in-IP)/g) ?? []).toEqual(rows);
+    expect(off.test(file('.yaml'))).toBe(isOff);
+    expect(/ignore these.*Pod network/.test(readme)).toBe(podNetwork === 'flannel' && !isFlannel);
+  });
+
+  it('stays on without IPv4', () => {
+    const networks = { podSubnets: ['fd10::/56'], serviceSubnets: ['fd20::/112'] };
+    expect(exported({ installer }, networks)('README.md')).toMatch(/installs \S+, which needs/);
+  });
+
+  it('is unknown in a running cluster', () => {
+    const design = distributionDesign({ installer });
+    const checks = { ...design.checks, runningVersion: design.cluster.kubernetesVersion };
+    expect(connectionCsv(indexTopology({ ...design, checks }), 'en')).not.toContain('plugin');
+  });
+});
+
+it('opens the pod network for servers that run only etcd', () => {
+  const table = exported({ installer: 'k3s', hasEtcdHosts: true })('firewall.csv');
+  expect(table.match(/,8472,UDP/g)).toHaveLength(7 * 6);
 });

@@ -48,7 +48,6 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
       message(texts.snapshots, { command: inlineCode(`k0sctl backup ${config}`) }),
       ...(hasVip ? [texts.routerId] : []),
     ],
-    podNetwork: { name: 'kube-router', ports: ['tcp/179', 'IP-in-IP'] },
     localApi:
       external === undefined
         ? { host: 'localhost', port: installers.k0s.proxy?.port ?? cluster.apiServerPort }

@@ -4,6 +4,7 @@ import { parseCidr } from '../../design/model/ip.ts';
 import { etcdTimersOf } from '../../design/model/timers.ts';
 import type { Cluster, EtcdCluster, ProgramOption } from '../../design/model/topology.ts';
 import { drawnSans } from '../../design/site/cert-sans.ts';
+import { networkPluginOf } from '../../design/site/network-plugin.ts';
 import { proxyVariables } from '../../design/site/proxy.ts';
 import { anyRegistry, mirrorsOf } from '../../design/site/registry-mirrors.ts';
 import { addressInFamily, urlHost, type SiteHost } from '../../design/site/site.ts';
@@ -103,8 +104,8 @@ export function commonInterface(
 }
 
 /** Whether the user installs the pod network, so that the installer's own must be off. */
-export function bringsPodNetwork({ podNetwork = '' }: Cluster): boolean {
-  return !['', 'flannel'].includes(podNetwork.trim().toLowerCase());
+export function bringsPodNetwork(cluster: Cluster): boolean {
+  return networkPluginOf(cluster).kind !== 'built-in';
 }
 
 /** The flags that make the installer's etcd that of the design. */

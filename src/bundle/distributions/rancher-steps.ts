@@ -24,6 +24,7 @@ import {
 } from './rancher.ts';
 
 const texts = localizedTexts({
+  calico: 'On k3s, Calico also needs `containerIPForwarding: Enabled`.',
   tokens:
     'On your computer, make two tokens in this folder. Keep `private/token` with your backups, because no snapshot can be restored without it.',
   copy: 'Copy the folder of each node from `hosts/` to its host, and put `private/agent-token` into the copy. On {servers}, also put `private/token` there. Run the next commands in these copies, as root.',
@@ -111,10 +112,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
       message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) }),
       ...(outlivedByKubeVip === true && mastersVip(nodes) !== undefined ? [texts.stays] : []),
     ],
-    podNetwork:
-      id === 'k3s'
-        ? { name: 'Flannel', ports: ['udp/8472'] }
-        : { name: 'Canal', ports: ['udp/8472', 'tcp/9099'] },
+    pluginNotes: id === 'k3s' ? { calico: texts.calico } : {},
     // With another API port, servers and agents may differ in their local one.
     localApi:
       cluster.apiServerPort === 6443 && proxy !== undefined

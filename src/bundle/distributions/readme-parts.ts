@@ -1,6 +1,13 @@
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { installerOf, installers, isDistribution } from '../../design/model/installer.ts';
+import {
+  installerOf,
+  installers,
+  isDistribution,
+  usualPluginName,
+  type NetworkPlugin,
+} from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
+import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
 import {
   heading,
   listBlock,
@@ -13,7 +20,7 @@ import type { ExportContext, Note } from '../exporter.ts';
 import { noteList } from '../runbook/left-out-section.ts';
 import type { DistributionGuide, ReadmeStep } from './distribution.ts';
 import { clusterNodesOf, distributions } from './distributions.ts';
-import { bringsPodNetwork, clientHost, orderedNetworks, type ClusterNodes } from './nodes.ts';
+import { clientHost, orderedNetworks, type ClusterNodes } from './nodes.ts';
 
 const texts = localizedTexts({
   limitsTitle: 'What these files leave out',
@@ -28,12 +35,13 @@ const texts = localizedTexts({
   few: 'With fewer than three members, etcd has no quorum without this host. Restore a snapshot, as the documentation of {installer} describes.',
   networkTitle: 'Pod network',
   builtIn:
-    '{installer} installs {plugin}, which needs {ports} between all nodes. For Cilium or Calico, set “Pod network” to `none` before you install.',
+    '{installer} installs {plugin}, which needs {ports} between all nodes. For another plugin, set “Pod network” to `cilium` or `calico`, and export again before you install.',
   own: 'The design has the pod network {value}, so these files turn off {plugin}. They do not install another one.',
   cilium:
-    'Cilium needs `ipam.mode=kubernetes`, and `udp/8472`, `tcp/4240` and ICMP between all nodes. To replace kube-proxy, give it {values}, and give {installer} {setting}.',
+    'Cilium needs `ipam.mode=kubernetes`, and {ports} and ICMP between all nodes. To replace kube-proxy, give it {values}, and give {installer} {setting}.',
   calico:
-    'Calico needs the IP pool {pods}. With VXLAN, it needs `udp/4789` and `tcp/5473` between all nodes.',
+    'Calico needs `bgp: Disabled`, the IP pool {pods} with `encapsulation: VXLAN`, and {ports} between all nodes.',
+  manifest: 'Install this manifest with `kubectl apply -f`. It must use the pod network {pods}.',
 });
 
 export interface DistributionReadme extends Pick<DistributionGuide, 'steps' | 'facts'> {
@@ -81,25 +89,50 @@ function backupSteps({ etcd }: ClusterNodes): ReadmeStep[] {
   return target === '' ? [] : [[message(texts.backup, { target: inlineCode(target) })]];
 }
 
+const codes = (all: readonly string[]) => all.map((each) => inlineCode(each));
+
+const portsOf = ({ ports, usesIpInIp }: NetworkPlugin) =>
+  codes([
+    ...ports.map(({ protocol, port }) => `${protocol}/${port}`),
+    ...(usesIpInIp ? ['IP-in-IP'] : []),
+  ]);
+
 function podNetworkSection(
   { cluster }: ClusterNodes,
-  { podNetwork: { name: plugin, ports }, localApi, withoutKubeProxy }: DistributionGuide,
+  { pluginNotes, localApi, withoutKubeProxy }: DistributionGuide,
 ): BlockPart {
-  const { name: installer } = installerOf(cluster);
-  const codes = (all: readonly string[]) => all.map((each) => inlineCode(each));
+  const { name: installer, plugin: builtIn } = installerOf(cluster);
+  const { kind } = networkPluginOf(cluster);
+  const plugin = usualPluginName(cluster);
+  const title = heading(2, texts.networkTitle);
+  if (kind === 'built-in' && builtIn !== undefined)
+    return [title, message(texts.builtIn, { installer, plugin, ports: portsOf(builtIn) })];
+  const pods = codes(orderedNetworks(cluster, 'podSubnets'));
   const values = codes([
     'kubeProxyReplacement=true',
     `k8sServiceHost=${localApi.host}`,
     `k8sServicePort=${localApi.port}`,
   ]);
+  const setting = inlineCode(withoutKubeProxy);
+  const needs = {
+    cilium: message(texts.cilium, {
+      installer,
+      values,
+      setting,
+      ports: portsOf(networkPlugins.cilium),
+    }),
+    calico: message(texts.calico, { pods, ports: portsOf(networkPlugins.calico) }),
+  };
+  const shown = kind === 'cilium' || kind === 'calico' ? [kind] : (['cilium', 'calico'] as const);
   return [
-    heading(2, texts.networkTitle),
-    bringsPodNetwork(cluster)
-      ? message(texts.own, { plugin, value: inlineCode(cluster.podNetwork ?? '') })
-      : message(texts.builtIn, { installer, plugin, ports: codes(ports) }),
-    listBlock([
-      message(texts.cilium, { installer, values, setting: inlineCode(withoutKubeProxy) }),
-      message(texts.calico, { pods: codes(orderedNetworks(cluster, 'podSubnets')) }),
-    ]),
+    title,
+    message(texts.own, { plugin, value: inlineCode(cluster.podNetwork ?? '') }),
+    kind === 'manifest'
+      ? message(texts.manifest, { pods })
+      : listBlock(
+          shown
+            .flatMap((each) => [needs[each], pluginNotes?.[each]])
+            .filter((each) => each !== undefined),
+        ),
   ];
 }

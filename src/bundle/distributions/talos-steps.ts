@@ -95,9 +95,8 @@ export function talosGuide(nodes: ClusterNodes): DistributionGuide {
     facts: [
       message(texts.snapshots, { command: inlineCode(`talosctl etcd snapshot FILE ${first}`) }),
       texts.addresses,
-      texts.cilium,
     ],
-    podNetwork: { name: 'Flannel', ports: ['udp/4789'] },
+    pluginNotes: { cilium: texts.cilium },
     localApi: { host: 'localhost', port: installers.talos.proxy?.port ?? cluster.apiServerPort },
     withoutKubeProxy: 'cluster.proxy.disabled: true',
   };

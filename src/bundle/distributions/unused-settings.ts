@@ -1,4 +1,4 @@
-import { installers, type DistributionId } from '../../design/model/installer.ts';
+import { installers, usualPluginName, type DistributionId } from '../../design/model/installer.ts';
 import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
 import { propertyLabels } from '../../design/model/properties.ts';
 import { distributionTag, installerGap } from '../../design/model/releases/installers.ts';
@@ -6,7 +6,7 @@ import type { clusterSchema } from '../../design/model/schema/cluster.ts';
 import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import { controlPlanePrograms, fileOptions } from '../../design/site/extra-volumes.ts';
 import { k0sBastion } from './k0s.ts';
-import { commonInterface, mastersVip, type ClusterNodes } from './nodes.ts';
+import { bringsPodNetwork, commonInterface, mastersVip, type ClusterNodes } from './nodes.ts';
 
 const texts = localizedTexts({
   ignored: 'The files for {installer} ignore these settings of the design: {settings}.',
@@ -106,6 +106,9 @@ function ignoredSettings(id: DistributionId, { cluster, etcd, index }: ClusterNo
   if (hosts.some(({ kubeadm }) => isSet(kubeadm))) ofCluster.push('kubeadm');
   if (id === 'k0s' && isSet(cluster.sshJumpHost) && k0sBastion(cluster) === undefined)
     ofCluster.push('sshJumpHost');
+  const named = cluster.podNetwork?.trim().toLowerCase();
+  if (named && !bringsPodNetwork(cluster) && named !== usualPluginName(cluster).toLowerCase())
+    ofCluster.push('podNetwork');
   const ofEtcd = ['certificateDays', ...(etcd.placement === 'external' ? ['version'] : [])];
   return [
     ...Array.from(new Set(ofCluster), (key) => propertyLabels('cluster', [key])),

@@ -25,6 +25,7 @@ import {
 } from '../model/properties.ts';
 import {
   elementCollections,
+  type Cluster,
   type ElementCollection,
   type Topology,
   type TopologyElement,
@@ -120,8 +121,10 @@ const longestNote = 40;
 export class DiffDescriber {
   readonly #before: ReadonlyMap<string, TopologyElement>;
   readonly #after: ReadonlyMap<string, TopologyElement>;
+  readonly #clusters: Readonly<Record<'before' | 'after', Cluster>>;
 
   constructor(before: Topology, after: Topology) {
+    this.#clusters = { before: before.cluster, after: after.cluster };
     this.#before = elementsOf(before);
     this.#after = elementsOf(after);
   }
@@ -267,10 +270,13 @@ export class DiffDescriber {
             value: chosen(usual) ?? this.#value(field, usual, undefined, this.#before),
           })
         : property?.choices?.[String(value)]?.label;
+    const shown = (value: unknown, cluster: Cluster) =>
+      value || (property?.usualIn?.(cluster) ?? value);
+    const [was, is] = [shown(before, this.#clusters.before), shown(after, this.#clusters.after)];
     return {
       field: propertyLabels(owner, [field]),
-      before: chosen(before) ?? this.#value(field, before, after, this.#before),
-      after: chosen(after) ?? this.#value(field, after, before, this.#after),
+      before: chosen(before) ?? this.#value(field, was, is, this.#before),
+      after: chosen(after) ?? this.#value(field, is, was, this.#after),
     };
   }
 
@@ -281,10 +287,7 @@ export class DiffDescriber {
     other: unknown,
     names: ReadonlyMap<string, TopologyElement>,
   ): Message {
-    if (value === undefined || value === null || value === '') {
-      // For the pod network, “none” is another value than the default.
-      return field === 'podNetwork' ? verbatim('Flannel') : message(texts.none);
-    }
+    if (value === undefined || value === null || value === '') return message(texts.none);
     if (typeof value === 'boolean') return message(value ? texts.yes : texts.no);
     if (Array.isArray(value)) {
       if (value.length === 0) return message(texts.none);

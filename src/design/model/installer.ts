@@ -36,6 +36,18 @@ export interface BuiltInProxy {
   readonly followsAdvertised?: true;
 }
 
+export interface PluginPort {
+  readonly protocol: 'tcp' | 'udp';
+  readonly port: number;
+}
+
+/** A network plugin, and what it needs between all nodes. */
+export interface NetworkPlugin {
+  readonly name: string;
+  readonly ports: readonly PluginPort[];
+  readonly usesIpInIp?: true;
+}
+
 type NodeRole = 'masters' | 'nodes';
 
 /** What an installer does unless its settings say otherwise. An absent fact is unknown. */
@@ -44,6 +56,8 @@ export interface Installer {
   /** Whether kubeadm sets up the nodes, so that its files, commands and limits apply. */
   readonly usesKubeadm: boolean;
   readonly networks?: { readonly pods: string; readonly services: string };
+  /** The network plugin that is part of it. */
+  readonly plugin?: NetworkPlugin;
   readonly proxy?: BuiltInProxy;
   /** Whether the API servers answer /readyz without credentials. */
   readonly answersReadyz?: boolean;
@@ -144,6 +158,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     name: 'k3s',
     usesKubeadm: false,
     networks: { pods: '10.42.0.0/16', services: '10.43.0.0/16' },
+    plugin: { name: 'Flannel', ports: [{ protocol: 'udp', port: 8472 }] },
     proxy: { name: 'k3s agent', port: 6444, isAlways: true, followsAdvertised: true },
     answersReadyz: false,
     ports: [],
@@ -166,6 +181,13 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     name: 'RKE2',
     usesKubeadm: false,
     networks: { pods: '10.42.0.0/16', services: '10.43.0.0/16' },
+    plugin: {
+      name: 'Canal',
+      ports: [
+        { protocol: 'udp', port: 8472 },
+        { protocol: 'tcp', port: 9099 },
+      ],
+    },
     proxy: { name: 'rke2 agent', port: 6443, isAlways: true, followsAdvertised: true },
     answersReadyz: false,
     ports: [{ port: 9345, service: 'supervisor', isForWorkers: true }],
@@ -189,6 +211,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     name: 'Talos',
     usesKubeadm: false,
     networks: { pods: '10.244.0.0/16', services: '10.96.0.0/12' },
+    plugin: { name: 'Flannel', ports: [{ protocol: 'udp', port: 4789 }] },
     proxy: { name: 'KubePrism', port: 7445, isAlways: true, canBeOff: true },
     answersReadyz: false,
     ports: [],
@@ -210,6 +233,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     name: 'k0s',
     usesKubeadm: false,
     networks: { pods: '10.244.0.0/16', services: '10.96.0.0/12' },
+    plugin: { name: 'kube-router', ports: [{ protocol: 'tcp', port: 179 }], usesIpInIp: true },
     proxy: { name: 'Envoy', port: 7443, isAlways: false },
     answersReadyz: false,
     ports: [
@@ -241,6 +265,11 @@ export function isPlainKubeadm({ installer = 'kubeadm' }: Pick<Cluster, 'install
 /** The kind by which readers know an element. The VIP of Talos or k0s is not kube-vip. */
 export function shownKind<Kind extends string>(cluster: Cluster, kind: Kind): Kind | 'vip' {
   return kind === 'kube-vip' && installerOf(cluster).vip !== undefined ? 'vip' : kind;
+}
+
+/** The network plugin of a design that names none. */
+export function usualPluginName(cluster: Cluster): string {
+  return installerOf(cluster).plugin?.name ?? 'Flannel';
 }
 
 /** The timers of etcd in a new design. */

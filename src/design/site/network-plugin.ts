@@ -1,11 +1,7 @@
 import { plainText } from '../../format/text.ts';
+import { installerOf, type NetworkPlugin, type PluginPort } from '../model/installer.ts';
 import { parseCidr } from '../model/ip.ts';
 import type { Cluster } from '../model/topology.ts';
-
-export interface PluginPort {
-  readonly protocol: 'tcp' | 'udp';
-  readonly port: number;
-}
 
 /**
  * The network plugins that a design can name, with the ports that they need between all nodes. These
@@ -28,18 +24,23 @@ export const networkPlugins = {
       { protocol: 'tcp', port: 5473 },
     ],
   },
-} as const satisfies Record<string, { name: string; ports: readonly PluginPort[] }>;
+} as const satisfies Record<string, NetworkPlugin>;
 
-/** `unusable`: a word that names no plugin. The bundle treats it like `none`. */
+/**
+ * `built-in`: the installer's own plugin. `unusable`: a word that names no plugin. The bundle treats
+ * it like `none`.
+ */
 export type PluginChoice =
-  | { readonly kind: keyof typeof networkPlugins | 'none' | 'unusable' }
+  | { readonly kind: keyof typeof networkPlugins | 'built-in' | 'none' | 'unusable' }
   | { readonly kind: 'manifest'; readonly source: string };
 
 /** What the setting “Pod network” means. */
-export function networkPluginOf({ podNetwork = '', podSubnets }: Cluster): PluginChoice {
+export function networkPluginOf(cluster: Cluster): PluginChoice {
+  const { podNetwork = '', podSubnets } = cluster;
   const source = plainText(podNetwork).trim();
   const kind = source.toLowerCase();
   if (kind === '' || kind === 'flannel') {
+    if (installerOf(cluster).plugin !== undefined) return { kind: 'built-in' };
     // The manifest of Flannel needs an IPv4 network.
     const hasIpv4 = podSubnets.some((subnet) => parseCidr(subnet)?.family === 'IPv4');
     return { kind: hasIpv4 ? 'flannel' : 'none' };
@@ -48,10 +49,15 @@ export function networkPluginOf({ podNetwork = '', podSubnets }: Cluster): Plugi
   return /\/|\.(?:ya?ml|json)$/.test(kind) ? { kind: 'manifest', source } : { kind: 'unusable' };
 }
 
-/** Empty if the design does not say which plugin it uses. */
-export function networkPluginPorts(cluster: Cluster): readonly PluginPort[] {
+/** Undefined if the design does not say which plugin it uses. */
+export function knownPluginOf(cluster: Cluster): NetworkPlugin | undefined {
   const { kind } = networkPluginOf(cluster);
+  if (kind === 'built-in') return installerOf(cluster).plugin;
   return kind === 'flannel' || kind === 'cilium' || kind === 'calico'
-    ? networkPlugins[kind].ports
-    : [];
+    ? networkPlugins[kind]
+    : undefined;
+}
+
+export function networkPluginPorts(cluster: Cluster): readonly PluginPort[] {
+  return knownPluginOf(cluster)?.ports ?? [];
 }

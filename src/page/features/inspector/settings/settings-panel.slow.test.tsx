@@ -135,3 +135,12 @@ it('gives all pairs of zones one round trip', () => {
   enter(field('Not measured'), '2');
   expect(network().roundTripTimes.map(({ milliseconds }) => milliseconds)).toEqual([2, 2, 2]);
 });
+
+it.each([
+  ['kubeadm', 'Flannel'],
+  ['rke2', 'Canal'],
+  ['k0s', 'kube-router'],
+] as const)('shows the default pod network of %s', (installer, plugin) => {
+  showNetwork(topology().cluster({ installer }).stacked(1));
+  expect(page.all(`input[placeholder="${plugin}"]`)).toHaveLength(1);
+});
