@@ -103,6 +103,9 @@ export const faultTexts = {
   'member-unhealthy': {
     en: '{place}: etcdctl got no healthy answer from the member on “{element}”, so it counts as failed. Check its logs, and the address and certificates that etcdctl used.',
   },
+  'etcd-alarm': {
+    en: '{place}: etcd reports the alarm {about}, and rejects all writes. Remove the cause, and then run “etcdctl alarm disarm”.',
+  },
 } satisfies Readonly<Record<FaultKind, Localized>>;
 
 /** Whether the files of an element have one of these faults. */

@@ -50,7 +50,11 @@ const leftOutTexts = localizedTexts({
   leaders:
     'Several etcd members call themselves the leader, so they may be separate clusters. The verdict assumes one cluster.',
   unequal:
-    'The servers of k3s must have the same {about}, but their files differ. The verdict assumes that all of them have joined.',
+    'The servers must have the same {about}, but their files differ. The verdict assumes that all of them have joined.',
+  'join-port':
+    'Hosts of RKE2 join at port 9345, but “server” has port {about}. The verdict assumes that they have joined.',
+  reset:
+    'With {about}, the server makes itself the only etcd member, and does not start. Remove this line after the reset.',
   conflict: 'The files disagree about {about}, so the design may be wrong there.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   'one-master':

@@ -35,6 +35,7 @@ export const factNames = localizedTexts({
   'nonlocal-bind': 'ip_nonlocal_bind for “{name}”',
   'master-access': 'how masters reach “{name}”',
   founder: 'whether the servers form one cluster',
+  joined: 'whether all servers have joined',
   routes: 'routes to “{name}”',
   'node-address': 'whether the workers use “{name}”',
   'device-zones': 'zones of the devices of “{name}”',

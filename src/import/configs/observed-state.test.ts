@@ -28,13 +28,15 @@ const unhealthy: Line = (n) => `${url(n)} is unhealthy: failed to commit proposa
 const withOutput = (text: string) => importFiles({ ...nodes, 'output.txt': text });
 const verdictOf = (design: Topology): string =>
   renderMessage(wholeStatement(sayVerdict(indexTopology(design))), 'en');
-const servers = (more: Line) =>
+const servers = (more: Line, installer = 'k3s', port = 6443) =>
   Object.fromEntries(
     all.map((n) => [
-      `s${n}/etc/rancher/k3s/config.yaml`,
-      `tls-san: [10.0.0.100]\n${n === 1 ? 'cluster-init: true' : 'server: https://10.0.0.100:6443'}\n${more(n)}\n`,
+      `s${n}/etc/rancher/${installer}/config.yaml`,
+      `tls-san: [10.0.0.100]\n${n === 1 ? 'cluster-init: true' : `server: https://10.0.0.100:${port}`}\n${more(n)}\n`,
     ]),
   );
+
+const doubt = 'if the servers already form one cluster';
 
 describe('what etcd prints', () => {
   it.each<[string, Line, Line]>([
@@ -65,11 +67,25 @@ describe('what etcd prints', () => {
     expect((await withOutput(lines(status, [1, 2]))).members).toHaveLength(3);
   });
 
-  it.each<[string, Line]>([
-    ['alarm NOSPACE', (n) => `${status(n)}memberID:1 alarm:NOSPACE`],
-    ['leaders output.txt:1', (n) => status(n, true)],
-  ])('is incomplete with %s', async (entry, line) => {
-    expect((await withOutput(lines(line))).leftOut).toEqual([entry]);
+  it.each([
+    ['NOSPACE', 'etcd is out of space (NOSPACE alarm)'],
+    ['CORRUPT', 'etcd on s1, s2, s3 does not work'],
+  ])('counts the alarm %s, unless it may be cleared', async (alarm, why) => {
+    const text = lines((n) => `${status(n)}memberID:1 alarm:${alarm}`);
+    const read = await withOutput(text);
+    expect(verdictOf(read.topology)).toBe(`No request reaches a working API: ${why}.`);
+    expect([...new Set(read.alarms)]).toEqual(['etcd-alarm']);
+    for (const later of [lines(status), `$ etcdctl alarm disarm\nmemberID:1 alarm:${alarm}\n`])
+      expect(await withOutput(text + later)).toMatchObject({
+        alarms: [],
+        leftOut: [`alarm ${alarm}`],
+      });
+  });
+
+  it('doubts that several leaders are in one cluster', async () => {
+    const read = await withOutput(lines((n) => status(n, true)));
+    expect(read).toMatchObject({ alarms: [], leftOut: ['leaders output.txt:1'] });
+    expect(verdictOf(read.topology)).toContain(doubt);
   });
 
   it('has the learners of Talos', async () => {
@@ -101,6 +117,42 @@ it.each([
   ['cluster-cidr: 10.42.0.0/16', []],
 ])('compares servers of k3s if only one has %s', async (line, entries) => {
   expect((await importFiles(servers((n) => (n === 3 ? line : '')))).leftOut).toEqual(entries);
+});
+
+it.each<[string[], Record<string, string>]>([
+  [['unequal token'], servers((n) => `token: hunter${n}`)],
+  [[], servers((n) => `token: ${n === 1 ? '' : 'K10ab::server:'}hunter`)],
+  [[], servers((n) => `token: ${['hunter', 'removed', '<token>'][n - 1]}`)],
+  [
+    ['unequal cluster-cidr'],
+    servers((n) => (n === 3 ? 'cluster-cidr: 10.50.0.0/16' : ''), 'rke2', 9345),
+  ],
+  [[], servers((n) => (n === 3 ? 'secrets-encryption: true' : ''), 'rke2', 9345)],
+  [['join-port 6443'], servers(() => '', 'rke2')],
+  [['reset cluster-reset'], servers((n) => `cluster-reset: ${n === 1}`)],
+])('doubts that servers have joined only for a reason: %j', async (entries, files) => {
+  const read = await importFiles(files);
+  expect([...new Set(read.leftOut)]).toEqual(entries);
+  expect(verdictOf(read.topology).includes(doubt)).toBe(entries.length > 0);
+  expect(JSON.stringify(read)).not.toContain('hunter');
+  expect((await importFiles({ ...files, ...nodes })).unknown).not.toContain('joined');
+});
+
+it.each([[[2]], [[3]], [[2, 3]]])(
+  'gives the servers %j with disable-etcd no member',
+  async (off) => {
+    const read = await importFiles(servers((n) => `disable-etcd: ${off.includes(n)}`));
+    expect(read.members).toEqual(all.filter((n) => !off.includes(n)).map((n) => `s${n}`));
+    expect(verdictOf(read.topology)).toMatch(/^Fails if s1/);
+  },
+);
+
+it('stops a member with its k3s, also if another server has none', async () => {
+  const read = await importFiles({
+    ...servers((n) => `disable-etcd: ${n === 3}`),
+    's2/etc/quorate/collected.txt': '# Collected by Quorate.\nhost s2\nstopped k3s\n',
+  });
+  expect(verdictOf(read.topology)).toContain('No request reaches a working API');
 });
 
 it('names a host once if several of its parts have stopped', async () => {

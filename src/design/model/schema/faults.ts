@@ -49,6 +49,7 @@ export const hostFaults = [
   'program-missing',
   'member-unstarted',
   'member-unhealthy',
+  'etcd-alarm',
 ] as const;
 
 /** `place`: the file and line. `about`: the setting or script that is wrong. */

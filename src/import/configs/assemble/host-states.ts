@@ -35,8 +35,15 @@ export function withHostStates(
         const place = (fault ? placeText(at) : at.file).slice(-limits.name);
         faults.set(id, [...own, { kind, place, ...(about && { about }) }]);
       };
-      if (fault !== undefined) add(fault);
+      if (fault !== undefined) add(fault, state.about);
       if (programs === undefined) continue;
+      // With disable-etcd on some servers, etcd is drawn as external, but still runs inside k3s.
+      if (
+        programs.get('k3s') === 'stopped' &&
+        evidence.machines.some(({ lacksEtcd }) => lacksEtcd) &&
+        partsOfProgram(index, id, 'etcd').length > 0
+      )
+        add('program-stopped', 'etcd');
       const hasVip = evidence.virtual.size > 0;
       if (programs.get('kube-vip') === 'process' && !hasVip)
         evidence.leaveOut(at, 'unfound', 'kube-vip');

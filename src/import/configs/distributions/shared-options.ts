@@ -1,3 +1,5 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { groupBy } from '../../../design/model/group-by.ts';
 import { installerOf } from '../../../design/model/installer.ts';
 import type { Evidence } from '../assemble/evidence.ts';
@@ -5,21 +7,46 @@ import { installerIn } from './named-installer.ts';
 
 const { networks } = installerOf({ installer: 'k3s' });
 
-/** Source: docs.k3s.io/cli/server, “Critical Configuration Values”. */
-export const sharedK3sDefaults = {
+/** Source: docs.rke2.io/reference/server_config, “Critical Configuration Values”. */
+const rke2Defaults = {
+  // Without one, the first server generates it.
+  token: '',
   'cluster-cidr': networks?.pods,
   'service-cidr': networks?.services,
   'cluster-domain': 'cluster.local',
+  'disable-cloud-controller': 'false',
+};
+
+/** Source: docs.k3s.io/cli/server, “Critical Configuration Values”. */
+const k3sDefaults = {
+  ...rke2Defaults,
   'flannel-backend': 'vxlan',
   'secrets-encryption': 'false',
-  'disable-cloud-controller': 'false',
   'disable-helm-controller': 'false',
   'disable-network-policy': 'false',
 };
 
+export function sharedOptionsOf(
+  keys: readonly string[],
+  valueOf: (key: string) => string,
+): Record<string, string> {
+  return Object.fromEntries(
+    keys
+      .filter((key) => Object.hasOwn(k3sDefaults, key))
+      .map((key) => [key, key === 'token' ? digestOf(valueOf(key)) : valueOf(key)]),
+  );
+}
+
+/** No fact holds a secret. A token has a long and a short form, and collect.sh writes “removed”. */
+function digestOf(token: string): string {
+  const secret = token.replace(/^K10[^:]*::[^:]*:/, '');
+  return secret === '' || secret === 'removed' ? '' : bytesToHex(sha256(utf8ToBytes(secret)));
+}
+
 /** A server with another value cannot join. That is no certain fault, because a flag can outrank its file. */
 export function noteUnequalOptions(evidence: Evidence): void {
-  if (installerIn(evidence) !== 'k3s') return;
+  const installer = installerIn(evidence);
+  if (installer !== 'k3s' && installer !== 'rke2') return;
   const servers = groupBy(
     evidence.machines.filter(
       ({ sharedOptions, machine, isPattern }) =>
@@ -27,7 +54,7 @@ export function noteUnequalOptions(evidence: Evidence): void {
     ),
     ({ machine }) => evidence.machineOf(machine),
   );
-  for (const [key, usual] of Object.entries(sharedK3sDefaults)) {
+  for (const [key, usual] of Object.entries(installer === 'k3s' ? k3sDefaults : rke2Defaults)) {
     const stating = Array.from(servers.values(), (facts) =>
       facts.findLast(({ sharedOptions = {} }) => key in sharedOptions),
     );

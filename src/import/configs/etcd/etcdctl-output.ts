@@ -50,12 +50,24 @@ export const etcdctlReader: ConfigReader = {
     const at = rows[0]?.at;
     if (!at || members.length === 0) return { ok: false, message: message(texts.onlyItself) };
     if (members.length === 1) notes.add(at.line, texts.one);
-    for (const [alarm, line] of alarms) notes.leaveOut(line, 'alarm', alarm);
     // A terminal can have several runs of a command, of which the last one counts.
     const latest = (some: Row[]) => [...new Map(some.map((row) => [keyOf(row.of), row])).values()];
     const answers = rows.filter(({ isHealthy, of }) => isHealthy !== undefined && keyOf(of));
     const leaders = latest(answers.filter(({ id, isHealthy }) => id ?? !isHealthy));
     if (leaders.filter(({ leads }) => leads).length > 1) notes.leaveOut(at.line, 'leaders');
+    const raised = [...alarms].flatMap(([about, line]): Fact[] => {
+      // “alarm disarm” prints the alarms that it clears.
+      if (!text.includes('alarm disarm') && !isHealthyAfter(line, answers))
+        return members.map((of) => ({
+          kind: 'state',
+          at: { file, line },
+          of,
+          fault: 'etcd-alarm',
+          about,
+        }));
+      notes.leaveOut(line, 'alarm', about);
+      return [];
+    });
     const [version, other] = new Set(rows.flatMap((row) => row.version ?? []));
     const settings = version !== undefined && other === undefined ? { version } : {};
     return {
@@ -63,6 +75,7 @@ export const etcdctlReader: ConfigReader = {
       facts: [
         { kind: 'etcd', at, members, settings, ...(isWhole && listed > 0 && { listed }) },
         ...rows.flatMap((row) => (row.unstarted ? unstartedFact(row.at, row.of) : [])),
+        ...raised,
         ...latest(answers).flatMap((row): Fact[] =>
           row.isHealthy
             ? []
@@ -73,6 +86,14 @@ export const etcdctlReader: ConfigReader = {
     };
   },
 };
+
+/** Whether a member was asked again after a line, and gave a healthy answer. */
+function isHealthyAfter(line: number, answers: readonly Row[]): boolean {
+  const asked = new Set(answers.filter(({ at }) => at.line <= line).map(({ of }) => keyOf(of)));
+  return answers.some(
+    ({ at, of, isHealthy }) => isHealthy && at.line > line && asked.has(keyOf(of)),
+  );
+}
 
 export function unstartedFact(at: FileLine, of: HostReference): Fact {
   return { kind: 'state', at, of, fault: 'member-unstarted' };
