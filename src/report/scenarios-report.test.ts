@@ -98,7 +98,7 @@ describe('the README', () => {
     const readme = (document: Topology): string =>
       buildDesignBundle(document, 'en').files.find(({ path }) => path === 'README.md')?.content ??
       '';
-    expect(readme(saved)).toMatch(/\| Two zones \| 2 \| The API is unavailable: no endpoint/);
+    expect(readme(saved)).toMatch(/\| Two zones \| 2 \| The API is unavailable: nothing answers/);
     expect(readme(saved)).toContain('See `docs/scenarios.md` for each step.');
     expect(readme(design())).not.toContain('Scenario');
   });

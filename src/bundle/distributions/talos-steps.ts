@@ -19,9 +19,9 @@ const texts = localizedTexts({
     'Make the secrets and the configuration of each node. Keep `private/secrets.yaml` with your backups.',
   apply: 'Send each node its configuration. It then installs Talos and restarts.',
   bootstrap:
-    'When {host} has restarted, start etcd there. **Run `bootstrap` only once, and on no other master.**',
+    'When {host} has restarted, start etcd there. **Run `bootstrap` only once, and on no other master**.',
   health: 'Check the cluster.',
-  lost: 'Remove the etcd member of the lost master, with its ID from the first command. Then boot the new host, and send it its configuration. **Do not run `bootstrap` again.**',
+  lost: 'Remove the etcd member of the lost master, with its ID from the first command. Then boot the new host, and send it its configuration. **Do not run `bootstrap` again**.',
   snapshots: 'Talos saves no snapshots of etcd. Run {command} regularly.',
   addresses:
     'A design has no gateway, so the nodes use DHCP for IPv4. For a static address, or for IPv6 without autoconfiguration, add a `LinkConfig` to `talos.yaml`.',

@@ -152,7 +152,8 @@ it.for(cases)(
       }
     }
     expect([...silent].join(' ')).toBe('');
-    expect(reaching).toBeGreaterThan(0);
+    // The version of a worker is in no file of its host.
+    expect(reaching > 0).toBe(owner !== 'worker');
   },
 );
 
