@@ -168,3 +168,39 @@ it('opens the pod network for servers that run only etcd', () => {
   const table = exported({ installer: 'k3s', hasEtcdHosts: true })('firewall.csv');
   expect(table.match(/,8472,UDP/g)).toHaveLength(7 * 6);
 });
+
+it('lets the workers of k0s reach each other’s kubelets', () => {
+  expect(exported({ installer: 'k0s', workers: 2 })('firewall.csv')).toMatch(
+    /10\.0\.0\.14,[^,]+,10\.0\.0\.15,10250,/,
+  );
+});
+
+it.each([
+  ['azure', '', true],
+  ['aws', '', true],
+  ['azure', 'calico', false],
+  ['on-premises', '', false],
+] as const)('warns of kube-router in %s with “%s”: %s', (environment, podNetwork, warns) => {
+  const readme = exported({ installer: 'k0s' }, { environment, podNetwork })('README.md');
+  expect(readme.includes('Check the pod network before')).toBe(warns);
+});
+
+describe('a lost first master', () => {
+  const advice = (shape: DistributionShape) =>
+    exported(shape)('README.md')
+      .split('\n## ')
+      .find((section) => section.startsWith('If '));
+
+  it.each(['k3s', 'rke2', 'k0s'] as const)(
+    'of %s gets its address and load balancer',
+    (installer) => {
+      expect(advice({ installer })).toContain('the address `10.0.0.11`');
+      expect(advice({ installer, front: 'on masters' })).toContain('sh install.sh');
+      expect(advice({ installer, front: 'pair' })).not.toContain('install.sh');
+    },
+  );
+
+  it('of k0s has a new ssh key, which k0sctl would refuse', () => {
+    expect(advice({ installer: 'k0s' })).toMatch(/`\.\/on \S+ --forget`/);
+  });
+});

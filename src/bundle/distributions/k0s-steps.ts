@@ -1,3 +1,4 @@
+import { isCloud } from '../../design/model/environment.ts';
 import { installers } from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { sh } from '../../format/shell.ts';
@@ -9,10 +10,12 @@ import { bringsPodNetwork, clientUrl, mastersVip, type ClusterNodes } from './no
 const texts = localizedTexts({
   prepare:
     'Run all commands in this folder, on a computer with k0sctl that reaches the nodes over ssh. Begin every session with this step.',
+  cloud:
+    '**Check the pod network before you install.** kube-router uses no tunnel inside a subnet, so your cloud must forward packets with the addresses of pods. Between subnets it uses IP-in-IP, which Azure blocks. If in doubt, set “Pod network” to `calico` or `cilium`, and export again.',
   apply: 'Read what k0sctl will do, and then install the cluster.',
   kubeconfig:
     'Get the kubeconfig, and list the nodes. A host with the role `controller` is not listed.',
-  lost: 'On a running master, remove the etcd member of the lost one as root. Then run `k0sctl apply` again, which joins the new host.',
+  lost: 'On a running master, remove the etcd member of the lost one as root. On your computer, remove its old ssh key with {forget}. Then repeat the steps above for k0sctl, which joins the new host.',
   snapshots: 'k0s saves no snapshots of etcd. Run {command} regularly.',
   routerId: 'No other keepalived in the subnet may use the `virtualRouterID` of `k0sctl.yaml`.',
 });
@@ -29,6 +32,10 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
   ];
   return {
     steps: [
+      // Source: kube-router, user guide (--overlay-type); Azure, “Virtual Network FAQ”.
+      ...(isCloud(cluster.environment) && !bringsPodNetwork(cluster)
+        ? [[texts.cloud] as const]
+        : []),
       [texts.prepare, makeSecretsFolder, ...(hasVip ? password : [])],
       [
         texts.apply,
@@ -43,7 +50,10 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
       ],
       ...ownPodNetworkSteps(cluster),
     ],
-    replacement: [texts.lost, `k0s etcd leave --peer-address ${sh(founder.address)}`],
+    replacement: [
+      message(texts.lost, { forget: inlineCode(`./on ${sh(founder.name)} --forget`) }),
+      `k0s etcd leave --peer-address ${sh(founder.address)}`,
+    ],
     facts: [
       message(texts.snapshots, { command: inlineCode(`k0sctl backup ${config}`) }),
       ...(hasVip ? [texts.routerId] : []),

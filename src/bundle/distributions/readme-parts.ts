@@ -32,6 +32,9 @@ const texts = localizedTexts({
     'Set up a job that regularly copies a snapshot of etcd to {target}. These files do not do that. “Good to know” says how to get a snapshot.',
   lostTitle: 'If {host} is lost',
   same: 'After the installation, this host has no special role. While etcd has its quorum, replace it like any other.',
+  address: 'Give the new host the address {address}, because these files contain it.',
+  balancer:
+    'This host is also a load balancer. After the new host has joined, copy {folder} to it, and run `sh install.sh` there as root.',
   few: 'With fewer than three members, etcd has no quorum without this host. Restore a snapshot, as the documentation of {installer} describes.',
   networkTitle: 'Pod network',
   builtIn:
@@ -61,16 +64,24 @@ export function distributionReadme(
   if (!('founder' in nodes)) return undefined;
   const { name: installer } = installers[id];
   const guide = distributions[id].guide(nodes);
+  const { founder } = nodes;
   const [replace, ...commands] = guide.replacement;
   return {
     facts: guide.facts,
     steps: [...nameSteps(nodes), ...guide.steps, ...backupSteps(nodes)],
     before: [heading(2, texts.limitsTitle), message(texts.never, { installer }), noteList(limits)],
     after: [
-      heading(2, message(texts.lostTitle, { host: nodes.founder.name })),
+      heading(2, message(texts.lostTitle, { host: founder.name })),
       nodes.etcd.members.length < 3
         ? message(texts.few, { installer })
-        : [texts.same, paragraph(replace), shellBlock(commands)],
+        : [
+            texts.same,
+            message(texts.address, { address: inlineCode(founder.address) }),
+            paragraph(replace),
+            shellBlock(commands),
+            founder.loadBalancer !== undefined &&
+              message(texts.balancer, { folder: inlineCode(founder.folder) }),
+          ],
       podNetworkSection(nodes, guide),
     ],
   };

@@ -58,6 +58,8 @@ export interface Installer {
   readonly networks?: { readonly pods: string; readonly services: string };
   /** The network plugin that is part of it. */
   readonly plugin?: NetworkPlugin;
+  /** The plugin that it installs with the inventory of the bundle. */
+  readonly inventoryPlugin?: string;
   readonly proxy?: BuiltInProxy;
   /** Whether the API servers answer /readyz without credentials. */
   readonly answersReadyz?: boolean;
@@ -68,6 +70,8 @@ export interface Installer {
   readonly adminPort?: number;
   /** Whether logs and exec use a connection that the node opens, so only metrics need its kubelet. */
   readonly hasKubeletTunnel?: true;
+  /** Whether it installs metrics-server, and only its workers have a kubelet. */
+  readonly hasMetricsOnWorkers?: true;
   /** TCP ports that nodes use directly, so that firewalls must allow them. */
   readonly hostPorts?: readonly {
     readonly port: number;
@@ -113,6 +117,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
   /** Source: kubernetes-sigs/kubespray, roles/{kubespray_defaults,etcd_defaults}/defaults. */
   kubespray: {
     name: 'Kubespray',
+    inventoryPlugin: 'Calico',
     usesKubeadm: true,
     networks: { pods: '10.233.64.0/18', services: '10.233.0.0/18' },
     answersReadyz: true,
@@ -126,6 +131,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
   /** Source: kubesphere/kubekey, builtin/core/roles/defaults/defaults/main/04-{cni,etcd}.yaml. */
   kubekey: {
     name: 'KubeKey',
+    inventoryPlugin: 'Calico',
     usesKubeadm: true,
     networks: { pods: '10.233.64.0/18', services: '10.233.0.0/18' },
     answersReadyz: true,
@@ -142,6 +148,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
    */
   kubeasz: {
     name: 'kubeasz',
+    inventoryPlugin: 'Calico',
     usesKubeadm: false,
     networks: { pods: '172.20.0.0/16', services: '10.68.0.0/16' },
     proxy: { name: 'kube-lb', port: 6443, isAlways: true },
@@ -242,6 +249,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     ],
     etcd: { placement: 'stacked', folder: '/var/lib/k0s/etcd' },
     hasLocalEtcdClients: true,
+    hasMetricsOnWorkers: true,
     vip: 'vrrp',
   },
   /** The programs run as services of the host, with their own defaults. */
@@ -269,7 +277,8 @@ export function shownKind<Kind extends string>(cluster: Cluster, kind: Kind): Ki
 
 /** The network plugin of a design that names none. */
 export function usualPluginName(cluster: Cluster): string {
-  return installerOf(cluster).plugin?.name ?? 'Flannel';
+  const { plugin, inventoryPlugin = 'Flannel' } = installerOf(cluster);
+  return plugin?.name ?? inventoryPlugin;
 }
 
 /** The timers of etcd in a new design. */
