@@ -51,6 +51,7 @@ async function startOf(
   voice: Voice,
 ): Promise<DesignSource> {
   const { from, hosts = [] } = changes;
+  if (from === 'empty' && !existsSync(from)) return { topology: emptyTopology(''), notes: [] };
   if (from !== undefined) {
     const ids = templates.map(({ id }) => id);
     if (!existsSync(from) && !isLink(from) && ![...ids, '-'].includes(from))
