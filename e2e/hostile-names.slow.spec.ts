@@ -91,9 +91,15 @@ test('a file full of hostile names is drawn, listed and exported as text', async
   }
   const folders = new Set([...zip.keys()].flatMap((path) => /^hosts\/[^/]+/.exec(path) ?? []));
   expect(folders.size).toBe(hostile.length);
-  for (const [path, { text }] of zip) {
-    if (/\.(sh|cfg|conf)$/.test(path)) expect(text, path).not.toMatch(/^\s*rm -rf \/(?!\w)/m);
-  }
+  const removals = [...zip]
+    .filter(([path]) => /\.(sh|cfg|conf)$/.test(path))
+    .flatMap(([path, { text }]) =>
+      (text.match(/^[ \t]*rm -rf \/.*/gm) ?? []).map((line) => `${path}: ${line.trim()}`),
+    );
+  expect(removals).toEqual([
+    'runner/reset-host.sh: rm -rf /var/lib/cni/networks',
+    'runner/reset-host.sh: rm -rf /var/lib/etcd/member /etc/kubernetes/* /etc/etcd/pki',
+  ]);
   await expectHarmless(designer);
 
   const saved = await designer.saveFile();

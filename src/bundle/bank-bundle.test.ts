@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
 import { bankDesign } from '../testing/bank-design.ts';
+import { topology } from '../testing/topology-builder.ts';
 import { cidrContains } from '../design/model/ip.ts';
 import { buildBundle } from './bundle.ts';
 
 const design = bankDesign();
 const { files, notes } = buildBundle(design, { language: 'en' });
-/** All files but the design itself, whose fields can have any name, and the runner of all designs. */
-const written = files.filter(({ path }) => path !== 'topology.json' && !path.startsWith('runner/'));
+/** All files but the design itself, whose fields can have any name. */
+const written = files.filter(({ path }) => path !== 'topology.json');
+const ofDesign = written.filter(({ path }) => !path.startsWith('runner/'));
 
 /** Every match in all files, without repetitions. */
 function found(pattern: RegExp, among = written): string[] {
@@ -28,7 +30,7 @@ it('has one registry, pod network and endpoint in all files', () => {
     'podSubnet: 172.20.0.0/16',
     'pod_cidr: 172.20.0.0/16',
   ]);
-  expect(found(/(?:controlPlaneEndpoint|apiServerEndpoint): .*/g).toSorted()).toEqual([
+  expect(found(/(?:controlPlaneEndpoint|apiServerEndpoint): .*/g, ofDesign).toSorted()).toEqual([
     'apiServerEndpoint: k8s.bank.example:6443',
     'controlPlaneEndpoint: k8s.bank.example:6443',
   ]);
@@ -69,7 +71,7 @@ it('logs in to every host as the user with sudo, at the port, through the jump h
 
 it('mentions nothing that the design does not have', () => {
   // collect.sh must also find what runs although the design lacks it.
-  const designed = written.filter(({ path }) => path !== 'tools/collect.sh');
+  const designed = ofDesign.filter(({ path }) => path !== 'tools/collect.sh');
   // cloud-init and its folder are also on virtual machines in a data centre.
   expect(
     found(/.*\b(?:cloud(?!-init|\/templates)|terraform|keepalived|kube-vip|vips?)\b.*/gi, designed),
@@ -77,7 +79,19 @@ it('mentions nothing that the design does not have', () => {
 });
 
 it('asks the masters for the name of the API, not the machine behind the jump host', () => {
-  const lines = found(/^.*\bgetent a?hosts .*$/gm);
+  const lines = found(/^.*\bgetent a?hosts .*$/gm, ofDesign);
   expect(lines).not.toEqual([]);
   for (const line of lines) expect(line).toContain('./on ');
+});
+
+it('has the same runner as any other design', () => {
+  const other = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+  const [own, usual] = [design, other].map((each) => {
+    const bundle = buildBundle(each, { language: 'en' });
+    return bundle.files
+      .filter(({ path }) => path.startsWith('runner/'))
+      .map(({ content }) => content.replace(bundle.hash, ''));
+  });
+  expect(own).not.toEqual([]);
+  expect(own).toEqual(usual);
 });

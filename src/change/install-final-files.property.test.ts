@@ -113,7 +113,11 @@ function hostsWithOtherFiles(a: Topology, b: Topology): string[] {
     return design.hosts.map(({ name }) =>
       files
         .filter(({ path }) => path.startsWith(`hosts/${name}/`))
-        .map(({ path, content }) => path + content.replaceAll(hash, '').replace(/^mark=.*/m, ''))
+        .map(
+          ({ path, content }) =>
+            path +
+            content.replaceAll(hash, '').replace(`\nmark=${design.cluster.clusterName}\n`, ''),
+        )
         .join(),
     );
   });
