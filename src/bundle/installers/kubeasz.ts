@@ -8,6 +8,7 @@ import {
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
 import { message, type Message } from '../../design/model/message.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
+import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import type { ExportContext, Exporter, Note, Remarks } from '../exporter.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { addressInFamily, type SiteHost } from '../../design/site/site.ts';
@@ -142,7 +143,7 @@ function variables({ index }: ExportContext, name: string): AnsibleVariable[] {
   return [
     { name: 'SECURE_PORT', value: String(cluster.apiServerPort) },
     { name: 'CONTAINER_RUNTIME', value: 'containerd' },
-    { name: 'CLUSTER_NETWORK', value: 'calico' },
+    { name: 'CLUSTER_NETWORK', value: namedPluginOf(cluster) ?? 'calico' },
     { name: 'PROXY_MODE', value: 'iptables' },
     ...network('SERVICE_CIDR', cluster.serviceSubnets),
     ...network('CLUSTER_CIDR', cluster.podSubnets),

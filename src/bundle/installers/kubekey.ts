@@ -9,6 +9,7 @@ import { etcdSettings } from '../etcd/settings.ts';
 import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
 import { apiServerSans } from '../../design/site/cert-sans.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { addressInFamily } from '../../design/site/site.ts';
 import {
@@ -146,7 +147,7 @@ function config(context: ExportContext, groups: NodeGroups): YamlValue {
     },
     etcd: new YamlMapping(etcd(groups)),
     cni: {
-      type: 'calico',
+      type: namedPluginOf(cluster) ?? 'calico',
       pod_cidr: networks(cluster.podSubnets),
       service_cidr: networks(cluster.serviceSubnets),
     },

@@ -10,6 +10,7 @@ import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
 import { apiServerSans } from '../../design/site/cert-sans.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { interfaceOf } from '../load-balancer/keepalived.ts';
+import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { proxyException, proxyUrl } from '../../design/site/proxy.ts';
 import { addressInFamily, urlHost } from '../../design/site/site.ts';
@@ -237,6 +238,9 @@ function forCluster(context: ExportContext): YamlEntry[] {
       comment: 'Without the “v” since kubespray 2.28.',
     },
     { key: 'cluster_name', value: dnsName(cluster.dnsDomain) ?? 'cluster.local' },
+    { key: 'kube_network_plugin', value: namedPluginOf(cluster) },
+    // Kubespray refuses Cilium with another owner, see its docs/CNI/cilium.md.
+    { key: 'kube_owner', value: namedPluginOf(cluster) === 'cilium' ? 'root' : undefined },
     { key: 'kube_service_addresses', value: services('IPv4') },
     { key: 'kube_pods_subnet', value: pods('IPv4')?.text },
     { key: 'kube_network_node_prefix', value: nodePrefix(pods('IPv4')) },

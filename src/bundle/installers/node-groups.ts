@@ -6,6 +6,7 @@ import { message, renderMessage, type Message } from '../../design/model/message
 import { propertyLabels, settingsOf } from '../../design/model/properties.ts';
 import { installerGap, type ReleasedInstaller } from '../../design/model/releases/installers.ts';
 import type { Cluster, EtcdCluster } from '../../design/model/topology.ts';
+import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import type { ExportContext, ExportResult, Note, Remarks } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import type { SiteHost } from '../../design/site/site.ts';
@@ -168,8 +169,10 @@ export function settingLimits(
   { index }: ExportContext,
   covered: readonly string[],
 ): Message[] {
-  const settings = settingsOf('cluster', 'installation', index.topology.cluster).filter(
-    (name) => !covered.includes(name),
+  const { cluster } = index.topology;
+  const included = namedPluginOf(cluster) === undefined ? covered : [...covered, 'podNetwork'];
+  const settings = settingsOf('cluster', 'installation', cluster).filter(
+    (name) => !included.includes(name),
   );
   return settings.length === 0
     ? []

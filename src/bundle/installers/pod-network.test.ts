@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { connectionCsv } from '../../report/connection-table.ts';
 import { usualPluginName } from '../../design/model/installer.ts';
 import { distributionDesign } from '../../testing/distribution-designs.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
@@ -15,4 +17,24 @@ it.each([
   const own = files.filter(({ path }) => path.startsWith(`tools/${installer}/`));
   expect(own.map(({ content }) => content).join('')).toMatch(setting);
   expect(usualPluginName(cluster)).toBe('Calico');
+});
+
+it.each([
+  ['kubespray', 'flannel', 'kube_network_plugin: flannel', '8472'],
+  ['kubespray', 'cilium', 'kube_owner: root', '8472'],
+  ['kubespray', 'calico', 'kube_network_plugin: calico', '4789'],
+  ['kubekey', 'Cilium', 'type: cilium', '8472'],
+  ['kubekey', 'calico', 'type: calico', '179'],
+  ['kubeasz', 'flannel', 'CLUSTER_NETWORK="flannel"', '8472'],
+  ['kubeasz', 'calico', 'CLUSTER_NETWORK="calico"', '179'],
+  ['kubeasz', 'none', 'CLUSTER_NETWORK="calico"', undefined],
+] as const)('has files and ports of %s for “%s”', (installer, podNetwork, setting, port) => {
+  const base = distributionDesign({ installer: 'k3s', front: 'pair' });
+  const design = { ...base, cluster: { ...base.cluster, installer, podNetwork } };
+  const { files } = buildDesignBundle(design, 'en');
+  const all = files.map(({ content }) => content).join('');
+  expect(all).toContain(setting);
+  expect(/not included: .*Pod network/i.test(all)).toBe(port === undefined);
+  const ports = connectionCsv(indexTopology(design), 'en').match(/\b(?:179|4789|8472)\b/g);
+  expect([...new Set(ports)]).toEqual(port === undefined ? [] : [port]);
 });

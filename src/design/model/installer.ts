@@ -58,7 +58,7 @@ export interface Installer {
   readonly networks?: { readonly pods: string; readonly services: string };
   /** The network plugin that is part of it. */
   readonly plugin?: NetworkPlugin;
-  /** The plugin that it installs with the inventory of the bundle. */
+  /** The plugin that it installs with the inventory of the bundle, if the design names none. */
   readonly inventoryPlugin?: string;
   readonly proxy?: BuiltInProxy;
   /** Whether the API servers answer /readyz without credentials. */

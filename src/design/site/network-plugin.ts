@@ -50,7 +50,7 @@ export function networkPluginOf(cluster: Cluster): PluginChoice {
 }
 
 /** Undefined if the design does not say which plugin it uses. */
-export function knownPluginOf(cluster: Cluster): NetworkPlugin | undefined {
+function knownPluginOf(cluster: Cluster): NetworkPlugin | undefined {
   const { kind } = networkPluginOf(cluster);
   if (kind === 'built-in') return installerOf(cluster).plugin;
   return kind === 'flannel' || kind === 'cilium' || kind === 'calico'
@@ -60,4 +60,28 @@ export function knownPluginOf(cluster: Cluster): NetworkPlugin | undefined {
 
 export function networkPluginPorts(cluster: Cluster): readonly PluginPort[] {
   return knownPluginOf(cluster)?.ports ?? [];
+}
+
+/** The plugin for the files of Kubespray, KubeKey and kubeasz. Without one, these install Calico. */
+export function namedPluginOf({
+  podNetwork = '',
+}: Cluster): keyof typeof networkPlugins | undefined {
+  const name = plainText(podNetwork).trim().toLowerCase();
+  return name === 'flannel' || name === 'cilium' || name === 'calico' ? name : undefined;
+}
+
+/**
+ * The plugin as the design's installer sets it up. KubeKey and kubeasz run Calico with BGP. Sources:
+ * kubesphere/kubekey, builtin/core/roles/cni/calico; easzlab/kubeasz, example/config.yml.
+ */
+export function installedPluginOf(cluster: Cluster): NetworkPlugin | undefined {
+  const { installer } = cluster;
+  if (namedPluginOf(cluster) !== 'calico' || (installer !== 'kubekey' && installer !== 'kubeasz'))
+    return knownPluginOf(cluster);
+  const ports = installer === 'kubekey' ? [179, 5473] : [179];
+  return {
+    name: 'Calico',
+    ports: ports.map((port) => ({ protocol: 'tcp', port })),
+    usesIpInIp: true,
+  };
 }

@@ -147,6 +147,12 @@ it.each([
   expect(cluster.imageRegistry).toBe(registry);
 });
 
+it('keeps Flannel of kubeasz, whose default is Calico', async () => {
+  const text =
+    'ENABLE_CLUSTER_AUDIT: true\nCLUSTER_CIDR: 172.20.0.0/16\nCLUSTER_NETWORK: flannel\n';
+  expect((await clusterOf('config.yml', text)).podNetwork).toBe('flannel');
+});
+
 it('reads the mirrors of every registry', async () => {
   const registries = ['docker.io', 'quay.io'];
   const { result } = await importConfigs(

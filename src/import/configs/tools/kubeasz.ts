@@ -35,6 +35,7 @@ export function registryOfPause(image: string | undefined): string | undefined {
 export function kubeaszFacts(variables: Variables, file: string): ClusterFact[] {
   const text = textIn(variables);
   const [[, first] = []] = [...variables].filter(([name]) => kubeaszVariables.test(name));
+  const plugin = text('CLUSTER_NETWORK');
   const settings = omitUndefined({
     kubernetesVersion: readKubernetesVersion(text('K8S_VER')),
     podSubnets: subnetsOf(text('CLUSTER_CIDR')),
@@ -44,8 +45,8 @@ export function kubeaszFacts(variables: Variables, file: string): ClusterFact[] 
     // The tag is often a placeholder.
     imageRegistry: registryOfPause(variables.get('SANDBOX_IMAGE')?.text()),
     auditLog: /^(?:true|yes|on)$/i.test(text('ENABLE_CLUSTER_AUDIT') ?? '') || undefined,
-    // A bundle would install Flannel.
-    podNetwork: (text('CLUSTER_NETWORK') ?? 'flannel') === 'flannel' ? undefined : 'none',
+    // The ports of the others depend on settings that are not read.
+    podNetwork: plugin === undefined || plugin === 'flannel' ? plugin : 'none',
   });
   if (first === undefined || Object.keys(settings).length === 0) return [];
   return [{ kind: 'cluster', at: { file, line: first.line }, settings }];
