@@ -66,6 +66,6 @@ const ask = [
   '        \'mount --bind "$1" /etc/resolv.conf && getent -s dns hosts "$2"\' sh "$settings" "$name" && exit',
   '    sleep 5',
   'done',
-  'echo "the test pod cannot resolve $name"',
+  'echo "the test pod cannot resolve $name with $(grep ^nameserver "$settings")"',
   'exit 1',
 ];

@@ -26,6 +26,7 @@ import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { listImages } from '../shell/copy-images.ts';
 import { packagesOf } from '../shell/nodes.ts';
 import { dockerSource, oldestContainerd } from './containerd-source.ts';
+import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf } from '../../design/site/network-plugin.ts';
 import { pluginCharts } from '../pod-network/charts.ts';
 
@@ -204,6 +205,7 @@ function manifests(cluster: Cluster): Download[] {
         {
           ...common,
           what: texts.chart,
+          names: [`${plugin.kind} ${pluginChartVersions[plugin.kind]}`],
           by: 'masters',
           from: [pluginCharts[plugin.kind].repository],
         },

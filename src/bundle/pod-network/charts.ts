@@ -1,4 +1,5 @@
 import { parseCidr, type IpFamily } from '../../design/model/ip.ts';
+import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import { YamlMapping, type YamlValue } from '../../format/yaml.ts';
 import type { ExportContext } from '../exporter.ts';
@@ -26,15 +27,15 @@ export const pluginCharts: Readonly<Record<'cilium' | 'calico', PluginChart>> = 
     path: 'pod-network/cilium-values.yaml',
     repository: cilium,
     values: ciliumValues,
-    install: `${helmInstall} cilium cilium --repo ${cilium} -n kube-system -f -`,
+    install: `${helmInstall} cilium cilium --repo ${cilium} --version ${pluginChartVersions.cilium} -n kube-system -f -`,
   },
   calico: {
     path: 'pod-network/calico-values.yaml',
     repository: calico,
     values: calicoValues,
     install:
-      `helm template calico-crds crd.projectcalico.org.v1 --repo ${calico} | ${kubectl} apply --server-side -f - && ` +
-      `${helmInstall} calico tigera-operator --repo ${calico} -n tigera-operator --create-namespace -f -`,
+      `helm template calico-crds crd.projectcalico.org.v1 --repo ${calico} --version ${pluginChartVersions.calico} | ${kubectl} apply --server-side -f - && ` +
+      `${helmInstall} calico tigera-operator --repo ${calico} --version ${pluginChartVersions.calico} -n tigera-operator --create-namespace -f -`,
   },
 };
 

@@ -70,3 +70,11 @@ it('lists the ports of the plugin for each pair of nodes, or once for many nodes
     );
   expect([rows(1)?.length, rows(40)?.length]).toEqual([12, 1]);
 });
+
+it.each(['cilium', 'calico'])('prints a command for %s that a person can paste', (podNetwork) => {
+  const { files } = buildBundle(design({ podNetwork }), { language: 'en' });
+  const script = files.find(({ path }) => path === 'setup.sh')?.content ?? '';
+  const [line = ''] = /\.\/on .*helm .*/.exec(script) ?? [];
+  expect(line).toMatch(/^\.\/on master-1 [^$]*$/);
+  expect(line.split('--version ')).toHaveLength(line.split('--repo ').length);
+});

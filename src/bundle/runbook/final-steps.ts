@@ -45,7 +45,12 @@ export const testPodsStep: MakeStep = (context, written) => {
         { name: testPods.name },
       ),
       stepCommands(
-        retryCommand(onHost(first, `${inSystem} rollout status --timeout=10s ${daemonSet}`)),
+        retryCommand(
+          onHost(
+            first,
+            `${inSystem} rollout status --timeout=10s ${daemonSet} || { ${inSystem} get pods -l app=${testPods.name} -o wide | grep -vw Running; false; }`,
+          ),
+        ),
         ...inGroups(nodes).map((hosts) => runOnAll(hosts, testPods.ask)),
       ),
     ],

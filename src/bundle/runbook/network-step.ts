@@ -1,5 +1,5 @@
 import { sh } from '../../format/shell.ts';
-import type { Cluster } from '../../design/model/topology.ts';
+import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
 import { usesProxy } from '../../design/site/proxy.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
@@ -20,7 +20,7 @@ export const networkStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Pod network' },
     role: 'network',
-    run: installItems(at, context.index.topology.cluster),
+    run: installItems(at, context),
     check: [
       stepText({ en: 'The node is Ready, and CoreDNS runs, which needs the pod network.' }),
       stepCommands(
@@ -59,7 +59,8 @@ function removalItems(at: SiteHost, { index, site }: ExportContext): StepItem[] 
   ];
 }
 
-function installItems(at: SiteHost, cluster: Cluster): StepItem[] {
+function installItems(at: SiteHost, { index, site }: ExportContext): StepItem[] {
+  const { cluster } = index.topology;
   const { kind } = networkPluginOf(cluster);
   const manifest = printPluginManifest(cluster);
   if (manifest !== undefined) {
@@ -81,13 +82,20 @@ function installItems(at: SiteHost, cluster: Cluster): StepItem[] {
   );
   if (kind === 'cilium' || kind === 'calico') {
     const { install, path } = pluginCharts[kind];
-    const line = `${onHost(at, downloadCommand(install, usesProxy(cluster)))} <${sh(path)}`;
+    // A person’s shell does not have the variables of the script.
+    const [named = at] = site.controlPlanes;
+    const line = `${onHost(named, downloadCommand(install, usesProxy(cluster)))} <${sh(path)}`;
     return [
       byHand(
         {
-          en: 'Install Helm on {host}. Then install the newest {plugin} with this command, in the folder of this bundle: {line}',
+          en: 'Install Helm on {host}, and check that {plugin} {version} supports your Kubernetes version. Then run this command in the folder of this bundle: {line}',
         },
-        { host: at.name, plugin: networkPlugins[kind].name, line: inlineCode(line) },
+        {
+          host: at.name,
+          plugin: networkPlugins[kind].name,
+          version: pluginChartVersions[kind],
+          line: inlineCode(line),
+        },
         isReady,
       ),
     ];

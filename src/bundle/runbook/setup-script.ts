@@ -9,6 +9,7 @@ import { markedMasters, markedName, servedPorts } from '../host-mark.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { nodeProxyHosts } from '../load-balancer/node-proxy.ts';
 import { heldAddresses } from '../procedures/balancers.ts';
+import { rewriteControlPlane } from '../procedures/upgrade.ts';
 import { settingsRecord } from '../runner/settings-record.ts';
 import { stepScriptFiles } from '../runner/step-script.ts';
 import { etcdOn } from './cluster-steps.ts';
@@ -27,6 +28,9 @@ export function setupFiles(
   const vips = heldAddresses(index, site).map((vip) => vip.address);
   const [address] = addresses;
   const hasOutside = endpoints.some((each) => each.kind === 'dns' || isOutsideBalancer(each));
+  const hasGoaway = scope.written.some(
+    ({ path, content }) => path.endsWith('/init.yaml') && content.includes('goaway-chance'),
+  );
   return [
     settingsRecord(index, header, 'checks/settings.txt'),
     ...stepScriptFiles({
@@ -48,6 +52,7 @@ export function setupFiles(
           address === undefined
             ? `https://${urlHost(scope.through.address ?? host)}:${cluster.apiServerPort}`
             : `https://${urlHost(address)}:${port}`,
+        ...(hasGoaway && { add_goaway: rewriteControlPlane(scope.through) }),
         has_outside: hasOutside ? 'yes' : 'no',
         founder: steps.findIndex(({ role }) => typeof role === 'object'),
       },

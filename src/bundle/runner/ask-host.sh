@@ -87,6 +87,7 @@ ask_node() {
     [ -z "$(find /etc/cni/net.d -type f -name '*.conf*' "$@" 2>/dev/null)" ] || is network
     [ -e "$kube/admin.conf" ] || return 0
     is "endpoint=$(sed -n "s/[\"']//g; s/^controlPlaneEndpoint: //p" "$kube/kubeadm/init.yaml")"
+    grep -qs goaway-chance "$kube/manifests/kube-apiserver.yaml" || is no-goaway
     ! curl -fks -m 10 "https://localhost:$port/readyz" >/dev/null || is serves
 }
 # The shell reads this script from its input, which no program may take.

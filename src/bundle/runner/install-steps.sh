@@ -6,7 +6,7 @@
 # Before the cluster exists, a step plays its part “run”. After that, a step that gives a fact plays
 # “mend” instead, and only on the hosts that lack the fact.
 
-usage=usageOfSetup actions='--check --undo --reset --adopt' prepared=no
+usage=usageOfSetup actions='--check --undo --reset --adopt' prepared=no add_goaway=''
 
 hosts_of_step() { pick "$takes"; }
 # An item with a condition is for the hosts $due, of which $one is the first.
@@ -161,7 +161,7 @@ show_access() {
 }
 
 do_run() {
-    resume=$again${from:+ --from $from}
+    resume=$again${from:+ --from $from}${to:+ --to $to}
     select_step 0
     tell step
     sort_hosts
@@ -178,6 +178,11 @@ do_run() {
     finish
     [ "${from:-0}" = 0 ] || tell notChecked
     [ -z "$grown" ] || [ "$has_outside" = no ] || tell addOutside
+    # A master that was alone lacks this flag. A restart is for the operator to decide.
+    if [ -n "$add_goaway" ] && any master no-goaway; then
+        host=${hosts%%,*} on=$(quoted "${folder:-./}on") value=$(quoted "$add_goaway")
+        tell noGoaway
+    fi
     show_access
 }
 do_check() {

@@ -53,7 +53,12 @@ it('names a wrong address, and installs a design that was corrected halfway', ()
 it.each([false, true])('adds a worker and two masters (external etcd: %s)', (external) => {
   const hosts = installedHosts(shopDesign(1, 1, external));
   hosts.exportDesign(shopDesign(3, 2, external));
-  expect(saidWith(0, hosts.setup()).match(/^\S+ Ready$/gm)).toHaveLength(5);
+  const said = saidWith(0, hosts.setup());
+  expect(said.match(/^\S+ Ready$/gm)).toHaveLength(5);
+  expect(said).toMatch(/goaway-chance.*bundle\/on master-1 'kubeadm upgrade node phase/);
+  for (const name of ['master-1', 'master-2', 'master-3'])
+    hosts.happen(`${name}/etc/kubernetes/manifests/kube-apiserver.yaml`, '--goaway-chance=0.001');
+  expect(saidWith(0, hosts.setup())).not.toContain('goaway-chance');
   expect(hosts.read('lb-2/etc/haproxy/haproxy.cfg')).toContain('10.0.0.23');
   expect(hosts.read('master-1/etc/quorate/topology.json')).toContain('worker-2');
   expect(hosts.read('cluster/snapshot')).toBeDefined();

@@ -305,3 +305,31 @@ it.each(['setup', 'change'] as const)('has exactly the texts that %s.sh says', (
   const said = new Set(Array.from(calls, ([, names = '']) => names.trim().split(' ')).flat());
   expect(new Set([...Object.keys(runnerTexts[kind]), 'actions'])).toEqual(said);
 });
+
+it('never advises a command that goes further than --to', () => {
+  const run = scriptWith(
+    { examples: [verbatim('An address')] },
+    { run: [byHand({ en: 'Sign' }), stepCommands('{ [ -e ready ] || ! touch ready; }')] },
+    { run: [does('b')] },
+  );
+  let words = ['--to', '1'];
+  for (const status of [2, 3, 1, 0]) {
+    const ran = run(words);
+    expect(ran).toMatchObject({ status, did: [] });
+    words = /with: sh change\.sh (.*)/.exec(ran.said)?.[1]?.split(' ') ?? [];
+  }
+  expect(run(words).did).toEqual(['b']);
+});
+
+it.each(['--help', '-h'])('names its steps at %s', (option) => {
+  const { status, said } = scriptOf({}, {})([option]);
+  expect(status).toBe(0);
+  expect(said).toContain('Step 1: part 0\nStep 2: part 1\n');
+});
+
+it('says once where to look while a check keeps failing', () => {
+  const attempts = (count: number) =>
+    scriptOf({ check: [stepCommands(`for n in $(seq ${count}); do echo ended master >&4; done`)] });
+  expect(attempts(2)().said).not.toContain('still');
+  expect(attempts(20)().said.match(/still.*logs\/1-check-1\.log/g)).toHaveLength(1);
+});

@@ -38,7 +38,11 @@ step() {
     eval "title_$1=\$2 looks_$1=\${3:-}"
 }
 
-wrong_usage() { stop 2 "$usage" steps; }
+wrong_usage() { show_help >&2; exit 2; }
+show_help() {
+    tell "$usage"
+    for number in $numbers; do eval "title=\$title_$number"; tell step; done
+}
 is_step() {
     for each in $numbers; do [ "$each" != "$1" ] || return 0; done
     wrong_usage
@@ -56,7 +60,7 @@ read_options() {
             --to) is_step "${2:-}"; to=$2; shift ;;
             --check | --undo) choose "$1"; is_step "${2:-}"; chosen=$2; shift ;;
             --reset | --adopt) choose "$1" ;;
-            --help) tell "$usage"; tell steps; exit 0 ;;
+            --help | -h) show_help; exit 0 ;;
             *) wrong_usage ;;
         esac
         shift
@@ -64,13 +68,14 @@ read_options() {
     [ "$action" = run ] || [ "$from$to$dry_run" = no ] || wrong_usage
     [ "${from:-0}" -le "${to:-${from:-0}}" ] || wrong_usage
     again="sh $(quoted "$start")$confirmed"
-    resume=$again
+    resume=$again${to:+ --to $to}
     [ "$action" = run ] || resume="$again --$action${chosen:+ $chosen}"
 }
 begin() {
     [ -z "$errors" ] || { { tell errors; say "$errors"; } >&2; stop 2 correct; }
     if [ -n "$examples" ] && [ -z "$confirmed" ]; then
         { tell draft; say "$examples"; } >&2
+        resume=$resume${from:+ --from $from}
         stop 2 enter confirmExamples
     fi
     (umask 077; mkdir -p "$logs")
@@ -86,8 +91,16 @@ begin() {
 
 # The script “on” reports each command that it starts, and the hosts on which it has failed.
 follow() {
+    failures=0
     while read -r event hosts what; do
-        if [ "$event" = ended ]; then say "$hosts" >"$logs/failed"; continue; fi
+        if [ "$event" = ended ]; then
+            say "$hosts" >"$logs/failed"
+            if [ -z "$hosts" ] || [ "$1" = quiet ]; then continue; fi
+            # A command can be repeated for a quarter of an hour.
+            failures=$((failures + 1)) file=$folder$log
+            [ "$failures" != 6 ] || tell stillWaits | indent
+            continue
+        fi
         [ "$1" != quiet ] || continue
         case "$part $what" in
             check* | known*) doing=doesCheck ;;
@@ -278,7 +291,7 @@ print_steps() {
         play check print
     done
 }
-stop_at_to() { [ -z "$to" ] || [ "$to" = "${numbers##* }" ] || { tell stopped; exit 0; }; }
+stop_at_to() { [ -z "$to" ] || [ "$to" = "${numbers##* }" ] || { resume=${resume% --to *}; tell stopped; exit 0; }; }
 finish() {
     clock
     tell finished

@@ -9,7 +9,6 @@ import { sh } from '../../format/shell.ts';
 
 /** The scripts of this folder say these with `tell NAME`. The names in braces are their variables. */
 const shared = localizedTexts({
-  steps: 'The steps are: {numbers}',
   errors: 'The design has errors:',
   correct: 'Nothing was changed. Fix or waive these errors in the design, and export again.',
   draft: 'This bundle is a draft. Nobody has stated the following, so Quorate chose it:',
@@ -32,6 +31,7 @@ const shared = localizedTexts({
   doesReset: 'kubeadm resets the node.',
   doesEtcd: 'etcdctl sends a request to etcd.',
   doesStep: 'The commands of this step run.',
+  stillWaits: 'The script is still waiting for this. The output so far is in {file}.',
   yourTurn: 'Your turn:',
   notYet: 'The check for this does not pass yet:',
   seeStep: 'See step {number} in {page}. Then go on with: {resume}',
@@ -119,6 +119,8 @@ const setup = localizedTexts({
   onlyChecks: 'The cluster uses this already, so the script only waits for the check.',
   notChecked: 'The steps before step {from} were not checked.',
   addOutside: 'Make sure that your load balancer or DNS name also points to: {grown}',
+  noGoaway:
+    'The API server on {host} lacks goaway-chance, which spreads clients across the masters. This command adds it, and restarts the control plane there: {on} {host} {value}',
   addRecord: 'This machine does not resolve {api_name} to the API yet. Add these DNS records:',
   addName: 'This machine does not resolve {api_name} yet. Point this name to the load balancer.',
   use: 'Use the cluster with:',
@@ -137,7 +139,7 @@ const setup = localizedTexts({
   resetBalancers: '{hosts}: the load balancer and its VIP',
   resetFiles: '{hosts}: the config files of the bundle, and the mark',
   resetKeeps:
-    'The file kubeconfig is deleted. Packages stay, and snapshots move to /var/backups/etcd-before-reset.',
+    'The file kubeconfig is deleted, and snapshots move to /var/backups/etcd-before-reset. Packages, containerd’s config and the openings in firewalld or ufw stay. Swap stays off.',
   resetDone: 'The hosts are bare. The network rules of Kubernetes stay until they reboot.',
   nothingToAdopt: 'No host has the files of a bundle. Nothing was changed.',
   adoptIncomplete:

@@ -27,6 +27,12 @@ export const defineAptUpdate: readonly string[] = [
   '}',
 ];
 
+/** Like `apt_update`, in one line for a host that has no script. */
+export function aptUpdate(...options: readonly string[]): string {
+  const update = ['LC_ALL=C apt-get update', ...options].join(' ');
+  return `(for _ in $(seq 120); do said=$(${update} 2>&1) && exit; echo "$said"; echo "$said" | grep -q "Could not get lock" || break; sleep 5; done; exit 1)`;
+}
+
 /**
  * One command that edits the source of a node, and then runs that of its package manager.
  * @param edit an expression of sed
@@ -43,7 +49,7 @@ export function withEditedSource(
 /** Points a node to another source. Fails if the node cannot read the list of packages there. */
 export function changeSource(mirror: string | undefined): string {
   return withEditedSource(`s#https?://[^ ]*/(v1\\.[0-9]+/)#${stableFolder(mirror)}/\\1#`, {
-    apt: 'apt-get update -o APT::Update::Error-Mode=any',
+    apt: aptUpdate('-o', 'APT::Update::Error-Mode=any'),
     dnf: 'dnf makecache -y --refresh --repo kubernetes --setopt=kubernetes.skip_if_unavailable=0',
   });
 }

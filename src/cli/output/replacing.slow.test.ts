@@ -88,6 +88,16 @@ describe('quorate export into a folder', () => {
     expect(read('out/.gitignore')).toBe(added);
   });
 
+  const both = ['export @stacked.json', 'plan @stacked.json @stacked.json --dead lb-1'];
+  it.each([both, both.toReversed()])('keeps the runner of %s from %s', async (first, second) => {
+    await quorate(`${first} -o @out`);
+    const before = read('out/runner/texts.sh');
+    const { status, err } = await quorate(`${second} -o @out`);
+    expect(status).toBe(2);
+    expect(err).toContain('a bundle and a plan need separate folders');
+    expect(read('out/runner/texts.sh')).toBe(before);
+  });
+
   it('keeps the design that it exports, in the layout that the user gave it', async () => {
     const typed = JSON.stringify(stacked);
     put('topology.json', typed);

@@ -97,3 +97,6 @@ export function talosMinorFor(kubernetesVersion: string): string {
 
 /** It takes the API's address from admin.conf, which has the VIP. Source: kube-vip issue 1654. */
 export const kubeVipWithoutFailover = 'v1.2.2';
+
+/** The Helm charts of the pod network. Source: tags of cilium/cilium and projectcalico/calico, December 2026. */
+export const pluginChartVersions = { cilium: '1.20.5', calico: 'v3.32.2' } as const;
