@@ -21,3 +21,17 @@ it('leaves out the zones with only workers if no name would be readable', () => 
     stacks: [2, 2, 2, 24],
   });
 });
+
+it.each([3, 5, 7, 9])('draws each new hypervisor next to %i masters', (masters) => {
+  const design = topology().zones(3).stacked(masters).workers(6).build();
+  for (let count = 1; count <= 12; count++) {
+    const added = Array.from({ length: count }, (_, at) => ({
+      ...design.failureDomains[at % 3]!,
+      id: `esx-${at}`,
+      kind: 'hypervisor' as const,
+      parent: design.failureDomains[at % 3]!.id,
+    }));
+    const failureDomains = [...design.failureDomains, ...added];
+    expect(gridOf(indexTopology({ ...design, failureDomains })).frames).toHaveLength(3 + count);
+  }
+});
