@@ -3,15 +3,10 @@ import type { Message } from '../../design/model/message.ts';
 import { withDesignNotes } from '../../design/model/notes.ts';
 import { hasHolders, kindHas } from '../../design/model/schema/endpoint-traits.ts';
 import { noteLimits } from '../../design/model/schema/notes.ts';
-import {
-  topologySchema,
-  type ComponentKind,
-  type ElementCollection,
-  type Topology,
-  type TopologyInput,
-} from '../../design/model/topology.ts';
+import { topologySchema, type ComponentKind, type Topology } from '../../design/model/topology.ts';
 import type { FactId } from '../../design/model/unknown.ts';
-import type { ImportedDesign, ImportedElement } from '../importer.ts';
+import { ElementRows } from '../element-rows.ts';
+import type { ImportedDesign } from '../importer.ts';
 import { withUnknown } from '../unknown.ts';
 import type { DrawnCluster } from './clusters.ts';
 import { DesignNotes } from './design-notes.ts';
@@ -24,10 +19,6 @@ import { prefixOf, type DrawnHost } from './places.ts';
 import { isForwarder } from './relations.ts';
 import { reviewOf } from './review.ts';
 import { providerOf } from './roles.ts';
-
-type Rows = {
-  readonly [List in ElementCollection]: NonNullable<TopologyInput[List]>;
-};
 
 /** Converts the results to a topology, with an element list and notes. */
 export function buildDesign(recognised: Recognised): ImportedDesign {
@@ -56,19 +47,9 @@ function notDrawn(
   return (Object.keys(isMissing) as (keyof typeof isMissing)[]).filter((fact) => isMissing[fact]);
 }
 
-class Builder {
+class Builder extends ElementRows {
   readonly #recognised: Recognised;
   readonly #notes: DesignNotes;
-  readonly #rows: Rows = {
-    failureDomains: [],
-    hosts: [],
-    components: [],
-    etcdClusters: [],
-    endpoints: [],
-    links: [],
-  };
-  readonly #elements: ImportedElement[] = [];
-  readonly #counters = new Map<string, number>();
   readonly #partIds = new Map<DiagramPart, string>();
   /** Ids of elements, by the id of their shape in the text. */
   readonly #elementsByShape = new Map<string, string[]>();
@@ -76,6 +57,7 @@ class Builder {
   readonly #provider: ReturnType<typeof providerOfDrawing>;
 
   constructor(recognised: Recognised) {
+    super();
     this.#recognised = recognised;
     this.#provider = providerOfDrawing(recognised.drawing.original.flowchart);
     this.#notes = new DesignNotes(recognised);
@@ -84,7 +66,7 @@ class Builder {
   build(): ImportedDesign {
     const { name } = this.#recognised;
     for (const part of this.#recognised.parts) {
-      this.#partIds.set(part, this.#newId(prefixOf(part.kind)));
+      this.#partIds.set(part, this.newId(prefixOf(part.kind)));
     }
     const domainIds = this.#addDomains();
     this.#addHosts(domainIds);
@@ -96,7 +78,7 @@ class Builder {
     return {
       name,
       topology: this.#topology(),
-      elements: this.#elements,
+      elements: this.elements,
       shapes: reviewOf(this.#recognised, this.#elementsByShape),
       notes: this.#notes.all(),
       kept: this.#notes.kept(),
@@ -110,7 +92,7 @@ class Builder {
       kind: 'Topology',
       metadata: { name: this.#recognised.name },
       ...(endpoint !== undefined && { cluster: { endpoint } }),
-      ...this.#rows,
+      ...this.rows,
     });
     const index = indexTopology(topology);
     const notes = this.#recognised.notes
@@ -119,7 +101,7 @@ class Builder {
       .map(({ text, on: shape = '' }) => {
         const on = ownerAmong(index, this.#elementsByShape.get(shape) ?? []);
         const kept = text.slice(0, noteLimits.length);
-        return { id: this.#newId('note'), text: kept, ...(on !== undefined && { on }) };
+        return { id: this.newId('note'), text: kept, ...(on !== undefined && { on }) };
       });
     const unknown = [
       ...neverDrawn,
@@ -134,19 +116,13 @@ class Builder {
     return withUnknown(withDesignNotes(topology, notes), unknown, { ofElements: vips });
   }
 
-  #newId(prefix: string): string {
-    const n = (this.#counters.get(prefix) ?? 0) + 1;
-    this.#counters.set(prefix, n);
-    return `${prefix}-${n}`;
-  }
-
   /** @param shape the shape of the element. Undefined if the diagram only implies it */
   #add(id: string, name: string, readAs: string, evidence: Message, shape?: string): void {
     const { drawing } = this.#recognised;
     const reading = shape === undefined ? undefined : readingOf(drawing, shape);
     const known =
       reading !== undefined && (reading.roles.length > 0 || reading.domain !== undefined);
-    this.#elements.push({
+    this.elements.push({
       id,
       name,
       readAs,
@@ -174,10 +150,10 @@ class Builder {
   #addDomains(): ReadonlyMap<string, string> {
     const ids = new Map<string, string>();
     for (const { box, kind, name, parent } of this.#recognised.domains) {
-      const id = this.#newId(kind);
+      const id = this.newId(kind);
       ids.set(box.id, id);
       const parentId = parent === undefined ? undefined : ids.get(parent);
-      this.#rows.failureDomains.push({
+      this.rows.failureDomains.push({
         id,
         kind,
         name,
@@ -190,9 +166,9 @@ class Builder {
 
   #addHosts(domainIds: ReadonlyMap<string, string>): void {
     for (const host of this.#recognised.hosts) {
-      const id = this.#newId('host');
+      const id = this.newId('host');
       const domain = host.domain === undefined ? undefined : domainIds.get(host.domain);
-      this.#rows.hosts.push({
+      this.rows.hosts.push({
         id,
         name: host.name,
         addresses: [...host.addresses],
@@ -211,7 +187,7 @@ class Builder {
       case 'load-balancer': {
         const software = this.#notes.softwareOf(part);
         const onMaster = parts.some(({ kind }) => kind === 'control-plane');
-        this.#rows.components.push({
+        this.rows.components.push({
           id,
           host,
           name,
@@ -228,7 +204,7 @@ class Builder {
       case 'control-plane':
       case 'etcd':
       case 'worker':
-        this.#rows.components.push({ id, host, name, kind: part.kind });
+        this.rows.components.push({ id, host, name, kind: part.kind });
         break;
       default:
         break;
@@ -249,9 +225,9 @@ class Builder {
   #addClusters(): ReadonlyMap<DrawnCluster, string> {
     const ids = new Map<DrawnCluster, string>();
     for (const cluster of this.#recognised.clusters) {
-      const id = this.#newId('etcd-cluster');
+      const id = this.newId('etcd-cluster');
       ids.set(cluster, id);
-      this.#rows.etcdClusters.push({
+      this.rows.etcdClusters.push({
         id,
         name: cluster.name,
         placement: cluster.placement,
@@ -265,7 +241,7 @@ class Builder {
   #addEndpoints(): void {
     const { vips, parts, names } = this.#recognised;
     for (const [position, vip] of vips.entries()) {
-      const id = vip.part === undefined ? this.#newId('vip') : this.#idOf(vip.part);
+      const id = vip.part === undefined ? this.newId('vip') : this.#idOf(vip.part);
       const name = vip.part === undefined ? id : names.of(vip.part);
       const common = {
         id,
@@ -273,7 +249,7 @@ class Builder {
         address: vip.part?.addresses[0] ?? '',
         members: vip.members.map((member) => this.#idOf(member)),
       };
-      this.#rows.endpoints.push(
+      this.rows.endpoints.push(
         vip.kind === 'vip'
           ? { kind: 'vip', ...common, virtualRouterId: 51 + position }
           : { kind: 'kube-vip', ...common },
@@ -287,7 +263,7 @@ class Builder {
       if (!isForwarder(kind)) continue;
       const base = { id: this.#idOf(part), name: names.of(part) };
       const [address = ''] = part.addresses;
-      this.#rows.endpoints.push(
+      this.rows.endpoints.push(
         !kindHas(kind, 'address')
           ? { kind, ...base }
           : kind === 'external-lb'
@@ -305,13 +281,13 @@ class Builder {
 
   /** A diagram of zones shows devices without their endpoint, which is then added. */
   #addDevices(domainIds: ReadonlyMap<string, string>): void {
-    const { endpoints } = this.#rows;
+    const { endpoints } = this.rows;
     for (const { id: ownShape, name, endpoint: shape = '', box = '' } of this.#recognised.devices) {
       const [id] = this.#elementsByShape.get(shape) ?? [];
       const own = endpoints.filter((each) => each.kind === 'external-lb');
       let endpoint = own.find((each) => each.id === id) ?? own[0];
       if (endpoint === undefined) {
-        endpoint = { kind: 'external-lb', id: this.#newId('external-lb'), name: 'api' };
+        endpoint = { kind: 'external-lb', id: this.newId('external-lb'), name: 'api' };
         endpoints.push(endpoint);
       }
       const failureDomain = domainIds.get(box);
@@ -323,8 +299,8 @@ class Builder {
 
   #addForwarding(): void {
     for (const { from, to, mode } of this.#recognised.relations.forwards) {
-      this.#rows.links.push({
-        id: this.#newId('link'),
+      this.rows.links.push({
+        id: this.newId('link'),
         kind: 'forwards',
         from: this.#idOf(from),
         to: this.#idOf(to),
@@ -376,8 +352,8 @@ class Builder {
   }
 
   #store(part: DiagramPart, to: string): void {
-    this.#rows.links.push({
-      id: this.#newId('link'),
+    this.rows.links.push({
+      id: this.newId('link'),
       kind: 'stores-in',
       from: this.#idOf(part),
       to,

@@ -1,6 +1,6 @@
 import { isSameLocation } from '../../../design/model/location-name.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
-import type { ElementCollection, TopologyInput } from '../../../design/model/topology.ts';
+import { ElementRows } from '../../element-rows.ts';
 import type { ImportedElement } from '../../importer.ts';
 import type { FileLine } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
@@ -9,21 +9,8 @@ import { placesMessage } from './merged-notes.ts';
 
 const implied: Localized = { en: 'Inferred from the other files.' };
 
-type Rows = { readonly [List in ElementCollection]: NonNullable<TopologyInput[List]> };
-
 /** The elements of a design in the making, each with the lines that it comes from. */
-export class DesignRows {
-  readonly rows: Rows = {
-    failureDomains: [],
-    hosts: [],
-    components: [],
-    etcdClusters: [],
-    endpoints: [],
-    links: [],
-  };
-  readonly #elements: ImportedElement[] = [];
-  readonly #counters = new Map<string, number>();
-
+export class DesignRows extends ElementRows {
   /** Sorts elements so that the components of a host follow it. */
   byMachine(): readonly ImportedElement[] {
     const { failureDomains, hosts, components } = this.rows;
@@ -32,18 +19,12 @@ export class DesignRows {
     const ids = [...failureDomains.map(({ id }) => id), ...[...onHost.values()].flat()];
     const places = new Map(ids.map((id, at) => [id, at]));
     const placeOf = ({ id }: ImportedElement): number => places.get(id) ?? ids.length;
-    return this.#elements.toSorted((a, b) => placeOf(a) - placeOf(b));
-  }
-
-  newId(prefix: string): string {
-    const n = (this.#counters.get(prefix) ?? 0) + 1;
-    this.#counters.set(prefix, n);
-    return `${prefix}-${n}`;
+    return this.elements.toSorted((a, b) => placeOf(a) - placeOf(b));
   }
 
   tell(id: string, name: string, readAs: string, places: readonly FileLine[]): void {
     const [first] = places;
-    this.#elements.push({
+    this.elements.push({
       id,
       name,
       readAs,

@@ -1,0 +1,22 @@
+import type { ElementCollection, TopologyInput } from '../design/model/topology.ts';
+import type { ImportedElement } from './importer.ts';
+
+/** The elements of a design in the making, and what the import says about each. */
+export class ElementRows {
+  readonly rows: { readonly [List in ElementCollection]: NonNullable<TopologyInput[List]> } = {
+    failureDomains: [],
+    hosts: [],
+    components: [],
+    etcdClusters: [],
+    endpoints: [],
+    links: [],
+  };
+  protected readonly elements: ImportedElement[] = [];
+  readonly #counters = new Map<string, number>();
+
+  newId(prefix: string): string {
+    const n = (this.#counters.get(prefix) ?? 0) + 1;
+    this.#counters.set(prefix, n);
+    return `${prefix}-${n}`;
+  }
+}
