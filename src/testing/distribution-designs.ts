@@ -44,7 +44,7 @@ const settings = {
 
 export interface DistributionShape {
   readonly installer: DistributionId;
-  readonly front?: 'masters' | 'pair' | 'on masters' | 'outside' | 'proxy';
+  readonly front?: 'masters' | 'pair' | 'on masters' | 'outside' | 'cloud' | 'proxy';
   readonly setting?: keyof typeof settings;
   readonly masters?: number;
   readonly workers?: number;
@@ -65,6 +65,7 @@ export function distributionDesign(shape: DistributionShape): Topology {
   if (front === 'pair') design.loadBalancers(2).vip('10.0.0.100');
   if (front === 'on masters') design.loadBalancersOnMasters().vip('10.0.0.100');
   if (front === 'outside') design.externalLoadBalancer();
+  if (front === 'cloud') design.cloudLoadBalancer('aws', { address: '10.0.0.100' });
   if (front === 'proxy') design.nodeProxy();
   const built = design.oneSegment().build();
   for (const [at, host] of built.hosts.entries()) {
@@ -76,7 +77,11 @@ export function distributionDesign(shape: DistributionShape): Topology {
   }
   const chosen = chooseInstaller(installer, built);
   for (const each of [...chosen.components, ...chosen.endpoints]) {
-    if (each.kind === 'external-lb' || (each.kind === 'load-balancer' && front === 'pair'))
+    if (
+      each.kind === 'external-lb' ||
+      each.kind === 'cloud-lb' ||
+      (each.kind === 'load-balancer' && front === 'pair')
+    )
       each.port = chosen.cluster.apiServerPort;
   }
   return chosen;
@@ -93,7 +98,7 @@ export const arbitraryDistributionShape = (
   fc
     .record({
       installer: fc.constant(installer),
-      front: fc.constantFrom('masters', 'pair', 'on masters', 'outside', 'proxy'),
+      front: fc.constantFrom('masters', 'pair', 'on masters', 'outside', 'cloud', 'proxy'),
       setting: fc.constantFrom('plain', 'company', 'own network', 'dual stack'),
       masters: fc.constantFrom(3, 2, 5),
       workers: fc.constantFrom(1, 0, 3),

@@ -90,6 +90,9 @@ export const faultTexts = {
   'not-ready': {
     en: '{place}: the node “{element}” was not ready, so it counts as failed. This state describes only the kubelet. Check whether the host and its other programs run.',
   },
+  'listed-off': {
+    en: '{place}: the table has the state “{about}” for “{element}”, so it counts as failed. Check whether the host runs.',
+  },
   'host-down': { en: '{place}: “{element}” is down. Start the host, or replace it.' },
   'program-stopped': {
     en: '{place}: {about} did not run on “{element}”. Look for the cause in the host’s logs.',

@@ -55,6 +55,17 @@ const leftOutTexts = localizedTexts({
     'Hosts of RKE2 join at port 9345, but “server” has port {about}. The verdict assumes that they have joined.',
   reset:
     'With {about}, the server makes itself the only etcd member, and does not start. Remove this line after the reset.',
+  'same-name':
+    'Several servers have the node-name {about}, but each needs its own to join. The verdict assumes that all of them have joined.',
+  'same-member':
+    'Several etcd members have the name {about}, so one may be left from a replaced host. The verdict counts each of them.',
+  removed:
+    'k0sctl removes {about} from the cluster (reset: true), so Quorate did not use {count|this entry|these entries}.',
+  'guessed-role': 'Quorate guessed the role of {about}. Write only the role into each row.',
+  'guessed-zone':
+    'Quorate guessed that the headings {about} are zones. Write the zones into a column.',
+  'guessed-vip':
+    'Quorate did not find out which of the VIPs {about} is that of the API. Remove the others.',
   conflict: 'The files disagree about {about}, so the design may be wrong there.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   'one-master':

@@ -1,7 +1,11 @@
 import { evaluateChange, suggestChanges, type NextChange } from '../advice/next-changes.ts';
-import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { repairFirst } from '../advice/repair-first.ts';
+import { applyCommand } from '../../design/commands/apply.ts';
+import { sameValue } from '../../design/diff/same-value.ts';
+import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { demandOf } from '../../design/model/demand.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
+import { listedUnknown } from '../../design/model/unknown.ts';
 import { goalChangeId, mostGoalHosts, mostGoalZones, usualGoal } from './goal.ts';
 import { stepsToGoal, type GoalStep, type StepLimits } from './steps.ts';
 
@@ -17,13 +21,41 @@ const wayShare = 0.5;
 export function* recommendedChanges(
   index: TopologyIndex,
 ): Generator<number, readonly NextChange[]> {
-  const steps = yield* shared(0, wayToGoal(index));
-  const others = yield* shared(wayShare, suggestChanges(index));
-  if (steps === undefined || steps.length === 0) return others;
-  const way = evaluateChange(index, wayOf(steps));
+  if (repairFirst(index) !== undefined) return [];
+  const goal = yield* shared(0, goalChange(index));
+  const others = (yield* shared(wayShare, suggestChanges(index))).filter((each) =>
+    keepsAssumed(index, each),
+  );
+  const way = goal && keepsAssumed(index, goal) ? goal : undefined;
   if (way === undefined) return others;
   const same = JSON.stringify(way.commands);
   return [way, ...others.filter(({ commands }) => JSON.stringify(commands) !== same)];
+}
+
+/** The way to the goal as one change, also if it is not recommended. */
+export function* goalChange(index: TopologyIndex): Generator<number, NextChange | undefined> {
+  const steps = yield* wayToGoal(index);
+  return steps?.length ? evaluateChange(index, wayOf(steps)) : undefined;
+}
+
+/** Nobody can change or remove an element that an import only assumed. */
+function keepsAssumed(
+  { topology, elements }: TopologyIndex,
+  { label, commands }: NextChange,
+): boolean {
+  const assumed = listedUnknown(topology).flatMap(({ fact, element = [] }) => {
+    if (fact === 'invented') return element;
+    if (fact !== 'etcd-placement') return [];
+    return topology.components.flatMap(({ kind, id }) => (kind === 'etcd' ? id : []));
+  });
+  if (assumed.length === 0) return true;
+  const applied = applyCommand(topology, { type: 'batch', label, commands });
+  return (
+    applied.ok &&
+    assumed.every((id) =>
+      sameValue(elements.get(id), indexTopology(applied.topology).elements.get(id)),
+    )
+  );
 }
 
 /** The fewest changes with which a design reaches its goal, see {@link stepsToGoal}. */

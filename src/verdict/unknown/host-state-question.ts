@@ -4,7 +4,7 @@ import { hasFault, type Fault } from '../../design/model/faults.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import { answers, type Definition } from './definition.ts';
 
-/** Whether a host runs, although the list of nodes lacks it or calls it not ready. */
+/** Whether a host runs, although a list lacks it, or calls it not ready or off. */
 export function hostStateQuestion(
   index: TopologyIndex,
   { element = '' }: UnknownFact,
@@ -12,7 +12,9 @@ export function hostStateQuestion(
   const host = index.hosts.get(element);
   if (host === undefined) return undefined;
   const { faults = [], name } = host;
-  const open = faults.filter(({ kind }) => kind === 'not-a-node' || kind === 'not-ready');
+  const open = faults.filter(({ kind }) =>
+    ['not-a-node', 'not-ready', 'listed-off'].includes(kind),
+  );
   const others = faults.filter((each) => !open.includes(each));
   const [label, kind] = hasFault(host, 'not-a-node')
     ? ([answers.itWasDeleted, 'deleted-node'] as const)

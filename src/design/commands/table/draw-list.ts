@@ -239,6 +239,7 @@ function listedHost(host: Host, own: Host | undefined, design: Topology, listed:
     interface: device,
     failureDomain: host.failureDomain,
     ownMachine: host.ownMachine,
+    faults: host.faults ?? own?.faults,
   }) as Host;
 }
 

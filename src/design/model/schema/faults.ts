@@ -44,6 +44,7 @@ export const hostFaults = [
   'not-a-node',
   'deleted-node',
   'not-ready',
+  'listed-off',
   'host-down',
   'program-stopped',
   'program-missing',

@@ -32,6 +32,7 @@ const deciding = new Set([
   'kubekey',
   'k3s',
   'talos',
+  'host-list',
   'terraform',
   'table',
 ]);

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../design/model/group-by.ts';
 import type { LeftOutKind } from '../../../design/model/left-out.ts';
-import type { ConfigNote, Fact, FileLine, HostReference } from '../facts.ts';
+import type { ConfigNote, Fact, FileLine, HostFact, HostReference } from '../facts.ts';
 import { leftOutNote } from '../text/notes.ts';
 import type { ConfigRole } from '../text/role-of-name.ts';
 import type { FactSource } from './clusters-apart.ts';
@@ -53,6 +53,7 @@ interface Entry {
   readonly role: ConfigRole;
   readonly rank: Rank;
   readonly at: FileLine;
+  readonly start: HostFact['start'];
 }
 
 /**
@@ -128,6 +129,7 @@ class Ranking {
           clue,
           at,
           role,
+          start: fact.kind === 'machine' ? fact.start : undefined,
           rank: isPattern ? 'pattern' : rank,
           host: this.#evidence.machineOf(clue),
         };
@@ -171,7 +173,8 @@ class Ranking {
       const isDistinct = hasRole || differsFromHigher(host, higher);
       const isTaken =
         rank === 'pattern'
-          ? hosts.size === 0 && this.#hasOnlyPatternsAsMasters()
+          ? [...hosts.values()].every((first) => joinsFounder(entry, first)) &&
+            this.#hasOnlyPatternsAsMasters()
           : isTakenFromList(entry, higher, { hasRole, isDistinct });
       if (isTaken) hosts.set(host, entry);
       else {
@@ -328,4 +331,9 @@ function isTakenFromList(
 
 function hasAddress({ addresses }: KnownHost): boolean {
   return addresses.length > 0;
+}
+
+/** A server that joins is not the one that a command above it starts. How many join stays unknown. */
+function joinsFounder({ start, at }: Entry, first: Entry): boolean {
+  return start === 'joins' && first.start === 'founds' && at.file === first.at.file;
 }

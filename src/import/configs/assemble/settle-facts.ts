@@ -153,18 +153,19 @@ function withHolders(facts: readonly Fact[]): readonly Fact[] {
   });
 }
 
-/** If one name in a certificate is that of no host, clients use it. */
+/** If one name in a certificate is that of no host, clients use it. Of several, hosts join at that one. */
 function withEndpoint(facts: readonly Fact[]): readonly Fact[] {
   if (!facts.some((fact) => fact.kind === 'cluster' && fact.possibleEndpoints)) return facts;
   const evidence = new Evidence(facts);
+  const joined = new Set(evidence.clusters.map(({ joinsAt }) => joinsAt));
   return facts.map((fact) => {
     if (fact.kind !== 'cluster' || fact.possibleEndpoints === undefined) return fact;
     const { endpointPort: _, ...others } = fact;
     const open = fact.possibleEndpoints.filter((each) => evidence.find(each) === undefined);
     const endpoint =
-      open.length === 1 && evidence.virtual.size === 0
-        ? open[0]
-        : open.find((each) => evidence.virtual.has(each));
+      evidence.virtual.size > 0
+        ? open.find((each) => evidence.virtual.has(each))
+        : open.find((each) => open.length === 1 || joined.has(each));
     return endpoint === undefined ? others : { ...fact, settings: { ...fact.settings, endpoint } };
   });
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildBundle } from '../../../bundle/bundle.ts';
-import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { domainOfKind, indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { buildSite } from '../../../design/site/site.ts';
 import {
@@ -16,12 +16,22 @@ function essenceOf(design: Topology, hasName: boolean) {
   const index = indexTopology(design);
   const { hosts, endpoint } = buildSite(index);
   const { intact, tolerates } = computeVerdict(index);
+  const areServersNodes =
+    design.cluster.installer !== 'k0s' ||
+    hosts.every(({ controlPlane, worker }) => controlPlane ?? !worker);
   return {
     installer: design.cluster.installer,
     hosts: hosts
       .map(({ name, address, loadBalancer, controlPlane, worker, etcd }) =>
         [name, address, loadBalancer?.kind, (controlPlane ?? worker)?.kind, etcd?.kind].join(' '),
       )
+      .toSorted(),
+    // Only nodes have labels. With workers, the controllers of k0s are no nodes.
+    zones: hosts
+      .filter(
+        ({ controlPlane, worker, etcd }) => worker ?? (areServersNodes && (controlPlane ?? etcd)),
+      )
+      .map(({ name, host }) => `${name} ${domainOfKind(index, host, 'zone')?.name}`)
       .toSorted(),
     etcd: design.etcdClusters.map((each) => [
       each.placement,
@@ -31,7 +41,7 @@ function essenceOf(design: Topology, hasName: boolean) {
     endpoint:
       endpoint.endpoint?.kind === 'node-proxy' ? 'proxy' : hasName ? endpoint.host : endpoint.drawn,
     port: endpoint.port,
-    leftOut: design.checks.leftOut ?? [],
+    leftOut: (design.checks.leftOut ?? []).map(({ kind, about }) => `${kind} ${about}`),
     verdict: [intact.api, tolerates.host?.tolerated],
   };
 }
@@ -41,12 +51,14 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
   async (installer) => {
     await fc.assert(
       fc.asyncProperty(arbitraryDistributionShape(installer), async (shape) => {
-        const { front, setting, hasEtcdHosts } = shape;
+        const { front, setting, hasEtcdHosts, workers } = shape;
+        const isOutside = front === 'outside' || front === 'cloud';
         const hasName =
           installer === 'talos' ||
-          (hasEtcdHosts === false && (front === 'pair' || front === 'outside'));
-        // No file then says which of two names in the certificate is the load balancer.
-        fc.pre(hasName || front !== 'outside' || setting !== 'company');
+          (hasEtcdHosts === false && (front === 'pair' || isOutside)) ||
+          (isOutside && workers !== 0);
+        // If no host joins there, no file says which of two names in the certificate is the load balancer.
+        fc.pre(hasName || !isOutside || setting !== 'company');
         const design = distributionDesign(shape);
         const files = buildBundle(design, { language: 'en' }).files.filter(({ path }) =>
           /^(?:hosts|tools\/talos|tools\/k0s)\//.test(path),
@@ -55,9 +67,24 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
           Object.fromEntries(files.map(({ path, content }) => [path, content])),
         );
 
-        expect(essenceOf(topology, hasName)).toEqual(essenceOf(design, hasName));
+        // Only DNS knows that the name leads to the address beside it in the certificate.
+        const leftOut = isOutside && setting === 'company' ? ['address 10.0.0.100'] : [];
+        expect(essenceOf(topology, hasName)).toEqual({ ...essenceOf(design, hasName), leftOut });
       }),
-      { numRuns: 25 },
+      {
+        numRuns: 25,
+        examples: [
+          [
+            {
+              installer,
+              front: 'outside',
+              setting: 'company',
+              hasZones: true,
+              hasEtcdHosts: installer === 'k3s' || installer === 'rke2',
+            },
+          ],
+        ],
+      },
     );
   },
 );

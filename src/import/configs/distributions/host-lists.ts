@@ -3,6 +3,7 @@ import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, HostFact, FileLine } from '../facts.ts';
 import { filledText, readKubernetesVersion, subnetsOf } from '../kubernetes/kubernetes-values.ts';
+import { placesInLabels } from '../kubernetes/place-labels.ts';
 import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { isAddressPlaceholder } from '../text/placeholder.ts';
@@ -14,6 +15,7 @@ import { talosReader } from './talos.ts';
 
 const texts = localizedTexts({
   lvscare: 'sealos runs LVScare on each worker. The design shows it as HAProxy on each node.',
+  k0s: 'Quorate does not read k0s.yaml, because it does not list the hosts. Import k0sctl.yaml, or a table of the hosts.',
   nothing:
     'This file of {tool} contains no hosts. Import the file that was used to create the cluster.',
 });
@@ -26,6 +28,8 @@ interface ListedHost {
   readonly at: string | undefined;
   readonly name?: string | undefined;
   readonly roles: Roles;
+  readonly labels?: readonly string[];
+  readonly isRemoved?: boolean;
 }
 
 /** A file that lists the hosts of a cluster, by the names that its installer uses. */
@@ -59,6 +63,11 @@ const lists: readonly HostList[] = [
           line: host.line,
           at: textAt(host, 'privateAddress') ?? ways.find((way) => way !== undefined),
           name: textAt(host, 'hostname'),
+          labels: itemsAt(host, 'installFlags').flatMap(
+            (flag) => /^--labels[= ]["']?([^"' ]+)/.exec(flag.text() ?? '')?.[1]?.split(',') ?? [],
+          ),
+          // Source: k0sproject/k0sctl, README.md, “spec.hosts[*].reset”.
+          isRemoved: textAt(host, 'reset') === 'true',
           roles: [
             ...(/controller|single/.test(role) ? (['control-plane'] as const) : []),
             ...(/worker|single/.test(role) ? (['worker'] as const) : []),
@@ -180,6 +189,8 @@ function vipsInPatch(patch: ConfigValue): string[] {
   );
 }
 
+const k0sConfig = /^apiVersion: *["']?k0s\.k0sproject\.io\//m;
+
 const listIn = (text: string): HostList | undefined =>
   lists.find(({ marks }) => marks.every((mark) => mark.test(text)));
 
@@ -187,23 +198,38 @@ const listIn = (text: string): HostList | undefined =>
 export const hostListReader: ConfigReader = {
   id: 'host-list',
   name: { en: 'k0sctl, RKE, talhelper and sealos' },
-  canRead: (text) => !/^[ \t]*```/m.test(text) && listIn(text) !== undefined,
+  canRead: (text) =>
+    !/^[ \t]*```/m.test(text) && (listIn(text) !== undefined || k0sConfig.test(text)),
   read: (text, file) => {
     const notes = new FileNotes(file);
     const read = readYamlFile(text, notes);
     if (!read.ok) return read;
     const list = listIn(text);
+    // It can choose another datastore, also as a further document of k0sctl.yaml.
+    if (k0sConfig.test(text)) {
+      if (list === undefined) return { ok: false, line: 1, message: message(texts.k0s) };
+      notes.leaveOut(1, 'unjudged', 'ClusterConfig');
+    }
     const document = read.documents.find((each) => (list?.hosts(each).length ?? 0) > 0);
     if (list === undefined || document === undefined) {
       return { ok: false, message: message(texts.nothing, { tool: list?.tool ?? '' }) };
     }
     const more = list.more?.(document, { file, line: document.line }, notes) ?? [];
-    return { ok: true, facts: [...factsOf(list, document, file), ...more], notes: notes.all };
+    return {
+      ok: true,
+      facts: [...factsOf(list, document, file, notes), ...more],
+      notes: notes.all,
+    };
   },
 };
 
-function factsOf(list: HostList, document: ConfigValue, file: string): Fact[] {
-  const machines = list.hosts(document).map(({ line, at, name, roles }): HostFact => ({
+function factsOf(list: HostList, document: ConfigValue, file: string, notes: FileNotes): Fact[] {
+  const hosts = list.hosts(document);
+  for (const { line, at, name, isRemoved } of hosts)
+    if (isRemoved)
+      notes.leaveOut(line, 'removed', at === undefined || isLoopback(at) ? (name ?? at) : at);
+  const kept = hosts.filter(({ isRemoved }) => !isRemoved);
+  const machines = kept.map(({ line, at, name, roles, labels }): HostFact => ({
     kind: 'machine',
     at: { file, line },
     // ssh can reach each host at a forwarded port of the user's computer.
@@ -212,6 +238,7 @@ function factsOf(list: HostList, document: ConfigValue, file: string): Fact[] {
       ...(name === undefined ? [] : [name]),
     ),
     roles,
+    ...placesInLabels(labels),
   }));
   const at = { file, line: document.line };
   const masters = machines.filter(({ roles }) => roles.includes('control-plane'));

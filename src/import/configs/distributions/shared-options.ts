@@ -3,6 +3,10 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { groupBy } from '../../../design/model/group-by.ts';
 import { installerOf } from '../../../design/model/installer.ts';
 import type { Evidence } from '../assemble/evidence.ts';
+import type { FactSource } from '../assemble/clusters-apart.ts';
+import type { ConfigNote, Fact, HostFact, HostReference } from '../facts.ts';
+import { hostOfPath } from '../text/host-of-path.ts';
+import { leftOutNote } from '../text/notes.ts';
 import { installerIn } from './named-installer.ts';
 
 const { networks } = installerOf({ installer: 'k3s' });
@@ -49,11 +53,17 @@ export function noteUnequalOptions(evidence: Evidence): void {
   if (installer !== 'k3s' && installer !== 'rke2') return;
   const servers = groupBy(
     evidence.machines.filter(
-      ({ sharedOptions, machine, isPattern }) =>
-        sharedOptions && !isPattern && evidence.masters.has(evidence.machineOf(machine)),
+      ({ sharedOptions, machine }) =>
+        sharedOptions && evidence.masters.has(evidence.machineOf(machine)),
     ),
     ({ machine }) => evidence.machineOf(machine),
   );
+  // The proxies of the nodes then all use this one address.
+  const advertising = evidence.clusters.find(({ settings }) =>
+    settings.apiServerOptions?.some(({ name }) => name === 'advertise-address'),
+  );
+  if (advertising && servers.size > 1)
+    evidence.leaveOut(advertising.at, 'unjudged', 'advertise-address');
   for (const [key, usual] of Object.entries(installer === 'k3s' ? k3sDefaults : rke2Defaults)) {
     const stating = Array.from(servers.values(), (facts) =>
       facts.findLast(({ sharedOptions = {} }) => key in sharedOptions),
@@ -64,4 +74,31 @@ export function noteUnequalOptions(evidence: Evidence): void {
     const at = stating.findLast(Boolean)?.at;
     if (at && values.size > 1) evidence.leaveOut(at, 'unequal', key);
   }
+}
+
+/** Servers with a copy of one node-name stay several hosts, with the names of their folders. */
+export function withOwnNodeNames(sources: readonly FactSource[]): {
+  readonly sources: readonly FactSource[];
+  readonly notes: readonly ConfigNote[];
+} {
+  const named = sources
+    .flatMap(({ facts }) => facts)
+    .filter((fact): fact is HostFact => fact.kind === 'machine' && fact.nodeName !== undefined);
+  const namesOf = ({ at }: HostFact): readonly string[] => hostOfPath(at.file)?.names ?? [];
+  const copies = [...groupBy(named, ({ nodeName }) => nodeName).values()]
+    .filter((all) => new Set(all.flatMap(namesOf)).size > 1)
+    .flat();
+  const hosts = new Map<HostReference | undefined, HostReference>(
+    copies.map((fact) => [fact.machine, { ...fact.machine, names: namesOf(fact) }]),
+  );
+  const renamed = (fact: Fact): Fact => {
+    if (fact.kind === 'machine')
+      return { ...fact, machine: hosts.get(fact.machine) ?? fact.machine };
+    const ofHost = fact.kind === 'cluster' && hosts.get(fact.ofHost);
+    return ofHost ? { ...fact, ofHost } : fact;
+  };
+  return {
+    sources: sources.map((each) => ({ ...each, facts: each.facts.map(renamed) })),
+    notes: copies.map(({ at, nodeName }) => leftOutNote(at, 'same-name', nodeName)),
+  };
 }

@@ -10,7 +10,7 @@ import {
   extraArgs,
 } from '../kubernetes/kubernetes-values.ts';
 import { placeLabels } from '../kubernetes/place-labels.ts';
-import { isLoopback, readAddressPort } from '../text/address-port.ts';
+import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';
 import { hasPlaceholder, isAddressPlaceholder } from '../text/placeholder.ts';
@@ -31,6 +31,7 @@ export const talosReader: ConfigReader = {
   canRead: (text) =>
     !/^[ \t]*```/m.test(text) &&
     (/^[ -]+path: +["']?\/machine\/network\b/m.test(text) ||
+      (/^node: /m.test(text) && /^spec:/m.test(text) && /^ +machine:|\\nmachine:/m.test(text)) ||
       /^kind: +(?:HostnameConfig|Layer2VIPConfig)\b/m.test(text) ||
       (/^cluster:/m.test(text) && /^ {2}controlPlane:\n {4}endpoint:/m.test(text)) ||
       (/^machine:/m.test(text) &&
@@ -41,7 +42,11 @@ export const talosReader: ConfigReader = {
     const notes = new FileNotes(file);
     const read = readYamlFile(text, notes);
     if (!read.ok) return templateFault(text) ?? read;
-    const facts = factsOf(read.documents.flatMap(fromJsonPatch), file);
+    const printed = read.documents.filter((each) => each.at('node') && each.at('spec'));
+    const facts =
+      printed.length > 0
+        ? printed.flatMap((each) => printedFacts(each, file, notes))
+        : factsOf(read.documents.flatMap(fromJsonPatch), file);
     const [first] = facts;
     return first === undefined
       ? (templateFault(text) ?? { ok: false, message: message(nothing) })
@@ -49,8 +54,20 @@ export const talosReader: ConfigReader = {
   },
 };
 
+/** `talosctl get mc -o yaml` prints the configuration of each host in `spec`, as a mapping or a text. */
+function printedFacts(resource: ConfigValue, file: string, notes: FileNotes): Fact[] {
+  const spec = resource.at('spec');
+  const node = textAt(resource, 'node');
+  // The copy on the disk is printed beside the active one.
+  if (spec === undefined || textAt(resource, 'metadata', 'id') === 'persistent') return [];
+  const read = readYamlFile(spec.text() ?? '', notes, spec.line);
+  if (read.ok) return factsOf([spec, ...read.documents], file, node);
+  notes.leaveOut(spec.line, 'host', node);
+  return [];
+}
+
 /** Newer versions move settings from the first document to documents of their own kinds. */
-function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
+function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fact[] {
   const ofKind = (kind: RegExp): ConfigValue[] =>
     documents.filter((document) => kind.test(textAt(document, 'kind') ?? ''));
   const main = documents.find((document) => document.at('machine') !== undefined);
@@ -78,6 +95,10 @@ function factsOf(documents: readonly ConfigValue[], file: string): Fact[] {
     textAt(main, 'machine', 'network', 'hostname'),
     textAt(ofKind(/^HostnameConfig$/)[0], 'hostname'),
   ].flatMap((name) => (name === undefined || hasPlaceholder(name) ? [] : [name]));
+  if (addresses.length === 0 && node !== vip && !isLoopback(node)) {
+    addresses.push(...clueOf(node).addresses);
+    names.push(...clueOf(node).names);
+  }
   const roles = rolesOf(textAt(main, 'machine', 'type'), vip, names[0]);
   const isPattern = names.length + addresses.length === 0;
   const isForAll = isPattern && roles.length === 0;

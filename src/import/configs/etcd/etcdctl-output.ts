@@ -1,3 +1,4 @@
+import { groupBy } from '../../../design/model/group-by.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, FileLine, HostReference } from '../facts.ts';
 import { clueOf, isLoopback } from '../text/address-port.ts';
@@ -28,20 +29,23 @@ export const etcdctlReader: ConfigReader = {
     }),
   read: (text, file) => {
     const notes = new FileNotes(file);
-    const rows: Row[] = [];
+    const printed: Row[] = [];
     const alarms = new Map<string, number>();
     let isWhole = true;
     for (const [at, line] of text.split('\n').entries()) {
-      const found = memberIn(line) ?? healthById(line, rows);
+      const found = memberIn(line) ?? healthById(line, printed);
       const alarm = /\balarm:(NOSPACE|CORRUPT)\b/.exec(line)?.[1];
       if (alarm !== undefined) alarms.set(alarm, at + 1);
       if (found !== undefined)
-        rows.push({ ...found, of: hostOf(found), at: { file, line: at + 1 } });
+        printed.push({ ...found, of: hostOf(found), at: { file, line: at + 1 } });
       else if (/^[| ]*[0-9a-f]{12,16}\b.*:2380\b/.test(line)) {
         notes.leaveOut(at + 1, 'row', /[0-9a-f]{12,16}/.exec(line)?.[0]);
         isWhole = false;
       }
     }
+    const rows = withOwnNames(printed, notes);
+    // Talos runs etcd only on its masters.
+    const isTalos = /^NODE\s+ID\s+HOSTNAME\s/m.test(text);
     const listed = rows.filter(({ isHealthy }) => isHealthy === undefined).length;
     const members = rows
       // A user can still ask an endpoint whose member was removed.
@@ -73,7 +77,15 @@ export const etcdctlReader: ConfigReader = {
     return {
       ok: true,
       facts: [
-        { kind: 'etcd', at, members, settings, ...(isWhole && listed > 0 && { listed }) },
+        {
+          kind: 'etcd',
+          at,
+          members,
+          settings,
+          ...(isWhole && listed > 0 && { listed }),
+          ...(isTalos && { placement: 'stacked' as const }),
+        },
+        ...(isTalos ? [{ kind: 'cluster', at, settings: { installer: 'talos' } } as const] : []),
         ...rows.flatMap((row) => (row.unstarted ? unstartedFact(row.at, row.of) : [])),
         ...raised,
         ...latest(answers).flatMap((row): Fact[] =>
@@ -86,6 +98,18 @@ export const etcdctlReader: ConfigReader = {
     };
   },
 };
+
+/** Members with one name each count for the quorum, so only their URLs can say where they run. */
+function withOwnNames(rows: readonly Row[], notes: FileNotes): Row[] {
+  const byName = groupBy(rows, ({ name }) => name);
+  return rows.map((row) => {
+    const { name, id, urls, at } = row;
+    const isTwin = (other: Row): boolean => other.id !== id && other.urls[0] !== urls[0];
+    if (!name || !byName.get(name)?.some(isTwin)) return row;
+    notes.leaveOut(at.line, 'same-member', name);
+    return { ...row, of: hostOf({ urls }) };
+  });
+}
 
 /** Whether a member was asked again after a line, and gave a healthy answer. */
 function isHealthyAfter(line: number, answers: readonly Row[]): boolean {

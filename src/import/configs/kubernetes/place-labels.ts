@@ -1,14 +1,17 @@
-import type { HostFact } from '../facts.ts';
+import type { PlacesInFact } from '../facts.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
 /** Returns the location of a host from its node labels. There is no standard label for racks. */
-export function placeLabels(
-  labels: ConfigValue | undefined,
-): Pick<HostFact, 'region' | 'zone' | 'rack'> {
-  const entries = labels?.entries() ?? [];
+export function placeLabels(labels: ConfigValue | undefined): PlacesInFact {
+  return placesInLabels(labels?.entries().map(([key, value]) => `${key}=${value.text() ?? ''}`));
+}
+
+/** The same for labels as flags have them: `key=value`. */
+export function placesInLabels(labels: readonly string[] = []): PlacesInFact {
+  const entries = labels.map((each) => each.split('='));
   const label = (pattern: RegExp): string | undefined =>
-    entries.find(([key]) => pattern.test(key))?.[1].text();
+    entries.find(([key = '']) => pattern.test(key))?.[1] || undefined;
   return omitUndefined({
     region: label(/^(?:topology|failure-domain\.beta)\.kubernetes\.io\/region$/),
     zone: label(/^(?:topology|failure-domain\.beta)\.kubernetes\.io\/zone$/),

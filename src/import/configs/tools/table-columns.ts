@@ -13,11 +13,26 @@ const locationHeads =
 const stateHeads = /status|state|状态/;
 const inService =
   /^(?:|active|running|ready|up|on|online|ok|inuse|live|prod|production|poweredon|运行中?|在用|正常|在线)$/;
+/** Any other state, such as “standby”, makes the design incomplete. */
+const isOff = (cell: string): boolean => /^(?:(?:powered)?off|offline|down)$/.test(plainWord(cell));
 /** Addresses that Kubernetes does not use. */
 const otherAddressHeads =
   /bmc|ipmi|ilo|idrac|gateway|gw|dns|ntp|mask|public|external|storage|带外|网关|掩码|公网|外网|存储/;
 const hardwareHeads =
   /cpu|core|ram|mem|disk|os|system|version|kernel|model|owner|内存|磁盘|硬盘|系统|配置|版本|型号/;
+
+const isInService = (cell: string): boolean => inService.test(plainWord(cell));
+/** “Firewall status” can be off, too. */
+const isOfHostState = (head: string): boolean =>
+  stateHeads.test(plainWord(head)) && /^(?:power)?$/.test(plainWord(head).replace(stateHeads, ''));
+
+/** The cell of a row that says that its host does not run. */
+export function offStateIn(
+  { heads = [] }: PastedTable,
+  row: readonly string[],
+): string | undefined {
+  return row.find((cell, at) => isOff(cell) && isOfHostState(heads[at] ?? ''));
+}
 
 export interface UnusedColumn {
   readonly head: string;
@@ -26,8 +41,14 @@ export interface UnusedColumn {
   readonly matters: boolean;
 }
 
-/** The columns with cells that give no fact. */
-export function unusedColumns({ heads, rows, fields }: PastedTable): UnusedColumn[] {
+/**
+ * The columns with cells that give no fact.
+ * @param used the rows whose state became a fact
+ */
+export function unusedColumns(
+  { heads, rows, fields }: PastedTable,
+  used: ReadonlySet<readonly string[]> = new Set(),
+): UnusedColumn[] {
   const cell = (row: readonly string[], field: 'role' | 'name'): string =>
     row[fields.indexOf(field)] ?? '';
   const masters = rows.filter(
@@ -42,9 +63,12 @@ export function unusedColumns({ heads, rows, fields }: PastedTable): UnusedColum
     if (rivals.includes(column)) return [{ head, kind: 'zone-column', matters: true }];
     // One cluster of a table that was split by this column.
     if (clusterHeads.test(word) && new Set(cells.map(plainWord)).size === 1) return [];
+    const isRead = (row: readonly string[]): boolean =>
+      isInService(row[column] ?? '') || (isOff(row[column] ?? '') && used.has(row));
+    if (isOfHostState(head) && cells.some(isOff) && rows.every(isRead)) return [];
     const values = new Set(masters.map((row) => plainWord(row[column] ?? '')).filter(Boolean));
     const matters = (): boolean => {
-      if (stateHeads.test(word)) return cells.some((each) => !inService.test(plainWord(each)));
+      if (stateHeads.test(word)) return !cells.every(isInService);
       if (cells.some((each) => addressesInCell(each).some((part) => ipFamily(part)))) {
         return !otherAddressHeads.test(word);
       }

@@ -1,6 +1,8 @@
 import { useState, type ReactElement } from 'react';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { NextChange } from '../../../verdict/advice/next-changes.ts';
+import { repairFirst } from '../../../verdict/advice/repair-first.ts';
 import { downtimeText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { goalChangeId } from '../../../verdict/goal/goal.ts';
 import { useEdit } from '../../platform/react/edit.ts';
@@ -18,13 +20,18 @@ export function BestChange({ topology }: { topology: Topology }): ReactElement {
   const t = useTexts(texts);
   const set = useSession((state) => state.set);
   const { result, error } = useJob('nextChanges', topology);
+  const { say } = useText();
+  const repair = repairFirst(indexTopology(topology));
+  const none = repair === undefined ? t('better.none') : say(repair);
   const change = result?.[0];
   return (
     <div className={styles['better']}>
       {change === undefined ? (
         <p>
           {error === null
-            ? t(result === null ? 'better.computing' : 'better.none')
+            ? result === null
+              ? t('better.computing')
+              : none
             : t('failed', { error })}
         </p>
       ) : (

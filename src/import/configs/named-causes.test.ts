@@ -1,0 +1,182 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { runToEnd } from '../../design/model/run-to-end.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { countCases } from '../../testing/count-cases.ts';
+import { haproxyFile, importFiles } from '../../testing/imported.ts';
+import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { recommendedChanges } from '../../verdict/goal/recommended-changes.ts';
+
+const three = [1, 2, 3];
+const masters = three.map((n) => `m${n} 10.0.0.1${n}`);
+const lines = (line: (n: number) => string): string => three.map((n) => `${line(n)}\n`).join('');
+const servers = (more: (n: number) => string) =>
+  Object.fromEntries(
+    three.map((n) => [
+      `m${n}/etc/rancher/k3s/config.yaml`,
+      `disable: traefik\nnode-ip: 10.0.0.1${n}\n${n === 1 ? 'cluster-init: true' : 'server: https://10.0.0.11:6443'}\n${more(n)}\n`,
+    ]),
+  );
+const table = (rows: string, head = '') =>
+  importFiles({ 'hosts.csv': `name,ip,role${head}\nlb1,10.0.0.2,lb\nlb2,10.0.0.3,lb\n${rows}` });
+const masterRows = lines((n) => `m${n},10.0.0.1${n},master`);
+const adviceOf = (design: Topology) =>
+  runToEnd(recommendedChanges(indexTopology(design))).map(({ label }) => label.text.en);
+
+it('loses no server or member that has the name of another', async () => {
+  const name = fc.constantFrom('a', 'b', 'c', 'd');
+  const [shared, own] = [countCases(), countCases(2)];
+  await fc.assert(
+    fc.asyncProperty(fc.tuple(name, name, name), async (names) => {
+      const twice = [...new Set(names.filter((each, at) => names.indexOf(each) < at))];
+      (twice.length > 0 ? shared : own)(names);
+      const files = {
+        'same-name': servers((n) => `node-name: ${names[n - 1]}`),
+        'same-member': {
+          'members.txt': lines((n) => `a${n}, started, ${names[n - 1]}, https://10.0.0.1${n}:2380`),
+        },
+      };
+      for (const [kind, given] of Object.entries(files)) {
+        const { members, leftOut } = await importFiles(given);
+        expect(members).toHaveLength(3);
+        expect([...new Set(leftOut)]).toEqual(twice.map((each) => `${kind} ${each}`));
+      }
+    }),
+    { numRuns: 25 },
+  );
+});
+
+describe('k3s and RKE2', () => {
+  it('compares the command that founds with the one that joins', async () => {
+    const install = 'curl -fL https://get.k3s.io | sh -s - server';
+    const read = await importFiles({
+      'notes.txt': `${install} --cluster-init\n${install} --server https://<first>:6443 --cluster-cidr 10.9.0.0/16\n`,
+    });
+    expect(read.masters).toHaveLength(2);
+    expect(read.unknown).toContain('masters');
+    expect(read.leftOut).toEqual(['unequal cluster-cidr']);
+  });
+
+  it.each([
+    [() => '10.0.0.100', ['unjudged advertise-address', 'address 10.0.0.100']],
+    [(n: number) => `10.0.0.1${n}`, []],
+  ])('is incomplete only if all servers advertise one address (%#)', async (address, leftOut) => {
+    const read = await importFiles(servers((n) => `advertise-address: ${address(n)}`));
+    expect(read.leftOut).toEqual(leftOut);
+  });
+
+  it('reads the JSON of Rancher, but no kubeconfig', async () => {
+    const server = 'https://10.0.0.11:6443';
+    const { workers } = await importFiles({
+      ...servers(() => ''),
+      'worker1/etc/rancher/k3s/config.yaml.d/50-rancher.yaml': JSON.stringify({ server }),
+      'worker2/config.json': JSON.stringify({ server }, null, 2),
+      'worker3/config.json': JSON.stringify({ clusters: [{ cluster: { server } }] }, null, 2),
+    });
+    expect(workers).toEqual(['worker1', 'worker2']);
+  });
+});
+
+describe('k0s', () => {
+  const config =
+    'apiVersion: k0s.k0sproject.io/v1beta1\nkind: ClusterConfig\nspec: {storage: {type: kine}}\n';
+  const hosts = (reset = 0) =>
+    `apiVersion: k0sctl.k0sproject.io/v1beta1\nspec:\n  hosts:\n${lines((n) => `    - {role: controller, hostname: m${n}, privateAddress: 10.0.0.1${n}, reset: ${n === reset}}`)}`;
+
+  it('says that it does not read a ClusterConfig of its own', async () => {
+    await expect(importFiles({ 'k0s.yaml': config })).rejects.toThrow('Import k0sctl.yaml');
+    const beside = await importFiles({ 'k0s.yaml': config, 'k0sctl.yaml': hosts() });
+    expect(beside.leftOut).toEqual(['file k0s.yaml:1']);
+    const below = await importFiles({ 'k0sctl.yaml': `${hosts()}---\n${config}` });
+    expect(below.leftOut).toEqual(['unjudged ClusterConfig']);
+  });
+
+  it('does not count a host that k0sctl removes', async () => {
+    expect(await importFiles({ 'k0sctl.yaml': hosts(3) })).toMatchObject({
+      masters: masters.slice(0, 2),
+      leftOut: ['removed 10.0.0.13'],
+    });
+  });
+});
+
+it.each([
+  ...['', ' |'].map((style) =>
+    lines(
+      (n) =>
+        `---\nnode: 10.0.0.1${n}\nspec:${style}\n  machine:\n    type: controlplane\n    network: {hostname: m${n}}`,
+    ),
+  ),
+  `NODE  ID  HOSTNAME  PEER URLS  CLIENT URLS  LEARNER\n${lines((n) => `10.0.0.11  a${n}  m${n}  https://10.0.0.1${n}:2380  https://10.0.0.1${n}:2379  false`)}`,
+])('finds the masters in the output of talosctl (%#)', async (text) => {
+  expect(await importFiles({ 'output.txt': text })).toMatchObject({
+    masters,
+    leftOut: [],
+    topology: { cluster: { installer: 'talos' } },
+  });
+});
+
+describe('a table', () => {
+  it.each([
+    ['Status', 'up', 1, []],
+    ['Status', 'Off', 0, []],
+    ['Status', 'standby', 1, ['column Status']],
+    ['Firewall status', 'off', 1, ['column Firewall status']],
+  ])('counts or names the %s “%s”', async (head, state, tolerated, leftOut) => {
+    const rows = lines((n) => `m${n},10.0.0.1${n},master,${n === 3 ? state : 'up'}`);
+    const read = await table(`${rows}vip,10.0.0.100,VIP,\n`, `,${head}`);
+    expect(computeVerdict(indexTopology(read.topology)).tolerates.host?.tolerated).toBe(tolerated);
+    expect(read.leftOut).toEqual(leftOut);
+  });
+
+  it.each([
+    ['api-vip', ['vip 10.0.0.100'], ['address 10.0.0.99']],
+    [
+      'vip2',
+      ['vip 10.0.0.99', 'vip 10.0.0.100'],
+      ['guessed-vip 10.0.0.99', 'guessed-vip 10.0.0.100'],
+    ],
+  ])('gives no error for the second VIP %s', async (name, endpoints, leftOut) => {
+    const read = await table(`${masterRows}vip1,10.0.0.99,VIP\n${name},10.0.0.100,VIP\n`);
+    expect(read).toMatchObject({ endpoints, leftOut });
+    expect(read.alarms).not.toContain('lb/vrid-collision');
+  });
+
+  it.each([
+    [`${masterRows}x,10.0.0.20,old master\n`, 'guessed-role x'],
+    ['m1,10.0.0.11,master\nx,10.0.0.20,\n', 'guessed-role x'],
+    [
+      lines((n) => `${['Old', 'New', 'Planned'][n - 1]},,\nm${n},10.0.0.1${n},master`),
+      'guessed-zone Planned',
+    ],
+  ])('is incomplete with a guess that can improve the verdict (%#)', async (rows, entry) => {
+    expect((await importFiles({ 'hosts.csv': `name,ip,role\n${rows}` })).leftOut).toContain(entry);
+  });
+});
+
+it('lists the hosts of Terraform that may be in the control plane', async () => {
+  const counts = { master: '3', lb: 'var.open', worker: 'var.open', bastion: '1', zeus: '1' };
+  const text = Object.entries(counts)
+    .map(([name, count]) => `resource "aws_instance" "${name}" {\n  count = ${count}\n}\n`)
+    .join('');
+  expect((await importFiles({ 'main.tf': text })).leftOut).toEqual(['host lb', 'host zeus']);
+});
+
+describe('advice', () => {
+  it('does not move an assumed etcd', async () => {
+    const { topology } = await importFiles({ 'haproxy.cfg': haproxyFile({ check: '' }) });
+    const stated = { ...topology, checks: { ...topology.checks, unknown: [] } };
+    expect(adviceOf(stated)).toContain('Move etcd to its own hosts');
+    expect(adviceOf(topology)).not.toContain('Move etcd to its own hosts');
+  });
+
+  it('adds no members beside one that never started', async () => {
+    const { topology } = await importFiles({
+      'haproxy.cfg': haproxyFile(),
+      'members.txt': lines(
+        (n) => `a${n}, ${n === 3 ? 'un' : ''}started, m${n}, https://10.0.0.1${n}:2380`,
+      ),
+    });
+    expect(adviceOf(topology)).toEqual([]);
+  });
+});
