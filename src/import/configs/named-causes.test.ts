@@ -104,7 +104,7 @@ it.each([
   ...['', ' |'].map((style) =>
     lines(
       (n) =>
-        `---\nnode: 10.0.0.1${n}\nspec:${style}\n  machine:\n    type: controlplane\n    network: {hostname: m${n}}`,
+        `---\nnode: 192.0.2.${n}\nspec:${style}\n  machine:\n    type: controlplane\n    network: {hostname: m${n}, interfaces: [{addresses: [10.0.0.1${n}/24]}]}`,
     ),
   ),
   `NODE  ID  HOSTNAME  PEER URLS  CLIENT URLS  LEARNER\n${lines((n) => `10.0.0.11  a${n}  m${n}  https://10.0.0.1${n}:2380  https://10.0.0.1${n}:2379  false`)}`,
@@ -114,6 +114,16 @@ it.each([
     leftOut: [],
     topology: { cluster: { installer: 'talos' } },
   });
+});
+
+it('takes the address that talosctl asked only for a host without a name', async () => {
+  const read = await importFiles({
+    'mc.yaml': lines(
+      (n) =>
+        `---\nnode: 10.0.0.1${n}\nspec:\n  machine: {type: controlplane, network: {hostname: ${n < 3 ? `m${n}` : 'null'}}}`,
+    ),
+  });
+  expect(read.topology.hosts.map(({ addresses }) => addresses)).toEqual([[], [], ['10.0.0.13']]);
 });
 
 describe('a table', () => {
@@ -168,6 +178,14 @@ describe('advice', () => {
     const stated = { ...topology, checks: { ...topology.checks, unknown: [] } };
     expect(adviceOf(stated)).toContain('Move etcd to its own hosts');
     expect(adviceOf(topology)).not.toContain('Move etcd to its own hosts');
+  });
+
+  it('adds no members beside a learner, which clients do not use', async () => {
+    const { topology } = await importFiles({
+      'members.txt': `NODE  ID  HOSTNAME  PEER URLS\n${lines((n) => `m2  a${n}  m${n}  https://10.0.0.1${n}:2380  ${n === 1}`)}`,
+    });
+    expect(computeVerdict(indexTopology(topology)).intact.api).not.toBe('unavailable');
+    expect(adviceOf(topology)).toEqual([]);
   });
 
   it('adds no members beside one that never started', async () => {

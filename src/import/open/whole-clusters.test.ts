@@ -87,7 +87,11 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     ['lb/tcp-check'],
     { topology: { components: expect.arrayContaining([expect.objectContaining({ port: 8443 })]) } },
   ],
-  'rke2-advertise-address': [survives, ['control-plane/bind-address']],
+  'rke2-advertise-address': [
+    /^Incomplete: .* Survives any one host\./,
+    ['control-plane/bind-address'],
+    { leftOut: ['unjudged advertise-address'] },
+  ],
   'rke2-behind-f5': [/, if there is a load balancer in front of the masters\./, [], by('rke2')],
   'rke2-readyz': [down('the health check of lb1 fails on rs1, rs2, rs3'), ['lb/readyz-anonymous']],
   'rke2-stopped': [/^Fails if kube-apiserver on srv1 stops/, ['lb/kube-vip-stays']],

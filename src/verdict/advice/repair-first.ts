@@ -1,18 +1,29 @@
+import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { message, type Localized, type Message } from '../../design/model/message.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { isImportedDesign } from '../../design/model/unknown.ts';
 
-const text: Localized = { en: 'First solve the problems that the import found on {hosts}.' };
+const texts = localizedTexts({
+  faults: 'First solve the problems that the import found on {hosts}.',
+  learner: 'First find out why the etcd member “{name}” is still a learner.',
+});
 
 /**
  * Why a damaged cluster gets no other advice. More members would outweigh a dead one in the figures,
  * but adding the first of them raises the quorum.
  */
-export function repairFirst({ topology, componentsOnHost }: TopologyIndex): Message | undefined {
+export function repairFirst(index: TopologyIndex): Message | undefined {
+  const { topology, componentsOnHost } = index;
   const hosts = topology.hosts
     .filter(
       ({ id, faults = [] }) =>
         faults.length > 0 && componentsOnHost.get(id)?.some(({ kind }) => kind !== 'worker'),
     )
     .map(({ name }) => name);
-  return hosts.length === 0 ? undefined : message(text, { hosts });
+  if (hosts.length > 0) return message(texts.faults, { hosts });
+  if (!isImportedDesign(topology)) return undefined;
+  const joining = topology.etcdClusters
+    .flatMap(({ members }) => members)
+    .find(({ learner }) => learner);
+  return joining && message(texts.learner, { name: nameOf(index, joining.component) });
 }

@@ -95,7 +95,8 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
     textAt(main, 'machine', 'network', 'hostname'),
     textAt(ofKind(/^HostnameConfig$/)[0], 'hostname'),
   ].flatMap((name) => (name === undefined || hasPlaceholder(name) ? [] : [name]));
-  if (addresses.length === 0 && node !== vip && !isLoopback(node)) {
+  // talosctl can reach a host in another network than that of the cluster, so this is the last resort.
+  if (names.length + addresses.length === 0 && node !== vip && !isLoopback(node)) {
     addresses.push(...clueOf(node).addresses);
     names.push(...clueOf(node).names);
   }

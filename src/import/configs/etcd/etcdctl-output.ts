@@ -51,6 +51,8 @@ export const etcdctlReader: ConfigReader = {
       // A user can still ask an endpoint whose member was removed.
       .filter(({ id, of }) => (listed === 0 || id !== undefined) && keyOf(of) !== undefined)
       .map(({ of, learner }) => ({ ...of, ...(learner && { learner }) }));
+    // Without an endpoint, clients use the first master, which cannot be one that still joins.
+    if (isTalos) members.sort((a, b) => Number(a.learner ?? false) - Number(b.learner ?? false));
     const at = rows[0]?.at;
     if (!at || members.length === 0) return { ok: false, message: message(texts.onlyItself) };
     if (members.length === 1) notes.add(at.line, texts.one);
