@@ -4,7 +4,7 @@ import { namedBy } from './labels.ts';
 
 test('hosts are spread over zones, and zones are selected by keyboard', async ({ designer }) => {
   const { page, canvas } = designer;
-  await designer.startFrom('seed-stacked');
+  await designer.startFrom('stacked');
   // New zones stand free: nothing is selected.
   for (const n of [1, 2, 3]) {
     await page.keyboard.press('Escape');

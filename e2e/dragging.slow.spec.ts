@@ -42,7 +42,7 @@ test('a card stays on free space until it returns to its row or is tidied up', a
   designer,
 }) => {
   const { canvas, inspector } = designer;
-  await designer.startFrom('seed-stacked');
+  await designer.startFrom('stacked');
   const host = canvas.shape('host', 'node3');
   const slot = await canvas.headOf(host);
   const away = { x: slot.x + 260, y: slot.y + 200 };
@@ -62,7 +62,7 @@ test('a card stays on free space until it returns to its row or is tidied up', a
 
 test('the drawing moves into the room that a wide panel leaves, and back', async ({ designer }) => {
   const { page, canvas } = designer;
-  await designer.startFrom('seed-stacked');
+  await designer.startFrom('stacked');
   const host = canvas.shape('host', 'node3');
   const before = await canvas.headOf(host);
   await designer.openPanel('mermaid');

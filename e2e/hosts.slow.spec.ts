@@ -7,7 +7,7 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
   designer,
 }) => {
   const { page } = designer;
-  await designer.startFrom('seed-stacked');
+  await designer.startFrom('stacked');
   await designer.openPanel('hosts');
   const names = designer.panel('hosts').getByRole('rowheader', { name: /^m\d$/ });
   await page.getByRole('button', namedBy('hosts:paste.open')).click();

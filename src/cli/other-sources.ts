@@ -22,7 +22,7 @@ import { logMessage, type CliEnvironment } from './command.ts';
 import { readConfigFiles } from './config-files.ts';
 import { isFolder, designsBelow } from './files-below.ts';
 import { importClusters } from '../import/configs/read-configs.ts';
-import { templates } from '../design/model/templates/registry.ts';
+import { templateById } from '../design/model/templates/registry.ts';
 import { linkedWord, readBytes, type ReadDesign } from './read-bytes.ts';
 import { parseFlowchartInNode } from './mermaid-parser.ts';
 import { plainMessage, sharedTexts } from './shared-texts.ts';
@@ -52,7 +52,7 @@ export async function readNamed(
     if (!linked.ok) throw new CliError(linked.message);
     return withText(linked.topology, 'link');
   }
-  const template = existsSync(name) ? undefined : templates.find(({ id }) => id === name);
+  const template = existsSync(name) ? undefined : templateById(name);
   if (template !== undefined) return withText(template.build(), 'template');
   if (!(await isFolder(name)))
     return readOtherFile(name, await readBytes(name, environment), environment, language, take);

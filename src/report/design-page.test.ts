@@ -51,7 +51,7 @@ describe('the page', () => {
   });
 
   it('has no failures to tell of if the API never works', () => {
-    expect(textsOf(pasted(template('seed-load-balanced-masters')), 'h2')).not.toContain('What if');
+    expect(textsOf(pasted(template('load-balanced-masters')), 'h2')).not.toContain('What if');
   });
 
   it('shows names as text', () => {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { answerTo } from '../../verdict/goal/answer.ts';
 import { message, inTurn, localizedTexts } from '../../design/model/message.ts';
-import { templates } from '../../design/model/templates/registry.ts';
+import { templateById, templates } from '../../design/model/templates/registry.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { listAsDrawing } from '../../import/open/list-as-drawing.ts';
 import { CliError } from '../cli-error.ts';
@@ -53,9 +53,8 @@ async function startOf(
   const { from, hosts = [] } = changes;
   if (from === 'empty' && !existsSync(from)) return { topology: emptyTopology(''), notes: [] };
   if (from !== undefined) {
-    const ids = templates.map(({ id }) => id);
-    if (!existsSync(from) && !isLink(from) && ![...ids, '-'].includes(from))
-      voice.refuse(texts.noStart, { path: from, templates: ids });
+    if (!existsSync(from) && !isLink(from) && from !== '-' && templateById(from) === undefined)
+      voice.refuse(texts.noStart, { path: from, templates: templates.map(({ id }) => id) });
     const source = await readSource(from, environment, voice, listAsDrawing);
     return source.from === 'template' ? { ...source, notes: [voice.say(texts.examples)] } : source;
   }

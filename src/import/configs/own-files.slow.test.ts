@@ -176,7 +176,7 @@ describe('exported files give the same design when imported', () => {
     );
   });
 
-  it.each(templates.filter(({ good, id }) => good && !id.startsWith('seed')))(
+  it.each(templates.filter(({ good }) => good))(
     'all files of the hosts of $id',
     async (template) => {
       const design = template.build();

@@ -36,10 +36,10 @@ function ourGraph(text: string): ReturnType<typeof mermaidGraph> {
 }
 
 const drawings: readonly [template: string, view: ViewId][] = [
-  ['seed-vrrp-pair', 'load-balancing'],
-  ['seed-load-balanced-masters', 'traffic'],
-  ['seed-stacked', 'cluster'],
-  ['seed-external-etcd', 'cluster'],
+  ['vrrp-pair', 'load-balancing'],
+  ['load-balanced-masters', 'traffic'],
+  ['stacked', 'cluster'],
+  ['external-etcd', 'cluster'],
 ];
 
 describe('reference diagrams', () => {
@@ -74,7 +74,7 @@ describe('reference diagrams', () => {
   });
 
   it('prints the stacked design as a person would write it', () => {
-    const topology = templateById('seed-stacked')?.build();
+    const topology = templateById('stacked')?.build();
     if (topology === undefined) throw new Error('no such starter');
     const { text, notes } = drawView(indexTopology(topology), 'cluster', { language: 'en' });
     expect(notes).toEqual([]);

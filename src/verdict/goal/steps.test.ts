@@ -59,7 +59,7 @@ describe('the way to a goal', () => {
   });
 
   it('needs no load balancer that somebody must own already', () => {
-    expect(way(design('seed-stacked'), zone)?.join()).not.toContain('external load balancer');
+    expect(way(design('stacked'), zone)?.join()).not.toContain('external load balancer');
   });
 
   it('does not exist for what no design survives', () => {

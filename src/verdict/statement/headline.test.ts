@@ -10,7 +10,7 @@ const sentenceOf = (design = topology().build(), language: 'en' | 'zh' = 'en'): 
   printedVerdict(design, language);
 
 it.each([
-  ['seed-vrrp-pair', 'No verdict yet: the design has no masters.'],
+  ['vrrp-pair', 'No verdict yet: the design has no masters.'],
   ['single-master', 'Fails if master-1 is lost.'],
   [
     'stacked-3-zones',

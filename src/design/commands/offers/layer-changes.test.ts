@@ -191,7 +191,7 @@ describe('load balancers', () => {
   });
 
   it('get a second one and a VIP', () => {
-    const pair = apply(template('seed-stacked'), 'vip');
+    const pair = apply(template('stacked'), 'vip');
     expect(pair.endpoints).toMatchObject([{ kind: 'vip', members: ['LB', 'lb-1'] }]);
   });
 });
@@ -209,7 +209,7 @@ describe('zones', () => {
   });
 
   it('share all hosts evenly', () => {
-    const spread = apply(template('seed-stacked'), 'vip', 'spread');
+    const spread = apply(template('stacked'), 'vip', 'spread');
     expect(hostsOf(spread, /./).map((host) => host.split(' ')[0])).toEqual([
       'zone-a/lb',
       'zone-a/node1',

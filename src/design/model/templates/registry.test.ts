@@ -64,13 +64,13 @@ describe('templates', () => {
         ).length,
       };
     };
-    expect(shape('seed-vrrp-pair')).toEqual({
+    expect(shape('vrrp-pair')).toEqual({
       components: ['lb1/LB1', 'lb2/LB2'],
       links: 0,
       standby: 0,
     });
-    expect(shape('seed-load-balanced-masters')).toMatchObject({ links: 6, standby: 3 });
-    expect(shape('seed-stacked').components).toEqual([
+    expect(shape('load-balanced-masters')).toMatchObject({ links: 6, standby: 3 });
+    expect(shape('stacked').components).toEqual([
       'lb/LB',
       'node1/master1',
       'node1/etcd-node1',
@@ -79,7 +79,7 @@ describe('templates', () => {
       'node3/master3',
       'node3/etcd-node3',
     ]);
-    expect(shape('seed-external-etcd')).toEqual({
+    expect(shape('external-etcd')).toEqual({
       components: [
         'lb/LB',
         'master1/service1',

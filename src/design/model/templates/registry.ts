@@ -4,10 +4,10 @@ import { badTwoZones } from './bad-two-zones-2-1.ts';
 import { cloudThreeZones } from './cloud-3-zones.ts';
 import { externalFive } from './external-5-5-3-zones.ts';
 import { loadBalancersOnMasters } from './lb-on-masters.ts';
-import { seedExternalEtcd } from './seed-external-etcd.ts';
-import { seedLoadBalancedMasters } from './seed-load-balanced-masters.ts';
-import { seedStacked } from './seed-stacked.ts';
-import { seedVrrpPair } from './seed-vrrp-pair.ts';
+import { externalEtcdTemplate } from './external-etcd.ts';
+import { loadBalancedMasters } from './load-balanced-masters.ts';
+import { stackedTemplate } from './stacked.ts';
+import { vrrpPairTemplate } from './vrrp-pair.ts';
 import { singleMaster } from './single-master.ts';
 import { stackedThreeZones } from './stacked-3-zones.ts';
 import { stackedFive } from './stacked-5-2-2-1.ts';
@@ -22,22 +22,30 @@ export const templates: readonly Template[] = [
   externalFive,
   stackedFive,
   loadBalancersOnMasters,
-  seedStacked,
-  seedExternalEtcd,
-  seedLoadBalancedMasters,
-  seedVrrpPair,
+  stackedTemplate,
+  externalEtcdTemplate,
+  loadBalancedMasters,
+  vrrpPairTemplate,
   singleMaster,
   badTwoZones,
   badLoadBalancersOneZone,
 ];
 
+/** Scripts can still have the ids that these had up to version 0.3. */
+const formerIds = new Map(
+  [stackedTemplate, externalEtcdTemplate, loadBalancedMasters, vrrpPairTemplate].map((each) => [
+    `seed-${each.id}`,
+    each,
+  ]),
+);
+
 export function templateById(id: string): Template | undefined {
-  return templates.find((template) => template.id === id);
+  return templates.find((template) => template.id === id) ?? formerIds.get(id);
 }
 
 /** Whether a name is one that the command line gives to a template. */
 function isTemplateId(name: string): boolean {
-  return templates.some(({ id }) => id === name || id.replace(/^(?:seed|bad)-/, '') === name);
+  return (templateById(name) ?? templateById(`bad-${name}`)) !== undefined;
 }
 
 /** Whether a design has its name from a template, and not from its author. */

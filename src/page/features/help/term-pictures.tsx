@@ -21,8 +21,8 @@ const examples: Partial<Record<TermId, readonly { starter: string; marked: strin
   'control-plane': [{ starter: zones, marked: 'control-plane' }],
   etcd: [{ starter: zones, marked: 'etcd' }],
   'etcd-cluster': [
-    { starter: 'seed-stacked', marked: 'etcd' },
-    { starter: 'seed-external-etcd', marked: 'etcd' },
+    { starter: 'stacked', marked: 'etcd' },
+    { starter: 'external-etcd', marked: 'etcd' },
   ],
   worker: [{ starter: zones, marked: 'worker' }],
   host: [{ starter: zones, marked: 'host' }],

@@ -13,7 +13,7 @@ const signs = (design: Topology) =>
 it.each([
   ['stacked-3-zones', 'Three masters in three zones'],
   ['external-5-5-3-zones', 'Five masters with external etcd in three zones'],
-  ['seed-stacked', 'Three masters'],
+  ['stacked', 'Three masters'],
   ['single-master', 'One master'],
 ])('gives the template %s a title for people', (id, heading) => {
   expect(caption(template(id)).heading).toBe(heading);
@@ -41,7 +41,7 @@ it('promises nothing that depends on an open question', () => {
 });
 
 it('draws a part of a cluster without a verdict', () => {
-  const { verdict, scene } = caption(template('seed-load-balanced-masters'));
+  const { verdict, scene } = caption(template('load-balanced-masters'));
   expect(verdict).toBe('');
   expect(scene).toBeUndefined();
 });

@@ -2,8 +2,8 @@ import { buildTemplate, hostPlan, loadBalancerPart } from './design.ts';
 import type { Template } from './template.ts';
 
 /** First diagram of “服务高可用设计”: only two load balancers with VRRP between them. */
-export const seedVrrpPair: Template = {
-  id: 'seed-vrrp-pair',
+export const vrrpPairTemplate: Template = {
+  id: 'vrrp-pair',
   title: { en: 'VRRP pair of load balancers' },
   description: {
     en: 'Two hosts with keepalived and HAProxy share one VIP. Add the masters yourself.',

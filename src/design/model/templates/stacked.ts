@@ -2,8 +2,8 @@ import { buildTemplate, etcdPart, hostPlan, loadBalancerPart, masterPart } from 
 import type { Template } from './template.ts';
 
 /** Third diagram of “服务高可用设计”: etcd on the masters, for small and medium clusters. */
-export const seedStacked: Template = {
-  id: 'seed-stacked',
+export const stackedTemplate: Template = {
+  id: 'stacked',
   title: { en: 'Three masters with stacked etcd' },
   description: {
     en: 'Three hosts, each with a master and its own etcd member, behind one load balancer.',

@@ -2,8 +2,8 @@ import { buildTemplate, etcdPart, hostPlan, loadBalancerPart, masterPart } from 
 import type { Template } from './template.ts';
 
 /** Fourth diagram of “服务高可用设计”: an etcd cluster on separate hosts, for large clusters. */
-export const seedExternalEtcd: Template = {
-  id: 'seed-external-etcd',
+export const externalEtcdTemplate: Template = {
+  id: 'external-etcd',
   title: { en: 'Three masters with external etcd' },
   description: { en: 'Three masters behind one load balancer, with etcd on three separate hosts.' },
   good: false,

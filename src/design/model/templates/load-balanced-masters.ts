@@ -5,8 +5,8 @@ import type { Template } from './template.ts';
  * Second diagram of “服务高可用设计”: an active and a standby load balancer in front of three masters. It
  * shows neither the VIP between the two nor etcd, so the template has neither.
  */
-export const seedLoadBalancedMasters: Template = {
-  id: 'seed-load-balanced-masters',
+export const loadBalancedMasters: Template = {
+  id: 'load-balanced-masters',
   title: { en: 'Active and standby load balancer' },
   description: {
     en: 'Two load balancers, one on standby, in front of three masters. Add the VIP and etcd yourself.',
