@@ -1,0 +1,21 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach } from 'vitest';
+import { writeDocument } from '../../design/persistence/write-document.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { runHere } from './run-here.ts';
+
+/** Gives each test a new folder with `ha.topology.json`. It is not the working folder. */
+export function folderWithDesign() {
+  const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
+  let folder: string;
+  const at = (name: string): string => join(folder, name);
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'quorate-render-'));
+    writeFileSync(at('ha.topology.json'), writeDocument(design));
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+  const quorate = (...words: string[]) => runHere(words.map((word) => `"${word}"`).join(' '));
+  return { design, at, quorate };
+}
