@@ -8,7 +8,7 @@ export interface CommandHelp {
   readonly details?: Localized;
   /** When the exit status is 1. */
   readonly fails?: Localized;
-  /** A test runs them, after those of the commands before. */
+  /** A test runs them on the manual's `prod.topology.yaml`, after those of the commands before. */
   readonly examples: readonly [string, string];
   /** The values of `--format`, the default first. */
   readonly formats: readonly string[];
@@ -29,7 +29,7 @@ export const commandHelps = {
     job: 'make',
     takes: '',
     summary: { en: 'Create a design from a template' },
-    examples: ['new --template stacked-3-zones -o prod.topology.yaml', 'new --list'],
+    examples: ['new --template stacked-3-zones -o demo.topology.yaml', 'new --list'],
     formats: plain,
   },
   design: {
@@ -84,7 +84,7 @@ export const commandHelps = {
     },
     fails: { en: 'the API is down for some clients, or with --matrix, without any failure' },
     examples: [
-      'simulate prod.topology.yaml --fail zone-a,component:lb-2/keepalived',
+      'simulate prod.topology.yaml --fail fra,component:lb-2/keepalived',
       'simulate prod.topology.yaml --matrix -o failures.csv',
     ],
     formats: [...plain, 'markdown', 'csv'],
@@ -184,11 +184,11 @@ export const commandHelps = {
     takes: 'RUNNING TARGET',
     summary: { en: 'List the safe steps from one design to another' },
     details: {
-      en: '-o with a zip or a folder writes change.sh and its files. The format summary leaves out the commands.',
+      en: '-o with a zip or a folder writes change.sh and its files, and prints the summary. That format leaves out the commands.',
     },
     fails: { en: 'a step stops the API, a change is impossible, or the target has errors' },
     examples: [
-      'plan prod.topology.yaml prod.topology.yaml --dead master-1 --format summary',
+      'plan prod.topology.yaml prod.topology.yaml --dead cp-1 --format summary',
       'plan prod.topology.yaml prod.topology.yaml --dead lb-1 -o change.zip',
     ],
     formats: ['text', 'summary', 'json', 'markdown'],

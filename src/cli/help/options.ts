@@ -33,7 +33,7 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
   ],
   installer: ['NAME', { en: 'the installer, such as kubeadm, k3s, rke2, talos or k0s' }],
   environment: ['NAME', { en: 'the environment, such as on-premises or aws' }],
-  fail: ['KIND:NAME', { en: 'let an element fail, such as host:master-1 or zone:zone-a' }],
+  fail: ['KIND:NAME', { en: 'let an element fail, such as host:cp-1 or zone:fra' }],
   'fail-on': ['LEVEL', { en: 'error, warning, unknown (also examples and unknown facts) or none' }],
   'fail-on-worse': ['', { en: 'fail if a design is worse than in the base' }],
   fetch: ['', { en: 'fetch the base, and the history that a shallow checkout lacks, from origin' }],

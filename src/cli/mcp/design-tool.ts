@@ -25,10 +25,12 @@ export const designTool = defineTool({
   async run({ file: given, ...changes }, { environment, voice, written }) {
     const file = await ownPath(given, 'write', voice);
     const from = changes.from && (await ownSource(changes.from, voice));
-    const edit = await prepareEdit(file, { ...changes, from }, environment, voice);
+    const last = written.get(file);
+    const edit = await prepareEdit(file, { ...changes, from }, environment, voice, {
+      lastTold: last?.after,
+    });
     const before = edit.before && writeDocument(edit.before.topology);
     const after = writeDocument(edit.topology);
-    const last = written.get(file);
     written.delete(file);
     const isTouched = last !== undefined && before !== undefined && before !== last.after;
     const isUndone = isTouched && before === last.before;

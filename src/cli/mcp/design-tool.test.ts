@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { voiceIn } from '../edit/voice.ts';
+import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { designTool } from './design-tool.ts';
+import type { ToolContext } from './tool.ts';
+
+workInEmptyFolder();
+
+/** The tool for one file, on a new connection. */
+function connect(file: string) {
+  const context: ToolContext = {
+    environment: { readStandardInput: async () => new Uint8Array(), print() {}, log() {} },
+    voice: voiceIn('en'),
+    written: new Map(),
+  };
+  return async (changes: object): Promise<string> =>
+    (await designTool.run({ file, ...changes }, context)).join('\n');
+}
+
+const harmless = { set: { 'cluster.sshUser': 'ops' } };
+
+it('repeats errors, and only names the warnings that the agent has read', async () => {
+  const design = connect('a.json');
+  const first = await design({ from: 'seed-stacked', set: { 'etcd-cluster.backupTarget': '' } });
+  expect(first).toMatch(/^Error: [^]*^Warning: /m);
+  const second = await design(harmless);
+  expect(second.match(/^(?:Error|Warning): .*/gm)).toEqual(first.match(/^Error: .*/gm));
+  expect(second).toMatch(/^Unchanged warnings.*etcd\/no-backup/m);
+});
+
+it('explains a warning that is new or has changed', async () => {
+  const design = connect('b.json');
+  await design({ from: 'stacked-3-zones' });
+  expect(await design({ set: { 'etcd-cluster.backupTarget': '' } })).toMatch(/^Warning: /m);
+  expect(await design(harmless)).not.toMatch(/^Warning: |No errors or warnings/m);
+  expect(await design({ set: { 'etcd-cluster.name': 'store' } })).toMatch(/^Warning: .*store/m);
+});
+
+it('explains all warnings after an edit of the user, and on a new connection', async () => {
+  const design = connect('c.json');
+  await design({ from: 'stacked-3-zones' });
+  await runHere('edit c.json --set etcd-cluster.backupTarget=');
+  expect(await design(harmless)).toMatch(/^Warning: /m);
+  expect(await connect('c.json')(harmless)).toMatch(/^Warning: /m);
+});
