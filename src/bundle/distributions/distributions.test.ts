@@ -204,3 +204,11 @@ describe('a lost first master', () => {
     expect(advice({ installer: 'k0s' })).toMatch(/`\.\/on \S+ --forget`/);
   });
 });
+
+it.each([
+  ['k3s', /^\d+\. .*ufw.*`10\.244\.0\.0\/16`, `10\.96\./m],
+  ['rke2', /^\d+\. .*firewalld or `nm-cloud-setup`/m],
+  ['talos', /^\d+\. .*`discovery\.talos\.dev`/m],
+] as const)('has a step for the traffic of %s that the firewall table lacks', (installer, step) => {
+  expect(exported({ installer })('README.md')).toMatch(step);
+});

@@ -1,6 +1,6 @@
-import { isCloud } from '../../design/model/environment.ts';
 import { installers } from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
+import { cloudCanBlockPlugin } from '../../design/site/network-plugin.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { makeSecretsFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
@@ -32,10 +32,7 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
   ];
   return {
     steps: [
-      // Source: kube-router, user guide (--overlay-type); Azure, “Virtual Network FAQ”.
-      ...(isCloud(cluster.environment) && !bringsPodNetwork(cluster)
-        ? [[texts.cloud] as const]
-        : []),
+      ...(cloudCanBlockPlugin(cluster) ? [[texts.cloud] as const] : []),
       [texts.prepare, makeSecretsFolder, ...(hasVip ? password : [])],
       [
         texts.apply,

@@ -10,7 +10,7 @@ import {
   type DistributionGuide,
   type ReadmeStep,
 } from './distribution.ts';
-import { clientHost, clientUrl, mastersVip, type ClusterNodes } from './nodes.ts';
+import { clientHost, clientUrl, mastersVip, orderedNetworks, type ClusterNodes } from './nodes.ts';
 import {
   firstStartFile,
   rancherFolder,
@@ -28,8 +28,8 @@ const texts = localizedTexts({
   tokens:
     'On your computer, make two tokens in this folder. Keep `private/token` with your backups, because no snapshot can be restored without it.',
   copy: 'Copy the folder of each node from `hosts/` to its host, and put `private/agent-token` into the copy. On {servers}, also put `private/token` there. Run the next commands in these copies, as root.',
-  networkManager:
-    'If a host runs NetworkManager, make it ignore the interfaces of the pod network. See “Known Issues” in the documentation of RKE2.',
+  k3s: 'If a node runs ufw or firewalld, also allow all traffic from {networks} there. See “Requirements” in the documentation of k3s.',
+  rke2: 'If a node runs firewalld or `nm-cloud-setup`, turn them off. If it runs NetworkManager, make it ignore the interfaces of the pod network. See “Known Issues” in the documentation of RKE2.',
   found: 'On {host} only, start the new cluster.',
   join: 'Join {hosts} in this order, one at a time. The first command waits until the cluster responds.',
   rejoin:
@@ -57,6 +57,10 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
     id === 'k3s' ? 'k3s kubectl' : `/var/lib/rancher/rke2/bin/kubectl --kubeconfig ${kubeconfig}`;
   const [host, master] = [inlineCode(founder.name), inlineCode(masters[0].name)];
   const hasFirstStart = serverToJoin(nodes, founder) !== undefined;
+  const networks = [
+    ...orderedNetworks(cluster, 'podSubnets'),
+    ...orderedNetworks(cluster, 'serviceSubnets'),
+  ];
   const [, ...others] = servers;
   const joinAt = others[0] && serverToJoin(nodes, others[0]);
   const start = (mode: RancherMode, source?: string): string[] => [
@@ -75,7 +79,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
       ),
     ],
     [message(texts.copy, { servers: servers.map(({ name }) => inlineCode(name)) })],
-    id === 'rke2' && [texts.networkManager],
+    [message(texts[id], { networks: networks.map((each) => inlineCode(each)) })],
     [
       message(texts.found, { host }),
       chain(start('server', hasFirstStart ? firstStartFile : undefined)),

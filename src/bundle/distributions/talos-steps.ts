@@ -13,6 +13,8 @@ import { clientUrl, type AddressedHost, type ClusterNodes } from './nodes.ts';
 import { talosHostPatch, talosPatches, talosType } from './talos.ts';
 
 const texts = localizedTexts({
+  discovery:
+    'Allow HTTPS from all nodes to `discovery.talos.dev`, where KubePrism finds the masters. Without it, workers reach the API only at {url}.',
   boot: 'Reserve the address of each node in your DHCP server, and boot the nodes from the image of Talos {version}. Run all commands in this folder, with talosctl of the same version. First list the disks and interfaces of each node, and compare the interface with its `talos.yaml`.',
   disk: 'Fill in the installation disk, such as `/dev/sda`. **Talos overwrites this disk.** If a node has another one, set `machine.install.disk` in its `talos.yaml`.',
   generate:
@@ -40,6 +42,8 @@ export function talosGuide(nodes: ClusterNodes): DistributionGuide {
   const login = 'export TALOSCONFIG=private/talosconfig';
   return {
     steps: [
+      // Source: siderolabs/talos, controllers/k8s/kubeprism_endpoints.go.
+      [message(texts.discovery, { url: inlineCode(clientUrl(nodes)) })],
       [
         message(texts.boot, { version: talosMinorFor(cluster.kubernetesVersion) }),
         `talosctl get disks --insecure ${first}`,

@@ -1,4 +1,5 @@
 import { plainText } from '../../format/text.ts';
+import { isCloud } from '../model/environment.ts';
 import { installerOf, type NetworkPlugin, type PluginPort } from '../model/installer.ts';
 import { parseCidr } from '../model/ip.ts';
 import type { Cluster } from '../model/topology.ts';
@@ -56,6 +57,11 @@ function knownPluginOf(cluster: Cluster): NetworkPlugin | undefined {
   return kind === 'flannel' || kind === 'cilium' || kind === 'calico'
     ? networkPlugins[kind]
     : undefined;
+}
+
+/** Source: kube-router, “Tunnels in kube-router”; Azure, “Virtual Network FAQ”. */
+export function cloudCanBlockPlugin(cluster: Cluster): boolean {
+  return isCloud(cluster.environment) && knownPluginOf(cluster)?.usesIpInIp === true;
 }
 
 export function networkPluginPorts(cluster: Cluster): readonly PluginPort[] {

@@ -27,3 +27,10 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
     expect(found.filter(({ severity }) => severity !== 'info').map(({ rule }) => rule)).toEqual([]);
   },
 );
+
+it('gives k0s on Azure a pod network that works there', () => {
+  const { choices } = answerTo({ ...usualGoal, installer: 'k0s', environment: 'azure' });
+  expect(new Set(choices.map(({ design }) => design.cluster.podNetwork))).toEqual(
+    new Set(['calico']),
+  );
+});

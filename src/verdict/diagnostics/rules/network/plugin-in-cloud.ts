@@ -1,0 +1,35 @@
+import { installerOf, usualPluginName } from '../../../../design/model/installer.ts';
+import { isImportedDesign } from '../../../../design/model/unknown.ts';
+import { cloudCanBlockPlugin } from '../../../../design/site/network-plugin.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+export const rule = ruleOnDesign({
+  id: 'network/plugin-in-cloud',
+  severity: 'error',
+  title: 'The cloud can block the pod network',
+  says: {
+    azure:
+      '{installer} installs {plugin}, whose traffic Azure blocks. Pods on different nodes cannot reach each other.',
+    other:
+      '{installer} installs {plugin}, whose traffic a cloud can block. Pods on different nodes then cannot reach each other.',
+  },
+  why: 'Inside a subnet, kube-router uses no tunnel, so the cloud must forward packets with the addresses of pods. Between subnets it uses IP-in-IP, which Azure blocks.',
+  remedy:
+    'Set “Pod network” to calico or cilium. If your cloud is set up to forward this traffic, waive this problem.',
+  apiWorks: 'kube-apiserver uses the network of its host, not a pod address.',
+  references: [
+    'kube-router, “Tunnels in kube-router”, and “Azure specific notes” in its user guide',
+    'Azure, “Virtual Network FAQ”',
+  ],
+  wrong: ({ topology: { cluster }, workers, controlPlanes }, { design }) => {
+    // A running cluster can have any plugin.
+    if (!cloudCanBlockPlugin(cluster) || isImportedDesign(design.topology)) return false;
+    // The masters of k0s run pods only if there is no worker.
+    if ((workers.length || controlPlanes.length) < 2) return false;
+    const data = { installer: installerOf(cluster).name, plugin: usualPluginName(cluster) };
+    return cluster.environment === 'azure'
+      ? { data }
+      : { says: 'other', severity: 'warning', data };
+  },
+  fix: { suggestion: 'Use Calico, and install it yourself', cluster: { podNetwork: 'calico' } },
+});
