@@ -99,6 +99,6 @@ test('external etcd', async ({ designer }) => {
     'api-vip -.-> lb-2',
     'lb-1 & lb-2 ---> master-1 & master-2 & master-3',
     'master-1 & master-2 & master-3 --- etcd-cluster',
-    'classDef dbclass fill:#f96,color:#333;',
+    'classDef dbclass fill:#f96,color:#333,-webkit-text-fill-color:#333;',
   ]);
 });

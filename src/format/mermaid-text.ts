@@ -274,6 +274,8 @@ function arrowText(edge: MermaidEdge): string {
 function styleText(property: string, value: string): string {
   requireMatch(FORMAT, property, /^[a-z]+(?:-[a-z]+)*$/, 'style property');
   requireMatch(FORMAT, value, /^[#A-Za-z0-9. %-]+$/, 'style value');
+  // MkDocs Material sets `color` inside each label, which gives light text on a light fill.
+  if (property === 'color') return `color:${value},-webkit-text-fill-color:${value}`;
   return `${property}:${value}`;
 }
 

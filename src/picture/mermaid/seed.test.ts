@@ -30,7 +30,9 @@ function normalised(label: string): string {
  */
 function ourGraph(text: string): ReturnType<typeof mermaidGraph> {
   return mermaidGraph(
-    text.replace(',color:#333;', ';').replaceAll(/^ {4}(?:api-vip|vip-1)\b.*\n/gm, ''),
+    text
+      .replace(',color:#333,-webkit-text-fill-color:#333;', ';')
+      .replaceAll(/^ {4}(?:api-vip|vip-1)\b.*\n/gm, ''),
     normalised,
   );
 }
@@ -99,7 +101,7 @@ describe('reference diagrams', () => {
         '    master1 --- etcd-node1',
         '    master2 --- etcd-node2',
         '    master3 --- etcd-node3',
-        '    classDef dbclass fill:#f96,color:#333;',
+        '    classDef dbclass fill:#f96,color:#333,-webkit-text-fill-color:#333;',
         '',
       ].join('\n'),
     );

@@ -64,7 +64,7 @@ describe('cluster', () => {
       'end',
       'end',
       'master-1 --- etcd',
-      'classDef dbclass fill:#f96,color:#333;',
+      'classDef dbclass fill:#f96,color:#333,-webkit-text-fill-color:#333;',
       '',
     ]);
   });
@@ -232,7 +232,7 @@ describe('failure-domains', () => {
       'region1 ~~~ zone2',
       'spare',
       'zone2 ~~~ spare',
-      'classDef dbclass fill:#f96,color:#333;',
+      'classDef dbclass fill:#f96,color:#333,-webkit-text-fill-color:#333;',
       '',
     ]);
   });
