@@ -1,5 +1,6 @@
 import type { Command } from '../../design/commands/command.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { shownKind } from '../../design/model/installer.ts';
 import { endpointKindNames } from '../../design/model/kind-names.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { singleEdits, withRemovedHosts } from '../../design/commands/removed-hosts.ts';
@@ -18,6 +19,12 @@ export function withEffects(
   const edits = commands.flatMap(singleEdits);
   const kind = edits.findLast((each) => each.type === 'add-endpoint')?.kind;
   const added =
-    kind === undefined ? [] : [message(texts.endpoint, { kind: endpointKindNames[kind] })];
+    kind === undefined
+      ? []
+      : [
+          message(texts.endpoint, {
+            kind: endpointKindNames[shownKind(index.topology.cluster, kind)],
+          }),
+        ];
   return withRemovedHosts(index, label, commands, added);
 }

@@ -43,3 +43,10 @@ it('explains all warnings after an edit of the user, and on a new connection', a
   expect(await design(harmless)).toMatch(/^Warning: /m);
   expect(await connect('c.json')(harmless)).toMatch(/^Warning: /m);
 });
+
+it('does not call the VIP of Talos kube-vip in a fix', async () => {
+  const set = { 'cluster.installer': 'talos' };
+  expect(await connect('d.json')({ from: 'lb-on-masters', set })).toContain(
+    'new API endpoint: VIP',
+  );
+});
