@@ -40,7 +40,7 @@ import type {
   TopologyDiff,
   NoteChange,
 } from './diff-topologies.ts';
-import { sameValue } from './same-value.ts';
+import { clipValue, describeChangedValue, nameAmong } from './describe-value.ts';
 
 const texts = localizedTexts({
   arrow: '{field}: {before} → {after}',
@@ -54,10 +54,7 @@ const texts = localizedTexts({
   text: { en: 'Text', as: 'note' },
   design: 'the design',
   nowhere: 'no location',
-  none: 'none',
   usual: '{value} (default)',
-  yes: 'yes',
-  no: 'no',
   named: '{kind} {name}',
 });
 
@@ -101,20 +98,6 @@ export function describeDiff(
   ];
 }
 
-/** Properties whose values are ids of other elements. */
-const references: ReadonlySet<string> = new Set([
-  'from',
-  'to',
-  'host',
-  'members',
-  'zones',
-  'failureDomain',
-  'parent',
-  'eventsEtcd',
-]);
-
-/** Maximum number of characters shown of a value. */
-const longestValue = 80;
 const longestNote = 40;
 
 /** Puts the differences between two designs into words. */
@@ -134,7 +117,7 @@ export class DiffDescriber {
     const element = after ?? before;
     const owner = element === null ? '' : ownerOf(collection, element);
     const located = (names: ReadonlyMap<string, TopologyElement>, id: string | null) =>
-      id === null ? texts.nowhere : nameIn(names, id);
+      id === null ? texts.nowhere : nameAmong(names, id);
     const moved = place && {
       field: null,
       before: located(this.#before, place.from),
@@ -205,7 +188,7 @@ export class DiffDescriber {
   note(change: NoteChange): ChangeDescription {
     const { id, before, after } = change;
     const { text = '', on } = after ?? before ?? {};
-    const data = { text: clip(plainText(text), longestNote) };
+    const data = { text: clipValue(plainText(text), longestNote) };
     const names = after === null ? this.#before : this.#after;
     return {
       id,
@@ -214,7 +197,7 @@ export class DiffDescriber {
       title:
         on === undefined || change.change === 'moved'
           ? message(texts.note, data)
-          : message(texts.noteOn, { ...data, name: nameIn(names, on) }),
+          : message(texts.noteOn, { ...data, name: nameAmong(names, on) }),
       details: this.noteValues(change).map((value) =>
         value.field === null
           ? message(texts.place, { from: value.before, to: value.after })
@@ -227,10 +210,10 @@ export class DiffDescriber {
   noteValues({ before, after }: NoteChange): readonly ValueChange[] {
     if (before === null || after === null) return [];
     const [from, to] = [
-      before.on === undefined ? texts.design : nameIn(this.#before, before.on),
-      after.on === undefined ? texts.design : nameIn(this.#after, after.on),
+      before.on === undefined ? texts.design : nameAmong(this.#before, before.on),
+      after.on === undefined ? texts.design : nameAmong(this.#after, after.on),
     ];
-    const [was, is] = [clip(plainText(before.text)), clip(plainText(after.text))];
+    const [was, is] = [clipValue(plainText(before.text)), clipValue(plainText(after.text))];
     return [
       ...(before.on === after.on ? [] : [{ field: null, before: from, after: to }]),
       ...(before.text === after.text
@@ -244,7 +227,7 @@ export class DiffDescriber {
     if (owner === 'external-lb' && change.field === 'devices') {
       const told = deviceChanges(change, (side, id) => {
         if (id === undefined) return texts.nowhere;
-        return nameIn(side === 'before' ? this.#before : this.#after, id);
+        return nameAmong(side === 'before' ? this.#before : this.#after, id);
       });
       if (told.length > 0) return told;
     }
@@ -267,7 +250,7 @@ export class DiffDescriber {
     const chosen = (value: unknown): MessageValue | undefined =>
       value === undefined && usual !== undefined
         ? message(texts.usual, {
-            value: chosen(usual) ?? this.#value(field, usual, undefined, this.#before),
+            value: chosen(usual) ?? describeChangedValue(field, usual, undefined, this.#before),
           })
         : property?.choices?.[String(value)]?.label;
     const shown = (value: unknown, cluster: Cluster) =>
@@ -275,57 +258,9 @@ export class DiffDescriber {
     const [was, is] = [shown(before, this.#clusters.before), shown(after, this.#clusters.after)];
     return {
       field: propertyLabels(owner, [field]),
-      before: chosen(before) ?? this.#value(field, was, is, this.#before),
-      after: chosen(after) ?? this.#value(field, is, was, this.#after),
+      before: chosen(before) ?? describeChangedValue(field, was, is, this.#before),
+      after: chosen(after) ?? describeChangedValue(field, is, was, this.#after),
     };
-  }
-
-  /** Formats a value briefly. For a long list, only the items that `other` does not have. */
-  #value(
-    field: string,
-    value: unknown,
-    other: unknown,
-    names: ReadonlyMap<string, TopologyElement>,
-  ): Message {
-    if (value === undefined || value === null || value === '') return message(texts.none);
-    if (typeof value === 'boolean') return message(value ? texts.yes : texts.no);
-    if (Array.isArray(value)) {
-      if (value.length === 0) return message(texts.none);
-      const items: unknown[] = value;
-      const parts = items.map((item) => this.#item(field, item, names));
-      const whole = parts.join(', ');
-      if (whole.length <= longestValue || !Array.isArray(other)) return verbatim(clip(whole));
-      const own = items.filter((item) => !other.some((each) => sameValue(each, item)));
-      return verbatim(clip(`… ${own.map((item) => this.#item(field, item, names)).join(', ')}`));
-    }
-    return verbatim(clip(this.#item(field, value, names)));
-  }
-
-  #item(field: string, item: unknown, names: ReadonlyMap<string, TopologyElement>): string {
-    if (typeof item === 'string' && references.has(field)) return nameIn(names, item);
-    if (typeof item === 'string' || typeof item === 'number') return String(item);
-    if (typeof item === 'object' && item !== null && 'component' in item) {
-      const { component, ...rest } = item as Record<string, unknown>;
-      if (typeof component === 'string') {
-        const more = Object.entries(rest).filter(([, value]) => value !== false);
-        const name = nameIn(names, component);
-        return more.length === 0 ? name : `${name} (${more.map(([key]) => key).join(', ')})`;
-      }
-    }
-    if (typeof item === 'object' && item !== null && 'fact' in item && 'element' in item) {
-      return `${String(item.fact)} (${nameIn(names, String(item.element))})`;
-    }
-    // A fault in an imported file.
-    if (typeof item === 'object' && item !== null && 'place' in item) return String(item.place);
-    if (typeof item === 'object' && item !== null && 'milliseconds' in item) {
-      const { from, to, milliseconds } = item as Record<string, unknown>;
-      const [one, other] = [from, to].map((id) => nameIn(names, String(id)));
-      return `${one} – ${other} ${String(milliseconds)} ms`;
-    }
-    if (typeof item === 'object' && item !== null && 'failureDomain' in item) {
-      return inOneLine({ ...item, failureDomain: nameIn(names, String(item.failureDomain)) });
-    }
-    return inOneLine(item);
   }
 
   #place(names: ReadonlyMap<string, TopologyElement>, id: string | null): Message {
@@ -341,16 +276,6 @@ function arrow({ field, before, after }: ValueChange): Message {
   return message(texts.arrow, { field: field ?? '', before, after });
 }
 
-/** `pre-vote=false` for a flag, `cidr=10.0.0.0/24 stretched=true` for other objects. */
-function inOneLine(value: unknown): string {
-  if (Array.isArray(value)) return value.map(inOneLine).join(' ');
-  if (typeof value !== 'object' || value === null) return String(value);
-  if ('name' in value && 'value' in value) return `${String(value.name)}=${inOneLine(value.value)}`;
-  return Object.entries(value)
-    .map(([key, each]) => `${key}=${inOneLine(each)}`)
-    .join(' ');
-}
-
 function titleOf(
   collection: ElementCollection,
   element: TopologyElement,
@@ -358,8 +283,8 @@ function titleOf(
 ): Message {
   if ('from' in element) {
     return message(texts.link, {
-      from: nameIn(names, String(element.from)),
-      to: nameIn(names, String(element.to)),
+      from: nameAmong(names, String(element.from)),
+      to: nameAmong(names, String(element.to)),
     });
   }
   const name = 'name' in element && element.name !== '' ? String(element.name) : element.id;
@@ -382,13 +307,6 @@ function named(kind: Localized, name: string): Message {
   return message(texts.named, { kind, name });
 }
 
-function nameIn(names: ReadonlyMap<string, TopologyElement>, id: string): string {
-  const element = names.get(id);
-  return element !== undefined && 'name' in element && element.name !== ''
-    ? String(element.name)
-    : id;
-}
-
 function elementsOf(stored: Topology): ReadonlyMap<string, TopologyElement> {
   // Notes can be on devices.
   const { topology } = withDeviceCards(indexTopology(stored));
@@ -397,9 +315,4 @@ function elementsOf(stored: Topology): ReadonlyMap<string, TopologyElement> {
       topology[collection].map((element) => [element.id, element] as const),
     ),
   );
-}
-
-function clip(text: string, longest = longestValue): string {
-  const characters = [...text];
-  return characters.length <= longest ? text : `${characters.slice(0, longest - 1).join('')}…`;
 }

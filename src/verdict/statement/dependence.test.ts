@@ -9,9 +9,8 @@ import type { Topology } from '../../design/model/topology.ts';
 import { applyFix } from '../diagnostics/fix.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { questionOf } from '../unknown/questions.ts';
-import { sayVerdict } from './say-verdict.ts';
 import { ruleById } from '../diagnostics/registry.ts';
-import { renderMessage } from '../../design/model/message.ts';
+import { afterAnswer, openSentence } from '../../testing/open-verdict.ts';
 
 /** Three zones, with one load balancer in each of the first two. */
 const spread = (addresses: readonly [string, string], vip: string, names = ['FRA-1', 'MUC-2']) =>
@@ -27,105 +26,6 @@ const spread = (addresses: readonly [string, string], vip: string, names = ['FRA
         Object.assign(host ?? {}, { addresses: [addresses[at]] });
       }
     });
-
-const sentence = (design: Topology): string | undefined => {
-  const { state, sentence: text } = sayVerdict(indexTopology(design));
-  return state === 'depends' ? `${inEnglish(text)}.` : undefined;
-};
-
-/** The problems and the remaining assumption after an answer, by its label. */
-function answered(design: Topology, label: string) {
-  const index = indexTopology(design);
-  const [fact] = sayVerdict(index).facts;
-  const answers = fact === undefined ? [] : (questionOf(index, fact)?.answers ?? []);
-  const answer = answers.find((each) => inEnglish(each.label) === label);
-  const after = answer && applyFix(design, answer);
-  if (after === undefined) throw new Error(`no answer ${label}`);
-  const { diagnostics, unknown } = checkDesign(indexTopology(after));
-  return {
-    after,
-    rules: diagnostics.map(({ rule }) => rule),
-    unknown: unknown.map((each) => each.fact),
-    sentence: sentence(after),
-  };
-}
-
-describe('devices of an external load balancer at unknown locations', () => {
-  const design = (...devices: { name: string; failureDomain?: string }[]): Topology =>
-    topology().zones(3).stacked(3).externalLoadBalancer([], { name: 'F5', devices }).build();
-  const expected = 'Survives any one host or zone, if the devices of “F5” are in different zones.';
-  const devicesOf = ({ endpoints: [first] }: Topology) =>
-    first?.kind === 'external-lb' && first.devices.map(({ failureDomain }) => failureDomain);
-
-  it.each([
-    ['nobody has listed', [], ['zone-a', 'zone-b'], ['zone-a', 'zone-a']],
-    [
-      'nobody has placed',
-      [{ name: 'a' }, { name: 'b' }],
-      ['zone-a', 'zone-b'],
-      ['zone-a', 'zone-a'],
-    ],
-    [
-      'of which one is placed',
-      [{ name: 'a', failureDomain: 'zone-b' }, { name: 'b' }],
-      ['zone-b', 'zone-c'],
-      ['zone-b', 'zone-b'],
-    ],
-  ])('%s', (_, devices, apart, together) => {
-    const before = design(...devices);
-    expect(sentence(before)).toBe(expected);
-    const yes = answered(before, 'They are');
-    expect([devicesOf(yes.after), yes.unknown, yes.sentence]).toEqual([apart, [], undefined]);
-    expect(yes.rules).not.toContain('lb/external-devices');
-    const no = answered(before, `All devices are in ${together[0]}`);
-    expect([devicesOf(no.after), no.unknown, no.sentence]).toEqual([together, [], undefined]);
-    expect(no.rules).toContain('lb/external-devices');
-  });
-
-  it('do not matter if two others are in different zones', () => {
-    const [a, b] = ['zone-a', 'zone-b'];
-    const placed = design({ name: 'a', failureDomain: a }, { name: 'b', failureDomain: b });
-    expect(sentence(placed)).toBeUndefined();
-  });
-});
-
-describe('an external load balancer in two sites', () => {
-  const design = topology()
-    .zones(3)
-    .stacked(3)
-    .externalLoadBalancer(['zone-a', 'zone-b'], { siteFailover: undefined })
-    .build();
-  const verdictAfter = (answer: string): string =>
-    renderMessage(sayVerdict(indexTopology(answered(design, answer).after)).sentence, 'en');
-
-  it('survives a zone only if its address moves', () => {
-    expect(sentence(design)).toBe(
-      'Survives any one host or zone, if the address of “f5” moves between sites.',
-    );
-    expect(verdictAfter('By BGP')).toBe('Survives any one host or zone');
-    expect(verdictAfter('It cannot move')).toBe(
-      'Fails if zone-a is lost: the address of f5 cannot move to another site',
-    );
-  });
-
-  it('names the only device that serves, and promises nothing for hosts', () => {
-    const { notes, signs } = sayVerdict(indexTopology(answered(design, 'It cannot move').after));
-    expect(notes.map((note) => renderMessage(note, 'en'))).toEqual([
-      'The loss of f5-1 is fatal, too',
-    ]);
-    expect(signs.map(({ state }) => state)).toEqual(['bad']);
-  });
-
-  it('can be told that all devices are in one site', () => {
-    expect(verdictAfter('All devices are in zone-b')).toBe(
-      'Fails if zone-b is lost: no device of f5 is left',
-    );
-  });
-
-  it('does not believe that DNS moves an IP address', () => {
-    expect(verdictAfter('By DNS (GSLB)')).toMatch(/^Fails if zone-a is lost: f5 needs a DNS name/);
-  });
-});
 
 describe('a VIP whose hosts may be in two subnets', () => {
   const both = 'Survives any one host or zone, if FRA-1 and MUC-2 share a subnet.';
@@ -173,7 +73,7 @@ describe('a VIP whose hosts may be in two subnets', () => {
     ],
   ])('%s', (_, builder, expected) => {
     const design = builder.build();
-    expect(sentence(design)).toBe(expected);
+    expect(openSentence(design)).toBe(expected);
     const { diagnostics, unknown } = checkDesign(indexTopology(design));
     expect(diagnostics.map(({ rule }) => rule)).not.toContain('lb/vip-subnet');
     expect(unknown.map(({ fact }) => fact)).toEqual(['subnet']);
@@ -181,14 +81,14 @@ describe('a VIP whose hosts may be in two subnets', () => {
 
   it('takes an answer', () => {
     const design = spread(['10.20.1.5', '10.20.2.5'], '10.20.1.100').build();
-    const yes = answered(design, 'They do');
+    const yes = afterAnswer(design, 'They do');
     expect(yes.after.network.hostSubnets).toEqual([{ cidr: '10.20.0.0/22', stretched: true }]);
     expect([yes.rules.includes('lb/vip-subnet'), yes.unknown, yes.sentence]).toEqual([
       false,
       [],
       undefined,
     ]);
-    const no = answered(design, 'They don’t');
+    const no = afterAnswer(design, 'They don’t');
     expect([no.rules.includes('lb/vip-subnet'), no.unknown, no.sentence]).toEqual([
       true,
       [],
@@ -242,10 +142,10 @@ describe('parts that no file names', () => {
       'On the masters',
     ],
   ])('%s', (_, design, expected, yes, no) => {
-    expect(sentence(design)).toBe(expected);
+    expect(openSentence(design)).toBe(expected);
     const before = checkDesign(indexTopology(design)).diagnostics.map(({ rule }) => rule);
     expect(before).not.toContain('failure-domain/host-not-survived');
-    const good = answered(design, yes);
+    const good = afterAnswer(design, yes);
     // Nobody knows the addresses of the new parts.
     const ofNewParts = /address$|^etcd-|^certificate/;
     expect(good.unknown.filter((fact) => !ofNewParts.test(fact))).toEqual([]);
@@ -254,7 +154,7 @@ describe('parts that no file names', () => {
     expect(good.rules).not.toContain('failure-domain/host-not-survived');
     expect(good.rules).not.toContain('network/ip-invalid');
     expect(good.rules).not.toContain('lb/vip-missing');
-    const bad = answered(design, no);
+    const bad = afterAnswer(design, no);
     expect([bad.unknown, bad.sentence]).toEqual([[], undefined]);
     expect(bad.rules.filter((rule) => ruleById.get(rule)?.explains)).not.toEqual([]);
   });
@@ -265,21 +165,21 @@ describe('parts that no file names', () => {
       'load-balancers',
       'masters',
     );
-    expect(sentence(design)).toBe(
+    expect(openSentence(design)).toBe(
       'Survives any one host, if there are more masters and there is a second load balancer.',
     );
   });
 
   it('takes etcd to be on the masters, and says so', () => {
     const design = topology().stacked(1).loadBalancers(2).vip('10.0.0.100');
-    expect(sentence(listing(design, 'masters', 'etcd-placement'))).toBe(
+    expect(openSentence(listing(design, 'masters', 'etcd-placement'))).toBe(
       'Survives any one host, if there are more masters and etcd runs on the masters.',
     );
   });
 
   it('says nothing if the answer changes nothing', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
-    expect(sentence(listing(design, 'load-balancers', 'masters'))).toBeUndefined();
+    expect(openSentence(listing(design, 'load-balancers', 'masters'))).toBeUndefined();
   });
 });
 
@@ -355,16 +255,16 @@ describe('a wide prefix length of a VIP', () => {
     ['with IPv6', ['fd00:0:0:1::5', 'fd00:0:0:2::5'], 'fd00:0:0:1::9', 48, 'fd00::/48'],
   ] as const)('does not show that zones share a subnet: %s', (_, addresses, vip, prefix, cidr) => {
     const design = wide(addresses, vip, prefix).build();
-    expect(sentence(design)).toMatch(
+    expect(openSentence(design)).toMatch(
       /zone, if (FRA-1 and MUC-2|MUC-2 and FRA-1) share a subnet\.$/,
     );
 
-    const yes = answered(design, 'They do');
+    const yes = afterAnswer(design, 'They do');
     expect(subnets(yes.after)).toEqual([cidr]);
     expect(yes.rules.filter((rule) => rule.startsWith('lb/vip'))).toEqual([]);
     expect(yes.sentence).toBeUndefined();
 
-    const no = answered(design, 'They don’t');
+    const no = afterAnswer(design, 'They don’t');
     expect(computeVerdict(indexTopology(no.after)).tolerates.zone?.tolerated).toBe(0);
     expect(no.rules).toContain('lb/vip-subnet');
     expect(no.sentence).toBeUndefined();
@@ -376,7 +276,7 @@ describe('a wide prefix length of a VIP', () => {
         for (const domain of failureDomains) domain.kind = 'region';
       })
       .build();
-    expect(sentence(design)).toMatch(/region, if .* share a subnet\.$/);
+    expect(openSentence(design)).toMatch(/region, if .* share a subnet\.$/);
   });
 
   it('is enough inside one zone, and for neighbouring addresses', () => {
@@ -412,5 +312,5 @@ http {
 `,
   });
   expect(alarms).not.toEqual([]);
-  expect(sentence(design)).toBeUndefined();
+  expect(openSentence(design)).toBeUndefined();
 });

@@ -10,8 +10,8 @@ import { isUnknown } from '../../model/unknown.ts';
 import { refuseCommand } from '../definition.ts';
 import { DesignDraft } from '../draft.ts';
 import { pointClientsToNew } from '../layers/point-clients-to.ts';
-import { switchEndpoint } from '../layers/switch-endpoint.ts';
 import { editRequest, type RequestEditor } from './request.ts';
+import { endpointOfKind } from '../layers/front.ts';
 
 const texts = localizedTexts({
   about:
@@ -84,12 +84,11 @@ export function addEndpointOf(editor: RequestEditor, kind: EndpointKind, name?: 
 
 /** The same as the choice in the inspector. Returns the id of the endpoint. */
 function switchTo(editor: RequestEditor, old: Endpoint | undefined, kind: EndpointKind): string {
-  if (old?.kind === kind) return old.id;
-  // Only a switch brings the load balancers or devices of a kind.
-  const from = old ?? addEndpointOf(editor, kind === 'direct' ? 'dns' : 'direct');
-  const at = editor.index.topology.endpoints.indexOf(from);
-  editor.run(switchEndpoint(editor.index, from.id, kind) ?? refuseCommand(texts.impossible));
-  return editor.index.topology.endpoints[at]!.id;
+  const draft = new DesignDraft(editor.index);
+  const id = endpointOfKind(draft, old, kind);
+  if (draft.refused) refuseCommand(texts.impossible);
+  for (const command of draft.commands ?? []) editor.run(command);
+  return id;
 }
 
 /** Makes clients use an endpoint, unless they use one that can fail over. */

@@ -1,0 +1,96 @@
+import { localizedTexts, message, verbatim, type Message } from '../model/message.ts';
+import type { TopologyElement } from '../model/topology.ts';
+import { sameValue } from './same-value.ts';
+
+const texts = localizedTexts({ none: 'none', yes: 'yes', no: 'no' });
+
+/** Properties whose values are ids of other elements. */
+const references: ReadonlySet<string> = new Set([
+  'from',
+  'to',
+  'host',
+  'members',
+  'zones',
+  'failureDomain',
+  'parent',
+  'eventsEtcd',
+]);
+
+/** Maximum number of characters shown of a value. */
+const longestValue = 80;
+
+/** Formats a value briefly. For a long list, only the items that `other` does not have. */
+export function describeChangedValue(
+  field: string,
+  value: unknown,
+  other: unknown,
+  names: ReadonlyMap<string, TopologyElement>,
+): Message {
+  if (value === undefined || value === null || value === '') return message(texts.none);
+  if (typeof value === 'boolean') return message(value ? texts.yes : texts.no);
+  if (Array.isArray(value)) {
+    if (value.length === 0) return message(texts.none);
+    const items: unknown[] = value;
+    const parts = items.map((item) => describeItem(field, item, names));
+    const whole = parts.join(', ');
+    if (whole.length <= longestValue || !Array.isArray(other)) return verbatim(clipValue(whole));
+    const own = items.filter((item) => !other.some((each) => sameValue(each, item)));
+    return verbatim(
+      clipValue(`… ${own.map((item) => describeItem(field, item, names)).join(', ')}`),
+    );
+  }
+  return verbatim(clipValue(describeItem(field, value, names)));
+}
+
+function describeItem(
+  field: string,
+  item: unknown,
+  names: ReadonlyMap<string, TopologyElement>,
+): string {
+  if (typeof item === 'string' && references.has(field)) return nameAmong(names, item);
+  if (typeof item === 'string' || typeof item === 'number') return String(item);
+  if (typeof item === 'object' && item !== null && 'component' in item) {
+    const { component, ...rest } = item as Record<string, unknown>;
+    if (typeof component === 'string') {
+      const more = Object.entries(rest).filter(([, value]) => value !== false);
+      const name = nameAmong(names, component);
+      return more.length === 0 ? name : `${name} (${more.map(([key]) => key).join(', ')})`;
+    }
+  }
+  if (typeof item === 'object' && item !== null && 'fact' in item && 'element' in item) {
+    return `${String(item.fact)} (${nameAmong(names, String(item.element))})`;
+  }
+  // A fault in an imported file.
+  if (typeof item === 'object' && item !== null && 'place' in item) return String(item.place);
+  if (typeof item === 'object' && item !== null && 'milliseconds' in item) {
+    const { from, to, milliseconds } = item as Record<string, unknown>;
+    const [one, other] = [from, to].map((id) => nameAmong(names, String(id)));
+    return `${one} – ${other} ${String(milliseconds)} ms`;
+  }
+  if (typeof item === 'object' && item !== null && 'failureDomain' in item) {
+    return inOneLine({ ...item, failureDomain: nameAmong(names, String(item.failureDomain)) });
+  }
+  return inOneLine(item);
+}
+
+/** `pre-vote=false` for a flag, `cidr=10.0.0.0/24 stretched=true` for other objects. */
+function inOneLine(value: unknown): string {
+  if (Array.isArray(value)) return value.map(inOneLine).join(' ');
+  if (typeof value !== 'object' || value === null) return String(value);
+  if ('name' in value && 'value' in value) return `${String(value.name)}=${inOneLine(value.value)}`;
+  return Object.entries(value)
+    .map(([key, each]) => `${key}=${inOneLine(each)}`)
+    .join(' ');
+}
+
+export function nameAmong(names: ReadonlyMap<string, TopologyElement>, id: string): string {
+  const element = names.get(id);
+  return element !== undefined && 'name' in element && element.name !== ''
+    ? String(element.name)
+    : id;
+}
+
+export function clipValue(text: string, longest = longestValue): string {
+  const characters = [...text];
+  return characters.length <= longest ? text : `${characters.slice(0, longest - 1).join('')}…`;
+}

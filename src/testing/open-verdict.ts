@@ -1,0 +1,30 @@
+import { inEnglish } from './tell-scenario.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { applyFix } from '../verdict/diagnostics/fix.ts';
+import { checkDesign } from '../verdict/diagnostics/run.ts';
+import { questionOf } from '../verdict/unknown/questions.ts';
+import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+
+/** The verdict, if it depends on an open question. */
+export const openSentence = (design: Topology): string | undefined => {
+  const { state, sentence: text } = sayVerdict(indexTopology(design));
+  return state === 'depends' ? `${inEnglish(text)}.` : undefined;
+};
+
+/** The problems and the remaining assumption after an answer, by its label. */
+export function afterAnswer(design: Topology, label: string) {
+  const index = indexTopology(design);
+  const [fact] = sayVerdict(index).facts;
+  const answers = fact === undefined ? [] : (questionOf(index, fact)?.answers ?? []);
+  const answer = answers.find((each) => inEnglish(each.label) === label);
+  const after = answer && applyFix(design, answer);
+  if (after === undefined) throw new Error(`no answer ${label}`);
+  const { diagnostics, unknown } = checkDesign(indexTopology(after));
+  return {
+    after,
+    rules: diagnostics.map(({ rule }) => rule),
+    unknown: unknown.map((each) => each.fact),
+    sentence: openSentence(after),
+  };
+}

@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest';
+import { topology } from '../../testing/topology-builder.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { sayVerdict } from './say-verdict.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { afterAnswer, openSentence } from '../../testing/open-verdict.ts';
+
+describe('devices of an external load balancer at unknown locations', () => {
+  const design = (...devices: { name: string; failureDomain?: string }[]): Topology =>
+    topology().zones(3).stacked(3).externalLoadBalancer([], { name: 'F5', devices }).build();
+  const expected = 'Survives any one host or zone, if the devices of “F5” are in different zones.';
+  const devicesOf = ({ endpoints: [first] }: Topology) =>
+    first?.kind === 'external-lb' && first.devices.map(({ failureDomain }) => failureDomain);
+
+  it.each([
+    ['nobody has listed', [], ['zone-a', 'zone-b'], ['zone-a', 'zone-a']],
+    [
+      'nobody has placed',
+      [{ name: 'a' }, { name: 'b' }],
+      ['zone-a', 'zone-b'],
+      ['zone-a', 'zone-a'],
+    ],
+    [
+      'of which one is placed',
+      [{ name: 'a', failureDomain: 'zone-b' }, { name: 'b' }],
+      ['zone-b', 'zone-c'],
+      ['zone-b', 'zone-b'],
+    ],
+  ])('%s', (_, devices, apart, together) => {
+    const before = design(...devices);
+    expect(openSentence(before)).toBe(expected);
+    const yes = afterAnswer(before, 'They are');
+    expect([devicesOf(yes.after), yes.unknown, yes.sentence]).toEqual([apart, [], undefined]);
+    expect(yes.rules).not.toContain('lb/external-devices');
+    const no = afterAnswer(before, `All devices are in ${together[0]}`);
+    expect([devicesOf(no.after), no.unknown, no.sentence]).toEqual([together, [], undefined]);
+    expect(no.rules).toContain('lb/external-devices');
+  });
+
+  it('do not matter if two others are in different zones', () => {
+    const [a, b] = ['zone-a', 'zone-b'];
+    const placed = design({ name: 'a', failureDomain: a }, { name: 'b', failureDomain: b });
+    expect(openSentence(placed)).toBeUndefined();
+  });
+});
+
+describe('an external load balancer in two sites', () => {
+  const design = topology()
+    .zones(3)
+    .stacked(3)
+    .externalLoadBalancer(['zone-a', 'zone-b'], { siteFailover: undefined })
+    .build();
+  const verdictAfter = (answer: string): string =>
+    renderMessage(sayVerdict(indexTopology(afterAnswer(design, answer).after)).sentence, 'en');
+
+  it('survives a zone only if its address moves', () => {
+    expect(openSentence(design)).toBe(
+      'Survives any one host or zone, if the address of “f5” moves between sites.',
+    );
+    expect(verdictAfter('By BGP')).toBe('Survives any one host or zone');
+    expect(verdictAfter('It cannot move')).toBe(
+      'Fails if zone-a is lost: the address of f5 cannot move to another site',
+    );
+  });
+
+  it('names the only device that serves, and promises nothing for hosts', () => {
+    const { notes, signs } = sayVerdict(indexTopology(afterAnswer(design, 'It cannot move').after));
+    expect(notes.map((note) => renderMessage(note, 'en'))).toEqual([
+      'The loss of f5-1 is fatal, too',
+    ]);
+    expect(signs.map(({ state }) => state)).toEqual(['bad']);
+  });
+
+  it('can be told that all devices are in one site', () => {
+    expect(verdictAfter('All devices are in zone-b')).toBe(
+      'Fails if zone-b is lost: no device of f5 is left',
+    );
+  });
+
+  it('does not believe that DNS moves an IP address', () => {
+    expect(verdictAfter('By DNS (GSLB)')).toMatch(/^Fails if zone-a is lost: f5 needs a DNS name/);
+  });
+});
