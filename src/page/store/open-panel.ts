@@ -50,9 +50,16 @@ export function shownSize(state: Panels): PanelSize | null {
   return shown === 'inspector' || shown === 'changes' ? 'slim' : panelSizes[shown];
 }
 
-/** The width of a panel in CSS pixels. Null if the panel covers the canvas. */
-export function panelWidth(size: PanelSize, pageWidth: number): number | null {
+/** Below this width, the tabs and forms of a wide panel do not fit. */
+const leastWide = 470;
+
+/**
+ * The width of a panel in CSS pixels. Null if the panel covers the canvas.
+ * @param needed the width at which the canvas shows the whole design with its names
+ */
+export function panelWidth(size: PanelSize, pageWidth: number, needed = 0): number | null {
   if (size === 'slim') return 320;
   if (size === 'full' || pageWidth < 1000) return null;
-  return pageWidth < 1440 ? Math.round(pageWidth / 2) : 752;
+  const usual = pageWidth < 1440 ? Math.round(pageWidth / 2) : 752;
+  return Math.max(leastWide, Math.min(usual, pageWidth - needed));
 }

@@ -7,8 +7,9 @@ import { topology } from '../../../testing/topology-builder.ts';
 import { drawnRects } from './scene/drawn-ids.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { fitZoom, viewAfter, wholeScene } from './view-after.ts';
-import { frameFor, isInView, viewFor } from './view-fit.ts';
+import { roomBesidePanel, frameFor, isInView, viewFor } from './view-fit.ts';
 import { nameZoom } from './view/text-steps.ts';
+import { panelWidth } from '../../store/open-panel.ts';
 
 function shown(design: Topology, panel = 0, width = 1440) {
   const index = indexTopology(design);
@@ -43,10 +44,12 @@ it('stays for the first card, and for a card that is put on free space', () => {
   expect(viewAfter(before, placed, view, calm)).toBeUndefined();
 });
 
-it.each([3, 5, 7, 9])('keeps the names of %i masters beside a wide panel', (masters) => {
+it.each([3, 5, 6, 7, 15])('shows all of %i masters beside a wide panel', (masters) => {
   const design = topology().zones(3).stacked(masters).build();
-  const [from, to] = [shown(design, 0, 1280), shown(design, 640, 1280)];
+  const from = shown(design, 0, 1280);
+  const needed = roomBesidePanel(wholeScene(from.scene).width * nameZoom);
+  const to = shown(design, panelWidth('wide', 1280, needed)!, 1280);
   const view = viewAfter(from, to, { x: 0, y: 0, zoom: 0.6 }, calm)!;
-  expect(view.zoom).toBeGreaterThanOrEqual(nameZoom);
-  expect(isInView(wholeScene(to.scene), view, to.frame)).toBe(masters <= 5);
+  expect(isInView(wholeScene(to.scene), view, to.frame)).toBe(true);
+  expect(view.zoom >= nameZoom).toBe(masters <= 6);
 });
