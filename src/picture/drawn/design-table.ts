@@ -31,6 +31,18 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   const hostsOf = new Map<LayerKey, Host[]>(keys.map((key) => [key, []]));
   for (const host of scope.hosts)
     hostsOf.get(layerOfHost(index, scope.componentsOn(host)))?.push(host);
+  // If each master has a member of a cluster, its other members are in line with these. Otherwise
+  // they stay below, where the arrows of the masters without a member can end.
+  const masters = hostsOf.get('control-plane') ?? [];
+  const isOnMasters = (key: LayerKey): boolean =>
+    masters.length > 0 &&
+    masters.every((host) =>
+      scope.componentsOn(host).some((each) => layerKeyOf(index, each) === key),
+    );
+  for (const key of keys.filter((each) => each.startsWith('etcd:') && isOnMasters(each))) {
+    masters.push(...(hostsOf.get(key) ?? []));
+    hostsOf.delete(key);
+  }
   const balancers = hostsOf.get('load-balancer') ?? [];
   // If all load balancers are outside the places, they get a row above them.
   const above = balancers.length > 0 && !balancers.some(isPlaced) && scope.hosts.some(isPlaced);
@@ -148,6 +160,8 @@ function cardLinks(
       const member = index.components.get(component);
       if (lower === undefined || member === undefined || !scope.works(component)) continue;
       if (lower.row !== layerKeyOf(index, member)) continue;
+      // An arrow between the two cards is line enough.
+      if (links.has(`${upper.id} ${lower.id} etcdLine false`)) continue;
       add({ from: upper, to: lower, colour: 'etcdLine', standby: false, peers: true });
     }
   }

@@ -109,6 +109,11 @@ export interface Card extends Boxed {
   readonly dashed: boolean;
 }
 
+/** Whether a card is in the row of the masters only for its etcd member. */
+export function isBesideMasters({ row, parts }: Card): boolean {
+  return row === 'control-plane' && parts.length > 0 && parts.every(({ slot }) => slot !== row);
+}
+
 export function isInSlot(part: CardPart, { key, turn }: Slot): boolean {
   return part.slot === key && part.turn === turn;
 }

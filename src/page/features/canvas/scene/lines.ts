@@ -59,20 +59,21 @@ function connectionLines(index: TopologyIndex): Line[] {
     const { kind, from, to } = connection;
     const host = index.components.get(from)?.host;
     const isInside = host !== undefined && index.components.get(to)?.host === host;
-    // The line between the members already says that masters with a member reach each other's.
-    const isStacked = kind === 'stores-in' && hasMember(index, host) && hasMaster(index, to);
+    // The line between the members already says that masters with a member reach the others.
+    const isStacked = kind === 'stores-in' && hasPeerOf(index, to, host);
     const quiet = isInside || isStacked || balancers.includes(from);
     return { ...connection, derived: false, quiet };
   });
 }
 
-function hasMember({ componentsOnHost }: TopologyIndex, host = ''): boolean {
-  return componentsOnHost.get(host)?.some(({ kind }) => kind === 'etcd') === true;
-}
-
-function hasMaster({ components, componentsOnHost }: TopologyIndex, member: string): boolean {
-  const beside = componentsOnHost.get(components.get(member)?.host ?? '') ?? [];
-  return beside.some(({ kind }) => kind === 'control-plane');
+function hasPeerOf(
+  { componentsOnHost, clusterOfMember }: TopologyIndex,
+  member: string,
+  host = '',
+): boolean {
+  const cluster = clusterOfMember.get(member);
+  const beside = componentsOnHost.get(host) ?? [];
+  return cluster !== undefined && beside.some(({ id }) => clusterOfMember.get(id) === cluster);
 }
 
 /** Joins the members of each cluster, and load balancers on masters that all reach all masters. */
