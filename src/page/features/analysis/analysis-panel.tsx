@@ -3,7 +3,7 @@ import { useState, type ReactElement } from 'react';
 import { verbatim } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { fileSlug } from '../../../format/slug.ts';
-import { matrixCsv } from '../../../report/failure-matrix-table.ts';
+import { matrixCondition, matrixCsv } from '../../../report/failure-matrix-table.ts';
 import { availabilityText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { describeOwnDowntime } from '../../../verdict/analysis/exact/downtime-notes.ts';
 import { saveFile } from '../../platform/files.ts';
@@ -84,6 +84,8 @@ function Footer({ topology }: { topology: Topology }): ReactElement {
       const matrix = await runJob('failures', topology);
       const csv = matrixCsv(topologyIndex(topology), matrix, language);
       saveFile(`${fileSlug(topology.metadata.name, 'design')}-failures.csv`, csv, 'text/csv');
+      const condition = matrixCondition(topologyIndex(topology));
+      if (condition !== undefined) notify('warning', condition);
     } catch (error) {
       notify('error', verbatim(t('failed', { error: String(error) })));
     }
