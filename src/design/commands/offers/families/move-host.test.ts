@@ -51,6 +51,21 @@ describe('moving a host', () => {
     expect(heldBy(made[1]!.after, 'load-balancer')).toEqual({ 'zone-a': 1, 'zone-b': 1 });
   });
 
+  it.each([
+    ['leaves the address in a routed zone', 1, []],
+    ['keeps the address in a shared subnet', 0, ['10.40.0.11']],
+  ])('%s', (_, step, addresses) => {
+    const design = topology()
+      .zones(3)
+      .stacked(3)
+      .with(({ hosts }) => {
+        for (const [at, host] of hosts.entries())
+          host.addresses = [`10.40.${at * step}.${11 + at}`];
+      });
+    const [first] = offersOf(hostMoves, design.build());
+    expect(first!.after.hosts.get('host-m1')!.addresses).toEqual(addresses);
+  });
+
   it('ignores hosts outside of all domains', () => {
     expect(ids(topology().stacked(3))).toEqual([]);
   });

@@ -4,6 +4,7 @@ import { domainChain, type TopologyIndex } from '../../../graph/topology-index.t
 import type { Host } from '../../../model/topology.ts';
 import type { Offer } from '../offer.ts';
 import { equivalenceKey, placesForMove } from '../places-to-try.ts';
+import { relocateHost } from '../../layers/relocate.ts';
 
 /** Moves a host with a load balancer, master or etcd member to another zone or rack. */
 export function* hostMoves(index: TopologyIndex): Iterable<Offer> {
@@ -14,7 +15,7 @@ export function* hostMoves(index: TopologyIndex): Iterable<Offer> {
         id: `move-host:${host.id}:${failureDomain}`,
         choice: `move-host:${host.id}`,
         label: commandLabel(index.topology, command),
-        edit: (draft) => draft.run(command),
+        edit: (draft) => relocateHost(draft, host.id, failureDomain),
       };
     }
   }
