@@ -4,6 +4,7 @@ import type { Outline } from './outline.ts';
 import type { ShapeReading } from './reading.ts';
 import { addressesInLabel, firstLine, groupNamedBy, nameIn, type ShapeRole } from './roles.ts';
 import { workersIn } from './view-habits.ts';
+import { idOfCopy } from './flowchart-hosts.ts';
 
 /** A diagram in which each shape represents one element. */
 export interface Expansion {
@@ -199,9 +200,11 @@ class Expander implements Expansion {
     const before = isCount ? this.#counted : 0;
     if (isCount) this.#counted += count;
     for (let n = 1; n <= count; n += 1) {
-      const id = n === 1 ? vertex.id : `${vertex.id} #${n}`;
-      const label =
+      const id = idOfCopy(vertex.id, n);
+      const host = vertex.hosts?.[n - 1];
+      const unlisted =
         count === 1 ? vertex.label : numbered(vertex.label, before + n, addresses[n - 1]);
+      const label = host === undefined ? unlisted : `${host.name}\n${host.address ?? ''}`.trim();
       this.#add({ ...vertex, id, label }, role.role, origin, members);
     }
   }

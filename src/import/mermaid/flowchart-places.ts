@@ -6,6 +6,7 @@ import type { Correction } from './corrections.ts';
 import { boxesAround, outlineOf } from './outline.ts';
 import { domainOfTitle, firstLine, nameIn } from './roles.ts';
 import { domainOfId } from './view-habits.ts';
+import { countedPlaces } from './flowchart-hosts.ts';
 
 /** What a line of a label such as `in zone FRA-1` or `on host cp-1` names. */
 export interface NamedPlace {
@@ -48,6 +49,8 @@ export function splitPlaces(flowchart: Flowchart): {
   const places = new Map<string, readonly NamedPlace[]>();
   const vertices = flowchart.vertices.map((vertex) => {
     const [name = '', ...lines] = vertex.label.split('\n');
+    // A line such as `3 racks` only sums up the list.
+    if (vertex.hosts?.some((host) => host.places.length > 0)) return { ...vertex, label: name };
     const named = lines.flatMap((line) => placeInLine(line) ?? []);
     if (named.length === 0) return vertex;
     places.set(vertex.id, named.slice(0, mostPlaces));
@@ -68,7 +71,12 @@ const mostPlaces = 12;
 export function findPlaces(
   flowchart: Flowchart,
   places: NamedPlaces,
-): { readonly flowchart: Flowchart; readonly placed: readonly Correction[] } {
+): {
+  readonly flowchart: Flowchart;
+  readonly placed: readonly Correction[];
+  /** The boxes of the hosts that comments list, by the ids of their copies of a shape. */
+  readonly counted: ReadonlyMap<string, string | undefined>;
+} {
   const outline = outlineOf(flowchart);
   const keyOf = (parent: string | undefined, { kind, name }: NamedPlace): string =>
     JSON.stringify([parent, kind, name]);
@@ -93,13 +101,8 @@ export function findPlaces(
     if (key !== undefined && !frames.has(key)) frames.set(key, box.id);
   }
   const boxes = new Map<string, FlowchartSubgraph>(flowchart.subgraphs.map((box) => [box.id, box]));
-  const placed = [...places].flatMap(([node, named]): Correction[] => {
-    const on = named.find(({ kind }) => kind === 'host');
-    if (on !== undefined) {
-      const host = hosts.get(on.name);
-      return host === undefined ? [] : [{ node, host }];
-    }
-    let zone: string | undefined;
+  const frameOf = (named: readonly NamedPlace[], outer?: string): string | undefined => {
+    let zone = outer;
     for (const place of named) {
       const key = keyOf(zone, place);
       let id = frames.get(key);
@@ -115,7 +118,22 @@ export function findPlaces(
       }
       zone = id;
     }
+    return zone;
+  };
+  const placed = [...places].flatMap(([node, named]): Correction[] => {
+    const on = named.find(({ kind }) => kind === 'host');
+    if (on !== undefined) {
+      const host = hosts.get(on.name);
+      return host === undefined ? [] : [{ node, host }];
+    }
+    const zone = frameOf(named);
     return zone === undefined ? [] : [{ node, zone }];
   });
-  return { flowchart: { ...flowchart, subgraphs: [...boxes.values()] }, placed };
+  const counted = new Map(
+    countedPlaces(flowchart).flatMap(({ shape, copy, named }) => {
+      const outer = boxesAround(outline, shape).find((each) => kindOf(each) !== undefined)?.id;
+      return named.length === 0 ? [] : [[copy, frameOf(named, outer)] as const];
+    }),
+  );
+  return { flowchart: { ...flowchart, subgraphs: [...boxes.values()] }, placed, counted };
 }

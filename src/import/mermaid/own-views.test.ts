@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
-import { domainChain, hostOf, indexTopology } from '../../design/graph/topology-index.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
 import { drawView } from '../../picture/mermaid/registry.ts';
-import { summaryTexts } from '../../picture/mermaid/words.ts';
-import { listedDesign } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { readFlowchart } from './read-flowchart.ts';
 
@@ -45,40 +43,6 @@ describe('a view without its design', () => {
     const kinds = ({ failureDomains }: Topology) =>
       failureDomains.map(({ kind, name }) => `${kind} ${name}`).toSorted();
     expect(kinds(await again(design, 'failure-domains'))).toEqual(kinds(design));
-  });
-
-  it.each([
-    [3, true],
-    [9, false],
-  ])('keeps workers on %i hypervisors, or says that it does not', async (count, isKept) => {
-    const rows = Array.from({ length: 34 }, (_, n) =>
-      [
-        `s${n}`,
-        `10.0.0.${n + 1}`,
-        n < 7 ? 'master' : 'worker',
-        `dc${n % 3}`,
-        `esx${n % count}`,
-      ].join(),
-    );
-    const design = await listedDesign(['name,ip,role,site,hypervisor', ...rows].join('\n'));
-    const places = (each: Topology, depth: number): string[] => {
-      const index = indexTopology(each);
-      return index.workers
-        .map(
-          (worker) =>
-            domainChain(index, hostOf(index, worker)?.failureDomain).at(depth)?.name ?? '',
-        )
-        .toSorted();
-    };
-    const { text, notes } = drawView(indexTopology(design), 'cluster', {
-      language: 'en',
-      grouping: 'zone',
-      detail: 'roles',
-    });
-    const found = await read(text);
-    expect(places(found, 0)).toEqual(places(design, isKept ? 0 : -1));
-    expect(notes.some((note) => note.text === summaryTexts.innerLocations)).toBe(!isKept);
-    expect(places(await again(design, 'failure-domains'), 0)).toEqual(places(design, 0));
   });
 
   it('has the DNS name of the API', async () => {

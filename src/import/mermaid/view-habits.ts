@@ -19,6 +19,14 @@ export function rolesOfHost(label: string): readonly ComponentKind[] {
   return isHost ? kinds : [];
 }
 
+/** Whether a label says that a host such as `ingress-2` is only a worker. `master-1` may be both. */
+export function isNamedWorker(label: string): boolean {
+  const [name = ''] = label.split('\n');
+  const isHostName =
+    /^[a-z\d.-]+$/.test(name) && /\d/.test(name) && !/master|control|\bcp/.test(name);
+  return isHostName && rolesOfHost(label).join() === 'worker';
+}
+
 export function listsRoles(label: string): boolean {
   return rolesOfHost(label).length > 0;
 }

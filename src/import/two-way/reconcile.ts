@@ -18,6 +18,7 @@ import { planNotes } from './note-edits.ts';
 import { planNamedPlaces } from './place-edits.ts';
 import { planMoves, planRemovals } from './places.ts';
 import { TextEdits } from './text-edits.ts';
+import { sameValue } from '../../design/diff/same-value.ts';
 
 /** A Mermaid text from the time when it matched the canvas. */
 export interface KnownText {
@@ -97,6 +98,12 @@ export function reconcileTextEdits(
     const patch = { [view]: { ...base.views[view], direction } };
     plan.run({ type: 'update-settings', part: 'views', patch }, text.direction);
   }
+  const lists = new Map(known.flowchart.vertices.map(({ id, hosts }) => [id, hosts]));
+  const isListEdited = text.vertices.some(
+    ({ id, hosts }) => hosts && lists.get(id) && !sameValue(hosts, lists.get(id)),
+  );
+  if (isListEdited && plan.commands.length === 0)
+    plan.note({ en: 'Comments do not change the design. Edit these workers in “Hosts”.' }, {});
   return { commands: plan.commands, notes: plan.notes, topology: plan.topology };
 }
 

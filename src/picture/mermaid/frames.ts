@@ -71,15 +71,15 @@ export function frameOfWorker(drawing: DiagramWriter, index: TopologyIndex, host
   return shownLocations(drawing, index, host).findLast((each) => framed.has(each))?.id ?? '';
 }
 
-/** The locations that hosts have inside their frame, one for each host that has one. */
+/** The locations that a host has inside its frame, the outermost first. */
 export function unframedLocations(
   drawing: DiagramWriter,
   index: TopologyIndex,
-  hosts: readonly Host[],
+  host: Host,
   frame: string,
 ): readonly FailureDomain[] {
-  const innermost = hosts.flatMap((host) => shownLocations(drawing, index, host).slice(-1));
-  return innermost.filter(({ id }) => id !== frame);
+  const all = shownLocations(drawing, index, host);
+  return all.slice(all.findIndex(({ id }) => id === frame) + 1);
 }
 
 /** Adds the locations that workers have inside their frame to their label: `13 racks`. */
@@ -90,7 +90,7 @@ export function withUnframedLocations(
   frame: string,
   vertex: MermaidVertex,
 ): MermaidVertex {
-  const inner = unframedLocations(drawing, index, hosts, frame);
+  const inner = hosts.flatMap((host) => unframedLocations(drawing, index, host, frame).slice(-1));
   const text = describeInnerLocations(inner, hosts.length);
   if (text === undefined) return vertex;
   const line = drawing.clip(plainText(renderMessage(text, drawing.options.language)));

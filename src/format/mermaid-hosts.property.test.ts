@@ -1,0 +1,28 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { printCountedHosts, readCountedHosts } from './mermaid-hosts.ts';
+
+const word = fc.oneof(fc.string({ minLength: 1 }), fc.string({ minLength: 1, unit: 'binary' }));
+const pool = fc
+  .tuple(word, fc.nat(120), fc.nat(3), fc.integer({ min: 1, max: 15 }), fc.string())
+  .map(([head, from, digits, length, tail]) =>
+    Array.from({ length }, (_, n) => head + String(from + n).padStart(digits, '0') + tail),
+  );
+
+it('reads back any names, addresses and locations from harmless comments', () => {
+  const pools = fc.array(pool, { minLength: 1, maxLength: 3 });
+  const address = fc.constantFrom(undefined, undefined, '10.0.0.1', 'fd00::');
+  fc.assert(
+    fc.property(pools, address, word, (names, own, rack) => {
+      const places = [{ kind: 'rack', name: rack }];
+      const hosts = names.flat().map((name) => ({ name, address: own, places }));
+      const lines = printCountedHosts('workers', hosts);
+      expect(lines.filter((line) => !/^%% [^%{}<>`\r\n]+$/.test(line))).toEqual([]);
+      expect(readCountedHosts(lines.join('\r\n')).get('workers')).toEqual(hosts);
+    }),
+  );
+});
+
+it('limits a range', () => {
+  expect(readCountedHosts('%% hosts of a: w[1-999999999]').get('a')).toHaveLength(3_000);
+});

@@ -1,0 +1,106 @@
+/**
+ * Comments that list the hosts which one shape counts. Mermaid draws nothing for them:
+ * `%% hosts of workers-2 in rack R1 hypervisor kvm3: w[01-30] gpu=10.0.0.9`
+ */
+
+export interface CountedHost {
+  readonly name: string;
+  readonly address?: string | undefined;
+  /** Its locations inside the frame of the shape, the outermost first. */
+  readonly places: readonly { readonly kind: string; readonly name: string }[];
+}
+
+const start = '%% hosts of ';
+const lineWidth = 80;
+/** A hostile range must not fill the memory. */
+const mostHosts = 3_000;
+
+/** Other characters could end a word, or begin a directive or a tag. They become Mermaid's entities. */
+function escaped(text: string): string {
+  return text.replace(/[^\p{L}\p{N}._-]/gu, (each) => `#${each.codePointAt(0) ?? 0};`);
+}
+
+function unescaped(word: string): string {
+  return word.replace(/#(\d{1,7});/g, (all, code: string) =>
+    Number(code) > 0x10_ff_ff ? all : String.fromCodePoint(Number(code)),
+  );
+}
+
+const counted = (first: string, by: number): string =>
+  String(Number(first) + by).padStart(first.length, '0');
+
+/** Three or more names that count up are one word. */
+function wordsOf(hosts: readonly CountedHost[]): string[] {
+  const words: string[] = [];
+  for (let at = 0; at < hosts.length;) {
+    const { name, address } = hosts[at]!;
+    const runs = Array.from(name.matchAll(/\d{1,9}/g), ({ 0: first, index }) => {
+      const [head, tail] = [name.slice(0, index), name.slice(index + first.length)];
+      const fits = (n: number, host = hosts[at + n]): boolean =>
+        host?.name === head + counted(first, n) + tail && host.address === undefined;
+      let length = 0;
+      while (fits(length)) length += 1;
+      return {
+        length,
+        word: `${escaped(head)}[${first}-${counted(first, length - 1)}]${escaped(tail)}`,
+      };
+    });
+    const run = runs.find(({ length }) => length > 2);
+    const end = address === undefined ? '' : `=${address.split(':').map(escaped).join(':')}`;
+    words.push(run?.word ?? escaped(name) + end);
+    at += run?.length ?? 1;
+  }
+  return words;
+}
+
+/** @param id the printed id of the shape */
+export function printCountedHosts(id: string, hosts: readonly CountedHost[]): string[] {
+  const groups = new Map<string, CountedHost[]>();
+  for (const host of hosts) {
+    const places = host.places.flatMap(({ kind, name }) => [kind, name]).map(escaped);
+    const head = `${start}${id}${places.length > 0 ? ' in ' : ''}${places.join(' ')}:`;
+    if (groups.get(head)?.push(host) === undefined) groups.set(head, [host]);
+  }
+  return [...groups].flatMap(([head, own]) => {
+    const lines: string[] = [];
+    for (const word of wordsOf(own)) {
+      const hasRoom = (lines.at(-1)?.length ?? lineWidth) + word.length < lineWidth;
+      lines.push(`${hasRoom ? lines.pop() : ''} ${word}`);
+    }
+    return lines.map((line) => head + line);
+  });
+}
+
+const isList = (line: string): boolean => line.trimStart().startsWith(start);
+
+export function withoutCountedHosts(text: string): string {
+  return text
+    .split('\n')
+    .filter((line) => !isList(line))
+    .join('\n');
+}
+
+/** The hosts that the comments of a text list, by the id of their shape. */
+export function readCountedHosts(text: string): ReadonlyMap<string, readonly CountedHost[]> {
+  const found = new Map<string, CountedHost[]>();
+  let room = mostHosts;
+  for (const line of text.split('\n').filter(isList)) {
+    const [head = '', ...rest] = line.trim().slice(start.length).split(':');
+    const [id = '', , ...words] = head.split(/\s+/, 26).map(unescaped);
+    const places = words.flatMap((name, at) =>
+      at % 2 === 1 ? { kind: words[at - 1]!, name } : [],
+    );
+    const hosts = found.get(id) ?? [];
+    for (const word of rest.join(':').match(/\S+/g) ?? []) {
+      const [names = '', address] = word.slice(0, 2_000).split('=');
+      const [range, first = '', last = ''] = /\[(\d{1,10})-(\d{1,10})\]/.exec(names) ?? [];
+      for (let n = 0; n <= Number(last) - Number(first) && room > 0; n += 1) {
+        const name = range === undefined ? names : names.replace(range, counted(first, n));
+        hosts.push({ name: unescaped(name), address: address && unescaped(address), places });
+        found.set(id, hosts);
+        room -= 1;
+      }
+    }
+  }
+  return found;
+}

@@ -1,0 +1,41 @@
+import { failureDomainKinds, type FailureDomain } from '../../design/model/topology.ts';
+import { readCountedHosts } from '../../format/mermaid-hosts.ts';
+import type { Flowchart } from '../flowchart.ts';
+import { firstLine } from './roles.ts';
+import { workersIn } from './view-habits.ts';
+
+/** Gives each shape that counts workers the hosts that the comments of its text list. */
+export function withHostsOfComments(flowchart: Flowchart, text: string): Flowchart {
+  const lists = readCountedHosts(text);
+  const vertices = flowchart.vertices.map((vertex) => {
+    const hosts = lists.get(vertex.id);
+    return hosts && workersIn(firstLine(vertex.label)) !== undefined
+      ? { ...vertex, hosts }
+      : vertex;
+  });
+  return { ...flowchart, vertices };
+}
+
+/** The id of the n-th of the shapes that one with a count stands for, from 1. */
+export function idOfCopy(id: string, n: number): string {
+  return n === 1 ? id : `${id} #${n}`;
+}
+
+/** A listed host with its locations inside the frame of the shape that counts it. */
+export interface CountedPlaces {
+  readonly shape: string;
+  readonly copy: string;
+  readonly named: readonly Pick<FailureDomain, 'kind' | 'name'>[];
+}
+
+export function countedPlaces({ vertices }: Flowchart): readonly CountedPlaces[] {
+  return vertices.flatMap(({ id, hosts = [] }) =>
+    hosts.map(({ places }, at) => ({
+      shape: id,
+      copy: idOfCopy(id, at + 1),
+      named: places.flatMap(({ kind: word, name }) =>
+        failureDomainKinds.flatMap((kind) => (kind === word ? { kind, name } : [])),
+      ),
+    })),
+  );
+}
