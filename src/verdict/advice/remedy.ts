@@ -15,6 +15,8 @@ import { causesOfLostRequests } from '../diagnostics/causes.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import { usualFront } from '../../design/commands/layers/front.ts';
 import { asksForFront, chooseFront } from './front-choices.ts';
+import { hostsOnFatalStorage } from '../statement/place-facts.ts';
+import { moveToLocalDisks } from '../unknown/storage-question.ts';
 
 const texts = localizedTexts({
   several: '{first}, and {count} more {count|change|changes}',
@@ -84,6 +86,9 @@ function errorsIn(diagnostics: readonly Diagnostic[]): number {
 /** The first change after which the verdict no longer names the same loss, or else names fewer. */
 function nextStep(judged: Judged): Tried | undefined {
   const before = sayVerdict(judged.index);
+  const stored =
+    before.likely === 'fails' && before.ids.length === 0 && hostsOnFatalStorage(judged.index);
+  if (stored) return tried(judged.index, (draft) => moveToLocalDisks(draft, stored));
   if (before.losesRequests && before.cause === undefined) {
     const causes = causesOfLostRequests(judged.index, judged.diagnostics);
     if (causes.some(asksForFront)) return recommendedFront(judged.index);

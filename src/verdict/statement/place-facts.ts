@@ -11,7 +11,8 @@ import type { CommonLoss } from '../unknown/definition.ts';
 import { unknownLocations } from '../unknown/location-question.ts';
 import { guessedFacts } from '../unknown/questions.ts';
 import { doubtfulLocations } from '../unknown/same-location-question.ts';
-import { doubtfulStorage } from '../unknown/storage-question.ts';
+import { fragileStorage, doubtfulStorage } from '../unknown/storage-question.ts';
+import type { Host } from '../../design/model/topology.ts';
 
 /** Open questions on which hosts fail together. They follow from the design, which stores only answers. */
 export const placeFacts = memoizeWeak((index: TopologyIndex): readonly UnknownFact[] => {
@@ -24,6 +25,12 @@ export const placeFacts = memoizeWeak((index: TopologyIndex): readonly UnknownFa
     ...fatal(doubtfulStorage(index)),
   ];
 });
+
+/** The hosts on a storage that is not redundant, and whose loss stops the API. */
+export function hostsOnFatalStorage(index: TopologyIndex): readonly Host[] | undefined {
+  if (isSketch(index)) return undefined;
+  return fragileStorage(index).find((hosts) => areFatalTogether(index, hosts));
+}
 
 /** Every unknown fact for which the analysis takes the drawn answer. */
 export function allGuesses(index: TopologyIndex): readonly UnknownFact[] {

@@ -8,6 +8,9 @@ import { betterCaseOf } from './dependence.ts';
 import { sayVerdict } from './say-verdict.ts';
 import { questionOf } from '../unknown/questions.ts';
 import { placeFacts } from './place-facts.ts';
+import { checkDesign } from '../diagnostics/run.ts';
+import { remedyOf } from '../advice/remedy.ts';
+import { runCommands } from '../../testing/run-commands.ts';
 
 const said = (design: Topology): string =>
   renderMessage(sayVerdict(indexTopology(design)).sentence, 'en');
@@ -173,4 +176,13 @@ it('names a shared storage whose failure stops the API', () => {
   expect(said(sharing(3))).toBe('Survives any two hosts, if the storage “san-1” does not fail');
   for (const label of ['It survives any one loss', 'Use local disks'])
     expect(said(answered(sharing(3), label))).toBe('Survives any two hosts');
+
+  const denied = answered(sharing(3), 'It is not redundant');
+  expect(said(denied)).toBe('Fails if the storage “san-1” is lost');
+  const index = indexTopology(denied);
+  expect([sayVerdict(index).state, placeFacts(index)]).toEqual(['fails', []]);
+  const { diagnostics } = checkDesign(index);
+  expect(diagnostics.find(({ rule }) => rule.endsWith('/shared-storage'))?.severity).toBe('error');
+  const { commands } = remedyOf(index, diagnostics)!;
+  expect(said(runCommands(denied, ...commands))).toBe('Survives any two hosts');
 });

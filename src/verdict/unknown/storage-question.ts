@@ -6,6 +6,8 @@ import { locationKey } from '../../design/model/location-name.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import type { CommonLoss, Definition } from './definition.ts';
+import { message, type Message } from '../../design/model/message.ts';
+import type { Host } from '../../design/model/topology.ts';
 
 /** The hosts of each shared storage, unless it is known as redundant. */
 const hostsByStorage = memoizeWeak((index: TopologyIndex) => {
@@ -16,11 +18,29 @@ const hostsByStorage = memoizeWeak((index: TopologyIndex) => {
   return [...byStorage.values()].filter((hosts) => !hosts.every((each) => each.redundantStorage));
 });
 
+const isFragile = (hosts: readonly Host[]): boolean =>
+  hosts.some((each) => each.redundantStorage === false);
+
+/** The hosts of each shared storage of which the user has said that it is not redundant. */
+export function fragileStorage(index: TopologyIndex): readonly (readonly Host[])[] {
+  return hostsByStorage(index).filter(isFragile);
+}
+
+const localDisks = { en: 'Use local disks' };
+
+export function moveToLocalDisks(draft: DesignDraft, hosts: readonly Host[]): Message {
+  for (const { id } of hosts)
+    draft.patch('hosts', id, { storage: undefined, redundantStorage: undefined });
+  return message(localDisks);
+}
+
 export function doubtfulStorage(index: TopologyIndex): readonly CommonLoss[] {
-  return hostsByStorage(index).map((elements) => ({
-    fact: { fact: 'storage', element: elements[0].id },
-    elements,
-  }));
+  return hostsByStorage(index)
+    .filter((hosts) => !isFragile(hosts))
+    .map((elements) => ({
+      fact: { fact: 'storage', element: elements[0].id },
+      elements,
+    }));
 }
 
 /** The analysis lets no storage fail, so the verdict says that it relies on one. */
@@ -38,6 +58,7 @@ export function storageQuestion(
     condition: { en: 'the storage “{name}” does not fail' },
     data: { name: hosts[0].storage?.trim() ?? '' },
     yes: [{ en: 'It survives any one loss' }, set({ redundantStorage: true })],
-    no: [{ en: 'Use local disks' }, set({ storage: undefined, redundantStorage: undefined })],
+    no: [{ en: 'It is not redundant' }, set({ redundantStorage: false })],
+    further: () => [[message(localDisks), (draft) => moveToLocalDisks(draft, hosts)]],
   };
 }

@@ -44,7 +44,7 @@ export const hostSchema = z.looseObject({
   ownMachine: z.optional(z.boolean()),
   /** Datastore or SAN that holds the host's disks, if hosts share one. Absent for local disks. */
   storage: z.optional(shortText),
-  /** Whether that storage survives the loss of any one device or location. */
+  /** Whether that storage survives the loss of any one device or location. Absent if unknown. */
   redundantStorage: z.optional(z.boolean()),
   availability: z.optional(availability),
   /** CPU cores. This field and those below it are absent if unknown. */

@@ -11,6 +11,7 @@ import { LineUser } from './line-user.ts';
 import { subnetsByZone } from '../../../design/graph/virtual-ips.ts';
 import { statedIndex } from '../../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { withdrawVipDenial } from '../../../design/commands/layers/withdraw-vip-denial.ts';
 
 const english = (text: Message): string => renderMessage(text, 'en');
 const siteNames = ['FRA', 'MUC', 'BER', 'HAM', 'CGN'];
@@ -73,8 +74,6 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
         if (user.assessment.statement.state === 'down') user.fail('The API is called down');
         const fact = user.assessment.statement.facts[0]?.fact;
         user.click(edit);
-        // The user places the etcd hosts that this answer brings, and may repeat the masters' mistake.
-        if (english(edit.label) === 'On other hosts') shown.clear();
         const added = user.index.topology.endpoints.filter(({ id }) => !before.endpoints.has(id));
         if (isVipDenied && added.length > 0) {
           denial(list);
@@ -142,7 +141,7 @@ it('names the real host that the button moves to a third site', async () => {
   );
   const user = await pasted(['name,ip,site,role', ...rows].join('\n'));
   user.reachGreen();
-  expect(user.story.join()).toContain('(moves m2, m2 needs a new address)');
+  expect(user.story.join()).toContain('(moves m2, which needs a new address)');
 });
 
 const routedMasters = ['fra', 'ams', 'lon'].map(
@@ -175,7 +174,7 @@ it.each([
 it('asks where the hosts are that an answer has added', async () => {
   const rows = ['lb1,lb,A', 'lb2,lb,B', 'm1,master,A', 'm2,master,B'];
   const user = await pasted(['name,role,site', ...rows].join('\n'));
-  user.click(user.edits.find(({ label }) => english(label) === 'On other hosts')!);
+  user.click(user.edits.find(({ label }) => /on other hosts/i.test(english(label)))!);
   const { etcdMembers, hosts } = user.index;
   expect(etcdMembers.map(({ host }) => hosts.get(host)?.failureDomain)).toEqual([
     undefined,
@@ -196,3 +195,23 @@ it.each(['', 'Ashburn'])(
     expect(user.sentence).toBe('Survives any one host or rack');
   },
 );
+
+it('asks again after an answer is withdrawn', async () => {
+  const rows = ['lb1,lb', 'lb2,lb', ...[1, 2, 3].map((n) => `m${n},master+etcd`)];
+  const user = await pasted(['name,role', ...rows].join('\n'));
+  const step = (): string[] => [user.sentence, ...user.edits.map(({ label }) => english(label))];
+  const asked = step();
+  user.click(user.edits.find(({ label }) => english(label) === 'They don’t')!);
+  user.edit(withdrawVipDenial(user.index.topology));
+  expect(step()).toEqual(asked);
+});
+
+it('asks where etcd runs before it moves an assumed member', async () => {
+  const user = await pasted('name,role,site\nm1,master,A\nm2,master,A\nm3,master,B');
+  user.click(frontChoices(user.index).find(({ front }) => front === 'dns')!);
+  expect(user.edits.map(({ label }) => english(label))).toEqual([
+    'etcd runs on the masters',
+    'etcd runs on other hosts',
+  ]);
+  user.reachGreen();
+});

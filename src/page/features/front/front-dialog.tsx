@@ -19,6 +19,8 @@ import { Spinner } from '../../ui/spinner.tsx';
 import styles from './front.module.css';
 import { texts } from './texts.ts';
 import { severityOfColour } from '../../platform/react/severity-of-colour.ts';
+import { withdrawVipDenial } from '../../../design/commands/layers/withdraw-vip-denial.ts';
+import { isUnknown } from '../../../design/model/unknown.ts';
 
 /** The one step for load balancers, VIP and endpoint. */
 export function FrontDialog(): ReactNode {
@@ -108,10 +110,14 @@ function Choice({ choice }: { choice: FrontChoice }): ReactNode {
 /** The way back for a user whose earlier answer was wrong. */
 function OtherAnswer({ obstacle }: { obstacle: VipObstacle }): ReactNode {
   const t = useTexts(texts);
-  const { session } = useWorkspace();
+  const { session, document } = useWorkspace();
   const edit = useEdit();
-  const withdraw = (): void =>
-    void edit({ type: 'update-settings', part: 'checks', patch: { noSharedVip: undefined } });
+  const withdraw = (): void => {
+    const result = edit(withdrawVipDenial(document.getState().topology));
+    // The line asks again, and the dialog would hide it.
+    if (result.ok && isUnknown(result.topology, 'load-balancers'))
+      session.getState().set({ dialog: null });
+  };
   const open = (): void => {
     session.getState().set({ dialog: null });
     showSettings(
