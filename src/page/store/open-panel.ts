@@ -51,7 +51,7 @@ export function shownSize(state: Panels): PanelSize | null {
 }
 
 /** Below this width, the tabs and forms of a wide panel do not fit. */
-const leastWide = 470;
+const leastWide = 450;
 
 /**
  * The width of a panel in CSS pixels. Null if the panel covers the canvas.

@@ -44,12 +44,12 @@ it('stays for the first card, and for a card that is put on free space', () => {
   expect(viewAfter(before, placed, view, calm)).toBeUndefined();
 });
 
-it.each([3, 5, 6, 7, 15])('shows all of %i masters beside a wide panel', (masters) => {
+it.each([3, 5, 7, 9, 15])('shows all of %i masters beside a wide panel', (masters) => {
   const design = topology().zones(3).stacked(masters).build();
   const from = shown(design, 0, 1280);
   const needed = roomBesidePanel(wholeScene(from.scene).width * nameZoom);
   const to = shown(design, panelWidth('wide', 1280, needed)!, 1280);
   const view = viewAfter(from, to, { x: 0, y: 0, zoom: 0.6 }, calm)!;
   expect(isInView(wholeScene(to.scene), view, to.frame)).toBe(true);
-  expect(view.zoom >= nameZoom).toBe(masters <= 6);
+  expect(view.zoom >= nameZoom).toBe(masters <= 7);
 });
