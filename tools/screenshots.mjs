@@ -3,61 +3,119 @@
  * `docs/images/`. Needs the build (`npm run build`) and Chromium.
  */
 import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { chromium } from '@playwright/test';
 import { preview } from 'vite';
 import { findBrowser } from './check/browser.mjs';
 
 const ROOT = path.resolve(import.meta.dirname, '..');
-const DESIGN = 'docs/examples/stacked-3-zones.topology.json';
-const ENDINGS = { 'en-US': '.png', 'zh-CN': '.zh-CN.png' };
+/** @param {string} file */
+const read = (file) => readFileSync(path.join(ROOT, file), 'utf8');
+const [, HOSTS = ''] = /```csv\n([^`]+)/.exec(read('docs/first-cluster.md')) ?? [];
+/** @type {Record<string, string>} */
+const CHINESE = JSON.parse(read('src/locales/zh.json'));
+const ENDINGS = { 'en-US': '.webp', 'zh-CN': '.zh-CN.webp' };
 
 /** @typedef {import('@playwright/test').Page} Page */
 
 /** @type {(page: Page, action: string) => Promise<void>} */
 const press = (page, action) => page.locator(`[data-action=${action}]`).first().click();
 
+/** @type {(page: Page, name: RegExp) => Promise<void>} */
+const click = (page, name) => page.getByRole('button', { name }).first().click();
+
+/** @type {(text: string) => RegExp} Matches the end of a label, in both languages. */
+const label = (text) => new RegExp(`(?:${text}|${CHINESE[text]})$`);
+
+/** @type {(page: Page, name: RegExp, value: string) => Promise<void>} */
+async function enter(page, name, value) {
+  await page.getByRole('textbox', { name }).fill(value);
+  await page.keyboard.press('Enter');
+}
+
+/** @type {(page: Page, rows: string) => Promise<void>} */
+async function paste(page, rows) {
+  await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(rows)})`);
+  await page.keyboard.press('ControlOrMeta+v');
+  await click(page, /7 rows|7 行/);
+}
+
 /**
- * How each picture is reached from the first page.
- * @type {Record<string, (page: Page) => Promise<void>>}
+ * Each walk begins on the empty page, and takes pictures on its way.
+ * @type {((page: Page, picture: (name: string) => Promise<void>) => Promise<void>)[]}
  */
-const PICTURES = {
-  async designer(page) {
-    await openDesign(page);
-    await press(page, 'show-mermaid');
-    // The second view, Load balancing, fits into the panel as a whole.
-    await page.getByRole('tab').nth(1).click();
-    await page.getByRole('img', { name: /Mermaid/ }).waitFor();
-  },
-  async hosts(page) {
-    await openDesign(page);
+const WALKS = [
+  async function firstCluster(page, picture) {
+    await enter(page, label('Design name'), 'prod');
+    for (const kind of ['Load balancer', 'Load balancer', 'Master', 'Master', 'Master'])
+      await click(page, label(kind));
+    await click(page, label('On the masters'));
+    await picture('sketch');
+    await paste(page, HOSTS);
     await press(page, 'show-hosts');
-    await page.getByRole('textbox').first().waitFor();
-  },
-  async 'what-if'(page) {
-    await openDesign(page);
+    await page.getByRole('textbox', { name: label('Backups go to') }).waitFor();
+    await picture('hosts');
+    await enter(page, /Address of api-vip|api-vip.*地址/, '10.20.0.10');
+    await enter(page, label('DNS name of the API'), 'k8s.corp.example');
+    await enter(page, label('Backups go to'), 's3://backup/prod');
+    await press(page, 'show-problems');
+    await click(page, /^(?:Mark|声明).*10\.20\.0\.0/);
+    await press(page, 'show-mermaid');
+    await page.getByRole('img', { name: /Mermaid/ }).waitFor();
+    await picture('mermaid');
+    await press(page, 'show-files');
+    await page.getByText('maxconn').first().waitFor();
+    await picture('files');
     await press(page, 'toggle-simulation');
-    await page.getByRole('button', { name: 'zone-a', exact: true }).first().click();
-    await page.getByText(/^The API keeps working$|^API 保持可用$/).waitFor();
+    await click(page, /^fra$/);
+    await page.getByText(label('The API keeps working')).first().waitFor();
+    await picture('what-if');
   },
-  async 'find-a-design'(page) {
+  async function twoSites(page, picture) {
+    // The README shows this picture within its first screen.
+    await page.setViewportSize({ width: 1280, height: 600 });
+    await openChoice(page, 'two-sites');
+    await press(page, 'toggle-simulation');
+    await click(page, /^east$/);
+    await picture('two-sites');
+  },
+  async function routedSites(page, picture) {
+    await openChoice(page, 'vip-across-subnets');
+    await click(page, /clients reach|如何访问/);
+    await page.locator('[data-front=dns]').waitFor();
+    await picture('endpoint');
+  },
+  async function findDesign(page, picture) {
     await press(page, 'menu');
     await page.getByRole('menuitem', { name: /Find a design|查找设计/ }).click();
     await page.getByRole('dialog').getByText('kube-vip').first().waitFor();
+    await picture('find-a-design');
   },
-};
+];
 
 /** @param {string[]} args */
 const quorate = (...args) =>
   execFileSync('node', ['dist-cli/quorate.js', ...args], { cwd: ROOT, encoding: 'utf8' }).trim();
 
-/** @param {Page} page */
-async function openDesign(page) {
+/** @type {(page: Page, name: string) => Promise<void>} */
+async function openChoice(page, name) {
   // The part of a share link after the # opens the design in every language.
-  const link = `${page.url()}#${quorate('share', DESIGN)}`;
+  const link = `${page.url()}#${quorate('share', `docs/choices/${name}.topology.yaml`)}`;
   await page.goto('about:blank');
   await page.goto(link);
-  await page.getByRole('application').getByText('master-2').first().waitFor();
+  await page.getByTestId('step').first().waitFor();
+}
+
+/** @type {(page: Page, file: string) => Promise<void>} */
+async function savePicture(page, file) {
+  await page.mouse.move(0, 0);
+  // The design moves into the space that the panel leaves.
+  await page.waitForTimeout(2000);
+  // WebP takes a quarter of the space of PNG, and only Chromium's own protocol offers it.
+  const session = await page.context().newCDPSession(page);
+  const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 80 });
+  writeFileSync(path.join(ROOT, 'docs/images', file), data, 'base64');
 }
 
 quorate('render', '--update', 'docs/examples/README.md', 'docs/examples/README.zh-CN.md');
@@ -66,23 +124,23 @@ const found = findBrowser();
 if ('missing' in found) throw new Error(found.missing);
 
 const server = await preview({ root: ROOT, preview: { host: '127.0.0.1', open: false } });
-const browser = await chromium.launch({ executablePath: found.path, args: ['--no-sandbox'] });
+const browser = await chromium.launch({
+  executablePath: found.path,
+  args: ['--no-sandbox', '--force-device-scale-factor=1.5'],
+});
 try {
   for (const [locale, ending] of Object.entries(ENDINGS)) {
-    for (const [name, reach] of Object.entries(PICTURES)) {
+    for (const walk of WALKS) {
       const page = await browser.newPage({
         locale,
-        viewport: { width: 1440, height: 800 },
+        viewport: { width: 1280, height: 720 },
         deviceScaleFactor: 1.5,
         reducedMotion: 'reduce',
+        permissions: ['clipboard-write'],
         serviceWorkers: 'block',
       });
       await page.goto(server.resolvedUrls?.local[0] ?? '');
-      await reach(page);
-      await page.mouse.move(0, 0);
-      // The design moves into the space that the panel leaves.
-      await page.waitForTimeout(1000);
-      await page.screenshot({ path: path.join(ROOT, 'docs/images', name + ending) });
+      await walk(page, (name) => savePicture(page, name + ending));
       await page.close();
     }
   }

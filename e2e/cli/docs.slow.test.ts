@@ -41,6 +41,19 @@ function typed(blocks: readonly string[]): string {
   return stdout;
 }
 
+/** The lines that a page shows as output, and that its commands have not printed. */
+const notPrinted = (page: string, output: string): string[] =>
+  blocksOf(page, 'text')
+    .flatMap((block) => block.split(/ ?…|\n/))
+    .filter((line) => !output.includes(line));
+
+/** Runs the commands of a page, which must print what the page shows. */
+function followed(page: string): string {
+  const output = typed(blocksOf(page, 'sh'));
+  expect(notPrinted(page, output)).toEqual([]);
+  return output;
+}
+
 const walk = blocksOf('first-cluster', 'sh');
 let said = '';
 beforeAll(() => {
@@ -50,9 +63,15 @@ beforeAll(() => {
   said = typed(walk.filter((block) => block.startsWith('quorate ')));
 });
 
-it('“From hosts to a running cluster” ends with five nodes', () => {
-  const [shown = ''] = blocksOf('first-cluster', 'text');
-  for (const line of shown.trimEnd().split('\n')) expect(said).toContain(line);
+it('the README shows the diagram and the files of the first cluster', () => {
+  const drawn = typed(['quorate render prod.topology.yaml --no-design']);
+  expect(blocksOf('../README', 'mermaid')).toEqual([drawn.slice(drawn.indexOf('flowchart'))]);
+  const paths = blocksOf('../README', '').flatMap((block) => block.match(/^\S+/gm) ?? []);
+  expect(typed([`cd prod && ls -d ${paths.join(' ')}`])).toContain('setup.sh');
+});
+
+it('“From a sketch to a running cluster” ends with five nodes', () => {
+  expect(notPrinted('first-cluster', said)).toEqual([]);
   expect(said).not.toContain('draft');
 
   const design = JSON.parse(read('prod/topology.json')) as Topology;
@@ -68,7 +87,7 @@ it('“From hosts to a running cluster” ends with five nodes', () => {
 
 it('“Designs” has a sound file, and commands that enter the same things', () => {
   save('bank.topology.yaml', blocksOf('designs', 'yaml'));
-  expect(typed(blocksOf('designs', 'sh'))).toMatch(/^0 errors, 0 warnings, \d+ notes, 1 waived/m);
+  expect(followed('designs')).toMatch(/^0 errors, 0 warnings, \d+ notes, 1 waived/m);
   const { endpoints, failureDomains, network, checks } = parse(
     read('f5.topology.yaml'),
   ) as Topology;
@@ -84,14 +103,14 @@ it('“Designs” has a sound file, and commands that enter the same things', ()
 });
 
 it('“Running clusters” imports all, finds no drift, and plans a change', () => {
-  expect(typed(blocksOf('running-clusters', 'sh'))).not.toContain('Incomplete');
-  expect(read('change/PLAN.md')).toContain('wk-3');
-  expect(read('change/change.sh')).toContain('wk-3');
+  expect(followed('running-clusters')).not.toContain('Incomplete');
+  expect(read('change/PLAN.md')).toContain('Restart the control plane');
+  expect(read('change/change.sh')).toContain('Restart the control plane');
 });
 
 it('“Diagrams and sharing” keeps a picture in a page', () => {
   save('architecture.md', blocksOf('diagrams', 'markdown'));
-  typed(blocksOf('diagrams', 'sh'));
+  followed('diagrams');
   const [, picture = ''] = /\]\((.+\.svg)\)/.exec(read('architecture.md')) ?? [];
   expect(read(picture)).toContain('cp-1');
 });
@@ -110,7 +129,7 @@ it('the example pages are up to date', async () => {
 });
 
 it('“k3s, RKE2, Talos and k0s” ends with a zip for k3s', () => {
-  expect(typed(blocksOf('installers', 'sh'))).toContain('Installer: k3s');
+  expect(followed('installers')).toContain('Installer: k3s');
 });
 
 it.each([
