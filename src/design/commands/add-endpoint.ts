@@ -1,5 +1,5 @@
 import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
-import { workingCheck } from '../model/installer.ts';
+import { shownKind, workingCheck } from '../model/installer.ts';
 import { endpointKindNames } from '../model/kind-names.ts';
 import { message, type Localized } from '../model/message.ts';
 import { selfAccessFor } from '../model/outside-balancer.ts';
@@ -38,7 +38,7 @@ export const addEndpoint: CommandDefinition<'add-endpoint'> = {
   },
   label(before, { kind, name }) {
     return message(added, {
-      kind: endpointKindNames[kind],
+      kind: endpointKindNames[shownKind(before.cluster, kind)],
       name: name ?? newEndpointName(before, kind),
     });
   },

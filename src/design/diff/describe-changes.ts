@@ -54,20 +54,24 @@ export function describeChanges(
       ...plain,
       id: first.id,
       name: typeof name === 'string' && name ? verbatim(name) : describer.element(first).title,
-      event: eventOf(first, others),
+      event: eventOf(first, others, first.after === null ? before : after),
       values: describer.values(first),
     };
   });
 }
 
 /** A host is described by its components. */
-function eventOf(first: ElementChange, components: readonly ElementChange[]): Message | null {
+function eventOf(
+  first: ElementChange,
+  components: readonly ElementChange[],
+  { cluster }: Topology,
+): Message | null {
   const { change, collection } = first;
   if (change !== 'added' && change !== 'removed') return null;
   if (collection === 'links') return message(change === 'added' ? texts.isNew : texts.isRemoved);
   const kinds = (components.length > 0 ? components : [first]).flatMap((part) => {
     const element = part.after ?? part.before;
-    return element === null ? [] : [kindName(part.collection, element)];
+    return element === null ? [] : [kindName(part.collection, element, cluster)];
   });
   return message(texts[change], { kinds });
 }

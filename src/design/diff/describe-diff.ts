@@ -1,6 +1,7 @@
 import { plainText } from '../../format/text.ts';
 import { withDeviceCards } from '../graph/device-cards.ts';
 import { indexTopology } from '../graph/topology-index.ts';
+import { shownKind } from '../model/installer.ts';
 import {
   componentKindNames,
   endpointKindNames,
@@ -137,6 +138,7 @@ export class DiffDescriber {
   }: ElementChange): ChangeDescription {
     const element = after ?? before;
     const names = after === null ? this.#before : this.#after;
+    const cluster = this.#clusters[after === null ? 'before' : 'after'];
     const owner = element === null ? '' : ownerOf(collection, element);
     const moved =
       place === null
@@ -151,7 +153,7 @@ export class DiffDescriber {
       id,
       group: collection === 'links' ? 'links' : 'elements',
       change,
-      title: element === null ? verbatim(id) : titleOf(collection, element, names),
+      title: element === null ? verbatim(id) : titleOf(collection, element, names, cluster),
       details: [...moved, ...fields.flatMap((field) => this.fields(owner, field)).map(arrow)],
     };
   }
@@ -268,7 +270,7 @@ export class DiffDescriber {
     const element = names.get(id);
     if (element === undefined) return verbatim(id);
     const collection = 'addresses' in element ? 'hosts' : 'failureDomains';
-    return titleOf(collection, element, names);
+    return titleOf(collection, element, names, this.#clusters.after);
   }
 }
 
@@ -280,6 +282,7 @@ function titleOf(
   collection: ElementCollection,
   element: TopologyElement,
   names: ReadonlyMap<string, TopologyElement>,
+  cluster: Cluster,
 ): Message {
   if ('from' in element) {
     return message(texts.link, {
@@ -288,13 +291,17 @@ function titleOf(
     });
   }
   const name = 'name' in element && element.name !== '' ? String(element.name) : element.id;
-  return named(kindName(collection, element), name);
+  return named(kindName(collection, element, cluster), name);
 }
 
-export function kindName(collection: ElementCollection, element: TopologyElement): Localized {
+export function kindName(
+  collection: ElementCollection,
+  element: TopologyElement,
+  cluster: Cluster,
+): Localized {
   if (collection === 'hosts') return texts.host;
   if (collection === 'etcdClusters') return texts.cluster;
-  const kind = 'kind' in element ? String(element.kind) : '';
+  const kind = 'kind' in element ? shownKind(cluster, String(element.kind)) : '';
   const names: Readonly<Record<string, Localized>> = {
     ...componentKindNames,
     ...failureDomainKindNames,
