@@ -6,6 +6,9 @@ import { useSession } from './workspace.tsx';
 /** The width that the canvas asks a wide panel to leave. */
 export const neededCanvasWidth = createStore<number>(() => 0);
 
+/** A narrower table of hosts loses its columns, which matter more than the names on the canvas. */
+const leastHostsWidth = 564;
+
 function followResize(onChange: () => void): () => void {
   addEventListener('resize', onChange);
   return () => removeEventListener('resize', onChange);
@@ -14,9 +17,11 @@ function followResize(onChange: () => void): () => void {
 /** The width of the open panel in CSS pixels: 0 without one, and null if it covers the canvas. */
 export function usePanelWidth(): number | null {
   const size = useSession(shownSize);
-  // The columns of the hosts need their room, and they have the names that the canvas leaves out.
-  const givesWay = useSession((state) => shownSize(state) === 'wide' && state.panel !== 'hosts');
-  const needed = useStore(neededCanvasWidth, (wanted) => (givesWay ? wanted : 0));
-  const width = (): number | null => (size === null ? 0 : panelWidth(size, innerWidth, needed));
+  const isHosts = useSession((state) => state.panel === 'hosts');
+  const needed = useStore(neededCanvasWidth, (wanted) => (size === 'wide' ? wanted : 0));
+  const width = (): number | null => {
+    const givesWay = !isHosts || innerWidth - needed >= leastHostsWidth;
+    return size === null ? 0 : panelWidth(size, innerWidth, givesWay ? needed : 0);
+  };
   return useSyncExternalStore(followResize, width, () => 0);
 }
