@@ -3,8 +3,7 @@ import type { Explanation } from './explanation.ts';
 export const loadBalancerExplanations: readonly Explanation[] = [
   {
     path: /\/etc\/haproxy\/haproxy\.cfg$/,
-    about:
-      'The TCP load balancer in front of the masters. keepalived decides which host holds the VIP.',
+    about: 'The TCP load balancer in front of the masters.',
     lines: [
       {
         line: /^maxconn /,
