@@ -48,7 +48,7 @@ export const commandHelps = {
     takes: 'FILE [CHANGES]',
     summary: { en: 'Change a design file, or create one' },
     details: {
-      en: 'The file keeps its comments and key order. CHANGES is a JSON or YAML file with the keys of the tool design. If one change is refused, none is saved. With -o, FILE stays as it is, and can be any design.',
+      en: 'The file keeps its comments and key order. CHANGES is a JSON or YAML file with the arguments of the MCP tool “design”. If one change is refused, none is saved. With -o, FILE stays as it is, and can be any design.',
     },
     examples: [
       'edit lab.topology.yaml --start single-master',
@@ -82,7 +82,9 @@ export const commandHelps = {
     details: {
       en: 'Use component:NAME/PROCESS for a process, and etcd-cluster:NAME/space for a full etcd. Only --matrix has Markdown and CSV.',
     },
-    fails: { en: 'the API is down for some clients, or with --matrix, without any failure' },
+    fails: {
+      en: 'some clients lose the API. With --matrix, it does so only if the API is down before any failure',
+    },
     examples: [
       'simulate prod.topology.yaml --fail fra,component:lb-2/keepalived',
       'simulate prod.topology.yaml --matrix -o failures.csv',
@@ -184,7 +186,7 @@ export const commandHelps = {
     takes: 'RUNNING TARGET',
     summary: { en: 'List the safe steps from one design to another' },
     details: {
-      en: '-o with a zip or a folder writes change.sh and its files, and prints the summary. That format leaves out the commands.',
+      en: '-o with a zip or a folder writes change.sh and its files, and prints a summary without the commands.',
     },
     fails: { en: 'a step stops the API, a change is impossible, or the target has errors' },
     examples: [

@@ -22,13 +22,13 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
   direction: ['LR|TD', { en: 'draw from left to right, or from top to bottom' }],
   do: [
     'EDIT',
-    { en: 'any other edit of the page, such as “endpoint kind=external-lb address=10.0.0.10”' },
+    { en: 'an edit from --list edits, such as “endpoint kind=external-lb address=10.0.0.10”' },
   ],
   'dry-run': ['', { en: 'write nothing, and print the differences' }],
   'edit list': [
     'WHAT',
     {
-      en: 'edits lists what --do takes, offers what --apply takes, and a name its properties for --set',
+      en: 'edits (for --do), offers (for --apply), or an element’s name (for --set)',
     },
   ],
   installer: ['NAME', { en: 'the installer, such as kubeadm, k3s, rke2, talos or k0s' }],
