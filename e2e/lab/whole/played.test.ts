@@ -22,6 +22,11 @@ const titles: Readonly<Record<string, readonly [en: string, zh: string]>> = {
   'reinstall-master': ['The first master is installed again', '重装第一个 master'],
   undo: ['A step is rolled back and done again', '回滚一个步骤后重新执行'],
   foreign: ['The bundle of another cluster changes nothing', '另一个集群的配置包不做任何改动'],
+  again: ['`setup.sh` runs again, and changes nothing', '再次运行 `setup.sh`，不做任何改动'],
+  adopt: [
+    'Hosts without the mark stay untouched, then `--adopt`',
+    '没有标记的主机保持原样，然后执行 `--adopt`',
+  ],
   reset: ['Reset, a wrong address, and a new installation', '重置、填错地址、改正后重新安装'],
   'replace-master': ['Replace the first master', '更换第一个 master'],
   'replace-etcd-member': ['Replace an etcd member', '更换 etcd 成员'],

@@ -9,7 +9,7 @@ export interface WholeRun {
 }
 
 export const everyWholeRun: readonly WholeRun[] = [
-  { design: 'default', plans: [], plays: ['power-cut', 'reinstall-master', 'reboot'] },
+  { design: 'default', plans: [], plays: ['again', 'adopt', 'power-cut', 'reinstall-master', 'reset', 'reboot'] },
   {
     design: 'pair-begun',
     plans: [],
@@ -17,7 +17,7 @@ export const everyWholeRun: readonly WholeRun[] = [
   },
   { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
-  { design: 'one-master', plans: ['pair', 'pair-moved'], plays: [] },
+  { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['again'] },
   { design: 'external-etcd', plans: [], plays: ['replace-etcd-member', 'restore', 'no-quorum'] },
   { design: 'vip-on-masters-older', plans: ['vip-on-masters'], plays: ['power-cut'] },
   {

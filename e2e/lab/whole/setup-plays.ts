@@ -9,6 +9,9 @@ import { runStepScript, stepsOfScript, typeInFolder } from './scripts.ts';
 import { lastLines, PlayFailure, type WholePlay, type WholeStage } from './stage.ts';
 
 export const setupPlays = {
+  again: (stage) => [
+    { title: 'A second run', run: () => leavesHostsAlone(stage, () => runSetup(stage)) },
+  ],
   grow: (stage) => [
     { title: 'Add two masters and a worker, with Ctrl+C during a join', run: () => grow(stage) },
   ],
@@ -19,6 +22,7 @@ export const setupPlays = {
   foreign: (stage) => [
     { title: 'The bundle of another cluster', run: () => tryOtherBundle(stage) },
   ],
+  adopt: (stage) => [{ title: 'Hosts without the mark, and --adopt', run: () => adopt(stage) }],
   reset: (stage) => [
     {
       title: 'Reset, a wrong address, and a new installation',
@@ -126,14 +130,26 @@ function tryOtherBundle(stage: WholeStage): Promise<void> {
     ...topology,
     cluster: { ...topology.cluster, clusterName: 'other' },
   });
+  return expectRefusal(stage, other);
+}
+
+/** No option may let this bundle change the hosts. */
+function expectRefusal(stage: WholeStage, other: LabDesign): Promise<void> {
   return leavesHostsAlone(stage, async () => {
     for (const options of ['', '--from 1', '--from 3']) {
       const { status } = await typeInFolder(stage, other.name, `yes yes | ${setup} ${options}`);
-      if (status === 0) stage.fault(`setup.sh ${options} accepts the hosts of another cluster.`);
+      if (status === 0) stage.fault(`setup.sh ${options} accepts foreign hosts.`);
     }
     for (const options of ['--undo 3', '--reset'])
       await typeInFolder(stage, other.name, confirmed(other, options));
   });
+}
+
+async function adopt(stage: WholeStage): Promise<void> {
+  for (const { name } of stage.design.site.hosts) await stage.hosts.sh(name, 'rm -rf /etc/quorate');
+  await expectRefusal(stage, stage.design);
+  await type(stage, confirmed(stage.design, '--adopt'));
+  await leavesHostsAlone(stage, () => runSetup(stage));
 }
 
 async function reset(stage: WholeStage): Promise<void> {
