@@ -1,5 +1,6 @@
 import { openConnectionWait, waitForNextAddress } from '../../../src/design/model/dns-settings.ts';
 import type { SiteHost } from '../../../src/design/site/site.ts';
+import { LabError } from '../lab-error.ts';
 import { sleep } from '../run.ts';
 import { computerOf } from './company.ts';
 import { typeInFolder } from './scripts.ts';
@@ -10,8 +11,21 @@ const leaseInterval = 10;
 /** Seconds for starting a program and for its request, on a busy computer. */
 const slack = 3;
 
+/** The loss of any other master lets no kubelet wait. The last master stays, for the lab's own clients. */
+async function masterOfKubelet({ design: { site }, hosts }: WholeStage): Promise<SiteHost> {
+  for (const { name } of site.workers) {
+    const open = await hosts.sh(name, 'ss -Htnp state established | grep -w kubelet');
+    const found = site.controlPlanes
+      .slice(0, -1)
+      .find(({ address }) => open.includes(` ${address}:${site.endpoint.port} `));
+    if (found !== undefined) return found;
+  }
+  throw new LabError('This play needs a worker that is connected to another master than the last.');
+}
+
 /** Cuts the power of one master behind a DNS name, and compares the waits of clients with the prediction. */
-export async function measureClientWaits(stage: WholeStage, lost: SiteHost): Promise<void> {
+export async function measureClientWaits(stage: WholeStage): Promise<void> {
+  const lost = await masterOfKubelet(stage);
   const { host, port, addresses } = stage.design.site.endpoint;
   const next = waitForNextAddress(1, addresses.length);
   const end = Date.now() + (openConnectionWait + next + 3 * leaseInterval) * 1000;

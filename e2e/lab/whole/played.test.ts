@@ -23,6 +23,7 @@ const titles: Readonly<Record<string, readonly [en: string, zh: string]>> = {
   undo: ['A step is rolled back and done again', '回滚一个步骤后重新执行'],
   foreign: ['The bundle of another cluster changes nothing', '另一个集群的配置包不做任何改动'],
   again: ['`setup.sh` runs again, and changes nothing', '再次运行 `setup.sh`，不做任何改动'],
+  'after-plan': ['`setup.sh` of the target design ends with 0', '目标设计的 `setup.sh` 以 0 退出'],
   adopt: [
     'Hosts without the mark stay untouched, then `--adopt`',
     '没有标记的主机保持原样，然后执行 `--adopt`',

@@ -18,7 +18,7 @@ const plays = {
   'client-waits': (stage) => [
     {
       title: 'One address of the API’s name fails',
-      run: () => measureClientWaits(stage, firstMaster(stage)),
+      run: () => measureClientWaits(stage),
     },
   ],
   reboot: (stage) => [{ title: 'Reboot every host', run: () => rebootAll(stage) }],

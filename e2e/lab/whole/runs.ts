@@ -9,7 +9,11 @@ export interface WholeRun {
 }
 
 export const everyWholeRun: readonly WholeRun[] = [
-  { design: 'default', plans: [], plays: ['again', 'adopt', 'power-cut', 'reinstall-master', 'reset', 'reboot'] },
+  {
+    design: 'default',
+    plans: [],
+    plays: ['again', 'adopt', 'power-cut', 'reinstall-master', 'reset', 'reboot'],
+  },
   {
     design: 'pair-begun',
     plans: [],
@@ -17,9 +21,9 @@ export const everyWholeRun: readonly WholeRun[] = [
   },
   { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
-  { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['again'] },
+  { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['after-plan'] },
   { design: 'external-etcd', plans: [], plays: ['replace-etcd-member', 'restore', 'no-quorum'] },
-  { design: 'vip-on-masters-older', plans: ['vip-on-masters'], plays: ['power-cut'] },
+  { design: 'vip-on-masters-older', plans: ['vip-on-masters'], plays: ['after-plan', 'power-cut'] },
   {
     design: 'node-proxies',
     plans: [],

@@ -12,6 +12,8 @@ export const setupPlays = {
   again: (stage) => [
     { title: 'A second run', run: () => leavesHostsAlone(stage, () => runSetup(stage)) },
   ],
+  // This run may write: it saves its own copy of the design, and the first snapshots of new masters.
+  'after-plan': (stage) => [{ title: 'setup.sh of the target design', run: () => runSetup(stage) }],
   grow: (stage) => [
     { title: 'Add two masters and a worker, with Ctrl+C during a join', run: () => grow(stage) },
   ],

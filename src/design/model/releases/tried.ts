@@ -58,6 +58,10 @@ export const playedClusters: readonly PlayedCluster[] = [
       ['cut-master', 4],
       ['cut-vip', 3.6],
       ['reinstall-master', 2],
+      ['again', 0.9],
+      ['adopt', 1],
+      ['reset'],
+      ['reboot', 4],
     ],
   },
   {
@@ -70,7 +74,21 @@ export const playedClusters: readonly PlayedCluster[] = [
       ['undo', 1.3],
     ],
   },
-  { ...earlier, design: 'one-master', traits: ['direct'], plays: [['plan-three-masters', 1.1]] },
+  {
+    design: 'one-master',
+    release: '1.37.3',
+    traits: ['direct', 'flannel'],
+    plays: [
+      ['plan-three-masters', 1.8],
+      ['after-plan', 1.2],
+    ],
+  },
+  {
+    design: 'dns-name',
+    release: '1.37.3',
+    traits: ['dns', 'flannel'],
+    plays: [['client-waits', 0.6]],
+  },
   {
     ...earlier,
     design: 'pair',
