@@ -90,6 +90,15 @@ export const playedClusters: readonly PlayedCluster[] = [
     plays: [['client-waits', 0.6]],
   },
   {
+    design: 'vip-on-masters-older',
+    release: '1.32.3',
+    traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
+    plays: [
+      ['plan-upgrade', 2],
+      ['after-plan', 0.6],
+    ],
+  },
+  {
     ...earlier,
     design: 'pair',
     traits: ['vip', 'haproxy'],
