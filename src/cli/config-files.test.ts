@@ -48,3 +48,8 @@ it('passes on files of unknown kinds, so that the import can account for them', 
     'Skipped, because these are not known config files: ./notes.txt.',
   ]);
 });
+
+it('names only three of the skipped files', async () => {
+  const notes = Object.fromEntries([1, 2, 3, 4, 5].map((n) => [`${n}.txt`, 'note\n']));
+  expect((await read({ 'haproxy.cfg': haproxy, ...notes })).at(-1)).toMatch(/3\.txt,? and 2 more/);
+});
