@@ -24,6 +24,12 @@ export const faultTexts = {
   'tls-twice': {
     en: '{place}: “ssl” on {about} wraps the clients’ TLS in another one, so no client gets an answer. Use “check-ssl” instead.',
   },
+  'proxy-protocol': {
+    en: '{place}: “{about}” sends the PROXY protocol, which kube-apiserver rejects. Remove this setting.',
+  },
+  'not-on-vip': {
+    en: '{place}: the load balancer listens only on {about}, so it gets no clients of the VIP. Make it listen on the VIP too.',
+  },
   'not-in-certificate': {
     en: '{place}: the API certificate does not contain the VIP {about}. Clients that use this address get an x509 error. Add it to certSANs, or to tls-san for k3s and RKE2.',
   },

@@ -50,7 +50,7 @@ describe('files that people bring', () => {
     ['one-of-three-masters', { masters: hosts('node-', '10.0.0.1'), alarms: [] }],
     [
       'one-balancer-becomes-two',
-      { balancers: ['lb-1 10.0.0.5'], alarms: ['check-always-fails', ...tcpCheck] },
+      { balancers: ['lb-1 10.0.0.5'], alarms: ['not-on-vip', 'check-always-fails', ...tcpCheck] },
     ],
     [
       'two-blocks-of-one-host',

@@ -2,6 +2,7 @@ import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { isImportedDesign } from '../../design/model/unknown.ts';
+import { stopsOf } from '../conditions/stops.ts';
 
 const texts = localizedTexts({
   faults: 'First solve the problems that the import found on {hosts}.',
@@ -20,7 +21,11 @@ export function repairFirst(index: TopologyIndex): Message | undefined {
         faults.length > 0 && componentsOnHost.get(id)?.some(({ kind }) => kind !== 'worker'),
     )
     .map(({ name }) => name);
-  if (hosts.length > 0) return message(texts.faults, { hosts });
+  const fronts = stopsOf(index).flatMap(({ rule, about, assumes }) =>
+    rule === 'lb/imported-fault' && !assumes && !index.hosts.has(about) ? nameOf(index, about) : [],
+  );
+  const names = [...new Set([...hosts, ...fronts])];
+  if (names.length > 0) return message(texts.faults, { hosts: names });
   if (!isImportedDesign(topology)) return undefined;
   const joining = topology.etcdClusters
     .flatMap(({ members }) => members)

@@ -1,4 +1,9 @@
-import { evaluateChange, suggestChanges, type NextChange } from '../advice/next-changes.ts';
+import {
+  evaluateChange,
+  settingRepairs,
+  suggestChanges,
+  type NextChange,
+} from '../advice/next-changes.ts';
 import { repairFirst } from '../advice/repair-first.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
@@ -22,6 +27,9 @@ export function* recommendedChanges(
   index: TopologyIndex,
 ): Generator<number, readonly NextChange[]> {
   if (repairFirst(index) !== undefined) return [];
+  // Another design would only seem better, because it drops the wrong setting too.
+  const repairs = settingRepairs(index).filter((each) => keepsAssumed(index, each));
+  if (repairs.length > 0) return repairs;
   const goal = yield* shared(0, goalChange(index));
   const others = (yield* shared(wayShare, suggestChanges(index))).filter((each) =>
     keepsAssumed(index, each),

@@ -10,6 +10,8 @@ export const loadBalancerFaults = [
   'masters-down',
   'check-without-host',
   'tls-twice',
+  'proxy-protocol',
+  'not-on-vip',
   'masters-unchecked',
   // Only in stored designs. An import now stores the port on the endpoint.
   'other-port',

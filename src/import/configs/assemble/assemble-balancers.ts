@@ -8,6 +8,7 @@ import { isOnNode, type Evidence } from './evidence.ts';
 import type { FileLine, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { roleOfName } from '../text/role-of-name.ts';
 import { placeText, type KnownHost } from './known-hosts.ts';
+import { notOnVip } from './vip-faults.ts';
 import { natBetweenMasters, directSettings } from './without-proxy.ts';
 
 const texts = localizedTexts({
@@ -156,6 +157,7 @@ function onMachine(evidence: Evidence, machine: KnownHost, proxy: ProxyFact): Fo
     ...(isBound && { bindTo: 'vip' as const }),
     faults: [
       ...faults,
+      ...notOnVip(evidence, machine, proxy),
       ...natBetweenMasters(evidence, machine, proxy),
       ...unforwardedPorts(evidence, machine, proxy),
     ],

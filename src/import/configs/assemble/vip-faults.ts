@@ -1,8 +1,8 @@
 import type { Fault } from '../../../design/model/faults.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
-import type { VirtualAddressFact } from '../facts.ts';
+import type { ProxyFact, VirtualAddressFact } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
-import { placeText } from './known-hosts.ts';
+import { placeText, type KnownHost } from './known-hosts.ts';
 
 /** kubeadm puts only the API endpoint, the master's own names and `certSANs` into the certificate. */
 export function missingCertificateNames(
@@ -40,6 +40,27 @@ function uncertifiedServers(evidence: Evidence, address: string): Fault<'not-in-
       ? []
       : { kind: 'not-in-certificate' as const, place: placeText(at), about: address },
   );
+}
+
+/** A holder of the VIP whose load balancer listens on other addresses. A name may be the VIP. */
+export function notOnVip(
+  evidence: Evidence,
+  host: KnownHost,
+  { at, boundTo }: ProxyFact,
+): Fault<'not-on-vip'>[] {
+  const isHolder = evidence.virtualAddresses.some(
+    ({ by, machine }) => by === 'keepalived' && machine && evidence.machineOf(machine) === host,
+  );
+  const mayBeVip = boundTo.map(canonicalIp).some((ip) => !ip || evidence.virtual.has(ip));
+  // LVS can forward from the VIP to the host's own address.
+  const hasLvs = evidence.proxies.some(({ settings }) => settings.software === 'lvs');
+  const [about] = boundTo;
+  const isKnown = evidence.virtualAddresses.every(({ settings }) =>
+    canonicalIp(settings.address ?? ''),
+  );
+  return about !== undefined && isHolder && isKnown && !mayBeVip && !hasLvs
+    ? [{ kind: 'not-on-vip', place: placeText(at), about }]
+    : [];
 }
 
 /** kube-proxy removes all entries of IPVS that it did not make, unless it excludes their addresses. */

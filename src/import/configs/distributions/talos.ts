@@ -180,6 +180,7 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
             kind: 'virtual-address',
             at,
             by: 'kube-vip',
+            ...(!isPattern && { machine: machine.machine }),
             peers: [],
             settings: { address: vip },
           } as const,

@@ -19,6 +19,19 @@ ruleTester(rule, {
       fix: 'suggestion',
     },
     {
+      name: 'two voters and a learner',
+      topology: topology()
+        .controlPlanes(3)
+        .externalEtcd(3)
+        .loadBalancers(2)
+        .vip('10.0.0.100')
+        .with(({ etcdClusters }) => {
+          Object.assign(etcdClusters[0]?.members[2] ?? {}, { learner: true });
+        }),
+      diagnostics: [{ messageId: 'learner', severity: 'error' }],
+      fix: 'suggestion',
+    },
+    {
       name: 'two stacked masters in a learning design',
       topology: topology().profile('learning').stacked(2).loadBalancers(2).vip('10.0.0.100'),
       diagnostics: [{ messageId: 'two', severity: 'error' }],

@@ -11,17 +11,26 @@ export const rule = ruleOnEtcd({
   title: 'Only two etcd members',
   says: {
     two: 'The etcd cluster “{cluster}” has two voters. Both must be up, so it fails more often than a single member.',
+    learner:
+      'The etcd cluster “{cluster}” has two voters, and both must be up. A learner does not vote.',
   },
   why: 'Two members need a quorum of two, so no failure is tolerated, and there are twice as many members that can fail.',
   remedy: 'Add a third member in a third failure domain.',
+  remedies: { learner: 'Promote the learner when it has caught up.' },
   explains: { losses: ['no-quorum'] },
   references: [references.etcdFaqTolerance, references.etcdReconfiguration],
   wrong: (cluster, { index }) => {
     const voters = votersOf(index, cluster);
-    return voters.length === 2 && { on: [cluster, ...voters] };
+    const says = cluster.members.some(({ learner }) => learner) ? 'learner' : 'two';
+    return voters.length === 2 && { says, on: [cluster, ...voters] };
   },
-  fix: {
-    suggestion: 'Add a third member',
-    edit: (draft, cluster) => addVoter(draft, cluster),
+  fix: (cluster) => {
+    const first = cluster.members.find(({ learner }) => learner);
+    if (first === undefined)
+      return { suggestion: 'Add a third member', edit: (draft) => addVoter(draft, cluster) };
+    const members = cluster.members.map((each) =>
+      each === first ? { ...each, learner: false } : each,
+    );
+    return { suggestion: 'Promote the learner', patch: { members } };
   },
 });

@@ -23,6 +23,7 @@ export const rule = ruleOnFaults({
     'HAProxy, Configuration Manual, "check" and "check-ssl"',
     'Measured: keepalived 2.2.7, two hosts with different passwords, and with a notify_backup that stops HAProxy',
     'Measured: HAProxy 2.6.12 and kube-apiserver 1.34, with “ssl” on a server and with HTTP/1.1 without Host',
+    'kubernetes issues 76928 and 49682: kube-apiserver and the PROXY protocol',
     'LVS-HOWTO, "LVS-NAT": replies must return through the director',
     'kube-keepalived-vip issue 90: a DaemonSet holds the VIP of the API',
     'kube-vip issue 1654: the lease is requested through the VIP',
