@@ -301,7 +301,7 @@ it('defines each function once, and tells those with the same name apart', () =>
 
 it.each(['setup', 'change'] as const)('has exactly the texts that %s.sh says', (kind) => {
   const code = runnerParts[kind].flatMap(runnerSource).filter((line) => !/^ *#/.test(line));
-  const calls = code.join('\n').matchAll(/\b(?:tell |stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);
+  const calls = code.join('\n').matchAll(/\b(?:tell |say (?=cause)|stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);
   const said = new Set(Array.from(calls, ([, names = '']) => names.trim().split(' ')).flat());
   expect(new Set([...Object.keys(runnerTexts[kind]), 'actions'])).toEqual(said);
 });
@@ -332,4 +332,24 @@ it('says once where to look while a check keeps failing', () => {
     scriptOf({ check: [stepCommands(`for n in $(seq ${count}); do echo ended master >&4; done`)] });
   expect(attempts(2)().said).not.toContain('still');
   expect(attempts(20)().said.match(/still.*logs\/1-check-1\.log/g)).toHaveLength(1);
+});
+
+/** Calls a function of the runner, whose texts are their names here. */
+function callRunner(commands: string): string {
+  scriptWith({}, {});
+  const script = `. runner/steps.sh; logs=.; tell() { echo "$1"; }; ${commands}`;
+  return spawnSync('sh', ['-c', script], { cwd: folder, encoding: 'utf8' }).stdout;
+}
+
+it('repeats a line of progress after a silent minute', () => {
+  const everyTwentySeconds = 'seconds=0; clock() { seconds=$((seconds + 20)); }; echo >said';
+  const said = callRunner(`${everyTwentySeconds}; yes 'began a x' | head -n 5 | follow loud`);
+  expect(said.match(/doesStep/g)).toHaveLength(2);
+});
+
+it('shows three of many hosts that refuse the login, and a host with another cause', () => {
+  const refusing = ['a', 'b', 'c', 'd', 'e'].map((host) => `${host}: Permission denied (key)\n`);
+  writeFileSync(at('log'), `${refusing.join('')}f: No space left on device\n`);
+  const said = callRunner('log=log; show_hosts a,b,c,d,e,f');
+  expect(said.match(/cause\w+/g)).toEqual(['causeLogin', 'causeLogin', 'causeLogin', 'causeDisk']);
 });

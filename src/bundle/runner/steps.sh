@@ -115,10 +115,11 @@ follow() {
             run* | mend*) if [ "$gives" = programs ]; then doing=doesPackages; else doing=doesStep; fi ;;
             *) doing=doesStep ;;
         esac
-        read -r seen <"$logs/said"
-        case $seen in *"<$hosts $doing>"*) continue ;; esac
-        say "$seen<$hosts $doing>" >"$logs/said"
+        read -r said_at seen <"$logs/said"
         clock
+        # Each line comes once, unless the script would look hung, as during an upgrade.
+        case $seen in *"<$hosts $doing>"*) [ $((seconds - said_at)) -ge 60 ] || continue ;; esac
+        say "$seconds $seen<$hosts $doing>" >"$logs/said"
         printf '    %6s  %s: ' "$elapsed" "$hosts"
         tell "$doing"
     done
@@ -143,24 +144,28 @@ lines_of() {
         inside || $1 == name { lines[++count] = $0 }
         END { for (at = count > 12 ? count - 11 : 1; at <= count; at++) print lines[at] }' "$log"
 }
-# Explains the lines of $host. Fails for a cause that is not the connection or the disk.
-advise() {
+# Prints the name of the text for a host's lines. Fails unless the cause is the connection or the disk.
+cause_of() {
     case $1 in
-        *'IDENTIFICATION HAS CHANGED'* | *'Host key verification failed'*) on=$(quoted "${folder:-./}on"); tell causeKey ;;
-        *'Permission denied ('*) tell causeLogin ;;
-        *'sudo: a password'* | *sudoers* | *'sudo: '*'not found'*) tell causeSudo ;;
-        *'no answer from'*) tell causeSilent ;;
-        *'No space left on device'*) tell causeDisk ;;
+        *'IDENTIFICATION HAS CHANGED'* | *'Host key verification failed'*) say causeKey ;;
+        *'Permission denied ('*) say causeLogin ;;
+        *'sudo: a password'* | *sudoers* | *'sudo: '*'not found'*) say causeSudo ;;
+        *'no answer from'*) say causeSilent ;;
+        *'No space left on device'*) say causeDisk ;;
         *) return 1 ;;
     esac
 }
 # show_hosts HOSTS: their last lines in the log. Fails if the cause of one is not known.
 show_hosts() {
-    unexplained=0
+    unexplained=0 causes='' on=$(quoted "${folder:-./}on")
     for host in $(say "$1" | tr , ' '); do
         lines=$(lines_of "$host")
+        cause=$(cause_of "$lines") || unexplained=1
+        # A wrong ssh user fails on every host, and three of them show that.
+        case $cause:$causes in :* | causeKey:*) ;; *:*"$cause"*"$cause"*"$cause"*) continue ;; esac
+        causes=$causes$cause
         [ -z "$lines" ] || say "$lines" | indent
-        advise "$lines" || unexplained=1
+        [ -z "$cause" ] || tell "$cause"
     done
     return "$unexplained"
 }
