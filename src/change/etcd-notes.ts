@@ -12,6 +12,8 @@ const texts = localizedTexts({
     'The plan does not change where snapshots of etcd are copied. Write or change `/etc/etcd/backup-copy` on every member, as RUNBOOK.md describes.',
   lifetime:
     'The plan does not issue the certificates of etcd again, so they keep their expiry date. Renew them before that date, as RUNBOOK.md describes.',
+  learner:
+    'The plan does not change which members are learners. Make a learner a voter with `etcdctl member promote ID` when it has caught up. A voter cannot become a learner.',
   renewal:
     'The plan does not set up the renewal of the certificates of etcd. The design only records that you renew them.',
 });
@@ -28,7 +30,10 @@ const notes = {
   id: withoutNote,
   name: withoutNote,
   placement: withoutNote,
-  members: withoutNote,
+  members: (old, { members }) =>
+    members.some(({ component, learner }) =>
+      old.members.some((each) => each.component === component && each.learner !== learner),
+    ) && texts.learner,
   runningVersion: withoutNote,
   heartbeatInterval: withoutNote,
   electionTimeout: withoutNote,

@@ -19,6 +19,7 @@ import { describeStanding, hasWorseMoment } from './describe-health.ts';
 export const planTexts = {
   title: { en: 'From {from} to {to}' },
   none: { en: 'No host needs a change.' },
+  noSteps: { en: 'The plan has no steps.' },
   files: {
     en: 'Run the commands in the folder that contains {folders}. These hold the files for each host.',
   },
@@ -98,9 +99,9 @@ export function planText(plan: CheckedPlan, language: Language): string {
   return printTerminal([closeTogether(head), steps], language);
 }
 
-function startOf({ steps, obstacles, start }: CheckedPlan): BlockPart {
+function startOf({ steps, obstacles, notes, start }: CheckedPlan): BlockPart {
   if (steps.length > 0) return withLabel(planTexts.before, describeStanding(start));
-  return obstacles.length === 0 && planTexts.none;
+  return obstacles.length === 0 && (notes.length === 0 ? planTexts.none : planTexts.noSteps);
 }
 
 function effectsOf(step: ChangeStep): BlockPart {

@@ -301,7 +301,9 @@ it('defines each function once, and tells those with the same name apart', () =>
 
 it.each(['setup', 'change'] as const)('has exactly the texts that %s.sh says', (kind) => {
   const code = runnerParts[kind].flatMap(runnerSource).filter((line) => !/^ *#/.test(line));
-  const calls = code.join('\n').matchAll(/\b(?:tell |say (?=cause)|stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);
+  const calls = code
+    .join('\n')
+    .matchAll(/\b(?:tell |say (?=cause)|stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);
   const said = new Set(Array.from(calls, ([, names = '']) => names.trim().split(' ')).flat());
   expect(new Set([...Object.keys(runnerTexts[kind]), 'actions'])).toEqual(said);
 });

@@ -67,7 +67,7 @@ function Summary({ plan: found }: { plan: CheckedPlan }): ReactNode {
       : steps.findIndex(({ during, after }) => [during.api, after.api].includes('partial'));
   return (
     <div className={plan['overview']}>
-      {steps.length === 0 && obstacles.length === 0 && (
+      {steps.length === 0 && obstacles.length === 0 && notes.length === 0 && (
         <EmptyState icon={CircleCheck} title={t('plan.nothing')} text={t('plan.nothingText')} />
       )}
       {steps.length > 0 && (
