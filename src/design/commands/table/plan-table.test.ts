@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { domainChain, indexTopology } from '../../graph/topology-index.ts';
+import { domainChain, etcdAccessOf, indexTopology } from '../../graph/topology-index.ts';
 import { renderMessage } from '../../model/message.ts';
 import { parseTopology } from '../../model/parse-topology.ts';
 import type { Topology } from '../../model/topology.ts';
@@ -37,6 +37,18 @@ describe('planning a table', () => {
       ['etcd', 'etcd-2'],
     ]);
     expect(design.etcdClusters).toMatchObject([{ placement: 'stacked' }]);
+  });
+
+  it.each([
+    ['stacked', 'm1,master+etcd', 'master', 3],
+    ['stacked', 'm1,master+etcd', 'master+etcd', 3],
+    ['external', 'e1,etcd\nm1,master', 'master', 1],
+  ])('gives new masters the %s etcd of their peers (%#)', (placement, rows, role, members) => {
+    const before = pasteRows(empty, `name,role\n${rows}`);
+    const index = indexTopology(pasteRows(before, `name,role\nm2,${role}\nm3,${role}`));
+    const used = index.controlPlanes.map((each) => etcdAccessOf(index, each)?.placement);
+    expect(used).toEqual([placement, placement, placement]);
+    expect(index.etcdMembers).toHaveLength(members);
   });
 
   it('changes existing hosts by name, and reports unchanged ones', () => {
