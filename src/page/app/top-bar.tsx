@@ -1,5 +1,6 @@
 import { ChevronDown, Link, Menu as MenuIcon, Save, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { blankTopology } from '../../design/model/blank-topology.ts';
 import { useAction, type ActionId } from '../platform/react/actions.tsx';
 import { useNarrow } from '../platform/react/narrow.ts';
 import { useDocument, useSession, useWorkspace } from '../platform/react/workspace.tsx';
@@ -134,6 +135,10 @@ function DesignName(): ReactNode {
   const t = useTexts(texts);
   const name = useDocument((state) => state.topology.metadata.name);
   const dispatch = useDocument((state) => state.dispatch);
+  // Typing replaces the default name. A click can undo the selection that its focus made.
+  const selectDefault = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
+    if (name === blankTopology().metadata.name) currentTarget.select();
+  };
   return (
     <input
       className={styles['name']}
@@ -141,6 +146,8 @@ function DesignName(): ReactNode {
       value={name}
       maxLength={512}
       spellCheck={false}
+      onFocus={selectDefault}
+      onClick={selectDefault}
       onChange={(event) =>
         dispatch(
           { type: 'update-settings', part: 'metadata', patch: { name: event.target.value } },
