@@ -62,6 +62,8 @@ const leftOutTexts = localizedTexts({
   removed:
     'k0sctl removes {about} from the cluster (reset: true), so Quorate did not use {count|this entry|these entries}.',
   'guessed-role': 'Quorate guessed the role of {about}. Write only the role into each row.',
+  'empty-role':
+    'The list gives {about} no role, so the design may be wrong there. Write a role into each row, or “host” for none.',
   'guessed-zone':
     'Quorate guessed that the headings {about} are zones. Write the zones into a column.',
   'guessed-vip':
@@ -85,7 +87,7 @@ const texts = localizedTexts({
   other: 'A part of the file was not used.',
   placed: '{places}: {note}',
   incomplete:
-    'Incomplete: {count} {count|part|parts} of the imported files {count|is|are} not in this design',
+    'Incomplete: {count} {count|part|parts} of the imported files {count|was|were} left out or needed a guess',
 });
 
 export type LeftOutKind = keyof typeof leftOutTexts;

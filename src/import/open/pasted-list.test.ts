@@ -3,7 +3,13 @@ import { expect, it } from 'vitest';
 import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
-import { hostsAsLines, listedDesign, pasteRows, tableOf } from '../../testing/pasted-rows.ts';
+import {
+  hostsAsLines,
+  listedDesign,
+  pasteRows,
+  planRows,
+  tableOf,
+} from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { markUnusedParts, withRoleColumn } from './pasted-list.ts';
 
@@ -62,4 +68,20 @@ it.each([' ', '  '])('keeps a list of roles between %j in one cell', (gap) => {
 
 it.each(['infra', 'storage'])('reads the role %s as a worker', (role) => {
   expect(hostsAsLines(pasteRows(empty, `name,role\na,${role}`))).toEqual(['a worker']);
+});
+
+it('is incomplete until a host with an empty role cell has a role', () => {
+  let design = empty;
+  const marks = ['', '', 'master', ''].map((role) => {
+    const text = `name,role\nbert,${role}\nanna,master`;
+    const table = tableOf(text);
+    const mark = markUnusedParts(design, table, table.fields, planRows(design, text).rows);
+    design = runCommands(
+      design,
+      ...planRows(design, text).rows.flatMap((row) => row.commands),
+      ...mark,
+    );
+    return design.checks.leftOut?.map(({ about }) => about) ?? [];
+  });
+  expect(marks).toEqual([['bert'], ['bert'], [], []]);
 });

@@ -1,10 +1,11 @@
 import type { Command } from '../../design/commands/command.ts';
 import type { ColumnFields, Table } from '../../design/commands/table/column-fields.ts';
+import { cellsOfRow } from '../../design/commands/table/merged-cells.ts';
 import type { PlannedRow } from '../../design/commands/table/plan-table.ts';
 import { isSameIgnoringCase } from '../../design/commands/table/row-plan.ts';
 import { limits, type Topology } from '../../design/model/topology.ts';
 import { hostRoleOfName, roleOfName } from '../configs/text/role-of-name.ts';
-import { isOutsideRole, unusedColumns } from '../configs/tools/table-columns.ts';
+import { isOutsideRole, lacksRoleIn, unusedColumns } from '../configs/tools/table-columns.ts';
 
 /** Gives a list without roles a last column with the roles that its names suggest. A bastion is a plain host. */
 export function withRoleColumn(table: Table, design: Topology): Table {
@@ -48,9 +49,31 @@ function drawnAs({ hosts, components, endpoints }: Topology, name: string): stri
   ];
 }
 
+/** The hosts with an empty role cell, except those that keep the role that they have in the design. */
+export function hostsWithEmptyRole(
+  design: Topology,
+  { rows }: Table,
+  fields: ColumnFields,
+  planned: readonly PlannedRow[],
+): Record<'empty-role' | 'guessed-role', string[]> {
+  const all = rows.map((row, at) => ({ ...cellsOfRow(row, fields), ...planned[at]?.above }));
+  const lacksRole = lacksRoleIn(all);
+  const empty: string[] = [];
+  const guessed: string[] = [];
+  for (const [at, { change, commands, above }] of planned.entries()) {
+    const cells = all[at];
+    if (!cells?.name || change === 'wrong') continue;
+    const isNew = commands.some(({ type }) => type === 'add-host');
+    if (above?.role !== undefined) guessed.push(cells.name);
+    else if (lacksRole(cells) && (isNew || drawnAs(design, cells.name).length === 0))
+      empty.push(cells.name);
+  }
+  return { 'empty-role': empty, 'guessed-role': guessed };
+}
+
 /**
- * Makes a design incomplete if a list has an unused row, or no zones and an unused column that matters,
- * as its file would. A column that the user has turned off does not count.
+ * Makes a design incomplete if a list has an unused row, a host without a role, or no zones and an
+ * unused column that matters, as its file would. A column that the user has turned off does not count.
  * @param chosen the meanings of the columns in the dialog
  */
 export function markUnusedParts(
@@ -69,11 +92,13 @@ export function markUnusedParts(
   const lost = rows.filter(
     (name) => !taken.has(name) && !design.hosts.some((host) => host.name === name),
   );
+  const bare = hostsWithEmptyRole(design, table, chosen, planned)['empty-role'];
   const added = [
     ...unused.flatMap(({ head, kind, matters }) =>
       matters ? { kind, place, about: short(head) } : [],
     ),
     ...lost.slice(0, 100).map((name) => ({ kind: 'row', place, about: short(name) })),
+    ...bare.slice(0, 100).map((name) => ({ kind: 'empty-role', place, about: short(name) })),
   ];
   // Pasting the list again, with a meaning for the column or a corrected row, settles it.
   const heads = new Set([...unusedColumns(table).map(({ head }) => head), ...rows].map(short));

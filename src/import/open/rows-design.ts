@@ -29,12 +29,14 @@ export async function designOfRows(
   const [{ result }, second] = await importClusters([{ file: 'rows', text }], 'table');
   const edited = hasMaster(pasted) ? pasted : undefined;
   if (!result.ok || second !== undefined) return edited;
-  const { topology } = result.design;
+  const { leftOut = [], ...checks } = result.design.topology.checks;
+  const topology = { ...result.design.topology, checks };
   const hasPorts = rows.some((row) => row[fields.indexOf('port')]);
   const has = new Set(factsOf(topology, hasPorts));
   const isWhole =
     topology.hosts.length === pasted.hosts.length &&
-    (topology.checks.leftOut ?? []).length === 0 &&
+    // `markUnusedParts` lists empty roles.
+    leftOut.every(({ kind }) => kind === 'empty-role') &&
     factsOf(pasted, hasPorts).every((fact) => has.has(fact));
   return hasMaster(topology) && isWhole ? topology : edited;
 }

@@ -50,3 +50,24 @@ it.each([
   expect(masters).toHaveLength(3);
   expect(leftOut).toEqual(listed);
 });
+
+it.each([
+  ['bert,10.0.0.4,', ['empty-role bert']],
+  ['node2,10.0.0.4,', ['empty-role node2']],
+  ['cp-2,10.0.0.4,', ['empty-role cp-2']],
+  ['bert,10.0.0.4,host', []],
+  ['bastion,10.0.0.4,', []],
+])('names a host with an empty role, and hopes for no more masters: %s', async (row, listed) => {
+  const { unknown, leftOut } = await importFiles({
+    'hosts.csv': `name,ip,role\nw1,10.0.0.1,worker\nw2,10.0.0.2,worker\nanna,10.0.0.3,master\n${row}`,
+  });
+  expect(leftOut).toEqual(listed);
+  expect(unknown).not.toContain('masters');
+});
+
+it('names a host that is a worker only by the cell above', async () => {
+  const { leftOut } = await importFiles({
+    'hosts.csv': 'name,ip,role\nanna,10.0.0.1,master\ndora,10.0.0.2,worker\nemil,10.0.0.3,',
+  });
+  expect(leftOut).toEqual(['guessed-role emil']);
+});

@@ -1,3 +1,4 @@
+import type { Cells } from '../../../design/commands/table/merged-cells.ts';
 import { addressesInCell } from '../../../design/commands/table/cell-addresses.ts';
 import { isMaster, rivalPlaces } from '../../../design/commands/table/column-fields.ts';
 import { readTable, type PastedTable } from '../../../design/commands/table/read-table.ts';
@@ -131,3 +132,15 @@ export function tablesByCluster(text: string): string[] | undefined {
 }
 
 const mostClusters = 50;
+
+/** Tells for a row whether the list has roles, but none for its host. A bastion or VIP needs none. */
+export function lacksRoleIn(all: readonly Cells[]): (cells: Cells) => boolean {
+  const nameOf = ({ name, address = '' }: Cells): string => (name || address).toLowerCase();
+  const stated = new Set(all.filter(({ role }) => role).map(nameOf));
+  return (cells) => {
+    const name = nameOf(cells);
+    return (
+      cells.role === '' && !stated.has(name) && !isOutsideRole(name) && roleOfName(name) !== 'vip'
+    );
+  };
+}

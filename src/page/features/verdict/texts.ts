@@ -23,7 +23,10 @@ export const texts = {
       'This is a model, not a guarantee. Most real outages come from operator errors and bad upgrades.',
     press: 'Click to open the analysis and change the assumptions.',
   },
-  incomplete: { label: 'Incomplete', text: 'Parts of the imported files are not in this design.' },
+  incomplete: {
+    label: 'Incomplete',
+    text: 'Parts of the imported files were left out or needed a guess.',
+  },
   whatIf: 'What if…',
   goal: { missed: 'Goal missed: show the way', is: 'The goal: {goal}' },
   otherAnswer: 'Other answers…',

@@ -18,12 +18,14 @@ const texts = localizedTexts({
   memberIn: 'Add an etcd member in {first}',
   members: 'Add two etcd members',
   membersIn: 'Add two etcd members, in {first} and {second}',
+  membersTogether: 'Add two etcd members in {first}',
   master: 'Add a master',
   masterIn: 'Add a master in {first}',
   both: 'Add a master with an etcd member',
   bothIn: 'Add a master with an etcd member in {first}',
   two: 'Add two masters with etcd members',
   twoIn: 'Add two masters with etcd members, in {first} and {second}',
+  twoTogether: 'Add two masters with etcd members in {first}',
 });
 
 /**
@@ -60,7 +62,8 @@ function offer(index: TopologyIndex, cluster: EtcdCluster, places: readonly Plac
     : (['both', 'two'] as const);
   const kind = places.length === 1 ? one : two;
   const choice = `add-voters:${cluster.id}`;
-  const text = places.includes(undefined) ? texts[kind] : texts[`${kind}In`];
+  const placed = places[0] === places[1] ? texts[`${two}Together`] : texts[`${kind}In`];
+  const text = places.includes(undefined) ? texts[kind] : placed;
   return {
     id: [choice, ...places].join(':'),
     choice,
