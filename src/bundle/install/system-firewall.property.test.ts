@@ -6,7 +6,7 @@ import { networkConnectionsOf } from '../../report/connections.ts';
 import { buildBundle } from '../bundle.ts';
 
 it('opens every port of the firewall table on its host, and turns no protection off', () => {
-  const plugins = fc.constantFrom('flannel', 'cilium', 'calico');
+  const plugins = fc.constantFrom('', 'flannel', 'cilium', 'calico');
   fc.assert(
     fc.property(fc.constantFrom(...templates), plugins, (template, podNetwork) => {
       const design = template.build();

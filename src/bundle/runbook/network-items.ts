@@ -3,6 +3,7 @@ import { vipMembers, type TopologyIndex } from '../../design/graph/topology-inde
 import { rangeContains } from '../../design/model/address-range.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
+import { hostsWithPlugin, pluginForFirewalls } from '../../design/site/plugin-traffic.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
@@ -22,6 +23,8 @@ export function networkItems(context: ExportContext): StepItem[] {
 }
 
 function firewallItems(index: TopologyIndex): StepItem[] {
+  const nodes = hostsWithPlugin(index);
+  const { ports = [] } = pluginForFirewalls(index.topology) ?? {};
   return declaredFirewalls(index).flatMap((firewall) => {
     const needed = new Set(
       requiredFlows(index).flatMap((flow) =>
@@ -33,6 +36,8 @@ function firewallItems(index: TopologyIndex): StepItem[] {
       const sides = vipMembers(index, endpoint).map(({ host }) => firewall.inside.has(host));
       if (sides.includes(true) && sides.includes(false)) needed.add('vrrp');
     }
+    if (crossingOf({ from: nodes, to: nodes }, firewall) !== undefined)
+      for (const { protocol, port } of ports) needed.add(`${protocol}/${port}`);
     if (needed.size === 0) return [];
     const name = firewall.domain.name;
     const list = [...needed].map(inlineCode);

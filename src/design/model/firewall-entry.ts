@@ -19,9 +19,17 @@ export function parseFirewallEntry(text: string): FirewallEntry | undefined {
 
 /** Whether one of the entries allows connections to a TCP port. */
 export function allowsTcp(entries: readonly string[], port: number): boolean {
+  return allowsPort(entries, 'tcp', port);
+}
+
+export function allowsPort(
+  entries: readonly string[],
+  protocol: 'tcp' | 'udp',
+  port: number,
+): boolean {
   return entries.some((text) => {
     const entry = parseFirewallEntry(text);
-    return entry?.protocol === 'tcp' && entry.first <= port && port <= entry.last;
+    return entry?.protocol === protocol && entry.first <= port && port <= entry.last;
   });
 }
 

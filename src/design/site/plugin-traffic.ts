@@ -1,0 +1,21 @@
+import { hostOf, type TopologyIndex } from '../graph/topology-index.ts';
+import { installerOf, type NetworkPlugin } from '../model/installer.ts';
+import type { Host, Topology } from '../model/topology.ts';
+import { isImportedDesign } from '../model/unknown.ts';
+import { installedPluginOf } from './network-plugin.ts';
+
+/** The plugin whose traffic firewalls must allow. Undefined if its ports are not known. */
+export function pluginForFirewalls(topology: Topology): NetworkPlugin | undefined {
+  const { cluster } = topology;
+  // A running cluster can have any plugin, and an installer with an inventory has its own default.
+  const isOpen = isImportedDesign(topology) || installerOf(cluster).inventoryPlugin !== undefined;
+  return !cluster.podNetwork && isOpen ? undefined : installedPluginOf(cluster);
+}
+
+/** The plugin connects each of these hosts to all others. */
+export function hostsWithPlugin(index: TopologyIndex): readonly Host[] {
+  const { topology, controlPlanes, workers, etcdMembers } = index;
+  const { hasEtcdServers } = installerOf(topology.cluster);
+  const nodes = [...controlPlanes, ...workers, ...(hasEtcdServers ? etcdMembers : [])];
+  return [...new Set(nodes.flatMap((each) => hostOf(index, each) ?? []))];
+}

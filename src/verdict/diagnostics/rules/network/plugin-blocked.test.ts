@@ -1,0 +1,50 @@
+import { expect } from 'vitest';
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { rule } from './plugin-blocked.ts';
+
+const others = ['tcp/6443', 'tcp/10250', 'tcp/2379-2380'];
+const walled = (allow: string[] = [], zones = ['zone-a', 'zone-b', 'zone-c']) =>
+  topology()
+    .zones(3)
+    .stacked(3, { in: zones })
+    .cloudLoadBalancer('other')
+    .with(({ network }) =>
+      network.firewalls.push({ failureDomain: 'zone-a', allow: [...others, ...allow] }),
+    );
+const imported = () =>
+  walled().with(({ checks, cluster }) => {
+    checks.runningVersion = cluster.kubernetesVersion;
+  });
+
+ruleTester(rule, {
+  valid: [
+    { name: 'the port is allowed', topology: walled(['udp/8472']) },
+    { name: 'all nodes are on one side', topology: walled([], ['zone-a']) },
+    { name: 'an unknown plugin', topology: walled().cluster({ podNetwork: 'none' }) },
+    { name: 'the default of Kubespray', topology: walled().cluster({ installer: 'kubespray' }) },
+    { name: 'a running cluster that names no plugin', topology: imported() },
+  ],
+  invalid: [
+    {
+      name: 'Flannel, which the bundle installs by default',
+      topology: walled(),
+      diagnostics: [{ messageId: 'blocked', severity: 'warning', data: { ports: 'udp/8472' } }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'the port is allowed only for TCP',
+      topology: walled(['tcp/8472']),
+      diagnostics: [{ messageId: 'blocked' }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'a running cluster with Cilium',
+      topology: imported().cluster({ podNetwork: 'cilium' }),
+      diagnostics: [{ messageId: 'blocked' }],
+      fix: 'suggestion',
+      fixed: ({ network }) =>
+        expect(network.firewalls[0]?.allow).toEqual([...others, 'udp/8472', 'tcp/4240']),
+    },
+  ],
+});

@@ -1,0 +1,39 @@
+import { crossingOf, declaredFirewalls } from '../../../../design/graph/flows.ts';
+import { allowsPort } from '../../../../design/model/firewall-entry.ts';
+import { hostsWithPlugin, pluginForFirewalls } from '../../../../design/site/plugin-traffic.ts';
+import { allowFix } from '../../support/firewalls.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+/** Not part of network/port-blocked, so that a waiver of this warning hides no error. */
+export const rule = ruleOnDesign({
+  id: 'network/plugin-blocked',
+  severity: 'warning',
+  title: 'Firewall blocks the pod network',
+  says: {
+    blocked:
+      'The firewall for “{domain}” blocks {ports}, which {plugin} needs between {from} and {to}.',
+  },
+  why: 'The API works without these ports, but pods on different sides of the firewall may not reach each other or the cluster’s DNS.',
+  remedy: 'Allow the port between all nodes, and add it to the firewall in the design.',
+  references: ['RKE2, “Requirements”'],
+  wrong: (index, { design }) => {
+    const plugin = pluginForFirewalls(design.topology);
+    if (plugin === undefined) return false;
+    const nodes = hostsWithPlugin(index);
+    return declaredFirewalls(index).flatMap((firewall) => {
+      const crossing = crossingOf({ from: nodes, to: nodes }, firewall);
+      const ports = plugin.ports
+        .filter(({ protocol, port }) => !allowsPort(firewall.allow, protocol, port))
+        .map(({ protocol, port }) => `${protocol}/${port}`);
+      if (crossing === undefined || ports.length === 0) return [];
+      const { domain } = firewall;
+      const { from, to } = crossing;
+      return {
+        data: { domain: domain.name, ports, plugin: plugin.name, from: from.name, to: to.name },
+        on: [domain, from, to] as const,
+      };
+    });
+  },
+  fix: (index, _, { targets: [target], data }) =>
+    allowFix(index, target.id, String(data['ports']).split(', ')),
+});
