@@ -1,0 +1,16 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+
+workInEmptyFolder();
+
+it('names the exported folders of removed hosts, and keeps them', async () => {
+  expect((await runHere('export stacked-3-zones -o out')).err).not.toContain('earlier export');
+  mkdirSync('out/hosts/mine');
+  writeFileSync('out/hosts/mine/install.sh', 'echo mine\n');
+  const { status, err } = await runHere('export lb-on-masters -o out');
+  expect(status).toBe(0);
+  expect(err).toMatch(/earlier export.*hosts\/lb-1, hosts\/lb-2/);
+  expect(err).not.toMatch(/hosts\/(?:mine|master-1)/);
+  expect(existsSync('out/hosts/lb-1/install.sh')).toBe(true);
+});
