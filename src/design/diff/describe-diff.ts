@@ -56,6 +56,8 @@ const texts = localizedTexts({
   design: 'the design',
   nowhere: 'no location',
   usual: '{value} (default)',
+  notSet: 'not set',
+  ownGoal: 'its own goal (profile {profile})',
   named: '{kind} {name}',
 });
 
@@ -106,9 +108,11 @@ export class DiffDescriber {
   readonly #before: ReadonlyMap<string, TopologyElement>;
   readonly #after: ReadonlyMap<string, TopologyElement>;
   readonly #clusters: Readonly<Record<'before' | 'after', Cluster>>;
+  readonly #checks: Readonly<Record<'before' | 'after', Topology['checks']>>;
 
   constructor(before: Topology, after: Topology) {
     this.#clusters = { before: before.cluster, after: after.cluster };
+    this.#checks = { before: before.checks, after: after.checks };
     this.#before = elementsOf(before);
     this.#after = elementsOf(after);
   }
@@ -233,6 +237,15 @@ export class DiffDescriber {
       });
       if (told.length > 0) return told;
     }
+    if (owner === 'checks' && change.field === 'profile') {
+      // Next to a goal, the profile does not say what the design must survive.
+      const told = this.#field(owner, change);
+      const shown = (side: 'before' | 'after'): MessageValue => {
+        const { goal, profile } = this.#checks[side];
+        return goal === undefined ? told[side] : message(texts.ownGoal, { profile });
+      };
+      return [{ ...told, before: shown('before'), after: shown('after') }];
+    }
     if (propertyOf(owner, change.field)?.control !== 'kept-fields') {
       return [this.#field(owner, change)];
     }
@@ -249,12 +262,16 @@ export class DiffDescriber {
   #field(owner: string, { field, before, after }: FieldChange): ValueChange {
     const property = propertyOf(owner, field);
     const usual = property && properties[owner as PropertyOwner].usual[field];
+    // “none” would read as the choice of that name.
+    const absent = property?.choices?.['none'] && texts.notSet;
     const chosen = (value: unknown): MessageValue | undefined =>
       value === undefined && usual !== undefined
         ? message(texts.usual, {
             value: chosen(usual) ?? describeChangedValue(field, usual, undefined, this.#before),
           })
-        : property?.choices?.[String(value)]?.label;
+        : value === undefined
+          ? absent
+          : property?.choices?.[String(value)]?.label;
     const shown = (value: unknown, cluster: Cluster) =>
       value || (property?.usualIn?.(cluster) ?? value);
     const [was, is] = [shown(before, this.#clusters.before), shown(after, this.#clusters.after)];

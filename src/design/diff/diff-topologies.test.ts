@@ -218,3 +218,17 @@ it('describes flags and round-trip times without the syntax of JSON', () => {
   expect(lines.join('\n')).toContain(`→ ${one!.name} – ${other!.name} 1 ms`);
   expect(lines.join('\n')).toContain('→ Some=false');
 });
+
+it('does not show a profile as the goal of a design that has its own', () => {
+  const [before, after] = [design(), design()];
+  before.checks.profile = 'multi-zone';
+  Object.assign(after.checks, { profile: 'production', goal: { hosts: 2, zones: 0 } });
+  expect(lines(before, after)[0]).toContain('or zone → its own goal (profile production)');
+});
+
+it('tells a missing choice from the choice “none”', () => {
+  const before = edited(design(), { type: 'add-endpoint', kind: 'external-lb' });
+  const after = structuredClone(before);
+  Object.assign(after.endpoints.at(-1)!, { siteFailover: 'routing' });
+  expect(lines(before, after)[0]).toContain('Failover between sites: not set → By BGP');
+});
