@@ -35,5 +35,5 @@ export const rule = ruleOnDesign({
     });
   },
   fix: (index, _, { targets: [target], data }) =>
-    allowFix(index, target.id, String(data['ports']).split(', ')),
+    allowFix(index, target.id, [data['ports']].flat().map(String)),
 });

@@ -97,6 +97,12 @@ ruleTester(rule, {
       fix: 'suggestion',
     },
     {
+      name: 'two ports of Talos in one problem',
+      topology: walled(stacked().cluster({ installer: 'talos' }), 'zone-a', allNeeded),
+      diagnostics: [{ messageId: 'installer' }],
+      fix: 'suggestion',
+    },
+    {
       name: 'the supervisor of RKE2',
       topology: walled(stacked().cluster({ installer: 'rke2' }), 'zone-a', allNeeded),
       diagnostics: [{ messageId: 'installer', data: { ports: 'tcp/9345' } }],

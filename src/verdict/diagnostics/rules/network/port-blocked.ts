@@ -32,5 +32,5 @@ export const rule = ruleOnDesign({
   references: [references.portsProtocols, 'etcd, Clustering Guide: ports 2379 and 2380'],
   wrong: portBlocked,
   fix: (index, _, { targets: [target], data }) =>
-    allowFix(index, target.id, String(data['ports']).split(', ')),
+    allowFix(index, target.id, [data['ports']].flat().map(String)),
 });
