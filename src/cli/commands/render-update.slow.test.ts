@@ -8,9 +8,11 @@ import {
 } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { writeDocument } from '../../design/persistence/write-document.ts';
+import { topology } from '../../testing/topology-builder.ts';
 import { folderWithDesign } from '../testing/design-folder.ts';
 
-const { design, at, quorate } = folderWithDesign();
+const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
+const { at, quorate } = folderWithDesign(design);
 
 const page = (...lines: string[]): string => lines.join('\n');
 

@@ -2,9 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { writeDocument } from '../../design/persistence/write-document.ts';
 import { inAsciiMarkup } from '../../format/svg-element.ts';
+import { topology } from '../../testing/topology-builder.ts';
 import { folderWithDesign } from '../testing/design-folder.ts';
 
-const { design, at, quorate } = folderWithDesign();
+const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
+const { at, quorate } = folderWithDesign(design);
 
 describe('quorate render', () => {
   it('writes every format by file extension, and reads the pictures again', async () => {

@@ -2,13 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach } from 'vitest';
+import type { Topology } from '../../design/model/topology.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
-import { topology } from '../../testing/topology-builder.ts';
 import { runHere } from './run-here.ts';
 
 /** Gives each test a new folder with `ha.topology.json`. It is not the working folder. */
-export function folderWithDesign() {
-  const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
+export function folderWithDesign(design: Topology) {
   let folder: string;
   const at = (name: string): string => join(folder, name);
   beforeEach(() => {
@@ -17,5 +16,5 @@ export function folderWithDesign() {
   });
   afterEach(() => rmSync(folder, { recursive: true }));
   const quorate = (...words: string[]) => runHere(words.map((word) => `"${word}"`).join(' '));
-  return { design, at, quorate };
+  return { at, quorate };
 }
