@@ -126,7 +126,11 @@ function plans(): string[] {
       for (const cluster of etcdClusters) cluster.electionTimeout = 3000;
     }),
   ].map(([from, to]) =>
-    planReport({ ...planChange(from, to), problems: [] }, { from: 'a', to: 'b' }, 'en'),
+    planReport(
+      { ...planChange(from, to), running: from, problems: [] },
+      { from: 'a', to: 'b' },
+      'en',
+    ),
   );
 }
 

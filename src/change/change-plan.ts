@@ -106,5 +106,7 @@ export interface PlanProblem {
 
 /** A plan with the errors that its steps would bring to the hosts. */
 export interface CheckedPlan extends ChangePlan {
+  /** The design from which the plan starts, as it was given. */
+  readonly running: Topology;
   readonly problems: readonly PlanProblem[];
 }

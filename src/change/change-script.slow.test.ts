@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { installedHosts, saidWith, shopDesign } from '../testing/simulated-cluster.ts';
+import type { Topology } from '../design/model/topology.ts';
+import { topology } from '../testing/topology-builder.ts';
 import { checkedPlan } from './checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';
 
@@ -16,4 +18,34 @@ it('keeps its progress and the new design on the masters, and is not done with a
   expect(saidWith(0, hosts.setup())).not.toContain('being installed');
   hosts.forget('worker-2/node');
   expect(saidWith(1, hosts.run('sh here/change.sh'))).toContain('no node/worker-2');
+});
+
+const scriptFor = (from: Topology, to: Topology) =>
+  planBundle(checkedPlan(from, to), { from: 'a', to: 'b' }, 'en');
+
+it('does not start from an outdated design, nor repeat itself after setup.sh', () => {
+  const hosts = installedHosts(shopDesign(3, 1));
+  hosts.unpack('outdated', scriptFor(shopDesign(3, 2), shopDesign(3, 3)));
+  for (const options of ['', '--from 2']) {
+    const said = saidWith(3, hosts.run(`echo yes | sh outdated/change.sh ${options}`));
+    expect(said).toMatch(/^This plan does not start from.*\n {4}worker-2\n/);
+    expect(said).not.toContain('Step');
+  }
+  hosts.unpack('right', scriptFor(shopDesign(3, 1), shopDesign(3, 2)));
+  saidWith(0, hosts.run('sh right/change.sh'));
+  expect(saidWith(2, hosts.setup())).toContain('would remove worker-2');
+  hosts.exportDesign(shopDesign(3, 3));
+  saidWith(0, hosts.setup());
+  expect(saidWith(2, hosts.run('sh right/change.sh'))).toContain('Another change has followed');
+});
+
+it('asks only for a new VIP whether a device has its address', () => {
+  const design = (vip: string, workers: number) =>
+    topology().stacked(3).loadBalancers(2).vip(vip).workers(workers).build();
+  const asked = (to: Topology) =>
+    scriptFor(design('10.0.0.100', 0), to)
+      .find(({ path }) => path === 'change.sh')
+      ?.content.match(/(?<=ip neigh show to )[\d.]+/g);
+  expect(asked(design('10.0.0.101', 0))).toEqual(['10.0.0.101']);
+  expect(asked(design('10.0.0.100', 1))).toBeNull();
 });

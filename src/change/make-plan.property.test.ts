@@ -91,7 +91,9 @@ describe('planChange', () => {
           [from, { ...to, components: from.components, hosts: from.hosts }],
         ] as const) {
           const names = { from: a.metadata.name, to: b.metadata.name };
-          expect(planReport({ ...planChange(a, b), problems: [] }, names, 'en')).toMatch(/^# /);
+          expect(
+            planReport({ ...planChange(a, b), running: a, problems: [] }, names, 'en'),
+          ).toMatch(/^# /);
         }
       }),
     );

@@ -129,7 +129,7 @@ it.each(['', 'lb-1,lb-9 true', '-x true', "'' true", 'lb-1,,lb-2 true', 'lb-1 --
 it('is the only file of a bundle or a plan that logs in', () => {
   const filesFor = (login: Partial<Cluster>) => {
     const [from, to] = [withLogin(stackedDesign(5), login), withLogin(externalDesign(3), login)];
-    const plan = { ...planWithTexts(from, to).plan, problems: [] };
+    const plan = { ...planWithTexts(from, to).plan, running: from, problems: [] };
     return [
       ...buildBundle(from, { language: 'en' }).files,
       ...planBundle(plan, { from: 'a', to: 'b' }, 'en'),

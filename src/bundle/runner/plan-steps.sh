@@ -16,11 +16,38 @@ note_progress() {
         <private/progress >"$logs/progress.log" 2>&1 || :
     grep -q ': noted$' "$logs/progress.log" || stop 1 notNoted goOn
 }
+# Reads the design that the masters keep. A cluster that setup.sh does not know has none.
+read_record() {
+    ./on --each --together "$all_masters" '[ ! -s /etc/quorate/settings ] || sed "s/^/record /" /etc/quorate/settings' >"$logs/record.log" 2>&1 || :
+    sed -n 's/^[^ ]*: record //p' "$logs/record.log" >private/installed-settings
+}
+# differs_from FILE: sets $differences to the names of the settings in which the installed design differs.
+differs_from() {
+    [ -s private/installed-settings ] || return 1
+    differences=$({ sort -u private/installed-settings; sort -u "$1"; } | grep '^[a-z]' | sort | uniq -u | cut -d' ' -f2 | sort -u)
+    [ -n "$differences" ]
+}
+# A plan from an outdated design would install outdated files, such as those of an earlier VIP.
+require_same_start() {
+    # --from can repeat a step of a finished plan.
+    [ "$reached" = 1 ] || differs_from target/settings.txt || return 0
+    differs_from running-settings.txt || return 0
+    tell otherStart
+    say "$differences" | head -n 20 | indent
+    tell planFromInstalled
+    ask_name
+}
 # Sets the step that was $reached, and its $state: a number of finished items, passed, or end.
 find_progress() {
     read_progress "$all_masters" || { show_hosts "$all_masters" >&2 || :; stop 1 noProgress goOn; }
     state=$(awk -v plan="$this_plan" 'BEGIN { last = "1 0" } $1 == plan { last = $2 " " $3 } END { print last }' private/progress)
     reached=${state% *} state=${state#* }
+    read_record
+    if [ "$state$from" = end ] && differs_from target/settings.txt; then
+        # setup.sh has changed the cluster since. If it is back at the start, the same plan is a new one.
+        ! differs_from running-settings.txt || stop 2 overtaken
+        reached=1 state=0
+    fi
     if [ -z "$from" ] && [ "$reached" -gt 1 ]; then
         case $(last_change) in "$this_plan "*) ;; *) stop 2 overtaken ;; esac
     fi
@@ -63,6 +90,7 @@ do_run() {
     (umask 077; mkdir -p pki)
     echo '*' >pki/.gitignore
     find_progress
+    if [ "$reached" = 1 ] || [ -n "$from" ]; then require_same_start; fi
     if [ -n "$from" ]; then reached=$from state=0; fi
     case $state in passed | end) check_again ;; esac
     for current in $numbers; do
@@ -100,5 +128,5 @@ do_undo() {
     # Without its second step, the plan has changed nothing, and setup.sh may run again.
     [ "$number" != 2 ] || note_progress 2 end
     [ "$number" = 1 ] || note_progress $((number - 1)) passed
-    tell undone
+    tell undoneUnchecked
 }

@@ -144,6 +144,8 @@ require_same_design() {
     [ -n "$differences" ] || return 0
     show_differences
     fetch_design "$witnesses"
+    hosts=$(say "$differences" | sed -n 's/^removed //p' | paste -sd, -)
+    [ -z "$hosts" ] || tell lacksHosts >&2
     stop 2 needsPlan changedByHand
 }
 # The record is only a note. These two are asked of the masters themselves.

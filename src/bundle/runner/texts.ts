@@ -54,7 +54,6 @@ const shared = localizedTexts({
   noProgress: 'No master has said how far plans have come.',
   undoList: 'The rollback of this step:',
   undoByHand: 'This rollback has no commands. Nothing was changed.',
-  undone: 'Step {number} is rolled back. Do it again with: {again}',
   stopped: 'Stopped after step {to}. Go on with: {resume}',
   finished: 'Done, after {elapsed}.',
   remind: 'Still to do:',
@@ -66,19 +65,23 @@ const setup = localizedTexts({
   unchanged: 'The script stops here, and changes nothing more.',
   busy: 'kubeadm is still running on {hosts}, and must end first.',
   silent: 'The script goes on only if every host responds. These do not: {silent}',
-  silentForGood: 'If they are permanently lost, make a plan: {plan} --dead {value}',
+  silentForGood:
+    'If they are permanently lost, keep them off. To go on without them, remove them from the design and export it. To replace them, start bare hosts at their addresses. Then make a plan: {plan} --dead {value}',
   misnamed:
     'The host at the address of {host} has the name {value}. Correct the design or the host name.',
   foreignMark:
     '{host}: foreign. Its mark in /etc/quorate lacks the name or the masters of this cluster.',
   foreignData: '{host}: foreign. It has {value}, but not the mark of this cluster.',
   foreignPort: '{host}: foreign. Another program uses its port {value}.',
-  foreign: 'The script never changes a foreign host. Check the addresses in the design.',
+  foreign:
+    'The script never changes a foreign host. Check the addresses and the cluster name in the design. A marked host has its cluster’s name in /etc/quorate/cluster.',
   howToAdopt:
     'If an older bundle or the runbook installed this cluster, export the design exactly as it runs, and start: {again} --adopt',
   twoClusters:
     'These groups of hosts have different certificate authorities, so they are not one cluster.',
   differs: 'This design differs from the installed one in:',
+  lacksHosts:
+    'The plan below would remove {hosts}. If this bundle is outdated, export {file} instead. If a host is permanently lost, add --dead HOST to the plan.',
   needsPlan: 'Nothing was changed. A running cluster needs a plan for this: {plan}',
   changedByHand: 'If the cluster already runs exactly as this design says: {again} --adopt',
   etcdDiffers: 'etcd already runs with the old settings, and is empty. Start with: {again} --reset',
@@ -87,7 +90,8 @@ const setup = localizedTexts({
   otherEndpoint:
     'The API endpoint on {hosts} is not {endpoint}. Export the design with the endpoint that runs.',
   noRecord: 'The masters have no copy of the installed design.',
-  planUnderWay: 'A plan has begun on this cluster. First finish it with its change.sh.',
+  planUnderWay:
+    'A plan has begun on this cluster. First finish it with its change.sh, or roll its steps back with change.sh --undo.',
   failedInit:
     'kubeadm init has failed. /var/log/kubeadm-init.log on the first master shows why. Remove the cause, and roll the step back with: {again} --undo {founder}',
   noQuorum:
@@ -128,6 +132,7 @@ const setup = localizedTexts({
     'The cluster on {hosts} needs this step. Roll back the later steps first, or use: {again} --reset',
   undoLastMaster:
     'No other master is ready, so this one cannot leave. To destroy the whole cluster: {again} --reset',
+  undone: 'Step {number} is rolled back. Do it again with: {again}',
   undoDestroys: 'This destroys the cluster with all its data.',
   undoStopsApi: 'This takes the API down until you do the step again.',
   nothingMarked: 'No host has the mark of this cluster. Nothing was changed.',
@@ -153,6 +158,11 @@ const change = localizedTexts({
   usageOfChange:
     'Usage: sh {self} [--dry-run] [--from STEP] [--to STEP] | --check STEP | --undo STEP',
   rollBack: 'Or roll the step back with: {again} --undo {number}',
+  otherStart: 'This plan does not start from the installed design. They differ in:',
+  planFromInstalled:
+    'Its steps can take the API down without a warning. Make a new plan from /etc/quorate/topology.json of a master. Go on only if the cluster was changed by hand, and runs as this plan assumes.',
+  undoneUnchecked:
+    'The plan is now before step {number}. The script has not checked the parts that you rolled back by hand. Do the step again with: {again}',
   notNoted: 'No master could save the progress of step {number}.',
   overtaken:
     'Another change has followed this plan. Make a new plan. If this one fits the cluster again: {again} --from 1',

@@ -82,6 +82,12 @@ export function installFiles(
       stepText({
         en: 'If this step replaced or removed a file, the old one is in the same folder as `NAME.bak-TIME`. Put it back and reload the program.',
       }),
+      stepText(
+        {
+          en: 'Do that on each of these hosts: {hosts}. The bundle of the running design restores its files with `./on HOST --send hosts/HOST` and `./on HOST ./HOST/install.sh`. If this step updated kubeadm’s configuration, then run `{upload}` on a master.',
+        },
+        { hosts: hosts.map(({ name }) => name), upload: uploadSettings },
+      ),
       ...undo,
     ],
   });
