@@ -5,11 +5,11 @@ export type FirewallEntry =
 
 const PORTS = /^(tcp|udp)\/(\d{1,5})(?:-(\d{1,5}))?$/;
 
-/** Reads `tcp/6443`, `udp/8472-8480` or `vrrp`. Undefined for anything else. */
+/** Reads `tcp/6443`, `udp/8472-8480`, firewalld's `6443/tcp` or `vrrp`. Undefined for anything else. */
 export function parseFirewallEntry(text: string): FirewallEntry | undefined {
   const entry = text.trim().toLowerCase();
   if (entry === 'vrrp') return { protocol: 'vrrp' };
-  const match = PORTS.exec(entry);
+  const match = PORTS.exec(entry.replace(/^([\d-]+)\/(tcp|udp)$/, '$2/$1'));
   if (match === null) return undefined;
   const first = Number(match[2]);
   const last = Number(match[3] ?? match[2]);

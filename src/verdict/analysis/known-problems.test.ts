@@ -66,7 +66,7 @@ const unreachable: readonly Case[] = [
       .stacked(3)
       .kubeVip('10.0.0.100')
       .with(closes(['tcp/2379-2380'], ...allZones)),
-    /cannot take over kube-vip\.$/,
+    /a firewall keeps some nodes from master-1, master-2, master-3\.$/,
   ],
   [
     'only the port of kube-apiserver',

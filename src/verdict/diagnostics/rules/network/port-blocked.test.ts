@@ -1,4 +1,5 @@
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
+import { printedVerdict } from '../../../../testing/printed-verdict.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
 import { rule } from './port-blocked.ts';
@@ -19,6 +20,10 @@ ruleTester(rule, {
     {
       name: 'a firewall that allows all needed connections',
       topology: walled(stacked(), 'zone-a', allNeeded),
+    },
+    {
+      name: 'the spelling of firewalld',
+      topology: walled(stacked(), 'zone-a', ['6443/tcp', '2379-10250/tcp']),
     },
     {
       name: 'a wide port range',
@@ -109,6 +114,12 @@ ruleTester(rule, {
       fix: 'suggestion',
     },
   ],
+});
+
+it('does not say that no request arrives if one site lacks the port of the API', () => {
+  const design = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment();
+  const said = printedVerdict(walled(design, 'zone-c', allNeeded.slice(1)).build());
+  expect(said).toMatch(/^A firewall keeps some nodes from the API/);
 });
 
 function walled(builder: TopologyBuilder, failureDomain: string, allow: string[]) {
