@@ -32,7 +32,9 @@ it('does not start from an outdated design, nor repeat itself after setup.sh', (
     expect(said).not.toContain('Step');
   }
   hosts.unpack('right', scriptFor(shopDesign(3, 1), shopDesign(3, 2)));
+  hosts.exportDesign(shopDesign(3, 2));
   saidWith(0, hosts.run('sh right/change.sh'));
+  hosts.exportDesign(shopDesign(3, 1));
   expect(saidWith(2, hosts.setup())).toContain('would remove worker-2');
   hosts.exportDesign(shopDesign(3, 3));
   saidWith(0, hosts.setup());

@@ -14,3 +14,9 @@ it('names the exported folders of removed hosts, and keeps them', async () => {
   expect(err).not.toMatch(/hosts\/(?:mine|master-1)/);
   expect(existsSync('out/hosts/lb-1/install.sh')).toBe(true);
 });
+
+it('names the script that would still install with kubeadm', async () => {
+  await runHere('export single-master -o both');
+  await runHere('new --template single-master --set cluster.installer=k3s -o k3s.json');
+  expect((await runHere('export k3s.json -o both')).err).toMatch(/earlier export.*setup\.sh/);
+});

@@ -51,7 +51,7 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
   'max-hosts': ['N', { en: 'the most hosts, without workers' }],
   'max-minutes': ['N', { en: 'the longest downtime in a year' }],
   'max-order': ['N', { en: 'list the fatal sets of up to N elements' }],
-  'no-addresses': ['', { en: 'leave out addresses' }],
+  'no-addresses': ['', { en: 'draw no addresses. Add --no-design to keep them out of the file' }],
   'no-colours': ['', { en: 'draw without colours' }],
   'no-design': ['', { en: 'do not include the design in the picture' }],
   'no-legend': ['', { en: 'leave out the legend' }],
@@ -86,5 +86,8 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
   ],
   vip: ['ADDRESS', { en: 'set the address of the VIP, or add a VIP' }],
   zone: ['NODE=NODE', { en: 'put a shape of a diagram in a zone' }],
-  zones: ['N|NAME,…', { en: 'zones, also with the most hosts there: fra:4,muc:4,ber:1' }],
+  zones: [
+    'N|NAME,…',
+    { en: 'a number of zones, or their names with an optional limit of hosts: fra:4,muc:4,ber:1' },
+  ],
 };
