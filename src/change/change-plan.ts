@@ -108,5 +108,7 @@ export interface PlanProblem {
 export interface CheckedPlan extends ChangePlan {
   /** The design from which the plan starts, as it was given. */
   readonly running: Topology;
+  /** Ids of its hosts that are said to be permanently lost. */
+  readonly dead?: readonly string[] | undefined;
   readonly problems: readonly PlanProblem[];
 }

@@ -64,6 +64,11 @@ export function changeScriptFiles(
         cluster: markedName(goal.cluster),
         masters: markedMasters(site),
         all_masters: listOf([...keepers.flat(), ...site.controlPlanes]),
+        lost_hosts: listOf(
+          buildSite(indexTopology(plan.running)).hosts.filter(({ host }) =>
+            plan.dead?.includes(host.id),
+          ),
+        ),
         final_masters: listOf(site.controlPlanes),
         final_hosts: listOf(
           site.hosts.filter((at) => at.controlPlane ?? at.worker ?? at.etcd ?? at.loadBalancer),

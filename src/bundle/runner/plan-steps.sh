@@ -2,7 +2,7 @@
 # How change.sh goes through its steps. A later step can undo what an earlier one checks, so the checks
 # cannot say where the plan is. The masters keep a journal instead. Those of a step are its $keepers.
 
-usage=usageOfChange actions='--check --undo' finished_items=0
+usage=usageOfChange actions='--check --undo' finished_items=0 lost_hosts=''
 this_plan=$(cksum <"$self" | cut -d' ' -f1)
 
 is_due() { [ "$part" != run ] || [ "$item" -gt "$finished_items" ]; }
@@ -36,6 +36,14 @@ require_same_start() {
     say "$differences" | head -n 20 | indent
     tell planFromInstalled
     ask_name
+}
+# No step stops a lost host, so one that runs would keep its pods or the VIP. A bare successor may respond.
+require_lost_hosts_off() {
+    [ -n "$lost_hosts" ] || return 0
+    ./on --each --together "$lost_hosts" 'systemctl is-active --quiet kubelet keepalived etcd && echo serves' >"$logs/lost.log" 2>&1 || :
+    hosts=$(sed -n 's/: serves$//p' "$logs/lost.log" | paste -sd, -)
+    [ -z "$hosts" ] || stop 1 stillRuns goOn
+    tell keepOff
 }
 # Sets the step that was $reached, and its $state: a number of finished items, passed, or end.
 find_progress() {
@@ -91,6 +99,7 @@ do_run() {
     echo '*' >pki/.gitignore
     find_progress
     if [ "$reached" = 1 ] || [ -n "$from" ]; then require_same_start; fi
+    [ "$reached" != 1 ] || require_lost_hosts_off
     if [ -n "$from" ]; then reached=$from state=0; fi
     case $state in passed | end) check_again ;; esac
     for current in $numbers; do
@@ -120,6 +129,7 @@ do_undo() {
     select_step "$chosen"
     tell step
     list_undo undo
+    tell undoTasks
     ask_name
     # First, so that an interrupted roll back does not count as a finished step.
     note_progress "$number" 0
@@ -129,4 +139,5 @@ do_undo() {
     [ "$number" != 2 ] || note_progress 2 end
     [ "$number" = 1 ] || note_progress $((number - 1)) passed
     tell undoneUnchecked
+    if ! differs_from target/settings.txt && differs_from running-settings.txt; then tell stillRecorded; fi
 }

@@ -187,6 +187,8 @@ sort_hosts() {
     if any data; then
         [ -n "$witnesses" ] || stop 2 noRecord howToAdopt
         require_same_control_plane
+        # A host that a plan gave up as lost looks joined, but the cluster has deleted its node.
+        ! any new joined '!name-only' || stop 1 returned
         # Its files would start a new etcd cluster.
         ! any etcd '!member' || stop 1 lostMember
     fi

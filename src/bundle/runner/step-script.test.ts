@@ -355,3 +355,14 @@ it('shows three of many hosts that refuse the login, and a host with another cau
   const said = callRunner('log=log; show_hosts a,b,c,d,e,f');
   expect(said.match(/cause\w+/g)).toEqual(['causeLogin', 'causeLogin', 'causeLogin', 'causeDisk']);
 });
+
+it('does not begin while a host that is said to be lost still runs', () => {
+  const declarations = ['lost_hosts=master', 'PATH=$PWD:$PATH'];
+  const run = scriptWith({ declarations }, { run: [does('a')] });
+  const unitsAnswer = (status: number): void =>
+    writeFileSync(at('systemctl'), `#!/bin/sh\nexit ${status}\n`, { mode: 0o755 });
+  unitsAnswer(0);
+  expect(run()).toMatchObject({ status: 1, did: [] });
+  unitsAnswer(3);
+  expect(run()).toMatchObject({ status: 0, did: ['a'] });
+});

@@ -101,6 +101,8 @@ const setup = localizedTexts({
   damaged:
     'There is {value} on {hosts}, but no /etc/kubernetes/kubelet.conf. Repair this, or reinstall the system there.',
   lostMember: 'etcd has lost its data on {hosts}. First follow “Replace an etcd member” in {page}.',
+  returned:
+    'These hosts are new in the design, but still have the files of an earlier node: {hosts}. Reinstall the system there first.',
   isJoined: '{hosts}: in this cluster, and joined.',
   isOurs: '{hosts}: in this cluster. The script installs only what is missing.',
   isUnfinished: '{hosts}: in this cluster. The script finishes the installation.',
@@ -163,6 +165,13 @@ const change = localizedTexts({
     'Its steps can take the API down without a warning. Make a new plan from /etc/quorate/topology.json of a master. Go on only if the cluster was changed by hand, and runs as this plan assumes.',
   undoneUnchecked:
     'The plan is now before step {number}. The script has not checked the parts that you rolled back by hand. Do the step again with: {again}',
+  stillRuns:
+    'The plan takes these hosts as permanently lost, but they still run: {hosts}. Switch them off, or make a plan without --dead.',
+  keepOff: 'The lost hosts must never start again with their old disks: {lost_hosts}',
+  undoTasks:
+    'A rollback can interrupt the API as its step did. The script stops at each instruction: carry it out before you type “yes”.',
+  stillRecorded:
+    'The masters still keep the target as the installed design. After the last rollback, run “sh setup.sh --adopt” in the bundle of the earlier design.',
   notNoted: 'No master could save the progress of step {number}.',
   overtaken:
     'Another change has followed this plan. Make a new plan. If this one fits the cluster again: {again} --from 1',

@@ -60,7 +60,9 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
       ...(other ? [withEtcd(other, ...members.map(isNoMember), untilHealthyIn(draft, after))] : []),
     ],
     undo: [
-      stepText({ en: 'Not needed. The failed host comes back as a new one, with empty disks.' }),
+      stepText({
+        en: 'There is no rollback, so finish the plan. The failed host comes back as a new one, with empty disks.',
+      }),
     ],
   });
 }
