@@ -35,8 +35,8 @@ test('a plan from one master to three has steps and the files to install', async
 
   await changes.root.getByText(partOfLabel('changes:plan.dead')).click();
   await changes.root.getByRole('checkbox', { name: 'master-1' }).click();
-  // Without a quorum, nothing can be changed: 0 of 1 members are up.
-  await expect(changes.root).toContainText(/\(0\D+1\D/);
+  // Without its only member, nothing can be changed, and the plan names what a restore needs.
+  await expect(changes.root).toContainText('/etc/kubernetes/pki');
   await expect(changes.root.getByRole('button', namedBy('changes:copy'))).toHaveCount(0);
 });
 
