@@ -55,9 +55,7 @@ it('counts each load balancer that cannot serve the VIP, and advises no other de
       const { verdict, advice } = await judged(
         pair(file(first, '10.0.0.2'), file(second, '10.0.0.3')),
       );
-      // HTTP mode counts as a stopped program, which releases the VIP.
-      const holder = first === 'http' ? second : first;
-      expect(verdict.likely).toBe(holder === 'right' ? 'fails' : 'down');
+      expect(verdict.likely).toBe(first === 'right' ? 'fails' : 'down');
       expect(advice()).toEqual(wrong.every((each) => each === 'http') ? ['lb/l7-mode'] : []);
     }),
     { numRuns: 40 },

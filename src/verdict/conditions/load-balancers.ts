@@ -15,8 +15,21 @@ import { listenerBeside } from '../../design/graph/listeners.ts';
 
 const proxyOf = ({ id }: LoadBalancer): string => partId(id, 'proxy');
 
-export const terminatesTls: Condition<LoadBalancer> = (balancer) =>
-  loadBalancerSettings(balancer).mode === 'http' && { stops: [proxyOf(balancer)] };
+/**
+ * The stops of a load balancer that runs and sees its masters, but serves no client. Its health
+ * check passes, so it keeps the VIP. A stopped proxy or stopped links to the masters could release it.
+ */
+export function servesNobody(index: TopologyIndex, id: string): string[] {
+  const ways = [
+    ...(index.vipsOf.get(id) ?? []).map((vip) => partId(vip.id, id)),
+    ...index.topology.links.flatMap((link) => (link.to === id ? [link.id] : [])),
+  ];
+  // Without an endpoint in front, clients connect to the load balancer itself.
+  return ways.length > 0 ? ways : [partId(id, 'proxy')];
+}
+
+export const terminatesTls: Condition<LoadBalancer> = (balancer, { index }) =>
+  loadBalancerSettings(balancer).mode === 'http' && { stops: servesNobody(index, balancer.id) };
 
 /** Open files that a load balancer needs. */
 export const neededOpenFiles = { perConnection: 2, others: 64 } as const;

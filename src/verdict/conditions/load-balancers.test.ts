@@ -1,0 +1,29 @@
+import { describe, expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { LoadBalancer } from '../../design/model/topology.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { sayVerdict } from '../statement/say-verdict.ts';
+
+const mistakes: [string, Partial<LoadBalancer>][] = [
+  ['HTTP mode', { mode: 'http' }],
+  ['TLS twice', { faults: [{ kind: 'tls-twice', place: 'haproxy.cfg:9' }] }],
+  ['another address', { faults: [{ kind: 'not-on-vip', place: 'haproxy.cfg:4' }] }],
+];
+const pairs = (['haproxy', 'nginx'] as const).flatMap((software) =>
+  (['load-balancer', 'backends', 'none'] as const).map((check) => ({ software, check })),
+);
+
+describe.each(mistakes)('a load balancer with %s', (_name, mistake) => {
+  it.each(pairs)('keeps the VIP: $software, checked by $check', ({ software, check }) => {
+    const verdictWith = (rank: number) => {
+      const design = topology().stacked(3).loadBalancers(2, { software }).vip('10.0.0.100').build();
+      Object.assign(design.endpoints[0]!, { check });
+      const ranked = design.components
+        .filter((each) => each.kind === 'load-balancer')
+        .toSorted((a, b) => b.priority - a.priority);
+      Object.assign(ranked[rank]!, mistake);
+      return sayVerdict(indexTopology(design)).likely;
+    };
+    expect([verdictWith(0), verdictWith(1)]).toEqual(['down', 'fails']);
+  });
+});
