@@ -15,6 +15,7 @@ export function downloadersOn({ site }: ExportContext, at: SiteHost): Downloader
     site.externalClusters.some(({ members }) => members.some((each) => each.at.host === at.host));
   return [
     ...((at.controlPlane ?? at.worker) === undefined ? [] : ['nodes' as const]),
+    ...(at.controlPlane === undefined ? [] : ['masters' as const]),
     ...(isMember ? ['etcd' as const] : []),
   ];
 }
@@ -75,7 +76,7 @@ function downloadCheck(context: ExportContext): string {
   return hostScript(
     [
       header,
-      'downloads.sh [nodes] [etcd]: runs on a host, and asks the sources that a host with ' +
+      'downloads.sh [nodes] [masters] [etcd]: runs on a host, and asks the sources that a host with ' +
         'these roles needs. Prints a line for each problem. Installs nothing. hosts.sh runs it on every host.',
     ],
     [

@@ -58,6 +58,15 @@ it('asks the mirror of a registry instead of the registry', () => {
   ]);
 });
 
+it.each(['cilium', 'calico'])('lets the masters ask for the chart of %s', (podNetwork) => {
+  const design = () => designs['external etcd']().cluster({ podNetwork });
+  const asks = /" masters "\*\) reach -fL https:\S+\/index\.yaml/;
+  expect(read(design().build(), downloadCheckPath)).toMatch(asks);
+  expect(read(design().build(), 'checks/hosts.sh')).toContain("master-3 'sh -s -- nodes masters'");
+  const mirrored = design().cluster({ imageRegistry: 'registry.example.com/k8s' });
+  expect(read(mirrored.build(), downloadCheckPath)).not.toMatch(asks);
+});
+
 it.each([
   ['1.33.4', true],
   ['1.35.2', false],

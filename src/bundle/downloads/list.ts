@@ -44,7 +44,7 @@ export interface Download {
   readonly settings: readonly (keyof Cluster)[];
   /** What shows that the download is genuine. */
   readonly proof: Localized;
-  /** A line of `checks/downloads.sh`. Undefined if no host needs this during the installation. */
+  /** A line of `checks/downloads.sh`. Undefined if the scripts do not need this source on a host. */
   readonly check?: string;
 }
 
@@ -186,6 +186,7 @@ function etcdArchives(context: ExportContext): Download[] {
 
 function manifests(cluster: Cluster): Download[] {
   const plugin = networkPluginOf(cluster);
+  const mirrorsImages = imageRegistry(cluster) !== undefined || mirrorsOf(cluster).size > 0;
   const common = {
     names: [],
     by: 'operator',
@@ -208,6 +209,10 @@ function manifests(cluster: Cluster): Download[] {
           names: [`${plugin.kind} ${pluginChartVersions[plugin.kind]}`],
           by: 'masters',
           from: [pluginCharts[plugin.kind].repository],
+          // No setting names a mirror for charts, so a site without Internet could never pass.
+          ...(!mirrorsImages && {
+            check: command('reach', '-fL', `${pluginCharts[plugin.kind].repository}/index.yaml`),
+          }),
         },
       ];
     default:
