@@ -37,6 +37,11 @@ export function changeScriptFiles(
   const { steps, goal } = plan;
   const site = buildSite(indexTopology(goal));
   const [master] = site.controlPlanes;
+  const running = buildSite(indexTopology(plan.running)).hosts;
+  const finalHosts = site.hosts.filter(
+    (at) => at.controlPlane ?? at.worker ?? at.etcd ?? at.loadBalancer,
+  );
+  const addresses = new Set(running.map(({ address }) => address));
   const lost = new Set(
     steps.flatMap(({ kind, hosts }) => (kind === 'remove-dead-host' ? hosts : [])),
   );
@@ -64,15 +69,10 @@ export function changeScriptFiles(
         cluster: markedName(goal.cluster),
         masters: markedMasters(site),
         all_masters: listOf([...keepers.flat(), ...site.controlPlanes]),
-        lost_hosts: listOf(
-          buildSite(indexTopology(plan.running)).hosts.filter(({ host }) =>
-            plan.dead?.includes(host.id),
-          ),
-        ),
+        lost_hosts: listOf(running.filter(({ host }) => plan.dead?.includes(host.id))),
+        new_hosts: listOf(finalHosts.filter(({ address }) => !addresses.has(address))),
         final_masters: listOf(site.controlPlanes),
-        final_hosts: listOf(
-          site.hosts.filter((at) => at.controlPlane ?? at.worker ?? at.etcd ?? at.loadBalancer),
-        ),
+        final_hosts: listOf(finalHosts),
         // The journal knows a plan by its checksum, and two plans can differ only in their files.
         target: shortTopologyHash(goal),
       },

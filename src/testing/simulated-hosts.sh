@@ -1,6 +1,8 @@
 #!/bin/sh
 # Every program of the hosts of simulated-hosts.ts, which links this file under each name. What has
 # happened on a host is a file in $HOSTS/NAME. On the host $LAZY, the action $SKIPS does nothing.
+# A plan calls some hosts by their addresses.
+[ ! -f "$HOSTS/addresses/${host:-}" ] || read -r host <"$HOSTS/addresses/$host"
 given=${cluster:-} self=${0##*/} here=$HOSTS/${host:-operator} cluster=$HOSTS/cluster
 no() { echo "$self: $*" >&2; exit 1; }
 has() { [ -e "$here/$1" ]; }
@@ -184,6 +186,10 @@ case $self in
             'disable --now etcd'*) rm -f "$here/member" "$cluster/member.$host" ;;
             'enable --now etcd-backup.timer') : >"$here/timer" ;;
             'is-active etcd-backup.timer') has timer ;;
+            # Any of several units. A load balancer without a VIP runs only its proxy.
+            'is-active --quiet kubelet '*)
+                has node || has member || has vip || case $* in *haproxy*nginx*) has balancer ;; *) false ;; esac
+                ;;
             daemon-reload) ;;
             *) has installed ;;
         esac

@@ -2,7 +2,7 @@
 # How change.sh goes through its steps. A later step can undo what an earlier one checks, so the checks
 # cannot say where the plan is. The masters keep a journal instead. Those of a step are its $keepers.
 
-usage=usageOfChange actions='--check --undo' finished_items=0 lost_hosts=''
+usage=usageOfChange actions='--check --undo' finished_items=0 lost_hosts='' new_hosts=''
 this_plan=$(cksum <"$self" | cut -d' ' -f1)
 
 is_due() { [ "$part" != run ] || [ "$item" -gt "$finished_items" ]; }
@@ -40,10 +40,21 @@ require_same_start() {
 # No step stops a lost host, so one that runs would keep its pods or the VIP. A bare successor may respond.
 require_lost_hosts_off() {
     [ -n "$lost_hosts" ] || return 0
-    ./on --each --together "$lost_hosts" 'systemctl is-active --quiet kubelet keepalived etcd && echo serves' >"$logs/lost.log" 2>&1 || :
+    ./on --each --together "$lost_hosts" 'systemctl is-active --quiet kubelet etcd keepalived haproxy nginx && echo serves' >"$logs/lost.log" 2>&1 || :
     hosts=$(sed -n 's/: serves$//p' "$logs/lost.log" | paste -sd, -)
     [ -z "$hosts" ] || stop 1 stillRuns goOn
     tell keepOff
+}
+# A typing error in the address of a new host can name a node of another cluster.
+require_new_hosts_bare() {
+    [ -n "$new_hosts" ] || return 0
+    # The port and the release matter only for a node of this cluster.
+    ./on --each --together --input "$new_hosts" "cluster=$cluster" "masters=$masters" \
+        'export cluster masters port=0 release=none; sh -s' <runner/ask-host.sh >"$logs/new.log" 2>&1 || :
+    hosts=$(awk -F ': ' '/: answered.* (holds=|other-mark )/ && !/ ours / { print $1 }' "$logs/new.log" | paste -sd, -)
+    [ -n "$hosts" ] || return 0
+    tell notBare
+    ask_name
 }
 # Sets the step that was $reached, and its $state: a number of finished items, passed, or end.
 find_progress() {
@@ -99,7 +110,7 @@ do_run() {
     echo '*' >pki/.gitignore
     find_progress
     if [ "$reached" = 1 ] || [ -n "$from" ]; then require_same_start; fi
-    [ "$reached" != 1 ] || require_lost_hosts_off
+    if [ "$reached" = 1 ]; then require_lost_hosts_off; require_new_hosts_bare; fi
     if [ -n "$from" ]; then reached=$from state=0; fi
     case $state in passed | end) check_again ;; esac
     for current in $numbers; do

@@ -38,6 +38,7 @@ export function runnerFiles(kind: RunnerKind, header: string, language: Language
     ...runnerParts[kind].map((name) =>
       file(name, 'shellcheck disable=SC1112,SC2016,SC2034,SC2154'),
     ),
-    ...(kind === 'setup' ? [file('ask-host'), file('reset-host')] : []),
+    file('ask-host'),
+    ...(kind === 'setup' ? [file('reset-host')] : []),
   ];
 }

@@ -167,6 +167,8 @@ const change = localizedTexts({
     'The plan is now before step {number}. The script has not checked the parts that you rolled back by hand. Do the step again with: {again}',
   stillRuns:
     'The plan takes these hosts as permanently lost, but they still run: {hosts}. Switch them off, or make a plan without --dead.',
+  notBare:
+    'These new hosts have the data or the mark of a cluster, and may belong to another cluster: {hosts}. The plan would replace their programs and files. Check their addresses in the target design. Go on only if nobody needs what runs on them.',
   keepOff: 'The lost hosts must never start again with their old disks: {lost_hosts}',
   undoTasks:
     'A rollback can interrupt the API as its step did. The script stops at each instruction: carry it out before you type “yes”.',
