@@ -1,4 +1,4 @@
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { isSkippedInFolder } from '../import/open/folder-files.ts';
 
@@ -36,12 +36,3 @@ export async function designsBelow(folder: string): Promise<string[]> {
 }
 
 export const markdownPagePattern = /\.(?:md|mdx|markdown)$/i;
-
-/** The Markdown pages in a folder and its subfolders that may have a marked block. */
-export async function markedPagesBelow(folder: string): Promise<string[]> {
-  const pages = [];
-  for await (const file of filesBelow(folder))
-    if (markdownPagePattern.test(file) && (await readFile(file)).includes('quorate:'))
-      pages.push(file);
-  return pages;
-}

@@ -45,6 +45,24 @@ describe('render --check in a repository', () => {
     expect(await checked()).toBe(2);
   });
 
+  it.each([
+    '<!-- quorate ../ha.topology.json -->\n<!-- /quorate -->\n',
+    '<!-- Quorate: ../ha.topology.json -->\n<!-- /quorate -->\n',
+    '<!-- Quorate: ../ha.topology.json -->\n<!-- /Quorate -->\n',
+    '{/* qourate: ../ha.topology.json */}\n{/* /quorate */}\n',
+  ])('refuses the mistyped block %j in a folder as in a named page', async (page) => {
+    writeFileSync('docs/b.md', page);
+    const named = await runHere('render --check docs/b.md');
+    expect(named.status).toBe(2);
+    expect(await runHere('render --check docs')).toEqual(named);
+  });
+
+  it('skips a page that only speaks of Quorate, in any encoding', async () => {
+    const page = 'caf\xe9\n<!-- Quorate draws these -->\n`<!-- /quorate -->`\n';
+    writeFileSync('docs/b.md', Buffer.from(page, 'latin1'));
+    expect(await checked()).toBe(0);
+  });
+
   it('writes an SVG that a site can encode as Latin-1', () => {
     const svg = readFileSync('docs/ha.svg', 'utf8');
     expect(atob(btoa(svg))).toContain('&#8220;needs 2 of 3&#8221;');

@@ -31,7 +31,8 @@ const texts = localizedTexts({
 
 const begin = /^(?:<!--|\{\/\*)\s*quorate:/;
 const wholeBegin = /^(?:<!--\s*quorate:\s(.*)-->|\{\/\*\s*quorate:\s(.*)\*\/\})\s*$/;
-const end = /^(?:<!--\s*\/quorate\s*-->|\{\/\*\s*\/quorate\s*\*\/\})\s*$/;
+/** Also with capitals, because only its end reveals a block whose first line is mistyped. */
+const end = /^(?:<!--\s*\/quorate\s*-->|\{\/\*\s*\/quorate\s*\*\/\})\s*$/i;
 /** Longer lines cannot be markers, because nobody writes such long ones. */
 const longestMarker = 2_000;
 
