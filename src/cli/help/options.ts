@@ -53,7 +53,7 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
   'max-order': ['N', { en: 'list the fatal sets of up to N elements' }],
   'no-addresses': ['', { en: 'draw no addresses. Add --no-design to keep them out of the file' }],
   'no-colours': ['', { en: 'draw without colours' }],
-  'no-design': ['', { en: 'do not include the design in the picture' }],
+  'no-design': ['', { en: 'do not include the design in the picture, page or Mermaid text' }],
   'no-legend': ['', { en: 'leave out the legend' }],
   'no-notes': ['', { en: 'leave out the notes' }],
   'no-title': ['', { en: 'leave out the title' }],
