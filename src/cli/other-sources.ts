@@ -21,7 +21,7 @@ import { CliError } from './cli-error.ts';
 import { logMessage, type CliEnvironment } from './command.ts';
 import { readConfigFiles } from './config-files.ts';
 import { isFolder, designsBelow } from './files-below.ts';
-import { importClusters } from '../import/configs/read-configs.ts';
+import { importClusters, type GivenConfig } from '../import/configs/read-configs.ts';
 import { templateById } from '../design/model/templates/registry.ts';
 import { linkedWord, readBytes, type ReadDesign } from './read-bytes.ts';
 import { parseFlowchartInNode } from './mermaid-parser.ts';
@@ -37,7 +37,10 @@ const texts = localizedTexts({
 });
 
 /** Chooses among the designs that an import found. Throws CliError if it takes none. */
-export type TakeImport = (candidates: readonly ImportCandidate[]) => Promise<Topology>;
+export type TakeImport = (
+  candidates: readonly ImportCandidate[],
+  config?: GivenConfig,
+) => Promise<Topology>;
 
 /** Reads a link, a template or a folder. */
 export async function readNamed(
@@ -85,7 +88,9 @@ export async function readOtherFile(
   if (!reading.ok) throw new CliError(reading.message);
   if (!('topology' in reading)) {
     const candidates = await candidatesOf(reading, name);
-    return withText(await (take ?? onlyImport(name, environment, language))(candidates), 'import');
+    const config = 'config' in reading ? reading.config : undefined;
+    const choose = take ?? onlyImport(name, environment, language);
+    return withText(await choose(candidates, config), 'import');
   }
   const { topology, text } = reading;
   if (text === undefined) {

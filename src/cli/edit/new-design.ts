@@ -3,7 +3,7 @@ import { answerTo } from '../../verdict/goal/answer.ts';
 import { message, inTurn, localizedTexts } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
-import { listAsDrawing } from '../../import/open/list-as-drawing.ts';
+import { fileAsDrawing } from '../../import/open/list-as-drawing.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { goalOf } from '../goal-options.ts';
@@ -55,7 +55,7 @@ async function startOf(
   if (from !== undefined) {
     if (!existsSync(from) && !isLink(from) && from !== '-' && templateById(from) === undefined)
       voice.refuse(texts.noStart, { path: from, templates: templates.map(({ id }) => id) });
-    const source = await readSource(from, environment, voice, listAsDrawing);
+    const source = await readSource(from, environment, voice, fileAsDrawing);
     return source.from === 'template' ? { ...source, notes: [voice.say(texts.examples)] } : source;
   }
   if (isSearch(changes)) return smallestDesign(changes, voice);

@@ -1,4 +1,5 @@
 import { leftOutLines } from '../../design/model/left-out.ts';
+import type { GivenConfig } from '../../import/configs/read-configs.ts';
 import type { ImportCandidate } from '../../import/import-candidate.ts';
 import type { ImportedDesign } from '../../import/importer.ts';
 import { withKeptNotes } from '../../import/kept-notes.ts';
@@ -39,19 +40,20 @@ export async function readSource(
   path: string,
   environment: CliEnvironment,
   voice: Voice,
-  adapt = (candidate: ImportCandidate): ImportCandidate => candidate,
+  adapt?: (candidate: ImportCandidate, config?: GivenConfig) => Promise<ImportCandidate>,
 ): Promise<DesignSource & ReadDesign> {
   const { language, say, tell, refuse } = voice;
   const notes: string[] = [];
   let isList = false;
   const log = (text: string): void => void notes.push(text.split(', ').map(shortLine).join(', '));
-  const take: TakeImport = async (candidates) => {
+  const take: TakeImport = async (candidates, config) => {
     const count = candidates.length;
     // The first cluster of a folder may not be the one that a plan is meant for.
     if (count > 1 && (await isFolder(path)))
       refuse(texts.several, { file: path, titles: candidates.map(({ title }) => title) });
     // A readable file has at least one.
-    const { result } = adapt(candidates[0]!);
+    const first = candidates[0]!;
+    const { result } = (await adapt?.(first, config)) ?? first;
     if (!result.ok)
       return refuse(sharedTexts.about, { file: path, problem: result.failure.message });
     const { design } = result;

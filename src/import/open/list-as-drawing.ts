@@ -1,6 +1,8 @@
 import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
+import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
+import { hostsFileAsList } from './hosts-file-list.ts';
 
 /**
  * A list of hosts starts a new cluster, so it lacks no config files. Any other import is returned as
@@ -17,4 +19,20 @@ export function listAsDrawing(candidate: ImportCandidate): ImportCandidate {
     ...candidate,
     result: { ok: true, design: { ...result.design, topology, notes, elements } },
   };
+}
+
+/**
+ * Like {@link listAsDrawing}, and `/etc/hosts` is a list too.
+ * @param config the file of the import, if it has only one
+ */
+export async function fileAsDrawing(
+  candidate: ImportCandidate,
+  config?: GivenConfig,
+): Promise<ImportCandidate> {
+  const list = config && hostsFileAsList(config);
+  if (config === undefined || list === undefined) return listAsDrawing(candidate);
+  const { result } = listAsDrawing(await importConfigs([{ ...config, text: list.text }], 'table'));
+  if (!result.ok) return candidate;
+  const notes = [...list.notes, ...result.design.notes];
+  return { ...candidate, result: { ok: true, design: { ...result.design, notes } } };
 }

@@ -10,6 +10,7 @@ import { localizedTexts, message, verbatim, type Message } from '../../design/mo
 import type { Topology } from '../../design/model/topology.ts';
 import { configTextsAmongOthers } from '../../import/open/config-texts.ts';
 import { isEnvFile, withEnvValues } from '../../import/open/env-values.ts';
+import { hostsFileAsList } from '../../import/open/hosts-file-list.ts';
 import { listAsDrawing } from '../../import/open/list-as-drawing.ts';
 import { candidatesOf, readAnyFile, type FileReading } from '../../import/open/read-any-file.ts';
 import { isClusterOf } from '../../import/open/same-design.ts';
@@ -269,6 +270,8 @@ async function startsDesign({ document }: Workspace, file: File): Promise<boolea
 /** The rows of a spreadsheet, which are looked at before they are applied. */
 async function rowsIn(file: File, reading: FileReading): Promise<string | undefined> {
   if (reading.ok) {
+    const list = 'config' in reading && file.name === pastedFile && hostsFileAsList(reading.config);
+    if (list) return list.text;
     const isTable = 'config' in reading && isConfig(reading.config, 'table');
     // Pasted text has a final line break by now, which the dialog would show as an empty row.
     return isTable ? reading.config.text.replace(/\n$/, '') : undefined;

@@ -1,0 +1,52 @@
+import { isEndpointName } from '../../design/commands/table/list-names.ts';
+import { placeFields } from '../../design/commands/table/words.ts';
+import { writeCells } from '../../design/commands/table/write-rows.ts';
+import { groupBy } from '../../design/model/group-by.ts';
+import type { Message } from '../../design/model/message.ts';
+import { settleFacts } from '../configs/assemble/settle-facts.ts';
+import type { HostFact } from '../configs/facts.ts';
+import { kindsOf, type GivenConfig } from '../configs/read-configs.ts';
+import { placedNotes } from '../configs/assemble/merged-notes.ts';
+import { hostRoleOfName, roleOfName } from '../configs/text/role-of-name.ts';
+import { hostsFileReader } from '../configs/tools/hosts-file.ts';
+
+/**
+ * Writes `/etc/hosts` as a list of hosts. Read as a table, its aliases would count as zones.
+ * Undefined for any other file, for one without masters, and if rows would lose what it says.
+ */
+export function hostsFileAsList(
+  config: GivenConfig,
+): { readonly text: string; readonly notes: readonly Message[] } | undefined {
+  if (kindsOf(config).join() !== hostsFileReader.id) return undefined;
+  const read = hostsFileReader.read(config.text.replace(/\r\n?/g, '\n'), config.file);
+  if (!read.ok || read.notes.length > 0) return undefined;
+  const lines = read.facts.filter((fact) => fact.kind === 'machine');
+  const places = placeFields.filter((field) => lines.some((line) => line[field]));
+  const rows = Array.from(
+    groupBy(lines, ({ machine }) => machine.addresses.join()),
+    ([address, own]) => [
+      ...nameAndRole(own),
+      address,
+      ...places.map((field) => own.find((line) => line[field])?.[field] ?? ''),
+    ],
+  );
+  const hasOwnNames = new Set(rows.map(([name]) => name)).size === rows.length;
+  if (!hasOwnNames || !rows.some(([, role]) => role === 'master')) return undefined;
+  return {
+    text: writeCells([['name', 'role', 'address', ...places], ...rows]),
+    notes: placedNotes(settleFacts(lines).notes),
+  };
+}
+
+/** A VIP takes its DNS name, which the API then gets. A host takes its short name. */
+function nameAndRole(lines: readonly HostFact[]): [string, string] {
+  const names = lines.flatMap(({ machine }) => machine.names);
+  const [first = ''] = names;
+  const isVip = (each: string): boolean => roleOfName(each) === 'vip';
+  if (lines.some(({ isCalledVip }) => isCalledVip) || names.some(isVip))
+    return [names.find((each) => each.includes('.') && isEndpointName(each)) ?? first, 'VIP'];
+  return [
+    names.find((each) => first.startsWith(`${each}.`)) ?? first,
+    hostRoleOfName(...names)?.replace('control-plane', 'master') ?? 'host',
+  ];
+}
