@@ -127,6 +127,21 @@ describe('reading a table', () => {
   });
 
   it.each([
+    ['cp-#.corp.example cp-#', []],
+    ['cp-# cp-#.corp.example', []],
+    ['k8s-cp-# master#', []],
+    ['k8s-master-# m#', []],
+    ['cp-# node#.corp.example', []],
+    ['cp-# dc#', ['dc1', 'dc2', 'dc3']],
+    ['cp-# az#', ['az1', 'az2', 'az3']],
+  ])('takes no alias in “%s” for a zone', (names, zones) => {
+    const lines = [1, 2, 3].map((n) => `10.0.0.${n} ${names.replaceAll('#', String(n))}`);
+    const vip = zones.length === 0 ? ['10.0.0.9 k8s.corp.example k8s-vip'] : [];
+    const { failureDomains } = pasteRows(empty, [...vip, ...lines].join('\n'));
+    expect(failureDomains.map(({ name }) => name)).toEqual(zones);
+  });
+
+  it.each([
     ['Master node', 'control-plane'],
     ['Load Balancer (HAProxy)', 'load-balancer'],
     ['etcd server', 'etcd'],
