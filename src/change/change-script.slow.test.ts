@@ -41,12 +41,12 @@ it('does not start from an outdated design, nor repeat itself after setup.sh', (
   expect(saidWith(2, hosts.run('sh right/change.sh'))).toContain('Another change has followed');
 });
 
-it('asks only for a new VIP whether a device has its address', () => {
+it.each(['change.sh', 'PLAN.md'])('%s asks only for a new VIP whether it is free', (file) => {
   const design = (vip: string, workers: number) =>
     topology().stacked(3).loadBalancers(2).vip(vip).workers(workers).build();
   const asked = (to: Topology) =>
     scriptFor(design('10.0.0.100', 0), to)
-      .find(({ path }) => path === 'change.sh')
+      .find(({ path }) => path === file)
       ?.content.match(/(?<=ip neigh show to )[\d.]+/g);
   expect(asked(design('10.0.0.101', 0))).toEqual(['10.0.0.101']);
   expect(asked(design('10.0.0.100', 1))).toBeNull();

@@ -1,12 +1,7 @@
-import { onHost } from '../bundle/shell/remote.ts';
 import { completeDesign } from '../bundle/complete-design.ts';
 import type { BundleFile } from '../bundle/exporter.ts';
 import { markedMasters, markedName } from '../bundle/host-mark.ts';
 import { inGroups } from '../bundle/runbook/step.ts';
-import { heldAddresses } from '../bundle/procedures/balancers.ts';
-import { hasNoNeighbour } from '../bundle/runbook/free-address.ts';
-import { canonicalIp } from '../design/model/ip.ts';
-import { hasAddress } from '../design/model/schema/endpoint-traits.ts';
 import { settingsRecord } from '../bundle/runner/settings-record.ts';
 import { stepScriptFiles } from '../bundle/runner/step-script.ts';
 import { untilNodesReady } from '../bundle/shell/nodes.ts';
@@ -19,7 +14,7 @@ import { shortTopologyHash } from '../design/persistence/topology-hash.ts';
 import { writeDocument } from '../design/persistence/write-document.ts';
 import { buildSite, type SiteHost } from '../design/site/site.ts';
 import { joinWithSpaces } from '../report/blocks/inline.ts';
-import type { CheckedPlan, ChangeStep, PlanItem } from './change-plan.ts';
+import type { CheckedPlan, ChangeStep } from './change-plan.ts';
 import { problemText, planTexts } from './plan-report.ts';
 
 /** By address, because a plan can give the name of a host to another one. */
@@ -80,8 +75,6 @@ export function changeScriptFiles(
         number: at + 1,
         step,
         confirm: reasonToAsk(step),
-        parts:
-          step.kind === 'prepare' ? { check: [...step.check, ...newVipChecks(plan, lost)] } : {},
         settings: { keepers: listOf(keepers[at] ?? []) },
       })),
       procedures: { check: allReady ?? [] },
@@ -95,23 +88,6 @@ export function changeScriptFiles(
       syntax: 'json',
     },
   ];
-}
-
-/** A running host asks for each new VIP, because its holder would take the address from another device. */
-function newVipChecks({ running, goal }: CheckedPlan, lost: ReadonlySet<string>): PlanItem[] {
-  const ofHosts = running.hosts.flatMap(({ addresses }) => addresses).map(canonicalIp);
-  const ofEndpoints = running.endpoints
-    .filter(hasAddress)
-    .map(({ address }) => canonicalIp(address));
-  const index = indexTopology(goal);
-  const site = buildSite(index);
-  return heldAddresses(index, site).flatMap(({ address, holders }) => {
-    const asker = [...holders, ...site.controlPlanes].find(
-      (at) => ofHosts.includes(at.address) && !lost.has(at.host.id),
-    );
-    if (asker === undefined || [...ofHosts, ...ofEndpoints].includes(address)) return [];
-    return stepCommands(onHost(asker, hasNoNeighbour(address)));
-  });
 }
 
 function reasonToAsk({ losesApi, noReturn, warnings }: ChangeStep): Message | undefined {
