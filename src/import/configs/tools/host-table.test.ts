@@ -71,3 +71,9 @@ it('names a host that is a worker only by the cell above', async () => {
   });
   expect(leftOut).toEqual(['guessed-role emil']);
 });
+
+it('gives each row its own line, although an earlier row has its name', () => {
+  const rows = ['cp-10,master,10.0.0.4', 'cp-1,master,10.0.0.2', 'cp-1,master,10.0.0.3'];
+  const read = hostTableReader.read(['name,role,address', ...rows].join('\n'), 'hosts.csv');
+  expect(read.ok && read.facts.map(({ at }) => at.line)).toEqual([2, 3, 4]);
+});
