@@ -12,7 +12,8 @@ import { useWorkspace } from './workspace.tsx';
 
 const texts = localizedTexts({
   copied: 'Copied.',
-  pictureRefused: 'This browser cannot copy the picture. Download the PNG instead.',
+  pictureRefused:
+    'The browser did not copy the picture. That needs HTTPS and access to the clipboard. Download the PNG instead.',
   failed: 'The file could not be created: {detail}. Try again, or choose SVG.',
 });
 
