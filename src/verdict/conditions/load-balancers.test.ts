@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { sayVerdict } from '../statement/say-verdict.ts';
+import { wholeStatement } from '../statement/statement.ts';
 
 const mistakes: [string, Partial<LoadBalancer>][] = [
   ['HTTP mode', { mode: 'http' }],
@@ -22,8 +24,24 @@ describe.each(mistakes)('a load balancer with %s', (_name, mistake) => {
         .filter((each) => each.kind === 'load-balancer')
         .toSorted((a, b) => b.priority - a.priority);
       Object.assign(ranked[rank]!, mistake);
-      return sayVerdict(indexTopology(design)).likely;
+      const verdict = sayVerdict(indexTopology(design));
+      const said = renderMessage(wholeStatement(verdict), 'en');
+      expect(said).not.toContain('cannot take over');
+      return verdict.likely;
     };
     expect([verdictWith(0), verdictWith(1)]).toEqual(['down', 'fails']);
   });
 });
+
+it.each(mistakes.slice(0, 2))(
+  'loses the requests that a DNS name sends to %s',
+  (_name, mistake) => {
+    const design = topology().stacked(3).loadBalancers(3).dnsName(['lb1', 'lb2', 'lb3']).build();
+    Object.assign(
+      design.components.find(({ id }) => id === 'lb1')!,
+      mistake,
+    );
+    const said = renderMessage(wholeStatement(sayVerdict(indexTopology(design))), 'en');
+    expect(said).toBe('33% of API requests fail.');
+  },
+);

@@ -16,16 +16,24 @@ import { listenerBeside } from '../../design/graph/listeners.ts';
 const proxyOf = ({ id }: LoadBalancer): string => partId(id, 'proxy');
 
 /**
- * The stops of a load balancer that runs and sees its masters, but serves no client. Its health
+ * The stops of a load balancer that runs and sees its masters, but that no client reaches. Its health
  * check passes, so it keeps the VIP. A stopped proxy or stopped links to the masters could release it.
  */
-export function servesNobody(index: TopologyIndex, id: string): string[] {
+export function waysInto(index: TopologyIndex, id: string): string[] {
   const ways = [
     ...(index.vipsOf.get(id) ?? []).map((vip) => partId(vip.id, id)),
     ...index.topology.links.flatMap((link) => (link.to === id ? [link.id] : [])),
   ];
   // Without an endpoint in front, clients connect to the load balancer itself.
   return ways.length > 0 ? ways : [partId(id, 'proxy')];
+}
+
+/** The stops of a load balancer that accepts connections, but fails each request. */
+export function servesNobody(index: TopologyIndex, id: string): string[] {
+  // A client of a DNS name tries the next address only if it cannot connect.
+  return index.topology.links.some(({ to }) => to === id)
+    ? controlPlaneBackendsOf(index, id).map(({ link }) => link.id)
+    : waysInto(index, id);
 }
 
 export const terminatesTls: Condition<LoadBalancer> = (balancer, { index }) =>

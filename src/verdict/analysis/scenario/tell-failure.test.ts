@@ -73,3 +73,14 @@ it('names what has returned, because the seconds are those of its return', () =>
     'zone-a is lost, and zone-b is back.',
   );
 });
+
+it('promises no return of an API that fails without the loss', () => {
+  const design = stackedThreeZones.build();
+  for (const each of design.components) if (each.kind === 'load-balancer') each.mode = 'http';
+  const broken = indexTopology(design);
+  const scenario = { failed: [design.hosts.find(({ name }) => name === 'master-1')!.id] };
+  const headline = tellFailure(broken, { scenario, report: explainScenario(broken, scenario) });
+  expect(renderMessage(detailsOf(headline!), 'en')).toBe(
+    'master-1 is lost. Requests also fail while nothing is lost.',
+  );
+});
