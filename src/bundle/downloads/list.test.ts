@@ -62,9 +62,10 @@ it.each(['cilium', 'calico'])('lets the masters ask for the chart of %s', (podNe
   const design = () => designs['external etcd']().cluster({ podNetwork });
   const asks = /" masters "\*\) reach -fL https:\S+\/index\.yaml/;
   expect(read(design().build(), downloadCheckPath)).toMatch(asks);
+  expect(read(design().build(), downloadCheckPath)).toContain('reach_registry https://quay.io/v2/');
   expect(read(design().build(), 'checks/hosts.sh')).toContain("master-3 'sh -s -- nodes masters'");
   const mirrored = design().cluster({ imageRegistry: 'registry.example.com/k8s' });
-  expect(read(mirrored.build(), downloadCheckPath)).not.toMatch(asks);
+  expect(read(mirrored.build(), downloadCheckPath)).not.toMatch(/index\.yaml|quay\.io/);
 });
 
 it.each([

@@ -28,7 +28,7 @@ import { packagesOf } from '../shell/nodes.ts';
 import { dockerSource, oldestContainerd } from './containerd-source.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf } from '../../design/site/network-plugin.ts';
-import { pluginCharts } from '../pod-network/charts.ts';
+import { chartImageRegistry, pluginCharts } from '../pod-network/charts.ts';
 
 /** Who downloads. `operator` is the machine with the bundle. */
 export type Downloader = 'hosts' | 'nodes' | 'etcd' | 'masters' | 'operator';
@@ -60,6 +60,7 @@ const texts = localizedTexts({
   manifest: 'Manifest of the pod network',
   ownManifest: 'Manifest of the pod network. The nodes also pull the images that it names.',
   chart: 'Helm chart of the pod network. The nodes also pull the images that it names.',
+  chartImages: 'Images that the Helm chart names',
   pinned: 'SHA-256 checksum in this bundle',
   signed: 'signature of the source',
   digest: 'digests from the registry',
@@ -150,9 +151,20 @@ function images({ index: { topology } }: ExportContext): Download[] {
     otherImages(topology),
     (image) => fullRegistry(cluster) ?? image.slice(0, image.indexOf('/')),
   );
+  // With their own registry, people put it into the values of the chart.
+  const usesChartRegistry =
+    networkPluginOf(cluster).kind in pluginCharts && fullRegistry(cluster) === undefined;
   return [
     from(imageRegistry(cluster) ?? usualRegistry, texts.kubernetesImages, [listImages(tag)]),
     ...Array.from(others, ([registry, names]) => from(registry, texts.otherImages, names)),
+    ...(usesChartRegistry
+      ? [
+          {
+            ...from(chartImageRegistry, texts.chartImages, []),
+            settings: ['registryMirrors'] as const,
+          },
+        ]
+      : []),
   ];
 }
 

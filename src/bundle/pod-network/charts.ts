@@ -39,6 +39,9 @@ export const pluginCharts: Readonly<Record<'cilium' | 'calico', PluginChart>> = 
   },
 };
 
+/** The registry of the images of both charts. Sources: their values, and `CalicoRegistry` of Calico’s operator. */
+export const chartImageRegistry = 'quay.io';
+
 const subnetsOf = ({ index }: ExportContext) =>
   index.topology.cluster.podSubnets.flatMap((subnet) => parseCidr(subnet) ?? []);
 
