@@ -19,7 +19,7 @@ const asking = 'on curl kubectl etcdctl crictl openssl getent ip arping nc syste
 
 /** Programs that pass on the answer of another one, or whose own failure cannot be missed. */
 const others =
-  'cat cmp date stat grep cut paste sed tail timeout sleep hostname ls find kubeadm terraform install.sh verify.sh'.split(
+  'cat cmp date stat grep cut paste sed tail timeout sleep hostname ls find bash kubeadm terraform install.sh verify.sh'.split(
     ' ',
   );
 
