@@ -105,9 +105,11 @@ test('a tab closed during an edit overwrites nothing of the other', async ({
   await other.designName.fill('of the closed one');
   await designer.designName.fill('of the other');
   await designer.saved();
+  // A tab that closes slowly can still use the storage, but nobody sees its messages.
+  await page.evaluate(() => dispatchEvent(new Event('pagehide')));
+  await expect(designer.toast(/of the (closed one|other)/)).toBeVisible();
   await page.close();
 
-  await expect(designer.toast(/of the (closed one|other)/)).toBeVisible();
   await expect(designer.designName).toHaveValue('of the other');
   await designer.openStored('of the closed one');
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);

@@ -93,7 +93,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
     }
     return found;
   };
-  const recover = async (): Promise<void> => {
+  const recover = async (isClosing = false): Promise<void> => {
     if (unsavedDesigns().length === 0) return;
     const transaction = (await database()).transaction('designs', 'readwrite');
     const { store } = transaction;
@@ -103,17 +103,21 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
     };
     const puts: Promise<unknown>[] = [];
     const parted: StoredDesign[] = [];
+    const settled: string[] = [];
     // Read the list again, because another tab may have recovered the designs in the meantime.
     const left = unsavedDesigns();
     for (const one of left) {
       const design = recoverDesign(one, await load(one.design.id));
       const isApart = design?.id === one.key;
+      // The user must hear of a copy, so a page that stays open saves it.
+      if (isApart && isClosing) continue;
+      settled.push(one.key);
       if (design === undefined || (isApart && (await load(one.key)) !== undefined)) continue;
       if (isApart) parted.push(design);
       puts.push(store.put(design));
     }
     await Promise.all([...puts, transaction.done]);
-    left.forEach(({ key }) => forgetUnsaved(key));
+    settled.forEach(forgetUnsaved);
     hear(left.map(({ design }) => design.id));
     parted.forEach(onParted);
   };
@@ -135,7 +139,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       return undefined;
     },
     async saveAtOnce(design, over) {
-      if (saveUnsaved({ key: newId(), design, over: [...over] })) return recover();
+      if (saveUnsaved({ key: newId(), design, over: [...over] })) return recover(true);
       // `localStorage` is full or forbidden, and there is no time to compare with the stored text.
       // Overwriting is better than losing the edits.
       const transaction = (await database()).transaction('designs', 'readwrite');
