@@ -62,7 +62,7 @@ it.each([
   expect(sayFailure(index, lose(index, safe))!.colour).toBe('green');
 });
 
-async function routedSites() {
+async function routedSites(vip = '10.1.0.100') {
   const index = indexTopology(
     await listedDesign(`name,ip,site,role
 cp1,10.1.0.11,fra,master+etcd
@@ -70,7 +70,7 @@ cp2,10.2.0.11,muc,master+etcd
 cp3,10.3.0.11,ber,master+etcd
 f5-a,10.1.0.5,fra,lb
 f5-b,10.2.0.5,muc,lb
-vip,10.1.0.100,,vip`),
+vip,${vip},,vip`),
   );
   const subnet = sayVerdict(index).facts.find(({ fact }) => fact === 'subnet')!;
   return { index, ...questionOf(index, subnet)! };
@@ -80,6 +80,12 @@ it('names the network and every site that a shared subnet takes in', async () =>
   const { text, answers } = await routedSites();
   expect(en(text)).toBe('Do fra, muc and ber share the subnet 10.0.0.0/14?');
   expect(en(answers[0]!.label)).toBe('fra, muc and ber share 10.0.0.0/14');
+});
+
+it('asks about the address of a VIP that no holder is near, because it may be mistyped', async () => {
+  const { text, answers } = await routedSites('10.11.0.100');
+  expect(en(text)).toBe('Is 10.11.0.100 in the subnet of f5-a and f5-b?');
+  expect(en(answers[0]!.label)).toBe('fra, muc and ber share 10.0.0.0/12');
 });
 
 it.each([[['fra']], [['fra', 'ber']]])('blames no lost holder for the VIP: %s', async (sites) => {
