@@ -147,16 +147,20 @@ it('repeats from a step, and never returns to the steps before it', () => {
 });
 
 it.each([
-  ['--from'],
-  ['--from', '7'],
-  ['--from', '.'],
-  ['--force'],
-  ['--to', '2'],
-  ['--reset'],
-  ['--undo', '1', '--dry-run'],
-  ['--check', '1', '--from', '1'],
-])('refuses %s %s', (...args) => {
-  expect(scriptOf({ run: [does('a')] })(args)).toMatchObject({ status: 2, did: [] });
+  ['--from', '--from needs the number of a step'],
+  ['--from 7', '--from needs the number of a step'],
+  ['--from .', '--from needs the number of a step'],
+  ['--to 3', '--to needs the number of a step'],
+  ['--from 2 --to 1', 'Step 2 comes after step 1'],
+  ['--force', 'has no option --force'],
+  ['--reset', 'has no option --reset'],
+  ['--undo 1 --dry-run', '--undo cannot be combined'],
+  ['--undo 1 --check 1', '--undo cannot be combined'],
+  ['--check 1 --from 1', '--check cannot be combined'],
+])('refuses %s, and says why', (args, reason) => {
+  const refused = scriptOf({ run: [does('a')] }, { run: [does('b')] })(args.split(' '));
+  expect(refused).toMatchObject({ status: 2, did: [] });
+  expect(refused.said).toContain(reason);
 });
 
 it('does not start for a draft unless it is told that the examples are right', () => {
@@ -303,7 +307,7 @@ it.each(['setup', 'change'] as const)('has exactly the texts that %s.sh says', (
   const code = runnerParts[kind].flatMap(runnerSource).filter((line) => !/^ *#/.test(line));
   const calls = code
     .join('\n')
-    .matchAll(/\b(?:tell |say (?=cause)|stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);
+    .matchAll(/\b(?:tell |wrong_usage |say (?=cause)|stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);
   const said = new Set(Array.from(calls, ([, names = '']) => names.trim().split(' ')).flat());
   expect(new Set([...Object.keys(runnerTexts[kind]), 'actions'])).toEqual(said);
 });

@@ -38,21 +38,22 @@ step() {
     eval "title_$1=\$2 looks_$1=\${3:-}"
 }
 
-wrong_usage() { show_help >&2; exit 2; }
+wrong_usage() { show_help >&2; stop 2 "$1"; }
 show_help() {
     tell "$usage"
     for number in $numbers; do eval "title=\$title_$number"; tell step; done
 }
 is_step() {
     for each in $numbers; do [ "$each" != "$1" ] || return 0; done
-    wrong_usage
+    wrong_usage needsStep
 }
 choose() {
-    [ "$action" = run ] || wrong_usage
-    case " $actions " in *" $1 "*) action=${1#--} ;; *) wrong_usage ;; esac
+    [ "$action" = run ] || wrong_usage standsAlone
+    case " $actions " in *" $1 "*) action=${1#--} ;; *) wrong_usage unknownOption ;; esac
 }
 read_options() {
     while [ $# -gt 0 ]; do
+        value=$1
         case $1 in
             --dry-run) dry_run=yes ;;
             --examples-are-right) confirmed=" $1" ;;
@@ -61,12 +62,12 @@ read_options() {
             --check | --undo) choose "$1"; is_step "${2:-}"; chosen=$2; shift ;;
             --reset | --adopt) choose "$1" ;;
             --help | -h) show_help; exit 0 ;;
-            *) wrong_usage ;;
+            *) wrong_usage unknownOption ;;
         esac
         shift
     done
-    [ "$action" = run ] || [ "$from$to$dry_run" = no ] || wrong_usage
-    [ "${from:-0}" -le "${to:-${from:-0}}" ] || wrong_usage
+    [ "$action" = run ] || [ "$from$to$dry_run" = no ] || wrong_usage standsAlone
+    [ "${from:-0}" -le "${to:-${from:-0}}" ] || wrong_usage wrongOrder
     again="sh $(quoted "$start")$confirmed"
     resume=$again${to:+ --to $to}
     [ "$action" = run ] || resume="$again --$action${chosen:+ $chosen}"

@@ -9,6 +9,10 @@ import { sh } from '../../format/shell.ts';
 
 /** The scripts of this folder say these with `tell NAME`. The names in braces are their variables. */
 const shared = localizedTexts({
+  unknownOption: '{self} has no option {value}.',
+  needsStep: '{value} needs the number of a step from this list.',
+  standsAlone: '--{action} cannot be combined with another action, --from, --to or --dry-run.',
+  wrongOrder: 'Step {from} comes after step {to}. Swap the numbers of --from and --to.',
   errors: 'The design has errors:',
   correct: 'Nothing was changed. Fix or waive these errors in the design, and export again.',
   draft: 'This bundle is a draft. Nobody has stated the following, so Quorate chose it:',

@@ -188,7 +188,7 @@ export const commandHelps = {
     details: {
       en: '-o with a zip or a folder writes change.sh and its files, and prints a summary without the commands.',
     },
-    fails: { en: 'a step stops the API, a change is impossible, or the target has errors' },
+    fails: { en: 'a step stops the API, the plan refuses a change, or the target has errors' },
     examples: [
       'plan prod.topology.yaml prod.topology.yaml --dead cp-1 --format summary',
       'plan prod.topology.yaml prod.topology.yaml --dead lb-1 -o change.zip',

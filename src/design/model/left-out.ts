@@ -68,7 +68,7 @@ const leftOutTexts = localizedTexts({
     'Quorate guessed that the headings {about} are zones. Write the zones into a column.',
   'guessed-vip':
     'Quorate did not find out which of the VIPs {about} is that of the API. Remove the others.',
-  conflict: 'The files disagree about {about}, so the design may be wrong there.',
+  conflict: 'Quorate found conflicting entries for {about}, so the design may be wrong there.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   'one-master':
     'Cilium reaches the API only through the master {about} (k8sServiceHost). The verdict does not consider that.',

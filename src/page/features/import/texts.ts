@@ -7,7 +7,7 @@ export const texts = {
   cancel: 'Cancel',
   notReadable: 'Cannot be opened',
   position: 'At line {line}, column {column} of the file.',
-  disagree: 'The files disagree',
+  disagree: 'Conflicting values',
   bothRight: 'If the hosts run both files, clients cannot reach the API.',
   questions: 'What Quorate did not find',
   assumptions: 'Assumed or missing',
