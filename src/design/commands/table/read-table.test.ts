@@ -141,6 +141,15 @@ describe('reading a table', () => {
     expect(failureDomains.map(({ name }) => name)).toEqual(zones);
   });
 
+  it.each([[['fra.de', 'muc.de', 'St.Gallen']], [['N1', 'N2', 'W1']]])(
+    'keeps the zones %j of a list that is no hosts file',
+    (sites) => {
+      const lines = sites.map((site, at) => `cp-${at},10.0.0.1${at},master,${site}`);
+      const { failureDomains } = pasteRows(empty, lines.join('\n'));
+      expect(failureDomains.map(({ name }) => name)).toEqual(sites);
+    },
+  );
+
   it.each([
     ['Master node', 'control-plane'],
     ['Load Balancer (HAProxy)', 'load-balancer'],
