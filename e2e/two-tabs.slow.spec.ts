@@ -81,37 +81,41 @@ for (const choice of ['mine', 'theirs'] as const) {
   });
 }
 
-test('a tab closed during an edit overwrites nothing of the other', async ({
-  designer,
-  context,
-}) => {
-  await designer.startFrom(starter);
-  await designer.designName.fill('shared');
-  await designer.saved();
-  const page = await context.newPage();
-  // Both edit before either edit is written: here, that waits until the tab goes.
-  await page.addInitScript(() => {
-    const { setTimeout } = window;
-    const late = (run: () => void, delay?: number) =>
-      setTimeout(run, 'isBusy' in window ? 1e6 : delay);
-    Object.assign(window, { setTimeout: late });
-    // A tab that is hidden first may still save the copy itself, and then no other tab reports it.
-    addEventListener('visibilitychange', (event) => event.stopImmediatePropagation(), true);
-  });
-  const other = new DesignerPage(page);
-  await other.open();
-  await expect(other.designName).toHaveValue('shared');
-  await page.evaluate(() => Object.assign(window, { isBusy: true }) && undefined);
-  await other.designName.fill('of the closed one');
-  await designer.designName.fill('of the other');
-  await designer.saved();
-  // A tab that closes slowly can still use the storage, but nobody sees its messages.
-  await page.evaluate(() => dispatchEvent(new Event('pagehide')));
-  await expect(designer.toast(/of the (closed one|other)/)).toBeVisible();
-  await page.close();
+for (const pace of ['at once', 'slowly']) {
+  test(`a tab closed ${pace} during an edit overwrites nothing of the other`, async ({
+    designer,
+    context,
+  }) => {
+    await designer.startFrom(starter);
+    await designer.designName.fill('shared');
+    await designer.saved();
+    const page = await context.newPage();
+    // Both edit before either edit is written: here, that waits until the tab goes.
+    await page.addInitScript(() => {
+      const { setTimeout } = window;
+      const late = (run: () => void, delay?: number) =>
+        setTimeout(run, 'isBusy' in window ? 1e6 : delay);
+      Object.assign(window, { setTimeout: late });
+      // A tab that is hidden first may still save the copy itself, and then no other tab reports it.
+      addEventListener('visibilitychange', (event) => event.stopImmediatePropagation(), true);
+    });
+    const other = new DesignerPage(page);
+    await other.open();
+    await expect(other.designName).toHaveValue('shared');
+    await page.evaluate(() => Object.assign(window, { isBusy: true }) && undefined);
+    await other.designName.fill('of the closed one');
+    await designer.designName.fill('of the other');
+    await designer.saved();
+    // A tab that closes slowly can still use the storage, but nobody sees its messages.
+    await (pace === 'slowly'
+      ? page.evaluate(() => dispatchEvent(new Event('pagehide')))
+      : page.close());
+    await expect(designer.toast(/of the (closed one|other)/)).toBeVisible();
+    await page.close();
 
-  await expect(designer.designName).toHaveValue('of the other');
-  await designer.openStored('of the closed one');
-  await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);
-  await designer.openStored('of the other');
-});
+    await expect(designer.designName).toHaveValue('of the other');
+    await designer.openStored('of the closed one');
+    await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);
+    await designer.openStored('of the other');
+  });
+}
