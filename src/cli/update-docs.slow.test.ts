@@ -57,6 +57,12 @@ describe('render --check in a repository', () => {
     expect(await runHere('render --check docs')).toEqual(named);
   });
 
+  it('refuses a block in UTF-16 in a folder as in a named page', async () => {
+    const page = '\uFEFF<!-- quorate: ../ha.topology.json -->\n<!-- /quorate -->\n';
+    writeFileSync('docs/b.md', page, 'utf16le');
+    expect(await checked()).toBe(2);
+  });
+
   it('skips a page that only speaks of Quorate, in any encoding', async () => {
     const page = 'caf\xe9\n<!-- Quorate draws these -->\n`<!-- /quorate -->`\n';
     writeFileSync('docs/b.md', Buffer.from(page, 'latin1'));
