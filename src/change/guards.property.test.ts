@@ -53,7 +53,22 @@ it('begins no plan with an outdated design, a lost host that runs, or a foreign 
       expect(saidWith(3, start(1, 2))).toContain('belong to another cluster');
       expect(hosts.filesOn('worker-2')).toEqual(before);
 
+      // Another cluster can have the same name.
+      hosts.happen('worker-2/etc/quorate/cluster', 'shop\n');
+      expect(saidWith(3, start(1, 2))).toContain('belong to another cluster');
+      hosts.forget('worker-2/etc/quorate');
+
+      // The host responds only after the plan has begun.
+      hosts.happen('worker-2/off');
+      saidWith(1, start(1, 2));
+      hosts.forget('worker-2/off');
+      expect(saidWith(3, start(1, 2))).toContain('belong to another cluster');
+      expect(hosts.filesOn('worker-2')).toEqual(before);
+
       hosts.wipe('worker-2');
+      saidWith(0, start(1, 2));
+      // Until a plan ends, a host that it has joined has only the name in its mark.
+      hosts.forget('worker-2/etc/quorate/masters');
       saidWith(0, start(1, 2));
     }),
     {

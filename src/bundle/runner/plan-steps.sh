@@ -51,7 +51,9 @@ require_new_hosts_bare() {
     # The port and the release matter only for a node of this cluster.
     ./on --each --together --input "$new_hosts" "cluster=$cluster" "masters=$masters" \
         'export cluster masters port=0 release=none; sh -s' <runner/ask-host.sh >"$logs/new.log" 2>&1 || :
-    hosts=$(awk -F ': ' '/: answered.* (holds=|other-mark )/ && !/ ours / { print $1 }' "$logs/new.log" | paste -sd, -)
+    # Until the plan has installed anything, a mark with only the same name proves nothing.
+    hosts=$(awk -F ': ' -v step="$reached" '/: answered.* (holds=|other-mark )/ &&
+        (!/ ours / || (step == 1 && / name-only /)) { print $1 }' "$logs/new.log" | paste -sd, -)
     [ -n "$hosts" ] || return 0
     tell notBare
     ask_name
@@ -110,7 +112,9 @@ do_run() {
     echo '*' >pki/.gitignore
     find_progress
     if [ "$reached" = 1 ] || [ -n "$from" ]; then require_same_start; fi
-    if [ "$reached" = 1 ]; then require_lost_hosts_off; require_new_hosts_bare; fi
+    [ "$reached" != 1 ] || require_lost_hosts_off
+    # At each start, because a host may have been silent before.
+    require_new_hosts_bare
     if [ -n "$from" ]; then reached=$from state=0; fi
     case $state in passed | end) check_again ;; esac
     for current in $numbers; do

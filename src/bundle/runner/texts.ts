@@ -172,7 +172,7 @@ const change = localizedTexts({
   stillRuns:
     'The plan takes these hosts as permanently lost, but they still run: {hosts}. Switch them off, or make a plan without --dead.',
   notBare:
-    'These new hosts have the data or the mark of a cluster, and may belong to another cluster: {hosts}. The plan would replace their programs and files. Check their addresses in the target design. Go on only if nobody needs what runs on them.',
+    'These new hosts already have cluster files, so they may belong to another cluster: {hosts}. The plan would overwrite their programs and files. Check their addresses in the target design. Go on only if these hosts are no longer in use.',
   keepOff: 'The lost hosts must never start again with their old disks: {lost_hosts}',
   undoTasks:
     'A rollback can interrupt the API as its step did. The script stops at each instruction: carry it out before you type “yes”.',
