@@ -3,7 +3,7 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigNote, Fact, HostReference, HostFact, VirtualAddressFact } from '../facts.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { hostRoleOfName, roleOfName, type ConfigRole } from '../text/role-of-name.ts';
-import { Evidence } from './evidence.ts';
+import { Evidence, isOnNode } from './evidence.ts';
 import { withSharedFlags } from './host-flags.ts';
 import { isNameless } from './join-folders.ts';
 import { withoutAdvertised } from './shared-addresses.ts';
@@ -20,7 +20,7 @@ export function settleFacts(given: readonly Fact[]): {
 } {
   const flags = withSharedFlags(withoutAdvertised(given));
   const named = withRolesOfNames(withPublishedPorts(withUsedNetworks(flags.facts)));
-  const facts = withEndpoint(withHolders(withDaemonSets(named.facts)));
+  const facts = withProxiesOfVips(withEndpoint(withHolders(withDaemonSets(named.facts))));
   return { facts, notes: [...flags.notes, ...named.notes] };
 }
 
@@ -150,6 +150,28 @@ function withHolders(facts: readonly Fact[]): readonly Fact[] {
     if (peers.length > 0 || clues.length > 0) return [{ ...fact, peers }];
     const label = omitUndefined({ endpointLabel: fact.name });
     return [{ kind: 'cluster', at, ...label, settings: { endpoint: settings.address ?? '' } }];
+  });
+}
+
+/** If the only proxy of a VIP's holder listens on 127.0.0.1, it is a load balancer with a wrong address. */
+function withProxiesOfVips(facts: readonly Fact[]): readonly Fact[] {
+  if (!facts.some((fact) => fact.kind === 'proxy' && isOnNode(fact))) return facts;
+  const evidence = new Evidence(facts);
+  const holders = evidence.virtualAddresses.flatMap(({ by, machine }) =>
+    by === 'keepalived' && machine ? evidence.machineOf(machine) : [],
+  );
+  const others = evidence.proxies.filter((proxy) => !isOnNode(proxy));
+  const [port] = evidence.clusters.flatMap(({ endpointPort }) => endpointPort ?? []);
+  return facts.map((fact): Fact => {
+    if (fact.kind !== 'proxy' || !isOnNode(fact)) return fact;
+    const host = evidence.machineOfProxy(fact);
+    if (host === undefined || !holders.includes(host)) return fact;
+    if (others.some((other) => (evidence.machineOfProxy(other) ?? host) === host)) return fact;
+    // A master can serve the VIP itself, at the port of its API server.
+    const isDirect =
+      evidence.masters.has(host) && [undefined, evidence.apiServerPort].includes(port);
+    const isAtPort = port === undefined || port === fact.settings.port;
+    return isAtPort && !isDirect ? { ...fact, isForVip: true } : fact;
   });
 }
 

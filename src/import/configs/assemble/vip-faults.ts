@@ -46,12 +46,13 @@ function uncertifiedServers(evidence: Evidence, address: string): Fault<'not-in-
 export function notOnVip(
   evidence: Evidence,
   host: KnownHost,
-  { at, boundTo }: ProxyFact,
+  { at, boundTo, isForVip }: ProxyFact,
 ): Fault<'not-on-vip'>[] {
   const isHolder = evidence.virtualAddresses.some(
     ({ by, machine }) => by === 'keepalived' && machine && evidence.machineOf(machine) === host,
   );
-  const mayBeVip = boundTo.map(canonicalIp).some((ip) => !ip || evidence.virtual.has(ip));
+  const mayBeVip =
+    !isForVip && boundTo.map(canonicalIp).some((ip) => !ip || evidence.virtual.has(ip));
   // LVS can forward from the VIP to the host's own address.
   const hasLvs = evidence.proxies.some(({ settings }) => settings.software === 'lvs');
   const [about] = boundTo;
