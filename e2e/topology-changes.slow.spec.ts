@@ -1,4 +1,4 @@
-import { layerNames } from '../src/picture/drawn/words.ts';
+import { layerNames } from '../src/picture/words.ts';
 import { expect, test } from './fixtures.ts';
 import { partOfLabel, wholeLabel } from './labels.ts';
 

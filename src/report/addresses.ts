@@ -19,7 +19,7 @@ import { hasHolders } from '../design/model/schema/endpoint-traits.ts';
 import { componentKinds, type Endpoint, type Host } from '../design/model/topology.ts';
 import { addressWithPort } from '../picture/drawn/endpoints.ts';
 import { pictureName } from '../picture/drawn/names.ts';
-import { pictureTexts } from '../picture/drawn/words.ts';
+import { pictureTexts } from '../picture/words.ts';
 import type { TableBlock } from './blocks/block.ts';
 
 const texts = localizedTexts({

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { hasUndrawnProxies } from '../../picture/drawn/words.ts';
+import { hasUndrawnProxies } from '../../picture/words.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import {
   arbitraryDistributionShape,

@@ -1,7 +1,7 @@
 import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
 import type { PictureScope } from './scope.ts';
-import { pictureTexts } from './words.ts';
+import { pictureTexts } from '../words.ts';
 
 /**
  * What a host or place cannot reach in the simulation, itself or because of a place around it.

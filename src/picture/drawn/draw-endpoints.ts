@@ -4,7 +4,7 @@ import { dashes, type LineOptions, type PictureSheet } from './sheet.ts';
 import { drawLabel, layerLabel } from './draw-labels.ts';
 import type { Bar } from './table.ts';
 import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
-import { clientWords } from './words.ts';
+import { clientWords } from '../words.ts';
 import { inLanguage } from '../../design/model/message.ts';
 
 const nameStyle = { size: 13, bold: true };

@@ -10,7 +10,7 @@ import type { LinkLines } from './link-lines.ts';
 import { edge } from './sizes.ts';
 import { dashes, type PictureSheet } from './sheet.ts';
 import type { DesignTable, LineColour } from './table.ts';
-import { pictureTexts } from './words.ts';
+import { pictureTexts } from '../words.ts';
 
 type Sample = 'arrow' | 'dashes' | 'thick' | 'gap' | 'none';
 

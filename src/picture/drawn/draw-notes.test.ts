@@ -89,6 +89,6 @@ it('draws the devices of a load balancer in their zones', () => {
   const design = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
   const { areas } = draw(design);
   expect(containsPoint(areas.get('zone-b')!, areas.get('f5:device-2')!)).toBe(true);
-  expect(textsIn(design).filter((text) => text === 'your device')).toHaveLength(2);
+  expect(textsIn(design).filter((text) => text === 'appliance')).toHaveLength(2);
   expect(textsIn(design, { failed: ['f5:device-1'] })).toContain('needs 1 of 2 · 1 up');
 });

@@ -13,7 +13,7 @@ import type { PictureSheet } from './sheet.ts';
 import { sizedTable, tableSizes, type TableHeights } from './sized-table.ts';
 import { left } from './sizes.ts';
 import { emptyBox, type Card, type CardLink, type DesignTable, type PictureBox } from './table.ts';
-import { pictureTexts } from './words.ts';
+import { pictureTexts } from '../words.ts';
 
 /**
  * With more sets of targets, lines would be unreadable, so each load balancer names its targets.

@@ -13,7 +13,7 @@ import { inLanguage, type Language } from '../../design/model/message.ts';
 import { layerWords } from './layers.ts';
 import { pictureName } from './names.ts';
 import { scopeOf } from './scope.ts';
-import { clientWords, hasUndrawnProxies } from './words.ts';
+import { clientWords, hasUndrawnProxies } from '../words.ts';
 import type { PlayedScene } from '../../verdict/analysis/scenario/played-scene.ts';
 import type { RowColour } from './table.ts';
 

@@ -14,7 +14,7 @@ import type { Component } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
 import { pictureName } from './names.ts';
 import type { PictureScope } from './scope.ts';
-import { layerNames, pictureTexts } from './words.ts';
+import { layerNames, pictureTexts } from '../words.ts';
 import type { RowColour } from './table.ts';
 
 export interface LayerWords {

@@ -10,7 +10,7 @@ import { cardLooks, mergedCard, withCards } from './merge-hosts.ts';
 import { spanOf } from './names.ts';
 import { emptyBox, type Card, type PictureColumn, type DesignTable } from './table.ts';
 import { domainCounts } from '../../design/model/domain-counts.ts';
-import { pictureTexts } from './words.ts';
+import { pictureTexts } from '../words.ts';
 
 /** The table with equal places as one column. Equal places have equal hosts. */
 export function mergeEqualColumns(table: DesignTable, language: Language): DesignTable {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../design/model/group-by.ts';
 import { plainText } from '../../format/text.ts';
 import { message, renderMessage, type Language } from '../../design/model/message.ts';
-import { pictureTexts } from './words.ts';
+import { pictureTexts } from '../words.ts';
 
 /** The name of an element as one printable line, or its id if it has none. */
 export function pictureName({ id, name }: { readonly id: string; readonly name: string }): string {

@@ -2,7 +2,7 @@ import { StickyNote } from 'lucide-react';
 import { useStore } from '@xyflow/react';
 import { useLayoutEffect, useRef, type ReactElement } from 'react';
 import { createPortal } from 'react-dom';
-import { roleNames } from '../../../../picture/drawn/words.ts';
+import { roleNames } from '../../../../picture/words.ts';
 import { kindFamilyOf, kindIcons } from '../../../platform/react/kind-icon.tsx';
 import { useText } from '../../../platform/react/workspace.tsx';
 import { testIds } from '../../../ui/test-ids.ts';

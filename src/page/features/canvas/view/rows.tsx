@@ -2,7 +2,7 @@ import { ViewportPortal } from '@xyflow/react';
 import type { CSSProperties, ReactElement } from 'react';
 import type { Rect } from '../../../../design/layout/rect.ts';
 import { marginOf, labelWidth } from '../../../../picture/drawn/layer-labels.ts';
-import { layerNames } from '../../../../picture/drawn/words.ts';
+import { layerNames } from '../../../../picture/words.ts';
 import { useNarrow } from '../../../platform/react/narrow.ts';
 import { useText } from '../../../platform/react/workspace.tsx';
 import { testIds } from '../../../ui/test-ids.ts';

@@ -1,9 +1,27 @@
-import { impliedProxyOf } from '../../design/graph/installer-proxy.ts';
-import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { hasProxy, softwareNames } from '../../design/model/load-balancer-settings.ts';
-import { localizedTexts, type Localized } from '../../design/model/message.ts';
-import { nodeProxyOf } from '../../design/model/node-proxy.ts';
-import type { ComponentKind, EndpointKind, Component } from '../../design/model/topology.ts';
+import { impliedProxyOf } from '../design/graph/installer-proxy.ts';
+import type { TopologyIndex } from '../design/graph/topology-index.ts';
+import { isDevice } from '../design/model/devices.ts';
+import { installerOf } from '../design/model/installer.ts';
+import { endpointKindNames, providerNames } from '../design/model/kind-names.ts';
+import { hasProxy, softwareNames } from '../design/model/load-balancer-settings.ts';
+import {
+  comma,
+  inLanguage,
+  localizedTexts,
+  message,
+  renderMessage,
+  type Language,
+  type Localized,
+} from '../design/model/message.ts';
+import { nodeProxyOf } from '../design/model/node-proxy.ts';
+import { holderIds } from '../design/model/schema/endpoint-traits.ts';
+import type {
+  Component,
+  ComponentKind,
+  Endpoint,
+  EndpointKind,
+  LoadBalancer,
+} from '../design/model/topology.ts';
 
 /** Names of the rows. Each cluster of etcd has its own name if there are several. */
 export const layerNames = {
@@ -72,12 +90,11 @@ export const pictureTexts = localizedTexts({
   allMasters: 'all masters',
   heldByBalancer: 'held by one load balancer',
   heldByMaster: 'held by one master',
-  heldByInstaller: '{installer} VIP, held by one master',
-  heldByKubeVip: 'kube-vip, held by one master',
+  installerVip: '{installer} VIP',
+  proxyOnNodes: '{program} on each node',
+  kindAndHolder: '{kind}, {holder}',
   providerBalancer: '{provider} load balancer',
-  cloudBalancer: 'cloud load balancer',
-  ownBalancer: 'your own load balancer',
-  device: 'your device',
+  device: 'appliance',
   dnsName: 'DNS name',
   checkedName: 'DNS with health checks',
   noEndpoint: 'No API endpoint',
@@ -114,6 +131,51 @@ export function clientWords(
   return endpoints.every(({ kind }) => kind === 'node-proxy')
     ? [pictureTexts.workers, pictureTexts.oneEach]
     : [pictureTexts.clients, hasOwnProxies ? pictureTexts.notWorkers : pictureTexts.andWorkers];
+}
+
+/** The kind of an endpoint, such as `VIP`, `kube-vip`, `Talos VIP` or `AWS load balancer`. */
+export function endpointKindWords(
+  index: TopologyIndex,
+  endpoint: Endpoint,
+  language: Language,
+): string {
+  const { name: installer, vip, proxy } = installerOf(index.topology.cluster);
+  if (endpoint.kind === 'kube-vip') {
+    return vip === undefined
+      ? 'kube-vip'
+      : renderMessage(message(pictureTexts.installerVip, { installer }), language);
+  }
+  if (endpoint.kind === 'cloud-lb' && endpoint.provider !== 'other') {
+    const provider = providerNames[endpoint.provider];
+    return renderMessage(message(pictureTexts.providerBalancer, { provider }), language);
+  }
+  if (endpoint.kind === 'node-proxy') {
+    const program = proxy?.name ?? softwareNames[endpoint.software];
+    return renderMessage(message(pictureTexts.proxyOnNodes, { program }), language);
+  }
+  if (endpoint.kind === 'dns') {
+    const isChecked = endpoint.healthChecks === true;
+    return inLanguage(isChecked ? pictureTexts.checkedName : pictureTexts.dnsName, language);
+  }
+  return inLanguage(endpointKindNames[endpoint.kind], language);
+}
+
+/**
+ * The programs that `balancers` run, such as `HAProxy, keepalived`. Appliances add none, because the
+ * design does not state their software.
+ */
+export function balancerSoftwareWords(
+  index: TopologyIndex,
+  balancers: readonly LoadBalancer[],
+  language: Language,
+): string {
+  const onHosts = balancers.filter(({ id }) => !isDevice(id));
+  const holders = new Set(index.topology.endpoints.flatMap(holderIds));
+  const programs = new Set(onHosts.map(({ software }) => software));
+  if (onHosts.some((each) => holders.has(each.id) || !hasProxy(each))) programs.add('none');
+  return (['haproxy', 'nginx', 'lvs', 'none'] as const)
+    .flatMap((each) => (programs.has(each) ? softwareNames[each] : []))
+    .join(inLanguage(comma, language));
 }
 
 /** “keepalived” or “LVS” for a load balancer that runs no proxy, and so is not what its role says. */
