@@ -66,7 +66,7 @@ test('a document is the page with its picture, and the firewall table is CSV', a
   expect(page.suggestedFilename()).toBe('stacked-3-zones.md');
   const text = (await bytesOf(page)).toString();
   expect(text).toContain('| api-vip | 10.0.0.10:6443 |');
-  expect(text).toContain('```mermaid\nflowchart LR');
+  expect(text).toContain('```mermaid\nflowchart TD');
   expect(text).not.toContain('http://');
   const table = await dialog.download('firewall');
   expect(table.suggestedFilename()).toBe('stacked-3-zones-connections.csv');

@@ -78,7 +78,9 @@ export function measureMermaid(
         }, 0.05);
       const contrasts = all('.node, .cluster').map((shape) => {
         const ink = luminance(getComputedStyle(shape.querySelector('.nodeLabel')!).color);
-        const ground = luminance(getComputedStyle(shape.querySelector('rect, path')!).fill);
+        const { fill } = getComputedStyle(shape.querySelector('rect, path')!);
+        const site = look === 'dark' ? 'rgb(13, 17, 23)' : 'rgb(255, 255, 255)';
+        const ground = luminance(fill === 'none' ? site : fill);
         return Math.max(ink / ground, ground / ink);
       });
       return {

@@ -14,22 +14,26 @@ test('a site draws the views without lines through boxes, in order and readable'
   await becomeMermaidSite(page);
   for (const [at, design] of fc.sample(ordinaryDesign, { seed: 1, numRuns: 16 }).entries()) {
     const index = indexTopology(design);
-    const options = { language: 'en', components: false, addresses: at % 3 === 0 } as const;
+    const options = {
+      language: 'en',
+      components: false,
+      addresses: at % 3 === 0 ? 'all' : 'api',
+    } as const;
     for (const view of offeredViews(index)) {
       const { text, shapes } = drawShortView(index, view, options);
       const drawn = await measureMermaid(page, text, at % 2 === 0 ? 'default' : 'dark');
       expect(drawn.crossings, text).toEqual([]);
       expect(drawn.width, text).toBeLessThanOrEqual(widest);
       expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
-      if (view !== 'cluster' || !text.startsWith('flowchart LR')) continue;
+      if (view !== 'cluster') continue;
       const place = ({ failureDomain }: (typeof design.hosts)[number]): number =>
         design.failureDomains.findIndex(({ id }) => id === failureDomain);
-      const heights = design.hosts
+      const centres = design.hosts
         .filter(({ id }) => index.controlPlanes.some(({ host }) => host === id))
         .toSorted((a, b) => place(a) - place(b))
         .map(({ id }) => [...shapes].find(([, { elements }]) => elements[0] === id)![0])
-        .map((shape) => drawn.centres[shape]!.y);
-      expect(heights, text).toEqual(heights.toSorted((a, b) => a - b));
+        .map((shape) => drawn.centres[shape]!);
+      expect(centres, text).toEqual(centres.toSorted((a, b) => Math.round(a.y - b.y) || a.x - b.x));
     }
   }
 });

@@ -1,4 +1,6 @@
-import { views } from '../src/picture/mermaid/registry.ts';
+import { indexTopology } from '../src/design/graph/topology-index.ts';
+import { templateById } from '../src/design/model/templates/registry.ts';
+import { views, drawView } from '../src/picture/mermaid/registry.ts';
 import { expect, test } from './fixtures.ts';
 
 test.beforeEach(async ({ designer }) => {
@@ -40,13 +42,18 @@ test('copies exactly the text that it shows, and remembers its options', async (
   const { mermaid, page } = designer;
   const short = await mermaid.copy();
   expect(short).toBe(await mermaid.shownText());
-  expect(short).toMatch(/^flowchart LR\n[^%]*master, etcd[^%]*$/);
+  // `render`, marked blocks and the zip get their text from the same call.
+  const index = indexTopology(templateById('stacked-3-zones')!.build());
+  expect(`${short}\n`).toBe(drawView(index, 'cluster', {}).text);
+  await mermaid.showAddresses('none');
+  await expect(mermaid.text).not.toContainText('10.0.0.');
+  await mermaid.showAddresses('all');
 
   await mermaid.tab('cluster').press('ArrowLeft');
   await expect(mermaid.tab('etcd')).toBeFocused();
   await mermaid.drawn('etcd');
   await mermaid.chooseView('cluster');
-  for (const option of ['components', 'addresses', 'topDown', 'markdown'] as const) {
+  for (const option of ['components', 'topDown', 'markdown'] as const) {
     await mermaid.option(option).click();
   }
   await expect(designer.undoButton()).toBeDisabled();
@@ -54,7 +61,7 @@ test('copies exactly the text that it shows, and remembers its options', async (
   await designer.reload();
   await designer.openPanel('mermaid');
   const block = await mermaid.copy();
-  expect(block).toMatch(/^```mermaid\nflowchart TD\n[^`%]*10\.0\.0\.21[^`%]*scheduler[^`%]*\n```$/);
+  expect(block).toMatch(/^```mermaid\nflowchart LR\n[^`]*scheduler<br\/>10\.0\.0\.21[^`]*\n```$/);
 
   await page.evaluate(() => navigator.clipboard.writeText(''));
   await designer.press('copy-mermaid');

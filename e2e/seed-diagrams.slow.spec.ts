@@ -15,13 +15,20 @@ async function add(
 }
 
 async function copiedLines({ mermaid }: DesignerPage): Promise<string[]> {
-  return (await mermaid.copy()).split('\n').map((line) => line.trim());
+  return (await mermaid.copy())
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => !line.startsWith('acc'));
 }
 
-/** The names in the order in which the picture shows them, from the top or from the left. */
-function inPicture(svg: string, names: readonly string[], axis: 'x' | 'y'): string[] {
+/** The names in the order in which the picture shows them, from the left. */
+function inPicture(svg: string, names: readonly string[]): string[] {
   const place = (name: string): number =>
-    Number(new RegExp(`<text[^>]* ${axis}="([\\d.-]+)"[^>]*>${name}<`).exec(svg)?.[1]);
+    Number(
+      /translate\(([\d.-]+)/.exec(
+        svg.split('<g ').find((group) => group.includes(`>${name}<`)) ?? '',
+      )?.[1],
+    );
   expect(names.map(place)).not.toContain(Number.NaN);
   return names.toSorted((one, other) => place(one) - place(other));
 }
@@ -62,7 +69,7 @@ test('a keepalived pair, and then its masters', async ({ designer }) => {
   ]);
 });
 
-test('stacked etcd, with master-1 on top', async ({ designer }) => {
+test('stacked etcd, with master-1 first', async ({ designer }) => {
   const { canvas, mermaid } = designer;
   const masters = ['master-1', 'master-2', 'master-3'];
   await add(designer, 'load-balancer', 2);
@@ -71,11 +78,11 @@ test('stacked etcd, with master-1 on top', async ({ designer }) => {
   await expect(canvas.shapes('etcd')).toHaveCount(3);
   await designer.openPanel('mermaid');
   await mermaid.drawn('cluster');
-  expect(await copiedLines(designer)).toHaveLength(12);
-  expect(inPicture(await mermaid.svg(), masters, 'y')).toEqual(masters);
+  expect(await copiedLines(designer)).toContain('master-1-etcd[(on master-1)]:::dbclass');
+  expect(inPicture(await mermaid.svg(), masters)).toEqual(masters);
   await mermaid.option('components').click();
   await expect.poll(() => mermaid.svg()).toContain('scheduler');
-  expect(inPicture(await mermaid.svg(), masters, 'y')).toEqual(masters);
+  expect(inPicture(await mermaid.svg(), masters)).toEqual(masters);
 });
 
 test('external etcd', async ({ designer }) => {
@@ -85,20 +92,13 @@ test('external etcd', async ({ designer }) => {
   await page.getByRole('button', { name: 'On its own hosts' }).click();
   await designer.openPanel('mermaid');
   await mermaid.drawn('cluster');
-  expect(await copiedLines(designer)).toEqual([
-    'flowchart TD',
-    'lb-1',
-    'lb-2',
-    ...[1, 2, 3].map((n) => `master-${n}([master-${n}])`),
-    'subgraph etcd-cluster',
-    ...[1, 2, 3].map((n) => `etcd-${n}[(etcd-${n})]:::dbclass`),
-    'etcd-1 ~~~ etcd-2 ~~~ etcd-3',
-    'end',
-    'api-vip(api-vip)',
-    'api-vip --> lb-1',
-    'api-vip -.-> lb-2',
-    'lb-1 & lb-2 ---> master-1 & master-2 & master-3',
-    'master-1 & master-2 & master-3 --- etcd-cluster',
-    'classDef dbclass fill:#f96,color:#333,-webkit-text-fill-color:#333;',
-  ]);
+  expect(await copiedLines(designer)).toEqual(
+    expect.arrayContaining([
+      'subgraph etcd-cluster["etcd: needs 2 of 3"]',
+      ...[1, 2, 3].map((n) => `etcd-${n}[(etcd-${n})]:::dbclass`),
+      'api-vip -->|one is active| layer-balancers',
+      'layer-balancers -->|to each| layer-masters',
+      'layer-masters -->|"external: each to all"| etcd-cluster',
+    ]),
+  );
 });

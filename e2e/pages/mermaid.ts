@@ -36,8 +36,13 @@ export class MermaidDriver {
     await this.tab(view).click();
   }
 
-  option(option: 'components' | 'addresses' | 'topDown' | 'markdown'): Locator {
+  option(option: 'components' | 'topDown' | 'markdown'): Locator {
     return this.#page.getByRole('checkbox', namedBy(`mermaid:${option}`));
+  }
+
+  async showAddresses(which: 'none' | 'api' | 'all'): Promise<void> {
+    await this.root.getByRole('combobox', namedBy('mermaid:addresses')).click();
+    await this.#page.getByRole('option', namedBy(`mermaid:${which}Shown`)).click();
   }
 
   /** Clicks “Copy” and returns the clipboard text. */

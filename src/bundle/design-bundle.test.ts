@@ -11,7 +11,7 @@ describe('buildDesignBundle', () => {
     const { files } = buildDesignBundle(template!.build(), 'en');
     const content = (path: string) => files.find((file) => file.path === path)?.content ?? '';
     expect(content('docs/cluster.mmd')).toMatch(/^flowchart /m);
-    expect(content('docs/cluster.mmd')).toMatch(/subgraph .*zone-a/);
+    expect(content('docs/cluster.mmd')).toMatch(/accTitle: [^]*in zone-a/);
     expect(content('docs/verdict.md')).toContain('| zones | 0 | 2 | ');
     expect(content('docs/verdict.md')).toContain('failure-domain/zone-not-survived');
     expect(content('docs/verdict.md')).toMatch(

@@ -39,7 +39,6 @@ export const canvasArguments = {
   only: { type: 'string', multiple: true },
   'no-title': { type: 'boolean' },
   'no-legend': { type: 'boolean' },
-  'no-addresses': { type: 'boolean' },
   'no-workers': { type: 'boolean' },
   'no-notes': { type: 'boolean' },
   ports: { type: 'boolean' },

@@ -32,10 +32,13 @@ export function writeConnections(
   language: Language,
 ): string {
   const other = Object.keys({ ...viewArguments, ...canvasArguments }).find(
-    (name) => name !== 'view' && name !== 'format' && options[name] !== undefined,
+    (name) =>
+      !['view', 'format', 'addresses', 'no-addresses'].includes(name) &&
+      options[name] !== undefined,
   );
   if (other !== undefined) throw new CliError(message(texts.option, { other }));
+  const addresses = options['no-addresses'] !== true;
   return format === 'csv'
-    ? connectionCsv(index, language)
-    : tableForPage(format, connectionTable(index, { language }));
+    ? connectionCsv(index, language, addresses)
+    : tableForPage(format, connectionTable(index, { language, addresses }));
 }

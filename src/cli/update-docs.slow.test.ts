@@ -34,7 +34,7 @@ describe('render --check in a repository', () => {
 
   it.each([
     ['| 2380 |', '| 2381 |'],
-    ['flowchart LR\n', 'flowchart LR '],
+    ['flowchart TD\n', 'flowchart TD '],
   ])('fails if %j has changed', async (was, is) => {
     change('docs/a.md', (text) => text.replace(was, is));
     expect(await checked()).toBe(1);

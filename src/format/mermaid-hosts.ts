@@ -104,3 +104,18 @@ export function readCountedHosts(text: string): ReadonlyMap<string, readonly Cou
   }
   return found;
 }
+
+const endingsStart = 'Host names end with ';
+
+/** The text of a comment with the domains that labels leave out, such as `.corp.example`. */
+export function printNameEndings(endings: readonly string[]): string {
+  return endings.map((ending) => endingsStart + ending).join('\n');
+}
+
+/** The domains in the comments of {@link printNameEndings}. */
+export function readNameEndings(text: string): string[] {
+  return text.split('\n').flatMap((line) => {
+    const [before, ending = ''] = line.trim().split(endingsStart);
+    return before === '%% ' && /^\.[\w.-]{1,253}$/.test(ending) ? ending : [];
+  });
+}

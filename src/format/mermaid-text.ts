@@ -61,12 +61,6 @@ export interface MermaidSequence {
   readonly ids: readonly string[];
 }
 
-/** Puts a vertex that was declared before into the subgraph around this statement. */
-export interface MermaidMember {
-  readonly kind: 'member';
-  readonly id: string;
-}
-
 export interface MermaidRemark {
   readonly kind: 'remark';
   readonly text: string;
@@ -88,7 +82,6 @@ export type MermaidStatement =
   | MermaidEdge
   | MermaidSubgraph
   | MermaidSequence
-  | MermaidMember
   | MermaidRemark;
 
 export interface MermaidClass {
@@ -97,19 +90,24 @@ export interface MermaidClass {
   readonly styles: readonly (readonly [property: string, value: string])[];
 }
 
-export interface MermaidMark {
-  readonly className: string;
-  /** Ids of vertices or subgraphs of the chart. */
-  readonly ids: readonly string[];
+/** A title and a sentence for screen readers. They cannot be quoted, so they hold no user text. */
+export interface MermaidSummary {
+  readonly title: string;
+  readonly text: string;
 }
 
+/** Settings of Mermaid's flowcharts, in pixels. */
+export type MermaidSpacing = Readonly<
+  Record<'rankSpacing' | 'nodeSpacing' | 'padding' | 'wrappingWidth', number>
+>;
+
 export interface MermaidFlowchart {
+  readonly summary?: MermaidSummary;
+  readonly spacing?: MermaidSpacing | undefined;
   readonly heading?: readonly string[];
   readonly direction: MermaidDirection;
   readonly statements: readonly MermaidStatement[];
   readonly classes?: readonly MermaidClass[];
-  /** Additional classes of shapes and boxes. */
-  readonly marks?: readonly MermaidMark[];
 }
 
 const FORMAT = 'mermaid';
@@ -134,17 +132,30 @@ export function printMermaidFlowchart(chart: MermaidFlowchart): string {
   const ids = mermaidIds(chart);
   const lines = (chart.heading ?? []).flatMap((text) => mermaidComment(text, ''));
   lines.push(`flowchart ${chart.direction}`);
+  if (chart.summary) lines.push(`    accTitle: ${chart.summary.title}`);
+  if (chart.summary?.text) lines.push(`    accDescr: ${chart.summary.text}`);
   printStatements(chart.statements, '    ', ids, lines);
   for (const { name, styles } of chart.classes ?? []) {
     const list = styles.map(([property, value]) => styleText(property, value)).join(',');
     lines.push(`    classDef ${mermaidClassName(name)} ${list};`);
   }
-  for (const { className, ids: marked } of chart.marks ?? []) {
-    if (marked.length === 0) continue;
-    const list = marked.map((id) => idOf(id, ids)).join(',');
+  // Mermaid forgets the class of a subgraph at a later edge to it, so these lines come last.
+  const subgraphs = subgraphsIn(chart.statements);
+  for (const className of new Set(subgraphs.flatMap((each) => each.className ?? []))) {
+    const list = subgraphs
+      .filter((each) => each.className === className)
+      .map(({ id }) => idOf(id, ids))
+      .join(',');
     lines.push(`    class ${list} ${mermaidClassName(className)}`);
   }
+  if (chart.spacing) lines.push(`    ${spacingDirective(chart.spacing)}`);
   return fileText(lines);
+}
+
+/** The line that sets the spacing. Front matter would need Mermaid 10.5, and the first lines. */
+function spacingDirective(spacing: MermaidSpacing): string {
+  // Two braces in a row would mean something to the templates of a site.
+  return `%%{init: {"flowchart": ${JSON.stringify(spacing)} } }%%`;
 }
 
 /**
@@ -155,11 +166,16 @@ export function mermaidIds(chart: MermaidFlowchart): Map<string, string> {
   return printedIds(collectIds(chart.statements));
 }
 
+function subgraphsIn(statements: readonly MermaidStatement[]): MermaidSubgraph[] {
+  return statements.flatMap((each) =>
+    each.kind === 'subgraph' ? [each, ...subgraphsIn(each.children)] : [],
+  );
+}
+
 function collectIds(statements: readonly MermaidStatement[]): string[] {
   return statements.flatMap((statement) => {
     switch (statement.kind) {
       case 'vertex':
-      case 'member':
         return [statement.id];
       case 'edge':
         return [...statement.from, ...statement.to];
@@ -185,9 +201,6 @@ function printStatements(
     switch (statement.kind) {
       case 'vertex':
         lines.push(`${indent}${vertexText(statement, ids)}`);
-        break;
-      case 'member':
-        lines.push(`${indent}${idOf(statement.id, ids)}`);
         break;
       case 'edge':
         lines.push(`${indent}${edgeText(statement, ids)}`);
@@ -220,9 +233,6 @@ function printSubgraph(
   if (subgraph.direction !== undefined) lines.push(`${indent}    direction ${subgraph.direction}`);
   printStatements(subgraph.children, `${indent}    `, ids, lines);
   lines.push(`${indent}end`);
-  if (subgraph.className !== undefined) {
-    lines.push(`${indent}class ${id} ${mermaidClassName(subgraph.className)}`);
-  }
 }
 
 function vertexText(vertex: MermaidVertex, ids: ReadonlyMap<string, string>): string {

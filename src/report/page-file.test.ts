@@ -20,7 +20,7 @@ it.each(['markdown', 'html', 'asciidoc', 'hugo'] as const)('has the whole page a
 });
 
 it('draws the design in Markdown with Mermaid, which GitHub shows', () => {
-  expect(fileOf('markdown')).toMatch(/^```mermaid\nflowchart LR\n[^`]*master-1[^`]*\n```$/m);
+  expect(fileOf('markdown')).toMatch(/^```mermaid\nflowchart TD\n[^`]*master-1[^`]*\n```$/m);
 });
 
 it('lets no note become a shortcode, a directive or an element', () => {

@@ -4,6 +4,7 @@ import { writeDocument } from '../../design/persistence/write-document.ts';
 import { inAsciiMarkup } from '../../format/svg-element.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { folderWithDesign } from '../testing/design-folder.ts';
+import { viewNames } from '../view-arguments.ts';
 
 const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
 const { at, quorate } = folderWithDesign(design);
@@ -18,7 +19,7 @@ describe('quorate render', () => {
       expect(read.status).toBe(0);
       expect(readFileSync(at(`${extension}.topology.json`), 'utf8')).toBe(writeDocument(design));
       const { out } = await quorate('render', file, '--no-design');
-      expect(out).toMatch(/^flowchart LR\n/);
+      expect(out).toMatch(/^flowchart TD\n/);
       expect(out).not.toContain('quorate1:');
     }
   });
@@ -27,9 +28,15 @@ describe('quorate render', () => {
     const file = at('ha.topology.json');
     const drawn = async (...args: string[]): Promise<string> =>
       (await quorate('render', file, '--no-design', ...args)).out;
-    expect(await drawn('--direction', 'TD')).toMatch(/^flowchart TD\n/);
+    expect(await drawn('--direction', 'LR')).toMatch(/^flowchart LR\n/);
     expect(await drawn('--detail', 'roles')).not.toContain('scheduler');
-    expect(await drawn('--group', 'zone')).toContain('subgraph zone-a\n');
+    expect(await drawn('--group', 'zone')).toContain('in zone-a');
+    expect(await drawn('--addresses')).toContain('10.0.0.21');
+    for (const view of viewNames) {
+      expect(await drawn('--view', view, '--no-addresses')).toMatch(
+        /^(?![^]*10\.0\.0\.)[^]*master-1/,
+      );
+    }
     expect(await drawn('--no-colours')).not.toContain('#f96');
     expect(await drawn('--format', 'hugo')).toMatch(/^```mermaid\n[^`]*```\n$/);
   });

@@ -2,6 +2,7 @@ import type { Localized } from '../../design/model/message.ts';
 
 /** The value and the meaning of each option. A key such as `check base` holds only for that command. */
 export const optionHelps: Readonly<Record<string, readonly [value: string, meaning: Localized]>> = {
+  addresses: ['', { en: 'draw the addresses of hosts in Mermaid, too' }],
   all: ['', { en: 'write all designs, not only the recommended one' }],
   apply: ['ID', { en: 'apply a fix, an answer or a recommended change' }],
   as: [
@@ -41,7 +42,7 @@ export const optionHelps: Readonly<Record<string, readonly [value: string, meani
   force: ['', { en: 'replace any existing file' }],
   format: ['NAME', { en: 'the format, unless the extension of -o gives it' }],
   from: ['KIND', { en: 'the kind of the files, such as haproxy, if it should not be detected' }],
-  group: ['host|zone', { en: 'draw a box for each host, or for each zone' }],
+  group: ['host|zone', { en: 'zone: order the hosts by location, and name it. host: do not' }],
   host: ['NODE=NODE', { en: 'put a shape of a diagram on a host' }],
   hosts: ['FILE', { en: 'the hosts that exist: name, address and zone in each line' }],
   isolate: ['NAME', { en: 'disconnect a location or host from everything else' }],

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
-import { describeCounts } from '../../picture/mermaid/summary.ts';
+import { describeCounts } from '../../picture/mermaid/words.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 import { recommendedChanges } from '../../verdict/goal/recommended-changes.ts';

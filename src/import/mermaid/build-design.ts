@@ -1,16 +1,20 @@
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import { workingCheck } from '../../design/model/installer.ts';
 import type { Message } from '../../design/model/message.ts';
 import { withDesignNotes } from '../../design/model/notes.ts';
+import { clusterSchema } from '../../design/model/schema/cluster.ts';
+import { loadBalancerSoftware } from '../../design/model/schema/components.ts';
 import { hasHolders, kindHas } from '../../design/model/schema/endpoint-traits.ts';
 import { noteLimits } from '../../design/model/schema/notes.ts';
 import { topologySchema, type ComponentKind, type Topology } from '../../design/model/topology.ts';
 import type { FactId } from '../../design/model/unknown.ts';
 import { ElementRows } from '../element-rows.ts';
+import type { StatedFacts } from '../flowchart.ts';
 import type { ImportedDesign } from '../importer.ts';
 import { withUnknown } from '../unknown.ts';
 import type { DrawnCluster } from './clusters.ts';
 import { DesignNotes } from './design-notes.ts';
-import { originOf, readingOf } from './drawing.ts';
+import { originOf, readingOf, statedFactsOf } from './drawing.ts';
 import { ownerAmong } from './flowchart-notes.ts';
 import { providerOfDrawing } from './provider.ts';
 import type { Recognised } from './recognised.ts';
@@ -87,11 +91,12 @@ class Builder extends ElementRows {
 
   #topology(): Topology {
     const endpoint = this.#recognised.apiName?.name;
+    const { installer } = this.#recognised.drawing.original.flowchart;
     const topology = topologySchema.parse({
       apiVersion: 'quorate/v1',
       kind: 'Topology',
       metadata: { name: this.#recognised.name },
-      ...(endpoint !== undefined && { cluster: { endpoint } }),
+      cluster: { ...(endpoint !== undefined && { endpoint }), ...(installer && { installer }) },
       ...this.rows,
     });
     const index = indexTopology(topology);
@@ -106,7 +111,10 @@ class Builder extends ElementRows {
     const unknown = [
       ...neverDrawn,
       ...(endpoint === undefined ? (['endpoint'] as const) : []),
-      ...notDrawn(topology, this.#recognised.parts),
+      ...notDrawn(
+        topology,
+        this.#recognised.parts.filter((part) => !this.#statedOf(part)),
+      ),
     ];
     const vips = topology.endpoints.flatMap((each) =>
       hasHolders(each) && each.address === ''
@@ -185,7 +193,11 @@ class Builder extends ElementRows {
     this.#addPart(part, id, part.kind);
     switch (part.kind) {
       case 'load-balancer': {
-        const software = this.#notes.softwareOf(part);
+        const stated = this.#statedOf(part)?.settings;
+        const software =
+          loadBalancerSoftware.find((each) => each === stated?.['software']) ??
+          this.#notes.softwareOf(part);
+        const { installer } = this.#recognised.drawing.original.flowchart;
         const onMaster = parts.some(({ kind }) => kind === 'control-plane');
         this.rows.components.push({
           id,
@@ -194,11 +206,14 @@ class Builder extends ElementRows {
           kind: 'load-balancer',
           software,
           // NGINX has no other check.
-          ...(software === 'nginx' ? { healthCheck: 'tcp' } : {}),
+          ...(software === 'nginx'
+            ? { healthCheck: 'tcp' }
+            : workingCheck(clusterSchema.parse({ installer }))),
           priority: this.#priorityOf(part),
           ...(onMaster ? { port: 8443 } : {}),
+          ...stated,
         });
-        if (onMaster) this.#notes.sharesPort(part);
+        if (onMaster && stated?.['port'] === undefined) this.#notes.sharesPort(part);
         break;
       }
       case 'control-plane':
@@ -218,6 +233,10 @@ class Builder extends ElementRows {
     return rank < 0 ? 100 : Math.max(1, 110 - 10 * rank);
   }
 
+  #statedOf(part: DiagramPart): StatedFacts | undefined {
+    return statedFactsOf(this.#recognised.drawing, part);
+  }
+
   #idOf(part: DiagramPart): string {
     return this.#partIds.get(part) ?? '';
   }
@@ -231,7 +250,10 @@ class Builder extends ElementRows {
         id,
         name: cluster.name,
         placement: cluster.placement,
-        members: cluster.members.map((member) => ({ component: this.#idOf(member) })),
+        members: cluster.members.map((member) => ({
+          component: this.#idOf(member),
+          learner: this.#statedOf(member)?.isLearner === true,
+        })),
       });
       this.#add(id, cluster.name, 'etcd-cluster', cluster.evidence, cluster.members[0]?.shapes[0]);
     }
@@ -263,18 +285,17 @@ class Builder extends ElementRows {
       if (!isForwarder(kind)) continue;
       const base = { id: this.#idOf(part), name: names.of(part) };
       const [address = ''] = part.addresses;
-      this.rows.endpoints.push(
-        !kindHas(kind, 'address')
-          ? { kind, ...base }
-          : kind === 'external-lb'
-            ? { kind, ...base, address }
-            : {
-                kind,
-                ...base,
-                provider: providerOf(part.label) ?? this.#provider ?? 'other',
-                address,
-              },
-      );
+      const row = !kindHas(kind, 'address')
+        ? { kind, ...base }
+        : kind === 'external-lb'
+          ? { kind, ...base, address }
+          : {
+              kind,
+              ...base,
+              provider: providerOf(part.label) ?? this.#provider ?? 'other',
+              address,
+            };
+      this.rows.endpoints.push({ ...row, ...this.#statedOf(part)?.settings });
       this.#addPart(part, base.id, kind);
     }
   }
@@ -328,6 +349,9 @@ class Builder extends ElementRows {
         for (const to of this.#storageTargets(outside, external, clusterIds)) this.#store(part, to);
       } else if (beside.some((each) => stacked.has(each))) {
         continue;
+      } else if (stored.size > 0) {
+        for (const to of this.#storageTargets([...stored], clusters, clusterIds))
+          this.#store(part, to);
       } else if (only !== undefined && others.length === 0) {
         this.#store(part, clusterIds.get(only) ?? '');
         this.#notes.storesIn(part, only.name);

@@ -22,7 +22,7 @@ const texts = localizedTexts({
 /**
  * Returns the etcd clusters of a diagram. Members on the hosts of masters form one stacked cluster,
  * unless a master is linked to a member on another host. The other members are external, with one
- * cluster for each box that contains only etcd.
+ * cluster for each box that contains only etcd. A layer of etcd is one cluster as it is drawn.
  */
 export function clustersOf(
   drawing: ReadDiagram,
@@ -31,8 +31,18 @@ export function clustersOf(
   relations: Relations,
 ): readonly DrawnCluster[] {
   const { outline } = drawing;
-  const members = parts.filter(({ kind }) => kind === 'etcd');
   const inBoxes = partsByBox(outline, parts);
+  const clusters = [...drawing.original.boxes.values()].flatMap(
+    ({ id, title, placement }): DrawnCluster[] => {
+      const inside = (inBoxes.get(id) ?? []).filter(({ kind }) => kind === 'etcd');
+      const name = title.slice(0, 80);
+      return placement === undefined || inside.length === 0
+        ? []
+        : [{ name, placement, members: inside, evidence: message(texts.box, { box: name }) }];
+    },
+  );
+  const inLayers = new Set(clusters.flatMap((cluster) => cluster.members));
+  const members = parts.filter((part) => part.kind === 'etcd' && !inLayers.has(part));
   const machines = new Map<DiagramPart, SubgraphBox | undefined>();
   const masterBeside = new Map<DiagramPart, DiagramPart | undefined>();
   for (const host of hosts) {
@@ -51,7 +61,6 @@ export function clustersOf(
   const stacked = members.filter(
     (member) => masterBeside.get(member) !== undefined && !linkedFromElsewhere.has(member),
   );
-  const clusters: DrawnCluster[] = [];
   if (stacked.length > 0) {
     const evidence = message(texts.stacked);
     clusters.push({ name: 'etcd', placement: 'stacked', members: stacked, evidence });

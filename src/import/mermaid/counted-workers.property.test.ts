@@ -44,7 +44,10 @@ it('imports counted workers from the copied text with their names and locations'
     fc.asyncProperty(
       lists,
       fc.constantFrom('cluster', 'cluster', 'failure-domains'),
-      fc.record({ language: fc.constantFrom('en', 'zh'), addresses: fc.boolean() }),
+      fc.record({
+        language: fc.constantFrom('en', 'zh'),
+        addresses: fc.constantFrom('api', 'all'),
+      }),
       async (list, view, options) => {
         const design = await listedDesign(list);
         const { text } = drawShortView(indexTopology(design), view, {
@@ -55,8 +58,8 @@ it('imports counted workers from the copied text with their names and locations'
         const parsed = await parseFlowchartInNode(text);
         if (!parsed.ok) throw new Error(text);
         const { topology } = readFlowchart(parsed.flowchart, 'copy').design;
-        expect(workersOf(topology, options.addresses)).toEqual(
-          workersOf(design, options.addresses),
+        expect(workersOf(topology, options.addresses === 'all')).toEqual(
+          workersOf(design, options.addresses === 'all'),
         );
         expect(topology.failureDomains).toHaveLength(design.failureDomains.length);
       },

@@ -1,5 +1,5 @@
 import type { FailureDomainKind } from '../../design/model/topology.ts';
-import type { Flowchart } from '../flowchart.ts';
+import type { Flowchart, StatedFacts } from '../flowchart.ts';
 import type { Correction } from './corrections.ts';
 import { expandOutline, type Expansion } from './expand.ts';
 import { outlineOf, type Outline } from './outline.ts';
@@ -40,4 +40,14 @@ export function roleOf({ expansion }: ReadDiagram, id: string): ShapeRole | unde
 
 export function domainOf(drawing: ReadDiagram, box: string): FailureDomainKind | undefined {
   return readingOf(drawing, box).domain;
+}
+
+/** The facts that a diagram by layers states about the shape of a component or endpoint. */
+export function statedFactsOf(
+  drawing: ReadDiagram,
+  { kind, shapes: [shape = ''] }: { readonly kind: string; readonly shapes: readonly string[] },
+): StatedFacts | undefined {
+  const stated = drawing.original.vertices.get(originOf(drawing, shape))?.stated;
+  // The user can correct the kind.
+  return stated?.roles[0] === kind ? stated : undefined;
 }

@@ -11,8 +11,8 @@ export interface DrawnDevice {
   readonly box: string | undefined;
 }
 
-/** The line that a view writes below the name of a device, whether its language is loaded or not. */
-const deviceLine = /\n(?:your device|你的设备)$/i;
+/** The line below the name of a device, in both languages. Releases up to 0.4 wrote “your device”. */
+const deviceLine = /\n(?:appliance|专用设备|your device|你的设备)$/i;
 
 /**
  * Takes the devices out of a flowchart. Their lines start at their endpoint instead, which has the

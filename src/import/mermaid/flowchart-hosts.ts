@@ -1,10 +1,10 @@
 import { failureDomainKinds, type FailureDomain } from '../../design/model/topology.ts';
-import { readCountedHosts } from '../../format/mermaid-hosts.ts';
+import { readCountedHosts, readNameEndings } from '../../format/mermaid-hosts.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { firstLine } from './roles.ts';
 import { workersIn } from './view-habits.ts';
 
-/** Gives each shape that counts workers the hosts that the comments of its text list. */
+/** Adds the facts in the comments of a text: the hosts that a shape counts, and the endings of names. */
 export function withHostsOfComments(flowchart: Flowchart, text: string): Flowchart {
   const lists = readCountedHosts(text);
   const vertices = flowchart.vertices.map((vertex) => {
@@ -13,7 +13,8 @@ export function withHostsOfComments(flowchart: Flowchart, text: string): Flowcha
       ? { ...vertex, hosts }
       : vertex;
   });
-  return { ...flowchart, vertices };
+  const nameEndings = readNameEndings(text).slice(0, 50);
+  return { ...flowchart, vertices, ...(nameEndings.length > 0 && { nameEndings }) };
 }
 
 /** The id of the n-th of the shapes that one with a count stands for, from 1. */

@@ -1,7 +1,12 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { deviceIdOf } from '../../design/model/devices.ts';
-import { noteClass } from '../../picture/mermaid/notes.ts';
-import { withoutVertices, type Flowchart, type FlowchartVertex } from '../flowchart.ts';
+import { diagramClasses } from '../../picture/mermaid/classes.ts';
+import {
+  withoutVertices,
+  type Flowchart,
+  type FlowchartVertex,
+  type NamedPlace,
+} from '../flowchart.ts';
 
 /** A note in a flowchart. */
 export interface DrawnNote {
@@ -10,6 +15,8 @@ export interface DrawnNote {
   readonly text: string;
   /** Id of the shape that a line joins it to, otherwise of the subgraph around it. */
   readonly on: string | undefined;
+  /** The host that its first line names, or the location with those around it. */
+  readonly places?: readonly NamedPlace[];
 }
 
 /** Takes the notes out of a flowchart, so that words such as “etcd” in them mean nothing. */
@@ -18,7 +25,7 @@ export function splitNotes(flowchart: Flowchart): {
   readonly notes: readonly DrawnNote[];
 } {
   const { vertices, edges, subgraphs } = flowchart;
-  const shapes = vertices.filter(isNote);
+  const shapes = vertices.filter(isNoteShape);
   const ids = new Set(shapes.map(({ id }) => id));
   const owners = new Map<string, string>();
   for (const { id, members } of subgraphs) for (const member of members) owners.set(member, id);
@@ -28,13 +35,18 @@ export function splitNotes(flowchart: Flowchart): {
   }
   return {
     rest: withoutVertices(flowchart, ids),
-    notes: shapes.map(({ id, label }) => ({ id, text: label, on: owners.get(id) })),
+    notes: shapes.map(({ id, label, stated }) => ({
+      id,
+      text: label,
+      on: owners.get(id),
+      ...(stated && { places: stated.places }),
+    })),
   };
 }
 
 /** A flag such as `note2>text]` is a note even without the class. */
-function isNote({ id, shape, classes }: FlowchartVertex): boolean {
-  return classes.includes(noteClass.name) || (shape === 'other' && /^note\d*$/i.test(id));
+export function isNoteShape({ id, shape, classes }: FlowchartVertex): boolean {
+  return classes.includes(diagramClasses.note.name) || (shape === 'other' && /^note\d*$/i.test(id));
 }
 
 /** The host, device or failure domain that a note on a shape with these elements belongs to. */

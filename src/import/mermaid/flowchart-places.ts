@@ -1,18 +1,17 @@
 import { failureDomainKindNames } from '../../design/model/kind-names.ts';
 import { failureDomainKinds, type FailureDomainKind } from '../../design/model/topology.ts';
-import { saysKind } from '../../picture/mermaid/frames.ts';
-import { flowchartLimits, type Flowchart, type FlowchartSubgraph } from '../flowchart.ts';
+import { saysKind } from '../../picture/mermaid/locations.ts';
+import {
+  flowchartLimits,
+  type Flowchart,
+  type FlowchartSubgraph,
+  type NamedPlace,
+} from '../flowchart.ts';
 import type { Correction } from './corrections.ts';
 import { boxesAround, outlineOf } from './outline.ts';
 import { domainOfTitle, firstLine, nameIn } from './roles.ts';
 import { domainOfId } from './view-habits.ts';
 import { countedPlaces } from './flowchart-hosts.ts';
-
-/** What a line of a label such as `in zone FRA-1` or `on host cp-1` names. */
-export interface NamedPlace {
-  readonly kind: FailureDomainKind | 'host';
-  readonly name: string;
-}
 
 /** By the id of a shape, the outermost place first. */
 export type NamedPlaces = ReadonlyMap<string, readonly NamedPlace[]>;
@@ -28,7 +27,7 @@ const chineseWords: Readonly<Record<NamedPlace['kind'], string>> = {
   switch: '交换机',
 };
 
-function placeInLine(line: string): NamedPlace | undefined {
+export function placeInLine(line: string): NamedPlace | undefined {
   const start = /^(?:in |on |位于 ?)/.exec(line)?.[0];
   if (start === undefined) return undefined;
   const text = line.slice(start.length).slice(0, 512);
@@ -48,6 +47,11 @@ export function splitPlaces(flowchart: Flowchart): {
 } {
   const places = new Map<string, readonly NamedPlace[]>();
   const vertices = flowchart.vertices.map((vertex) => {
+    if (vertex.stated !== undefined) {
+      if (vertex.stated.places.length > 0)
+        places.set(vertex.id, vertex.stated.places.slice(0, mostPlaces));
+      return vertex;
+    }
     const [name = '', ...lines] = vertex.label.split('\n');
     // A line such as `3 racks` only sums up the list.
     if (vertex.hosts?.some((host) => host.places.length > 0)) return { ...vertex, label: name };
@@ -108,13 +112,19 @@ export function findPlaces(
       let id = frames.get(key);
       if (id === undefined) {
         if (boxes.size >= flowchartLimits.subgraphs) break;
-        // No id of a text has a space. The kind is read from the beginning.
+        // No id of a text has a space.
         id = `${place.kind}${boxes.size} named`;
         frames.set(key, id);
         const around = boxes.get(zone ?? '');
         if (around !== undefined)
           boxes.set(around.id, { ...around, members: [...around.members, id] });
-        boxes.set(id, { id, title: place.name, members: [], ...(around && { parent: around.id }) });
+        boxes.set(id, {
+          id,
+          title: place.name,
+          members: [],
+          ...(place.kind !== 'host' && { domain: place.kind }),
+          ...(around && { parent: around.id }),
+        });
       }
       zone = id;
     }

@@ -1,7 +1,7 @@
-import type { Flowchart, FlowchartVertex } from '../flowchart.ts';
+import type { Flowchart, FlowchartVertex, FlowchartSubgraph } from '../flowchart.ts';
 
 /** A subgraph with its direct contents. */
-export interface SubgraphBox {
+export interface SubgraphBox extends Pick<FlowchartSubgraph, 'domain' | 'placement'> {
   readonly id: string;
   readonly title: string;
   readonly parent: string | undefined;
@@ -40,11 +40,17 @@ export function outlineOf(flowchart: Flowchart): Outline {
     const parent = boxOf.get(id);
     if (boxes.has(id)) return;
     if (parent !== undefined) add(parent);
-    const title = subgraphs.find((subgraph) => subgraph.id === id)?.title ?? id;
+    const {
+      title = id,
+      domain,
+      placement,
+    } = subgraphs.find((subgraph) => subgraph.id === id) ?? {};
     const inner = subgraphs.filter((subgraph) => boxOf.get(subgraph.id) === id);
     boxes.set(id, {
       id,
       title,
+      ...(domain && { domain }),
+      ...(placement && { placement }),
       parent,
       vertices: verticesIn.get(id) ?? [],
       boxes: inner.map((subgraph) => subgraph.id),

@@ -271,6 +271,14 @@ export function domainsOf(
     const parent = boxesAround(outline, box.id).find(
       ({ id }) => domainOf(drawing, id) !== undefined,
     );
-    return [{ box, kind, name: nameIn(box.title) || box.title, parent: parent?.id }];
+    const isStated = drawing.original.boxes.get(box.id)?.domain !== undefined;
+    return [
+      {
+        box,
+        kind,
+        name: isStated ? box.title : nameIn(box.title) || box.title,
+        parent: parent?.id,
+      },
+    ];
   });
 }

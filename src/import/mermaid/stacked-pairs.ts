@@ -26,6 +26,8 @@ export function stackedPairs(
     roleOfLabel(member.label) !== 'etcd' ||
     member.addresses.some((address) => !master.addresses.includes(address));
   const isStacked =
+    // A diagram by layers names the host of each member.
+    flowchart.vertices.every(({ stated }) => stated === undefined) &&
     pairs.size === masters.length &&
     pairs.size === parts.filter(({ kind }) => kind === 'etcd').length &&
     // One line between two layers says nothing, unless the members are counted.

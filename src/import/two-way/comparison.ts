@@ -1,4 +1,4 @@
-import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../flowchart.ts';
+import type { Flowchart, FlowchartEdge, FlowchartVertex, StatedFacts } from '../flowchart.ts';
 import { outlineOf } from '../mermaid/outline.ts';
 
 /** A vertex or subgraph of a text. */
@@ -10,6 +10,7 @@ export interface TextShape {
   readonly parent: string | undefined;
   readonly form: FlowchartVertex['shape'] | 'box';
   readonly classes: readonly string[];
+  readonly stated?: StatedFacts | undefined;
 }
 
 export interface Chart {
@@ -26,8 +27,18 @@ export function chartOf(flowchart: Flowchart): Chart {
   for (const { id, title, parent } of boxes.values()) {
     shapes.set(id, { id, box: true, label: title, parent, form: 'box', classes: [] });
   }
-  for (const { id, label, shape, classes } of flowchart.vertices) {
-    shapes.set(id, { id, box: false, label, parent: boxOf.get(id), form: shape, classes });
+  for (const { id, label, shape, classes, stated } of flowchart.vertices) {
+    // A component without its own name is not renamed with its host.
+    const own = stated?.isUnnamed === true ? id : label;
+    shapes.set(id, {
+      id,
+      box: false,
+      label: own,
+      parent: boxOf.get(id),
+      form: shape,
+      classes,
+      stated,
+    });
   }
   const children = new Map<string, TextShape[]>();
   for (const shape of shapes.values()) {
@@ -97,6 +108,7 @@ function isAlike(
 ): boolean {
   const placed = b.parent === undefined ? undefined : (before.get(b.parent) ?? null);
   if (a.form !== b.form || a.parent !== placed) return false;
+  if (a.stated?.roles[0] !== b.stated?.roles[0]) return false;
   if (a.box) {
     const inside = new Set((old.children.get(a.id) ?? []).map(({ id }) => id));
     const kept = (edited.children.get(b.id) ?? []).filter(({ id }) => inside.has(id));

@@ -2,8 +2,10 @@ import type { DropTarget } from '../../design/commands/command.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { oneLine } from '../mermaid/readings.ts';
+import { firstLine } from '../mermaid/roles.ts';
 import { workersIn } from '../mermaid/view-habits.ts';
 import type { TextShape } from './comparison.ts';
+import { findNamedPlace } from './place-edits.ts';
 import type { TextEdits } from './text-edits.ts';
 
 /** Maximum number of workers to add at once, in case of a typing error. */
@@ -27,7 +29,7 @@ export function planCount(
   is: TextShape,
   around: ShapeMeaning | undefined,
 ): boolean {
-  const [before, after] = [workersIn(was.label), workersIn(is.label)];
+  const [before, after] = [was, is].map(({ label }) => workersIn(firstLine(label)));
   if (before === undefined || after === undefined) return false;
   const label = oneLine(is.label);
   if (after < before) {
@@ -38,7 +40,8 @@ export function planCount(
     plan.note(texts.tooMany, { label, most: mostAtOnce });
     return true;
   }
-  const domain = around?.elements.find((id) => plan.index.domains.has(id));
+  const named = findNamedPlace(plan.index, is.stated?.places ?? [])?.id ?? '';
+  const domain = [named, ...(around?.elements ?? [])].find((id) => plan.index.domains.has(id));
   for (let n = before; n < after; n += 1) {
     const failureDomain = domain ?? emptiestPlace(plan);
     const target: DropTarget = failureDomain === undefined ? {} : { failureDomain };

@@ -1,6 +1,8 @@
 import { deviceIdOf } from '../../design/model/devices.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { DrawnDevice } from '../mermaid/flowchart-devices.ts';
+import type { NamedPlaces } from '../mermaid/flowchart-places.ts';
+import { findNamedPlace } from './place-edits.ts';
 import type { KnownShapes } from './text-edits.ts';
 
 const texts = localizedTexts({
@@ -12,6 +14,7 @@ export function planDevices(
   { plan, before, oldShapes, shapes }: KnownShapes,
   old: readonly DrawnDevice[],
   edited: readonly DrawnDevice[],
+  places: NamedPlaces,
 ): void {
   const elementsOf = (shape = ''): readonly string[] => shapes.get(shape)?.elements ?? [];
   const domainOf = ({ box }: DrawnDevice): string | undefined =>
@@ -21,7 +24,7 @@ export function planDevices(
     const own = plan.topology.endpoints.filter(({ kind }) => kind === 'external-lb');
     const endpoint = (own.find(({ id }) => elementsOf(is.endpoint).includes(id)) ?? own[0])?.id;
     const { name } = is;
-    const failureDomain = domainOf(is);
+    const failureDomain = domainOf(is) ?? findNamedPlace(plan.index, places.get(is.id) ?? [])?.id;
     const place = failureDomain === undefined ? {} : { failureDomain };
     if (endpoint === undefined) plan.note(texts.noEndpoint, { name });
     else plan.run({ type: 'add-device', endpoint, name, ...place }, name);

@@ -77,6 +77,8 @@ export function planEdges(edit: EdgeEdit): void {
     if (previous?.dotted === joint.dotted) continue;
     const a = meaningOf(joint.a);
     const b = meaningOf(joint.b);
+    // A guest stays in the text when its host is deleted, but it has gone with the host.
+    if ([a, b].some((each) => each?.elements.every((id) => !plan.index.elements.has(id)))) continue;
     if (previous !== undefined) restyle(plan, a, b, joint.dotted, ends(joint));
     else draw(plan, a, b, joint.dotted, ends(joint));
   }
@@ -221,7 +223,7 @@ function restyle(
     plan.run({ type: 'update-element', collection: 'links', id: link.id, patch }, what(names));
   }
   if (links.length === 0 && membershipsBetween(plan.index, a, b).length > 0) {
-    plan.note(texts.holder, names);
+    plan.noteIfUnchanged(texts.holder, names);
   }
 }
 

@@ -1,7 +1,10 @@
+import { sameValue } from '../../design/diff/same-value.ts';
+import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
 import { ownerAmong, type DrawnNote } from '../mermaid/flowchart-notes.ts';
 import { oneLine } from '../mermaid/readings.ts';
+import { findNamedPlace } from './place-edits.ts';
 import type { KnownShapes } from './text-edits.ts';
 
 const texts = localizedTexts({
@@ -14,7 +17,8 @@ export function planNotes(
   old: readonly DrawnNote[],
   edited: readonly DrawnNote[],
 ): void {
-  const ownerOf = ({ on = '' }: DrawnNote): string | undefined =>
+  const ownerOf = ({ on = '', places = [] }: DrawnNote): string | undefined =>
+    findNamedPlace(withDeviceCards(plan.index), places)?.id ??
     ownerAmong(plan.index, (shapes.get(on) ?? oldShapes.get(on))?.elements ?? []);
   const startOf = ({ text }: DrawnNote): string => [...oneLine(text)].slice(0, 30).join('');
   const left = new Map(edited.filter(({ text }) => text !== '').map((note) => [note.id, note]));
@@ -34,7 +38,7 @@ export function planNotes(
       else plan.run({ type: 'update-note', id, text: is.text }, startOf(is));
     }
     const place = is.on === undefined ? undefined : (before.get(is.on) ?? null);
-    if (place !== was.on && ownerOf(is) !== note.on) {
+    if ((place !== was.on || !sameValue(was.places, is.places)) && ownerOf(is) !== note.on) {
       plan.run({ type: 'update-note', id, on: ownerOf(is) ?? null }, startOf(is));
     }
   }

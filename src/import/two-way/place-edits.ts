@@ -1,7 +1,9 @@
-import { domainChain } from '../../design/graph/topology-index.ts';
+import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { deviceIdOf } from '../../design/model/devices.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import type { NamedPlace, NamedPlaces } from '../mermaid/flowchart-places.ts';
+import type { FailureDomain, Host } from '../../design/model/topology.ts';
+import type { NamedPlace } from '../flowchart.ts';
+import type { NamedPlaces } from '../mermaid/flowchart-places.ts';
 import type { KnownShapes } from './text-edits.ts';
 
 const texts = localizedTexts({
@@ -26,29 +28,37 @@ export function planNamedPlaces(
     const component = elements.find((id) => index.components.has(id));
     const host = deviceIdOf(elements[0] ?? '') ?? elements.find((id) => index.hosts.has(id));
     const last = is.at(-1);
-    const isNamed = ({ kind, name }: NamedPlace, { id }: { readonly id: string }): boolean =>
-      domainChain(index, id).some((each) => each.kind === kind && each.name.trim() === name);
-    const to =
-      last?.kind === 'host'
-        ? index.topology.hosts.find(({ name }) => name.trim() === last.name)
-        : // Of two racks with one name, the one in the named zone.
-          index.topology.failureDomains
-            .filter(({ kind, name }) => kind === last?.kind && name.trim() === last.name)
-            .toSorted(
-              (a, b) =>
-                is.filter((each) => isNamed(each, b)).length -
-                is.filter((each) => isNamed(each, a)).length,
-            )[0];
+    const to = findNamedPlace(index, is);
+    const isHost = index.hosts.has(to?.id ?? '');
     if (last !== undefined && to === undefined) {
       plan.note(texts.unknown, { shape, place: last.name });
     } else if (last === undefined && needsNoPlace(shape)) {
       continue;
-    } else if (host !== undefined && last?.kind !== 'host') {
+    } else if (host !== undefined && !isHost) {
       plan.run({ type: 'move-host', host, failureDomain: to?.id ?? null }, shape);
-    } else if (component !== undefined) {
-      const target =
-        to === undefined ? {} : last?.kind === 'host' ? { host: to.id } : { failureDomain: to.id };
+    } else if (component !== undefined && index.components.get(component)?.host !== to?.id) {
+      const target = to === undefined ? {} : isHost ? { host: to.id } : { failureDomain: to.id };
       plan.run({ type: 'move-component', component, target }, shape);
     }
   }
+}
+
+/** The host or location that the last of `places` names. `in R1` also finds a rack if no zone has that name. */
+export function findNamedPlace(
+  index: TopologyIndex,
+  places: readonly NamedPlace[],
+): Host | FailureDomain | undefined {
+  const last = places.at(-1);
+  const hasName = ({ name }: Host | FailureDomain): boolean => name.trim() === last?.name;
+  const host = last?.kind === 'host' ? index.topology.hosts.find(hasName) : undefined;
+  const isVague = last?.kind === 'zone' || last?.kind === 'host';
+  // Of two racks with one name, the one in the named zone.
+  const matches = ({ id }: FailureDomain): number =>
+    places.filter(({ kind, name }) =>
+      domainChain(index, id).some((each) => each.kind === kind && each.name.trim() === name),
+    ).length;
+  const domains = index.topology.failureDomains.filter(
+    (each) => hasName(each) && (isVague || each.kind === last?.kind),
+  );
+  return host ?? domains.toSorted((a, b) => matches(b) - matches(a))[0];
 }

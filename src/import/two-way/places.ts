@@ -32,6 +32,9 @@ export function planMoves(edit: PlaceEdit): void {
     const was = old.shapes.get(comparison.before.get(shape.id) ?? '');
     // Edges that still use the old id of a renamed box look like a shape outside all boxes.
     if (was?.box === true && !shape.box) continue;
+    // The frame of a layer is no location.
+    if (was?.stated !== undefined && (shape.parent === undefined || was.parent === undefined))
+      continue;
     if (was === undefined || !isMoved(edit, was, shape)) continue;
     planMove(edit, shape, shapes.get(shape.id), was);
   }
@@ -89,7 +92,7 @@ function planMove(
   } else if (host !== undefined && (free || toDomain !== undefined)) {
     run({ type: 'move-host', host, failureDomain: toDomain ?? null });
   } else if (component !== undefined && toCluster !== undefined) {
-    if (!joinCluster(plan, component, toCluster, label)) {
+    if (!moveToCluster(plan, component, toCluster, label)) {
       plan.note(texts.nowhere, { shape: label, place: placeName(edited, shape) });
     }
   } else if (component !== undefined && toHost !== undefined) {
@@ -115,7 +118,12 @@ function placeName(edited: Chart, shape: TextShape): string {
 }
 
 /** Moves an etcd member from its cluster to another one. */
-function joinCluster(plan: TextEdits, component: string, to: string, label: string): boolean {
+export function moveToCluster(
+  plan: TextEdits,
+  component: string,
+  to: string,
+  label: string,
+): boolean {
   const { index } = plan;
   const target = index.clusters.get(to);
   if (index.components.get(component)?.kind !== 'etcd' || target === undefined) return false;

@@ -10,16 +10,19 @@ import { viewIds, type ShapeMeaning, type ViewId } from '../../picture/mermaid/v
 import { printMermaidFlowchart, type MermaidStatement } from '../../format/mermaid-text.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Flowchart } from '../flowchart.ts';
-import { withoutJunctions } from '../mermaid/flowchart-junctions.ts';
 import { verbatim } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { withoutLayers } from '../mermaid/layers/without-layers.ts';
 import { chartOf, type TextShape } from './comparison.ts';
 import { reconcileTextEdits, type KnownText } from './reconcile.ts';
 
 const design = fc.oneof(arbitraryDesign, arbitrarySoundDesign);
 
 async function known(topology: Topology, view: ViewId): Promise<KnownText> {
-  const drawn = drawView(indexTopology(topology), view, { language: 'en' });
+  const drawn = drawView(indexTopology(topology), view, {
+    language: 'en',
+    ...(view !== 'cluster' && { detail: 'components' }),
+  });
   return { flowchart: await flowchartOf(drawn.text), shapes: drawn.shapes };
 }
 
@@ -44,7 +47,8 @@ function textOf(flowchart: Flowchart): string {
     direction: flowchart.direction === 'LR' ? 'LR' : 'TD',
     statements: [
       ...[...shapes.values()].filter(({ parent }) => parent === undefined).map(print),
-      ...flowchart.edges.map(({ from, to, stroke, arrows }): MermaidStatement => ({
+      ...flowchart.edges.map(({ from, to, stroke, arrows, label = '' }): MermaidStatement => ({
+        label,
         kind: 'edge',
         from: [from],
         to: [to],
@@ -63,9 +67,9 @@ function saidBy({ flowchart, shapes }: KnownText): readonly string[] {
   const said = [...chart.shapes.values()]
     .filter(({ id }) => shapes.get(id)?.part === false)
     .map(({ id, label, parent }) => `${key(id)} “${label}” in ${key(parent)}`);
-  // Lines through a dot say the same as direct ones.
-  const lines = withoutJunctions(flowchart)
-    .edges.filter(
+  // Lines to a frame say the same as direct ones.
+  const lines = withoutLayers(flowchart)
+    .rest.edges.filter(
       ({ from, to }) => shapes.get(from)?.part === false && shapes.get(to)?.part === false,
     )
     .map(({ from, to, stroke }) => `${[key(from), key(to)].toSorted().join(' – ')} ${stroke}`);

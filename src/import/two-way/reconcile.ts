@@ -1,18 +1,26 @@
 import type { Command } from '../../design/commands/command.ts';
+import type { Localized, Message } from '../../design/model/message.ts';
 import type { ShapeMeaning, ViewId, ViewOptions } from '../../picture/mermaid/view.ts';
 import type { Flowchart } from '../flowchart.ts';
-import type { Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { splitDevices } from '../mermaid/flowchart-devices.ts';
 import { withoutJunctions } from '../mermaid/flowchart-junctions.ts';
 import { splitNotes } from '../mermaid/flowchart-notes.ts';
 import { splitPlaces } from '../mermaid/flowchart-places.ts';
+import { withoutLayers } from '../mermaid/layers/without-layers.ts';
+import { oneLine } from '../mermaid/readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
 import { chartOf, compareCharts } from './comparison.ts';
 import { planCount } from './counts.ts';
 import { planDevices } from './device-edits.ts';
 import { planEdges } from './edges.ts';
 import { planLabel } from './labels.ts';
+import {
+  planNewInLayers,
+  planNewLocations,
+  planStatedFacts,
+  withoutRefusedEdits,
+} from './layer-edits.ts';
 import { planNewShapes } from './new-shapes.ts';
 import { planNotes } from './note-edits.ts';
 import { planNamedPlaces } from './place-edits.ts';
@@ -49,7 +57,10 @@ export function reconcileTextEdits(
   text: Flowchart,
 ): Reconciled {
   const plan = new TextEdits(base);
-  const [oldParts, editedParts] = [takenApart(known.flowchart), takenApart(text)];
+  const { rest: oldPlain, remarks: oldRemarks } = withoutLayers(known.flowchart);
+  const { rest, remarks } = withoutLayers(text, known.flowchart);
+  const editedPlain = withoutRefusedEdits(plan, oldPlain, rest);
+  const [oldParts, editedParts] = [takenApart(oldPlain), takenApart(editedPlain)];
   const old = chartOf(oldParts.rest);
   const edited = chartOf(editedParts.rest);
   const comparison = compareCharts(old, edited);
@@ -62,17 +73,26 @@ export function reconcileTextEdits(
   const added = new Set(comparison.added.map(({ id }) => id));
   const places = { plan, old, edited, comparison, oldShapes: known.shapes, shapes };
 
-  planNewShapes({ plan, view, edited, added, shapes, made });
+  const newShapes = { plan, view, edited, added, shapes, made };
+  planNewLocations(plan, oldPlain, editedPlain);
+  planNewShapes(newShapes);
+  planNewInLayers(newShapes);
   planMoves(places);
   const changed = [...edited.shapes.values()].flatMap((is) => {
     const was = old.shapes.get(comparison.before.get(is.id) ?? '');
-    return was === undefined || was.label === is.label ? [] : [{ was, is }];
+    return was === undefined || was.label === is.label || is.stated?.isUnnamed === true
+      ? []
+      : [{ was, is }];
   });
   const relabelled = new Set(changed.map(({ is }) => shapes.get(is.id)?.elements[0] ?? ''));
   for (const { was, is } of changed) {
     const meaning = shapes.get(is.id);
     const isCount = meaning === undefined && planCount(plan, was, is, shapes.get(is.parent ?? ''));
     if (!isCount) planLabel(plan, meaning, was, is, relabelled);
+  }
+  for (const is of edited.shapes.values()) {
+    const was = old.shapes.get(comparison.before.get(is.id) ?? '');
+    if (was !== undefined) planStatedFacts(plan, shapes.get(is.id)?.elements ?? [], was.stated, is);
   }
   const meanings = { plan, before: comparison.before, shapes, oldShapes: known.shapes };
   const isInFrame = (id: string): boolean => {
@@ -91,7 +111,7 @@ export function reconcileTextEdits(
   );
   planRemovals(places);
   planEdges({ ...meanings, old, edited, made });
-  planDevices(meanings, oldParts.devices, editedParts.devices);
+  planDevices(meanings, oldParts.devices, editedParts.devices, editedParts.places);
   planNotes(meanings, oldParts.notes, editedParts.notes);
   const direction = directionOf(text.direction);
   if (direction !== directionOf(known.flowchart.direction)) {
@@ -104,7 +124,27 @@ export function reconcileTextEdits(
   );
   if (isListEdited && plan.commands.length === 0)
     plan.note({ en: 'Comments do not change the design. Edit these workers in “Hosts”.' }, {});
-  return { commands: plan.commands, notes: plan.notes, topology: plan.topology };
+  const drawnLabels = new Set(labelsIn(known.flowchart));
+  const typed = labelsIn(text).find((label) => !drawnLabels.has(label));
+  const isLayered = oldPlain !== known.flowchart;
+  if (isLayered && typed !== undefined && plan.notes.length === 0)
+    plan.noteIfUnchanged(followsDesign, { label: oneLine(typed) });
+  const notes = [
+    ...plan.notes,
+    ...remarks.filter((each) => !oldRemarks.some((other) => sameValue(each, other))),
+  ];
+  return { commands: plan.commands, notes, topology: plan.topology };
+}
+
+const followsDesign: Localized = {
+  en: '“{label}” changes nothing, because these words follow from the design. Edit the shape of a host instead.',
+};
+
+function labelsIn({ vertices, edges, subgraphs }: Flowchart): string[] {
+  return [
+    ...[...vertices, ...edges].flatMap(({ label }) => label ?? []),
+    ...subgraphs.map(({ title }) => title),
+  ];
 }
 
 /** Notes, devices and the places in labels are no shapes of elements, so they are compared on their own. */

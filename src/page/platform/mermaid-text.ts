@@ -2,6 +2,7 @@ import { createStore } from 'zustand';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { viewIds } from '../../design/model/schema/views.ts';
 import { mermaidBlock } from '../../picture/files/formats/markdown.ts';
+import { widelyKnown } from '../../picture/files/page-text.ts';
 import { drawShortView, firstViewOf, offeredViews } from '../../picture/mermaid/short-view.ts';
 import type { Diagram, ViewId } from '../../picture/mermaid/view.ts';
 import { topologyIndex, type Workspace } from './react/workspace.tsx';
@@ -54,6 +55,7 @@ export function mermaidToCopy({ document, session, preferences }: Workspace): st
     addresses: mermaidAddresses,
     direction: mermaidDirections[view],
   };
-  const text = work?.drafts?.[view]?.text ?? shownText(drawShortView(index, view, options));
+  const text =
+    work?.drafts?.[view]?.text ?? widelyKnown(shownText(drawShortView(index, view, options)));
   return mermaidAsMarkdown ? mermaidBlock(text) : text;
 }

@@ -1,5 +1,5 @@
 import { textUpTo } from '../../design/model/schema/primitives.ts';
-import { pictureThemes, viewIds } from '../../design/model/schema/views.ts';
+import { pictureThemes, viewIds, shownAddresses } from '../../design/model/schema/views.ts';
 import { z } from '../../design/model/schema/z.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { languages } from '../../design/model/message.ts';
@@ -51,7 +51,10 @@ const preferencesSchema = z.object({
   backupDue: z.catch(z.nullable(z.number()), null),
   /** The options of the Mermaid panel. A view without a direction has its own default. */
   mermaidComponents: z.catch(z.boolean(), false),
-  mermaidAddresses: z.catch(z.boolean(), false),
+  /** Releases up to 0.4 stored `true` for all addresses. */
+  mermaidAddresses: z.catch(z.enum(shownAddresses), ({ value }) =>
+    value === true ? 'all' : 'api',
+  ),
   mermaidDirections: z.catch(z.partialRecord(z.enum(viewIds), z.enum(['LR', 'TD'])), {}),
   mermaidAsMarkdown: z.catch(z.boolean(), false),
 });

@@ -2,15 +2,15 @@ import type { Diagram } from '../mermaid/view.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { designLines, withDesign } from '../mermaid/design-comment.ts';
 import type { DocJob } from './doc-format.ts';
-import { pageText, widelyKnown } from './page-text.ts';
+import { widelyKnown } from './page-text.ts';
 
 /** Lengths of a diagram up to which Gitea draws it, and GitLab without being asked. */
 const siteLimits = { gitea: 5_000, gitlab: 2_000 } as const;
 
 const texts = localizedTexts({
   gitlab:
-    'The diagram has {count} characters. GitLab draws more than {gitlab} only on request. Choose the detail “roles”, another view or SVG for a shorter page.',
-  long: 'The diagram has {count} characters. Gitea does not draw more than {gitea}, and GitLab draws more than {gitlab} only on request. Choose the detail “roles”, another view or SVG for a shorter page.',
+    'The diagram has {count} characters. GitLab draws more than {gitlab} only on request. Choose another view or SVG for a shorter page.',
+  long: 'The diagram has {count} characters. Gitea does not draw more than {gitea}, and GitLab draws more than {gitlab} only on request. Choose another view or SVG for a shorter page.',
 });
 
 /**
@@ -36,7 +36,7 @@ export interface PageDiagram {
  * Inside the diagram it would count as its text, and sites refuse long ones.
  */
 export function diagramForPage(job: DocJob): PageDiagram {
-  const text = pageText(job);
+  const text = widelyKnown(job.diagram.text);
   const { notes } = job.diagram;
   const count = text.length;
   return {

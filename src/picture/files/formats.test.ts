@@ -8,7 +8,7 @@ import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { withoutDesign } from '../../testing/without-design.ts';
 import { readDesignComment } from '../mermaid/design-comment.ts';
 import { formatIds, type DocJob, type FormatId } from './doc-format.ts';
-import { pageText } from './page-text.ts';
+import { widelyKnown } from './page-text.ts';
 import { docFormats } from './registry.ts';
 
 async function text(format: FormatId, from: DocJob): Promise<string> {
@@ -24,11 +24,11 @@ describe('text for pages', () => {
   it('is the diagram inside the markup of its format', async () => {
     const from = quickJob(hostileDesign);
     const plain = await text('mermaid', from);
-    expect(withoutDesign(plain)).toBe(from.diagram.text);
+    const page = widelyKnown(from.diagram.text);
+    expect(withoutDesign(plain)).toBe(page);
     const back = readDesignComment(plain, 'x.mmd')?.design;
     expect(back?.ok === true && encodeTopology(back.topology)).toBe(from.carried?.word);
-    const page = pageText(from);
-    const design = plain.slice(from.diagram.text.length).trimEnd().replace(/^%% /gm, '');
+    const design = plain.slice(page.length).trimEnd().replace(/^%% /gm, '');
     expect(await text('markdown', from)).toBe(
       `\`\`\`mermaid\n${page}\`\`\`\n<!-- ${design}\n-->\n`,
     );
@@ -61,7 +61,7 @@ describe('text for pages', () => {
 
 it.each([
   [3, ''],
-  [31, 'GitLab'],
+  [21, 'GitLab'],
   [91, 'Gitea'],
 ])('says which sites do not draw a diagram with %i masters', async (masters, site) => {
   const from = quickJob(topology().stacked(masters).loadBalancers(2).build());

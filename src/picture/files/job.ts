@@ -1,5 +1,5 @@
 import { drawView, viewOf } from '../mermaid/registry.ts';
-import { describeCounts } from '../mermaid/summary.ts';
+import { describeCounts } from '../mermaid/words.ts';
 import { viewOptions, type AskedOptions } from '../mermaid/view-options.ts';
 import type { ViewId } from '../mermaid/view.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';

@@ -8,18 +8,18 @@ import { topology } from '../../testing/topology-builder.ts';
 import { drawView } from '../mermaid/registry.ts';
 import { viewIds } from '../mermaid/view.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { pageText, widelyKnown } from './page-text.ts';
+import { widelyKnown } from './page-text.ts';
 
 it('tells screen readers what the diagram shows', () => {
   const design = topology().loadBalancers(2).stacked(1).build();
-  const text = pageText(quickJob(design));
+  const text = quickJob(design).diagram.text;
   expect(text).toMatch(
-    /^flowchart LR\n {4}accTitle: Cluster\n {4}accDescr: 2 load balancers, 1 master, 1 etcd member\n/,
+    /^flowchart TD\n {4}accTitle: Cluster\n {4}accDescr: 2 load balancers, 1 master, 1 etcd member\n/,
   );
-  expect(pageText(quickJob(design, { language: 'zh' }))).toContain(
+  expect(quickJob(design, { language: 'zh' }).diagram.text).toContain(
     'accDescr: 2 台负载均衡器、1 个 master、1 个 etcd 成员\n',
   );
-  expect(pageText(quickJob(topology().build()))).not.toContain('accDescr');
+  expect(quickJob(topology().build()).diagram.text).not.toContain('accDescr');
 });
 
 it('keeps shapes in order with links that every Mermaid knows and does not draw', async () => {

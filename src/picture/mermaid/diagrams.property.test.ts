@@ -102,13 +102,12 @@ const anyTopology: fc.Arbitrary<Topology> = fc
 /** The elements of the text, counted from its lines. */
 function declared(text: string): { boxes: number; vertices: number; edges: number } {
   const lines = text.split('\n').map((line) => line.trim());
-  const isEdge = (line: string): boolean => / (?:<?-[-.]+>?|-{3,})(?:\|vrrp\|)? /.test(bare(line));
+  const isEdge = (line: string): boolean => / (?:<?-[-.]+>?|-{3,})(?:\|[^|]*\|)? /.test(bare(line));
   const bare = (line: string): string => line.replace(/"[^"]*"/g, '');
-  const edges = lines.filter(isEdge).map((line) => bare(line).split(/ [<>.-]+(?:\|vrrp\|)? /));
+  const edges = lines.filter(isEdge).map((line) => bare(line).split(/ [<>.-]+(?:\|[^|]*\|)? /));
   const sequences = lines.filter((line) => bare(line).includes(' ~~~ '));
   return {
     boxes: lines.filter((line) => line.startsWith('subgraph ')).length,
-    // A frame names the ids of its shapes again.
     vertices: new Set(
       lines
         .filter(
@@ -116,7 +115,9 @@ function declared(text: string): { boxes: number; vertices: number; edges: numbe
             line !== '' &&
             !isEdge(line) &&
             !sequences.includes(line) &&
-            !/^(?:flowchart|direction|subgraph|end$|classDef)/.test(line),
+            !/^(?:flowchart|direction|subgraph|end$|class(?:Def)? |acc(?:Title|Descr):|%%)/.test(
+              line,
+            ),
         )
         .map((line) => /^[\w-]+/.exec(line)?.[0]),
     ).size,
@@ -149,7 +150,8 @@ it('Mermaid reads the diagram of any design correctly', async () => {
           vertices: [...db.getVertices().keys()].filter((id) => !boxes.has(id)).length,
           edges: db.getEdges().length,
         }).toEqual(declared(text));
-        expect(text).not.toMatch(/^\s*(?:click|linkStyle|style|%%\{)/m);
+        const spacing = /^ {4}%%\{init: \{"flowchart": \{(?:"\w+":\d+,?){4}\} \} \}%%$/m;
+        expect(text.replace(spacing, '')).not.toMatch(/^\s*(?:click|linkStyle|style|%%\{)/m);
         expect(text).not.toMatch(/<(?!br\/>|-)/);
       },
     ),

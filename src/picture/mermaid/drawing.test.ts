@@ -40,6 +40,6 @@ describe('names in a diagram', () => {
       drawView(indexTopology(each), 'cluster', {}).text.split('\n'),
     );
     const added = rest?.filter((line) => all?.includes(line) !== true);
-    expect(added?.filter((line) => line.includes('['))).toEqual([]);
+    expect(added?.filter((line) => line.includes(':::'))).toEqual([]);
   });
 });

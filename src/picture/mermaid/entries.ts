@@ -1,7 +1,9 @@
+import { possibleHolders } from '../../design/graph/connections.ts';
 import { addressIn, dnsNameOf } from '../../design/graph/endpoint-target.ts';
 import { backendsOf, vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { shownKind } from '../../design/model/installer.ts';
 import type { Localized } from '../../design/model/message.ts';
+import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import type { Endpoint, ForwardsLink, VipEndpoint } from '../../design/model/topology.ts';
 import { meaningOfElements, mermaidVertex, type DiagramWriter, type Fan } from './drawing.ts';
 
@@ -19,7 +21,7 @@ const kindLabels: Readonly<Record<Endpoint['kind'], Localized>> = {
 };
 
 /**
- * Draws an endpoint as a shape and returns its links. A VIP is linked to the load balancer that
+ * Draws an endpoint as a shape and returns its links. A VIP is linked to the host that
  * holds it and, with dotted lines, to its standbys.
  */
 export function drawEndpoint(
@@ -27,24 +29,22 @@ export function drawEndpoint(
   index: TopologyIndex,
   endpoint: Endpoint,
   shapes: Shapes,
-  style: Fan['style'] = {},
 ): Fan[] {
   const id = drawing.id(drawing.name(endpoint), meaningOfElements(endpoint));
   drawing.statements.push(mermaidVertex(id, endpointLabel(drawing, index, endpoint), 'round'));
   const shapesOf = (ids: readonly string[]): string[] =>
     ids.flatMap((each) => shapes.get(each) ?? []);
-  if (endpoint.kind === 'vip') {
-    const [holder, ...others] = shapesOf(vipMembers(index, endpoint).map((member) => member.id));
+  if (hasHolders(endpoint)) {
+    const [holder, ...others] = shapesOf(
+      possibleHolders(index, endpoint).map((member) => member.id),
+    );
     if (holder === undefined) return [];
     return [
-      { from: id, to: [holder], style },
-      { from: id, to: others, style: { ...style, line: 'dotted' } },
+      { from: id, to: [holder], style: {} },
+      { from: id, to: others, style: { line: 'dotted' } },
     ];
   }
-  if (endpoint.kind === 'kube-vip') {
-    return [{ from: id, to: shapesOf(endpoint.members), style }];
-  }
-  return forwardFans(index, endpoint.id, id, shapes, style);
+  return forwardFans(index, endpoint.id, id, shapes);
 }
 
 /**
@@ -74,10 +74,9 @@ function endpointLabel(drawing: DiagramWriter, index: TopologyIndex, endpoint: E
   const address = addressIn(endpoint) ?? index.topology.cluster.endpoint;
   const name = drawing.name(endpoint);
   const kind = drawing.say(kindLabels[shownKind(index.topology.cluster, endpoint.kind)]);
-  const named = drawing.options.beforeHostIds === true ? `${kind} ${name}` : `${name} (${kind})`;
-  const first = name.toLowerCase().includes(kind.toLowerCase()) ? name : named;
-  const dnsName = drawing.options.beforeNotes === true ? '' : dnsNameOf(index, endpoint);
-  const below = [dnsName, address].filter((line) => line !== '');
+  const first = name.toLowerCase().includes(kind.toLowerCase()) ? name : `${name} (${kind})`;
+  if (drawing.options.addresses === 'none') return first;
+  const below = [dnsNameOf(index, endpoint), address].filter((line) => line !== '');
   return [first, ...below.map((line) => drawing.clip(line))].join('\n');
 }
 

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { domainChain, indexTopology } from '../../design/graph/topology-index.ts';
+import { shortHostName } from '../../design/layout/short-names.ts';
 import { detailLevels, groupings, type Topology } from '../../design/model/topology.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
 import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
@@ -39,7 +40,7 @@ it('gives a host one id, and its name as label, in all views', () => {
             const label = new RegExp(`^ *(?:subgraph )?${id}(?:[[("]+([\\w.-]+)|$)`, 'm').exec(
               text,
             );
-            expect(label?.[1] ?? id).toBe(host.name);
+            expect([host.name, shortHostName(index, host.name)]).toContain(label?.[1] ?? id);
           }
         }
       }
@@ -55,7 +56,7 @@ it('lists the masters in the order of their hosts', () => {
   fc.assert(
     fc.property(ordinaryDesign, views, (built, view) => {
       const index = indexTopology({ ...built, components: built.components.toReversed() });
-      const { text } = drawShortView(index, view, { language: 'en', components: false });
+      const { text } = drawView(index, view, { grouping: 'host' });
       const places = built.hosts
         .filter(({ id }) => index.controlPlanes.some(({ host }) => host === id))
         .map(({ name }) => text.search(new RegExp(`^ *${name.replace('.', '-')}[[(]`, 'm')));
@@ -89,7 +90,7 @@ it('imports the text of the cluster as the design that it shows', async () => {
   const options = fc.record({
     language: fc.constantFrom('en', 'zh'),
     components: fc.boolean(),
-    addresses: fc.boolean(),
+    addresses: fc.constantFrom('none', 'api', 'all'),
   });
   await fc.assert(
     fc.asyncProperty(ordinaryDesign, options, async (design, asked) => {
@@ -97,7 +98,7 @@ it('imports the text of the cluster as the design that it shows', async () => {
       const read = readFlowchart(await flowchartOf(text), 'page');
       expect(read.ok).toBe(true);
       const [back, shown] = [read.design.topology, design].map((each) =>
-        factsOf(each, asked.addresses),
+        factsOf(each, asked.addresses === 'all'),
       );
       expect(back).toEqual(shown);
       const [zones, ownZones] = [read.design.topology, design].map(({ failureDomains }) =>

@@ -25,13 +25,13 @@ function normalised(label: string): string {
 }
 
 /**
- * Ours, without the text colour that the seed document leaves to the theme. Dark shapes get light
+ * Ours, without the colours of edge and text that the seed document leaves to the theme. Dark shapes get light
  * text. Its pair has no shape for the VIP.
  */
 function ourGraph(text: string): ReturnType<typeof mermaidGraph> {
   return mermaidGraph(
     text
-      .replace(',color:#333,-webkit-text-fill-color:#333;', ';')
+      .replace(',stroke:#d9692e,color:#333,-webkit-text-fill-color:#333;', ';')
       .replaceAll(/^ {4}(?:api-vip|vip-1)\b.*\n/gm, ''),
     normalised,
   );
@@ -53,7 +53,10 @@ describe('reference diagrams', () => {
       const seed = await mermaidGraph(seedDiagrams()[at] ?? '', normalised);
       expect(seed.edges.length).toBeGreaterThan(2);
       for (const language of ['en', 'zh'] as const) {
-        const { text } = drawView(indexTopology(topology), view, { language });
+        const { text } = drawView(indexTopology(topology), view, {
+          language,
+          detail: 'components',
+        });
         expect(await ourGraph(text)).toEqual(seed);
       }
     },
@@ -69,7 +72,10 @@ describe('reference diagrams', () => {
     for (const [at, { result }] of candidates.entries()) {
       if (!result.ok) throw new Error('was not read');
       const view = drawings[at]?.[1] ?? 'cluster';
-      const { text } = drawView(indexTopology(result.design.topology), view, { language: 'zh' });
+      const { text } = drawView(indexTopology(result.design.topology), view, {
+        language: 'zh',
+        detail: 'components',
+      });
       const seed = await mermaidGraph(seedDiagrams()[at] ?? '', normalised);
       expect(await ourGraph(text)).toEqual(seed);
     }
@@ -78,11 +84,16 @@ describe('reference diagrams', () => {
   it('prints the stacked design as a person would write it', () => {
     const topology = templateById('stacked')?.build();
     if (topology === undefined) throw new Error('no such starter');
-    const { text, notes } = drawView(indexTopology(topology), 'cluster', { language: 'en' });
+    const { text, notes } = drawView(indexTopology(topology), 'cluster', {
+      language: 'en',
+      detail: 'components',
+    });
     expect(notes).toEqual([]);
     expect(text).toBe(
       [
         'flowchart LR',
+        '    accTitle: Cluster',
+        '    accDescr: 1 load balancer, 3 masters, 3 etcd members',
         '    lb',
         ...[3, 2, 1].flatMap((n) => [
           `    subgraph node${n}`,
@@ -101,7 +112,7 @@ describe('reference diagrams', () => {
         '    master1 --- etcd-node1',
         '    master2 --- etcd-node2',
         '    master3 --- etcd-node3',
-        '    classDef dbclass fill:#f96,color:#333,-webkit-text-fill-color:#333;',
+        '    classDef dbclass fill:#f96,stroke:#d9692e,color:#333,-webkit-text-fill-color:#333;',
         '',
       ].join('\n'),
     );

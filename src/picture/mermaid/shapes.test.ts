@@ -6,7 +6,7 @@ import { drawView } from './registry.ts';
 import type { ShapeMeaning, ViewId } from './view.ts';
 
 function shapes(design: Topology, view: ViewId): ReadonlyMap<string, ShapeMeaning> {
-  return drawView(indexTopology(design), view, { language: 'en' }).shapes;
+  return drawView(indexTopology(design), view, { detail: 'components' }).shapes;
 }
 
 it('maps a box to its elements: host and component if they share a box', () => {

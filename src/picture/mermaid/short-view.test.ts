@@ -84,27 +84,22 @@ it('offers only the views that have something to show', () => {
   ]);
 });
 
-it('writes each host in one line, in order', () => {
-  expect(textOf(stacked, 'cluster').split('\n')).toEqual([
-    'flowchart LR',
-    '    lb-1',
-    '    lb-2',
-    ...[1, 2, 3].map((n) => `    master-${n}(["master-${n}<br/>master, etcd"])`),
-    '    api-vip(api-vip)',
-    '    each((" "))',
-    '    api-vip --> lb-1',
-    '    api-vip -.-> lb-2',
-    '    lb-1 & lb-2 --- each',
-    '    each --> master-1 & master-2 & master-3',
-    '',
-  ]);
-});
-
 it.each(viewIds)('shows the addresses of hosts in the view %s if they are asked for', (view) => {
-  const options = { language: 'en', components: false, addresses: true } as const;
+  const options = { language: 'en', components: false, addresses: 'all' } as const;
   const address = shop.hosts[view === 'etcd' ? 2 : 0]?.addresses[0] ?? '';
   expect(drawShortView(indexTopology(shop), view, options).text).toContain(address);
   expect(textOf(shop, view)).not.toContain(address);
+});
+
+it.each(viewIds)('shows no address and no DNS name in the view %s if they are off', (view) => {
+  for (const components of [false, true]) {
+    const { text } = drawShortView(indexTopology(shop), view, {
+      language: 'en',
+      components,
+      addresses: 'none',
+    });
+    expect(text).not.toMatch(/10\.0\.|shop\.de/);
+  }
 });
 
 it('shows the DNS name of the API', () => {
@@ -135,7 +130,7 @@ it('draws devices between their address and the masters, without programs', () =
   expect(devicesIn(bank).size).toBe(2);
   expect(textOf(bank, 'traffic')).toContain('f5-1 & f5-2 --> master-1 & master-2 & master-3');
   const text = textOf(bank, 'load-balancing');
-  expect(text).toContain('f5-2["f5-2<br/>your device"]');
+  expect(text).toContain('f5-2["f5-2<br/>appliance"]');
   expect(text).not.toMatch(/haproxy|keepalived/);
 });
 

@@ -23,7 +23,7 @@ export function edgeCount(statements: readonly MermaidStatement[]): number {
 export function usesClass(statements: readonly MermaidStatement[], name: string): boolean {
   return statements.some((statement) =>
     statement.kind === 'subgraph'
-      ? usesClass(statement.children, name)
+      ? statement.className === name || usesClass(statement.children, name)
       : 'className' in statement && statement.className === name,
   );
 }

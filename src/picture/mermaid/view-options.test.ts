@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { renderMessage } from '../../design/model/message.ts';
 import type { SavedViewOptions, Topology } from '../../design/model/topology.ts';
 import { drawView } from './registry.ts';
 import type { AskedOptions } from './view-options.ts';
@@ -34,9 +33,13 @@ describe('view options', () => {
 
     const workers = topology().stacked(1).workers(30).build();
     const chinese = keeping(workers, 'cluster', { language: 'zh' });
-    expect(lines(chinese, 'cluster', { reader: 'en' })).toContain('workers(30 个工作节点)');
-    expect(lines(chinese, 'cluster', { language: 'en' })).toContain('workers(30 workers)');
-    expect(lines(workers, 'cluster', { reader: 'zh' })).toContain('workers(30 个工作节点)');
+    expect(lines(chinese, 'cluster', { reader: 'en' })).toContain(
+      'workers(30 个工作节点):::worker',
+    );
+    expect(lines(chinese, 'cluster', { language: 'en' })).toContain('workers(30 workers):::worker');
+    expect(lines(workers, 'cluster', { reader: 'zh' })).toContain(
+      'workers(30 个工作节点):::worker',
+    );
   });
 
   it('are ignored if the view does not support them', () => {
@@ -46,18 +49,17 @@ describe('view options', () => {
   });
 
   it('draw each component of a cluster as one shape', () => {
-    const drawn = lines(external, 'cluster', { detail: 'roles' });
-    expect(drawn).toContain('master-1([master-1])');
+    const drawn = lines(external, 'cluster', { detail: 'roles', grouping: 'host' });
+    expect(drawn).toContain('master-1(master-1):::master');
     expect(drawn).toContain('etcd-1[(etcd-1)]:::dbclass');
     expect(drawn.join('\n')).not.toContain('scheduler');
-    expect(drawn).toContain('master-1 & master-2 --- etcd');
   });
 
   it('show the addresses of hosts', () => {
     const address = external.hosts.find(({ name }) => name === 'master-1')?.addresses[0] ?? '';
     expect(address).not.toBe('');
     expect(lines(external, 'cluster', { detail: 'addresses' })).toContain(
-      `subgraph master-1["master-1 (${address})"]`,
+      `master-1("master-1<br/>api server<br/>controller-manager<br/>scheduler<br/>${address}<br/>in zone-a"):::master`,
     );
     expect(lines(external, 'traffic', { detail: 'addresses' })).toContain(
       `master-1("master-1<br/>${address}")`,
@@ -69,13 +71,11 @@ describe('view options', () => {
     }
   });
 
-  it('draw a box around the hosts of each zone', () => {
-    const drawn = lines(external, 'cluster', { grouping: 'zone', detail: 'roles' });
-    const zone = drawn.indexOf('subgraph zone-a');
-    expect(zone).toBeGreaterThan(0);
-    expect(drawn.slice(zone, drawn.indexOf('end', zone))).toEqual(['subgraph zone-a', 'master-1']);
-    expect(drawn).toContain('etcd-1[("etcd-1<br/>in zone-a")]:::dbclass');
-    expect(drawn).toContain('master-1 & master-2 --- etcd');
+  it.each(['cluster', 'load-balancing', 'traffic'] as const)('name the zones in %s', (view) => {
+    expect(lines(external, view, { grouping: 'zone' }).join()).toMatch(
+      /lb-2<br\/>in zone-b.*master-1<br\/>in zone-a/,
+    );
+    expect(lines(external, view, { grouping: 'host' }).join()).not.toContain('zone-a');
   });
 
   it('turn colours off', () => {
@@ -86,9 +86,9 @@ describe('view options', () => {
   });
 });
 
-it('leaves out the processes of a large cluster, but no host', () => {
+it('leaves out no host of a large cluster', () => {
   const design = topology()
-    .stacked(200)
+    .stacked(120)
     .with(({ hosts }) => {
       for (const host of hosts) host.name = `a-machine-with-a-long-name-${host.name}`;
     })
@@ -96,5 +96,5 @@ it('leaves out the processes of a large cluster, but no host', () => {
   const { text, notes } = drawView(indexTopology(design), 'cluster', {});
   expect(text).toContain('master-120');
   expect(text).not.toContain('scheduler');
-  expect(renderMessage(notes[0]!, 'en')).toContain('drawn in rows');
+  expect(notes).toEqual([]);
 });

@@ -7,8 +7,11 @@ import { drawView, views } from './registry.ts';
 import { viewIds, type ViewId } from './view.ts';
 
 function lines(design: Topology, view: ViewId, language: 'en' | 'zh' = 'en'): string[] {
-  const { text } = drawView(indexTopology(design), view, { language });
-  return text.split('\n').map((line) => line.trim());
+  const { text } = drawView(indexTopology(design), view, { language, detail: 'components' });
+  return text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => !line.startsWith('acc'));
 }
 
 function notes(design: Topology, view: ViewId): string[] {
@@ -32,19 +35,18 @@ it('uses the requested direction, or its own', () => {
 
 it('draws a design without etcd as an empty diagram with a note', () => {
   const diagram = drawView(indexTopology(topology().build()), 'etcd', { language: 'en' });
-  expect(diagram.text).toBe('flowchart LR\n');
+  expect(diagram.text).toBe('flowchart LR\n    accTitle: etcd\n');
   expect(diagram.notes).toHaveLength(1);
 });
 
-describe('cluster', () => {
-  it('shows the VIP in front of its load balancers, with a solid line to the holder', () => {
-    const design = topology().loadBalancers(2).stacked(1).vip('10.0.0.100').build();
+describe('cluster with the boxes of hosts', () => {
+  it('shows the VIP in front of its load balancer', () => {
+    const design = topology().loadBalancers(1).stacked(1).vip('10.0.0.100').build();
     expect(lines(design, 'cluster')).toEqual(
       expect.arrayContaining([
         'vip("vip<br/>10.0.0.100")',
         'vip --> lb-1',
-        'vip -.-> lb-2',
-        'lb-1 & lb-2 ---> master-1-master',
+        'lb-1 ---> master-1-master',
       ]),
     );
   });
@@ -64,7 +66,7 @@ describe('cluster', () => {
       'end',
       'end',
       'master-1 --- etcd',
-      'classDef dbclass fill:#f96,color:#333,-webkit-text-fill-color:#333;',
+      'classDef dbclass fill:#f96,stroke:#d9692e,color:#333,-webkit-text-fill-color:#333;',
       '',
     ]);
   });
@@ -162,7 +164,8 @@ describe('load-balancing', () => {
       expect.arrayContaining([
         'master-1(master-1)',
         'master-2(master-2)',
-        'kube-vip --> master-1 & master-2',
+        'kube-vip --> master-1',
+        'kube-vip -.-> master-2',
       ]),
     );
   });
@@ -232,7 +235,7 @@ describe('failure-domains', () => {
       'region1 ~~~ zone2',
       'spare',
       'zone2 ~~~ spare',
-      'classDef dbclass fill:#f96,color:#333,-webkit-text-fill-color:#333;',
+      'classDef dbclass fill:#f96,stroke:#d9692e,color:#333,-webkit-text-fill-color:#333;',
       '',
     ]);
   });
@@ -277,17 +280,14 @@ describe('many masters', () => {
 
   it.each(['cluster', 'traffic', 'etcd'] as const)('stand in rows in %s', (view) => {
     const drawn = lines(many.build(), view);
-    expect(drawn).toContain('subgraph masters[12 masters]');
-    expect(
-      drawn.filter((line) => line.includes(' ~~~ ')).map((line) => line.split(' ').length),
-    ).toEqual(view === 'cluster' ? [3, 9, 9, 5] : [3, 9, 9]);
-    expect(drawn.some((line) => /^masters --|-> masters$/.test(line))).toBe(true);
-    expect(notes(many.build(), view).join()).toContain('12 masters are drawn in rows');
+    expect(drawn.join()).toContain('subgraph layer-masters[');
+    expect(drawn.some((line) => /^master-1 ~~~ master-\d/.test(line))).toBe(true);
+    expect(drawn.filter((line) => line.includes('--') && line.includes('master-'))).toEqual([]);
   });
 
   it('stay apart if their lines differ', () => {
     const design = many.build();
     design.links = design.links.slice(1);
-    expect(lines(design, 'traffic').join()).not.toContain('subgraph masters');
+    expect(lines(design, 'traffic').join()).not.toContain('subgraph layer-masters');
   });
 });

@@ -8,7 +8,10 @@ export const viewIds = ['cluster', 'load-balancing', 'traffic', 'failure-domains
  */
 export const detailLevels = ['roles', 'components', 'addresses'] as const;
 
-/** Whether boxes are drawn around hosts only or also around their zones. */
+/** The addresses in a diagram: none, only that of the API, or also those of the hosts. */
+export const shownAddresses = ['none', 'api', 'all'] as const;
+
+/** `zone`: hosts are ordered by location, and name it. `host`: locations are left out. */
 export const groupings = ['host', 'zone'] as const;
 
 /** `both`: one picture that follows the reader's setting. */
@@ -19,7 +22,7 @@ export const viewOptionsSchema = z.looseObject({
   direction: z.optional(z.enum(['LR', 'TD'])),
   detail: z.optional(z.enum(detailLevels)),
   grouping: z.optional(z.enum(groupings)),
-  /** Whether etcd members are drawn in orange. */
+  /** Whether shapes have the colours of their roles. */
   colours: z.optional(z.boolean()),
   /** If absent, the language of the user who draws the view. */
   language: z.optional(z.enum(['en', 'zh'])),

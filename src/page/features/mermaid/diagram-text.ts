@@ -5,11 +5,10 @@ export const maxAutoDrawnBoxes = 100;
 
 /** Number of boxes in a flowchart, including subgraphs. Expects one box per line. */
 export function countBoxes(text: string): number {
-  // A frame names the ids of its boxes again.
   const ids = text
     .split('\n')
     .flatMap((line) => /^\s+(?:subgraph )?(?!end$)([\w-]+)(?:[[({]|:::|$)/.exec(line)?.[1] ?? []);
-  return new Set(ids).size;
+  return ids.length;
 }
 
 /** The direction in the first line of a view's text. */

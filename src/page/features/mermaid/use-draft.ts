@@ -22,7 +22,7 @@ const editedText: Localized = { en: 'Apply the Mermaid text' };
 /** What the edits of a text would do to the design. */
 export interface TextProposal {
   readonly ok: true;
-  /** The text without directives, which could change how Mermaid draws. */
+  /** The text without typed directives, which could change how Mermaid draws. */
   readonly text: string;
   readonly boxes: number;
   readonly direction: ViewOptions['direction'];
@@ -127,9 +127,11 @@ async function propose(
   // The direction is an option of the panel, and no edit of the design.
   const before = { flowchart: { ...known.flowchart, direction }, shapes: drawn.shapes };
   const { commands, notes, topology } = reconcileTextEdits(base, view, before, edited.flowchart);
+  // The spacing of the view stays, so that the diagram does not jump at the first key.
+  const spacing = drawn.text.split('\n').filter((line) => line.trimStart().startsWith('%%{'));
   return {
     ok: true,
-    text: bareMermaid(text).text,
+    text: [bareMermaid(text).text, ...spacing].join('\n'),
     boxes: vertices.length + subgraphs.length,
     direction: directionOf(direction),
     commands,

@@ -1,4 +1,4 @@
-import { describeCounts } from '../../mermaid/summary.ts';
+import { describeCounts } from '../../mermaid/words.ts';
 import { localizedTexts, message, renderMessage } from '../../../design/model/message.ts';
 import { asciidocImage } from '../../../format/asciidoc.ts';
 import { hugoFigure } from '../../../format/hugo.ts';

@@ -1,5 +1,4 @@
 import { mermaidToKeep } from '../carried-comment.ts';
-import { pageText } from '../page-text.ts';
 import type { DocFormat } from '../doc-format.ts';
 
 /**
@@ -13,10 +12,7 @@ export const hugoFormat: DocFormat = {
   mediaType: 'text/markdown',
   themes: [],
   async write(job) {
-    const { text, notes } = mermaidToKeep({
-      ...job,
-      diagram: { ...job.diagram, text: pageText(job) },
-    });
+    const { text, notes } = mermaidToKeep(job);
     return { content: `{{< mermaid >}}\n${text}{{< /mermaid >}}\n`, notes };
   },
 };

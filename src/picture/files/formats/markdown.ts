@@ -2,7 +2,6 @@ import { markdownFence } from '../../../format/markdown.ts';
 import { fileText } from '../../../format/text.ts';
 import { diagramForPage, mermaidToKeep } from '../carried-comment.ts';
 import type { DocFormat } from '../doc-format.ts';
-import { pageText } from '../page-text.ts';
 
 /** A fenced block, as GitHub and GitLab draw it, with the design in an HTML comment after it. */
 export const markdownFormat: DocFormat = {
@@ -12,7 +11,7 @@ export const markdownFormat: DocFormat = {
   themes: [],
   async write(job) {
     if (job.noComment === true) {
-      const inside = mermaidToKeep({ ...job, diagram: { ...job.diagram, text: pageText(job) } });
+      const inside = mermaidToKeep(job);
       return { content: fileText([mermaidBlock(inside.text)]), notes: inside.notes };
     }
     const { text, design, notes } = diagramForPage(job);

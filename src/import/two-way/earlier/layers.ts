@@ -1,16 +1,18 @@
-import { hostOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import type { ComponentKind, ControlPlane, LoadBalancer } from '../../design/model/topology.ts';
-import { meaningOfElements, mermaidVertex, type DiagramWriter } from './drawing.ts';
-import { inFrames, withLocationLines } from './frames.ts';
-import { componentVertex, inHostOrder, standsForHost } from './hosts.ts';
-import { numbersOf } from './numbers.ts';
+import { hostOf, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import type { ComponentKind, ControlPlane, LoadBalancer } from '../../../design/model/topology.ts';
+import { meaningOfElements, mermaidVertex } from '../../../picture/mermaid/drawing.ts';
+import { standsForHost } from '../../../picture/mermaid/hosts.ts';
+import { numbersOf } from '../../../picture/mermaid/numbers.ts';
+import { inFrames, withEarlierLocationLines } from './frames.ts';
+import { earlierComponentVertex, inEarlierOrder } from './hosts.ts';
+import type { EarlierWriter } from './writer.ts';
 
 /**
  * Draws a load balancer as one shape, and returns its id.
  * @param shown the kinds of components that the view has
  */
-export function drawBalancer(
-  drawing: DiagramWriter,
+export function drawEarlierBalancer(
+  drawing: EarlierWriter,
   index: TopologyIndex,
   balancer: LoadBalancer,
   shown: readonly ComponentKind[],
@@ -23,15 +25,15 @@ export function drawBalancer(
     drawing.statements.push(mermaidVertex(id, drawing.labelAt(name, host), 'rect'));
     return id;
   }
-  const vertex = componentVertex(drawing, index, balancer, shown);
+  const vertex = earlierComponentVertex(drawing, index, balancer, shown);
   const located = standsForHost(index, balancer, shown) ? host : undefined;
-  drawing.statements.push(withLocationLines(drawing, index, located, vertex));
+  drawing.statements.push(withEarlierLocationLines(drawing, index, located, vertex));
   return vertex.id;
 }
 
 /** Draws each master as one shape, and adds its id to `shapes`. */
-export function drawMasters(
-  drawing: DiagramWriter,
+export function drawEarlierMasters(
+  drawing: EarlierWriter,
   index: TopologyIndex,
   masters: readonly ControlPlane[],
   shapes: Map<string, string>,
@@ -49,8 +51,8 @@ export function drawMasters(
     }
     return;
   }
-  const drawn = inHostOrder(drawing, index, masters).map((master) => {
-    const vertex = componentVertex(drawing, index, master, ['control-plane']);
+  const drawn = inEarlierOrder(drawing, index, masters).map((master) => {
+    const vertex = earlierComponentVertex(drawing, index, master, ['control-plane']);
     shapes.set(master.id, vertex.id);
     return { host: hostOf(index, master), shape: { ...vertex, shape: 'round' } } as const;
   });

@@ -1,4 +1,5 @@
-import { mermaidVertex, type DiagramWriter, type Fan } from './drawing.ts';
+import { type Fan, mermaidVertex } from '../../../picture/mermaid/drawing.ts';
+import type { EarlierWriter } from './writer.ts';
 
 /** From the top, Mermaid draws this many lines between two layers clear of the shapes. */
 const mostDirectLines = 6;
@@ -9,7 +10,7 @@ const mostDirectLines = 6;
  * @param port of the targets, to write into the dot
  */
 export function throughJunctions(
-  drawing: DiagramWriter,
+  drawing: EarlierWriter,
   fans: readonly Fan[],
   port?: string,
 ): readonly Fan[] {

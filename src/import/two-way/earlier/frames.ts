@@ -1,47 +1,33 @@
-import { domainChain, hostOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { gridOf } from '../../design/layout/grid.ts';
-import { describeInnerLocations } from '../../design/model/domain-counts.ts';
-import { memoizeWeak } from '../../design/model/memoize.ts';
-import { failureDomainKindNames } from '../../design/model/kind-names.ts';
-import { localizedTexts, renderMessage } from '../../design/model/message.ts';
-import type {
-  Component,
-  FailureDomain,
-  FailureDomainKind,
-  Host,
-} from '../../design/model/topology.ts';
+import { domainChain, hostOf, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { gridOf } from '../../../design/layout/grid.ts';
+import { describeInnerLocations } from '../../../design/model/domain-counts.ts';
+import { memoizeWeak } from '../../../design/model/memoize.ts';
+import { failureDomainKindNames } from '../../../design/model/kind-names.ts';
+import { localizedTexts, renderMessage } from '../../../design/model/message.ts';
+import type { FailureDomain, Host } from '../../../design/model/topology.ts';
 import type {
   MermaidStatement,
   MermaidSubgraph,
   MermaidVertex,
-} from '../../format/mermaid-text.ts';
-import { plainText } from '../../format/text.ts';
-import { mermaidBox, reverseBoxes, type DiagramWriter } from './drawing.ts';
-
-/**
- * Locations in views with lines. Mermaid leads a line from one frame to another through whatever
- * lies between them. So frames hold only one layer, that of the masters, and a shape of another
- * layer stands outside and names its location.
- */
+} from '../../../format/mermaid-text.ts';
+import { plainText } from '../../../format/text.ts';
+import { mermaidBox } from '../../../picture/mermaid/drawing.ts';
+import { deepestNesting, saysKind } from '../../../picture/mermaid/locations.ts';
+import type { EarlierWriter } from './writer.ts';
 
 const texts = localizedTexts({
   in: 'in {place}',
   on: 'on {name}',
 });
 
-/** Mermaid gets ever slower with nested boxes, and no real site is deeper. */
-export const deepestNesting = 12;
-
 export interface HostShape {
   readonly host: Host | undefined;
   readonly shape: MermaidVertex | MermaidSubgraph;
-  /** Whether lines end at the box itself. Mermaid keeps such boxes in order. */
-  readonly isLinked?: boolean;
 }
 
 /** The locations of a host that the diagram shows, the outermost first. */
-export function shownLocations(
-  drawing: DiagramWriter,
+export function earlierShownLocations(
+  drawing: EarlierWriter,
   index: TopologyIndex,
   host: Host | undefined,
 ): readonly FailureDomain[] {
@@ -66,25 +52,25 @@ const framedLocations = memoizeWeak((index: TopologyIndex): ReadonlySet<FailureD
  * The id of the frame that counts a worker, or '' outside all frames. As on the canvas, twenty racks
  * with only workers are no twenty frames.
  */
-export function frameOfWorker(drawing: DiagramWriter, index: TopologyIndex, host: Host): string {
+export function frameOfWorker(drawing: EarlierWriter, index: TopologyIndex, host: Host): string {
   const framed = framedLocations(index);
-  return shownLocations(drawing, index, host).findLast((each) => framed.has(each))?.id ?? '';
+  return earlierShownLocations(drawing, index, host).findLast((each) => framed.has(each))?.id ?? '';
 }
 
 /** The locations that a host has inside its frame, the outermost first. */
 export function unframedLocations(
-  drawing: DiagramWriter,
+  drawing: EarlierWriter,
   index: TopologyIndex,
   host: Host,
   frame: string,
 ): readonly FailureDomain[] {
-  const all = shownLocations(drawing, index, host);
+  const all = earlierShownLocations(drawing, index, host);
   return all.slice(all.findIndex(({ id }) => id === frame) + 1);
 }
 
 /** Adds the locations that workers have inside their frame to their label: `13 racks`. */
 export function withUnframedLocations(
-  drawing: DiagramWriter,
+  drawing: EarlierWriter,
   index: TopologyIndex,
   hosts: readonly Host[],
   frame: string,
@@ -95,35 +81,6 @@ export function withUnframedLocations(
   if (text === undefined) return vertex;
   const line = drawing.clip(plainText(renderMessage(text, drawing.options.language)));
   return { ...vertex, label: `${vertex.label}\n${line}` };
-}
-
-/** Sorts components by the frames that they are in. Those outside frames come last. */
-export function inFrameOrder<Kind extends Component>(
-  drawing: DiagramWriter,
-  index: TopologyIndex,
-  components: readonly Kind[],
-): readonly Kind[] {
-  const places = new Map(index.topology.failureDomains.map(({ id }, at) => [id, at]));
-  const paths = new Map(
-    components.map((each) => [
-      each,
-      shownLocations(drawing, index, hostOf(index, each)).map(({ id }) => places.get(id) ?? 0),
-    ]),
-  );
-  return components.toSorted((one, other) => {
-    const [a = [], b = []] = [paths.get(one), paths.get(other)];
-    const at = [...a, undefined].findIndex((place, n) => place !== b[n]);
-    return (a[at] ?? places.size) - (b[at] ?? places.size);
-  });
-}
-
-/** Whether a name such as “zone-a” or “Rack 2” needs no word for its kind. “zone a” is the zone “a”. */
-export function saysKind(name: string, kind: FailureDomainKind): boolean {
-  const word = failureDomainKindNames[kind].en;
-  const next = name.charAt(word.length);
-  return (
-    name.toLowerCase().startsWith(word) && /[^a-z]/i.test(next) && !name.startsWith(`${word} `)
-  );
 }
 
 /** Whether the frames already say which region a zone is in, so that a label can leave it out. */
@@ -139,13 +96,13 @@ function isRegionShown(index: TopologyIndex, [region, zone]: readonly FailureDom
 }
 
 /** Adds the locations of a host to the label of its shape, one in each line: `in zone FRA-1`. */
-export function withLocationLines(
-  drawing: DiagramWriter,
+export function withEarlierLocationLines(
+  drawing: EarlierWriter,
   index: TopologyIndex,
   host: Host | undefined,
   vertex: MermaidVertex,
 ): MermaidVertex {
-  const all = shownLocations(drawing, index, host);
+  const all = earlierShownLocations(drawing, index, host);
   const lines = (isRegionShown(index, all) ? all.slice(1) : all).map((domain) => {
     const { kind } = domain;
     const own = drawing.name(domain);
@@ -158,12 +115,9 @@ export function withLocationLines(
   return { ...vertex, label: [vertex.label, ...lines].join('\n') };
 }
 
-/**
- * Puts shapes into the frames of their locations. Mermaid draws the last box first, so boxes are
- * written backwards. Other shapes are declared before them, in order, and the frames list their ids.
- */
+/** Puts shapes into the frames of their locations. */
 export function inFrames(
-  drawing: DiagramWriter,
+  drawing: EarlierWriter,
   index: TopologyIndex,
   shapes: readonly HostShape[],
 ): MermaidStatement[] {
@@ -171,28 +125,21 @@ export function inFrames(
   const innerFrames = new Map<string | undefined, Set<FailureDomain>>();
   for (const { host, shape } of shapes) {
     let around: string | undefined;
-    for (const domain of shownLocations(drawing, index, host)) {
+    for (const domain of earlierShownLocations(drawing, index, host)) {
       innerFrames.set(around, (innerFrames.get(around) ?? new Set<FailureDomain>()).add(domain));
       around = domain.id;
     }
     const own = inside.get(around) ?? [];
     inside.set(around, own);
-    if (shape.kind === 'subgraph') own.push(shape);
-    else if (around !== undefined) own.push({ kind: 'member', id: shape.id });
+    own.push(shape);
   }
-  const linked = new Set(
-    shapes.flatMap(({ shape, isLinked }) => (isLinked === true ? [shape.id] : [])),
-  );
   const contents = (id: string | undefined): MermaidStatement[] => {
     const frames = index.topology.failureDomains
       .filter((domain) => innerFrames.get(id)?.has(domain) === true)
       .map((domain) =>
         mermaidBox(drawing.domainId(domain), drawing.name(domain), contents(domain.id)),
       );
-    const all = [...frames, ...(inside.get(id) ?? [])];
-    reverseBoxes(all, (box) => !linked.has(box.id));
-    return all;
+    return [...frames, ...(inside.get(id) ?? [])];
   };
-  const vertices = shapes.map(({ shape }) => shape).filter(({ kind }) => kind === 'vertex');
-  return [...vertices, ...contents(undefined)];
+  return contents(undefined);
 }

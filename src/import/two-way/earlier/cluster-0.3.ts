@@ -1,43 +1,35 @@
-import type { MermaidStatement } from '../../format/mermaid-text.ts';
-import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
+import type { MermaidStatement } from '../../../format/mermaid-text.ts';
+import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
 import {
   etcdAccessOf,
   storesInLinks,
   type TopologyIndex,
-} from '../../design/graph/topology-index.ts';
-import { type Component, type EtcdCluster, type Host } from '../../design/model/topology.ts';
+} from '../../../design/graph/topology-index.ts';
+import type { Component, EtcdCluster, Host } from '../../../design/model/topology.ts';
 import {
-  mermaidBox,
+  type Fan,
   databaseVertex,
   fanEdges,
   inOrder,
   isNamedLike,
-  partOf,
-  meaningOfHostBox,
   meaningOfElements,
+  meaningOfHostBox,
+  mermaidBox,
   mermaidVertex,
-  reverseBoxes,
-  type DiagramWriter,
-  type Fan,
-} from './drawing.ts';
-import { drawEndpoint, forwardFans } from './entries.ts';
-import { numbersOf } from './numbers.ts';
+  partOf,
+} from '../../../picture/mermaid/drawing.ts';
+import { forwardFans } from '../../../picture/mermaid/entries.ts';
+import { numbersOf } from '../../../picture/mermaid/numbers.ts';
+import { countOf } from '../../../picture/mermaid/summary.ts';
+import { apiServerWord, kindWords, processNames } from '../../../picture/mermaid/words.ts';
+import { drawEarlierEndpoint } from './entries.ts';
+import { earlierMostWorkers } from './hosts.ts';
 import { mastersInRows, mostMastersInRow } from './rows.ts';
-import { countOf } from './summary.ts';
-import {
-  earlierMostWorkers,
-  processNames,
-  kindWords,
-  summaryTexts,
-  apiServerWord,
-} from './words.ts';
+import type { EarlierWriter } from './writer.ts';
 
-/**
- * The cluster view up to version 0.3. It is never shown. A text of those versions is compared with
- * it to find edits, so its shapes, labels and lines must not change.
- */
-export class EarlierCluster {
-  readonly #drawing: DiagramWriter;
+/** The view `cluster` up to version 0.3. */
+export class ClusterOfVersion3 {
+  readonly #drawing: EarlierWriter;
   readonly #index: TopologyIndex;
   /** The shape where a component's links end: its own, or its host's if it is alone there. */
   readonly #shapes = new Map<string, string>();
@@ -50,7 +42,7 @@ export class EarlierCluster {
   /** A component is one shape, without its parts. */
   readonly #rolesOnly: boolean;
 
-  constructor(drawing: DiagramWriter, index: TopologyIndex, rolesOnly: boolean) {
+  constructor(drawing: EarlierWriter, index: TopologyIndex, rolesOnly: boolean) {
     this.#drawing = drawing;
     this.#index = index;
     this.#rolesOnly = rolesOnly;
@@ -68,15 +60,11 @@ export class EarlierCluster {
       if (cluster === undefined) this.#standing(host);
       else if (!inClusters.get(cluster.id)?.push(host)) inClusters.set(cluster.id, [host]);
     }
-    // Boxes in zones are reversed with their zones. A box with lines to itself stays in order.
-    const ends = new Set(this.#shapes.values());
-    if (!this.#drawing.hasZones) reverseBoxes(this.#statements, ({ id }) => !ends.has(id));
     for (const cluster of this.#index.topology.etcdClusters) {
       this.#drawCluster(cluster, inClusters.get(cluster.id) ?? []);
     }
     this.#drawWorkersAsOne();
     this.#drawEdges();
-    this.#noteEmptyHosts();
   }
 
   #standing(host: Host): void {
@@ -144,15 +132,9 @@ export class EarlierCluster {
     const parts = this.#parts(component);
     const named =
       component.kind === 'control-plane' && component.name.trim() !== host.name.trim()
-        ? [this.#innerBox(component, parts)]
+        ? [mermaidBox(this.#boxId(component), this.#drawing.name(component), parts)]
         : parts;
     return mermaidBox(id, this.#drawing.titleAt(this.#drawing.name(host), host), named);
-  }
-
-  /** In a top-down diagram, masters are side by side, so their processes go below each other. */
-  #innerBox(component: Component, parts: readonly MermaidStatement[]): MermaidStatement {
-    const inner = mermaidBox(this.#boxId(component), this.#drawing.name(component), parts);
-    return this.#drawing.options.direction === 'TD' ? { ...inner, direction: 'LR' } : inner;
   }
 
   /** A host with one master or one etcd member, as one shape. */
@@ -242,18 +224,17 @@ export class EarlierCluster {
     const id = this.#drawing.id('workers');
     this.#workerShapes.push(id);
     this.#statements.push(mermaidVertex(id, countOf(this.#drawing, 'worker', count), 'round'));
-    this.#drawing.note(summaryTexts.workersAsOne, { count });
   }
 
   #drawEdges(): void {
     const fans: Fan[] = [];
     for (const endpoint of this.#index.topology.endpoints) {
-      fans.push(...drawEndpoint(this.#drawing, this.#index, endpoint, this.#shapes, longer));
+      fans.push(...drawEarlierEndpoint(this.#drawing, this.#index, endpoint, this.#shapes));
     }
     for (const { id } of this.#index.loadBalancers) {
       const from = this.#shapes.get(id);
       if (from === undefined) continue;
-      fans.push(...forwardFans(this.#index, id, from, this.#shapes, longer));
+      fans.push(...forwardFans(this.#index, id, from, this.#shapes));
     }
     for (const controlPlane of this.#index.controlPlanes) {
       const from = this.#shapes.get(controlPlane.id);
@@ -308,21 +289,8 @@ export class EarlierCluster {
       ...outside.flatMap(({ component }) => this.#shapes.get(component) ?? []),
     ];
   }
-
-  #noteEmptyHosts(): void {
-    const count = this.#index.topology.hosts.filter(
-      (host) => this.#componentsOn(host).length === 0,
-    ).length;
-    if (count > 0) this.#drawing.note(summaryTexts.emptyHosts, { count });
-  }
 }
 
 function roleVertex(id: string, label: string, { kind }: Component): MermaidStatement {
   return kind === 'etcd' ? databaseVertex(id, label) : mermaidVertex(id, label, 'stadium');
 }
-
-/**
- * Load balancers are one rank further from the masters, as in the original drawing's
- * `LB ---> master1`.
- */
-const longer: Fan['style'] = { minLength: 2 };

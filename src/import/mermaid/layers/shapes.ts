@@ -1,0 +1,158 @@
+import { ipFamily } from '../../../design/model/ip.ts';
+import { softwareNames } from '../../../design/model/load-balancer-settings.ts';
+import { kindHas } from '../../../design/model/schema/endpoint-traits.ts';
+import type { ComponentKind } from '../../../design/model/topology.ts';
+import { mermaidId } from '../../../format/mermaid-id.ts';
+import { processNames } from '../../../picture/mermaid/words.ts';
+import type {
+  FlowchartSubgraph,
+  FlowchartVertex,
+  NamedPlace,
+  StatedFacts,
+} from '../../flowchart.ts';
+import { placeInLine } from '../flowchart-places.ts';
+import { firstLine } from '../roles.ts';
+import { workersIn } from '../view-habits.ts';
+import { endpointOfWords, layerPatterns, softwareSetting } from './words.ts';
+
+/** A frame of a diagram by layers, with its shapes in the order of the text. */
+export interface TextLayer {
+  readonly frame: FlowchartSubgraph;
+  readonly kind: ComponentKind | 'device';
+  readonly shapes: readonly FlowchartVertex[];
+}
+
+export type StatedVertex = FlowchartVertex & { readonly stated: StatedFacts };
+
+/** The hosts of a text, by the names that labels and arrows use. */
+export class LayerHosts {
+  readonly #byName = new Map<string, FlowchartVertex>();
+  readonly #endings: readonly string[];
+
+  /** @param earlier the layers before an edit. Other labels can still have the names from then */
+  constructor(
+    layers: readonly TextLayer[],
+    endings: readonly string[],
+    earlier: readonly TextLayer[],
+  ) {
+    this.#endings = endings;
+    // A guest with its own name never hides a host, because masters and etcd come first.
+    const shapes = layers
+      .toSorted((a, b) => rankOf(a) - rankOf(b))
+      .flatMap((layer) => layer.shapes);
+    const named = shapes.filter(({ label }) => !layerPatterns.on.test(label));
+    // After a label was renamed, other labels still have the old name, which is the shape's id.
+    for (const keyOf of [
+      ({ label }: FlowchartVertex) => firstLine(label),
+      ({ id }: FlowchartVertex) => id,
+    ]) {
+      for (const shape of named)
+        if (!this.#byName.has(keyOf(shape))) this.#byName.set(keyOf(shape), shape);
+    }
+    for (const was of earlier.flatMap((layer) => layer.shapes)) {
+      const name = firstLine(was.label);
+      if (!this.#byName.has(name))
+        this.#byName.set(name, named.find(({ id }) => id === was.id) ?? was);
+    }
+  }
+
+  /** The whole name of the host that a text calls `name`. Undefined if it has no shape. */
+  find(name: string): string | undefined {
+    const keys = [name, ...this.#endings.map((ending) => mermaidId(name + ending))];
+    const [shape] = keys.flatMap((key) => this.#byName.get(key) ?? []);
+    return shape && this.nameOf(shape);
+  }
+
+  /** The name in a label, with the domain that the shape's id has: `cp-1.corp` for `cp-1-corp[cp-1]`. */
+  nameOf({ id, label }: FlowchartVertex): string {
+    const name = firstLine(label);
+    if (name.includes('.')) return name;
+    const fits = (ending: string): boolean =>
+      id.endsWith(mermaidId(`a${ending}`).slice(1)) ||
+      // A long id is cut.
+      (id.length > mermaidId(name).length && mermaidId(name + ending).startsWith(id));
+    return name + (this.#endings.filter(fits).toSorted((a, b) => b.length - a.length)[0] ?? '');
+  }
+}
+
+const rankOf = ({ kind }: TextLayer): number =>
+  kind === 'control-plane' ? 0 : kind === 'etcd' ? 1 : 2;
+
+/** Reads `in rack R1` as all views write it, and `in Frankfurt` as a zone. */
+export function placeInShortLine(line: string): NamedPlace | undefined {
+  const name = line.replace(layerPatterns.in, '').slice(0, 512);
+  return placeInLine(line) ?? (layerPatterns.in.test(line) ? { kind: 'zone', name } : undefined);
+}
+
+const fixedLines = new Set<string>([
+  ...Object.values(processNames),
+  ...Object.values(softwareNames),
+]);
+
+/** Moves the facts of a label to `stated`. The label keeps the name, the address and unknown lines. */
+export function readLayerShape(
+  vertex: FlowchartVertex,
+  { frame, kind }: TextLayer,
+  hosts: LayerHosts,
+): StatedVertex {
+  const { on, alsoWorker, learner } = layerPatterns;
+  const isUnnamed = on.test(vertex.label);
+  const lines = vertex.label.split('\n', 30).slice(isUnnamed ? 0 : 1);
+  const placeOf = (line: string): NamedPlace | undefined => {
+    if (!on.test(line)) return placeInShortLine(line);
+    const name = line.replace(on, '');
+    const host = hosts.find(name);
+    return host === undefined
+      ? (placeInLine(line) ?? { kind: 'host', name })
+      : { kind: 'host', name: host };
+  };
+  const places = lines.flatMap((line) => placeOf(line) ?? []);
+  const host = places.find((each) => each.kind === 'host');
+  const name = isUnnamed && host !== undefined ? host.name : hosts.nameOf(vertex);
+  const others = lines.filter(
+    (line) =>
+      !placeOf(line) && !fixedLines.has(line) && !alsoWorker.test(line) && !learner.test(line),
+  );
+  const role = kind === 'device' ? 'load-balancer' : kind;
+  const isAlsoWorker = kind !== 'worker' && lines.some((line) => alsoWorker.test(line));
+  // A line such as `13 racks` only sums up the workers of a shape.
+  const kept = kind === 'device' ? ['appliance'] : workersIn(name) === undefined ? others : [];
+  return {
+    ...vertex,
+    label: [name, ...kept].join('\n'),
+    stated: {
+      roles: isAlsoWorker ? [role, 'worker'] : [role],
+      // The location of a guest only repeats that of its host.
+      places: host === undefined ? places : [host],
+      settings:
+        kind === 'load-balancer'
+          ? softwareSetting(lines.find((line) => fixedLines.has(line)) ?? frame.title)
+          : {},
+      isUnnamed,
+      isLearner: lines.some((line) => learner.test(line)),
+    },
+  };
+}
+
+/** Reads a stadium such as `api (VIP)` above `10.0.0.10:6443`. Undefined for any other shape. */
+export function readLayerEndpoint(vertex: FlowchartVertex): StatedVertex | undefined {
+  const [first = '', ...below] = vertex.label.split('\n');
+  const at = first.lastIndexOf(' (');
+  const found = at > 0 && first.endsWith(')') && endpointOfWords(first.slice(at + 2, -1));
+  if (!found || vertex.shape !== 'stadium') return undefined;
+  const [kind, own] = found;
+  const last = below.pop() ?? '';
+  const [ending = '', digits] = (ipFamily(last) === undefined && /:(\d{1,5})$/.exec(last)) || [];
+  const address = last
+    .slice(0, last.length - ending.length)
+    .replace(/^\[|\]$/g, '')
+    .slice(0, 253);
+  const port = Number(digits);
+  const settings = {
+    ...own,
+    ...(kindHas(kind, 'address') && address !== '' && { address }),
+    ...(port >= 1 && port <= 65_535 && { port }),
+  };
+  const label = [first.slice(0, at), ...below, address].join('\n').trim();
+  return { ...vertex, label, stated: { roles: [kind], places: [], settings } };
+}

@@ -1,0 +1,127 @@
+// @vitest-environment jsdom
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { applyCommand } from '../../../design/commands/apply.ts';
+import { possibleHolders } from '../../../design/graph/connections.ts';
+import { withDeviceCards } from '../../../design/graph/device-cards.ts';
+import { addressIn } from '../../../design/graph/endpoint-target.ts';
+import {
+  type Backend,
+  backendsOf,
+  controlPlaneBackendsOf,
+  domainChain,
+  etcdAccessOf,
+  hostOf,
+  indexTopology,
+  votersOf,
+} from '../../../design/graph/topology-index.ts';
+import { cloudProviders } from '../../../design/model/schema/endpoints.ts';
+import {
+  type Component,
+  type Link,
+  type Topology,
+  topologySchema,
+} from '../../../design/model/topology.ts';
+import { widelyKnown } from '../../../picture/files/page-text.ts';
+import { drawView } from '../../../picture/mermaid/registry.ts';
+import { endpointKindWords } from '../../../picture/words.ts';
+import { flowchartOf } from '../../../testing/flowchart-reader.ts';
+import { ordinaryDesign } from '../../../testing/ordinary-design.ts';
+import { readFlowchart } from '../read-flowchart.ts';
+
+/** All that decides which failures a design survives, by the names of its hosts. */
+function factsOf(design: Topology): string[] {
+  const index = withDeviceCards(indexTopology(design));
+  const nameOf = (each: Component): string => `${each.kind} on ${hostOf(index, each)?.name}`;
+  const names = (list: readonly Component[]): string => list.map(nameOf).toSorted().join();
+  const reached = (list: readonly Backend[]): string =>
+    [...new Set(list.map(({ component, link }) => `${nameOf(component)} ${link.mode}`))]
+      .toSorted()
+      .join();
+  return [
+    design.cluster.installer ?? 'kubeadm',
+    ...index.topology.components.map(
+      (each) =>
+        `${nameOf(each)} in ${domainChain(index, hostOf(index, each)?.failureDomain)
+          .map(({ kind, name }) => `${kind} ${name}`)
+          .join()}`,
+    ),
+    ...index.loadBalancers.map(
+      (each) =>
+        `${nameOf(each)}: ${each.software} to ${reached(controlPlaneBackendsOf(index, each.id))}`,
+    ),
+    ...index.controlPlanes.map(
+      (each) => `${nameOf(each)} stores in ${names(etcdAccessOf(index, each)?.members ?? [])}`,
+    ),
+    ...design.etcdClusters.map((each) => `${each.placement} with ${names(votersOf(index, each))}`),
+    ...design.endpoints.map(
+      (each) =>
+        `${endpointKindWords(index, each, 'en')} ${addressIn(each)} held by ${names(possibleHolders(index, each))} to ${reached(backendsOf(index, each.id))}`,
+    ),
+  ].toSorted();
+}
+
+/** Ordinary designs, some with missing and standby links, other programs, a learner or a witness. */
+const designs = fc
+  .record({
+    built: ordinaryDesign,
+    modes: fc.array(fc.constantFrom('active', 'active', 'standby', 'gone'), { maxLength: 8 }),
+    software: fc.array(fc.constantFrom('haproxy', 'nginx', 'lvs'), { maxLength: 2 }),
+    installer: fc.constantFrom('kubeadm', 'k3s', 'talos'),
+    outside: fc.constantFrom(
+      ...cloudProviders.map((provider) => ({ provider })),
+      { kind: 'dns' },
+      { kind: 'dns', healthChecks: true },
+      { kind: 'node-proxy', software: 'nginx' },
+    ),
+    special: fc.constantFrom('none', 'learner', 'witness', 'worker'),
+  })
+  .map(({ built, modes, software, installer, outside, special }): Topology => {
+    const {
+      loadBalancers,
+      controlPlanes: [first],
+    } = indexTopology(built);
+    const design = topologySchema.parse({
+      ...built,
+      cluster: { ...built.cluster, installer },
+      components: built.components.map((each) =>
+        each.kind === 'load-balancer'
+          ? { ...each, software: software[loadBalancers.indexOf(each)] }
+          : each,
+      ),
+      endpoints: built.endpoints.map((each) =>
+        each.kind === 'cloud-lb' ? { ...each, ...outside } : each,
+      ),
+      links: built.links.flatMap((link, at) =>
+        link.kind !== 'forwards'
+          ? [link]
+          : modes[at] === 'gone'
+            ? []
+            : [{ ...link, mode: modes[at] } as Link],
+      ),
+    });
+    if (special === 'learner') design.etcdClusters[0]!.members[0]!.learner = true;
+    if (special === 'worker')
+      design.components.push({ id: 'extra', kind: 'worker', name: 'extra', host: first!.host });
+    const result = applyCommand(design, {
+      type: 'remove',
+      ids: special === 'witness' ? [first!.id] : [],
+    });
+    return result.ok ? result.topology : design;
+  });
+
+it('says all that the verdict needs: the text alone imports as the same hosts and connections', () =>
+  fc.assert(
+    fc.asyncProperty(
+      designs,
+      fc.constantFrom('en', 'zh'),
+      fc.boolean(),
+      async (design, language, colours) => {
+        const { text } = drawView(indexTopology(design), 'cluster', { language, colours });
+        const read = readFlowchart(await flowchartOf(widelyKnown(text)), 'page');
+        expect(read.ok).toBe(true);
+        expect(factsOf(read.design.topology)).toEqual(factsOf(design));
+      },
+    ),
+    { numRuns: 150, endOnFailure: true },
+  ));

@@ -1,0 +1,241 @@
+import { type Message, localizedTexts, message } from '../../../design/model/message.ts';
+import { kindHas } from '../../../design/model/schema/endpoint-traits.ts';
+import { layerIds } from '../../../picture/mermaid/words.ts';
+import {
+  type Flowchart,
+  type FlowchartEdge,
+  type FlowchartSubgraph,
+  type FlowchartVertex,
+  type NamedPlace,
+  withoutVertices,
+} from '../../flowchart.ts';
+import { isNoteShape } from '../flowchart-notes.ts';
+import { oneLine } from '../readings.ts';
+import { linesOfArrow, mostLayerLines } from './arrows.ts';
+import {
+  LayerHosts,
+  type TextLayer,
+  placeInShortLine,
+  readLayerEndpoint,
+  readLayerShape,
+} from './shapes.ts';
+import { installerInTitle, layerPatterns } from './words.ts';
+
+const texts = localizedTexts({
+  unknownName:
+    'An arrow names “{name}”, but no host in its frame has that name. That connection was left out.',
+  tooMany: 'The arrows stand for more than {limit} connections. The others were left out.',
+});
+
+/**
+ * Rewrites a diagram by layers: its shapes state their facts, each connection has its own line, and
+ * only etcd keeps its frame. Any other flowchart is returned as it is.
+ * @param earlier the same diagram before an edit
+ */
+export function withoutLayers(
+  flowchart: Flowchart,
+  earlier = flowchart,
+): {
+  readonly rest: Flowchart;
+  readonly remarks: readonly Message[];
+} {
+  const before = layersIn(earlier);
+  const layers = withKeptLines(layersIn(flowchart), before);
+  if (layers.length === 0) return { rest: flowchart, remarks: [] };
+  // Deleting the comment with the endings renames no host.
+  const hosts = new LayerHosts(layers, earlier.nameEndings ?? [], before);
+  const shapes = readShapes(flowchart, layers, hosts);
+  const byId = new Map(layers.map((layer) => [layer.frame.id, layer]));
+  const shapesAt = (id: string): FlowchartVertex[] =>
+    byId.get(id)?.shapes.flatMap((each) => shapes.get(each.id) ?? []) ?? [
+      shapes.get(id) ?? { id, label: id, shape: 'rect', classes: [] },
+    ];
+  const remarks: Message[] = [];
+  const onUnknown = (name: string): void =>
+    void remarks.push(message(texts.unknownName, { name: oneLine(name) }));
+  const clients = new Set(flowchart.vertices.filter(isClients).map(({ id }) => id));
+  const edges: FlowchartEdge[] = [];
+  for (const edge of flowchart.edges) {
+    const [from, to] = [byId.get(edge.from), byId.get(edge.to)];
+    // The ways of clients and workers follow from the endpoints.
+    if (from?.kind === 'worker' || clients.has(edge.from)) continue;
+    if (from === undefined && to === undefined) edges.push(edge);
+    else if (edges.length <= mostLayerLines)
+      edges.push(
+        ...linesOfArrow(
+          edge,
+          [shapesAt(edge.from), shapesAt(edge.to)],
+          hosts,
+          to?.kind === 'etcd',
+          onUnknown,
+        ),
+      );
+  }
+  if (edges.length > mostLayerLines)
+    remarks.unshift(message(texts.tooMany, { limit: mostLayerLines }));
+  movePortsToBalancers(shapes, edges);
+  const subgraphs = flowchart.subgraphs.flatMap((frame) => {
+    const layer = byId.get(frame.id);
+    if (layer === undefined) return frame;
+    return layer.kind === 'etcd' ? clusterFrame(flowchart, frame, shapesAt(frame.id)) : [];
+  });
+  const installer = installerInTitle(
+    layers.find(({ kind }) => kind === 'control-plane')?.frame.title ?? '',
+  );
+  // The invisible link of a deleted note still has its id.
+  const leftOver = flowchart.vertices.flatMap(({ id, label }) =>
+    label === id && /^note\d+$/.test(id) ? id : [],
+  );
+  // A design lists its workers last.
+  const isWorker = ({ stated }: FlowchartVertex): number => Number(stated?.roles[0] === 'worker');
+  const vertices = [...shapes.values()].toSorted((a, b) => isWorker(a) - isWorker(b));
+  return {
+    rest: withoutVertices(
+      { ...flowchart, vertices, edges, subgraphs, installer },
+      new Set([...clients, ...leftOver]),
+    ),
+    remarks: remarks.slice(0, 10),
+  };
+}
+
+/** A new name that was typed over a whole label changes only the name, so the other lines return. */
+function withKeptLines(layers: readonly TextLayer[], before: readonly TextLayer[]): TextLayer[] {
+  const labels = new Map(
+    before.flatMap(({ shapes }) => shapes.map(({ id, label }) => [id, label])),
+  );
+  const complete = (shape: FlowchartVertex): FlowchartVertex => {
+    const { id, label } = shape;
+    const [first = '', ...lines] = (labels.get(id) ?? label).split('\n');
+    if (label.includes('\n') || [id, first, ''].includes(label) || layerPatterns.on.test(label))
+      return shape;
+    return {
+      ...shape,
+      label: [label, ...(layerPatterns.on.test(first) ? [first] : []), ...lines].join('\n'),
+    };
+  };
+  return layers.map((layer) => ({ ...layer, shapes: layer.shapes.map(complete) }));
+}
+
+function isClients({ id, label, shape }: FlowchartVertex): boolean {
+  return layerPatterns.clients.test(label) || (id === 'clients' && shape === 'stadium');
+}
+
+/** Finds the layers by the ids of their frames, and those of etcd by their cylinders. */
+function layersIn({ vertices, subgraphs, edges }: Flowchart): TextLayer[] {
+  const byId = new Map(vertices.map((vertex) => [vertex.id, vertex]));
+  const kinds = Object.keys(layerIds) as (keyof typeof layerIds)[];
+  const { needs } = layerPatterns;
+  return subgraphs.flatMap((frame): TextLayer[] => {
+    const inside = frame.members.flatMap((id) => byId.get(id) ?? []);
+    const shapes = inside.filter((each) => !isNoteShape(each) && !isClients(each));
+    const isNamedEtcd =
+      needs.test(frame.title) ||
+      edges.some(
+        ({ from, to, label }) =>
+          to === frame.id && from.startsWith(layerIds['control-plane']) && label !== undefined,
+      );
+    const isEtcd = isNamedEtcd && shapes.some(({ shape }) => shape === 'cylinder');
+    const kind =
+      kinds.find((each) => frame.id.startsWith(layerIds[each])) ?? (isEtcd ? 'etcd' : undefined);
+    return kind === undefined ? [] : [{ frame, kind, shapes }];
+  });
+}
+
+/** All shapes by their ids, with the facts of those that the layers explain. */
+function readShapes(
+  { vertices }: Flowchart,
+  layers: readonly TextLayer[],
+  hosts: LayerHosts,
+): Map<string, FlowchartVertex> {
+  const framed = layers.flatMap((layer) =>
+    layer.shapes.map((each) => readLayerShape(each, layer, hosts)),
+  );
+  const chains = framed.map(({ stated }) => stated.places).toSorted((a, b) => b.length - a.length);
+  /** `place` with the locations around it, as the longest label has them. */
+  const chainTo = (
+    place: NamedPlace | undefined,
+    among = chains,
+  ): readonly NamedPlace[] | undefined => {
+    const isSame = ({ kind, name }: NamedPlace): boolean =>
+      kind === place?.kind && name === place.name;
+    const chain = among.find((each) => each.some(isSame));
+    return chain?.slice(0, chain.findIndex(isSame) + 1);
+  };
+  const readNote = (note: FlowchartVertex): FlowchartVertex => {
+    const [heading = '', ...lines] = note.label.split('\n');
+    if (!heading.endsWith(':') || lines.length === 0) return note;
+    const owner = heading.slice(0, -1);
+    const name = hosts.find(owner);
+    const places =
+      name === undefined ? chainTo(placeInShortLine(owner)) : [{ kind: 'host', name } as const];
+    return places
+      ? { ...note, label: lines.join('\n'), stated: { roles: [], places, settings: {} } }
+      : note;
+  };
+  const shapes = new Map(
+    vertices.map((each) => [
+      each.id,
+      isNoteShape(each) ? readNote(each) : (readLayerEndpoint(each) ?? each),
+    ]),
+  );
+  // Only masters name the region of their zone.
+  const inRegions = chains
+    .filter(([first]) => first?.kind === 'region')
+    .map((each) => each.slice(0, 2));
+  for (const shape of framed) {
+    const [first, ...inner] = shape.stated.places;
+    const outer = chainTo(first, inRegions);
+    shapes.set(
+      shape.id,
+      outer === undefined
+        ? shape
+        : { ...shape, stated: { ...shape.stated, places: [...outer, ...inner] } },
+    );
+  }
+  return shapes;
+}
+
+/** The port at a VIP or DNS name is that of the load balancers behind it, so they get that setting. */
+function movePortsToBalancers(
+  shapes: Map<string, FlowchartVertex>,
+  edges: readonly FlowchartEdge[],
+): void {
+  for (const endpoint of shapes.values()) {
+    const [kind] = endpoint.stated?.roles ?? [];
+    const { port, ...settings } = endpoint.stated?.settings ?? {};
+    if (
+      !endpoint.stated ||
+      port === undefined ||
+      kind === 'load-balancer' ||
+      kindHas(kind, 'balances')
+    )
+      continue;
+    shapes.set(endpoint.id, { ...endpoint, stated: { ...endpoint.stated, settings } });
+    for (const { from, to } of edges) {
+      const target = shapes.get(to);
+      if (from !== endpoint.id || target?.stated?.roles[0] !== 'load-balancer') continue;
+      shapes.set(to, {
+        ...target,
+        stated: { ...target.stated, settings: { ...target.stated.settings, port } },
+      });
+    }
+  }
+}
+
+/** The frame of etcd with the name of the cluster as title, and the placement that its arrow states. */
+function clusterFrame(
+  { edges }: Flowchart,
+  frame: FlowchartSubgraph,
+  members: readonly FlowchartVertex[],
+): FlowchartSubgraph {
+  const labels = edges.flatMap(({ to, label = '' }) => (to === frame.id ? label : []));
+  const stated = (['stacked', 'external'] as const).find((each) =>
+    labels.some((label) => layerPatterns[each].test(label)),
+  );
+  const hasGuests = members.some((each) => each.stated?.places[0]?.kind === 'host');
+  return {
+    ...frame,
+    title: frame.title.replace(layerPatterns.needs, ''),
+    placement: stated ?? (hasGuests && labels.length === 0 ? 'stacked' : 'external'),
+  };
+}

@@ -1,0 +1,57 @@
+import { type InstallerId, installers } from '../../../design/model/installer.ts';
+import { softwareNames } from '../../../design/model/load-balancer-settings.ts';
+import type { StatedFacts } from '../../flowchart.ts';
+import { providerOf } from '../roles.ts';
+
+/** The words of a diagram by layers in both languages, whether the Chinese texts are loaded or not. */
+export const layerPatterns = {
+  needs: /: needs \d+ of \d+$|：至少 \d+\/\d+ 可用$/,
+  clients: /^(?:Clients|客户端)$/,
+  alsoWorker: /^(?:also a worker|兼作工作节点)$/i,
+  learner: /^learner$/i,
+  on: /^(?:on |运行于 ?)/,
+  in: /^(?:in |位于 ?)/,
+  stacked: /^(?:stacked: |堆叠：)/,
+  external: /^(?:external: |外部：)/,
+  standby: / \(standby\)$|（备用）$/,
+  oneActive: /^(?:one is active|同一时间仅一个生效)$/,
+  to: /(?:^| )to |连接/,
+  each: /^(?:each|all|各自|全部)?$/,
+  own: /^(?:its own|本机)$/,
+};
+
+type StatedEndpoint = readonly [
+  kind: StatedFacts['roles'][number],
+  settings: StatedFacts['settings'],
+];
+
+/** Reads the result of `endpointKindWords`, such as `AWS load balancer`. */
+export function endpointOfWords(words: string): StatedEndpoint | undefined {
+  if (words === 'VIP') return ['vip', {}];
+  if (words === 'kube-vip' || words.endsWith(' VIP')) return ['kube-vip', {}];
+  if (/^(?:external load balancer|外部负载均衡器)$/.test(words)) return ['external-lb', {}];
+  if (/ load balancer$|负载均衡$/.test(words))
+    return ['cloud-lb', { provider: providerOf(words) ?? 'other' }];
+  if (/ on each node$|^每个节点上的/.test(words)) return ['node-proxy', softwareSetting(words)];
+  if (/^(?:DNS name|DNS 域名)$/.test(words)) return ['dns', { healthChecks: false }];
+  if (/^(?:DNS with health checks|带健康检查的域名)$/.test(words))
+    return ['dns', { healthChecks: true }];
+  // A direct endpoint has lines like a DNS name.
+  return /^(?:direct endpoint|直连入口)$/.test(words) ? ['dns', { kind: 'direct' }] : undefined;
+}
+
+/** The `software` that a text names. keepalived counts only if it is alone. */
+export function softwareSetting(text: string): StatedFacts['settings'] {
+  const [software] =
+    Object.entries(softwareNames).find(([, name]) =>
+      text.toLowerCase().includes(name.toLowerCase()),
+    ) ?? [];
+  return software === undefined ? {} : { software };
+}
+
+/** The installer in a title such as `Masters (k3s): needs 1 of 3`. */
+export function installerInTitle(title: string): InstallerId | undefined {
+  return (Object.keys(installers) as InstallerId[]).find((id) =>
+    title.toLowerCase().includes(`(${id})`),
+  );
+}

@@ -1,0 +1,261 @@
+import type {
+  MermaidStatement,
+  MermaidSubgraph,
+  MermaidVertex,
+} from '../../../format/mermaid-text.ts';
+import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
+import {
+  etcdAccessOf,
+  hostOf,
+  storesInLinks,
+  type TopologyIndex,
+} from '../../../design/graph/topology-index.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import {
+  componentKinds,
+  type Component,
+  type EtcdCluster,
+  type Host,
+} from '../../../design/model/topology.ts';
+import {
+  databaseVertex,
+  fanEdges,
+  inOrder,
+  isNamedLike,
+  meaningOfElements,
+  meaningOfHostBox,
+  mermaidBox,
+  mermaidVertex,
+  partOf,
+} from '../../../picture/mermaid/drawing.ts';
+import { forwardFans } from '../../../picture/mermaid/entries.ts';
+import { carriesOnlyWorkers, componentsByRank } from '../../../picture/mermaid/hosts.ts';
+import { numbersOf } from '../../../picture/mermaid/numbers.ts';
+import { kindWords, processNames } from '../../../picture/mermaid/words.ts';
+import { drawEarlierEndpoint } from './entries.ts';
+import {
+  type HostShape,
+  earlierShownLocations,
+  frameOfWorker,
+  inFrames,
+  unframedLocations,
+  withEarlierLocationLines,
+  withUnframedLocations,
+} from './frames.ts';
+import {
+  earlierComponentVertex,
+  earlierHostVertex,
+  earlierWorkersVertex,
+  hadManyWorkers,
+  inEarlierOrder,
+} from './hosts.ts';
+import { throughJunctions } from './junctions.ts';
+import { mastersInRows, mostMastersInRow } from './rows.ts';
+import type { EarlierWriter } from './writer.ts';
+
+/** The view `cluster` of version 0.4. */
+export class ClusterOfVersion4 {
+  readonly #drawing: EarlierWriter;
+  readonly #index: TopologyIndex;
+  /** The shape where the links of a component or of an external etcd cluster end. */
+  readonly #shapes = new Map<string, string>();
+  readonly #numbers: ReadonlyMap<string, number>;
+  /** A host is one shape, without its processes. */
+  readonly #rolesOnly: boolean;
+
+  constructor(drawing: EarlierWriter, index: TopologyIndex, rolesOnly: boolean) {
+    this.#drawing = drawing;
+    this.#index = index;
+    // Many masters with their processes would not fit into a page.
+    this.#rolesOnly = rolesOnly || index.controlPlanes.length > mostMastersInRow;
+    this.#numbers = new Map(
+      [index.controlPlanes, index.etcdMembers].flatMap((list) => [...numbersOf(list)]),
+    );
+  }
+
+  draw(): void {
+    const [drawing, index] = [this.#drawing, this.#index];
+    const { hosts, etcdClusters } = index.topology;
+    const balancers = inEarlierOrder(drawing, index, index.loadBalancers).map((each) =>
+      this.#outside(each),
+    );
+    const framed = hosts.flatMap((host): HostShape[] => {
+      const [first] = componentsByRank(index, host);
+      const isElsewhere = first === undefined || first.kind === 'worker' || this.#isOutside(first);
+      if (isElsewhere) return [];
+      const shape = this.#hostShape(host);
+      return [{ host, shape }];
+    });
+    const workers = this.#workers();
+    drawing.statements.push(
+      ...balancers,
+      ...inFrames(drawing, index, [...framed, ...workers]),
+      ...etcdClusters.flatMap((cluster) => this.#externalCluster(cluster)),
+    );
+    this.#drawEdges();
+    // A line from only some of the workers would say that the others have none.
+    if (workers.every(({ host }) => earlierShownLocations(drawing, index, host).length === 0))
+      this.#joinWorkers(workers);
+  }
+
+  /**
+   * Whether a component has lines to the masters of other hosts. It stands in a layer of its own,
+   * even if it shares a host with one of them.
+   */
+  #isOutside({ id, kind }: Component): boolean {
+    return (
+      kind === 'load-balancer' || this.#index.clusterOfMember.get(id)?.placement === 'external'
+    );
+  }
+
+  /** The components in the shape of a host: the one that it stands for, and those without a layer. */
+  #drawnOn(host: Host): readonly Component[] {
+    return componentsByRank(this.#index, host).filter(
+      (component, at) => at === 0 || !this.#isOutside(component),
+    );
+  }
+
+  #outside(component: Component): MermaidVertex | MermaidSubgraph {
+    const [drawing, index] = [this.#drawing, this.#index];
+    const host = hostOf(index, component);
+    if (host === undefined || this.#drawnOn(host)[0] !== component) {
+      const guest = earlierComponentVertex(drawing, index, component, componentKinds);
+      this.#shapes.set(component.id, guest.id);
+      return guest;
+    }
+    // The title of a box has no room for a location.
+    return component.kind === 'etcd' && earlierShownLocations(drawing, index, host).length === 0
+      ? this.#hostShape(host)
+      : withEarlierLocationLines(drawing, index, host, this.#earlierHostVertex(host));
+  }
+
+  #earlierHostVertex(host: Host): MermaidVertex {
+    const components = this.#drawnOn(host);
+    const vertex = earlierHostVertex(this.#drawing, this.#index, host, components);
+    for (const { id } of components) this.#shapes.set(id, vertex.id);
+    return vertex;
+  }
+
+  /** A host as a box with its processes, if the diagram shows them. */
+  #hostShape(host: Host): MermaidVertex | MermaidSubgraph {
+    if (this.#rolesOnly) return this.#earlierHostVertex(host);
+    const drawing = this.#drawing;
+    const components = this.#drawnOn(host);
+    const only = components.length === 1 ? components[0] : undefined;
+    const id = drawing.hostId(host, meaningOfHostBox(host, components, only));
+    const title = drawing.titleAt(drawing.name(host), host);
+    if (only === undefined) {
+      return mermaidBox(
+        id,
+        title,
+        components.map((each) => this.#inHost(each, host)),
+      );
+    }
+    // Links end at the host. Two nested boxes with one name would make readers look for a difference.
+    const isPlain = only.kind === 'etcd' || isNamedLike(only, host);
+    const inside = isPlain ? this.#parts(only) : [this.#inHost(only, host)];
+    this.#shapes.set(only.id, id);
+    return mermaidBox(id, title, inside);
+  }
+
+  #inHost(component: Component, host: Host): MermaidStatement {
+    const drawing = this.#drawing;
+    const role = kindWords[component.kind];
+    const [own, isAlike] = [drawing.name(component), isNamedLike(component, host)];
+    const id = drawing.id(isAlike ? `${own}-${role}` : own, meaningOfElements(component));
+    const name = isAlike ? role : own;
+    this.#shapes.set(component.id, id);
+    return component.kind === 'worker'
+      ? mermaidVertex(id, name, 'round')
+      : mermaidBox(id, name, this.#parts(component));
+  }
+
+  #parts(component: Component): MermaidStatement[] {
+    const n = this.#numbers.get(component.id) ?? 0;
+    const id = (letter: string): string => this.#drawing.id(`${letter}${n}`, partOf(component));
+    if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
+    return [
+      mermaidVertex(id('a'), processNames.apiServer, 'stadium'),
+      mermaidVertex(id('c'), processNames.controllerManager, 'round'),
+      mermaidVertex(id('s'), processNames.scheduler, 'round'),
+    ];
+  }
+
+  /** The hosts with only workers. Many are one shape in each location. */
+  #workers(): HostShape[] {
+    const [drawing, index] = [this.#drawing, this.#index];
+    const all = index.topology.hosts.filter((each) => carriesOnlyWorkers(index, each));
+    if (!hadManyWorkers(index))
+      return all.map((host) => ({ host, shape: this.#earlierHostVertex(host) }));
+    const groups = groupBy(all, (host) => frameOfWorker(drawing, index, host));
+    return [...groups].flatMap(([frame, hosts]): HostShape[] => {
+      const [first, second] = hosts;
+      if (first === undefined) return [];
+      if (second === undefined) return [{ host: first, shape: this.#earlierHostVertex(first) }];
+      const shape = earlierWorkersVertex(drawing, index, hosts, (each) =>
+        unframedLocations(drawing, index, each, frame),
+      );
+      const host = { ...first, failureDomain: frame };
+      return [{ host, shape: withUnframedLocations(drawing, index, hosts, frame, shape) }];
+    });
+  }
+
+  /** One box around the members, so that each master needs one line to them. */
+  #externalCluster(cluster: EtcdCluster): MermaidStatement[] {
+    if (cluster.placement !== 'external') return [];
+    const [drawing, index] = [this.#drawing, this.#index];
+    const members = index.etcdMembers.filter(({ id }) => index.clusterOfMember.get(id) === cluster);
+    const name = drawing.name(cluster);
+    const id = drawing.id(name, meaningOfElements(cluster));
+    this.#shapes.set(cluster.id, id);
+    const inside = inEarlierOrder(drawing, index, members).map((member) => this.#outside(member));
+    return [inside.length === 0 ? databaseVertex(id, name) : mermaidBox(id, name, inOrder(inside))];
+  }
+
+  #drawEdges(): void {
+    const [drawing, index, shapes] = [this.#drawing, this.#index, this.#shapes];
+    const fans = index.topology.endpoints.flatMap((endpoint) =>
+      drawEarlierEndpoint(drawing, index, endpoint, shapes),
+    );
+    for (const { id } of inEarlierOrder(drawing, index, index.loadBalancers)) {
+      const from = shapes.get(id);
+      if (from !== undefined) fans.push(...forwardFans(index, id, from, shapes));
+    }
+    const masters = inEarlierOrder(drawing, index, index.controlPlanes);
+    for (const master of masters) {
+      const from = shapes.get(master.id);
+      if (from === undefined) continue;
+      const access = etcdAccessOf(index, master);
+      const stores = [
+        ...(access?.placement === 'stacked' ? access.members.map(({ id }) => id) : []),
+        ...storesInLinks(index, master.id).flatMap(({ to }) => this.#membersOr(to)),
+      ];
+      const to = new Set(stores.flatMap((id) => shapes.get(id) ?? []));
+      to.delete(from);
+      fans.push({ from, to: [...to], style: { head: 'open' } });
+    }
+    const ids = masters.flatMap(({ id }) => shapes.get(id) ?? []);
+    const lines = throughJunctions(drawing, mastersInRows(drawing, ids, fans));
+    drawing.statements.push(...fanEdges(lines));
+  }
+
+  /** A stacked cluster has no shape, so a link to it leads to its members. */
+  #membersOr(id: string): readonly string[] {
+    const cluster = this.#index.clusters.get(id);
+    return cluster?.placement === 'stacked' ? cluster.members.map((each) => each.component) : [id];
+  }
+
+  /**
+   * Draws lines from the workers outside frames to what they connect to. A line from inside would
+   * stretch the frame over the load balancers.
+   */
+  #joinWorkers(workers: readonly HostShape[]): void {
+    const [drawing, index] = [this.#drawing, this.#index];
+    const target = endpointTargetOf(index);
+    const to = target && (this.#shapes.get(target.id) ?? drawing.shapeOf(target.id));
+    if (to === undefined) return;
+    drawing.statements.push(
+      ...fanEdges(workers.map(({ shape }) => ({ from: shape.id, to: [to], style: {} }))),
+    );
+  }
+}

@@ -1,0 +1,122 @@
+import { isDevice } from '../../../design/model/devices.ts';
+import type { MermaidEdge } from '../../../format/mermaid-text.ts';
+import {
+  backendsOf,
+  hostOf,
+  vipMembers,
+  type TopologyIndex,
+} from '../../../design/graph/topology-index.ts';
+import type {
+  ComponentKind,
+  ControlPlane,
+  Endpoint,
+  LoadBalancer,
+} from '../../../design/model/topology.ts';
+import {
+  fanEdges,
+  meaningOfElements,
+  meaningOfHostBox,
+  mermaidBox,
+  mermaidVertex,
+  partOf,
+} from '../../../picture/mermaid/drawing.ts';
+import { forwardFans } from '../../../picture/mermaid/entries.ts';
+import { standsForHost } from '../../../picture/mermaid/hosts.ts';
+import { vrrpEdges } from '../../../picture/mermaid/load-balancing.ts';
+import { numbersOf } from '../../../picture/mermaid/numbers.ts';
+import { drawEarlierEndpoint } from './entries.ts';
+import { type HostShape, inFrames } from './frames.ts';
+import { inEarlierOrder } from './hosts.ts';
+import { throughJunctions } from './junctions.ts';
+import { drawEarlierBalancer, drawEarlierMasters } from './layers.ts';
+import type { EarlierWriter } from './writer.ts';
+
+export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: TopologyIndex): void {
+  const shapes = new Map<string, string>();
+  const numbers = numbersOf(index.loadBalancers);
+  const { detail, grouping, beforeHostIds: isEarlier = false } = drawing.options;
+  const masters = isEarlier ? mastersOfEndpoints(index) : index.controlPlanes;
+  const shown: ComponentKind[] =
+    masters.length > 0 ? ['load-balancer', 'control-plane'] : ['load-balancer'];
+  // Frames hold one layer, and the title of a box outside them has no room for a location.
+  const isOutside = !isEarlier && grouping === 'zone' && masters.length > 0;
+  const boxes: HostShape[] = [];
+  for (const balancer of inEarlierOrder(drawing, index, index.loadBalancers)) {
+    if (detail === 'roles' || isOutside || isDevice(balancer.id)) {
+      shapes.set(balancer.id, drawEarlierBalancer(drawing, index, balancer, shown));
+      continue;
+    }
+    const host = hostOf(index, balancer);
+    const isHost = host !== undefined && !isEarlier && standsForHost(index, balancer, shown);
+    const name = drawing.name(isHost ? host : balancer);
+    const id = isHost
+      ? drawing.hostId(host, meaningOfHostBox(host, [balancer], balancer))
+      : drawing.id(name, meaningOfElements(balancer));
+    shapes.set(balancer.id, id);
+    const parts = proxyParts(drawing, index, balancer, numbers.get(balancer.id) ?? 0);
+    const shape = mermaidBox(id, drawing.titleAt(name, host), parts);
+    if (isEarlier) {
+      drawing.recordZone(id, index, host);
+      drawing.statements.push(shape);
+    } else {
+      boxes.push({ host, shape });
+    }
+  }
+  drawing.statements.push(...inFrames(drawing, index, boxes));
+  drawEarlierMasters(drawing, index, masters, shapes);
+  const fans = index.topology.endpoints.flatMap((endpoint) =>
+    drawing.options.beforeNotes === true && isOfBarePair(index, endpoint)
+      ? []
+      : drawEarlierEndpoint(drawing, index, endpoint, shapes),
+  );
+  const forwards = inEarlierOrder(drawing, index, isEarlier ? [] : index.loadBalancers).flatMap(
+    ({ id }) => forwardFans(index, id, shapes.get(id) ?? '', shapes),
+  );
+  const lines = throughJunctions(drawing, forwards, String(index.topology.cluster.apiServerPort));
+  // Beside lines to the masters, Mermaid would put the load balancers behind each other for VRRP.
+  const vrrp = lines.some(({ to }) => to.length > 0) ? [] : vrrpEdges(index, shapes);
+  drawing.statements.push(...fanEdges([...fans, ...lines]), ...vrrp);
+}
+
+function proxyParts(
+  drawing: EarlierWriter,
+  index: TopologyIndex,
+  loadBalancer: LoadBalancer,
+  n: number,
+): readonly (ReturnType<typeof mermaidVertex> | MermaidEdge)[] {
+  const meaning = partOf(loadBalancer);
+  const hasPort =
+    drawing.options.beforeHostIds !== true && backendsOf(index, loadBalancer.id).length > 0;
+  const program = `${loadBalancer.software}${hasPort ? ` :${loadBalancer.port}` : ''}`;
+  const proxy = mermaidVertex(drawing.id(`f${n}`, meaning), program, 'round');
+  // keepalived only serves to hold a VIP, so a load balancer without a VIP does not have it.
+  if ((index.vipsOf.get(loadBalancer.id) ?? []).length === 0) return [proxy];
+  const label = drawing.options.beforeHostIds === true ? `keepalived${n}` : 'keepalived';
+  const keepalived = mermaidVertex(drawing.id(`k${n}`, meaning), label, 'round');
+  if (loadBalancer.software === 'none') return [keepalived];
+  return [keepalived, proxy, { kind: 'edge', from: [keepalived.id], to: [proxy.id] }];
+}
+
+/** Masters that an endpoint reaches without a load balancer in the design. */
+function mastersOfEndpoints(index: TopologyIndex): readonly ControlPlane[] {
+  const reached = new Set(
+    index.topology.endpoints.flatMap((endpoint) =>
+      endpoint.kind === 'kube-vip'
+        ? endpoint.members
+        : backendsOf(index, endpoint.id).map(({ component }) => component.id),
+    ),
+  );
+  return index.controlPlanes.filter(({ id }) => reached.has(id));
+}
+
+/** Whether an endpoint is the only VIP of at least two load balancers without any links. */
+function isOfBarePair(index: TopologyIndex, endpoint: Endpoint): boolean {
+  if (endpoint.kind !== 'vip') return false;
+  const members = vipMembers(index, endpoint);
+  return (
+    members.length > 1 &&
+    members.every(
+      ({ id }) => index.vipsOf.get(id)?.length === 1 && backendsOf(index, id).length === 0,
+    )
+  );
+}

@@ -1,0 +1,41 @@
+import { type Fan, mermaidBox } from '../../../picture/mermaid/drawing.ts';
+import { haveSameLines } from '../../../picture/mermaid/request-path.ts';
+import { countOf } from '../../../picture/mermaid/summary.ts';
+import type { EarlierWriter } from './writer.ts';
+
+/** With more masters side by side, the diagram is too wide to be read on a page. */
+export const mostMastersInRow = 8;
+
+/**
+ * Puts many masters in rows inside a box, if all have the same lines. A line to the box replaces
+ * those to each of them.
+ * @param masters shapes of the masters, which stand alone in the drawing
+ * @returns the lines that are left
+ */
+export function mastersInRows(
+  drawing: EarlierWriter,
+  masters: readonly string[],
+  fans: readonly Fan[],
+): readonly Fan[] {
+  const { grouping, former } = drawing.options;
+  if (masters.length <= mostMastersInRow || grouping === 'zone' || former === true) return fans;
+  const inside = new Set(masters);
+  const shapes = drawing.statements.filter(
+    (statement) => statement.kind === 'vertex' && inside.has(statement.id),
+  );
+  if (shapes.length !== inside.size || !haveSameLines(inside, fans)) return fans;
+  const id = drawing.id('masters');
+  const at = drawing.statements.findIndex((statement) => shapes.includes(statement));
+  const others = drawing.statements.filter((statement) => !shapes.includes(statement));
+  const group = mermaidBox(id, countOf(drawing, 'control-plane', masters.length), shapes);
+  drawing.statements.splice(0, Infinity, ...others);
+  drawing.statements.splice(at, 0, group);
+  const [first] = masters;
+  return fans
+    .filter(({ from }) => !inside.has(from) || from === first)
+    .map((fan) => ({
+      ...fan,
+      from: inside.has(fan.from) ? id : fan.from,
+      to: [...new Set(fan.to.map((each) => (inside.has(each) ? id : each)))],
+    }));
+}

@@ -1,0 +1,232 @@
+import { isDevice } from '../../../design/model/devices.ts';
+import { failureDomainKinds } from '../../../design/model/schema/places.ts';
+import { fitsInId, mermaidId } from '../../../format/mermaid-id.ts';
+import {
+  mermaidIds,
+  printMermaidFlowchart,
+  type MermaidFlowchart,
+  type MermaidStatement,
+} from '../../../format/mermaid-text.ts';
+import {
+  domainChain,
+  nodeAddress,
+  type TopologyIndex,
+} from '../../../design/graph/topology-index.ts';
+import {
+  message,
+  renderMessage,
+  type Localized,
+  type MessageData,
+} from '../../../design/model/message.ts';
+import type { FailureDomain, Host, Topology } from '../../../design/model/topology.ts';
+import { type HostsOfShapes, withCountedHosts } from '../../../picture/mermaid/counted-hosts.ts';
+import { diagramLimits, meaningOfElements, mermaidBox } from '../../../picture/mermaid/drawing.ts';
+import { withNotes } from '../../../picture/mermaid/notes.ts';
+import { numbersOf } from '../../../picture/mermaid/numbers.ts';
+import { edgeCount, withoutClasses } from '../../../picture/mermaid/statements.ts';
+import type { Diagram, EarlierOptions, ShapeMeaning } from '../../../picture/mermaid/view.ts';
+
+const longestName = 60;
+/** Leaves room for a number within the 63 characters of a printed id. */
+const longestId = 56;
+/** How much of the beginning of a long name to keep: the first cut that tells it from the others. */
+const cutsInName = [29, 14, 44, 4, 54];
+
+/** Collects the statements of an earlier drawing, with the ids and names that its release gave. */
+export class EarlierWriter {
+  readonly options: EarlierOptions;
+  readonly statements: MermaidStatement[] = [];
+  readonly counted: HostsOfShapes = new Map();
+  readonly #ids = new Set<string>();
+  readonly #meanings = new Map<string, ShapeMeaning>();
+  readonly #lastSuffix = new Map<string, number>();
+  readonly #zones = new Map<string, FailureDomain>();
+  /** Shortened names with the whole ones. */
+  readonly #shortNames = new Map<string, string>();
+
+  readonly #domainNumbers: ReadonlyMap<string, number>;
+
+  readonly #hostIds = new Map<string, string>();
+
+  constructor(options: EarlierOptions, { hosts, failureDomains: domains }: Topology) {
+    this.options = options;
+    // All hosts get their ids first, so that these do not depend on what else a view shows.
+    for (const host of options.beforeHostIds === true ? [] : hosts) {
+      this.#hostIds.set(
+        host.id,
+        this.id(fitsInId(host.name) ? host.name.trim() || host.id : host.id),
+      );
+    }
+    this.#domainNumbers = new Map(
+      failureDomainKinds.flatMap((kind) => [
+        ...numbersOf(domains.filter((each) => each.kind === kind)),
+      ]),
+    );
+  }
+
+  /**
+   * Returns a unique id: the wanted one if it is free, otherwise with a number. In place of a name
+   * whose letters an id cannot have, it is the id of the element. A number would change whenever
+   * another element is added or removed.
+   */
+  id(name: string, meaning?: ShapeMeaning): string {
+    const [element] = meaning?.elements ?? [];
+    const keepsName = element === undefined || this.options.former === true || fitsInId(name);
+    const isEarlier = this.options.beforeHostIds === true;
+    // An id that is unique as it is printed cannot take that of a host away: “LB” beside “lb”.
+    const keyOf = (id: string): string => (isEarlier ? id : id.toLowerCase());
+    const given = keepsName ? name : element;
+    const wanted = isEarlier ? given : mermaidId(mermaidId(given).slice(0, longestId));
+    let id = wanted;
+    let n = this.#lastSuffix.get(wanted) ?? 1;
+    while (this.#ids.has(keyOf(id))) {
+      n += 1;
+      id = `${wanted}-${n}`;
+    }
+    this.#lastSuffix.set(wanted, n);
+    this.#ids.add(keyOf(id));
+    if (meaning !== undefined) this.#meanings.set(id, meaning);
+    return id;
+  }
+
+  /** The id of a host, which is the same in all views. */
+  hostId(host: Host, meaning: ShapeMeaning): string {
+    const id = this.#hostIds.get(host.id);
+    if (id === undefined) return this.id(this.name(host), meaning);
+    this.#meanings.set(id, meaning);
+    return id;
+  }
+
+  /** The id of a failure domain's box says its kind if its name does not: `zone1[FRA-1]`. */
+  domainId(domain: FailureDomain): string {
+    const name = this.name(domain);
+    const saysKind = name.toLowerCase().includes(domain.kind) || this.options.beforeNotes === true;
+    const number = this.#domainNumbers.get(domain.id) ?? 0;
+    return this.id(saysKind ? name : `${domain.kind}${number}`, meaningOfElements(domain));
+  }
+
+  /** The first shape that represents an element as a whole. */
+  shapeOf(element: string): string | undefined {
+    return [...this.#meanings].find(
+      ([, each]) => !each.part && each.elements.includes(element),
+    )?.[0];
+  }
+
+  /** Returns an element's name, or its id if it has none, shortened to fit into a box. */
+  name(element: { readonly id: string; readonly name: string }): string {
+    return this.clip(element.name.trim() === '' ? element.id : element.name);
+  }
+
+  /** Records the zone of a shape, for earlier drawings with a box around each zone. */
+  recordZone(shape: string, index: TopologyIndex, host: Host | undefined): void {
+    if (this.options.grouping !== 'zone' || host === undefined) return;
+    const chain = domainChain(index, host.failureDomain);
+    const zone = chain.find(({ kind }) => kind === 'zone') ?? chain.at(-1);
+    if (zone !== undefined) this.#zones.set(shape, zone);
+  }
+
+  get hasZones(): boolean {
+    return this.#zones.size > 0;
+  }
+
+  /** Returns a title on one line, followed by the host's address if the diagram shows addresses. */
+  titleAt(title: string, host: Host | undefined): string {
+    const address = this.addressOf(host);
+    return address === undefined ? title : `${title} (${address})`;
+  }
+
+  /** Like {@link titleAt}, but with the address on its own line. A device says there that it is one. */
+  labelAt(label: string, host: Host | undefined): string {
+    if (host !== undefined && isDevice(host.id)) return `${label}\nyour device`;
+    const address = this.addressOf(host);
+    return address === undefined ? label : `${label}\n${address}`;
+  }
+
+  addressOf(host: Host | undefined): string | undefined {
+    if (this.options.detail !== 'addresses') return undefined;
+    const address = nodeAddress(host);
+    return address === undefined || address.trim() === '' ? undefined : this.clip(address);
+  }
+
+  /** Returns a name that fits into a box. Different names stay different. */
+  clip(text: string): string {
+    const characters = [...text];
+    if (characters.length <= longestName) return text;
+    const cut = (head: number, end: string): string =>
+      `${characters.slice(0, head).join('')}…${end}`;
+    const candidates =
+      this.options.former === true
+        ? [cut(longestName - 1, '')]
+        : cutsInName.map((head) =>
+            cut(head, characters.slice(characters.length - longestName + 1 + head).join('')),
+          );
+    const free = (short: string): boolean => (this.#shortNames.get(short) ?? text) === text;
+    let short = candidates.find(free) ?? candidates[0] ?? text;
+    for (let n = 2; this.options.former !== true && !free(short); n += 1) {
+      short = cut(longestName - 5, ` ${n}`);
+    }
+    this.#shortNames.set(short, text);
+    return short;
+  }
+
+  say(text: Localized, data?: MessageData): string {
+    return renderMessage(message(text, data), this.options.language);
+  }
+
+  /** Drops a remark about the diagram, because nobody sees an earlier drawing. */
+  note(): void {}
+
+  /**
+   * The finished text, and whether it is within {@link diagramLimits}.
+   * @param noted the design whose notes are drawn
+   */
+  finish(noted?: TopologyIndex): { readonly diagram: Diagram; readonly fits: boolean } {
+    const grouped = this.hasZones ? this.#inZones() : this.statements;
+    const plain = this.options.colours ? grouped : withoutClasses(grouped);
+    const known = { meanings: this.#meanings, id: this.id.bind(this) };
+    const statements = noted === undefined ? plain : withNotes(plain, noted, known);
+    const chart: MermaidFlowchart = {
+      direction: this.options.direction,
+      statements,
+    };
+    const text = printMermaidFlowchart(chart);
+    const printed = mermaidIds(chart);
+    const shapes = new Map(
+      [...this.#meanings].flatMap(([id, meaning]) => {
+        const inText = printed.get(id);
+        return inText === undefined ? [] : [[inText, meaning] as const];
+      }),
+    );
+    const diagram = { text, shapes, notes: [] };
+    return {
+      diagram: withCountedHosts(diagram, this.counted, diagramLimits.characters),
+      fits: text.length <= diagramLimits.characters && edgeCount(statements) <= diagramLimits.edges,
+    };
+  }
+
+  /** The outermost shapes inside zones, in one box per zone. */
+  #inZones(): MermaidStatement[] {
+    const inside = new Map<string, MermaidStatement[]>();
+    const statements: MermaidStatement[] = [];
+    for (const statement of this.statements) {
+      const zone =
+        statement.kind === 'vertex' || statement.kind === 'subgraph'
+          ? this.#zones.get(statement.id)
+          : undefined;
+      if (zone === undefined) {
+        statements.push(statement);
+        continue;
+      }
+      const known = inside.get(zone.id);
+      if (known !== undefined) {
+        known.push(statement);
+        continue;
+      }
+      const children = [statement];
+      inside.set(zone.id, children);
+      const name = this.name(zone);
+      statements.push(mermaidBox(this.domainId(zone), name, children));
+    }
+    return statements;
+  }
+}

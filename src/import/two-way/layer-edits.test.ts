@@ -1,0 +1,149 @@
+// @vitest-environment jsdom
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { drawView } from '../../picture/mermaid/registry.ts';
+import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { reconcileTextEdits } from './reconcile.ts';
+
+const design = topology()
+  .zones(3)
+  .loadBalancers(2)
+  .stacked(3)
+  .workers(9)
+  .vip('10.0.0.100')
+  .with((each) => {
+    for (const host of each.hosts) host.name += '.corp.example';
+    for (const part of each.components)
+      part.name = each.hosts.find(({ id }) => id === part.host)!.name;
+    each.notes = [{ id: 'loan', text: 'On loan', on: 'host-m1' }];
+  })
+  .build();
+const bank = topology()
+  .zones(3)
+  .controlPlanes(3)
+  .externalEtcd(3)
+  .externalLoadBalancer(['zone-a', 'zone-b'])
+  .build();
+
+async function edit(base: Topology, from: string | RegExp, to: string) {
+  const drawn = drawView(indexTopology(base), 'cluster', {});
+  const typed = drawn.text.replace(from, to);
+  expect(typed).not.toBe(drawn.text);
+  const known = { flowchart: await flowchartOf(drawn.text), shapes: drawn.shapes };
+  const result = reconcileTextEdits(base, 'cluster', known, await flowchartOf(typed));
+  const { text } = drawView(indexTopology(result.topology), 'cluster', { addresses: 'all' });
+  return { ...result, text, notes: result.notes.map((note) => renderMessage(note, 'en')) };
+}
+
+const fourth = 'cp-4("cp-4<br/>10.0.0.44<br/>in zone-c")';
+
+it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
+  ['a new name', design, '"master-1<', '"alpha<', 'alpha-corp-example-etcd[("on alpha<'],
+  [
+    'a name replaced everywhere',
+    design,
+    /master-1/g,
+    'alpha',
+    /"on alpha<[^]*"alpha:<br\/>On loan/,
+  ],
+  ['another location', design, 'lb-2<br/>in zone-b', 'lb-2<br/>in zone-c', /"lb-2<.*in zone-c/],
+  [
+    'a new location',
+    design,
+    'lb-2<br/>in zone-b',
+    'lb-2<br/>in Paris',
+    /"lb-2<.*in Paris[^]*in zone-b/,
+  ],
+  ['a renamed location', design, /zone-b/g, 'Paris', '3 workers<br/>in Paris'],
+  [
+    'a new master',
+    design,
+    /:::master\n/,
+    `$&${fourth}\n`,
+    /10.0.0.44<br\/>in zone-c[^]*needs 3 of 4[^]*\|to each/,
+  ],
+  [
+    'a new master and its member',
+    design,
+    /(:::master\n)([^]*:::dbclass\n)/,
+    `$1${fourth}\n$2e4[(on cp-4)]\n`,
+    'etcd: needs 3 of 4',
+  ],
+  [
+    'a new load balancer',
+    design,
+    /:::balancer\n(?= +end)/,
+    '$&edge\n',
+    /keepalived: needs 1 of 3[^]*one is active/,
+  ],
+  ['a deleted master', design, /.*\("master-3.*/, '', 'etcd: needs 2 of 2'],
+  ['a deleted holder', design, /.*\["lb-1.*/, '', 'keepalived: needs 1 of 1'],
+  [
+    'more workers',
+    design,
+    '3 workers<br/>in zone-b',
+    '5 workers<br/>in zone-b',
+    '5 workers<br/>in zone-b',
+  ],
+  ['other software', design, 'HAProxy', 'NGINX', 'NGINX, keepalived'],
+  ['an address and a port', design, '10.0.0.100:6443', '10.0.0.99:8443', '10.0.0.99:8443'],
+  [
+    'fewer targets',
+    design,
+    '|to each|',
+    '|"lb-1 to each<br/>lb-2 to master-2"|',
+    'lb-2 to master-2"',
+  ],
+  [
+    'a further role',
+    design,
+    '"master-2<',
+    '"master-2<br/>also a worker<',
+    'zone-b<br/>also a worker',
+  ],
+  ['a learner', design, 'on master-3', 'on master-3<br/>learner', 'etcd: needs 2 of 2'],
+  ['another owner of a note', design, 'master-1:', 'in zone-b:', 'in zone-b:<br/>On loan'],
+  ['a deleted note', design, /.*On loan.*/, '', /^(?![^]*On loan)/],
+  [
+    'a new member',
+    bank,
+    /:::dbclass\n/,
+    '$&kv[("kv<br/>in zone-a")]\n',
+    /needs 3 of 4[^]*external: each to all/,
+  ],
+  ['a moved appliance', bank, 'f5-2<br/>in zone-b', 'f5-2<br/>in zone-c', 'f5-2<br/>in zone-c'],
+  [
+    'a new appliance',
+    bank,
+    /:::balancer\n(?= +end)/,
+    '$&f3["f3<br/>in zone-c"]\n',
+    /Appliances: needs 1 of 3[^]*f3<br\/>in zone-c/,
+  ],
+])('applies %s', async (_, base, from, to, result) => {
+  const { text, notes } = await edit(base, from, to);
+  expect(notes).toEqual([]);
+  expect(text).toMatch(result);
+});
+
+it.each([
+  ['needs 2 of 3', 'needs 1 of 3', 'changes nothing'],
+  ['on master-2<br/>in zone-b', 'on master-2<br/>in zone-c', 'changes nothing'],
+  ['stacked: each to its own', 'external: each to all', 'cannot switch'],
+  ['(VIP)', '(kube-vip)', 'keeps its role'],
+  ['(kubeadm)', '(k3s)', 'cannot change the installer'],
+])('says why %s cannot become %s', async (from, to, reason) => {
+  const { commands, notes } = await edit(design, from, to);
+  expect({ commands, notes }).toEqual({ commands: [], notes: [expect.stringContaining(reason)] });
+});
+
+it('names a host on an arrow that the text does not have', async () => {
+  const { notes } = await edit(design, '|to each|', '|"to master-1, mastr-2"|');
+  expect(notes).toEqual([expect.stringContaining('“mastr-2”')]);
+});
+
+it('changes nothing when the comments are deleted', async () => {
+  expect(await edit(design, /%%.*/g, '')).toMatchObject({ commands: [], notes: [] });
+});

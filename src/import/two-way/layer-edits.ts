@@ -1,0 +1,198 @@
+import type { Command } from '../../design/commands/command.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import { componentKinds } from '../../design/model/schema/components.ts';
+import { endpointKinds } from '../../design/model/schema/endpoints.ts';
+import type { Flowchart, FlowchartEdge, StatedFacts } from '../flowchart.ts';
+import { oneLine } from '../mermaid/readings.ts';
+import { addressesInLabel, firstLine } from '../mermaid/roles.ts';
+import type { TextShape } from './comparison.ts';
+import { planCount } from './counts.ts';
+import type { NewShapes } from './new-shapes.ts';
+import { findNamedPlace } from './place-edits.ts';
+import { moveToCluster } from './places.ts';
+import type { TextEdits } from './text-edits.ts';
+
+const texts = localizedTexts({
+  noHost: '{shape} was not added, because the design has no host “{host}”.',
+  role: '{shape} keeps its role. To change the role or the kind, use the canvas.',
+  placement: 'The text cannot switch between stacked and external etcd. Use the canvas.',
+  installer: 'The text cannot change the installer. Choose it in Settings.',
+  stillNamed: '{shape} was not deleted, because another line of the text still has its ID.',
+});
+
+/**
+ * Takes back the edits of a diagram by layers that the design cannot follow, each with a note, so
+ * that their lines change nothing either.
+ */
+export function withoutRefusedEdits(plan: TextEdits, old: Flowchart, edited: Flowchart): Flowchart {
+  const known = new Map(old.vertices.map((vertex) => [vertex.id, vertex]));
+  const refused = new Set<string>();
+  const vertices = edited.vertices.map((is) => {
+    const was = known.get(is.id);
+    if (was?.stated === undefined || was.stated.roles.length === 0) return is;
+    // Mermaid makes a plain rectangle of an ID that only a line has.
+    const isLeftOver =
+      is.shape === 'rect' &&
+      is.label.startsWith(is.id) &&
+      is.classes.length === 0 &&
+      (is.stated?.places.length ?? 0) === 0 &&
+      (was.shape !== 'rect' || was.classes.length > 0);
+    const isRetyped =
+      is.stated === undefined && !componentKinds.some((kind) => kind === was.stated?.roles[0]);
+    const keepsRole =
+      is.stated?.roles[0] === was.stated.roles[0] &&
+      is.stated?.settings['kind'] === was.stated.settings['kind'];
+    if (!isLeftOver && (keepsRole || isRetyped)) return is;
+    plan.note(isLeftOver ? texts.stillNamed : texts.role, { shape: firstLine(was.label) });
+    refused.add(is.id);
+    return was;
+  });
+  for (const { id, placement } of edited.subgraphs) {
+    const was = old.subgraphs.find((each) => each.id === id)?.placement;
+    if (was === undefined || placement === undefined || was === placement) continue;
+    plan.note(texts.placement);
+    refused.add(id);
+  }
+  if (edited.installer !== undefined && edited.installer !== old.installer)
+    plan.note(texts.installer);
+  const isRefused = ({ from, to }: FlowchartEdge): boolean => refused.has(from) || refused.has(to);
+  const edges = [
+    ...edited.edges.filter((each) => !isRefused(each)),
+    ...old.edges.filter(isRefused),
+  ];
+  return { ...edited, vertices, edges };
+}
+
+/**
+ * Adds the locations that labels name and the design lacks. If such a name has replaced another one
+ * in all labels, that location is renamed instead.
+ */
+export function planNewLocations(plan: TextEdits, old: Flowchart, edited: Flowchart): void {
+  const placesOf = ({ vertices }: Flowchart) =>
+    new Map(vertices.map(({ id, stated }) => [id, stated?.places ?? []]));
+  const [before, after] = [placesOf(old), placesOf(edited)];
+  const named = new Set([...after.values()].flat().map(({ name }) => name));
+  for (const [shape, places] of after) {
+    const was = before.get(shape) ?? [];
+    for (const [at, { kind, name }] of places.entries()) {
+      if (
+        kind === 'host' ||
+        name === was[at]?.name ||
+        findNamedPlace(plan.index, places.slice(0, at + 1))
+      )
+        continue;
+      const isReplaced = was[at]?.kind === kind && !named.has(was[at].name);
+      const id = isReplaced ? findNamedPlace(plan.index, was.slice(0, at + 1))?.id : undefined;
+      const parent = findNamedPlace(plan.index, places.slice(0, at))?.id;
+      plan.run(
+        id === undefined
+          ? { type: 'add-failure-domain', kind, name, ...(parent && { parent }) }
+          : { type: 'rename', id, name },
+        name,
+      );
+    }
+  }
+}
+
+/** Adds the new shapes of a diagram by layers: first the hosts, then their guests. */
+export function planNewInLayers(context: NewShapes): void {
+  const { plan, edited, added, shapes } = context;
+  const isGuest = ({ stated }: TextShape): number => Number(stated?.places[0]?.kind === 'host');
+  for (const shape of [...edited.shapes.values()].toSorted((a, b) => isGuest(a) - isGuest(b))) {
+    const { stated } = shape;
+    if (stated === undefined || !added.has(shape.id)) continue;
+    if (planCount(plan, { ...shape, label: '0 workers' }, shape, undefined)) continue;
+    const name = firstLine(shape.label).slice(0, 512);
+    const kind = endpointKinds.find(
+      (each) => each === (stated.settings['kind'] ?? stated.roles[0]),
+    );
+    const elements =
+      kind === undefined
+        ? addToLayer(context, shape, name)
+        : plan.run({ type: 'add-endpoint', kind, name }, name)?.slice(0, 1);
+    if (elements === undefined) continue;
+    shapes.set(shape.id, { elements, names: elements, part: false });
+    planStatedFacts(plan, elements, undefined, shape);
+  }
+}
+
+/** Returns the ids of the new component and, unless it is a guest, of its host. */
+function addToLayer(
+  { plan, made, shapes }: NewShapes,
+  { label, parent = '', stated }: TextShape,
+  name: string,
+): readonly string[] | undefined {
+  const kind = componentKinds.find((each) => each === stated?.roles[0]);
+  if (kind === undefined || stated === undefined) return undefined;
+  const place = findNamedPlace(plan.index, stated.places);
+  const [first] = stated.places;
+  if (place === undefined && first?.kind === 'host') {
+    plan.note(texts.noHost, { shape: name, host: first.name });
+    return undefined;
+  }
+  const host = plan.index.hosts.get(place?.id ?? '');
+  // A new master has brought its stacked member along.
+  const brought = plan.index.componentsOnHost
+    .get(host?.id ?? '')
+    ?.find((each) => each.kind === kind && made.has(each.id));
+  if (brought !== undefined) return [brought.id];
+  const target = host ? { host: host.id } : place ? { failureDomain: place.id } : {};
+  const own = stated.isUnnamed === true && host ? host.name : name;
+  const ids =
+    plan.run(
+      { type: 'add-component', kind, target, name: own, hostName: own, withEtcd: true },
+      name,
+    ) ?? [];
+  const components = ids.flatMap((id) => plan.index.components.get(id) ?? []);
+  for (const { id } of components) made.add(id);
+  const component = components.find((each) => each.kind === kind);
+  if (component === undefined) return undefined;
+  moveToCluster(plan, component.id, shapes.get(parent)?.elements[0] ?? '', name);
+  const empty = ids.filter((id) => plan.index.clusters.get(id)?.members.length === 0);
+  if (empty.length > 0) plan.run({ type: 'remove', ids: empty }, name);
+  if (host !== undefined) return [component.id];
+  const addresses = [...addressesInLabel(label)];
+  if (addresses.length > 0)
+    plan.run(
+      { type: 'update-element', collection: 'hosts', id: component.host, patch: { addresses } },
+      name,
+    );
+  return [component.id, component.host];
+}
+
+/**
+ * Applies the changed facts of a shape: its settings, `also a worker` and `learner`.
+ * @param was undefined for a new shape
+ */
+export function planStatedFacts(
+  plan: TextEdits,
+  elements: readonly string[],
+  was: StatedFacts | undefined,
+  { label, stated }: TextShape,
+): void {
+  const { index } = plan;
+  const id = elements.find((each) => index.components.has(each) || index.endpoints.has(each));
+  if (stated === undefined || id === undefined) return;
+  const run = (command: Command): void => void plan.run(command, oneLine(label));
+  const changed = Object.entries(stated.settings).filter(
+    ([key, value]) => value !== was?.settings[key] && value !== index.elements.get(id)?.[key],
+  );
+  const collection = index.components.has(id) ? 'components' : 'endpoints';
+  if (changed.length > 0)
+    run({ type: 'update-element', collection, id, patch: Object.fromEntries(changed) });
+  const host = index.hosts.get(index.components.get(id)?.host ?? '');
+  if (host !== undefined && stated.roles.length !== (was?.roles.length ?? 1)) {
+    const ids = index.workers.flatMap((each) => (each.host === host.id ? each.id : []));
+    if (stated.roles.length === 1) run({ type: 'remove', ids });
+    else if (ids.length === 0)
+      run({ type: 'add-component', kind: 'worker', target: { host: host.id }, name: host.name });
+  }
+  const cluster = index.clusterOfMember.get(id);
+  const learner = stated.isLearner === true;
+  if (cluster !== undefined && learner !== (was?.isLearner === true)) {
+    const members = cluster.members.map((each) =>
+      each.component === id ? { ...each, learner } : each,
+    );
+    run({ type: 'update-element', collection: 'etcdClusters', id: cluster.id, patch: { members } });
+  }
+}

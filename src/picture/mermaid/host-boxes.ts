@@ -1,0 +1,226 @@
+import type {
+  MermaidStatement,
+  MermaidSubgraph,
+  MermaidVertex,
+} from '../../format/mermaid-text.ts';
+import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
+import {
+  etcdAccessOf,
+  hostOf,
+  storesInLinks,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
+import {
+  componentKinds,
+  type Component,
+  type EtcdCluster,
+  type Host,
+} from '../../design/model/topology.ts';
+import {
+  mermaidBox,
+  databaseVertex,
+  fanEdges,
+  inOrder,
+  isNamedLike,
+  partOf,
+  meaningOfHostBox,
+  meaningOfElements,
+  mermaidVertex,
+  type DiagramWriter,
+  type Fan,
+} from './drawing.ts';
+import { drawEndpoint, forwardFans } from './entries.ts';
+import { componentVertex, componentsByRank, hostVertex } from './hosts.ts';
+import { inLocationOrder } from './locations.ts';
+import { numbersOf } from './numbers.ts';
+import { kindWords, processNames } from './words.ts';
+import { workerShapes } from './workers.ts';
+
+/** Draws each host of a master or etcd member as a box with its processes. It shows no locations. */
+export class HostBoxes {
+  readonly #drawing: DiagramWriter;
+  readonly #index: TopologyIndex;
+  /** The shape where the links of a component or of an external etcd cluster end. */
+  readonly #shapes = new Map<string, string>();
+  readonly #numbers: ReadonlyMap<string, number>;
+
+  constructor(drawing: DiagramWriter, index: TopologyIndex) {
+    this.#drawing = drawing;
+    this.#index = index;
+    this.#numbers = new Map(
+      [index.controlPlanes, index.etcdMembers].flatMap((list) => [...numbersOf(list)]),
+    );
+  }
+
+  draw(): void {
+    const [drawing, index] = [this.#drawing, this.#index];
+    const { hosts, etcdClusters } = index.topology;
+    const balancers = inLocationOrder(drawing, index, index.loadBalancers).map((each) =>
+      this.#outside(each),
+    );
+    const boxes = hosts.flatMap((host) => {
+      const [first] = componentsByRank(index, host);
+      const isElsewhere = first === undefined || first.kind === 'worker' || this.#isOutside(first);
+      return isElsewhere ? [] : [this.#hostShape(host)];
+    });
+    // Mermaid draws the last box first, unless lines end at the boxes themselves.
+    const ends = new Set(this.#shapes.values());
+    const workers = workerShapes(drawing, index, (host) => this.#hostVertex(host));
+    drawing.statements.push(
+      ...balancers,
+      ...(boxes.some(({ id }) => ends.has(id)) ? boxes : boxes.toReversed()),
+      ...workers,
+      ...etcdClusters.flatMap((cluster) => this.#externalCluster(cluster)),
+    );
+    this.#drawEdges();
+    this.#joinWorkers(workers);
+  }
+
+  /**
+   * Whether a component has lines to the masters of other hosts. It stands in a layer of its own,
+   * even if it shares a host with one of them.
+   */
+  #isOutside({ id, kind }: Component): boolean {
+    return (
+      kind === 'load-balancer' || this.#index.clusterOfMember.get(id)?.placement === 'external'
+    );
+  }
+
+  /** The components in the shape of a host: the one that it stands for, and those without a layer. */
+  #drawnOn(host: Host): readonly Component[] {
+    return componentsByRank(this.#index, host).filter(
+      (component, at) => at === 0 || !this.#isOutside(component),
+    );
+  }
+
+  #outside(component: Component): MermaidVertex | MermaidSubgraph {
+    const [drawing, index] = [this.#drawing, this.#index];
+    const host = hostOf(index, component);
+    if (host === undefined || this.#drawnOn(host)[0] !== component) {
+      const guest = componentVertex(drawing, index, component, componentKinds);
+      this.#shapes.set(component.id, guest.id);
+      return guest;
+    }
+    return component.kind === 'etcd' ? this.#hostShape(host) : this.#hostVertex(host);
+  }
+
+  #hostVertex(host: Host): MermaidVertex {
+    const components = this.#drawnOn(host);
+    const vertex = hostVertex(this.#drawing, this.#index, host, components);
+    for (const { id } of components) this.#shapes.set(id, vertex.id);
+    return vertex;
+  }
+
+  /** A host as a box with its processes. */
+  #hostShape(host: Host): MermaidVertex | MermaidSubgraph {
+    const drawing = this.#drawing;
+    const components = this.#drawnOn(host);
+    const only = components.length === 1 ? components[0] : undefined;
+    const id = drawing.hostId(host, meaningOfHostBox(host, components, only));
+    const title = drawing.titleAt(drawing.name(host), host);
+    if (only === undefined) {
+      return mermaidBox(
+        id,
+        title,
+        components.map((each) => this.#inHost(each, host)),
+      );
+    }
+    // Links end at the host. Two nested boxes with one name would make readers look for a difference.
+    const isPlain = only.kind === 'etcd' || isNamedLike(only, host);
+    const inside = isPlain ? this.#parts(only) : [this.#inHost(only, host)];
+    this.#shapes.set(only.id, id);
+    return processBox(id, title, inside);
+  }
+
+  #inHost(component: Component, host: Host): MermaidStatement {
+    const drawing = this.#drawing;
+    const role = kindWords[component.kind];
+    const [own, isAlike] = [drawing.name(component), isNamedLike(component, host)];
+    const id = drawing.id(isAlike ? `${own}-${role}` : own, meaningOfElements(component));
+    const name = isAlike ? role : own;
+    this.#shapes.set(component.id, id);
+    return component.kind === 'worker'
+      ? mermaidVertex(id, name, 'round')
+      : processBox(id, name, this.#parts(component));
+  }
+
+  #parts(component: Component): MermaidStatement[] {
+    const n = this.#numbers.get(component.id) ?? 0;
+    const id = (letter: string): string => this.#drawing.id(`${letter}${n}`, partOf(component));
+    if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
+    return [
+      mermaidVertex(id('a'), processNames.apiServer, 'stadium'),
+      mermaidVertex(id('c'), processNames.controllerManager, 'round'),
+      mermaidVertex(id('s'), processNames.scheduler, 'round'),
+    ];
+  }
+
+  /** One box around the members, so that each master needs one line to them. */
+  #externalCluster(cluster: EtcdCluster): MermaidStatement[] {
+    if (cluster.placement !== 'external') return [];
+    const [drawing, index] = [this.#drawing, this.#index];
+    const members = index.etcdMembers.filter(({ id }) => index.clusterOfMember.get(id) === cluster);
+    const name = drawing.name(cluster);
+    const id = drawing.id(name, meaningOfElements(cluster));
+    this.#shapes.set(cluster.id, id);
+    const inside = inLocationOrder(drawing, index, members).map((member) => this.#outside(member));
+    return [inside.length === 0 ? databaseVertex(id, name) : mermaidBox(id, name, inOrder(inside))];
+  }
+
+  #drawEdges(): void {
+    const [drawing, index, shapes] = [this.#drawing, this.#index, this.#shapes];
+    const fans = index.topology.endpoints.flatMap((endpoint) =>
+      drawEndpoint(drawing, index, endpoint, shapes),
+    );
+    for (const { id } of inLocationOrder(drawing, index, index.loadBalancers)) {
+      const from = shapes.get(id);
+      if (from !== undefined) fans.push(...forwardFans(index, id, from, shapes, longer));
+    }
+    for (const master of inLocationOrder(drawing, index, index.controlPlanes)) {
+      const from = shapes.get(master.id);
+      if (from === undefined) continue;
+      const access = etcdAccessOf(index, master);
+      const stores = [
+        ...(access?.placement === 'stacked' ? access.members.map(({ id }) => id) : []),
+        ...storesInLinks(index, master.id).flatMap(({ to }) => this.#membersOr(to)),
+      ];
+      const to = new Set(stores.flatMap((id) => shapes.get(id) ?? []));
+      to.delete(from);
+      fans.push({ from, to: [...to], style: { head: 'open' } });
+    }
+    drawing.statements.push(...fanEdges(fans));
+  }
+
+  /** A stacked cluster has no shape, so a link to it leads to its members. */
+  #membersOr(id: string): readonly string[] {
+    const cluster = this.#index.clusters.get(id);
+    return cluster?.placement === 'stacked' ? cluster.members.map((each) => each.component) : [id];
+  }
+
+  /** Draws lines from the workers to their API endpoint. */
+  #joinWorkers(workers: readonly MermaidVertex[]): void {
+    const [drawing, index] = [this.#drawing, this.#index];
+    const target = endpointTargetOf(index);
+    const to = target && (this.#shapes.get(target.id) ?? drawing.shapeOf(target.id));
+    if (to === undefined) return;
+    drawing.statements.push(
+      ...fanEdges(workers.map(({ id }) => ({ from: id, to: [to], style: {} }))),
+    );
+  }
+}
+
+/** Mermaid places unlinked shapes across the direction of their box, so LR stacks them. */
+function processBox(
+  id: string,
+  title: string,
+  inside: readonly MermaidStatement[],
+): MermaidSubgraph {
+  const box = mermaidBox(id, title, inside);
+  return inside.length === 1 ? box : { ...box, direction: 'LR' };
+}
+
+/**
+ * Load balancers are one rank further from the masters, as in the original drawing's
+ * `LB ---> master1`.
+ */
+const longer: Fan['style'] = { minLength: 2 };

@@ -1,0 +1,166 @@
+import { possibleHolders } from '../../../design/graph/connections.ts';
+import {
+  type Backend,
+  type TopologyIndex,
+  backendsOf,
+  controlPlaneBackendsOf,
+  etcdAccessOf,
+} from '../../../design/graph/topology-index.ts';
+import { isDevice } from '../../../design/model/devices.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import { hasHolders } from '../../../design/model/schema/endpoint-traits.ts';
+import type {
+  Component,
+  Endpoint,
+  EtcdCluster,
+  ForwardsLink,
+} from '../../../design/model/topology.ts';
+import { pictureTexts } from '../../words.ts';
+import type { DiagramWriter } from '../drawing.ts';
+import { layerTexts } from '../words.ts';
+import { nameInLayer } from './shapes.ts';
+
+/** A frame, with its components in the order of their shapes. */
+export interface DrawnLayer {
+  readonly id: string;
+  readonly members: readonly Component[];
+  /** Only for etcd. */
+  readonly placement?: EtcdCluster['placement'];
+}
+
+/** The components that an endpoint or a component sends its requests to. */
+interface Targets {
+  readonly active: readonly Component[];
+  readonly standby: readonly Component[];
+}
+
+/**
+ * Draws one arrow from the shape `from` to each layer that its elements reach.
+ * @param sources one endpoint, or the members of a layer
+ */
+export function drawLayerArrows(
+  drawing: DiagramWriter,
+  index: TopologyIndex,
+  from: string,
+  sources: readonly (Endpoint | Component)[],
+  layers: readonly DrawnLayer[],
+): void {
+  for (const layer of layers) {
+    const [first, ...more] = routeLines(drawing, index, sources, layer);
+    if (first === undefined || layer.id === from) continue;
+    // “external” would contradict a member that says `on cp-1`.
+    const sharesHosts = layer.members.some(({ host }) =>
+      sources.some((each) => each.host === host),
+    );
+    const head =
+      layer.placement === undefined || (layer.placement === 'external' && sharesHosts)
+        ? first
+        : drawing.say(layerTexts[layer.placement], { route: first });
+    drawing.statements.push({
+      kind: 'edge',
+      from: [from],
+      to: [layer.id],
+      label: arrowLabel([head, ...more]),
+    });
+  }
+}
+
+/** Mermaid breaks the label of an arrow at 200 px, also at the hyphen of a name. */
+const longestArrowLine = 22;
+
+/** Joins `lines`, and breaks long ones before a name: after a comma or “to”, as the importer expects. */
+export function arrowLabel(lines: readonly string[]): string {
+  return lines
+    .flatMap((line) => {
+      const rows: string[] = [];
+      for (const piece of line.split(/(?<=,| to) (?!its own|each|all)/)) {
+        const fits = (rows.at(-1)?.length ?? Infinity) + piece.length < longestArrowLine;
+        rows.push(fits ? `${rows.pop()} ${piece}` : piece);
+      }
+      return rows;
+    })
+    .join('\n');
+}
+
+function targetsOf(index: TopologyIndex, source: Endpoint | Component): Targets {
+  if (source.kind === 'control-plane')
+    return { active: etcdAccessOf(index, source)?.members ?? [], standby: [] };
+  if (hasHolders(source)) {
+    const holders = possibleHolders(index, source);
+    return { active: holders.slice(0, 1), standby: holders.slice(1) };
+  }
+  const backends = drawnBackends(index, source);
+  const inMode = (mode: ForwardsLink['mode']) =>
+    backends.flatMap(({ component, link }) => (link.mode === mode ? component : []));
+  return { active: inMode('active'), standby: inMode('standby') };
+}
+
+function drawnBackends(index: TopologyIndex, source: Endpoint | Component): readonly Backend[] {
+  // `withDeviceCards` leaves the links to load balancers at the endpoint, but the appliances forward.
+  if (source.kind === 'load-balancer') {
+    const [entry] = isDevice(source.id) ? (index.linksTo.get(source.id) ?? []) : [];
+    const balancers = backendsOf(index, entry?.from ?? '').filter(
+      ({ component }) => !isDevice(component.id),
+    );
+    return [...balancers, ...controlPlaneBackendsOf(index, source.id)];
+  }
+  const all = backendsOf(index, source.id);
+  const appliances = all.filter(({ component }) => isDevice(component.id));
+  if (appliances.length > 0) return appliances;
+  return source.kind === 'direct' ? all.slice(0, 1) : all;
+}
+
+/**
+ * Says who reaches whom in a layer: `to each`, `one is active`, or one line for each group of
+ * sources, such as `lb-2 to cp-2, cp-3`. Empty if no source reaches the layer.
+ */
+function routeLines(
+  drawing: DiagramWriter,
+  index: TopologyIndex,
+  sources: readonly (Endpoint | Component)[],
+  { members, placement }: DrawnLayer,
+): string[] {
+  const names = (list: readonly { readonly id: string }[]): string =>
+    list
+      .flatMap(({ id }) => index.components.get(id) ?? [])
+      .map((each) => nameInLayer(drawing, index, each))
+      .join(', ');
+  const routes = sources.map((source) => {
+    const { active, standby } = targetsOf(index, source);
+    const inLayer = (list: ReadonlySet<Component>) => members.filter((each) => list.has(each));
+    return { source, active: inLayer(new Set(active)), standby: inLayer(new Set(standby)) };
+  });
+  // The importer takes the first shape for the active one. kube-vip elects its holder.
+  const hasOneActive = routes.every(
+    ({ source, active, standby }) =>
+      active.length === 1 &&
+      standby.length === members.length - 1 &&
+      (active[0] === members[0] || source.kind === 'kube-vip'),
+  );
+  if (hasOneActive && placement === undefined)
+    return [drawing.say(members.length > 1 ? layerTexts.oneActive : pictureTexts.requests)];
+  const [toOwn, toEach] = [drawing.say(layerTexts.toOwn), drawing.say(layerTexts.toEach)];
+  const targetWords = (source: Endpoint | Component, targets: readonly Component[]): string => {
+    if (placement !== 'external' && targets.every(({ host }) => host === source.host)) return toOwn;
+    return targets.length === members.length
+      ? toEach
+      : drawing.say(layerTexts.toNamed, { targets: names(targets) });
+  };
+  const forAll = (words: string): string => {
+    if (words === toOwn) return drawing.say(layerTexts.eachToOwn);
+    return words === toEach && placement !== undefined ? drawing.say(layerTexts.eachToAll) : words;
+  };
+  return (['active', 'standby'] as const).flatMap((mode) => {
+    const groups = groupBy(
+      routes.filter((each) => each[mode].length > 0),
+      (each) => targetWords(each.source, each[mode]),
+    );
+    return [...groups].map(([words, group]) => {
+      const route =
+        group.length === sources.length
+          ? forAll(words)
+          : `${names(group.map(({ source }) => source))} ${words}`;
+      return mode === 'active' ? route : drawing.say(layerTexts.standby, { route });
+    });
+  });
+}

@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { listedDesign } from '../../../testing/pasted-rows.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { drawView } from '../registry.ts';
+
+const textOf = (design: Topology): string => drawView(indexTopology(design), 'cluster', {}).text;
+const linesOf = (design: Topology): string[] =>
+  textOf(design)
+    .split('\n')
+    .map((line) => line.trim());
+const pair = () =>
+  topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100', { name: 'api' });
+
+it('draws one frame for each layer, and one arrow between neighbours', () => {
+  expect(
+    linesOf(pair().workers(1).build()).filter(
+      (line) => !/^(?:class|%%|direction|end|$)/.test(line),
+    ),
+  ).toEqual([
+    'flowchart TD',
+    'accTitle: Cluster',
+    'accDescr: 2 load balancers, 3 masters, 3 etcd members, 1 worker',
+    'subgraph layer-workers[Clients and workers]',
+    'clients([Clients]):::worker',
+    'worker-1("worker-1<br/>in zone-a"):::worker',
+    'api(["api (VIP)<br/>10.0.0.100:6443"]):::endpoint',
+    'subgraph layer-balancers["HAProxy, keepalived: needs 1 of 2"]',
+    'lb-1["lb-1<br/>in zone-a"]:::balancer',
+    'lb-2["lb-2<br/>in zone-b"]:::balancer',
+    'subgraph layer-masters["Masters (kubeadm): needs 1 of 3"]',
+    ...[1, 2, 3].map((n) => `master-${n}("master-${n}<br/>in zone-${'abc'[n - 1]}"):::master`),
+    'subgraph etcd["etcd: needs 2 of 3"]',
+    ...[1, 2, 3].map(
+      (n) => `etcd-${n}[("etcd-${n}<br/>on master-${n}<br/>in zone-${'abc'[n - 1]}")]:::dbclass`,
+    ),
+    'layer-workers --> api',
+    'api -->|one is active| layer-balancers',
+    'layer-balancers -->|to each| layer-masters',
+    'layer-masters -->|"stacked: each to its own"| etcd',
+  ]);
+});
+
+it('orders the members by location, so that 2 + 2 + 1 can be seen', () => {
+  const text = textOf(topology().zones(3).controlPlanes(3).externalEtcd(5).build());
+  expect(text.match(/\w(?="\)\]:::dbclass)/g)?.join('')).toBe('aabbc');
+  expect(text).toContain('etcd: needs 3 of 5');
+});
+
+it.each([
+  ['kube-vip -->|one is active| layer-masters', topology().stacked(3).kubeVip('10.0.0.5')],
+  ['clients -->|directly to master-1| layer-masters', topology().stacked(3).workers(1).nodeProxy()],
+  [
+    '|"each via its own proxy<br/>(k3s agent)"| layer-masters',
+    pair().workers(1).cluster({ installer: 'k3s' }),
+  ],
+  [
+    'Appliances: needs 1 of 2',
+    topology().zones(2).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']),
+  ],
+  [
+    '|"to lb-2<br/>to lb-1 (standby)"|',
+    pair().with(({ components }) => Object.assign(components[1]!, { priority: 200 })),
+  ],
+])('says %s', (words, design) => {
+  expect(textOf(design.build())).toContain(words);
+});
+
+it('names the masters of a load balancer that reaches only some', () => {
+  const design = pair().build();
+  design.links = design.links.filter(({ from, to }) => from !== 'lb2' || to === 'm2');
+  expect(linesOf(design)).toContain(
+    'layer-balancers -->|"lb-1 to each<br/>lb-2 to master-2"| layer-masters',
+  );
+});
+
+it('counts the workers of many racks in one shape', async () => {
+  const rows = Array.from({ length: 36 }, (_, at) => `w${at},A${at % 18},worker`);
+  const design = await listedDesign(
+    ['name,rack,role', 'm1,A1,master', ...rows, 'spare,,worker'].join('\n'),
+  );
+  expect(textOf(design)).toContain('37 workers<br/>36 in 18 racks');
+});
+
+it('keeps the grouping that the design stores', () => {
+  expect(textOf({ ...pair().build(), views: { cluster: { grouping: 'host' } } })).not.toContain(
+    'zone-a',
+  );
+});

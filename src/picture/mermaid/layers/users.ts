@@ -1,0 +1,99 @@
+import {
+  type EndpointTarget,
+  endpointTargetOf,
+  outsideEndpointTargets,
+} from '../../../design/graph/endpoint-target.ts';
+import { impliedProxyOf } from '../../../design/graph/installer-proxy.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { nodeProxyOf } from '../../../design/model/node-proxy.ts';
+import { isUnknown } from '../../../design/model/unknown.ts';
+import { hasUndrawnProxies, layerNames, pictureTexts } from '../../words.ts';
+import { diagramClasses } from '../classes.ts';
+import { type DiagramWriter, mermaidVertex } from '../drawing.ts';
+import { componentsByRank } from '../hosts.ts';
+import { layerFrame, rowsNeeded } from '../rows.ts';
+import { layerIds, layerTexts } from '../words.ts';
+import { workerShapes } from '../workers.ts';
+import { type DrawnLayer, arrowLabel } from './arrows.ts';
+import { nameInLayer, shapeInLayer } from './shapes.ts';
+
+/** Ids of the shapes at which requests begin. */
+export interface UserShapes {
+  /** Their own shape, or the frame that they share with the workers. */
+  readonly clients?: string;
+  /** The frame of the workers, if they take another way than the clients. */
+  readonly workers?: string;
+}
+
+/** Draws the clients and the workers: in one frame, unless each worker has its own proxy. */
+export function drawUsers(drawing: DiagramWriter, index: TopologyIndex): UserShapes {
+  const className = diagramClasses.worker.name;
+  const workers = workerShapes(drawing, index, (host) =>
+    shapeInLayer(drawing, index, componentsByRank(index, host)[0]!),
+  ).map((shape) => ({ ...shape, className }));
+  const clients = {
+    ...mermaidVertex(drawing.id('clients'), drawing.say(pictureTexts.clients), 'stadium'),
+    className,
+  };
+  const hasClients = clientTargets(index).length > 0;
+  const hasProxies =
+    hasUndrawnProxies(index) || nodeProxyOf(index.topology.endpoints) !== undefined;
+  const frame = drawing.id(layerIds.worker);
+  if (hasClients && !hasProxies && workers.length > 0) {
+    // The title names the clients too, so their shape is not worth a second row.
+    const hasRoom = rowsNeeded(drawing, [clients, ...workers]) === 1;
+    drawing.statements.push(
+      layerFrame(
+        drawing,
+        frame,
+        drawing.say(layerTexts.clientsAndWorkers),
+        hasRoom ? [clients, ...workers] : workers,
+      ),
+    );
+    return { clients: frame };
+  }
+  if (hasClients) drawing.statements.push(clients);
+  if (workers.length > 0)
+    drawing.statements.push(layerFrame(drawing, frame, drawing.say(layerNames.worker), workers));
+  return {
+    ...(hasClients && { clients: clients.id }),
+    ...(workers.length > 0 && { workers: frame }),
+  };
+}
+
+/** The elements that clients outside the cluster connect to. */
+function clientTargets(index: TopologyIndex): readonly EndpointTarget[] {
+  const target = endpointTargetOf(index);
+  return target?.kind === 'node-proxy' ? outsideEndpointTargets(index) : [target ?? []].flat();
+}
+
+/** Draws the arrows from clients and workers to their endpoint, or to the layer that they reach. */
+export function drawUserArrows(
+  drawing: DiagramWriter,
+  index: TopologyIndex,
+  { clients, workers }: UserShapes,
+  layers: readonly DrawnLayer[],
+): void {
+  const drawArrow = (from: string | undefined, { id }: EndpointTarget, label = ''): void => {
+    const to =
+      layers.find(({ members }) => members.some((each) => each.id === id))?.id ??
+      drawing.shapeOf(id);
+    if (from !== undefined && to !== undefined)
+      drawing.statements.push({ kind: 'edge', from: [from], to: [to], label });
+  };
+  for (const each of clientTargets(index)) {
+    const component = index.components.get(each.id);
+    const lines =
+      component === undefined
+        ? []
+        : [drawing.say(layerTexts.directly, { target: nameInLayer(drawing, index, component) })];
+    if (component && isUnknown(index.topology, 'load-balancers'))
+      lines.push(drawing.say(layerTexts.assumed));
+    drawArrow(clients, each, arrowLabel(lines));
+  }
+  const [drawn, implied] = [nodeProxyOf(index.topology.endpoints), impliedProxyOf(index)];
+  const [master] = index.controlPlanes;
+  if (drawn !== undefined) drawArrow(workers, drawn, drawing.say(layerTexts.eachToOwn));
+  else if (implied && master)
+    drawArrow(workers, master, `${drawing.say(layerTexts.ownProxy)}\n(${implied.name})`);
+}

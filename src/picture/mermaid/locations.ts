@@ -1,0 +1,96 @@
+import { type TopologyIndex, domainChain, hostOf } from '../../design/graph/topology-index.ts';
+import { failureDomainKindNames, kindNames } from '../../design/model/kind-names.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import type {
+  Component,
+  FailureDomain,
+  FailureDomainKind,
+  Host,
+} from '../../design/model/topology.ts';
+import type { DiagramWriter } from './drawing.ts';
+
+const texts = localizedTexts({
+  in: 'in {place}',
+  on: 'on {name}',
+});
+
+/** Mermaid gets ever slower with nested boxes, and no real site is deeper. */
+export const deepestNesting = 12;
+
+/** The locations of a host that the diagram shows, the outermost first. */
+export function shownLocations(
+  drawing: DiagramWriter,
+  index: TopologyIndex,
+  host: Host | undefined,
+): readonly FailureDomain[] {
+  if (drawing.options.grouping !== 'zone') return [];
+  return domainChain(index, host?.failureDomain).toReversed().slice(0, deepestNesting);
+}
+
+/** Sorts components by location, and then like their hosts. Those without a location come last. */
+export function inLocationOrder<Kind extends Component>(
+  drawing: DiagramWriter,
+  index: TopologyIndex,
+  components: readonly Kind[],
+): readonly Kind[] {
+  const { failureDomains, hosts } = index.topology;
+  const ranks = new Map([...failureDomains, ...hosts].map(({ id }, at) => [id, at]));
+  const pathOf = (each: Kind): number[] =>
+    [...shownLocations(drawing, index, hostOf(index, each)), { id: each.host }].map(
+      ({ id }) => ranks.get(id) ?? 0,
+    );
+  return components
+    .map((component) => ({ component, path: pathOf(component) }))
+    .toSorted((a, b) => a.path.map((rank, at) => rank - (b.path[at] ?? 0)).find(Boolean) ?? 0)
+    .map(({ component }) => component);
+}
+
+/** Whether a name such as “zone-a” or “Rack 2” needs no word for its kind. “zone a” is the zone “a”. */
+export function saysKind(name: string, kind: FailureDomainKind): boolean {
+  const word = failureDomainKindNames[kind].en;
+  const next = name.charAt(word.length);
+  return (
+    name.toLowerCase().startsWith(word) && /[^a-z]/i.test(next) && !name.startsWith(`${word} `)
+  );
+}
+
+/** A location as a line of a label: `in zone FRA-1`, `in rack-2` or `on hypervisor pve1`. */
+export function locationLine(drawing: DiagramWriter, domain: FailureDomain): string {
+  const { kind } = domain;
+  const own = drawing.name(domain);
+  const place = saysKind(own, kind) ? own : `${drawing.say(failureDomainKindNames[kind])} ${own}`;
+  return kind === 'region' || kind === 'zone' || kind === 'rack'
+    ? drawing.say(texts.in, { place })
+    : drawing.say(texts.on, { name: place });
+}
+
+/**
+ * Like {@link locationLine}, but a zone has no word for its kind: `in Frankfurt`. It keeps the word
+ * if its name is as short as `b`, or begins like another kind.
+ */
+export function shortLocationLine(drawing: DiagramWriter, domain: FailureDomain): string {
+  const place = drawing.name(domain);
+  const words = [kindNames.host, ...Object.values(failureDomainKindNames)].flatMap((each) => [
+    each.en,
+    drawing.say(each),
+  ]);
+  const isClear =
+    !/^\w{1,2}$/.test(place) && !words.some((word) => place.toLowerCase().startsWith(word));
+  return domain.kind === 'zone' && isClear
+    ? drawing.say(texts.in, { place })
+    : locationLine(drawing, domain);
+}
+
+/** Leaves the region out of `locations` if the label of a master already says which one the zone is in. */
+export function withoutKnownRegion(
+  index: TopologyIndex,
+  locations: readonly FailureDomain[],
+): readonly FailureDomain[] {
+  const [region, zone] = locations;
+  if (region?.kind !== 'region' || zone === undefined) return locations;
+  const namesakes = index.topology.failureDomains.filter(({ name }) => name === zone.name);
+  const hasMaster = index.controlPlanes.some((each) =>
+    domainChain(index, hostOf(index, each)?.failureDomain).includes(zone),
+  );
+  return namesakes.length === 1 && hasMaster ? locations.slice(1) : locations;
+}
