@@ -92,3 +92,9 @@ it('draws the devices of a load balancer in their zones', () => {
   expect(textsIn(design).filter((text) => text === 'appliance')).toHaveLength(2);
   expect(textsIn(design, { failed: ['f5:device-1'] })).toContain('needs 1 of 2 · 1 up');
 });
+
+it.each(['host-lb1', 'host-lb2'])('puts a note beside %s if there is room', (on) => {
+  const design = topology().zones(3).loadBalancers(2, { in: [] }).stacked(5).workers(3).build();
+  const { notes, areas } = draw({ ...design, notes: [{ id: 'n', text: 'Old', on }] });
+  expect(rectsOverlap(notes[0]!.rect, { ...areas.get(on)!, x: 0, width: Infinity })).toBe(true);
+});

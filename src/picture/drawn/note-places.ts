@@ -43,6 +43,7 @@ const aside = 48;
 
 const rightOf = ({ x, width }: Rect): number => x + width;
 const bottomOf = ({ y, height }: Rect): number => y + height;
+const mirrored = (rect: Rect): Rect => ({ ...rect, x: -rightOf(rect) });
 
 function placed(
   { id, text, on }: DesignNote,
@@ -132,16 +133,32 @@ function isCrossed(cell: Rect, cards: readonly Rect[]): boolean {
   );
 }
 
-/** Takes the room to the right of a card, if the way down is not free. */
+/** Takes the room to the right of a card, or else to its left, which is the right in a mirror. */
 function besideCard(
   note: DesignNote,
   card: Rect,
   { area, cards, frames }: NoteSurroundings,
   taken: readonly Rect[],
 ): PlacedNote | undefined {
-  if (isFreeBelow(card.x + card.width / 2, card, cards)) return undefined;
+  const right = rightOfCard(note, card, { area, cards, frames }, taken);
+  if (right !== undefined) return right;
+  const mirror = { area: mirrored(area), cards: cards.map(mirrored), frames: frames.map(mirrored) };
+  const left = rightOfCard(note, mirrored(card), mirror, taken.map(mirrored));
+  if (left === undefined) return undefined;
+  const leader = left.leader.map(({ x, y }) => ({ x: -x, y }));
+  return { ...left, rect: mirrored(left.rect), leader };
+}
+
+/** Takes the room to the right of a card, unless the card is in the last row. */
+function rightOfCard(
+  note: DesignNote,
+  card: Rect,
+  { area, cards, frames }: Pick<NoteSurroundings, 'area' | 'cards' | 'frames'>,
+  taken: readonly Rect[],
+): PlacedNote | undefined {
+  if (!cards.some(({ y }) => y >= bottomOf(card))) return undefined;
   const x = rightOf(card) + 2 * gap;
-  const row = { ...card, x: rightOf(card), width: Infinity };
+  const row = { ...card, x: rightOf(card) + 1, width: Infinity };
   const end = Math.min(
     rightOf(area),
     ...frames.flatMap((frame) =>
