@@ -1,5 +1,5 @@
 import { indexTopology } from '../src/design/graph/topology-index.ts';
-import { layerOfHost } from '../src/design/layout/layers.ts';
+import { layerRowsOf } from '../src/design/layout/layer-rows.ts';
 import { topology, type TopologyBuilder } from '../src/testing/topology-builder.ts';
 import { drawingFaults } from './drawing-faults.ts';
 import { expect, test } from './fixtures.ts';
@@ -47,11 +47,9 @@ test('real clusters are drawn without a fault', async ({ designer }) => {
   const faultsOf = async (): Promise<string[]> => {
     await canvas.zoom();
     const index = indexTopology(await designer.topology());
-    const hosts = index.topology.hosts.map(({ id, name }) => ({
-      id,
-      name,
-      layer: layerOfHost(index, index.componentsOnHost.get(id)),
-    }));
+    const hosts = layerRowsOf(index).flatMap((row) =>
+      row.hosts.map(({ id, name }) => ({ id, name, layer: row.layer })),
+    );
     return page.evaluate(drawingFaults, hosts);
   };
   for (const [name, build] of Object.entries(designs)) {

@@ -17,19 +17,26 @@ const fontAllowance = 1.1;
 /** Widths grow in steps, so that most new names change nothing. */
 const step = 8;
 
+/** The width of the longest name on a card, in pixels. */
+export const widestHostName = memoizeWeak((index: TopologyIndex) =>
+  index.topology.hosts.reduce(
+    (most, { name }) =>
+      Math.max(most, widthOf(shortHostName(index, name), { size: 14, bold: true })),
+    0,
+  ),
+);
+
 /**
  * The width of all cards of a design: the longest name and its icon fit. A very long name takes two
  * lines.
  */
 export const cardWidthOf = memoizeWeak((index: TopologyIndex) => {
-  const { topology, componentsOnHost } = index;
-  let width = leastWidth;
-  for (const { id, name } of topology.hosts) {
-    if ((componentsOnHost.get(id)?.length ?? 0) > 1) width = Math.max(width, leastWithRows);
-    width = Math.max(
-      width,
-      widthOf(shortHostName(index, name), { size: 14, bold: true }) * fontAllowance + besideName,
-    );
-  }
+  const hasRows = index.topology.hosts.some(
+    ({ id }) => (index.componentsOnHost.get(id)?.length ?? 0) > 1,
+  );
+  const width = Math.max(
+    hasRows ? leastWithRows : leastWidth,
+    widestHostName(index) * fontAllowance + besideName,
+  );
   return Math.min(hostWidth, Math.ceil(width / step) * step);
 });

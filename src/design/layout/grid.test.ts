@@ -14,6 +14,17 @@ it('puts two workers side by side only while the table is narrow', () => {
   expect(drawn(topology().zones(4).stacked(3).workers(8)).stacks).toEqual([2, 2, 2, 2]);
 });
 
+it('stacks two workers if long names make the table wide', () => {
+  const design = topology()
+    .zones(3)
+    .stacked(3)
+    .workers(6)
+    .with(({ hosts }) => {
+      for (const host of hosts) host.name = `shop-prod-${host.name}`;
+    });
+  expect(drawn(design).stacks).toEqual([2, 2, 2]);
+});
+
 it('leaves out the zones with only workers if no name would be readable', () => {
   expect(drawn(topology().zones(12).stacked(3).workers(24)).frames).toBe(12);
   expect(drawn(topology().zones(15).stacked(3).workers(30))).toEqual({

@@ -2,6 +2,7 @@ import type { TopologyIndex } from '../graph/topology-index.ts';
 import type { Component, FailureDomain, Host } from '../model/topology.ts';
 import type { GridCard } from './grid.ts';
 import type { LinkLane } from './lanes.ts';
+import { layerKeyOf, layerOfHost } from './layers.ts';
 import {
   cardHeight,
   cardIcon,
@@ -90,6 +91,22 @@ export function heightOfCard(index: TopologyIndex, { id, hosts, frame }: GridCar
   return cardHeight + (undrawnLocations(index, hosts, frame).length > 0 ? stackLocationsHeight : 0);
 }
 
+/** How far below `master` the card of an etcd host begins, so that their members are level. */
+export function dropBeside(index: TopologyIndex, master: string, host: string): number {
+  const layer = layerOfHost(index, index.componentsOnHost.get(host));
+  if (!layer.startsWith('etcd:')) return 0;
+  const middleIn = (card: string): number => {
+    const components = componentRows(index, card);
+    const row = components.findIndex((each) => layerKeyOf(index, each) === layer);
+    return components.length === 1 ? cardHeight / 2 : topOfPart(row) + componentRowHeight / 2;
+  };
+  return Math.max(0, middleIn(master) - middleIn(host));
+}
+
+function topOfPart(row: number): number {
+  return hostHeaderHeight + row * (componentRowHeight + componentRowGap);
+}
+
 /** The location of each host of a stack, if that has no frame. The stack names them instead. */
 export function undrawnLocations(
   { domains }: TopologyIndex,
@@ -137,7 +154,7 @@ function partsOf(index: TopologyIndex, host: Shape): Shape[] {
         ? { x: x + cardIcon.x, y: y + cardIcon.y, width: cardIcon.size, height: cardIcon.size }
         : {
             x: x + hostPadding,
-            y: y + hostHeaderHeight + row * (componentRowHeight + componentRowGap),
+            y: y + topOfPart(row),
             width: width - 2 * hostPadding,
             height: componentRowHeight,
           },

@@ -45,6 +45,8 @@ export interface TableCard {
   readonly frame: string;
   readonly width: number;
   readonly height: number;
+  /** How far below the top of its row it begins. */
+  readonly drop?: number;
   /** Whether it is as wide as its column if it is alone there. */
   readonly grows?: boolean;
 }

@@ -1,7 +1,9 @@
 import { portOf } from '../../design/graph/flows.ts';
 import { isSketch } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { type LayerKey, layerKeyOf, layerOrder, layerOfHost } from '../../design/layout/layers.ts';
+import { gridOf } from '../../design/layout/grid.ts';
+import { layerRowsOf } from '../../design/layout/layer-rows.ts';
+import { type LayerKey, layerKeyOf, layerOrder } from '../../design/layout/layers.ts';
 import type { Host } from '../../design/model/topology.ts';
 
 import { CardWriter, type RowFacts } from './cards.ts';
@@ -9,13 +11,12 @@ import { columnsOf, placeFinder, regionsAround } from './columns.ts';
 import { barOf, directTargetOf, missingBar } from './endpoints.ts';
 import { flowsOf, type RequestFlow } from './flows.ts';
 import { balancersFormOne } from './joined-balancers.ts';
-import { layerWords, type LayerWords } from './layers.ts';
+import { labelWords, noLayerWords, type LayerWords } from './layers.ts';
+import { withStacks } from './merge-hosts.ts';
 import { pictureName } from './names.ts';
 import type { ContentOptions } from './options.ts';
 import { scopeOf, type PictureScope } from './scope.ts';
 import type { Bar, Card, CardLink, DesignTable, Row, Slot } from './table.ts';
-
-const noWords: LayerWords = { name: '', needs: '', lacks: undefined };
 
 /** Reads a design as a table. The boxes are still empty. */
 export function designTable(index: TopologyIndex, options: ContentOptions): DesignTable {
@@ -28,39 +29,21 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
 
   const isPlaced = ({ failureDomain }: Host): boolean =>
     finder.placeOf(failureDomain) !== undefined;
-  const hostsOf = new Map<LayerKey, Host[]>(keys.map((key) => [key, []]));
-  for (const host of scope.hosts)
-    hostsOf.get(layerOfHost(index, scope.componentsOn(host)))?.push(host);
-  // If each master has a member of a cluster, its other members are in line with these. Otherwise
-  // they stay below, where the arrows of the masters without a member can end.
-  const masters = hostsOf.get('control-plane') ?? [];
-  const isOnMasters = (key: LayerKey): boolean =>
-    masters.length > 0 &&
-    masters.every((host) =>
-      scope.componentsOn(host).some((each) => layerKeyOf(index, each) === key),
-    );
-  for (const key of keys.filter((each) => each.startsWith('etcd:') && isOnMasters(each))) {
-    masters.push(...(hostsOf.get(key) ?? []));
-    hostsOf.delete(key);
-  }
-  const balancers = hostsOf.get('load-balancer') ?? [];
+  const layerRows = layerRowsOf(index, scope.hosts);
+  const balancers = layerRows.find(({ layer }) => layer === 'load-balancer')?.hosts ?? [];
   // If all load balancers are outside the places, they get a row above them.
   const above = balancers.length > 0 && !balancers.some(isPlaced) && scope.hosts.some(isPlaced);
   const inColumns = above ? scope.hosts.filter((host) => !balancers.includes(host)) : scope.hosts;
   const { columns, columnOf } = columnsOf(index, finder, scope, inColumns, options);
 
-  const counted = new Set<LayerKey>();
-  const wordsOf = (key: LayerKey): LayerWords => {
-    const words = small ? noWords : layerWords(index, scope, key, language);
-    // Counted twice, a layer in two rows would look like two layers.
-    if (counted.has(key)) return { ...words, needs: '' };
-    counted.add(key);
-    return words;
-  };
   const writer = new CardWriter(index, scope, flows, options, keys);
-  const rows = keys.flatMap((key): Row[] => {
-    const hosts = hostsOf.get(key) ?? [];
-    if (hosts.length === 0) return [];
+  const rows = layerRows.map(({ layer: key, hosts, labels }): Row => {
+    const wordsOf = (layer: LayerKey): LayerWords => {
+      const label = labels.find((each) => each.layer === layer);
+      return small || label === undefined
+        ? noLayerWords
+        : labelWords(index, scope, label, language);
+    };
     const over = above && key === 'load-balancer';
     const inside = hosts.some((host) => scope.componentsOn(host).length > 1);
     const joinedBalancers = balancersFormOne(index, scope, flows, hosts);
@@ -72,8 +55,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
       const turns = cards.flatMap(({ parts }) =>
         parts.flatMap((part) => (part.slot === slot ? [part.turn] : [])),
       );
-      const told = slot !== key && (slot.startsWith('etcd:') || slot === 'load-balancer');
-      const words = told && turns.length > 0 ? wordsOf(slot) : noWords;
+      const words = slot === key ? noLayerWords : wordsOf(slot);
       const joined = slot.startsWith('etcd:')
         ? 'etcdLine'
         : slot === 'load-balancer' && joinedBalancers
@@ -81,10 +63,10 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
           : undefined;
       return Array.from({ length: Math.max(-1, ...turns) + 1 }, (_, turn): Slot => {
         if (turn === 0) return { key: slot, turn, ...words, joined };
-        return { key: slot, turn, ...noWords, joined: undefined };
+        return { key: slot, turn, ...noLayerWords, joined: undefined };
       });
     });
-    return [{ key, ...wordsOf(key), above: over, slots, cards }];
+    return { key, ...wordsOf(key), above: over, slots, cards };
   });
 
   const bars = scope.endpoints.map((each) => barOf(index, scope, each, options));
@@ -97,7 +79,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     small ? { ...bar, name: '', address: '', note: '' } : bar,
   );
   const around = regionsAround(columns);
-  return {
+  const table: DesignTable = {
     columns,
     rows,
     endpoints,
@@ -110,6 +92,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     region: around.length === 1 && around[0] !== undefined && !small ? pictureName(around[0]) : '',
     framed: columns.some(({ place }) => place !== undefined),
   };
+  return withStacks(table, gridOf(index), language);
 }
 
 /** What clients reach if the design has no endpoint. */

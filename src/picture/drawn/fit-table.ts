@@ -27,8 +27,8 @@ export interface FittedTable {
 }
 
 /**
- * Chooses the width of the cards, which is the same for all. If they do not fit, equal hosts become
- * one card, then equal places one column. If that is not enough, the picture gets wider.
+ * Chooses the width of the cards, which is the same for all. If they do not fit, the picture gets
+ * wider. If it gets much too wide, equal hosts become one card, and equal places one column.
  */
 export function fitTable(
   table: DesignTable,
@@ -66,13 +66,11 @@ function fit(
     .toReversed()
     .toSorted((a, b) => mostInOneCell(b) - mostInOneCell(a));
   for (const row of fullestFirst) {
-    const isOfWorkers = row.key === 'worker';
-    const narrowest = isOfWorkers ? sizes.narrowestWorker : sizes.narrowestCard;
-    const least = Math.max(narrowest, leastWidth(table, sizes));
+    const least = leastWidth(table, sizes);
     if (mostInOneCell(row) < 2 || total(least) <= room) break;
-    if (!isOfWorkers) isTight = true;
-    // The hosts of the control plane keep their own cards for longer, and the picture grows instead.
-    const limit = isOfWorkers || sizes !== usualSizes ? room : room * mostGrowth;
+    isTight = true;
+    // A picture with text grows first, so that it has the same cards as the canvas.
+    const limit = sizes === usualSizes ? room * mostGrowth : room;
     if (total(least) > limit) table = mergeEqualHosts(table, row, language);
   }
 

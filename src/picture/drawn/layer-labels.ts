@@ -1,6 +1,7 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { isFreeHost } from '../../design/layout/grid.ts';
-import { type LayerKey, layerKeyOf, layerOrder } from '../../design/layout/layers.ts';
+import { layerRowsOf, type LayerRow } from '../../design/layout/layer-rows.ts';
+import { type LayerKey, layerKeyOf } from '../../design/layout/layers.ts';
 import {
   type Layout,
   onlyRegion,
@@ -8,9 +9,11 @@ import {
   shapeShowing,
 } from '../../design/layout/layout.ts';
 import { hostHeaderHeight } from '../../design/layout/metrics.ts';
-import type { Rect } from '../../design/layout/rect.ts';
+import { rectsOverlap, type Rect } from '../../design/layout/rect.ts';
+import { groupBy } from '../../design/model/group-by.ts';
+import type { Host } from '../../design/model/topology.ts';
 import { inLanguage, type Language } from '../../design/model/message.ts';
-import { layerWords } from './layers.ts';
+import { labelWords } from './layers.ts';
 import { pictureName } from './names.ts';
 import { scopeOf } from './scope.ts';
 import { clientWords, hasUndrawnProxies } from '../words.ts';
@@ -80,14 +83,18 @@ function layersOf(
   scene?: PlayedScene,
 ): readonly Unplaced[] {
   const scope = scopeOf(index, { language, failed, scene });
-  const rows = rowsOf(index, layout);
-  return layerOrder(index).flatMap((key): Unplaced[] => {
-    const { middle, members } = rows.get(key) ?? {};
-    if (middle === undefined || members === undefined) return [];
-    const cluster = key.startsWith('etcd:') ? key.slice(5) : '';
-    const element = index.clusters.has(cluster) ? cluster : undefined;
-    return [{ key, ...layerWords(index, scope, key, language), element, members, middle }];
-  });
+  const components = groupBy(index.topology.components, (each) => layerKeyOf(index, each));
+  return layerRowsOf(index).flatMap((row) =>
+    row.labels.flatMap((label): Unplaced[] => {
+      const key = label.layer;
+      const middle = middleOfLabel(index, layout, row, key);
+      if (middle === undefined) return [];
+      const members = (components.get(key) ?? row.hosts).map(({ id }) => id);
+      const cluster = key.startsWith('etcd:') && !label.isRepeated ? key.slice(5) : '';
+      const element = index.clusters.has(cluster) ? cluster : undefined;
+      return [{ key, ...labelWords(index, scope, label, language), element, members, middle }];
+    }),
+  );
 }
 
 /** Beside the endpoint, where clients enter. */
@@ -96,6 +103,10 @@ function clientsOf(index: TopologyIndex, layout: Layout, language: Language): Un
   const rects = topology.endpoints.flatMap(({ id }) => layout.shapes.get(id)?.rect ?? []);
   const [first] = rects.toSorted((a, b) => a.y - b.y || a.x - b.x);
   if (first === undefined) return [];
+  const middle = first.y + first.height / 2;
+  const way = { x: layout.bounds.x, y: middle, width: first.x - layout.bounds.x, height: 1 };
+  // A user can move a shape into the way of the arrow.
+  const isFree = ![...layout.shapes.values()].some(({ rect }) => rectsOverlap(rect, way));
   const [name, needs] = clientWords(topology.endpoints, hasUndrawnProxies(index));
   return [
     {
@@ -104,8 +115,8 @@ function clientsOf(index: TopologyIndex, layout: Layout, language: Language): Un
       needs: inLanguage(needs, language),
       element: undefined,
       members: topology.endpoints.map(({ id }) => id),
-      middle: first.y + first.height / 2,
-      arrow: first.x,
+      middle,
+      ...(isFree && { arrow: first.x }),
     },
   ];
 }
@@ -121,42 +132,27 @@ function regionOf(index: TopologyIndex, layout: Layout): Unplaced[] {
   ];
 }
 
-interface Row {
-  /** The middle of the uppermost card, or part of a card. */
-  readonly middle: number;
-  /** Whether that card is in its slot. Moved cards count only if the row has no other. */
-  readonly isInSlot: boolean;
-  readonly members: string[];
-}
-
-function rowsOf(index: TopologyIndex, layout: Layout): ReadonlyMap<LayerKey, Row> {
-  const rows = new Map<LayerKey, Row>();
-  const add = (key: LayerKey, id: string, { y, height }: Rect): void => {
-    const row = rows.get(key);
-    const members = row?.members ?? [];
-    members.push(id);
-    const middle = y + height / 2;
-    const host = index.hosts.get(index.components.get(id)?.host ?? id);
-    const isInSlot = host === undefined || !isFreeHost(index, host);
-    if (row === undefined || (isInSlot === row.isInSlot ? middle < row.middle : isInSlot)) {
-      rows.set(key, { middle, isInSlot, members });
-    }
-  };
-  for (const component of index.topology.components) {
-    const card = shapeShowing(layout, component.host)?.rect;
-    const rect = shapeShowing(layout, component.id)?.rect;
-    if (card === undefined || rect === undefined) continue;
-    // Masters have their label beside the name of the host.
-    const head = component.kind === 'control-plane' ? { ...card, height: hostHeaderHeight } : rect;
-    add(
-      layerKeyOf(index, component),
-      component.id,
-      soleComponent(index, component.host) === undefined ? head : card,
-    );
-  }
-  for (const { id } of index.topology.hosts) {
+/**
+ * The middle of the highest card of `row`, or part of a card, that shows `layer`. Moved cards count
+ * only if the row has no other.
+ */
+function middleOfLabel(
+  index: TopologyIndex,
+  layout: Layout,
+  row: LayerRow,
+  layer: LayerKey,
+): number | undefined {
+  const middleIn = ({ id }: Host): number | [] => {
+    const part = index.componentsOnHost.get(id)?.find((each) => layerKeyOf(index, each) === layer);
     const card = shapeShowing(layout, id)?.rect;
-    if (card !== undefined && !index.componentsOnHost.has(id)) add('empty', id, card);
-  }
-  return rows;
+    if (card === undefined || (part === undefined && layer !== 'empty')) return [];
+    if (part === undefined || part === soleComponent(index, id)) return card.y + card.height / 2;
+    // The label of the row is beside the name of the host.
+    if (layer === row.layer) return card.y + hostHeaderHeight / 2;
+    const { y, height } = layout.shapes.get(part.id)?.rect ?? card;
+    return y + height / 2;
+  };
+  const inSlots = row.hosts.filter((host) => !isFreeHost(index, host)).flatMap(middleIn);
+  const middles = inSlots.length > 0 ? inSlots : row.hosts.flatMap(middleIn);
+  return middles.length === 0 ? undefined : middles.reduce((a, b) => Math.min(a, b));
 }

@@ -6,6 +6,7 @@ import {
   backendsOf,
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
+import type { RowLabel } from '../../design/layout/layer-rows.ts';
 import type { LayerKey } from '../../design/layout/layers.ts';
 import { isDevice } from '../../design/model/devices.ts';
 import { softwareNames } from '../../design/model/load-balancer-settings.ts';
@@ -31,6 +32,8 @@ export interface LayerWords {
   /** Set if fewer are up, or if requests fail in this row. */
   readonly lacks: RowColour;
 }
+
+export const noLayerWords: LayerWords = { name: '', needs: '', lacks: undefined };
 
 /** Counts the whole design, also if only a part of it is drawn. */
 export function layerWords(
@@ -82,6 +85,17 @@ export function layerWords(
     usesOne,
     lacks: isShort && result !== 'green' ? result : loses ? 'amber' : undefined,
   };
+}
+
+/** The words of a label in the margin. A layer that was counted twice would look like two layers. */
+export function labelWords(
+  index: TopologyIndex,
+  scope: PictureScope,
+  { layer, isRepeated }: RowLabel,
+  language: Language,
+): LayerWords {
+  const words = layerWords(index, scope, layer, language);
+  return isRepeated ? { ...noLayerWords, name: words.name } : words;
 }
 
 /** Devices in front of other load balancers cannot take their place, so they do not count. */

@@ -19,7 +19,7 @@ export function mergeEqualColumns(table: DesignTable, language: Language): Desig
     table.rows.flatMap(({ cards }) => cards.filter((card) => card.column === column));
   const groups = groupBy(table.columns, (column) => {
     const { place, region, down, cut } = column;
-    const cards = cardsIn(column).map((card) => `${card.row} ${lookOf(card)}`);
+    const cards = cardsIn(column).map((card) => `${card.row} ${card.hosts.length} ${lookOf(card)}`);
     return [place?.kind, region?.id, down, cut, column.inner[0]?.id, ...cards.toSorted()].join(
       '\n',
     );

@@ -18,8 +18,6 @@ export const innerPadding = 6;
 export interface PictureSizes {
   readonly widestCard: number;
   readonly narrowestCard: number;
-  /** Workers become one card before theirs are narrower. */
-  readonly narrowestWorker: number;
   /** Height of an endpoint on one line. */
   readonly endpoint: number;
   /** Height of a card before its lines of text, without and with components inside. */
@@ -39,7 +37,6 @@ export interface PictureSizes {
 export const usualSizes: PictureSizes = {
   widestCard: 200,
   narrowestCard: 64,
-  narrowestWorker: 84,
   endpoint: 36,
   card: 13,
   cardWithParts: 13,
@@ -59,7 +56,6 @@ export const usualSizes: PictureSizes = {
 export const smallSizes: PictureSizes = {
   widestCard: 84,
   narrowestCard: 26,
-  narrowestWorker: 26,
   endpoint: 22,
   card: 22,
   cardWithParts: 9,

@@ -94,6 +94,8 @@ export interface Card extends Boxed {
   readonly inner?: InnerColumn | undefined;
   /** More than one if equal hosts are drawn as one. */
   readonly hosts: readonly Host[];
+  /** The card of each host, if there are several. */
+  readonly merged?: readonly Card[];
   /** The innermost location of each host, if it has no frame. */
   readonly unframed: readonly FailureDomain[];
   /** Ids of the hosts, and of their components if these have no part of the card. */

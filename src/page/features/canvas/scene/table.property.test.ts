@@ -81,13 +81,24 @@ it('lets no card cover another card or the name of a location', () => {
   });
 });
 
-it('has one row for each layer, and one layer in each row', () => {
+it('has one row for each layer, and a witness in the row of the masters', () => {
   forAll((index, layout) => {
     const cards = cardsOf(layout).filter(({ kind }) => kind !== 'endpoint');
-    const layerOf = ({ id }: Shape): string => layerOfHost(index, index.componentsOnHost.get(id));
+    const isEtcdOnMasters = index.controlPlanes.every(({ host }) =>
+      index.etcdMembers.some((member) => member.host === host),
+    );
+    const layerOf = ({ id }: Shape): string => {
+      const layer = layerOfHost(index, index.componentsOnHost.get(id));
+      return isEtcdOnMasters && layer.startsWith('etcd:') ? 'control-plane' : layer;
+    };
+    // A witness begins lower than the masters, so that all members are level.
+    const levelOf = ({ id, rect }: Shape): number => {
+      const member = layout.shapes.get(index.etcdMembers.find(({ host }) => host === id)?.id ?? '');
+      return member === undefined ? rect.y : member.rect.y + member.rect.height / 2;
+    };
     const ids = (groups: Map<unknown, Shape[]>) =>
       Array.from(groups.values(), (own) => own.map(({ id }) => id));
-    expect(ids(groupBy(cards, ({ rect }) => rect.y))).toEqual(ids(groupBy(cards, layerOf)));
+    expect(ids(groupBy(cards, levelOf))).toEqual(ids(groupBy(cards, layerOf)));
   });
 });
 

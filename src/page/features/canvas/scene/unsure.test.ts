@@ -6,7 +6,7 @@ import { topology } from '../../../../testing/topology-builder.ts';
 
 import { layoutWithUnsure } from './unsure.ts';
 
-const design = topology().stacked(3).loadBalancers(1).build();
+const design = topology().stacked(3).loadBalancers(1).workers(9).build();
 
 function laidOut(...facts: readonly string[]) {
   const checks = { ...design.checks, unknown: facts.map((fact) => ({ fact })) };

@@ -39,11 +39,24 @@ export function layoutWithUnsure<Laid extends { readonly layout: Layout }>(
       .map((part): Component => ({ ...part, id: `${host.id} ${part.id}`, host: host.id }));
     return [{ fact, host, parts }];
   });
+  // The copy of a member joins its cluster, because the rows depend on the clusters of all masters.
+  const etcdClusters = topology.etcdClusters.map((cluster) => ({
+    ...cluster,
+    members: cluster.members.flatMap((member) => [
+      member,
+      ...others
+        .flatMap(({ parts }) =>
+          parts.filter(({ id, host }) => id === `${host} ${member.component}`),
+        )
+        .map(({ id }) => ({ ...member, component: id })),
+    ]),
+  }));
   const laid = layoutOf(
     others.length === 0
       ? index
       : indexTopology({
           ...topology,
+          etcdClusters,
           hosts: [...topology.hosts, ...others.map(({ host }) => host)],
           components: [...topology.components, ...others.flatMap(({ parts }) => parts)],
         }),
@@ -53,7 +66,9 @@ export function layoutWithUnsure<Laid extends { readonly layout: Layout }>(
     const rect = all.get(host.id)?.rect;
     return rect === undefined ? [] : [{ fact, rect }];
   });
-  const cards = [...all.values()].flatMap(({ kind, rect }) => (kind === 'host' ? [rect] : []));
+  const cards = [...all.values()].flatMap(({ kind, rect }) =>
+    kind === 'host' || kind === 'stack' ? [rect] : [],
+  );
   if (
     isUnknown(topology, 'zones') &&
     index.domains.size === 0 &&

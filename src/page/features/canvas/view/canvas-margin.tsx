@@ -11,9 +11,6 @@ import styles from './canvas-margin.module.css';
 import { textSize, zoomStepOf } from './text-steps.ts';
 import type { RowColour } from '../../../../picture/drawn/table.ts';
 
-/** An endpoint further away has no arrow. */
-const mostArrow = 240;
-
 /** The size of the second line of a label, in canvas units. */
 function useSmallSize(): number {
   return useStore(({ transform }) => textSize(12, zoomStepOf(transform[2])));
@@ -69,10 +66,10 @@ export const CanvasMargin = memo(function CanvasMargin({
   };
   return (
     <ViewportPortal>
-      {labels.map(({ key, name, needs, lacks, element, members, arrow, rect }) =>
+      {labels.map(({ key, name, needs, lacks, element, members, arrow, rect }, at) =>
         element === undefined ? (
           <button
-            key={key}
+            key={labels.findIndex((each) => each.key === key) === at ? key : `${key} ${rect.y}`}
             type="button"
             className={cx(styles['label'], 'nopan')}
             style={{
@@ -86,9 +83,7 @@ export const CanvasMargin = memo(function CanvasMargin({
           >
             {/* The second line is the room for the counter. */}
             <LayerName title={name} needs={key === 'worker' ? '\u00a0' : needs} lacks={lacks} />
-            {arrow !== undefined && arrow - rect.x < mostArrow && (
-              <Arrow words={needs} to={arrow - rect.x} />
-            )}
+            {arrow !== undefined && <Arrow words={needs} to={arrow - rect.x} />}
           </button>
         ) : null,
       )}
