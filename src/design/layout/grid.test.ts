@@ -14,6 +14,11 @@ it('puts two workers side by side only while the table is narrow', () => {
   expect(drawn(topology().zones(4).stacked(3).workers(8)).stacks).toEqual([2, 2, 2, 2]);
 });
 
+it('stacks no workers in a small table', () => {
+  expect(drawn(topology().stacked(1).workers(5)).stacks).toEqual([1, 1, 1, 1, 1]);
+  expect(drawn(topology().stacked(1).workers(6)).stacks).toEqual([6]);
+});
+
 it('stacks two workers if long names make the table wide', () => {
   const design = topology()
     .zones(3)
