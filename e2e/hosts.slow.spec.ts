@@ -103,7 +103,9 @@ test('a long address hides the note of a VIP wholly, instead of cutting it', asy
   // Whether the note fits next to the short address depends on the fonts of the computer.
   expect(await lines()).toHaveLength(1);
   await designer.openPanel('hosts');
-  await page.getByRole('textbox', { name: 'Address of api-vip' }).fill('2001:db8:1000:2000::100');
+  await page
+    .getByRole('textbox', { name: 'Address of api-vip' })
+    .fill('2001:db8:1000:2000:3000:4000:5000:100');
   await page.keyboard.press('Enter');
   await expect(vip).toContainText('2001:db8');
   expect(await lines()).toEqual([false]);

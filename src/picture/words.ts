@@ -22,6 +22,7 @@ import type {
   EndpointKind,
   LoadBalancer,
 } from '../design/model/topology.ts';
+import { ifUnknown } from '../design/model/unknown.ts';
 
 /** Names of the rows. Each cluster of etcd has its own name if there are several. */
 export const layerNames = {
@@ -69,8 +70,10 @@ export const pictureTexts = localizedTexts({
   clients: 'Clients',
   andWorkers: 'and workers',
   workers: 'Workers',
-  notWorkers: 'not workers',
-  oneEach: 'one each',
+  outside: 'outside the cluster',
+  ownProxy: 'each to its own proxy',
+  viaProxy: 'reach the API via {program}',
+  onCloud: 'on {provider}',
   noZone: 'no zone',
   countedPlaces: '{count}: {names}',
   elsewhere: 'elsewhere',
@@ -116,6 +119,7 @@ export const pictureTexts = localizedTexts({
   reach: 'Clients and workers reach {name}{address}.',
   reachOutside: 'Clients outside the cluster reach {name}{address}.',
   reachOwn: 'Each worker reaches the masters through its own proxy, {name}{address}.',
+  setup: 'Setup: {text}.',
   rowOfCards: '{row}{needs}: {cards}.',
   note: { en: 'Note: {text}', as: 'remark' },
   noteOn: 'Note on {name}: {text}',
@@ -129,8 +133,8 @@ export function clientWords(
   hasOwnProxies: boolean,
 ): readonly [name: Localized, more: Localized] {
   return endpoints.every(({ kind }) => kind === 'node-proxy')
-    ? [pictureTexts.workers, pictureTexts.oneEach]
-    : [pictureTexts.clients, hasOwnProxies ? pictureTexts.notWorkers : pictureTexts.andWorkers];
+    ? [pictureTexts.workers, pictureTexts.ownProxy]
+    : [pictureTexts.clients, hasOwnProxies ? pictureTexts.outside : pictureTexts.andWorkers];
 }
 
 /** The kind of an endpoint, such as `VIP`, `kube-vip`, `Talos VIP` or `AWS load balancer`. */
@@ -161,15 +165,17 @@ export function endpointKindWords(
 }
 
 /**
- * The programs that `balancers` run, such as `HAProxy, keepalived`. Appliances add none, because the
- * design does not state their software.
+ * The programs that `balancers` run, such as `HAProxy, keepalived`. Appliances and load balancers that
+ * an import assumed add none, because the design does not state their software.
  */
 export function balancerSoftwareWords(
   index: TopologyIndex,
   balancers: readonly LoadBalancer[],
   language: Language,
 ): string {
-  const onHosts = balancers.filter(({ id }) => !isDevice(id));
+  const onHosts = balancers.filter(
+    ({ id }) => !isDevice(id) && ifUnknown(index.topology, 'invented', id) === undefined,
+  );
   const holders = new Set(index.topology.endpoints.flatMap(holderIds));
   const programs = new Set(onHosts.map(({ software }) => software));
   if (onHosts.some((each) => holders.has(each.id) || !hasProxy(each))) programs.add('none');

@@ -7,7 +7,7 @@ import { type LayerKey, layerKeyOf, layerOrder } from '../../design/layout/layer
 import type { Host } from '../../design/model/topology.ts';
 
 import { CardWriter, type RowFacts } from './cards.ts';
-import { columnsOf, placeFinder, regionsAround } from './columns.ts';
+import { columnsOf, placeFinder, regionsAround, subnetsInPicture } from './columns.ts';
 import { barOf, directTargetOf, missingBar } from './endpoints.ts';
 import { flowsOf, type RequestFlow } from './flows.ts';
 import { balancersFormOne } from './joined-balancers.ts';
@@ -76,9 +76,14 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
       ? missingBar(index, language)
       : undefined;
   const endpoints = (missing === undefined ? bars : [missing]).map((bar) =>
-    small ? { ...bar, name: '', address: '', note: '' } : bar,
+    small ? { ...bar, name: '', address: '', dnsName: '', kindName: '', note: '' } : bar,
   );
   const around = regionsAround(columns);
+  const regionSubnets = new Map(
+    around.map((each) => [each.id, subnetsInPicture(index, each, options)]),
+  );
+  const hasRegionFrames =
+    around.length > 1 || regionFrame || [...regionSubnets.values()].flat().length > 0;
   const table: DesignTable = {
     columns,
     rows,
@@ -88,8 +93,9 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
       bars: endpoints,
       ports: options.ports === true,
     }),
-    regions: around.length > 1 || regionFrame ? around : [],
-    region: around.length === 1 && around[0] !== undefined && !small ? pictureName(around[0]) : '',
+    regions: hasRegionFrames ? around : [],
+    regionSubnets,
+    region: !hasRegionFrames && around[0] !== undefined && !small ? pictureName(around[0]) : '',
     framed: columns.some(({ place }) => place !== undefined),
   };
   return withStacks(table, gridOf(index), language);

@@ -2,12 +2,16 @@ import { barWidth } from './sized-table.ts';
 import { edge } from './sizes.ts';
 import { dashes, type LineOptions, type PictureSheet } from './sheet.ts';
 import { drawLabel, layerLabel } from './draw-labels.ts';
+import { noLayerWords } from './layers.ts';
+import { joinWithDots } from './names.ts';
 import type { Bar } from './table.ts';
 import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 import { clientWords } from '../words.ts';
 import { inLanguage } from '../../design/model/message.ts';
 
 const nameStyle = { size: 13, bold: true };
+/** The room for the words before the arrow. */
+const clientsWidth = 70;
 
 export interface MeasuredBars {
   readonly height: number;
@@ -16,7 +20,7 @@ export interface MeasuredBars {
 }
 
 export function measureEndpoints(sheet: PictureSheet, endpoints: readonly Bar[]): MeasuredBars {
-  const short = endpoints.every((bar) => barWidth(bar) <= bar.box.width);
+  const short = endpoints.every((bar) => barWidth(bar) <= bar.box.width + 0.5);
   const lines = endpoints.map((bar) => (short ? [] : linesOf(sheet, bar)));
   const most = Math.max(...lines.map(({ length }) => length));
   return { lines, height: short ? sheet.sizes.endpoint : 16 + 15 * most };
@@ -39,10 +43,17 @@ export function drawClients(sheet: PictureSheet, endpoints: readonly Bar[]): voi
   drawLabel(
     sheet,
     middle - 3,
-    layerLabel(inLanguage(name, sheet.language), inLanguage(more, sheet.language)),
+    layerLabel(
+      {
+        ...noLayerWords,
+        name: inLanguage(name, sheet.language),
+        needs: inLanguage(more, sheet.language),
+      },
+      clientsWidth,
+    ),
   );
   if (second === undefined && first.state !== 'down') {
-    const from = edge + 74;
+    const from = edge + clientsWidth + 4;
     sheet.keepFree({ x: from, y: middle - 8, width: 0, height: 16 });
     sheet.path('labels', `M${from} ${middle}H${Math.round(first.box.x - 6)}`, sheet.colours.line);
     sheet.arrow('labels', first.box.x - 1, middle);
@@ -51,20 +62,20 @@ export function drawClients(sheet: PictureSheet, endpoints: readonly Bar[]): voi
 
 type Words = readonly [text: string, fill: string, options: LineOptions];
 
-function linesOf({ colours }: PictureSheet, { name, address, box }: Bar): readonly Words[] {
-  const room = box.width - 56;
+function linesOf({ colours }: PictureSheet, bar: Bar): readonly Words[] {
+  const { name, address, dnsName, kindName, state, box } = bar;
+  const wrapped = (text: string, fill: string, style = { size: 11 }): Words[] =>
+    wrapToWidth(text, box.width - 56, style).map((line) => [line, fill, style]);
   return [
-    ...wrapToWidth(name, room, nameStyle).map((text): Words => [text, colours.text, nameStyle]),
-    ...wrapToWidth(address, room, { size: 11 }).map((text): Words => [
-      text,
-      colours.muted,
-      { size: 11 },
-    ]),
+    ...wrapped(name, colours.text, nameStyle),
+    ...wrapped(kindName, colours.cards[state === 'up' ? 'endpoint' : state].ink),
+    ...wrapped(dnsName, colours.muted),
+    ...wrapped(address, colours.muted),
   ];
 }
 
 function drawBar(sheet: PictureSheet, bar: Bar, lines: readonly Words[]): void {
-  const { id, box, kind, name, address, note, state } = bar;
+  const { id, box, kind, name, address, dnsName, kindName, note, state } = bar;
   const { text, muted, cards } = sheet.colours;
   const { ink, fill, edge: rim } = cards[state === 'up' ? 'endpoint' : state];
   const middle = box.y + box.height / 2;
@@ -81,9 +92,7 @@ function drawBar(sheet: PictureSheet, bar: Bar, lines: readonly Words[]): void {
   }
   sheet.text('cards', name, box.x + 40, middle + 4.5, text, nameStyle);
   const after = box.x + 52 + widthOf(name, nameStyle);
-  sheet.text('cards', address, after, middle + 4.5, muted);
-  if (barWidth(bar) + widthOf(note, { size: 11 }) + 20 < box.width) {
-    const end = { size: 11, anchor: 'end' } as const;
-    sheet.text('cards', note, box.x + box.width - 20, middle + 4, ink, end);
-  }
+  sheet.text('cards', joinWithDots(dnsName, address), after, middle + 4.5, muted);
+  const end = barWidth(bar, note) <= box.width ? note : kindName;
+  sheet.text('cards', end, box.x + box.width - 20, middle + 4, ink, { size: 11, anchor: 'end' });
 }

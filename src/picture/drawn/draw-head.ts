@@ -8,7 +8,7 @@ import type { PictureSheet } from './sheet.ts';
 import { inkOf } from './colours.ts';
 
 const titleStyle = { size: 18, bold: true };
-const signStyle = { size: 14, bold: true };
+const signStyle = { size: 12, bold: true };
 const signHeight = 24;
 const signGap = 6;
 
@@ -30,15 +30,15 @@ export function signCharacter(path: string): string {
   return characters.find(([mark]) => path.endsWith(mark))?.[1] ?? '?';
 }
 
-/** Draws title and verdict, and beside the title what the design survives. */
+/** Draws title, subtitle and verdict, and beside the title what the design survives. */
 export function drawHead(
   sheet: PictureSheet,
   title: string,
   options: PictureOptions,
   width: number,
 ): void {
-  const { heading = title, verdict = '', signs = [], tone } = options;
-  const { text } = sheet.colours;
+  const { heading = title, subtitle = '', verdict = '', signs = [], tone } = options;
+  const { text, muted } = sheet.colours;
   const room = width - 2 * edge;
   const write = (lines: readonly string[], style: TextStyle, fill: string): void => {
     for (const line of lines) {
@@ -51,6 +51,8 @@ export function drawHead(
   if (beside) drawSigns(sheet, signs, width - edge - run, sheet.y - 3, width);
   write(evenLines(plainText(heading), room, titleStyle), titleStyle, inkOf(sheet.colours, tone));
   if (beside && signs.length > 0) sheet.y += 4;
+  write(evenLines(subtitle, room, { size: 13 }), { size: 13 }, muted);
+  if (subtitle !== '') sheet.y += 3;
   write(evenLines(plainText(verdict), room, { size: 14 }), { size: 14 }, text);
   if (!beside && signs.length > 0) sheet.y = drawSigns(sheet, signs, edge, sheet.y + 3, width);
   sheet.y += 14;
@@ -85,7 +87,7 @@ function drawSigns(
         'stroke-linecap': 'round',
       },
     );
-    sheet.text('signs', sign.text, x + 25, y + 17, colour, signStyle);
+    sheet.text('signs', sign.text, x + 25, y + 16, colour, signStyle);
     x += own + signGap;
   }
   return y + signHeight;

@@ -2,6 +2,7 @@ import { edge, margin } from './sizes.ts';
 import type { PictureSheet } from './sheet.ts';
 import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 import { inkOf } from './colours.ts';
+import type { LayerWords } from './layers.ts';
 import type { RowColour } from './table.ts';
 
 const lineHeight = 14;
@@ -10,42 +11,46 @@ const lineHeight = 14;
 export interface LayerCaption {
   readonly name: readonly string[];
   readonly needs: readonly string[];
+  readonly detail: readonly string[];
   readonly lacks: RowColour;
 }
 
-export function layerLabel(name: string, needs: string, lacks?: RowColour): LayerCaption {
-  const room = margin - 12;
+export function layerLabel(
+  { name, needs, detail, lacks }: LayerWords,
+  room = margin - 12,
+): LayerCaption {
   // Too long for one line, `needs 2 of 3 · 1 up` breaks in the middle.
   const parts = widthOf(needs, { size: 11 }) > room ? needs.split(' · ') : [needs];
   return {
     name: wrapToWidth(name, room, { size: 12, bold: true }),
     needs: parts.flatMap((part) => wrapToWidth(part, room, { size: 11 })),
+    detail: wrapToWidth(detail, room, { size: 11 }),
     lacks,
   };
 }
 
 /** The height that a label takes. */
-export function captionHeight({ name, needs }: LayerCaption): number {
-  return lineHeight * (name.length + needs.length);
+export function captionHeight({ name, needs, detail }: LayerCaption): number {
+  return lineHeight * (name.length + needs.length + detail.length);
 }
 
 /** @param y of the first line of text */
 export function drawLabel(
   sheet: PictureSheet,
   y: number,
-  { name, needs, lacks }: LayerCaption,
+  { name, needs, detail, lacks }: LayerCaption,
 ): void {
   const { text, muted } = sheet.colours;
   name.forEach((line, at) =>
     sheet.text('labels', line, edge, y + lineHeight * at, text, { bold: true }),
   );
-  needs.forEach((line, at) =>
+  [...needs, ...detail].forEach((line, at) =>
     sheet.text(
       'labels',
       line,
       edge,
       y + lineHeight * (name.length + at),
-      inkOf(sheet.colours, lacks, muted),
+      at < needs.length ? inkOf(sheet.colours, lacks, muted) : text,
       {
         size: 11,
       },

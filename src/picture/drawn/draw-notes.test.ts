@@ -79,7 +79,7 @@ it('draws every note inside the picture, over no card and no other note, and as 
 it('says nothing against a sketch', () => {
   const pair = topology().loadBalancers(2).vip('').build();
   expect(textsIn(pair)).toEqual(
-    expect.arrayContaining(['keepalived + HAProxy', 'takes over (VRRP)']),
+    expect.arrayContaining(['HAProxy,', 'keepalived', 'takes over (VRRP)']),
   );
   const sketch = topology().loadBalancers(2).controlPlanes(3).build();
   expect(textsIn(sketch).join(' ')).not.toMatch(/No API endpoint|unusable|no address/);
@@ -95,6 +95,9 @@ it('draws the devices of a load balancer in their zones', () => {
 
 it.each(['host-lb1', 'host-lb2'])('puts a note beside %s if there is room', (on) => {
   const design = topology().zones(3).loadBalancers(2, { in: [] }).stacked(5).workers(3).build();
-  const { notes, areas } = draw({ ...design, notes: [{ id: 'n', text: 'Old', on }] });
+  const { notes, areas } = draw({
+    ...design,
+    notes: [{ id: 'n', text: 'Run by the network team', on }],
+  });
   expect(rectsOverlap(notes[0]!.rect, { ...areas.get(on)!, x: 0, width: Infinity })).toBe(true);
 });

@@ -255,5 +255,5 @@ it('does not send the workers of k3s to the endpoint', () => {
     .stacked(3)
     .workers(1)
     .kubeVip('10.0.0.100');
-  expect(textsOf(design.build())).toContain('not workers');
+  expect(textsOf(design.build()).join(' ')).toContain('Clients outside the cluster');
 });

@@ -1,4 +1,4 @@
-import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
+import { widthOf, wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
 import { evenLines } from './even-lines.ts';
 import { pictureName } from './names.ts';
 import type { PictureSheet } from './sheet.ts';
@@ -16,6 +16,9 @@ import {
 const innerHead = 12;
 const nameStyle = { size: 12, bold: true };
 
+const smallStyle = { size: 11 };
+
+type TitleLine = readonly [text: string, style: TextStyle];
 type RegionBoxes = ReadonlyMap<string, PictureBox>;
 
 export interface MeasuredPlaces {
@@ -37,10 +40,10 @@ export function measurePlaces(
   const { columns } = table;
   const hasNamesAtTop = columns.every((column) => {
     const start = column.box.x + indentOf(column);
-    const end = start + Math.max(0, ...linesOf(column).map((line) => widthOf(line, nameStyle))) + 4;
+    const end = start + Math.max(0, ...linesOf(column).map((line) => widthOf(...line))) + 4;
     return column.name === '' || lineEntries.every((x) => x < column.box.x || x > end);
   });
-  const most = (texts: readonly (readonly string[])[]): number =>
+  const most = (texts: readonly (readonly TitleLine[])[]): number =>
     Math.max(0, ...texts.map(({ length }) => length));
   const moreLines = 14 * Math.max(0, most(columns.map(linesOf)) - 1);
   const { placeHead, placeFoot } = sheet.sizes;
@@ -63,19 +66,38 @@ function indentOf({ box }: PictureColumn): number {
   return box.width < 120 ? 7 : 10;
 }
 
-function linesOf(column: PictureColumn): readonly string[] {
-  return evenLines(column.name, column.box.width - 2 * indentOf(column), nameStyle);
+/** The name of a location, and its subnets below it. */
+function titleLines(
+  { name, subnets }: Pick<InnerColumn, 'name' | 'subnets'>,
+  room: number,
+  style: TextStyle,
+): readonly TitleLine[] {
+  return [
+    ...evenLines(name, room, style).map((text): TitleLine => [text, style]),
+    ...subnets
+      .flatMap((each) => wrapToWidth(each, room + 1, smallStyle))
+      .map((text): TitleLine => [text, smallStyle]),
+  ];
 }
 
-function innerLinesOf({ name, box }: InnerColumn): readonly string[] {
-  return evenLines(name, box.width - 2 * innerPadding + 1, { size: 11 });
+function linesOf(column: PictureColumn): readonly TitleLine[] {
+  return titleLines(column, column.box.width - 2 * indentOf(column), nameStyle);
 }
 
-function regionNames({ small }: PictureSheet, { regions }: DesignTable, boxes: RegionBoxes) {
+function innerLinesOf(inner: InnerColumn): readonly TitleLine[] {
+  return titleLines(inner, inner.box.width - 2 * innerPadding + 1, smallStyle);
+}
+
+function regionNames(
+  { small }: PictureSheet,
+  { regions, regionSubnets }: DesignTable,
+  boxes: RegionBoxes,
+) {
   return new Map(
     regions.map((region) => {
       const room = (boxes.get(region.id)?.width ?? 0) - 12;
-      return [region.id, small ? [] : wrapToWidth(pictureName(region), room, nameStyle)];
+      const title = { name: pictureName(region), subnets: regionSubnets.get(region.id) ?? [] };
+      return [region.id, small ? [] : titleLines(title, room, nameStyle)];
     }),
   );
 }
@@ -96,8 +118,8 @@ export function drawPlaces(
   for (const [id, box] of regions) {
     sheet.shape('places', [id], box, 10, ground, frame);
     const [x, y] = [box.x + box.width / 2, box.y + box.height - room.region.foot + 18];
-    for (const [at, line] of (names.get(id) ?? []).entries()) {
-      sheet.text('labels', line, x, y + 14 * at, text, { bold: true, anchor: 'middle' });
+    for (const [at, [line, style]] of (names.get(id) ?? []).entries()) {
+      sheet.text('labels', line, x, y + 14 * at, text, { ...style, anchor: 'middle' });
     }
   }
   for (const column of columns) {
@@ -108,9 +130,9 @@ export function drawPlaces(
       'stroke-dasharray': place === undefined || cut ? '5 4' : undefined,
     });
     const y = (hasNamesAtTop ? box.y : bottomOf(column) - room.place.foot) + 19;
-    for (const [at, line] of linesOf(column).entries()) {
+    for (const [at, [line, style]] of linesOf(column).entries()) {
       const fill = isBad ? bad : muted;
-      sheet.text('labels', line, box.x + indentOf(column), y + 14 * at, fill, nameStyle);
+      sheet.text('labels', line, box.x + indentOf(column), y + 14 * at, fill, style);
     }
   }
   for (const inner of columns.flatMap((column) => column.inner)) {
@@ -119,10 +141,8 @@ export function drawPlaces(
       'stroke-width': down ? 2 : undefined,
     });
     const y = bottomOf(inner) - room.inner.foot + 16;
-    for (const [at, line] of innerLinesOf(inner).entries()) {
-      sheet.text('labels', line, box.x + innerPadding, y + 13 * at, down ? bad : muted, {
-        size: 11,
-      });
+    for (const [at, [line, style]] of innerLinesOf(inner).entries()) {
+      sheet.text('labels', line, box.x + innerPadding, y + 13 * at, down ? bad : muted, style);
     }
   }
 }

@@ -148,11 +148,11 @@ function mergeCrowdAbove(
   return fits ? table : mergeEqualHosts(table, row, language);
 }
 
-/** The width of the cards above the places. */
+/** The width of the cards above the places. They are narrow, so that a note fits beside them. */
 function widthAbove({ rows }: DesignTable, total: number, sizes: PictureSizes): number {
   const cards = rows.find(({ above }) => above)?.cards ?? [];
   if (cards.length === 0) return 0;
   const gap = gapAbove(cards.length);
-  const share = Math.min(170, sizes.widestCard, (total + gap) / cards.length - gap);
+  const share = Math.min(leastWideCard, sizes.widestCard, (total + gap) / cards.length - gap);
   return Math.max(share, sizes.narrowestCard, ...cards.map(leastCardWidth));
 }

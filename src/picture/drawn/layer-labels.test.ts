@@ -38,7 +38,7 @@ describe('the margin of the canvas', () => {
   it('says that each worker has its own proxy', () => {
     const design = topology().stacked(3).workers(2).nodeProxy();
     const [first] = labelsOf(design.build()).labels;
-    expect(first).toMatchObject({ name: 'Workers', needs: 'one each' });
+    expect(first).toMatchObject({ name: 'Workers', needs: 'each to its own proxy' });
   });
 
   it('knows the elements of each row', () => {

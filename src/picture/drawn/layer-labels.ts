@@ -26,6 +26,8 @@ export interface LayerLabel {
   readonly name: string;
   /** For example `needs 2 of 3`. Can be empty. */
   readonly needs: string;
+  /** For example `HAProxy, keepalived`. It is drawn below `rect`. */
+  readonly detail?: string;
   /** The two numbers in `needs`, for a layer. */
   readonly needed?: number;
   readonly count?: number;
@@ -42,6 +44,8 @@ export interface LayerLabel {
 
 export const labelWidth = 126;
 export const labelHeight = 34;
+/** Two lines, which `detail` needs while the view is zoomed out. */
+const detailHeight = 44;
 /** Between the margin and the design. */
 const gap = 14;
 
@@ -67,7 +71,7 @@ export function layerLabels(
   let free = -Infinity;
   return labels.map(({ middle, ...label }): LayerLabel => {
     const y = Math.max(free, Math.round(middle - labelHeight / 2));
-    free = y + labelHeight;
+    free = y + labelHeight + (label.detail ? detailHeight : 0);
     return { ...label, rect: { x, y, width: labelWidth, height: labelHeight } };
   });
 }

@@ -1,4 +1,5 @@
 import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
+import { impliedProxyOf } from '../../design/graph/installer-proxy.ts';
 import { isSketch } from '../../design/graph/sketch.ts';
 import {
   quorumSize,
@@ -9,13 +10,15 @@ import {
 import type { RowLabel } from '../../design/layout/layer-rows.ts';
 import type { LayerKey } from '../../design/layout/layers.ts';
 import { isDevice } from '../../design/model/devices.ts';
+import { isCloud } from '../../design/model/environment.ts';
+import { providerNames } from '../../design/model/kind-names.ts';
 import { softwareNames } from '../../design/model/load-balancer-settings.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
 import type { Component } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
 import { pictureName } from './names.ts';
 import type { PictureScope } from './scope.ts';
-import { layerNames, pictureTexts } from '../words.ts';
+import { balancerSoftwareWords, hasUndrawnProxies, layerNames, pictureTexts } from '../words.ts';
 import type { RowColour } from './table.ts';
 
 export interface LayerWords {
@@ -24,6 +27,8 @@ export interface LayerWords {
    * How many components of the layer the API needs, such as `needs 2 of 3`. Empty if it needs none.
    */
   readonly needs: string;
+  /** The software or the cloud of the layer, such as `HAProxy, keepalived`. Can be empty. */
+  readonly detail: string;
   /** The two numbers in `needs`. */
   readonly needed?: number;
   readonly count?: number;
@@ -33,7 +38,7 @@ export interface LayerWords {
   readonly lacks: RowColour;
 }
 
-export const noLayerWords: LayerWords = { name: '', needs: '', lacks: undefined };
+export const noLayerWords: LayerWords = { name: '', needs: '', detail: '', lacks: undefined };
 
 /** Counts the whole design, also if only a part of it is drawn. */
 export function layerWords(
@@ -80,6 +85,7 @@ export function layerWords(
       ? pictureName(cluster)
       : (program ?? inLanguage(layerNames[plainKey(key)], language)),
     needs: count === 0 ? '' : renderMessage(message(text, { needed, count, up }), language),
+    detail: isBare ? '' : detailOf(index, key, language),
     needed,
     count,
     usesOne,
@@ -96,6 +102,20 @@ export function labelWords(
 ): LayerWords {
   const words = layerWords(index, scope, layer, language);
   return isRepeated ? { ...noLayerWords, name: words.name } : words;
+}
+
+function detailOf(index: TopologyIndex, key: LayerKey, language: Language): string {
+  if (key === 'load-balancer') return balancerSoftwareWords(index, index.loadBalancers, language);
+  if (key === 'worker' && hasUndrawnProxies(index)) {
+    const program = impliedProxyOf(index)?.name ?? '';
+    return renderMessage(message(pictureTexts.viaProxy, { program }), language);
+  }
+  const { cluster, endpoints } = index.topology;
+  if (key !== 'control-plane' || !isCloud(cluster.environment)) return '';
+  // The load balancer of a provider already names the cloud.
+  if (endpoints.some((each) => each.kind === 'cloud-lb' && each.provider !== 'other')) return '';
+  const provider = providerNames[cluster.environment];
+  return renderMessage(message(pictureTexts.onCloud, { provider }), language);
 }
 
 /** Devices in front of other load balancers cannot take their place, so they do not count. */

@@ -53,6 +53,7 @@ function mergedColumn(columns: readonly PictureColumn[], language: Language): Pi
   );
   return {
     ...first,
+    subnets: first.subnets.filter((each) => columns.every(({ subnets }) => subnets.includes(each))),
     elements: columns.flatMap(({ elements }) => elements),
     name:
       name === ''

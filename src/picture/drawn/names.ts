@@ -15,6 +15,11 @@ export function withState(name: string, state: string, language: Language): stri
     : renderMessage(message(pictureTexts.nameAndState, { name, state }), language);
 }
 
+/** `api.shop.de · 10.0.0.5:6443`. Empty texts are left out. */
+export function joinWithDots(...texts: readonly string[]): string {
+  return texts.filter((text) => text !== '').join(' · ');
+}
+
 /** Whether two names differ at most in case. */
 export function isSameName(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();

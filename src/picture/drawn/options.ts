@@ -31,7 +31,7 @@ export interface Marks {
   readonly tone?: 'bad' | 'good';
 }
 
-/** Whether the API survives the loss of something, such as `zone` or `2 hosts`. */
+/** The result of a loss, such as `2 hosts down: API works`. */
 export interface SurvivalSign {
   readonly text: string;
   readonly state: Sign['state'];
@@ -44,6 +44,8 @@ export interface PictureOptions extends Omit<ContentOptions, 'small' | 'regionFr
   readonly title?: string | false;
   /** Shown instead of the title, which then only names the file. */
   readonly heading?: string | undefined;
+  /** The installer, the place of etcd and the cloud, below the title. */
+  readonly subtitle?: string;
   /** Drawn unless it is false. `owned` leaves out those of the design, for a page that has them. */
   readonly notes?: boolean | 'owned';
   /** The colour of a heading that is the result of a failure. */

@@ -9,10 +9,14 @@ import type { Topology } from '../../design/model/topology.ts';
 import { ordinaryDesign } from '../../testing/ordinary-design.ts';
 import { pasteRows } from '../../testing/pasted-rows.ts';
 import { drawWithAreas } from './draw-picture.ts';
-import { layerLabels } from './layer-labels.ts';
+import { layerLabels, type LayerLabel } from './layer-labels.ts';
 
 const areLevel = (a: Rect, b: Rect): boolean => a.y < b.y + b.height && b.y < a.y + a.height;
-const wordsOf = ({ name, needs }: Record<'name' | 'needs', string>) => [name, needs];
+const wordsOf = ({ name, needs, detail }: Pick<LayerLabel, 'name' | 'needs' | 'detail'>) => [
+  name,
+  needs,
+  detail,
+];
 
 /** Reads the rows from the rectangles, as a person who looks at the canvas does. */
 function rowsOnCanvas(design: Topology) {

@@ -3,6 +3,7 @@
 import type { SizedTable, TableFrame, TableSizes } from '../../design/layout/table.ts';
 import { widestPiece, widthOf } from '../../design/layout/text-size.ts';
 import { groupBy } from '../../design/model/group-by.ts';
+import { joinWithDots } from './names.ts';
 import { innerPadding, regionPadding, widestName, type PictureSizes } from './sizes.ts';
 import type { Bar, Boxed, Card, DesignTable, PictureColumn, Row } from './table.ts';
 
@@ -45,10 +46,12 @@ export function gapAbove(cards: number): number {
   return Math.min(60, 200 / cards);
 }
 
-/** The width of an endpoint on one line, without its note. Without text, any width will do. */
-export function barWidth({ name, address }: Bar): number {
+/** The width of an endpoint on one line, with `note` at its end. Without text, any width will do. */
+export function barWidth({ name, address, dnsName, kindName }: Bar, note = kindName): number {
   if (name === '') return 0;
-  return 40 + widthOf(name, { size: 13, bold: true }) + 12 + widthOf(address, { size: 12 }) + 22;
+  const addresses = widthOf(joinWithDots(dnsName, address), { size: 12 });
+  const end = note === '' ? 0 : 20 + widthOf(note, { size: 11 });
+  return Math.ceil(40 + widthOf(name, { size: 13, bold: true }) + 12 + addresses + end + 22);
 }
 
 export function tableSizes({ isTight }: TableWidths, sizes: PictureSizes): TableSizes {
@@ -107,6 +110,10 @@ function cellWidths(rows: readonly Row[], card: number, gap: number): Map<Boxed,
   return widths;
 }
 
+function widthOfSubnets({ subnets }: Pick<PictureColumn, 'subnets'>): number {
+  return Math.min(widestName, Math.max(0, ...subnets.map((each) => widthOf(each, { size: 11 }))));
+}
+
 function framesOf(
   { columns, regions, rows }: DesignTable,
   { card, isTight, stretch }: TableWidths,
@@ -122,7 +129,10 @@ function framesOf(
     const around = { id: parent, parent: '', isColumn: false, leastWidth: 0 };
     const places = own.flatMap((column): TableFrame[] => {
       const name = Math.min(120, widestPiece(column.name, { size: 12, bold: true })) + 8;
-      const leastWidth = Math.max(card, name, cells.get(column) ?? 0) + 2 * padding + stretch;
+      const leastWidth =
+        Math.max(card, name, widthOfSubnets(column) + 8, cells.get(column) ?? 0) +
+        2 * padding +
+        stretch;
       const { id } = column;
       // Stretched around its hypervisors or racks, a place has more room beside them.
       const beside = padding + (column.inner.length > 0 ? stretch / 2 : 0);
@@ -132,7 +142,12 @@ function framesOf(
           id: inner.id,
           parent: id,
           isColumn: false,
-          leastWidth: Math.min(widestName, widthOf(inner.name, { size: 11 })) + 2 * innerPadding,
+          leastWidth:
+            Math.max(
+              Math.min(widestName, widthOf(inner.name, { size: 11 })),
+              widthOfSubnets(inner),
+            ) +
+            2 * innerPadding,
           padding: innerPadding,
           ...room.inner,
         })),

@@ -15,9 +15,11 @@ export interface DesignTable {
   readonly rows: readonly Row[];
   readonly endpoints: readonly Bar[];
   readonly links: readonly CardLink[];
-  /** Regions with a frame: all if there are several, otherwise none. */
+  /** Regions with a frame: all if there are several, or the only one if it shows a subnet. */
   readonly regions: readonly FailureDomain[];
-  /** Name of the region. Empty if there is not exactly one. */
+  /** By the id of the region. */
+  readonly regionSubnets: ReadonlyMap<string, readonly string[]>;
+  /** Name of the only region, if it has no frame. Otherwise empty. */
   readonly region: string;
   /** Whether the columns are places. Otherwise there is one column without a frame. */
   readonly framed: boolean;
@@ -46,6 +48,7 @@ export interface PictureColumn extends Boxed {
   /** Ids of the places. More than one if equal places are drawn as one. */
   readonly elements: readonly string[];
   readonly name: string;
+  readonly subnets: readonly string[];
   /** Undefined for hosts outside all places. */
   readonly place: FailureDomain | undefined;
   /** The region around it. */
@@ -59,6 +62,7 @@ export interface PictureColumn extends Boxed {
 
 export interface InnerColumn extends Boxed {
   readonly name: string;
+  readonly subnets: readonly string[];
   readonly down: boolean;
 }
 
@@ -67,6 +71,8 @@ export interface Row {
   readonly name: string;
   /** For example `needs 2 of 3`. Empty if the API does not need the layer. */
   readonly needs: string;
+  /** For example `HAProxy, keepalived`. Can be empty. */
+  readonly detail: string;
   readonly lacks: RowColour;
   /** Whether the row is above the places, across their whole width. */
   readonly above: boolean;
@@ -82,6 +88,7 @@ export interface Slot {
   /** Empty if the name of the row says it. */
   readonly name: string;
   readonly needs: string;
+  readonly detail: string;
   readonly lacks: RowColour;
   /** Colour of the line between its cards. Undefined if there is none. */
   readonly joined: LineColour | undefined;
@@ -146,7 +153,11 @@ export interface Bar extends Boxed {
   readonly name: string;
   /** With its port. Can be empty. */
   readonly address: string;
-  /** What the endpoint is, at its right end. */
+  /** Empty unless clients use a DNS name for `address`. */
+  readonly dnsName: string;
+  /** Its kind, such as `AWS load balancer`. Empty if `name` is the same. */
+  readonly kindName: string;
+  /** `kindName` and who holds the address. It replaces `kindName` if there is room. */
   readonly note: string;
   /** `missing`: the design has no endpoint, and the bar says what clients use. */
   readonly state: 'up' | 'down' | 'missing';

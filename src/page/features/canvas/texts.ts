@@ -23,7 +23,6 @@ export const texts = {
     tooMany: 'Type a number from 1 to {most}. For more hosts, paste a list.',
   },
   onHost: 'on {name}',
-  yourDevice: 'your device',
   hostEmpty: 'no role yet',
   domainEmpty: 'Drop hosts and components here',
   learner: 'learner',

@@ -8,7 +8,7 @@ import { captionOf } from './caption.ts';
 const template = (id: string): Topology => templateById(id)!.build();
 const caption = (design: Topology) => captionOf(indexTopology(design), { language: 'en' });
 const signs = (design: Topology) =>
-  caption(design).signs?.map(({ text, state }) => `${text} ${state}`);
+  caption(design).signs?.map(({ text, state }) => `${text} (${state})`);
 
 it.each([
   ['stacked-3-zones', 'Three masters in three zones'],
@@ -25,8 +25,14 @@ it('keeps a name of the user, and describes a changed template as it is now', ()
 });
 
 it('has a sign for hosts and for each kind of location', () => {
-  expect(signs(template('stacked-5-2-2-1'))).toEqual(['2 hosts good', '1 zone good']);
-  expect(signs(template('bad-two-zones-2-1'))).toEqual(['1 host good', '1 zone bad']);
+  expect(signs(template('stacked-5-2-2-1'))).toEqual([
+    '2 hosts down: API works (good)',
+    '1 zone down: API works (good)',
+  ]);
+  expect(signs(template('bad-two-zones-2-1'))).toEqual([
+    '1 host down: API works (good)',
+    '1 zone down: API can fail (bad)',
+  ]);
 });
 
 it('promises nothing that depends on an open question', () => {
@@ -37,7 +43,10 @@ it('promises nothing that depends on an open question', () => {
   expect(caption(design).verdict).toMatch(
     /, if zone-a and zone-b share a subnet\. Otherwise: Fails/,
   );
-  expect(signs(design)).toEqual(['1 host open', '1 zone open']);
+  expect(signs(design)).toEqual([
+    '1 host down: not confirmed (open)',
+    '1 zone down: not confirmed (open)',
+  ]);
 });
 
 it('draws a part of a cluster without a verdict', () => {

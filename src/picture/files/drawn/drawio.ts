@@ -10,7 +10,7 @@ import { areaOf } from '../../drawn/any-font.ts';
 import { pictureColours, type CardColours, type PictureColours } from '../../drawn/colours.ts';
 import { drawWithAreas, type DrawnDesign } from '../../drawn/draw-picture.ts';
 import { countTargetSets } from '../../drawn/draw-table.ts';
-import { pictureName } from '../../drawn/names.ts';
+import { joinWithDots, pictureName } from '../../drawn/names.ts';
 import type { PlacedNote } from '../../drawn/note-places.ts';
 import { left } from '../../drawn/sizes.ts';
 import {
@@ -85,7 +85,14 @@ class Converter {
       };
       this.#shapes.set(
         each,
-        this.#page.shape(area, [{ text: pictureName(each), bold: true }], style),
+        this.#page.shape(
+          area,
+          [
+            { text: pictureName(each), bold: true },
+            ...smallLines(table.regionSubnets.get(each.id) ?? []),
+          ],
+          style,
+        ),
       );
     }
     const names = layerOf(picture, 'labels').filter(
@@ -112,7 +119,7 @@ class Converter {
         column,
         this.#page.shape(
           { x, y, width, height },
-          [{ text: column.name, bold: true }],
+          [{ text: column.name, bold: true }, ...smallLines(column.subnets)],
           style,
           around,
         ),
@@ -125,7 +132,7 @@ class Converter {
           dashed: undefined,
           verticalAlign: 'bottom',
         };
-        const label = [{ text: inner.name }];
+        const label = [{ text: inner.name }, ...smallLines(inner.subnets)];
         this.#shapes.set(inner, this.#page.shape(inner.box, label, look, this.#shapes.get(column)));
       }
     });
@@ -143,7 +150,7 @@ class Converter {
       bar.state === 'missing',
     );
     const shows = bar.state === 'missing' ? 'gap' : undefined;
-    const label = linesOf(bar.name, [bar.address]);
+    const label = linesOf(bar.name, [joinWithDots(bar.kindName, bar.dnsName, bar.address)]);
     this.#shapes.set(bar, this.#page.shape(bar.box, label, { ...rounded(18), ...look, shows }));
   }
 
@@ -297,7 +304,7 @@ class Converter {
         fillColor: 'none',
         strokeColor: colour,
         fontColor: colour,
-        fontSize: 14,
+        fontSize: 12,
       };
       this.#page.shape(numbersOf(each), [{ text, bold: true }], style);
     });
@@ -343,10 +350,11 @@ class Converter {
 }
 
 function linesOf(name: string, details: readonly string[]): readonly LabelLine[] {
-  return [
-    { text: name, bold: true, size: 13 },
-    ...details.filter((text) => text !== '').map((text) => ({ text, size: 11 })),
-  ];
+  return [{ text: name, bold: true, size: 13 }, ...smallLines(details)];
+}
+
+function smallLines(texts: readonly string[]): readonly LabelLine[] {
+  return texts.filter((text) => text !== '').map((text) => ({ text, size: 11 }));
 }
 
 function layerOf(parent: SvgElement, layer: string): readonly SvgElement[] {

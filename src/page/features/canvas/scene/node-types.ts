@@ -22,6 +22,7 @@ export interface ShapeState extends Record<string, unknown> {
 
 export type DomainData = ShapeState & {
   kind: FailureDomainKind;
+  subnets: readonly string[];
   /** Whether nothing is drawn in it, not even a grey slot. */
   empty: boolean;
   /** Whether it has no frame, because everything is in it. Its name is then in the margin. */
@@ -70,7 +71,9 @@ export type EndpointData = ShapeState & {
   detail: string;
   /** Whether Quorate made the address up. */
   isExample: boolean;
-  /** What the endpoint is, such as `held by one load balancer`. */
+  /** Such as `AWS load balancer`. Empty if its name is the same. */
+  kindName: string;
+  /** Its DNS name, or else who holds it. */
   note: string;
 };
 /** `needs`: how many members the API needs. */

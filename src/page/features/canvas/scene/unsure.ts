@@ -80,7 +80,7 @@ export function layoutWithUnsure<Laid extends { readonly layout: Layout }>(
       x: x - around,
       y: y - 2 * around,
       width: width + 2 * around,
-      height: height + 3 * around,
+      height: height + 4 * around,
     };
     unsure.push({ fact: 'zones', rect });
   }

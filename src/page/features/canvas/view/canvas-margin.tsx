@@ -11,14 +11,17 @@ import styles from './canvas-margin.module.css';
 import { textSize, zoomStepOf } from './text-steps.ts';
 import type { RowColour } from '../../../../picture/drawn/table.ts';
 
+/** In em. The words about the clients wrap at this width, which leaves room for their arrow. */
+const clientsWidth = 6.5;
+
 /** The size of the second line of a label, in canvas units. */
 function useSmallSize(): number {
   return useStore(({ transform }) => textSize(12, zoomStepOf(transform[2])));
 }
 
 /** Begins after the words, which grow while the view is zoomed out. */
-function Arrow({ words, to }: { words: string; to: number }): ReactElement {
-  const from = Math.min(to - 14, Math.max(100, widthOf(words, { size: useSmallSize() }) + 12));
+function Arrow({ to }: { to: number }): ReactElement {
+  const from = Math.min(to - 14, Math.max(100, clientsWidth * useSmallSize() + 4));
   const end = to - 2;
   return (
     <svg className={styles['arrow']} width={to} height={8}>
@@ -26,6 +29,15 @@ function Arrow({ words, to }: { words: string; to: number }): ReactElement {
       <path d={`M${end} 4l-7 -4v8z`} />
     </svg>
   );
+}
+
+/** In em: the buttons of a counter, and two lines below them. */
+const counterAndDetail = 4.4;
+
+/** Text grows while the view is zoomed out, so it is left out if it could reach the next label. */
+function LayerDetail({ text, room }: { text: string; room: number }): ReactElement | null {
+  const fits = counterAndDetail * useSmallSize() <= room;
+  return fits ? <span className={styles['detail']}>{text}</span> : null;
 }
 
 interface LayerNameProps {
@@ -66,7 +78,7 @@ export const CanvasMargin = memo(function CanvasMargin({
   };
   return (
     <ViewportPortal>
-      {labels.map(({ key, name, needs, lacks, element, members, arrow, rect }, at) =>
+      {labels.map(({ key, name, needs, detail, lacks, element, members, arrow, rect }, at) =>
         element === undefined ? (
           <button
             key={labels.findIndex((each) => each.key === key) === at ? key : `${key} ${rect.y}`}
@@ -81,9 +93,22 @@ export const CanvasMargin = memo(function CanvasMargin({
             disabled={readOnly}
             onClick={() => select(members)}
           >
-            {/* The second line is the room for the counter. */}
-            <LayerName title={name} needs={key === 'worker' ? '\u00a0' : needs} lacks={lacks} />
-            {arrow !== undefined && <Arrow words={needs} to={arrow - rect.x} />}
+            {key === 'clients' ? (
+              <span className={styles['words']}>
+                <b>{name}</b>
+                <span style={{ width: `${clientsWidth}em`, whiteSpace: 'normal' }}>{needs}</span>
+              </span>
+            ) : (
+              // The second line is the room for the counter.
+              <LayerName title={name} needs={key === 'worker' ? '\u00a0' : needs} lacks={lacks} />
+            )}
+            {detail && (
+              <LayerDetail
+                text={detail}
+                room={(labels[at + 1]?.rect.y ?? Infinity) - rect.y - rect.height / 2}
+              />
+            )}
+            {arrow !== undefined && <Arrow to={arrow - rect.x} />}
           </button>
         ) : null,
       )}

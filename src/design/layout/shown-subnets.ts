@@ -1,0 +1,30 @@
+import { plainText } from '../../format/text.ts';
+import type { TopologyIndex } from '../graph/topology-index.ts';
+import { isExample } from '../model/examples.ts';
+import { groupBy } from '../model/group-by.ts';
+import { memoizeWeak } from '../model/memoize.ts';
+
+const statedSubnets = memoizeWeak(({ topology }: TopologyIndex) =>
+  groupBy(
+    topology.network.hostSubnets.filter(
+      ({ cidr }) => plainText(cidr) !== '' && !isExample(topology, cidr),
+    ),
+    ({ failureDomain }) => failureDomain,
+  ),
+);
+
+/** The subnets that the frame of a location shows: those that the design states, and no example. */
+export function shownSubnetsOf(index: TopologyIndex, domain: string): string[] {
+  return [
+    ...new Set(
+      statedSubnets(index)
+        .get(domain)
+        ?.map(({ cidr }) => plainText(cidr)),
+    ),
+  ];
+}
+
+/** The name of a location with its subnets, for measuring their line on the canvas. */
+export function frameTitleOf(index: TopologyIndex, domain: string): string {
+  return [index.domains.get(domain)?.name ?? '', ...shownSubnetsOf(index, domain)].join('  ');
+}

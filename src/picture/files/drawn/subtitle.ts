@@ -1,0 +1,53 @@
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { isCloud } from '../../../design/model/environment.ts';
+import { installerOf } from '../../../design/model/installer.ts';
+import { providerNames } from '../../../design/model/kind-names.ts';
+import {
+  inLanguage,
+  localizedTexts,
+  message,
+  renderMessage,
+  type Language,
+  type Message,
+} from '../../../design/model/message.ts';
+import { isUnknown } from '../../../design/model/unknown.ts';
+
+const texts = localizedTexts({
+  byHand: 'installed by hand',
+  stacked: 'stacked etcd on the {masters|master|masters}',
+  onMasters: 'etcd on {masters} {masters|master|masters}',
+  external: 'external etcd on {others} {others|host|hosts}',
+  mixed: 'etcd on {masters} {masters|master|masters} and {others} other {others|host|hosts}',
+  assumed: '{place} (assumed)',
+});
+
+/** `k3s · stacked etcd on the masters · AWS`. Empty for a design without masters. */
+export function subtitleOf(index: TopologyIndex, language: Language): string {
+  if (index.controlPlanes.length === 0) return '';
+  const { cluster } = index.topology;
+  const { name } = installerOf(cluster);
+  const place = placeOfEtcd(index);
+  const isAssumed = isUnknown(index.topology, 'etcd-placement');
+  return [
+    typeof name === 'string' && name,
+    cluster.installer === 'manual' && inLanguage(texts.byHand, language),
+    place && renderMessage(isAssumed ? message(texts.assumed, { place }) : place, language),
+    isCloud(cluster.environment) && inLanguage(providerNames[cluster.environment], language),
+  ]
+    .filter((part) => typeof part === 'string')
+    .join(' · ');
+}
+
+/** Counts the hosts, because `placement` is also `external` for Kubespray's etcd on the masters. */
+function placeOfEtcd({ controlPlanes, etcdMembers, topology }: TopologyIndex): Message | undefined {
+  const hosts = new Set(etcdMembers.map(({ host }) => host));
+  if (hosts.size === 0) return undefined;
+  const masterHosts = new Set(controlPlanes.map(({ host }) => host));
+  const masters = [...hosts].filter((host) => masterHosts.has(host)).length;
+  const others = hosts.size - masters;
+  if (others > 0) return message(masters > 0 ? texts.mixed : texts.external, { masters, others });
+  const isStacked =
+    masters === masterHosts.size &&
+    topology.etcdClusters.every(({ placement }) => placement === 'stacked');
+  return message(isStacked ? texts.stacked : texts.onMasters, { masters });
+}
