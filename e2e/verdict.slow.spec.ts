@@ -1,3 +1,4 @@
+import { testIds } from '../src/page/ui/test-ids.ts';
 import { topology } from '../src/testing/topology-builder.ts';
 import { expect, test } from './fixtures.ts';
 import { namedBy, partOfLabel, wholeLabel } from './labels.ts';
@@ -149,4 +150,26 @@ test('lost requests are amber in the line and in What if, until the button ends 
   await simulation.leave();
   await verdict.root.getByRole('button', namedBy({ en: 'Mark as corrected on the hosts' })).click();
   await expect(verdict.sentence).toHaveAttribute('data-colour', 'green');
+});
+
+test('the answers give way to a long verdict, and return in a wider window', async ({
+  designer,
+}) => {
+  const { page, verdict } = designer;
+  const design = topology()
+    .zones(3)
+    .loadBalancers(2, { in: [] })
+    .stacked(3)
+    .vip('10.0.0.100')
+    .build();
+  for (const host of design.hosts) host.name = `shop-prod-${host.name}`;
+  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
+  await expect(verdict.sentence).toContainText('shop-prod-lb-2');
+  const hiddenPixels = () =>
+    verdict.sentence.evaluate((text) => text.scrollHeight - text.clientHeight);
+  for (const width of [1280, 1920]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect.poll(hiddenPixels).toBe(0);
+  }
+  await expect(page.getByTestId(testIds.step)).toHaveCount(2);
 });

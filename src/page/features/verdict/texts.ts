@@ -29,6 +29,7 @@ export const texts = {
   },
   whatIf: 'What if…',
   goal: { missed: 'Goal missed: show the way', is: 'The goal: {goal}' },
+  allAnswers: 'Answer…',
   otherAnswer: 'Other answers…',
   front: {
     next: 'Next: how do clients reach the API?',
