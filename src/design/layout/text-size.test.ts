@@ -24,6 +24,7 @@ it.each([
   ['abcdefghijklmnop', 40, ['abcdef', 'ghijklm', 'nop']],
   ['可用区丙（备用）', 50, ['可用区丙', '（备用）']],
   ['👩‍💻👩‍💻', 31, ['👩‍💻', '👩‍💻']],
+  ['HAProxy、keepalived', 92, ['HAProxy、', 'keepalived']],
   ['  ', 50, []],
 ])('breaks %j', (text, width, lines) => {
   expect(wrapToWidth(text, width, style)).toEqual(lines);

@@ -42,11 +42,11 @@ export function widthOf(text: string, { size, bold: heavy = false }: TextStyle):
 }
 
 /**
- * Text that stays together: a word with the hyphen, dot, colon, slash or space after it, or a
+ * Text that stays together: a word with the hyphen, dot, colon, slash, `、` or space after it, or a
  * Chinese character with the punctuation after it.
  */
 const piece =
-  /[\u2e80-\u2fff\u3040-\uffef][、。，；：？！）】》”’]*\s*|[^-._:/\s\u2e80-\u2fff\u3040-\uffef]+[-._:/\s]*|[^]/gu;
+  /[\u2e80-\u2fff\u3040-\uffef][、。，；：？！）】》”’]*\s*|[^-._:/、。\s\u2e80-\u2fff\u3040-\uffef]+[-._:/、。\s]*|[^]/gu;
 
 function piecesOf(text: string): readonly string[] {
   return text.match(piece) ?? [];
