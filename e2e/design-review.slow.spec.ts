@@ -44,6 +44,7 @@ test('is written in the language of the page', async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.switchLanguage();
   await designer.press('export');
+  await new ExportDriver(designer.page).showMore();
   const dialog = designer.page.getByRole('dialog');
   await dialog.getByRole('combobox').last().click();
   await designer.page.getByRole('option').last().click();

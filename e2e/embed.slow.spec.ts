@@ -128,6 +128,7 @@ test.describe('on a server for others', () => {
     const share = new ExportDriver(designer.page);
     await designer.startFrom('stacked-3-zones');
     await designer.press('export');
+    await share.showMore();
     await expect(share.button('page')).toBeVisible();
     await expect(share.button('embed')).toHaveCount(0);
 
@@ -140,6 +141,7 @@ test.describe('on a server for others', () => {
     await designer.page.goto(`${hosted}#${word}`);
     await designer.designName.fill('"><script>document.title="x"</script>');
     await designer.press('export');
+    await share.showMore();
     await share.button('embed').click();
     await expect(designer.toast('Embed code copied')).toBeVisible();
     const copied = await designer.page.evaluate(() => navigator.clipboard.readText());

@@ -36,6 +36,48 @@ test('a picture shows what was chosen, and is copied', async ({ designer }) => {
   await expect.poll(kinds).toEqual(['image/png']);
 });
 
+test('Mermaid is the text of its panel, and documents are folded away', async ({ designer }) => {
+  await designer.startFrom('stacked-3-zones');
+  await designer.openPanel('mermaid');
+  await designer.mermaid.option('markdown').click();
+  const ofPanel = await designer.mermaid.copy();
+  await designer.page.evaluate(() => navigator.clipboard.writeText(''));
+  await designer.press('export');
+  const dialog = new ExportDriver(designer.page);
+  await dialog.button('mermaid').click();
+  await expect.poll(() => copied(designer)).toBe(ofPanel);
+  await expect(dialog.button('document')).toBeHidden();
+  await dialog.showMore();
+  await expectAccessible(designer, 'all exports', '[role=dialog]');
+});
+
+for (const [kind, address, warning] of [
+  ['a draft', '10.0.0.22', 'files:next.draft'],
+  ['a design with an error', '10.0.0.999', 'files:next.broken'],
+] as const) {
+  test(`the zip of ${kind} has the warnings and the bytes of Files`, async ({ designer }) => {
+    const { files, page } = designer;
+    await designer.startFrom('stacked-3-zones');
+    const { text } = await designer.saveFile();
+    const content = text.replace('"10.0.0.22"', `"${address}"`).replace('stacked-3-zones', 'shop');
+    await designer.press('new-design');
+    await designer.openFiles({ name: 'shop.topology.json', content });
+    await expect(designer.designName).toHaveValue('shop');
+    await designer.openPanel('files');
+    const state = await files.state.innerText();
+    const ofFiles = await bytesOf(await files.downloadZip());
+    await designer.press('export');
+    const { root } = new ExportDriver(page);
+    await expect(root).toContainText(state);
+    await expect(root).toContainText(label(warning));
+    const started = page.waitForEvent('download');
+    await root.getByRole('button', namedBy('files:downloadDraft')).click();
+    const zip = await started;
+    expect(zip.suggestedFilename()).toBe('shop-draft.zip');
+    expect((await bytesOf(zip)).equals(ofFiles)).toBe(true);
+  });
+}
+
 test('every picture and page opens again as the same design', async ({ designer }) => {
   const dialog = await exported(designer);
   const files: { name: string; content: Buffer }[] = [];
@@ -82,10 +124,12 @@ const formatted = (designer: DesignerPage): Promise<string> =>
       : '';
   });
 
-test('two clicks copy a page for Word, with its picture and tables', async ({ designer }) => {
+test('More copies a page for Word, with its picture and tables', async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.press('export');
-  await new ExportDriver(designer.page).button('page').click();
+  const dialog = new ExportDriver(designer.page);
+  await dialog.showMore();
+  await dialog.button('page').click();
   await expect(designer.toast('Confluence')).toBeVisible();
   const html = await formatted(designer);
   expect(html).toMatch(
@@ -112,6 +156,7 @@ test.describe('on a server for others', () => {
     await designer.startFrom('stacked-3-zones');
     const dialog = new ExportDriver(page);
     await designer.press('export');
+    await dialog.showMore();
     await dialog.button('page').click();
     await expect(designer.toast('Confluence')).toBeVisible();
     await page.goto(address.href);

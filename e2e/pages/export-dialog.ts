@@ -1,7 +1,7 @@
 import type { Download, Locator, Page } from '@playwright/test';
-import { label, namedBy } from '../labels.ts';
+import { label, namedBy, startingWith } from '../labels.ts';
 
-type Way = 'page' | 'document' | 'firewall' | 'embed' | 'link';
+type Way = 'mermaid' | 'page' | 'document' | 'firewall' | 'embed' | 'link';
 
 /** The popover with everything that leaves the page. */
 export class ExportDriver {
@@ -14,6 +14,13 @@ export class ExportDriver {
     this.#page = page;
     this.root = page.getByRole('dialog', namedBy('export:title'));
     this.preview = this.root.getByRole('img', namedBy('export:picture.preview'));
+  }
+
+  /** Opens the fold “More”, unless it is open. */
+  async showMore(): Promise<void> {
+    const more = this.root.locator('summary', { hasText: startingWith('export:more.name') });
+    await more.waitFor();
+    if (await this.button('page').isHidden()) await more.click();
   }
 
   /** The button in the row of a way. */
@@ -30,6 +37,7 @@ export class ExportDriver {
 
   /** @param format as its list names it */
   async download(what: 'picture' | 'document' | 'firewall', format?: string): Promise<Download> {
+    if (what !== 'picture') await this.showMore();
     if (what !== 'firewall' && format !== undefined) {
       await this.root.getByRole('combobox', namedBy(`export:${what}.format`)).click();
       await this.#page.getByRole('option', { name: format, exact: true }).click();

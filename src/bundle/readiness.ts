@@ -11,7 +11,12 @@ import type { AbsentFile } from './notes.ts';
  */
 export type Readiness = 'unfinished' | 'errors' | 'incomplete' | 'examples' | 'ready';
 
-export function readinessOf(bundle: DesignBundle): Readiness {
+/** A bundle without the contents of its files. */
+export interface BundleOutline extends Omit<DesignBundle, 'files'> {
+  readonly files: readonly { readonly path: string }[];
+}
+
+export function readinessOf(bundle: BundleOutline): Readiness {
   if (bundle.isSketch) return 'unfinished';
   if (bundle.errors.length > 0) return 'errors';
   if (missingFiles(bundle).length > 0) return 'incomplete';
@@ -19,7 +24,7 @@ export function readinessOf(bundle: DesignBundle): Readiness {
 }
 
 /** kubeasz has no files for IPv6, for example, which does not matter to kubeadm. */
-export function missingFiles({ absent, installer }: DesignBundle): AbsentFile[] {
+export function missingFiles({ absent, installer }: BundleOutline): AbsentFile[] {
   const others = Object.keys(hostFiles).flatMap((tool) =>
     tool === installer ? [] : `tools/${tool}/`,
   );

@@ -33,7 +33,7 @@ export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<Dial
   present: async () => (await import('../features/presentation/present-dialog.tsx')).PresentDialog,
   presentation: async () =>
     (await import('../features/presentation/presentation.tsx')).Presentation,
-  export: async () => (await import('../features/export/export-popover.tsx')).ExportPopover,
+  export: async () => (await import('./export-dialog.tsx')).ExportDialog,
   'copy-by-hand': async () => (await import('../features/export/copy-by-hand.tsx')).CopyByHand,
   'paste-rows': async () => (await import('../features/hosts/paste-dialog.tsx')).PasteDialog,
   'fix-all': async () => (await import('../features/problems/fix-all-dialog.tsx')).FixAllDialog,

@@ -1,16 +1,17 @@
 import { FileText, Terminal } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import type { DesignBundle } from '../../../bundle/design-bundle.ts';
 import { fileKind } from '../../../bundle/file-kinds.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { SearchField } from '../../ui/search-field.tsx';
 import { Tree, type TreeItem } from '../../ui/tree.tsx';
 import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
-import type { AboutBundle } from './bundle-state.tsx';
 import { baseName, fileGroups, hostFolderIn } from './file-groups.ts';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
 
-interface FileListProps extends AboutBundle {
+interface FileListProps {
+  readonly bundle: DesignBundle;
   readonly hidden: boolean;
   /** What the search field shows. `query` follows it. */
   readonly typed: string;

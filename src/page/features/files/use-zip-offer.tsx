@@ -1,0 +1,29 @@
+import type { ReactNode } from 'react';
+import { useJob } from '../../platform/react/use-job.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useDocument, useLanguage } from '../../platform/react/workspace.tsx';
+import { NextStep, ReadinessLine, ZipButton } from './bundle-state.tsx';
+import styles from './files.module.css';
+import { texts } from './texts.ts';
+
+/** Returns the download button and the warnings of Files, for a place that shows no files. */
+export function useZipOffer(): Record<'state' | 'button' | 'nextStep', ReactNode> {
+  const t = useTexts(texts);
+  const language = useLanguage();
+  const topology = useDocument((state) => state.topology);
+  const isEmpty = topology.components.length === 0;
+  const { result: bundle, error } = useJob(
+    'bundleOutline',
+    isEmpty ? null : { topology, language },
+  );
+  const withoutBundle = isEmpty ? 'empty' : error === null ? 'writing' : 'failed';
+  return {
+    state: bundle === null ? t(withoutBundle) : <ReadinessLine bundle={bundle} />,
+    button: <ZipButton bundle={bundle} />,
+    nextStep: bundle !== null && (
+      <div className={styles['sentence']}>
+        <NextStep bundle={bundle} />
+      </div>
+    ),
+  };
+}
