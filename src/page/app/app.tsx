@@ -84,6 +84,9 @@ export function App({ services, actions }: AppProps): ReactNode {
     const soon = setTimeout(() => {
       for (const load of [dialogs.commands, dialogs.connect, loadSimulator])
         load().catch(() => undefined);
+      import('./preload-panels.ts')
+        .then(({ preloadPanels }) => preloadPanels(workspace))
+        .catch(() => undefined);
     }, 1000);
     return () => {
       stopClipboard();

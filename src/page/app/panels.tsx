@@ -1,9 +1,9 @@
-import { Suspense, type FunctionComponent, type ReactNode } from 'react';
+import { Suspense, type ReactNode } from 'react';
 import { useAction } from '../platform/react/actions.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
 import { shownPanel } from '../store/open-panel.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
-import { lazyPart } from '../ui/lazy-part.tsx';
+import { lazyPart, type PreloadablePart } from '../ui/lazy-part.tsx';
 import { PanelClose } from '../ui/panel-frame.tsx';
 import { Spinner } from '../ui/spinner.tsx';
 import { useBoundaryLabels } from './boundary-labels.ts';
@@ -18,7 +18,7 @@ const ChangesPanel = lazyPart(
   async () => (await import('../features/changes/changes-panel.tsx')).ChangesPanel,
 );
 
-const panels: Readonly<Record<Exclude<Shown, 'changes'>, FunctionComponent>> = {
+export const lazyPanels: Readonly<Record<Exclude<Shown, 'changes'>, PreloadablePart>> = {
   inspector: lazyPart(async () => (await import('../features/inspector/inspector.tsx')).Inspector),
   problems: lazyPart(async () => (await import('../features/problems/problems.tsx')).Problems),
   hosts: lazyPart(async () => (await import('../features/hosts/hosts-panel.tsx')).HostsPanel),
@@ -38,11 +38,11 @@ const panels: Readonly<Record<Exclude<Shown, 'changes'>, FunctionComponent>> = {
   ),
 };
 
-/** The content of the open panel. Each loads when it is first shown. */
+/** The content of the open panel. Each loads when it is first shown, or in `preloadPanels`. */
 export function OpenPanel({ shown, services }: { shown: Shown; services: Services }): ReactNode {
   const t = useTexts(texts);
   const close = useAction('close-panel');
-  const Panel = shown === 'changes' ? undefined : panels[shown];
+  const Panel = shown === 'changes' ? undefined : lazyPanels[shown];
   return (
     <ErrorBoundary key={shown} labels={useBoundaryLabels()}>
       <Suspense

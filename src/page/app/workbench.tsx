@@ -17,7 +17,7 @@ import type { Services } from './services.ts';
 import styles from './workbench.module.css';
 import { texts } from './texts.ts';
 
-const OpenPanel = lazyFeature(async () => (await import('./panels.tsx')).OpenPanel);
+export const LazyOpenPanel = lazyFeature(async () => (await import('./panels.tsx')).OpenPanel);
 const Answer = lazyFeature(async () => (await import('../features/simulation/answer.tsx')).Answer);
 
 /** The canvas has the whole width. The palette and one panel lie over it. */
@@ -47,7 +47,7 @@ export function Workbench({ services }: { services: Services }): ReactNode {
     >
       <ErrorBoundary labels={boundary}>
         <Suspense>
-          <OpenPanel shown={shown} services={services} />
+          <LazyOpenPanel shown={shown} services={services} />
         </Suspense>
       </ErrorBoundary>
     </section>

@@ -1,0 +1,34 @@
+import { runJob } from '../platform/jobs/client.ts';
+import type { Workspace } from '../platform/react/workspace.tsx';
+import { runWhileIdle } from '../platform/run-while-idle.ts';
+import { lazyPanels } from './panels.tsx';
+import { LazyOpenPanel } from './workbench.tsx';
+
+/**
+ * Loads the code of Files and Mermaid after the first verdict, so that the first click does not wait
+ * for it. The steps are small, because the page cannot react while it runs a loaded file.
+ */
+export function preloadPanels({ document, session }: Workspace): Promise<void> {
+  const hasVerdict = (): boolean => {
+    const { assessment, assessing } = session.getState();
+    return document.getState().topology.components.length > 0 && assessment !== null && !assessing;
+  };
+  return runWhileIdle(
+    [
+      LazyOpenPanel.preload,
+      lazyPanels.files.preload,
+      lazyPanels.mermaid.preload,
+      () => import('../ui/code-view/highlight.ts'),
+      async () => (await import('../ui/code-view/code-view.tsx')).preloadCodeEditor(),
+      () => import('mermaid'),
+      // Mermaid loads its flowcharts and their layout only when it draws one.
+      async () =>
+        (await import('../platform/mermaid-renderer.ts')).renderDiagram(
+          'flowchart TD\na --> b',
+          'light',
+        ),
+      () => runJob('preloadBundle', { language: session.getState().language }),
+    ],
+    hasVerdict,
+  );
+}
