@@ -15,6 +15,7 @@ const MINUTES = 60_000;
 
 /** @typedef {import('./canvas/canvas.ts').Run} Run */
 /** @typedef {import('./first-visit.ts').Visit} Visit */
+/** @typedef {import('./panels.ts').PanelOpenings} PanelOpenings */
 /** @typedef {'designer' | 'bare'} Page */
 /** @typedef {readonly [figure: string, ratio: string]} Figures */
 
@@ -71,6 +72,20 @@ function canvas(browser, hosts) {
     undo: frame('undo'),
     verdict: median(runs.flatMap(({ verdict }) => verdict)),
   };
+}
+
+/**
+ * Returns the medians for Mermaid and for Files.
+ *
+ * @param {string} browser
+ */
+export function measurePanels(browser) {
+  /** @type {Record<string, readonly PanelOpenings[]>} */
+  const openings = JSON.parse(runBenchmark('panels.js', [browser, String(RUNS)], 10));
+  return Object.entries(openings).map(([panel, runs]) => {
+    const of = (/** @type {keyof PanelOpenings} */ key) => median(runs.map((run) => run[key]));
+    return { panel, first: of('first'), later: of('later'), longestTask: of('longestTask') };
+  });
 }
 
 /**
@@ -162,6 +177,7 @@ export async function benchSummary(browser, update) {
   const rows = [
     ...firstVisit(browser),
     hundred.again,
+    ...measurePanels(browser).map(({ first, later }) => compared(first, later)),
     thousand.near,
     thousand.far,
     hundred.typing,

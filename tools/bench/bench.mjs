@@ -4,13 +4,14 @@
  * - `analysis`: time and memory of the exact analysis, with each design in its own process, compared
  *   with SCRAM (Debian package `scram`) on the same fault trees, if it is installed
  * - `rules`: all rules on designs with 100 and 1,000 hosts
+ * - `panels`: the first and a later opening of Mermaid and Files
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import path from 'node:path';
 import { build } from 'vite';
-import { benchSummary } from './bench-summary.mjs';
+import { benchSummary, measurePanels } from './bench-summary.mjs';
 import { ROOT, runBenchmark, printedTable } from './bench-tools.mjs';
 import { findBrowser } from '../check/browser.mjs';
 import { which } from '../check/tools.mjs';
@@ -144,8 +145,29 @@ function rules() {
   ]);
 }
 
+function browserPath() {
+  const browser = findBrowser();
+  if ('missing' in browser) throw new Error(browser.missing);
+  return browser.path;
+}
+
+async function panels() {
+  await build({ root: ROOT, logLevel: 'warn' });
+  console.log('Milliseconds. longest task: while the idle page loads the panels, 0 if below 50.\n');
+  printedTable([
+    ['panel', 'first', 'later', 'ratio', 'longest task'],
+    ...measurePanels(browserPath()).map(({ panel, first, later, longestTask }) => [
+      panel,
+      ms(first),
+      ms(later),
+      (first / later).toFixed(2),
+      longestTask.toFixed(0),
+    ]),
+  ]);
+}
+
 const [part] = process.argv.slice(2);
-const details = { analysis, rules };
+const details = { analysis, rules, panels };
 if (part !== undefined && part !== '--update' && !Object.hasOwn(details, part)) {
   console.error(`npm run bench -- [--update | ${Object.keys(details).join(' | ')}]`);
   process.exit(2);
@@ -156,9 +178,7 @@ await build({
   logLevel: 'warn',
 });
 if (part !== undefined && part !== '--update') {
-  details[/** @type {keyof typeof details} */ (part)]();
+  await details[/** @type {keyof typeof details} */ (part)]();
 } else {
-  const browser = findBrowser();
-  if ('missing' in browser) throw new Error(browser.missing);
-  await benchSummary(browser.path, part === '--update');
+  await benchSummary(browserPath(), part === '--update');
 }
