@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest';
+import { planWithTexts, withAddressesByName } from '../testing/planned.ts';
+import { topology } from '../testing/topology-builder.ts';
+
+/** lb-1 has 10.0.0.11. */
+const single = () => withAddressesByName(topology().stacked(3).loadBalancers(1).build());
+
+function pair(vip: string, addresses = ['10.0.0.4']) {
+  const design = withAddressesByName(topology().stacked(3).loadBalancers(2).vip(vip).build());
+  design.hosts.find(({ name }) => name === 'lb-1')!.addresses = addresses;
+  return design;
+}
+
+it.each([
+  ['a host to a VIP', single(), pair('10.0.0.11'), /^lb-1 still has 10\.0\.0\.11/],
+  ['a VIP to a host', pair('10.0.0.11'), single(), /still has 10\.0\.0\.11.* lb-1/],
+  [
+    'a host to a VIP in another spelling',
+    pair('10.0.0.9', ['10.0.0.4', 'FD00:0::5']),
+    pair('fd00::5'),
+    /^lb-1 still has fd00::5/,
+  ],
+  ['a VIP that is also a login', pair('10.0.0.4'), pair('10.0.0.9'), /both have 10\.0\.0\.4/],
+])('has no steps if an address goes from %s', (_, from, to, reason) => {
+  const { plan, obstacles } = planWithTexts(from, to);
+  expect([plan.steps.length, plan.files.length]).toEqual([0, 0]);
+  expect(obstacles).toEqual([expect.stringMatching(reason)]);
+});
+
+it.each([
+  ['the first of the two plans that it advises', single(), pair('10.0.0.9'), []],
+  ['the second of them', pair('10.0.0.9'), pair('10.0.0.11'), []],
+  ['a VIP with the address of a lost host', single(), pair('10.0.0.11'), ['host-lb1']],
+  [
+    'a host that only lists the VIP that it holds',
+    pair('10.0.0.9', ['10.0.0.5', '10.0.0.9']),
+    pair('10.0.0.9'),
+    [],
+  ],
+])('has steps for %s', (_, from, to, dead) => {
+  const { titles, obstacles } = planWithTexts(from, to, dead);
+  expect(obstacles).toEqual([]);
+  expect(titles).not.toEqual([]);
+});

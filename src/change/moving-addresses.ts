@@ -1,0 +1,55 @@
+import { nodeAddress } from '../design/graph/topology-index.ts';
+import { canonicalIp } from '../design/model/ip.ts';
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import { hasAddress } from '../design/model/schema/endpoint-traits.ts';
+import type { Host, Topology } from '../design/model/topology.ts';
+
+const texts = localizedTexts({
+  ofHost:
+    '{host} still has {address}, so the endpoint “{endpoint}” cannot start there. First plan the change with an unused address for the endpoint. When no host has {address} any longer, a second plan can give it to the endpoint.',
+  ofEndpoint:
+    'The endpoint “{endpoint}” still has {address}, so commands for {host} could reach another host. Give {host} an unused address in the target design.',
+  running:
+    '{host} and the endpoint “{endpoint}” both have {address} in the running design, so commands for {host} could reach another host. Enter the host’s own address there.',
+  target:
+    '{host} and the endpoint “{endpoint}” both have {address} in the target design. Give one of them an unused address.',
+});
+
+/**
+ * Returns a reason for each address that both a host and an endpoint have at some time of a change.
+ * No order of steps is safe then: no step takes an address from a host, and `on` reaches whichever
+ * host holds the endpoint.
+ *
+ * @param dead ids of lost hosts in `now`. Their addresses are free.
+ */
+export function movingAddressObstacles(
+  now: Topology,
+  goal: Topology,
+  dead: ReadonlySet<string>,
+): Message[] {
+  const living = now.hosts.filter(({ id }) => !dead.has(id));
+  const [running, wanted] = [endpointsByAddress(now), endpointsByAddress(goal)];
+  return [...new Map([...wanted, ...running])].flatMap(([address, endpoint]) => {
+    const isMeant = (text = ''): boolean => canonicalIp(text) === address;
+    const lists = (host: Host): boolean => host.addresses.some((each) => isMeant(each));
+    const runs = running.has(address);
+    // The holder of a running VIP may list it as a further address, at which nothing logs in.
+    const isListed = runs && living.some(lists);
+    const has = isListed ? (host: Host) => isMeant(nodeAddress(host)) : lists;
+    const [old, next] = [living.find(has), goal.hosts.find(has)];
+    const data = { address, endpoint };
+    if (old) return message(runs ? texts.running : texts.ofHost, { ...data, host: old.name });
+    if (next) return message(runs ? texts.ofEndpoint : texts.target, { ...data, host: next.name });
+    return [];
+  });
+}
+
+/** The name of the endpoint that has each IP address. */
+function endpointsByAddress({ endpoints }: Topology): ReadonlyMap<string, string> {
+  return new Map(
+    endpoints.filter(hasAddress).flatMap(({ address, name }) => {
+      const ip = canonicalIp(address);
+      return ip === undefined ? [] : [[ip, name] as const];
+    }),
+  );
+}
