@@ -10,7 +10,8 @@ import { isUnknown } from '../../model/unknown.ts';
 import { refuseCommand } from '../definition.ts';
 import { DesignDraft } from '../draft.ts';
 import { pointClientsToNew } from '../layers/point-clients-to.ts';
-import { editRequest, type RequestEditor } from './request.ts';
+import { settleAddresses } from '../layers/settle-addresses.ts';
+import { editRequest, runDraft, type RequestEditor } from './request.ts';
 import { endpointOfKind } from '../layers/front.ts';
 
 const texts = localizedTexts({
@@ -50,6 +51,7 @@ export const endpointRequest = editRequest({
       of === undefined
         ? apiEndpointOf(editor.index)
         : (editor.index.endpoints.get(of) ?? refuseCommand(texts.noEndpoint));
+    const before = editor.index;
     const id = add ? addEndpointOf(editor, kind).id : switchTo(editor, old, kind);
     if (!add && of === undefined) leadClientsTo(editor, id);
     if (name !== undefined) editor.run({ type: 'rename', id, name });
@@ -61,6 +63,7 @@ export const endpointRequest = editRequest({
       editor.run({ type: 'update-element', collection: 'endpoints', id, patch: ofName });
     }
     if (address !== undefined) setEndpointAddress(editor, id, address);
+    runDraft(editor, (draft) => settleAddresses(draft, before));
     if (devices === undefined) return;
     // Devices that stay keep their notes and their steps in scenarios.
     const own = devicesOf(editor.index.endpoints.get(id)!);
@@ -93,9 +96,7 @@ function switchTo(editor: RequestEditor, old: Endpoint | undefined, kind: Endpoi
 
 /** Makes clients use an endpoint, unless they use one that can fail over. */
 export function leadClientsTo(editor: RequestEditor, id: string): void {
-  const draft = new DesignDraft(editor.index);
-  pointClientsToNew(draft, id);
-  for (const command of draft.commands ?? []) editor.run(command);
+  runDraft(editor, (draft) => pointClientsToNew(draft, id));
 }
 
 /** An endpoint without an address of its own is known by the name in the settings. */

@@ -1,12 +1,20 @@
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import type { Localized } from '../../model/message.ts';
 import type { Command } from '../command.ts';
+import { DesignDraft } from '../draft.ts';
 
 /** Applies edits in turn. Unlike a draft, it throws the reason for a refusal. */
 export interface RequestEditor {
   /** The design with all edits so far. */
   readonly index: TopologyIndex;
   run(command: Command): void;
+}
+
+/** Applies an edit that needs a draft. If the draft refuses it, nothing changes. */
+export function runDraft(editor: RequestEditor, edit: (draft: DesignDraft) => void): void {
+  const draft = new DesignDraft(editor.index);
+  edit(draft);
+  for (const command of draft.commands ?? []) editor.run(command);
 }
 
 /** What an edit gets for each kind of field. Its caller turns names into ids. */

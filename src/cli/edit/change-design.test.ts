@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { withAddressesByName } from '../../testing/planned.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { changeDesign } from './change-design.ts';
+import type { RequestedChanges } from './changes.ts';
+import { voiceIn } from './voice.ts';
+
+const vip = '10.0.0.10';
+
+function changed(changes: RequestedChanges) {
+  const masters = withAddressesByName(topology().stacked(3).build());
+  return changeDesign(masters, changes, voiceIn('en'));
+}
+
+it.each<RequestedChanges>([
+  { vip, apply: ['front:pair'] },
+  { do: [`endpoint kind=vip address=${vip}`] },
+  { do: ['endpoint kind=vip'], vip },
+  { do: ['endpoint kind=vip'], set: { 'api-vip.address': vip, 'cluster.endpoint': vip } },
+])('gives no new load balancer the address of the VIP: %j', (changes) => {
+  const { hosts, endpoints, checks, cluster } = changed(changes);
+  const proposed = ['10.0.0.11', '10.0.0.12'];
+  expect(endpoints).toMatchObject([{ kind: 'vip', address: vip }]);
+  expect(
+    hosts
+      .slice(3)
+      .flatMap(({ addresses }) => addresses)
+      .toSorted(),
+  ).toEqual(proposed);
+  expect(checks.examples?.toSorted()).toEqual(proposed);
+  expect(proposed).not.toContain(cluster.endpoint);
+});
+
+it('keeps an address that the user gave, even if the VIP has it', () => {
+  const { hosts } = changed({
+    do: ['endpoint kind=vip'],
+    vip: '10.0.0.9',
+    set: { 'lb-1.addresses': ['10.0.0.9'] },
+  });
+  expect(hosts[3]?.addresses).toEqual(['10.0.0.9']);
+});

@@ -1,0 +1,76 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { countCases } from '../../../testing/count-cases.ts';
+import { withAddressesByName } from '../../../testing/planned.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
+import { isExample } from '../../model/examples.ts';
+import { hasAddress } from '../../model/schema/endpoint-traits.ts';
+import { endpointKinds } from '../../model/topology.ts';
+import { DesignDraft } from '../draft.ts';
+import { offerFamilies } from '../offers/registry.ts';
+import { endpointOfKind, frontKinds, switchFront } from './front.ts';
+
+/** The API has one of the addresses that Quorate would propose first. */
+const designs = fc
+  .record({
+    address: fc.constantFrom('10.0.0.10', '10.0.0.11', '10.0.0.24', '10.0.0.25'),
+    hasSubnet: fc.boolean(),
+    isNamed: fc.boolean(),
+  })
+  .map(({ address, hasSubnet, isNamed }) => {
+    const builder = topology()
+      .stacked(3)
+      .kubeVip(address)
+      .cluster({ endpoint: isNamed ? address : '' });
+    return withAddressesByName((hasSubnet ? builder.oneSegment() : builder).build());
+  });
+
+type Edit = (draft: DesignDraft) => unknown;
+
+function after(index: TopologyIndex, edit: Edit): TopologyIndex {
+  const draft = new DesignDraft(index);
+  edit(draft);
+  return draft.refused ? index : draft.index;
+}
+
+const editsOf = (index: TopologyIndex): (readonly [string, Edit])[] => [
+  ...frontKinds.map((front): [string, Edit] => [front, (draft) => switchFront(draft, front)]),
+  ...endpointKinds.map((kind): [string, Edit] => [
+    kind,
+    (draft) => endpointOfKind(draft, index.topology.endpoints[0], kind),
+  ]),
+  ...offerFamilies
+    .flatMap((family) => [...family(index)])
+    .map(({ id, edit }) => [id, edit] as const),
+];
+
+const ofHosts = (index: TopologyIndex) =>
+  index.topology.hosts.flatMap(({ addresses }) => addresses);
+const ofEndpoints = (index: TopologyIndex) =>
+  index.topology.endpoints.filter(hasAddress).map(({ address }) => address);
+
+it('proposes no address that has another owner before or after the edit', () => {
+  const reached = countCases();
+  fc.assert(
+    fc.property(designs, (design) => {
+      for (const front of frontKinds) {
+        const before = after(indexTopology(design), (draft) => switchFront(draft, front));
+        for (const [id, edit] of editsOf(before)) {
+          const now = after(before, edit);
+          const hosts = ofHosts(now);
+          const added = hosts.filter((each) => !ofHosts(before).includes(each));
+          if (added.length > 0) reached(design);
+          expect({
+            id,
+            shared: [before, now]
+              .flatMap(ofEndpoints)
+              .filter((each) => [...ofHosts(before), ...hosts].includes(each)),
+            twice: hosts.length - new Set(hosts).size,
+            unmarked: added.filter((each) => !isExample(now.topology, each)),
+          }).toEqual({ id, shared: [], twice: 0, unmarked: [] });
+        }
+      }
+    }),
+  );
+});
