@@ -22,7 +22,7 @@ import type {
   EndpointKind,
   LoadBalancer,
 } from '../design/model/topology.ts';
-import { ifUnknown } from '../design/model/unknown.ts';
+import { ifUnknown, isImportedDesign } from '../design/model/unknown.ts';
 
 /** Names of the rows. Each cluster of etcd has its own name if there are several. */
 export const layerNames = {
@@ -135,6 +135,13 @@ export function clientWords(
   return endpoints.every(({ kind }) => kind === 'node-proxy')
     ? [pictureTexts.workers, pictureTexts.ownProxy]
     : [pictureTexts.clients, hasOwnProxies ? pictureTexts.outside : pictureTexts.andWorkers];
+}
+
+/** `k3s`. Undefined if the installer has no name, or if an import has not found out which it is. */
+export function knownInstallerName({ topology }: TopologyIndex): string | undefined {
+  const { name } = installerOf(topology.cluster);
+  const isKnown = topology.cluster.installer !== undefined || !isImportedDesign(topology);
+  return isKnown && typeof name === 'string' ? name : undefined;
 }
 
 /** The kind of an endpoint, such as `VIP`, `kube-vip`, `Talos VIP` or `AWS load balancer`. */

@@ -11,6 +11,7 @@ import {
   type Message,
 } from '../../../design/model/message.ts';
 import { isUnknown } from '../../../design/model/unknown.ts';
+import { knownInstallerName } from '../../words.ts';
 
 const texts = localizedTexts({
   byHand: 'installed by hand',
@@ -29,7 +30,9 @@ export function subtitleOf(index: TopologyIndex, language: Language): string {
   const place = placeOfEtcd(index);
   const isAssumed = isUnknown(index.topology, 'etcd-placement');
   return [
-    typeof name === 'string' && name,
+    typeof name === 'string' &&
+      (knownInstallerName(index) ??
+        renderMessage(message(texts.assumed, { place: name }), language)),
     cluster.installer === 'manual' && inLanguage(texts.byHand, language),
     place && renderMessage(isAssumed ? message(texts.assumed, { place }) : place, language),
     isCloud(cluster.environment) && inLanguage(providerNames[cluster.environment], language),
