@@ -3,7 +3,8 @@
  * `docs/images/`. Needs the build (`npm run build`) and Chromium.
  */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { chromium } from '@playwright/test';
 import { preview } from 'vite';
@@ -118,6 +119,23 @@ async function savePicture(page, file) {
   writeFileSync(path.join(ROOT, 'docs/images', file), data, 'base64');
 }
 
+/** Draws the README's picture and Mermaid diagram, for the design that the manual's commands make. */
+function drawFirstCluster() {
+  const folder = mkdtempSync(path.join(tmpdir(), 'quorate-'));
+  writeFileSync(path.join(folder, 'hosts.csv'), HOSTS);
+  const edits = read('docs/first-cluster.md').match(/^quorate edit [^`]+/gm) ?? [];
+  const script = ['quorate() { node "$0" "$@"; }', ...edits].join('\n');
+  execFileSync('sh', ['-ec', script, path.join(ROOT, 'dist-cli/quorate.js')], { cwd: folder });
+  for (const [language, ending] of Object.entries({ en: '', zh: '.zh-CN' })) {
+    const render = ['render', path.join(folder, 'prod.topology.yaml'), '--no-design', '--language', language];
+    quorate(...render, '--view=canvas', '--theme=both', '--force', '-o', `docs/images/prod${ending}.svg`);
+    const page = `README${ending}.md`;
+    writeFileSync(path.join(ROOT, page), read(page).replace(/(?<=```mermaid\n)[^`]+/, () => `${quorate(...render)}\n`));
+  }
+  rmSync(folder, { recursive: true });
+}
+
+drawFirstCluster();
 quorate('render', '--update', 'docs/examples/README.md', 'docs/examples/README.zh-CN.md');
 
 const found = findBrowser();

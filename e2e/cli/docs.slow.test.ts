@@ -66,6 +66,10 @@ beforeAll(() => {
 it('the README shows the diagram and the files of the first cluster', () => {
   const drawn = typed(['quorate render prod.topology.yaml --no-design']);
   expect(blocksOf('../README', 'mermaid')).toEqual([drawn.slice(drawn.indexOf('flowchart'))]);
+  typed(['quorate render prod.topology.yaml --no-design --view canvas --theme both -o readme.svg']);
+  expect(read('readme.svg')).toBe(
+    readFileSync(new URL('../../docs/images/prod.svg', import.meta.url), 'utf8'),
+  );
   const paths = blocksOf('../README', '').flatMap((block) => block.match(/^\S+/gm) ?? []);
   expect(typed([`cd prod && ls -d ${paths.join(' ')}`])).toContain('setup.sh');
 });
