@@ -71,7 +71,8 @@ function itemsOf(sheet: PictureSheet, { table, lines, endings, ports = false }: 
     table.endpoints.every(({ kind }) => kind === 'vip') &&
     table.rows.every(({ key }) => key === 'load-balancer');
   if (lines.dashed) add('dashes', isPair ? pictureTexts.takesOverByVrrp : pictureTexts.takesOver);
-  if (lines.hasBalancerBus || joins('line')) add('thick', pictureTexts.eachToEach);
+  if (lines.hasBalancerBus) add('thick', pictureTexts.eachToEach);
+  else if (joins('line')) add('thick', pictureTexts.joinedBalancers);
   if (lines.hasArrows('etcdLine')) add('arrow', pictureTexts.toEtcd, 'etcdLine');
   if (joins('etcdLine') || table.links.some(({ peers }) => peers)) {
     add('thick', ports ? pictureTexts.replicateOn : pictureTexts.replicate, 'etcdLine', {

@@ -31,7 +31,7 @@ export interface Marks {
   readonly tone?: 'bad' | 'good';
 }
 
-/** The result of a loss, such as `2 hosts down: API works`. */
+/** The result of a loss, such as `survives losing 2 hosts`. */
 export interface SurvivalSign {
   readonly text: string;
   readonly state: Sign['state'];

@@ -50,11 +50,12 @@ export function workerShapes(
     const [first, second] = hosts;
     if (first === undefined || second === undefined) return hosts.map(drawHost);
     const vertex = workersVertex(drawing, index, hosts, locationsOf);
-    const lines = withoutKnownRegion(index, locationsOf(first).slice(0, depth)).map((each) =>
-      shortLocationLine(drawing, each),
+    const shared = locationsOf(first).filter((each, at) =>
+      hosts.every((host) => locationsOf(host)[at] === each),
     );
+    const lines = withoutKnownRegion(index, shared).map((each) => shortLocationLine(drawing, each));
     const inner = describeInnerLocations(
-      hosts.flatMap((host) => locationsOf(host)[depth] ?? []),
+      hosts.flatMap((host) => locationsOf(host)[shared.length] ?? []),
       hosts.length,
     );
     if (inner !== undefined)

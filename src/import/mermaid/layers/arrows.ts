@@ -36,6 +36,7 @@ export function linesOfArrow(
         });
   const lines: FlowchartEdge[] = [];
   const routes = label
+    .replaceAll('• ', '')
     .replace(stacked, '')
     .replace(external, '')
     .replace(/(?<=,| to)\n/g, ' ');

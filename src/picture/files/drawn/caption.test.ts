@@ -26,13 +26,19 @@ it('keeps a name of the user, and describes a changed template as it is now', ()
 
 it('has a sign for hosts and for each kind of location', () => {
   expect(signs(template('stacked-5-2-2-1'))).toEqual([
-    '2 hosts down: API works (good)',
-    '1 zone down: API works (good)',
+    'survives losing 2 hosts (good)',
+    'survives losing 1 zone (good)',
   ]);
   expect(signs(template('bad-two-zones-2-1'))).toEqual([
-    '1 host down: API works (good)',
-    '1 zone down: API can fail (bad)',
+    'survives losing 1 host (good)',
+    'can fail without 1 zone (bad)',
   ]);
+});
+
+it('names the one master that outside clients know, and has no green sign then', () => {
+  const design = topology().stacked(3).workers(1).nodeProxy().build();
+  expect(caption(design).subtitle).toContain('outside clients use master-1');
+  expect(signs(design)).toEqual([]);
 });
 
 it('promises nothing that depends on an open question', () => {
@@ -44,8 +50,8 @@ it('promises nothing that depends on an open question', () => {
     /, if zone-a and zone-b share a subnet\. Otherwise: Fails/,
   );
   expect(signs(design)).toEqual([
-    '1 host down: not confirmed (open)',
-    '1 zone down: not confirmed (open)',
+    'may survive losing 1 host (open)',
+    'may survive losing 1 zone (open)',
   ]);
 });
 

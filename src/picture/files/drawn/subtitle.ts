@@ -1,4 +1,6 @@
+import { masterOfOutsideClients } from '../../../design/graph/endpoint-target.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { shortHostName } from '../../../design/layout/short-names.ts';
 import { isCloud } from '../../../design/model/environment.ts';
 import { installerOf } from '../../../design/model/installer.ts';
 import { providerNames } from '../../../design/model/kind-names.ts';
@@ -11,6 +13,7 @@ import {
   type Message,
 } from '../../../design/model/message.ts';
 import { isUnknown } from '../../../design/model/unknown.ts';
+import { pictureName } from '../../drawn/names.ts';
 import { knownInstallerName } from '../../words.ts';
 
 const texts = localizedTexts({
@@ -19,6 +22,7 @@ const texts = localizedTexts({
   onMasters: 'etcd on {masters} {masters|master|masters}',
   external: 'external etcd on {others} {others|host|hosts}',
   mixed: 'etcd on {masters} {masters|master|masters} and {others} other {others|host|hosts}',
+  outside: 'outside clients use {name}',
   assumed: '{place} (assumed)',
 });
 
@@ -28,6 +32,7 @@ export function subtitleOf(index: TopologyIndex, language: Language): string {
   const { cluster } = index.topology;
   const { name } = installerOf(cluster);
   const place = placeOfEtcd(index);
+  const only = masterOfOutsideClients(index);
   const isAssumed = isUnknown(index.topology, 'etcd-placement');
   return [
     typeof name === 'string' &&
@@ -36,6 +41,11 @@ export function subtitleOf(index: TopologyIndex, language: Language): string {
     cluster.installer === 'manual' && inLanguage(texts.byHand, language),
     place && renderMessage(isAssumed ? message(texts.assumed, { place }) : place, language),
     isCloud(cluster.environment) && inLanguage(providerNames[cluster.environment], language),
+    only &&
+      renderMessage(
+        message(texts.outside, { name: shortHostName(index, pictureName(only)) }),
+        language,
+      ),
   ]
     .filter((part) => typeof part === 'string')
     .join(' · ');

@@ -60,7 +60,7 @@ export function drawLayerArrows(
       kind: 'edge',
       from: [from],
       to: [layer.id],
-      label: arrowLabel([head, ...more]),
+      label: arrowLabel([head, ...more].map((line) => (more.length > 0 ? `• ${line}` : line))),
     });
   }
 }

@@ -29,7 +29,7 @@ it('draws one frame for each layer, and one arrow between neighbours', () => {
     'subgraph layer-balancers["HAProxy, keepalived: needs 1 of 2"]',
     'lb-1["lb-1<br/>in zone-a"]:::balancer',
     'lb-2["lb-2<br/>in zone-b"]:::balancer',
-    'subgraph layer-masters["Masters (kubeadm): needs 1 of 3"]',
+    'subgraph layer-masters["Masters (kubeadm): needs 1 of 3 API servers"]',
     ...[1, 2, 3].map((n) => `master-${n}("master-${n}<br/>in zone-${'abc'[n - 1]}"):::master`),
     'subgraph etcd["etcd: needs 2 of 3"]',
     ...[1, 2, 3].map(
@@ -60,7 +60,7 @@ it.each([
     topology().zones(2).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']),
   ],
   [
-    '|"to lb-2<br/>to lb-1 (standby)"|',
+    '|"• to lb-2<br/>• to lb-1 (standby)"|',
     pair().with(({ components }) => Object.assign(components[1]!, { priority: 200 })),
   ],
 ])('says %s', (words, design) => {
@@ -71,7 +71,7 @@ it('names the masters of a load balancer that reaches only some', () => {
   const design = pair().build();
   design.links = design.links.filter(({ from, to }) => from !== 'lb2' || to === 'm2');
   expect(linesOf(design)).toContain(
-    'layer-balancers -->|"lb-1 to each<br/>lb-2 to master-2"| layer-masters',
+    'layer-balancers -->|"• lb-1 to each<br/>• lb-2 to master-2"| layer-masters',
   );
 });
 
