@@ -19,7 +19,7 @@ export interface PanelOpenings {
 
 /** The elements that each panel has when it is complete. */
 const contents = {
-  mermaid: [`[data-testid=${testIds.diagram}] img`, '.cm-content'],
+  mermaid: [`[data-testid=${testIds.diagram}] img`, `[data-testid=${testIds.codeEditor}]`],
   files: [`[data-testid=${testIds.configs}] article`],
 };
 type Panel = keyof typeof contents;
