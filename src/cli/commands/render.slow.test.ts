@@ -118,7 +118,7 @@ describe('quorate render --view canvas', () => {
     const { out: zone } = await render('--only', 'zone:zone-a', '--language', 'zh');
     expect(zone).toContain('>master-1<');
     expect(zone).not.toContain('>master-2<');
-    expect(zone).toContain(inAsciiMarkup('至少 2/3 可用'));
+    expect(zone).toContain(inAsciiMarkup('3 个中需 2 个'));
   });
 
   it.each([

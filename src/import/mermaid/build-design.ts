@@ -311,6 +311,9 @@ class Builder extends ElementRows {
         endpoint = { kind: 'external-lb', id: this.newId('external-lb'), name: 'api' };
         endpoints.push(endpoint);
       }
+      // A device without a line from the address cannot take over.
+      if (shape === '' && this.#recognised.devices.some((each) => each.endpoint !== undefined))
+        endpoint.siteFailover = 'none';
       const failureDomain = domainIds.get(box);
       const device = { name, ...(failureDomain !== undefined && { failureDomain }) };
       endpoint.devices = [...(endpoint.devices ?? []), device];

@@ -27,10 +27,13 @@ export function splitDevices(flowchart: Flowchart): {
   const named = new Set(vertices.filter(({ label }) => deviceLine.test(label)).map(({ id }) => id));
   const endpoints = new Set([...named].flatMap((id) => sourceOf.get(id) ?? []));
   const forwarding = new Set(edges.filter(({ arrows }) => arrows === 'to').map(({ from }) => from));
+  const active = new Set(edges.filter(({ stroke }) => stroke !== 'dotted').map(({ to }) => to));
   const devices = vertices
     .filter(
       ({ id }) => named.has(id) || (endpoints.has(sourceOf.get(id) ?? '') && forwarding.has(id)),
     )
+    // The first device of an endpoint is the active one.
+    .toSorted((a, b) => Number(active.has(b.id)) - Number(active.has(a.id)))
     .map(({ id, label }) => ({
       id,
       name: (label.split('\n', 1)[0] ?? '').slice(0, 512),

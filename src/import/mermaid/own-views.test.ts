@@ -45,6 +45,12 @@ describe('a view without its design', () => {
     expect(kinds(await again(design, 'failure-domains'))).toEqual(kinds(design));
   });
 
+  it('keeps a master that is named like another program', async () => {
+    const design = topology().zones(3).stacked(3).build();
+    design.hosts[0]!.name = 'loki';
+    expect((await again(design, 'failure-domains')).components).toHaveLength(6);
+  });
+
   it('has the DNS name of the API', async () => {
     const built = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
     const design = { ...built, cluster: { ...built.cluster, endpoint: 'k8s.corp.example' } };

@@ -1,5 +1,7 @@
+import { groupBy } from '../../design/model/group-by.ts';
 import type { Flowchart, FlowchartEdge, FlowchartVertex, StatedFacts } from '../flowchart.ts';
 import { outlineOf } from '../mermaid/outline.ts';
+import { workersIn } from '../mermaid/view-habits.ts';
 
 /** A vertex or subgraph of a text. */
 export interface TextShape {
@@ -81,6 +83,16 @@ export function compareCharts(old: Chart, edited: Chart): ShapeDifferences {
   const gone = (shape: TextShape): boolean => !before.has(shape.id);
   let removed = [...old.shapes.values()].filter(gone);
   let added = [...edited.shapes.values()].filter((shape) => gone(shape) && !strays.has(shape.id));
+  // “Replace all” changes ids and names together, and keeps the order of a layer.
+  const roleOf = ({ stated, label }: TextShape): string =>
+    stated && workersIn(label) === undefined ? `${stated.roles[0]} ${stated.isUnnamed}` : '';
+  for (const [role, shapes] of groupBy(added, roleOf)) {
+    const olds = removed.filter((each) => roleOf(each) === role);
+    if (role === '' || olds.length !== shapes.length) continue;
+    for (const [at, { id }] of shapes.entries()) before.set(id, olds[at]!.id);
+    removed = removed.filter((each) => !olds.includes(each));
+  }
+  added = added.filter(gone);
   // Outer subgraphs first, because their contents can be matched by location afterwards.
   for (const shape of added) {
     const alike = (candidate: TextShape): boolean => isAlike(old, edited, before, candidate, shape);

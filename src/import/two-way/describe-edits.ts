@@ -45,7 +45,13 @@ export function describeTextEdits(before: Topology, after: Topology): Message {
   );
   const isNamed = elements.filter((each) => !follows(each, elements, comesOrGoes));
   const parts = [
-    ...isNamed.flatMap(describeElement),
+    // Removals come first, because they lose data. A master and its member are renamed in the same words.
+    ...new Map(
+      isNamed
+        .toSorted((a, b) => Number(b.change === 'removed') - Number(a.change === 'removed'))
+        .flatMap(describeElement)
+        .map((each) => [JSON.stringify(each), each]),
+    ).values(),
     ...counted(
       'Links',
       isNamed.flatMap((each) => (each.collection === 'links' ? [each.change] : [])),

@@ -4,7 +4,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { drawView } from '../../picture/mermaid/registry.ts';
-import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import { flowchartOf, readWithMermaid } from '../../testing/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { reconcileTextEdits } from './reconcile.ts';
 
@@ -48,6 +48,27 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
     /master-1/g,
     'alpha',
     /"on alpha<[^]*"alpha:<br\/>On loan/,
+  ],
+  [
+    'several names replaced at once',
+    design,
+    /master-|lb-/g,
+    'new-$&',
+    `new-master-2<br/>${design.hosts[3]?.addresses[0]}`,
+  ],
+  [
+    'a location in other letters',
+    design,
+    'lb-2<br/>in zone-b',
+    'lb-2<br/>in Zone-C',
+    /"lb-2<.*in zone-c/,
+  ],
+  [
+    'a new host, named like its peers',
+    design,
+    /:::master\n/,
+    `$&${fourth}\n`,
+    'cp-4-corp-example-etcd[("on cp-4',
   ],
   ['another location', design, 'lb-2<br/>in zone-b', 'lb-2<br/>in zone-c', /"lb-2<.*in zone-c/],
   [
@@ -132,6 +153,11 @@ it.each([
   ['needs 2 of 3', 'needs 1 of 3', 'changes nothing'],
   ['on master-2<br/>in zone-b', 'on master-2<br/>in zone-c', 'changes nothing'],
   ['stacked: each to its own', 'external: each to all', 'cannot switch'],
+  ['3 workers<br/>in zone-a', '3 workers<br/>in zone-b', 'changes nothing'],
+  ['lb-2<br/>in zone-b', 'lb-2<br/>zone-c', 'is unclear'],
+  ['lb-2<br/>in zone-b', 'lb-2 in zone-c', 'is unclear'],
+  ['10.0.0.100', '10.0.0.300', 'not an IP address'],
+  [':::master\n', ':::master\nmaster-1-corp-example(cp-4)\n', 'two lines have its ID'],
   ['(VIP)', '(kube-vip)', 'keeps its role'],
   ['(kubeadm)', '(k3s)', 'cannot change the installer'],
 ])('says why %s cannot become %s', async (from, to, reason) => {
@@ -142,6 +168,11 @@ it.each([
 it('names a host on an arrow that the text does not have', async () => {
   const { notes } = await edit(design, '|to each|', '|"to master-1, mastr-2"|');
   expect(notes).toEqual([expect.stringContaining('“mastr-2”')]);
+});
+
+it('names the line that lacks a quote', async () => {
+  const text = 'flowchart TD\na("one)\nb\nc("two")';
+  expect(await readWithMermaid(text)).toMatchObject({ ok: false, line: 2 });
 });
 
 it('changes nothing when the comments are deleted', async () => {

@@ -1,8 +1,12 @@
 import type { Command } from '../../design/commands/command.ts';
-import { localizedTexts } from '../../design/model/message.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { withShortNames } from '../../design/layout/short-names.ts';
+import { ipFamily } from '../../design/model/ip.ts';
+import { localizedTexts, type Localized } from '../../design/model/message.ts';
 import { componentKinds } from '../../design/model/schema/components.ts';
 import { endpointKinds } from '../../design/model/schema/endpoints.ts';
-import type { Flowchart, FlowchartEdge, StatedFacts } from '../flowchart.ts';
+import type { Flowchart, FlowchartEdge, StatedFacts, FlowchartVertex } from '../flowchart.ts';
+import { withoutLayers } from '../mermaid/layers/without-layers.ts';
 import { oneLine } from '../mermaid/readings.ts';
 import { addressesInLabel, firstLine } from '../mermaid/roles.ts';
 import type { TextShape } from './comparison.ts';
@@ -17,36 +21,42 @@ const texts = localizedTexts({
   role: '{shape} keeps its role. To change the role or the kind, use the canvas.',
   placement: 'The text cannot switch between stacked and external etcd. Use the canvas.',
   installer: 'The text cannot change the installer. Choose it in Settings.',
+  repeated:
+    '{shape} was not changed, because two lines have its ID. Begin a new line with a new ID.',
+  unclear:
+    '{shape} was not changed, because “{line}” is unclear. Write a location as in “cp-1<br/>in fra”.',
+  address: '{shape} was not changed, because “{line}” is not an IP address.',
   stillNamed: '{shape} was not deleted, because another line of the text still has its ID.',
 });
 
 /**
  * Takes back the edits of a diagram by layers that the design cannot follow, each with a note, so
- * that their lines change nothing either.
+ * that their lines change nothing either. Returns `text` without its layers.
+ * @param drawn the diagram before the edits
  */
-export function withoutRefusedEdits(plan: TextEdits, old: Flowchart, edited: Flowchart): Flowchart {
+export function withoutRefusedEdits(plan: TextEdits, drawn: Flowchart, text: Flowchart): Flowchart {
+  const [old, edited] = [withoutLayers(drawn).rest, withoutLayers(text, drawn).rest];
   const known = new Map(old.vertices.map((vertex) => [vertex.id, vertex]));
   const refused = new Set<string>();
-  const vertices = edited.vertices.map((is) => {
+  for (const is of edited.vertices) {
     const was = known.get(is.id);
-    if (was?.stated === undefined || was.stated.roles.length === 0) return is;
-    // Mermaid makes a plain rectangle of an ID that only a line has.
-    const isLeftOver =
-      is.shape === 'rect' &&
-      is.label.startsWith(is.id) &&
-      is.classes.length === 0 &&
-      (is.stated?.places.length ?? 0) === 0 &&
-      (was.shape !== 'rect' || was.classes.length > 0);
-    const isRetyped =
-      is.stated === undefined && !componentKinds.some((kind) => kind === was.stated?.roles[0]);
-    const keepsRole =
-      is.stated?.roles[0] === was.stated.roles[0] &&
-      is.stated?.settings['kind'] === was.stated.settings['kind'];
-    if (!isLeftOver && (keepsRole || isRetyped)) return is;
-    plan.note(isLeftOver ? texts.stillNamed : texts.role, { shape: firstLine(was.label) });
+    if (was?.stated === undefined || was.stated.roles.length === 0) continue;
+    const [reason, line = ''] = edited.repeatedIds?.includes(is.id)
+      ? [texts.repeated]
+      : (reasonToRefuse(was, is) ?? []);
+    if (reason === undefined) continue;
+    plan.note(reason, { shape: firstLine(was.label), line: oneLine(line) });
     refused.add(is.id);
-    return was;
-  });
+  }
+  const restored = (from: Flowchart, into: Flowchart): FlowchartVertex[] =>
+    into.vertices.map(
+      (is) => (refused.has(is.id) && from.vertices.find(({ id }) => id === is.id)) || is,
+    );
+  // Guests and notes take the name of their host from its label, so the text is read again.
+  const vertices = restored(
+    old,
+    withoutLayers({ ...text, vertices: restored(drawn, text) }, drawn).rest,
+  );
   for (const { id, placement } of edited.subgraphs) {
     const was = old.subgraphs.find((each) => each.id === id)?.placement;
     if (was === undefined || placement === undefined || was === placement) continue;
@@ -61,6 +71,35 @@ export function withoutRefusedEdits(plan: TextEdits, old: Flowchart, edited: Flo
     ...old.edges.filter(isRefused),
   ];
   return { ...edited, vertices, edges };
+}
+
+/** Why the edit of a shape cannot be applied, with the line of its label that is wrong. */
+function reasonToRefuse(
+  was: FlowchartVertex,
+  is: FlowchartVertex,
+): readonly [Localized, string?] | undefined {
+  // Mermaid makes a plain rectangle of an ID that only a line has.
+  const isLeftOver =
+    is.shape === 'rect' &&
+    is.label.startsWith(is.id) &&
+    is.classes.length === 0 &&
+    (is.stated?.places.length ?? 0) === 0 &&
+    (was.shape !== 'rect' || was.classes.length > 0);
+  const isRetyped =
+    is.stated === undefined && !componentKinds.some((kind) => kind === was.stated?.roles[0]);
+  const keepsRole =
+    is.stated?.roles[0] === was.stated?.roles[0] &&
+    is.stated?.settings['kind'] === was.stated?.settings['kind'];
+  if (isLeftOver) return [texts.stillNamed];
+  if (!keepsRole) return isRetyped ? undefined : [texts.role];
+  const [name = '', ...lines] = is.label.split('\n');
+  const typed = lines.find(
+    (line) => !was.label.split('\n').includes(line) && ipFamily(line) === undefined,
+  );
+  if (typed !== undefined && /^[\d.]+$/.test(typed)) return [texts.address, typed];
+  const unclear = name !== firstLine(was.label) && / (?:in|on) /.test(name) ? name : typed;
+  const isHost = componentKinds.some((kind) => kind === is.stated?.roles[0]);
+  return isHost && unclear !== undefined ? [texts.unclear, unclear] : undefined;
 }
 
 /**
@@ -137,14 +176,17 @@ function addToLayer(
     ?.find((each) => each.kind === kind && made.has(each.id));
   if (brought !== undefined) return [brought.id];
   const target = host ? { host: host.id } : place ? { failureDomain: place.id } : {};
-  const own = stated.isUnnamed === true && host ? host.name : name;
+  const own = stated.isUnnamed === true && host ? host.name : withUsualEnding(plan.index, name);
   const ids =
     plan.run(
       { type: 'add-component', kind, target, name: own, hostName: own, withEtcd: true },
       name,
     ) ?? [];
   const components = ids.flatMap((id) => plan.index.components.get(id) ?? []);
-  for (const { id } of components) made.add(id);
+  for (const { id } of components) {
+    made.add(id);
+    plan.run({ type: 'rename', id, name: own }, name);
+  }
   const component = components.find((each) => each.kind === kind);
   if (component === undefined) return undefined;
   moveToCluster(plan, component.id, shapes.get(parent)?.elements[0] ?? '', name);
@@ -195,4 +237,11 @@ export function planStatedFacts(
     );
     run({ type: 'update-element', collection: 'etcdClusters', id: cluster.id, patch: { members } });
   }
+}
+
+/** `cp-4.corp` for `cp-4`, if all hosts end with `.corp`, which their labels leave out. */
+function withUsualEnding(index: TopologyIndex, name: string): string {
+  const [ending = ''] = withShortNames(index).endings;
+  const isUsual = index.topology.hosts.every((host) => host.name.endsWith(ending));
+  return isUsual && !name.includes('.') ? name + ending : name;
 }

@@ -1,7 +1,9 @@
 import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { shortHostName } from '../../design/layout/short-names.ts';
 import { deviceIdOf } from '../../design/model/devices.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { FailureDomain, Host } from '../../design/model/topology.ts';
+import { isSameName } from '../../picture/drawn/names.ts';
 import type { NamedPlace } from '../flowchart.ts';
 import type { NamedPlaces } from '../mermaid/flowchart-places.ts';
 import type { KnownShapes } from './text-edits.ts';
@@ -49,8 +51,13 @@ export function findNamedPlace(
   places: readonly NamedPlace[],
 ): Host | FailureDomain | undefined {
   const last = places.at(-1);
-  const hasName = ({ name }: Host | FailureDomain): boolean => name.trim() === last?.name;
-  const host = last?.kind === 'host' ? index.topology.hosts.find(hasName) : undefined;
+  const hasName = ({ name }: Host | FailureDomain): boolean =>
+    isSameName(name.trim(), last?.name ?? '');
+  const host =
+    last?.kind === 'host'
+      ? (index.topology.hosts.find(hasName) ??
+        index.topology.hosts.find(({ name }) => shortHostName(index, name) === last.name))
+      : undefined;
   const isVague = last?.kind === 'zone' || last?.kind === 'host';
   // Of two racks with one name, the one in the named zone.
   const matches = ({ id }: FailureDomain): number =>

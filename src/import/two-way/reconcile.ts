@@ -58,8 +58,8 @@ export function reconcileTextEdits(
 ): Reconciled {
   const plan = new TextEdits(base);
   const { rest: oldPlain, remarks: oldRemarks } = withoutLayers(known.flowchart);
-  const { rest, remarks } = withoutLayers(text, known.flowchart);
-  const editedPlain = withoutRefusedEdits(plan, oldPlain, rest);
+  const { remarks } = withoutLayers(text, known.flowchart);
+  const editedPlain = withoutRefusedEdits(plan, known.flowchart, text);
   const [oldParts, editedParts] = [takenApart(oldPlain), takenApart(editedPlain)];
   const old = chartOf(oldParts.rest);
   const edited = chartOf(editedParts.rest);
@@ -124,8 +124,8 @@ export function reconcileTextEdits(
   );
   if (isListEdited && plan.commands.length === 0)
     plan.note({ en: 'Comments do not change the design. Edit these workers in “Hosts”.' }, {});
-  const drawnLabels = new Set(labelsIn(known.flowchart));
-  const typed = labelsIn(text).find((label) => !drawnLabels.has(label));
+  const drawnLabels = new Set(labelsIn(known.flowchart).map(String));
+  const [, typed] = labelsIn(text).find((each) => !drawnLabels.has(String(each))) ?? [];
   const isLayered = oldPlain !== known.flowchart;
   if (isLayered && typed !== undefined && plan.notes.length === 0)
     plan.noteIfUnchanged(followsDesign, { label: oneLine(typed) });
@@ -137,13 +137,18 @@ export function reconcileTextEdits(
 }
 
 const followsDesign: Localized = {
-  en: '“{label}” changes nothing, because these words follow from the design. Edit the shape of a host instead.',
+  en: '“{label}” changes nothing, because these words follow from the design. Edit the shape with the host’s name, or use “Hosts”.',
 };
 
-function labelsIn({ vertices, edges, subgraphs }: Flowchart): string[] {
+function labelsIn({
+  vertices,
+  edges,
+  subgraphs,
+}: Flowchart): (readonly [id: string, label: string])[] {
   return [
-    ...[...vertices, ...edges].flatMap(({ label }) => label ?? []),
-    ...subgraphs.map(({ title }) => title),
+    ...vertices.map(({ id, label }) => [id, label] as const),
+    ...edges.flatMap(({ to, label }) => (label === undefined ? [] : [[to, label] as const])),
+    ...subgraphs.map(({ id, title }) => [id, title] as const),
   ];
 }
 

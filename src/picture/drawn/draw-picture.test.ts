@@ -113,7 +113,7 @@ it('says how many of each layer the API needs, and how many are up', () => {
   expect(textsOf(design, { failed: ['host-m1', 'e2'] })).toEqual(
     expect.arrayContaining(['needs 1 of 5 · 4 up', 'needs 3 of 5 · 3 up', 'etcd-2 · down']),
   );
-  expect(textsOf(design, { language: 'zh' })).toContain('至少 3/5 可用');
+  expect(textsOf(design, { language: 'zh' })).toContain('5 个中需 3 个');
 });
 
 describe('in a scenario', () => {

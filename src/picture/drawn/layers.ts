@@ -1,3 +1,4 @@
+import { usableDevices } from '../../design/graph/device-cards.ts';
 import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
 import { impliedProxyOf } from '../../design/graph/installer-proxy.ts';
 import { isSketch } from '../../design/graph/sketch.ts';
@@ -58,13 +59,7 @@ export function layerWords(
           : [];
   const standing = parts.filter(({ host }) => index.hosts.has(host));
   const count = standing.length;
-  // An address that stays in one site has no use for a device that runs in another.
-  const stays = index.topology.endpoints.some(
-    (each) => each.kind === 'external-lb' && each.siteFailover === 'none',
-  );
-  const running = standing.filter(({ id }) =>
-    stays && isDevice(id) ? scope.works(id) : !scope.isDown(id),
-  ).length;
+  const running = standing.filter(({ id }) => !scope.isDown(id)).length;
   // In a partition, only members that reach each other count.
   const up = (cluster && scope.scene?.shapes.get(cluster.id)?.up) ?? running;
   const needed = cluster === undefined ? 1 : quorumSize(count);
@@ -119,9 +114,9 @@ function detailOf(index: TopologyIndex, key: LayerKey, language: Language): stri
 }
 
 /** Devices in front of other load balancers cannot take their place, so they do not count. */
-function countedBalancers({ loadBalancers }: TopologyIndex): readonly Component[] {
-  const behind = loadBalancers.filter(({ id }) => !isDevice(id));
-  return behind.length > 0 ? behind : loadBalancers;
+function countedBalancers(index: TopologyIndex): readonly Component[] {
+  const behind = index.loadBalancers.filter(({ id }) => !isDevice(id));
+  return behind.length > 0 ? behind : usableDevices(index);
 }
 
 /** The component that clients connect to, if no endpoint gives them a choice. */

@@ -1,4 +1,5 @@
-import { domainChain, hostOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { siteAround } from '../../design/graph/device-cards.ts';
+import { hostOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { partId } from '../../design/model/ids.ts';
 import type { ExternalLoadBalancer, FailureDomain } from '../../design/model/topology.ts';
 import { nameList, type Condition } from './condition.ts';
@@ -12,14 +13,6 @@ export function deviceZonesOf({ id }: { readonly id: string }): string {
 
 export const externalBalancers = ({ topology }: TopologyIndex): readonly ExternalLoadBalancer[] =>
   topology.endpoints.filter((each) => each.kind === 'external-lb');
-
-/** A region without zones counts as one zone. */
-function siteAround(index: TopologyIndex, place: string | undefined): FailureDomain | undefined {
-  const chain = domainChain(index, place);
-  const hasZones = ({ id }: FailureDomain): boolean =>
-    index.topology.failureDomains.some(({ parent, kind }) => parent === id && kind === 'zone');
-  return chain.find((each) => each.kind === 'zone' || (each.kind === 'region' && !hasZones(each)));
-}
 
 /** The zones of the devices whose location is known. Undefined for a location outside any zone. */
 export function deviceZones(

@@ -39,7 +39,7 @@ export function linesOfArrow(
     .replaceAll('• ', '')
     .replace(stacked, '')
     .replace(external, '')
-    .replace(/(?<=,| to)\n/g, ' ');
+    .replace(/(?<=,|(?:^| )to)\n/gm, ' ');
   for (const line of routes.split('\n')) {
     const parts = line
       .replace(standby, '')

@@ -74,9 +74,10 @@ const designs = fc
       { kind: 'dns', healthChecks: true },
       { kind: 'node-proxy', software: 'nginx' },
     ),
+    siteFailover: fc.constantFrom(undefined, 'none'),
     special: fc.constantFrom('none', 'learner', 'witness', 'worker'),
   })
-  .map(({ built, modes, software, installer, outside, special }): Topology => {
+  .map(({ built, modes, software, installer, outside, siteFailover, special }): Topology => {
     const {
       loadBalancers,
       controlPlanes: [first],
@@ -90,7 +91,7 @@ const designs = fc
           : each,
       ),
       endpoints: built.endpoints.map((each) =>
-        each.kind === 'cloud-lb' ? { ...each, ...outside } : each,
+        each.kind === 'cloud-lb' ? { ...each, ...outside } : { ...each, siteFailover },
       ),
       links: built.links.flatMap((link, at) =>
         link.kind !== 'forwards'

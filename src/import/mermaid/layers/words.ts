@@ -5,7 +5,7 @@ import { providerOf } from '../roles.ts';
 
 /** The words of a diagram by layers in both languages, whether the Chinese texts are loaded or not. */
 export const layerPatterns = {
-  needs: /: needs \d+ of \d+$|：至少 \d+\/\d+ 可用$/,
+  needs: /: needs \d+ of \d+$|：\d+ 个中需 \d+ 个$/,
   clients: /^(?:Clients|客户端)$/,
   alsoWorker: /^(?:also a worker|兼作工作节点)$/i,
   learner: /^learner$/i,

@@ -1,5 +1,4 @@
 import { domainChain, hostOf, type TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { gridOf } from '../../../design/layout/grid.ts';
 import { describeInnerLocations } from '../../../design/model/domain-counts.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
 import { failureDomainKindNames } from '../../../design/model/kind-names.ts';
@@ -13,6 +12,7 @@ import type {
 import { plainText } from '../../../format/text.ts';
 import { mermaidBox } from '../../../picture/mermaid/drawing.ts';
 import { deepestNesting, saysKind } from '../../../picture/mermaid/locations.ts';
+import { earlierGridOf } from './canvas-frames.ts';
 import type { EarlierWriter } from './writer.ts';
 
 const texts = localizedTexts({
@@ -43,7 +43,7 @@ const framedLocations = memoizeWeak((index: TopologyIndex): ReadonlySet<FailureD
   const ofMasters = index.controlPlanes.flatMap((each) =>
     domainChain(index, hostOf(index, each)?.failureDomain),
   );
-  const { frames } = gridOf(index);
+  const { frames } = earlierGridOf(index);
   const all = new Set([...frames, ...ofMasters]);
   return all.size - frames.length > mostFurtherFrames ? new Set(frames) : all;
 });

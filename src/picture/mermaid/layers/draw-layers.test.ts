@@ -75,6 +75,12 @@ it('names the masters of a load balancer that reaches only some', () => {
   );
 });
 
+it('neither counts nor reaches an appliance that cannot take over', () => {
+  const design = topology().zones(2).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
+  Object.assign(design.endpoints[0]!, { siteFailover: 'none' });
+  expect(textOf(design)).toMatch(/Appliances: needs 1 of 1[^]*\|to f5-1\|/);
+});
+
 it('counts the workers of many racks in one shape', async () => {
   const rows = Array.from({ length: 36 }, (_, at) => `w${at},A${at % 18},worker`);
   const design = await listedDesign(

@@ -1,0 +1,161 @@
+import { type TopologyIndex, domainChain } from '../../../design/graph/topology-index.ts';
+import { type Grid, type GridRow, isFreeHost } from '../../../design/layout/grid.ts';
+import { layerOfHost, layerOrder } from '../../../design/layout/layers.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import { memoizeWeak } from '../../../design/model/memoize.ts';
+import type { FailureDomain, Host } from '../../../design/model/topology.ts';
+
+/** So many workers fit into any column. More become a stack, unless other rows are wider anyway. */
+const fewWorkers = 2;
+/** A table of so many cards still shows addresses on a laptop. */
+const mostCardsAcross = 8;
+/** A wider table has no room for two workers side by side. */
+const roomyCardsAcross = 6;
+/** A table of so many cards still shows names. */
+const mostZonesAcross = 12;
+
+/** The table of the canvas of 0.4, whose frames decided which workers one Mermaid shape counted. */
+export const earlierGridOf = memoizeWeak((index: TopologyIndex): Grid => {
+  const domains = outermostFirst(index);
+  const used = withParents(index, () => true);
+  const isEmpty = (each: FailureDomain): boolean => !used.has(each.id) && !isLarge(each);
+  const filled = domains.filter((each) => !isEmpty(each));
+  const grid = narrowGrid(index, filled, used);
+  if (filled.length === domains.length) return grid;
+  const shown = new Set(grid.frames.map(({ id }) => id));
+  for (const { id, parent = '' } of domains.toReversed()) {
+    if (!used.has(id) || shown.has(id)) shown.add(id).add(parent);
+  }
+  const framed = domains.filter(({ id }) => shown.has(id));
+  return gridWith(index, framed);
+});
+
+/**
+ * If hypervisors and racks make the table too wide, those with only workers lose their frames, and
+ * then all inside zones, and at last the zones with only workers. Their hosts share the column of the frame around them.
+ */
+function narrowGrid(
+  index: TopologyIndex,
+  domains: readonly FailureDomain[],
+  used: ReadonlySet<string>,
+): Grid {
+  const whole = gridWith(index, domains);
+  if (cardsAcross(whole) <= mostCardsAcross) return whole;
+
+  const needed = withParents(index, (host) => !canStack(index, host));
+  const large = domains.filter(isLarge);
+  const aroundLarge = new Set(large.flatMap(({ id }) => idsUpFrom(index, id)));
+  const isNeeded = ({ id }: FailureDomain): boolean => needed.has(id) || !used.has(id);
+  const kept = domains.filter((each) => aroundLarge.has(each.id) || isNeeded(each));
+  const narrower = gridWith(index, kept);
+  if (cardsAcross(narrower) <= mostCardsAcross || large.every(({ kind }) => kind !== 'zone'))
+    return narrower;
+  const outer = domains.filter(({ id }) => aroundLarge.has(id));
+  const ofZones = gridWith(index, outer);
+  return cardsAcross(ofZones) <= mostZonesAcross
+    ? ofZones
+    : gridWith(index, outer.filter(isNeeded));
+}
+
+function isLarge({ kind }: FailureDomain): boolean {
+  return kind === 'zone' || kind === 'region';
+}
+
+/** Returns the domains with parents first. Not recursive, because nesting is unlimited. */
+function outermostFirst(index: TopologyIndex): FailureDomain[] {
+  const found = index.topology.failureDomains.filter(
+    ({ parent }) => parent === undefined || !index.domains.has(parent),
+  );
+  for (const { id } of found) found.push(...(index.domainsIn.get(id) ?? []));
+  return found;
+}
+
+function idsUpFrom(index: TopologyIndex, id: string | undefined): string[] {
+  return domainChain(index, id).map((domain) => domain.id);
+}
+
+/** The locations of some hosts, with all locations around them. */
+function withParents(index: TopologyIndex, isMeant: (host: Host) => boolean): Set<string> {
+  const places = new Set(index.topology.hosts.filter(isMeant).map((host) => host.failureDomain));
+  return new Set([...places].flatMap((id) => idsUpFrom(index, id)));
+}
+
+function canStack(index: TopologyIndex, host: Host): boolean {
+  const components = index.componentsOnHost.get(host.id) ?? [];
+  const isPlain = components.length <= 1 && components.every(({ kind }) => kind === 'worker');
+  return isPlain && !isFreeHost(index, host);
+}
+
+function gridWith(index: TopologyIndex, candidates: readonly FailureDomain[]): Grid {
+  const drawn = new Set<string>();
+  const frames = candidates.filter(({ id, parent = '' }) => {
+    const isDrawn = drawn.has(parent) || !index.domains.has(parent);
+    if (isDrawn) drawn.add(id);
+    return isDrawn;
+  });
+  const frameOf = ({ failureDomain: id = '' }: Host): string =>
+    drawn.has(id) ? id : (idsUpFrom(index, id).find((each) => drawn.has(each)) ?? '');
+  const layers = groupBy(index.topology.hosts, ({ id }) =>
+    layerOfHost(index, index.componentsOnHost.get(id)),
+  );
+  const rows = layerOrder(index).flatMap((layer): GridRow[] => {
+    const cards = (layers.get(layer) ?? []).map((host) => ({
+      id: host.id,
+      hosts: [host],
+      frame: frameOf(host),
+    }));
+    const isOutside = frames.length > 0 && cards.every(({ frame }) => frame === '');
+    const isAbove = layer === 'load-balancer' && isOutside;
+    return cards.length === 0 ? [] : [{ layer, isAbove, cards }];
+  });
+  const room = widestCells(rows.filter((row) => !isOfWorkers(row)));
+  const stackedAbove = (few: number): Grid => ({
+    frames,
+    rows: rows.map((row) => (isOfWorkers(row) ? stacked(index, row, room, few) : row)),
+  });
+  const roomy = stackedAbove(fewWorkers);
+  return cardsAcross(roomy) <= roomyCardsAcross ? roomy : stackedAbove(1);
+}
+
+function isOfWorkers({ layer }: GridRow): boolean {
+  return layer === 'worker' || layer === 'empty';
+}
+
+/** If one column has too many workers, every column gets a stack, so that the row looks even. */
+function stacked(index: TopologyIndex, row: GridRow, room: CardCounts, few: number): GridRow {
+  const cells = groupBy(
+    row.cards.filter(({ hosts }) => hosts.every((host) => canStack(index, host))),
+    ({ frame }) => frame,
+  );
+  const isCrowded = [...cells].some(
+    ([frame, { length }]) => length > Math.max(few, room.get(frame) ?? 0),
+  );
+  if (!isCrowded) return row;
+  const inStacks = new Set([...cells.values()].flat());
+  const cards = row.cards.flatMap((card) => {
+    const cell = inStacks.has(card) ? (cells.get(card.frame) ?? []) : [card];
+    return cell[0] === card ? [{ ...card, hosts: cell.flatMap(({ hosts }) => hosts) }] : [];
+  });
+  return { ...row, cards };
+}
+
+type CardCounts = ReadonlyMap<string, number>;
+
+/** For each column, the most cards that one of its rows has. */
+function widestCells(rows: readonly GridRow[]): CardCounts {
+  const most = new Map<string, number>();
+  for (const { cards } of rows.filter(({ isAbove }) => !isAbove)) {
+    for (const [frame, { length }] of groupBy(cards, (card) => card.frame)) {
+      most.set(frame, Math.max(length, most.get(frame) ?? 0));
+    }
+  }
+  return most;
+}
+
+/** An empty frame is as wide as a card. */
+function cardsAcross({ frames, rows }: Grid): number {
+  const cells = widestCells(rows);
+  const parents = new Set(frames.map(({ parent }) => parent));
+  const empty = frames.filter(({ id }) => !cells.has(id) && !parents.has(id));
+  return [...cells.values()].reduce((sum, count) => sum + count, empty.length);
+}
