@@ -15,7 +15,7 @@ inputs:
     description: The lowest severity that fails the step. One of error, warning, unknown and none.
     default: error
   fail-on-worse:
-    description: If true, the step also fails if a design is worse than in the base.
+    description: If true, the step also fails if a design is worse than in the base, or if the base cannot be read.
     default: 'false'
   base:
     description: The branch or commit to compare with. By default, the base of the pull request or of the merge queue. Empty compares nothing.

@@ -130,3 +130,25 @@ test('the line leads on after IPv6 addresses, and to the cell of a duplicate', a
   await verdict.root.getByRole('button', namedBy('verdict:correct')).click();
   await expect(hosts.locator(':focus')).toHaveAttribute('aria-invalid', 'true');
 });
+
+test('any text with addresses opens the dialog, and the verdict asks about a column', async ({
+  designer,
+}) => {
+  const { page } = designer;
+  await designer.startFrom('stacked');
+  await page.evaluate(() => navigator.clipboard.writeText('ash is at (10.0.0.1)'));
+  await designer.canvas.root.click({ position: { x: 5, y: 5 } });
+  await page.keyboard.press('Control+v');
+  const dialog = page.getByRole('dialog');
+  const rows = ['nuc1', 'nuc1', 'nuc2'].map(
+    (node, at) => `s${at},master+etcd,10.0.0.1${at},${node}`,
+  );
+  await dialog
+    .getByRole('textbox', namedBy('hosts:paste.text'))
+    .fill(['Name,Role,IP,Node', ...rows, 'api,kube-vip,10.0.0.9,'].join('\n'));
+  await dialog.getByRole('radio', namedBy('hosts:listUse.replace')).click();
+  await expect(dialog).toContainText('if the column “Node” has no locations');
+  await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 4 })).click();
+  await page.getByRole('button', { name: 'Hypervisors' }).click();
+  await expect(page.getByText('Fails if nuc1 is lost').first()).toBeVisible();
+});

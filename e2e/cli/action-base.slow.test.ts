@@ -30,7 +30,7 @@ const check = (...args: string[]) => quorate(['check', ...gate, ...args]);
 
 /** What happened to each design, by the name of its file. */
 async function states(...args: string[]): Promise<Record<string, string>> {
-  const { designs } = (await json(['check', ...gate, ...args])) as {
+  const { designs } = (await json(['check', ...gate.slice(0, -1), ...args])) as {
     designs: { file: string; state: string; renamedFrom: string | null }[];
   };
   return Object.fromEntries(
@@ -120,6 +120,7 @@ describe('quorate check --base', () => {
     });
     write(prod, 'prod');
     write('outside.json', 'outside');
+    expect((await check(prod)).status).toBe(2);
     expect(await states(prod, 'outside.json')).toEqual({
       prod: 'not-compared',
       outside: 'not-compared',
@@ -153,8 +154,8 @@ describe('quorate check --base', () => {
       commitAll(origin);
       shallowCheckout(origin, ref, at('runner'));
       expect(await check('runner')).toMatchObject({
-        status: 0,
-        out: expect.stringContaining('add --fetch'),
+        status: 2,
+        err: expect.stringContaining('add --fetch'),
       });
       expect(await states('runner', '--fetch')).toEqual({ prod: 'worse', lab: 'unchanged' });
       expect(git(at('runner'), 'status', '--porcelain')).toBe('');
@@ -175,17 +176,12 @@ describe('quorate check --base', () => {
   ])('says that %j gives no base, and checks as without it', async (args, reason) => {
     write(prod, 'prod', loseZone);
     const plain = await quorate(['check', 'origin', '--format', 'markdown']);
-    const { status, out } = await quorate([
-      'check',
-      'origin',
-      '--format',
-      'markdown',
-      '--fail-on-worse',
-      ...args,
-    ]);
+    const { status, out } = await quorate(['check', 'origin', '--format', 'markdown', ...args]);
     const [first, , ...rest] = out.split('\n');
     expect(first).toContain(`not compared with a base. ${reason}`);
     expect({ status, out: rest.join('\n') }).toEqual({ status: plain.status, out: plain.out });
+    const gated = await quorate(['check', 'origin', '--fail-on=none', '--fail-on-worse', ...args]);
+    expect(gated.status).toBe(args[0] === '--base=' ? 0 : 2);
   });
 
   it.each([

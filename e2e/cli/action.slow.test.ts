@@ -160,7 +160,8 @@ it('builds its archive, and checks the designs and diagrams of a repository', as
   expect(runStep(check, { 'fail-on': 'none' }).status).toBe(0);
   expect(
     runStep(check, { 'fail-on': 'none', 'fail-on-worse': 'true', base: 'gone' }),
-  ).toMatchObject({
+  ).toMatchObject({ status: 2 });
+  expect(runStep(check, { 'fail-on': 'none', base: 'gone' })).toMatchObject({
     status: 0,
     log: expect.stringMatching(/^::warning::The designs were not compared/m),
   });

@@ -34,7 +34,7 @@ describe.each([
     'compare D D',
     'diff D prod.topology.yaml',
     'diff single-master D',
-    'import D -o each.topology.json',
+    'import D -o each.topology.json --force',
     'edit each.topology.yaml --start D --dry-run',
     'plan D D',
     'render D',

@@ -85,7 +85,12 @@ export async function readOtherFile(
   const name = file === '-' ? inLanguage(sharedTexts.standardInput, language) : basename(file);
   const path = file === '-' ? name : file;
   const reading = await readAnyFile(bytes, name, parseFlowchartInNode, { path });
-  if (!reading.ok) throw new CliError(reading.message);
+  if (!reading.ok) {
+    if (take === undefined || reading.list === undefined) throw new CliError(reading.message);
+    // The caller may know what the columns mean.
+    const result = { ok: false, failure: { message: reading.message } } as const;
+    return withText(await take([{ title: name, line: 1, result }], reading.list), 'import');
+  }
   if (!('topology' in reading)) {
     const candidates = await candidatesOf(reading, name);
     const config = 'config' in reading ? reading.config : undefined;

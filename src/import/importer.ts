@@ -52,6 +52,8 @@ export interface ImportedDesign {
   readonly notes: readonly Message[];
   /** Only for a table of hosts: the notes about its rows, without those about missing files. */
   readonly listNotes?: readonly Message[];
+  /** The notes on guessed roles, which even a short report shows. */
+  readonly guesses?: readonly Message[];
   readonly disagreements?: readonly Disagreement[];
   /** Texts of the diagram that the topology cannot express. */
   readonly kept: readonly string[];

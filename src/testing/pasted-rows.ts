@@ -1,13 +1,13 @@
+import type { ListChoices } from '../design/commands/table/list-row.ts';
 import { applyCommand } from '../design/commands/apply.ts';
-import { mergeableFields } from '../design/commands/table/merged-cells.ts';
 import { planTable, type TablePlan } from '../design/commands/table/plan-table.ts';
-import { isOwnTable, readTable, type PastedTable } from '../design/commands/table/read-table.ts';
+import { readTable, type PastedTable } from '../design/commands/table/read-table.ts';
 import { domainChain, indexTopology } from '../design/graph/topology-index.ts';
-import { blankTopology } from '../design/model/blank-topology.ts';
 import { renderMessage } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { withRoleColumn } from '../import/open/pasted-list.ts';
-import { designOfRows } from '../import/open/rows-design.ts';
+import { readList } from '../import/configs/tools/read-list.ts';
+import { designOfList, editsOfList } from '../import/open/pasted-list.ts';
+import { runCommands } from './run-commands.ts';
 
 export function tableOf(text: string): PastedTable {
   const reading = readTable(text);
@@ -15,9 +15,17 @@ export function tableOf(text: string): PastedTable {
   return reading.table;
 }
 
+export const mergedRows = (design: Topology, text: string) =>
+  readList(tableOf(text), { mergedPlaces: true }, design).rows;
+
 export function planRows(design: Topology, text: string): TablePlan {
-  const table = tableOf(text);
-  return planTable(design, table.rows, table.fields, isOwnTable(table) ? [] : mergeableFields);
+  return planTable(design, mergedRows(design, text));
+}
+
+/** Adds a list as the paste dialog does, with what it leaves open. */
+export function addList(design: Topology, text: string, choices: ListChoices = {}): Topology {
+  const list = readList(tableOf(text), choices, design);
+  return runCommands(design, ...editsOfList(design, list, planTable(design, list.rows)));
 }
 
 export function pasteRows(design: Topology, text: string): Topology {
@@ -30,10 +38,7 @@ export function pasteRows(design: Topology, text: string): Topology {
 
 /** What the paste dialog reads in a list, if the user changes nothing there. */
 export async function listedDesign(text: string): Promise<Topology> {
-  const { rows, fields } = withRoleColumn(tableOf(text), blankTopology());
-  const plan = planTable(blankTopology(), rows, fields, ['role']);
-  const pasted = plan.command && applyCommand(blankTopology(), plan.command);
-  const listed = pasted?.ok && (await designOfRows(rows, fields, plan.rows, pasted.topology));
+  const listed = await designOfList(text, { confirmed: true, mergedPlaces: false });
   if (!listed) throw new Error('no cluster');
   return listed;
 }

@@ -45,6 +45,8 @@ export interface DesignSinceBase {
   readonly after?: Message;
   /** Why the design was not compared. */
   readonly note?: Inline;
+  /** Whether the base has the file, but Quorate cannot read it there. */
+  readonly isBaseUnread?: true;
   /** Each figure that became worse, with both values. */
   readonly worseIn: readonly Message[];
   readonly changes: readonly Message[];

@@ -3,7 +3,6 @@ import { answerTo } from '../../verdict/goal/answer.ts';
 import { message, inTurn, localizedTexts } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
-import { fileAsDrawing } from '../../import/open/list-as-drawing.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { goalOf } from '../goal-options.ts';
@@ -11,6 +10,7 @@ import { designName } from '../output/numbered-file-name.ts';
 import { isLink } from '../read-bytes.ts';
 import { sharedTexts } from '../shared-texts.ts';
 import type { RequestedChanges } from './changes.ts';
+import { isListChoice, withListChoices } from './list-choices.ts';
 import { readSource, type DesignSource } from './read-source.ts';
 import { shortLine, shortMessage, type Voice } from './voice.ts';
 
@@ -50,12 +50,14 @@ async function startOf(
   environment: CliEnvironment,
   voice: Voice,
 ): Promise<DesignSource> {
-  const { from, hosts = [] } = changes;
+  const { from, hosts = [], apply = [] } = changes;
   if (from === 'empty' && !existsSync(from)) return { topology: emptyTopology(''), notes: [] };
   if (from !== undefined) {
     if (!existsSync(from) && !isLink(from) && from !== '-' && templateById(from) === undefined)
       voice.refuse(texts.noStart, { path: from, templates: templates.map(({ id }) => id) });
-    const source = await readSource(from, environment, voice, fileAsDrawing);
+    const source = await readSource(from, environment, voice, (candidate, config) =>
+      withListChoices(candidate, config, apply.filter(isListChoice), voice),
+    );
     return source.from === 'template' ? { ...source, notes: [voice.say(texts.examples)] } : source;
   }
   if (isSearch(changes)) return smallestDesign(changes, voice);

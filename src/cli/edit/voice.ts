@@ -31,6 +31,8 @@ export function ownWords(en: string): Localized {
 /** Renders messages as single lines with short names. */
 export interface Voice {
   readonly language: Language;
+  /** An agent must pass questions on to its user, while a person answers them. */
+  readonly reader: 'person' | 'agent';
   readonly tell: (message: Message) => string;
   readonly say: (text: Localized, data?: MessageData) => string;
   readonly lines: (report: BlockPart) => string[];
@@ -38,11 +40,12 @@ export interface Voice {
   readonly refuse: (text: Localized, data?: MessageData) => never;
 }
 
-export function voiceIn(language: Language): Voice {
+export function voiceIn(language: Language, reader: Voice['reader'] = 'person'): Voice {
   const say = (text: Localized, data: MessageData = {}): string =>
     plainText(renderMessage({ text, data: shortData(data) }, language));
   return {
     language,
+    reader,
     say,
     tell: ({ text, data }) => say(text, data),
     lines: (report) => printTerminal(report, language, shortValue).trimEnd().split('\n'),

@@ -29,7 +29,11 @@ export function agentServer(outer: CliEnvironment, language: Language): McpServe
     readStandardInput: async () => new Uint8Array(),
     print: outer.log,
   };
-  const context: ToolContext = { environment, voice: voiceIn(language), written: new Map() };
+  const context: ToolContext = {
+    environment,
+    voice: voiceIn(language, 'agent'),
+    written: new Map(),
+  };
   // Agents send calls at the same time. Each must see the file that the one before it wrote.
   let queue: Promise<unknown> = Promise.resolve();
   for (const [name, tool] of Object.entries(tools)) {

@@ -230,6 +230,21 @@ describe.each(['import @stacked.json', 'check @stacked.json --fix'])('quorate %s
   });
 });
 
+it.each([
+  ['hosts.csv', 'name,role,address\nm1,master,10.0.0.1\n', 'm2,master,10.0.0.2\n'],
+  ['ha.mmd', 'flowchart LR\n  m1[master 1] --> e1[(etcd)]\n', '  m2[master 2] --> e1\n'],
+])('quorate import %s replaces its own result, but no drawn design', async (file, text, more) => {
+  put('mine.json', writeDocument(external));
+  put(file, text);
+  expect(await quorate(`import @${file} -o @mine.json`)).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('--force'),
+  });
+  expect(await quorate(`import @${file} -o @mine.json --force`)).toEqual(done);
+  put(file, text + more);
+  expect(await quorate(`import @${file} -o @mine.json`)).toEqual(done);
+});
+
 it('quorate import checks all files before it writes the first', async () => {
   const block = '```mermaid\nflowchart LR\n  m1[master] --> e1[(etcd)]\n```\n';
   put('page.md', `${block}\n${block}`);

@@ -72,6 +72,7 @@ const leftOutTexts = localizedTexts({
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   'one-master':
     'Cilium reaches the API only through the master {about} (k8sServiceHost). The verdict does not consider that.',
+  // Only in stored designs. The verdict now asks about each such column.
   'zone-column':
     'Which of the columns {about} has the locations that can fail? Quorate used none of them. Choose one as the zone when you paste the list, or remove the others.',
   comment:

@@ -8,6 +8,9 @@ export interface UnknownFact {
   readonly fact: FactId;
   /** Absent if the fact is about the whole design. */
   readonly element?: string | undefined;
+  /** Only for {@link cellFacts}. */
+  readonly column?: string | undefined;
+  readonly cell?: string | undefined;
 }
 
 /** Names of the facts in a list. `{name}` is the element. */
@@ -19,6 +22,9 @@ export const factNames = localizedTexts({
   zones: 'zones',
   location: 'location of “{name}”',
   'same-location': 'whether “{name}” is a separate location',
+  column: 'meaning of a column of the list',
+  'merged-cells': 'whether the list has merged cells',
+  'in-service': 'whether all listed hosts are in service',
   storage: 'storage of “{name}”',
   'load-balancers': 'further load balancers',
   masters: 'further masters',
@@ -69,12 +75,22 @@ export const preparations: ReadonlySet<FactId> = new Set<FactId>([
   'master-access',
 ]);
 
+/**
+ * Cells of a list whose meaning is open, with one entry for each host. Quorate asks about them only
+ * while an answer would change the verdict.
+ */
+export const cellFacts: readonly FactId[] = ['merged-cells', 'in-service', 'column'];
+
+export const isAboutCells = ({ fact }: { readonly fact: string }): boolean =>
+  cellFacts.some((each) => each === fact);
+
 /** What a list of hosts can leave open. For all else, Quorate chooses as in any drawing. */
 export const layerFacts: readonly FactId[] = [
   'etcd-placement',
   'load-balancers',
   'masters',
   'zones',
+  ...cellFacts,
 ];
 
 interface Place {

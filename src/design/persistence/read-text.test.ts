@@ -47,8 +47,14 @@ describe('readForeignText', () => {
   it.each([
     ['Zürich', bytes('Z', 0xfc, 'rich')],
     ['Straße, Köln', bytes('Stra', 0xdf, 'e, K', 0xf6, 'ln')],
-    ['a letter at the end', bytes('m', 0xe9)],
-  ])('refuses Western encodings, which would become Chinese: %s', (_text, given) => {
+    ['A – B', bytes('A ', 0x96, ' B')],
+    ['mé', bytes('m', 0xe9)],
+  ])('reads Windows-1252: %s', (text, given) => {
+    expect(readForeignText(given, 'x.csv')).toEqual({ ok: true, text });
+  });
+
+  it('refuses Cyrillic, which would become other letters', () => {
+    const given = bytes(0xcf, 0xe5, 0xf0, 0xec, 0xfc);
     expect(readForeignText(given, 'x.csv').ok).toBe(false);
   });
 });

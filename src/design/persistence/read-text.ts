@@ -28,17 +28,23 @@ export function readText(bytes: Uint8Array, file: string): TextReading {
 }
 
 /** Of browsers and Node.js. The types of `core` have neither. */
-declare const TextDecoder: new (label: string) => { decode: (bytes: Uint8Array) => string };
+declare const TextDecoder: new (label: string) => {
+  decode: (bytes: Uint8Array, options?: { stream: boolean }) => string;
+};
 declare const TextEncoder: new () => { encode: (text: string) => Uint8Array };
 
 /**
- * Decodes a text file like {@link readText}, and also one in GBK, as programs on Chinese Windows
- * save it. For texts that are not written back, because that would change their encoding.
+ * Decodes a text file like {@link readText}, and also one in GBK or Windows-1252, as Excel
+ * saves it. For texts that are not written back, because that would change their encoding.
  */
 export function readForeignText(bytes: Uint8Array, file: string): TextReading {
   const reading = readText(bytes, file);
-  if (reading.ok || !isChinese(bytes)) return reading;
-  return { ok: true, text: new TextDecoder('gbk').decode(bytes) };
+  if (reading.ok) return reading;
+  if (isChinese(bytes)) return { ok: true, text: new TextDecoder('gbk').decode(bytes) };
+  // Western words have few accents in a row. Other scripts would silently become wrong letters.
+  // Without `stream`, some versions of Node.js decode ISO 8859-1, which lacks “–” and “€”.
+  const text = new TextDecoder('windows-1252').decode(bytes, { stream: true });
+  return /\P{ASCII}{4}/u.test(text) ? reading : { ok: true, text };
 }
 
 /**

@@ -1,12 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyCommand } from '../../design/commands/apply.ts';
-import { planTable } from '../../design/commands/table/plan-table.ts';
-import { readTable } from '../../design/commands/table/read-table.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { hostFilesOf, importedDesign } from '../../testing/host-files.ts';
 import { haproxyFile, importFiles, summarizeImport } from '../../testing/imported.ts';
+import { pasteRows } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importClusters } from './read-configs.ts';
 
@@ -124,18 +122,10 @@ it('gives an imported list the hosts, roles and locations of a pasted one', () =
     fc.asyncProperty(fc.array(row, { minLength: 1, maxLength: 6 }), async (rows) => {
       const all = [['master', 'zone-c'], ...rows];
       const text = `name,ip,role,zone\n${all.map((cells, at) => `h-${at},${address(at)},${cells.join()}\n`).join('')}`;
-      const reading = readTable(text);
-      if (!reading.ok) throw new Error('no table');
-      const blank = topology().build();
-      const { command } = planTable(blank, reading.table.rows, reading.table.fields, [
-        'zone',
-        'role',
-      ]);
-      const pasted = command && applyCommand(blank, command);
-      if (pasted?.ok !== true) throw new Error('not pasted');
+      const pasted = pasteRows(topology().build(), text);
       const hasEtcd = rows.some(([role]) => role === 'etcd');
       const { topology: read } = await importFiles({ 'hosts.csv': text });
-      expect(hostsOf(read, hasEtcd)).toEqual(hostsOf(pasted.topology, hasEtcd));
+      expect(hostsOf(read, hasEtcd)).toEqual(hostsOf(pasted, hasEtcd));
     }),
   );
 });

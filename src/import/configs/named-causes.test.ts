@@ -130,13 +130,14 @@ describe('a table', () => {
   it.each([
     ['Status', 'up', 1, []],
     ['Status', 'Off', 0, []],
-    ['Status', 'standby', 1, ['column Status']],
-    ['Firewall status', 'off', 1, ['column Firewall status']],
-  ])('counts or names the %s “%s”', async (head, state, tolerated, leftOut) => {
+    ['Status', 'standby', 1, ['Status']],
+    ['Firewall status', 'off', 1, ['Firewall status']],
+  ])('counts or asks about the %s “%s”', async (head, state, tolerated, asked) => {
     const rows = lines((n) => `m${n},10.0.0.1${n},master,${n === 3 ? state : 'up'}`);
     const read = await table(`${rows}vip,10.0.0.100,VIP,\n`, `,${head}`);
     expect(computeVerdict(indexTopology(read.topology)).tolerates.host?.tolerated).toBe(tolerated);
-    expect(read.leftOut).toEqual(leftOut);
+    expect(read.leftOut).toEqual([]);
+    expect(read.topology.checks.unknown?.flatMap(({ column }) => column ?? [])).toEqual(asked);
   });
 
   it.each([

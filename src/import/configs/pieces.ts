@@ -1,3 +1,4 @@
+import type { ListChoices } from '../../design/commands/table/list-row.ts';
 import { codeBlocks } from '../markdown-blocks.ts';
 import { configReaders, type AnyReader } from './registry.ts';
 import { writesFiles } from './text/shell-text.ts';
@@ -20,13 +21,13 @@ const program =
  * Returns the configs in a text: the text itself, the code blocks and tables of a Markdown page, or
  * the files that a script writes. Empty if no reader knows any of them.
  */
-export function piecesOf(text: string, file: string, isList = false): readonly ConfigPiece[] {
+export function piecesOf(text: string, file: string, list?: ListChoices): readonly ConfigPiece[] {
   // Pictures and programs decode to a text, too.
   if (program.test(file) || text.includes('\0')) return [];
   const blocks = codeBlocks(text);
-  const whole = isList ? [hostTableReader] : blocks.length === 0 ? knownIn(text, file) : [];
+  const whole = list ? [hostTableReader] : blocks.length === 0 ? knownIn(text, file) : [];
   if (whole.length > 0) {
-    const tables = whole.includes(hostTableReader) ? tablesByCluster(text) : undefined;
+    const tables = whole.includes(hostTableReader) ? tablesByCluster(text, list) : undefined;
     return whole.flatMap((reader) => (tables ?? [text]).map((each) => ({ text: each, reader })));
   }
   const quoted = (block: Block, readers: readonly AnyReader[]): ConfigPiece[] =>

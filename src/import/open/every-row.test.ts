@@ -7,16 +7,8 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { importFiles, summarizeImport } from '../../testing/imported.ts';
-import {
-  hostsAsLines,
-  listedDesign,
-  pasteRows,
-  planRows,
-  tableOf,
-} from '../../testing/pasted-rows.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { hostsAsLines, listedDesign, pasteRows, addList } from '../../testing/pasted-rows.ts';
 import { listAsDrawing } from './list-as-drawing.ts';
-import { markUnusedParts } from './pasted-list.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
 
 /** As `edit --start` reads a list. */
@@ -64,6 +56,17 @@ it.each([
     'Leeds (primary)\n  cp-1\n  worker-[01-02]\nYork (DR)\n  cp-2',
     ['cp-1 M Leeds', 'cp-2 M York', 'worker-01 worker Leeds', 'worker-02 worker Leeds'],
   ],
+  ['||Host||IP||Role||Site||\n|cp-1|10.0.0.1|master|Leeds|\n|cp-2|10.0.0.2|master|York|', two],
+  [
+    '┌──┬──┬──┐\n│ name │ type │ site │\n╞══╪══╪══╡\n│ cp-1 │ lxc │ Hull │\n└──┴──┴──┘',
+    ['cp-1 M Hull'],
+  ],
+  ['Name,Master,Worker\na1,x,\na2,,x', ['a1 M', 'a2 worker']],
+  [
+    'Our shop\n- Masters\n  - a1 (10.0.0.1)\n- Workers\n  - a2 (10.0.0.2)\n- VIP: 10.0.0.9',
+    ['a1 10.0.0.1 M', 'a2 10.0.0.2 worker'],
+  ],
+  ['Name,IP,RAM\ncp-1,10.0.0.1 fe80::1 10.244.0.0,8\n,,8', ['cp-1 10.0.0.1 M']],
   ['masters: ash, elm\nworkers: oak', ['ash M', 'elm M', 'oak worker']],
   ['edge-01  10.9.0.5  control-plane,etcd,worker  Leeds', ['edge-01 10.9.0.5 M worker Leeds']],
   ['host,role,location\na1,master,HQ\nb1,MySQL master,HQ', ['a1 M HQ', 'b1 HQ']],
@@ -103,9 +106,12 @@ it('does not take the VIP of the ingress for that of the API', async () => {
 });
 
 it('asks which of two columns has the locations', async () => {
-  const read = await started('name,role,Zone,Site\nm1,master,LAN,Leeds\nm2,master,DMZ,Leeds');
+  const read = await started(
+    'name,role,Zone,Site\nm1,master,LAN,Leeds\nm2,master,DMZ,Leeds\nm3,master,DMZ,York',
+  );
   expect(read.topology.failureDomains).toEqual([]);
-  expect(read.leftOut).toEqual(['zone-column Zone', 'zone-column Site']);
+  const asked = read.topology.checks.unknown?.flatMap(({ column }) => column ?? []);
+  expect([...new Set(asked)]).toEqual(['Zone', 'Site']);
 });
 
 it('names comments of a hosts file that divide the masters', async () => {
@@ -148,14 +154,7 @@ it('gives each row an element or an entry of “Incomplete”', async () => {
           keys
             .map(([name, address], at) => chosen[at]?.replaceAll('N', name).replace('A', address))
             .join('\n');
-        const [table, pasted] = [tableOf(text), pasteRows(blankTopology(), text)];
-        const marks = markUnusedParts(
-          pasted,
-          table,
-          table.fields,
-          planRows(blankTopology(), text).rows,
-        );
-        for (const design of [(await started(text)).topology, runCommands(pasted, ...marks)]) {
+        for (const design of [(await started(text)).topology, addList(blankTopology(), text)]) {
           const stored = JSON.stringify(design);
           expect(keys.filter((row) => !row.some((key) => stored.includes(`"${key}"`)))).toEqual([]);
           reached(text);

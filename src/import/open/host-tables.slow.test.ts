@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { summarizeImport } from '../../testing/imported.ts';
+import { planRows } from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { planTable } from '../../design/commands/table/plan-table.ts';
-import { readTable } from '../../design/commands/table/read-table.ts';
 import { readRoles } from '../../design/commands/table/words.ts';
 import { writeRows } from '../../design/commands/table/write-rows.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -66,7 +65,7 @@ describe('roles as people write them', () => {
       'name,ip,role\na,10.0.0.1,master\nb,10.0.0.2,mail\nc,10.0.0.3,wiki\nd,10.0.0.4,git';
     const { masters, notes } = await opened(text, 'hosts.csv');
     expect(masters).toEqual(['a 10.0.0.1']);
-    expect(notes).toContain('“wiki” of c is unknown');
+    expect(notes).toContain('c: wiki is not a role');
   });
 });
 
@@ -80,10 +79,7 @@ describe('a column of hypervisors', () => {
       parseFlowchartInNode,
     );
     const [candidate] = reading.ok ? await candidatesOf(reading, 'hosts.md') : [];
-    const pasted = readTable(text);
-    const { command } = pasted.ok
-      ? planTable(blankTopology(), pasted.table.rows, pasted.table.fields, ['zone', 'role'])
-      : {};
+    const { command } = planRows(blankTopology(), text);
     const [imported, planned] = [
       candidate?.result.design?.topology,
       command && runCommands(blankTopology(), command),
@@ -138,8 +134,7 @@ describe('a column of hypervisors', () => {
       .domain('hypervisor', 'big', 'zone-a')
       .stacked(1, { in: ['big'] })
       .build();
-    const read = readTable(writeRows(indexTopology(design), ['host-m1']));
-    const plan = read.ok && planTable(design, read.table.rows, read.table.fields, []);
+    const plan = planRows(design, writeRows(indexTopology(design), ['host-m1']));
     expect(plan).toMatchObject({ rows: [{ change: 'same' }] });
   });
 
@@ -305,7 +300,7 @@ it.each([
 
 it('says what a table with addresses lacks', async () => {
   await expect(opened(`# Plan\n\n${table('What | Where', 'boss | 10.0.0.1')}`)).rejects.toThrow(
-    'has a table with addresses',
+    'found no hosts with roles',
   );
 });
 
@@ -316,7 +311,7 @@ it.each(['NODE', 'Placed at'])('does not take pods for hosts by their column %s'
     'db | 10.244.1.5 | worker-1',
     'mail | 10.244.1.6 | worker-1',
   );
-  await expect(opened(pods)).rejects.toThrow('no rows with the names and roles');
+  await expect(opened(pods)).rejects.toThrow('found no hosts with roles');
 });
 
 describe('a VIP in a comment of a hosts file', () => {
@@ -355,7 +350,7 @@ it.each(['name,ip,role\n', '主机名\tIP\t角色'])(
     const bytes = new TextEncoder().encode(text);
     const reading = await readAnyFile(bytes, 'hosts.csv', parseFlowchartInNode);
     expect(reading.ok || renderMessage(reading.message, 'en')).toContain(
-      'is a table, but has no rows',
+      'found no hosts with roles',
     );
   },
 );

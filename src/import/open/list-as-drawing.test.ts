@@ -101,7 +101,9 @@ the others,10.0.0.31-32,worker`;
       hostsAsLines(design).map((host) => /north|south/.exec(host)?.[0]);
     const text = await drawn(rows.map((row) => `${row.join()}\n`).join(''));
     expect(zonesOf(text.design)).toEqual(['north', undefined, 'south', undefined]);
-    expect(text.notes).toContain('b has an empty location');
+    expect(text.design.checks.unknown).toContainEqual(
+      expect.objectContaining({ fact: 'merged-cells', cell: 'north' }),
+    );
     const workbook = buildWorkbook({ Hosts: [[], ['Servers'], ...rows] }, ['A2:D2', 'D4:D5']);
     const read = await readWorkbook(workbook, 'hosts.xlsx');
     const sheet = await drawn(read.ok ? read.sheets[0]!.text : '');

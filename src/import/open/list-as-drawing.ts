@@ -1,3 +1,4 @@
+import type { ListChoices } from '../../design/commands/table/list-row.ts';
 import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
@@ -28,11 +29,13 @@ export function listAsDrawing(candidate: ImportCandidate): ImportCandidate {
 export async function fileAsDrawing(
   candidate: ImportCandidate,
   config?: GivenConfig,
+  choices?: ListChoices,
 ): Promise<ImportCandidate> {
-  const list = config && hostsFileAsList(config);
-  if (config === undefined || list === undefined) return listAsDrawing(candidate);
-  const { result } = listAsDrawing(await importConfigs([{ ...config, text: list.text }], 'table'));
-  if (!result.ok) return candidate;
-  const notes = [...list.notes, ...result.design.notes];
+  const hostsFile = config && hostsFileAsList(config);
+  if (config === undefined || !(hostsFile ?? choices)) return listAsDrawing(candidate);
+  const { text = config.text, notes: first = [] } = hostsFile ?? {};
+  const { result } = listAsDrawing(await importConfigs([{ ...config, text, list: choices ?? {} }]));
+  if (!result.ok) return { ...candidate, result };
+  const notes = [...first, ...result.design.notes];
   return { ...candidate, result: { ok: true, design: { ...result.design, notes } } };
 }

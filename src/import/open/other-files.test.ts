@@ -102,7 +102,7 @@ it('says the same about a pasted text of another kind as about its file', async 
 
 it('says which columns a table lacks', async () => {
   await expect(opened(strToU8('name,zone\na1,north\na2,south\n'))).rejects.toThrow(
-    'names and roles',
+    'found no hosts with roles',
   );
 });
 

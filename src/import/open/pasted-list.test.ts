@@ -1,33 +1,35 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
+import { withListedHosts } from '../../design/commands/table/draw-list.ts';
+import { writeRows } from '../../design/commands/table/write-rows.ts';
+import { withoutExampleAddresses } from '../../design/model/examples.ts';
+import { templates } from '../../design/model/templates/registry.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import {
   hostsAsLines,
   listedDesign,
   pasteRows,
-  planRows,
+  addList,
   tableOf,
 } from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';
-import { markUnusedParts, withRoleColumn } from './pasted-list.ts';
+import { designOfList } from './pasted-list.ts';
 
 const empty = blankTopology();
 
-it('uses a column of sites, or is incomplete until the user gives it a meaning', () => {
+it('uses a column of sites, or keeps it open until the user gives it a meaning', () => {
   const sites = fc.array(fc.constantFrom('Leeds', 'York', 'Hull'), { minLength: 3, maxLength: 3 });
   fc.assert(
     fc.property(fc.constantFrom('location', 'Room', 'Standort', 'Where'), sites, (head, all) => {
       const masters = all.map((site, at) => `m${at},master,${site}\n`).join('');
       const text = `host,role,${head}\n${masters}w1,worker,Leeds\nw2,worker,York`;
-      const [table, pasted] = [tableOf(text), pasteRows(empty, text)];
-      const design = runCommands(pasted, ...markUnusedParts(pasted, table, table.fields));
+      const design = addList(empty, text);
       const isKnown = ['location', 'Room'].includes(head);
       expect(design.failureDomains.length > 0).toBe(isKnown);
-      expect(design.checks.leftOut ?? []).toMatchObject(isKnown ? [] : [{ about: head }]);
-      const again = markUnusedParts(design, table, ['name', 'role', 'zone']);
-      expect(runCommands(design, ...again).checks.leftOut ?? []).toEqual([]);
+      expect(design.checks.unknown?.[0]?.column).toBe(isKnown ? undefined : head);
+      expect(addList(design, text, { columns: { 2: 'zone' } }).checks.unknown).toBeUndefined();
     }),
     { numRuns: 40 },
   );
@@ -49,9 +51,10 @@ it('takes roles from names', async () => {
 });
 
 it('keeps drawn roles, and makes no workers without masters', () => {
-  const table = tableOf('10.0.0.1 node1\n10.0.0.2 node2');
-  expect(withRoleColumn(table, empty)).toBe(table);
-  expect(withRoleColumn(table, pasteRows(empty, 'name,role\nnode1,master'))).toBe(table);
+  const text = '10.0.0.1 node1\n10.0.0.2 node2';
+  expect(addList(empty, text).components).toEqual([]);
+  const drawn = pasteRows(empty, 'name,role\nnode1,master');
+  expect(addList(drawn, text).components).toEqual(drawn.components);
 });
 
 it('offers hosts without a role as masters, across the zones', () => {
@@ -74,14 +77,65 @@ it('is incomplete until a host with an empty role cell has a role', () => {
   let design = empty;
   const marks = ['', '', 'master', ''].map((role) => {
     const text = `name,role\nbert,${role}\nanna,master`;
-    const table = tableOf(text);
-    const mark = markUnusedParts(design, table, table.fields, planRows(design, text).rows);
-    design = runCommands(
-      design,
-      ...planRows(design, text).rows.flatMap((row) => row.commands),
-      ...mark,
-    );
+    design = addList(design, text);
     return design.checks.leftOut?.map(({ about }) => about) ?? [];
   });
   expect(marks).toEqual([['bert'], ['bert'], [], []]);
+});
+
+it('has the ports and interfaces of the rows', async () => {
+  const design = await listedDesign(
+    'name,ip,role,port,interface\nm1,10.0.0.1,master,,\nlb1,10.0.0.5,lb,8443,ens3\n',
+  );
+  expect(design.components[0]).toMatchObject({ kind: 'load-balancer', port: 8443 });
+  expect(design.hosts[0]).toMatchObject({ name: 'lb1', interface: 'ens3' });
+});
+
+it('follows the preview: chosen columns, merged cells and wrong rows', async () => {
+  const text = 'name,ip,role,where\nm1,10.0.0.1,master,a\nm2,10.0.0.2,,\nm3,10.0.0.3,wizard,b\n';
+  const design = await designOfList(text, { columns: { 3: 'zone' }, mergedPlaces: true });
+  expect(hostsAsLines(design!)).toEqual(
+    [1, 2].map((n) => `m${n} 10.0.0.${n} control-plane etcd a`),
+  );
+});
+
+it('keeps an empty zone', async () => {
+  const design = await listedDesign('name,ip,role\nm1,10.0.0.1,master\nzone-b,,zone\n');
+  expect(design.failureDomains).toMatchObject([{ name: 'zone-b' }]);
+});
+
+it.each(['name,ip,role\nw1,10.0.0.1,worker\n', 'm-1\nm-2\n'])(
+  'leaves %j, which has no master, to its edits',
+  async (text) => {
+    expect(await designOfList(text, {})).toBeUndefined();
+  },
+);
+
+it.each(templates.filter(({ build }) => build().etcdClusters.length > 0))(
+  'reads the copied table of $id as its hosts and endpoints',
+  async ({ build }) => {
+    const design = build();
+    const ids = [...design.hosts, ...design.endpoints].map(({ id }) => id);
+    const pasted = withListedHosts(
+      empty,
+      await listedDesign(writeRows(indexTopology(design), ids)),
+    );
+    expect(hostsAsLines(pasted)).toEqual(hostsAsLines(withoutExampleAddresses(design)));
+    expect(pasted.endpoints.map(({ kind }) => kind)).toEqual(
+      design.endpoints.map(({ kind }) => kind),
+    );
+    expect(pasted.checks.leftOut).toBeUndefined();
+  },
+);
+
+it.each(['Name', 'VM'])(
+  'takes the names from %s, and not from a column Node that repeats',
+  (head) => {
+    expect(tableOf(`Node,${head}\npve1,cp-1\npve1,cp-2`).fields).toEqual([null, 'name']);
+  },
+);
+
+it('does not forget a column whose hosts the import has renamed', async () => {
+  const { checks } = await listedDesign('name,role,Wo\n甲,master,a1\n乙,master,a1\n丙,master,a2');
+  expect(JSON.stringify(checks)).toContain('"Wo"');
 });

@@ -14,7 +14,6 @@ import { hostsFileAsList } from '../../import/open/hosts-file-list.ts';
 import { listAsDrawing } from '../../import/open/list-as-drawing.ts';
 import { candidatesOf, readAnyFile, type FileReading } from '../../import/open/read-any-file.ts';
 import { isClusterOf } from '../../import/open/same-design.ts';
-import { readForeignText } from '../../design/persistence/read-text.ts';
 import type { ChosenFiles } from '../features/changes/use-sources.ts';
 import { showReading } from '../features/import/show-reading.ts';
 import { filesInChosenFolder } from '../platform/disk/dropped-folder.ts';
@@ -68,7 +67,7 @@ export async function openFiles(
   for (const file of files) {
     const { name } = file;
     const reading = await readSingleFile(file);
-    const rows = files.length === 1 ? await rowsIn(file, reading) : undefined;
+    const rows = files.length === 1 ? rowsIn(file, reading) : undefined;
     if (rows !== undefined && !(await startsDesign(workspace, file))) {
       session.set({ dialog: { id: 'paste-rows', text: rows } });
       return;
@@ -263,12 +262,13 @@ async function startsDesign({ document }: Workspace, file: File): Promise<boolea
   const { components, checks } = result.design.topology;
   return (
     components.some(({ kind }) => kind === 'control-plane') &&
-    !(checks.leftOut ?? []).some(({ kind }) => ['column', 'zone-column', 'row'].includes(kind))
+    !(checks.unknown ?? []).some(({ fact }) => fact === 'column') &&
+    !(checks.leftOut ?? []).some(({ kind }) => ['column', 'row'].includes(kind))
   );
 }
 
 /** The rows of a spreadsheet, which are looked at before they are applied. */
-async function rowsIn(file: File, reading: FileReading): Promise<string | undefined> {
+function rowsIn(file: File, reading: FileReading): string | undefined {
   if (reading.ok) {
     const list = 'config' in reading && file.name === pastedFile && hostsFileAsList(reading.config);
     if (list) return list.text;
@@ -276,11 +276,7 @@ async function rowsIn(file: File, reading: FileReading): Promise<string | undefi
     // Pasted text has a final line break by now, which the dialog would show as an empty row.
     return isTable ? reading.config.text.replace(/\n$/, '') : undefined;
   }
-  // Names alone are no table of hosts, but a file for spreadsheets has rows.
-  if (!/\.[ct]sv$/i.test(file.name)) return undefined;
-  const content = await readContent(file);
-  const text = content.ok ? readForeignText(content.bytes, file.name) : content;
-  return text.ok ? text.text : undefined;
+  return reading.list?.text;
 }
 
 async function readContent(

@@ -1,5 +1,5 @@
 import { pastedRoots, planPaste, type PastePlace } from '../../design/commands/parts/plan-paste.ts';
-import { looksLikeTable, whyNoList } from '../../design/commands/table/read-table.ts';
+import { mayListHosts, whyNoList } from '../../design/commands/table/read-table.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import type { CopiedPart } from '../../design/model/part.ts';
@@ -30,7 +30,7 @@ const pastedKinds: readonly PastedKind[] = [
       openFiles(workspace, [new File([text.endsWith('\n') ? text : `${text}\n`], pastedFile)]),
   },
   {
-    looksRight: looksLikeTable,
+    looksRight: (text) => mayListHosts(text) && whyNoList(text) === undefined,
     take: ({ session }, text) => session.getState().set({ dialog: { id: 'paste-rows', text } }),
   },
 ];

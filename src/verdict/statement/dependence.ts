@@ -9,7 +9,7 @@ import { isSketch } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { inTurn, localizedTexts, type Message } from '../../design/model/message.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
-import { factKey, type UnknownFact } from '../../design/model/unknown.ts';
+import { factKey, isAboutCells, type UnknownFact } from '../../design/model/unknown.ts';
 
 /** A result that depends on unknown facts. The design as it is has the worse one. */
 export interface Dependence {
@@ -59,7 +59,10 @@ export function conditionsOf(
   guesses: readonly UnknownFact[] = [],
 ): readonly Message[] {
   const conditions = [
-    ...facts.flatMap((fact) => conditionOf(index, fact) ?? []),
+    // The verdict names the first condition, and asks about a list first.
+    ...[...guesses.filter(isAboutCells), ...facts].flatMap(
+      (fact) => conditionOf(index, fact) ?? [],
+    ),
     ...guesses.flatMap((fact) => guessOf(index, fact) ?? []),
   ];
   return [...new Map(conditions.map((each) => [JSON.stringify(each), each])).values()];

@@ -7,6 +7,7 @@ import { ScenarioEvaluator } from '../analysis/evaluate.ts';
 import { failureModelOf } from '../analysis/structure/failure-model.ts';
 import { withoutStops } from '../conditions/stops.ts';
 import { bestCase, openLayers } from '../unknown/best-case.ts';
+import { decisiveCells } from '../unknown/cell-questions.ts';
 import type { CommonLoss } from '../unknown/definition.ts';
 import { unknownLocations } from '../unknown/location-question.ts';
 import { guessedFacts } from '../unknown/questions.ts';
@@ -20,6 +21,7 @@ export const placeFacts = memoizeWeak((index: TopologyIndex): readonly UnknownFa
   const fatal = (losses: readonly CommonLoss[]): UnknownFact[] =>
     losses.flatMap(({ fact, elements }) => (areFatalTogether(index, elements) ? [fact] : []));
   return [
+    ...decisiveCells(index, (hosts) => areFatalTogether(index, hosts)),
     ...fatal(doubtfulLocations(index)),
     ...unknownLocations(index),
     ...fatal(doubtfulStorage(index)),

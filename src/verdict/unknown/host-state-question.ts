@@ -1,6 +1,8 @@
 import type { DesignDraft } from '../../design/commands/draft.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { hasFault, type Fault } from '../../design/model/faults.ts';
+import { joinWithAnd } from '../../design/model/join-list.ts';
+import { message } from '../../design/model/message.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import { answers, type Definition } from './definition.ts';
 
@@ -21,6 +23,9 @@ export function hostStateQuestion(
     : ([answers.itIsDown, 'host-down'] as const);
   const set = (all: readonly Fault[]) => (draft: DesignDraft) =>
     draft.patch('hosts', element, { faults: all.length === 0 ? undefined : all });
+  // An export of virtual machines also has templates and old copies, which are all switched off.
+  const off = index.topology.hosts.filter((each) => hasFault(each, 'listed-off'));
+  const names = joinWithAnd(off.map((each) => each.name));
   return {
     question: { en: 'Is “{name}” still running?' },
     condition: { en: '“{name}” is still running' },
@@ -31,5 +36,14 @@ export function hostStateQuestion(
       index.controlPlanes.every((each) => hasFault(index.hosts.get(each.host) ?? {}, 'not-ready')),
     yes: [answers.itRuns, set(others)],
     no: [label, set([...others, ...open.map((each) => ({ ...each, kind }))])],
+    further: () =>
+      off.includes(host)
+        ? [
+            [
+              message({ en: 'Remove {names}' }, { names }),
+              (draft) => draft.run({ type: 'remove', ids: off.map(({ id }) => id) }),
+            ],
+          ]
+        : [],
   };
 }

@@ -4,7 +4,7 @@ import { holdersOf, virtualIps } from '../../graph/virtual-ips.ts';
 import { blankTopology } from '../../model/blank-topology.ts';
 import { exampleInterface, isExample, withExamples } from '../../model/examples.ts';
 import { workingCheck } from '../../model/installer.ts';
-import { cidrContains, ipFamily } from '../../model/ip.ts';
+import { cidrContains } from '../../model/ip.ts';
 import { newEtcdVersion } from '../../model/releases/newest.ts';
 import {
   hasAddress,
@@ -26,7 +26,7 @@ import { DesignDraft } from '../draft.ts';
 import { applyPatch, idSource } from '../edit.ts';
 import { softwareSettings } from '../layers/balancer-software.ts';
 import { addMissingLinks, giveMastersEtcd } from '../layers/missing-parts.ts';
-import { freeNetwork, usedAddresses } from '../parts/proposed-addresses.ts';
+import { usedAddresses, withFreeNetworks } from '../parts/proposed-addresses.ts';
 import { nextPriority } from '../wiring/add-load-balancer.ts';
 import { apiNameInList, inCountingOrder, isEndpointName } from './list-names.ts';
 import { withListedSubnets } from './listed-subnets.ts';
@@ -343,27 +343,5 @@ function withoutOldAddresses(before: Topology, after: Topology): Topology {
       !usedAddresses(draft.index).has(endpoint)
     )
       draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
-  });
-}
-
-/**
- * Hosts in 10.244.0.0/16, or with only IPv6, get another pod network. One that somebody chose stays.
- */
-function withFreeNetworks(design: Topology): Topology {
-  return edited(design, (draft) => {
-    const addresses = [...usedAddresses(draft.index)];
-    const families = new Set(design.hosts.flatMap((host) => host.addresses.map(ipFamily)));
-    const family = families.has('IPv6') && !families.has('IPv4') ? 'IPv6' : 'IPv4';
-    for (const purpose of ['pod', 'service'] as const) {
-      const setting = `${purpose}Subnets` as const;
-      const [network = ''] = usual[setting];
-      const networks = design.cluster[setting];
-      const isTaken = addresses.some((each) => cidrContains(network, each));
-      const isOtherFamily = family === 'IPv6' && networks.length === 1;
-      if (!networks.includes(network) || !(isTaken || isOtherFamily)) continue;
-      const free = freeNetwork(draft.index, purpose, family, network) ?? network;
-      const patch = { [setting]: networks.map((each) => (each === network ? free : each)) };
-      draft.run({ type: 'update-settings', part: 'cluster', patch });
-    }
   });
 }

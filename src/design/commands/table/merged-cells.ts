@@ -10,7 +10,7 @@ export function cellsOfRow(row: readonly string[], fields: ColumnFields): Cells 
 }
 
 /** The columns that are often merged. */
-export const mergeableFields = [...placeFields, 'role'] as const;
+const mergeableFields = [...placeFields, 'role'] as const;
 
 /**
  * Returns the values that empty cells take from merged cells above them. A spreadsheet copies

@@ -66,7 +66,9 @@ function headedItems(lines: readonly string[]): OutlineItem[] | undefined {
     const [head = '', rest = '', more] = text.split(/:(?: |$)|：/);
     const label = head.replace(/\([^()]*\)$/, '').trim();
     const isLabel = /^\p{L}[\p{L}\p{N} ._-]{0,40}$/u.test(label) && !/ {2}|\d\.\d/.test(label);
-    if (rest !== '') {
+    if (isLabel && isRoleLabel(label) && /vip/i.test(label) && ipFamily(rest) !== undefined)
+      items.push({ text: `VIP ${rest}`, headings: [...headings, label] });
+    else if (rest !== '') {
       const names = rest.split(/[,，、]/).flatMap((each) => each.trim() || []);
       const areNames = names.every((each) =>
         /^[a-z][\w.:[\]-]*(?: \(?[\d./]{7,18}\)?)?$/i.test(each),
@@ -78,24 +80,24 @@ function headedItems(lines: readonly string[]): OutlineItem[] | undefined {
     } else if (isLabel && depthOf(lines[at + 1]) > depth) open.push({ depth, label });
     else if (open.length > 0 && !/[={}<>|"]/.test(text)) {
       isList = true;
-      items.push({ text, headings });
+      items.push({ text: text.replace(/\(([\d./]{7,18})\)/, '$1'), headings });
     } else if (at > 0 || !isLabel || looksLikeHostName(label)) return undefined;
   }
   // YAML and the configs of many programs have the same shape.
   const hosts = items.filter(
     ({ text, headings }) =>
       (isList && (looksLikeHostName(firstWord(text)) || beginsWithAddress(text))) ||
-      (!text.includes(' ') &&
+      (/^\S+(?: [\d./]{7,18})?$/.test(text) &&
         headings.every((each) => placeOfLabel(each) ?? (isList && isRoleLabel(each)))),
   );
   if (items.length < 2 || hosts.length * 2 <= items.length) return undefined;
   // A heading above all other headings is the title.
   const hasTitle = items.every(
-    ({ headings: [first, second] }) =>
+    ({ headings: [first = '', second] }) =>
       first === items[0]?.headings[0] &&
       second !== undefined &&
       !placeOfLabel(second) &&
-      !isRoleLabel(second),
+      !(isRoleLabel(second) && (placeOfLabel(first) ?? !first.includes(' '))),
   );
   return hasTitle ? items.map((each) => ({ ...each, headings: each.headings.slice(1) })) : items;
 }

@@ -6,10 +6,9 @@ import { parseTopology } from '../../model/parse-topology.ts';
 import type { Topology } from '../../model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { applyCommand } from '../apply.ts';
-import { planTable } from './plan-table.ts';
 import { readTable } from './read-table.ts';
 import { writeRows } from './write-rows.ts';
-import { pasteRows, planRows, tableOf } from '../../../testing/pasted-rows.ts';
+import { mergedRows, pasteRows, planRows, tableOf } from '../../../testing/pasted-rows.ts';
 import { runCommands } from '../../../testing/run-commands.ts';
 
 const empty = topology().build();
@@ -124,7 +123,7 @@ describe('merged cells', () => {
     const expected = ['m1,zone-a', 'm2,zone-a', 'm3,zone-b', 'm4,zone-b'];
     expect(placed(pasteRows(empty, `zone\tname\tip\n${rows}`))).toEqual(expected);
     expect(placed(pasteRows(empty, rows))).toEqual(expected);
-    expect(planRows(empty, rows).rows.map(({ above }) => above)).toEqual([
+    expect(mergedRows(empty, rows).map(({ filled }) => filled)).toEqual([
       {},
       { zone: 'zone-a' },
       {},
@@ -227,14 +226,9 @@ describe('any table', () => {
         fc.array(fc.array(cell, { maxLength: 6 }), { maxLength: 8 }),
         fc.constantFrom('\t', ',', ';'),
         (rows, separator) => {
-          const reading = readTable(rows.map((row) => row.join(separator)).join('\n'));
-          fc.pre(reading.ok);
-          const { command, rows: planned } = planTable(
-            empty,
-            reading.table.rows,
-            reading.table.fields,
-            ['zone', 'role'],
-          );
+          const text = rows.map((row) => row.join(separator)).join('\n');
+          fc.pre(readTable(text).ok);
+          const { command, rows: planned } = planRows(empty, text);
           for (const { change, commands } of planned) {
             expect(commands.length > 0).toBe(change === 'add' || change === 'change');
           }
@@ -242,10 +236,7 @@ describe('any table', () => {
           const design = runCommands(empty, command);
           expect(parseTopology(design)).toMatchObject({ ok: true });
           // Pasting the same rows again changes nothing.
-          const again = planTable(design, reading.table.rows, reading.table.fields, [
-            'zone',
-            'role',
-          ]);
+          const again = planRows(design, text);
           expect(again.rows.filter(({ change }) => change === 'add')).toEqual([]);
         },
       ),

@@ -69,3 +69,11 @@ function clean(cell: string): string {
   // Bold text and code in a Markdown table.
   return text.replace(/^(\*\*|`)([^*`]+)\1$/, '$2');
 }
+
+/** Writes the lines of a drawn box, and the `||` of a header in wiki markup, as Markdown does. */
+export function withPlainBars(text: string): string {
+  return text
+    .replace(/[│┃║]/g, '|')
+    .replace(/[\u2500-\u257F]/g, '-')
+    .replace(/^\|\|(?:[^|\n]+\|\|)+/gm, (header) => header.replaceAll('||', '|'));
+}

@@ -10,9 +10,31 @@ import { readRoles, type RowRole } from './words.ts';
  * shows it and every reader needs only these.
  */
 export function withWholeRows(given: Table): Table {
-  const table = withOneHostInRow(given);
+  const table = withOneHostInRow(withMarkedRoles(given));
   const withRoles = withStorageNodes(withServers(withPrograms(withNamesOfRoles(table))));
   return { ...table, ...withApiVipFirst(withRanges(withOwnNames(withVips(withRoles)))) };
+}
+
+/** Joins columns such as “Master” and “etcd”, which have a mark for each host, into one of roles. */
+function withMarkedRoles(table: Table): Table {
+  const { rows, heads = [], fields } = table;
+  const isMarked = (cell = ''): boolean => /^(?:[x✓✔√●1y是]|yes|true)$/i.test(cell);
+  const hasMarks = (at: number): boolean =>
+    rolesIn(heads[at]).length > 0 &&
+    rows.every((row) => isMarked(row[at]) || /^(?:[-–0n否]?|no|false)$/i.test(row[at] ?? ''));
+  const marks = fields.flatMap((field, at) => (field === null && hasMarks(at) ? at : []));
+  if (fields.includes('role') || !marks.some((at) => isMaster(heads[at] ?? ''))) return table;
+  const others = <Cell>(row: readonly Cell[]): Cell[] => row.filter((_, at) => !marks.includes(at));
+  const named = (some: readonly number[]): string => some.map((at) => heads[at]).join(', ');
+  return {
+    ...table,
+    rows: rows.map((row) => [
+      ...others(row),
+      named(marks.filter((at) => isMarked(row[at]))) || 'host',
+    ]),
+    heads: [...others(heads), named(marks)],
+    fields: [...others(fields), 'role'],
+  };
 }
 
 const partsOf = (cell = '', gap = /[\n,;，；、]|<br ?\/?>/): string[] =>

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 import {
   haproxyFile,
   importFiles,
@@ -162,9 +164,17 @@ describe('a table', () => {
     ['Location', 'R1-U12', 'R1-U14', 'R2-U12'],
     ['Standort', 'Frankfurt', 'Frankfurt', 'Munich'],
     ['Status', 'active', 'decommissioned', 'planned'],
-    ['New IP', '10.30.0.21', '10.30.0.22', '10.30.0.23'],
-  ])('is incomplete without its column %s', async (head, ...cells) => {
-    expect((await importFiles(table(head, ...cells))).leftOut).toContain(`column ${head}`);
+  ])('asks about its column %s', async (head, ...cells) => {
+    const { topology, leftOut } = await importFiles(table(head, ...cells));
+    expect(leftOut).toEqual([]);
+    expect(sayVerdict(indexTopology(topology)).facts[0]?.fact).toBe(
+      head === 'Status' ? 'in-service' : 'column',
+    );
+  });
+
+  it('is incomplete without a second column of addresses', async () => {
+    const files = table('New IP', '10.30.0.21', '10.30.0.22', '10.30.0.23');
+    expect((await importFiles(files)).leftOut).toContain('column New IP');
   });
 
   it.each([

@@ -47,7 +47,7 @@ function withoutOtherVips(facts: readonly Fact[]): Sorted {
   const ofApi = new Set(wanted.length > 0 ? wanted : served.flatMap(addressesOf));
   const isOfApi = (vip: VirtualAddressFact): boolean =>
     addressesOf(vip).some((address) => ofApi.has(address));
-  if (ofApi.size === 0) return { facts, notes: [] };
+  if (ofApi.size === 0) return withoutVipsOfOtherPrograms(facts, evidence);
   const holders = new Set([...balancers, ...vips.filter(isOfApi).flatMap(holdersOf)]);
   const others = new Set<Fact>(
     vips.filter(
@@ -64,6 +64,28 @@ function withoutOtherVips(facts: readonly Fact[]): Sorted {
       at,
       message: message(otherUseOfVip, { address: settings.address ?? '' }),
     })),
+  };
+}
+
+/**
+ * Leaves out each VIP that no file connects with the API, and whose health check tests another
+ * program. It may still be that of the API, so the import is incomplete.
+ */
+function withoutVipsOfOtherPrograms(facts: readonly Fact[], evidence: Evidence): Sorted {
+  const others = facts.filter(isVrrp).filter(({ command = '', software, machine }) => {
+    // A command without arguments, or a script, does not show what it tests.
+    const mayTestApi =
+      !command.includes(' ') || /\.(?:sh|py)\b|\/etc\/|api|kube|443|healthz|readyz/.test(command);
+    const isOnMaster = machine !== undefined && evidence.masters.has(evidence.machineOf(machine));
+    return software === undefined && !mayTestApi && !isOnMaster;
+  });
+  const hasBalancers =
+    evidence.proxies.length > 0 ||
+    evidence.machines.some(({ roles }) => roles.includes('load-balancer'));
+  if (hasBalancers || evidence.masters.size === 0) return { facts, notes: [] };
+  return {
+    facts: facts.filter((fact) => !others.some((each) => each === fact)),
+    notes: others.map(({ at, settings }) => leftOutNote(at, 'address', settings.address)),
   };
 }
 

@@ -1,6 +1,6 @@
 import { isEndpointName } from '../../../design/commands/table/list-names.ts';
-import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigNote, Fact, HostReference, HostFact, VirtualAddressFact } from '../facts.ts';
+import { rolesByNameNote } from '../text/notes.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { hostRoleOfName, roleOfName, type ConfigRole } from '../text/role-of-name.ts';
 import { Evidence, isOnNode } from './evidence.ts';
@@ -8,10 +8,6 @@ import { withSharedFlags } from './host-flags.ts';
 import { isNameless } from './join-folders.ts';
 import { withoutAdvertised } from './shared-addresses.ts';
 import { withDaemonSets } from './without-proxy.ts';
-
-const texts = localizedTexts({
-  byName: 'the roles of {names} are taken from the names. Check them.',
-});
 
 /** Decides what a fact means if that depends on the other files. */
 export function settleFacts(given: readonly Fact[]): {
@@ -109,9 +105,7 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
       const role = roles.get(fact);
       return role === undefined ? fact : { ...fact, roles: [role], isOnlyOwn: true };
     }),
-    notes: first
-      ? [{ at: first.at, message: message(texts.byName, { names: [...new Set(names)] }) }]
-      : [],
+    notes: first ? [rolesByNameNote(first.at, [...new Set(names)])] : [],
   };
 }
 

@@ -69,6 +69,7 @@ export function etcdFacts(
       at: { file, line },
       members: members.length === 0 && isKnown ? [self] : members,
       hasAllOptions: true,
+      ...(value('initial-cluster-state') === 'existing' && { hasJoined: true }),
       settings: readEtcdSettings(options),
     },
     // The folder of the file names the host, while etcd only names its member.

@@ -13,6 +13,7 @@ const texts = localizedTexts({
 
 const url = /^https?:\/\/\S+$/;
 const memberId = /^[0-9a-f]{1,16}$/;
+const talosHeader = /^[ \t]*NODE\s+ID\s+HOSTNAME\s/m;
 const endpoint = /^\S+:\d+$/;
 
 /**
@@ -23,7 +24,7 @@ export const etcdctlReader: ConfigReader = {
   id: 'etcdctl',
   name: 'etcdctl',
   canRead: (text) =>
-    text.split('\n', 400).some((line) => {
+    linesOf(text, 400).some((line) => {
       const found = memberIn(line);
       return found?.id !== undefined || found?.isHealthy === false;
     }),
@@ -32,7 +33,7 @@ export const etcdctlReader: ConfigReader = {
     const printed: Row[] = [];
     const alarms = new Map<string, number>();
     let isWhole = true;
-    for (const [at, line] of text.split('\n').entries()) {
+    for (const [at, line] of linesOf(text).entries()) {
       const found = memberIn(line) ?? healthById(line, printed);
       const alarm = /\balarm:(NOSPACE|CORRUPT)\b/.exec(line)?.[1];
       if (alarm !== undefined) alarms.set(alarm, at + 1);
@@ -45,7 +46,7 @@ export const etcdctlReader: ConfigReader = {
     }
     const rows = withOwnNames(printed, notes);
     // Talos runs etcd only on its masters.
-    const isTalos = /^NODE\s+ID\s+HOSTNAME\s/m.test(text);
+    const isTalos = talosHeader.test(text);
     const listed = rows.filter(({ isHealthy }) => isHealthy === undefined).length;
     const members = rows
       // A user can still ask an endpoint whose member was removed.
@@ -158,11 +159,24 @@ function healthById(line: string, rows: readonly Row[]): Printed | undefined {
   return row && { urls: row.urls, isHealthy: state === 'healthy' };
 }
 
-/** Rows of `talosctl etcd members` and of API version 2 get the cells of `member list`. */
+/**
+ * Splits the text into lines, and writes the rows of `talosctl etcd members` as `member list` does.
+ * Without their header, they need all columns, because other lines also have a hex word and a URL.
+ */
+function linesOf(text: string, most?: number): string[] {
+  let isBelowHeader = false;
+  return text.split('\n', most).map((line) => {
+    isBelowHeader ||= talosHeader.test(line);
+    if (!isBelowHeader && !/:2380\s+\S+:2379\b/.test(line)) return line;
+    const [, id = '', ...cells] = line.trim().split(/\s+/);
+    return memberId.test(id) && url.test(cells[1] ?? '') ? [id, 'started', ...cells].join() : line;
+  });
+}
+
+/** Rows of API version 2 get the cells of `member list`. */
 function cellsOf(line: string): string[] {
   const words = line.split(/\s+/);
-  const [first = '', second = '', third = '', fourth = ''] = words;
-  if (memberId.test(second) && url.test(fourth)) return [second, 'started', ...words.slice(2)];
+  const [first = '', second = '', third = ''] = words;
   if (second.startsWith('name=') && third.startsWith('peerURLs='))
     return [
       first.slice(0, -1),

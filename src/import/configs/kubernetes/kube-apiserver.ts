@@ -89,6 +89,7 @@ function factsOf(options: readonly GivenOption[], image: string | undefined, fil
     {
       ...etcdEndpoints(remote),
       at: { file, line: option('etcd-servers')?.line ?? line },
+      servers: { remote: remote.length, hasLocal: remote.length < urls.length },
       // An API server that uses only the local etcd depends on that member.
       placement: remote.length === 0 ? 'stacked' : 'external',
     },

@@ -1,3 +1,5 @@
+import { readRoles } from '../../../design/commands/table/words.ts';
+import { isOfOtherProgram } from '../account/mentions.ts';
 import type { HostFact } from '../facts.ts';
 
 export type ConfigRole = HostFact['roles'][number];
@@ -12,7 +14,7 @@ const roleWords: readonly (readonly [ConfigRole | 'vip' | 'other', RegExp])[] = 
   ['load-balancer', / (?:s?lbs?|ha ?proxy|keepalived|load ?balancers?) /],
   ['control-plane', / (?:(?:k|kube)?masters?|control ?planes?|controllers?|cp|ctrl) /],
   ['etcd', / etcds? /],
-  ['worker', / (?:(?:k|kube)?(?:workers?|nodes?)|agents?|minions?|wk) /],
+  ['worker', / (?:(?:k|kube)?(?:work(?:ers?)?|nodes?)|agents?|minions?|wk) /],
 ];
 
 /** The role that a name such as `k8s-master01` suggests. The domain does not count. */
@@ -33,4 +35,14 @@ export function hostRoleOfName(...names: readonly string[]): ConfigRole | undefi
   // A name such as `k8s-lb` without a number is as often that of the VIP.
   if (role === 'load-balancer' && !/\d$/.test(names[0]?.split('.')[0] ?? '')) return undefined;
   return role === 'vip' || role === 'other' ? undefined : role;
+}
+
+/** Whether a role such as “bastion” or “MySQL master” is that of a host outside the cluster. */
+export function isOutsideRole(cell: string): boolean {
+  const role = roleOfName(cell.toLowerCase());
+  const isOther = role === 'other' || (role === undefined && isOfOtherProgram(cell));
+  // “master, nfs” is a master, too, and “ingress VIP” is no host.
+  return (
+    isOther && !/vip/i.test(cell) && !cell.split(/[,;+/&、]/).some((part) => readRoles(part).ok)
+  );
 }

@@ -4,7 +4,7 @@ import { readConfig } from '../../../testing/read-config.ts';
 import { hostTableReader } from './host-table.ts';
 
 it('reads hosts with their roles and locations, and the virtual IP', () => {
-  const { of, notes } = readConfig(
+  const { of } = readConfig(
     hostTableReader,
     `name;role;ip;zone
 m1;master, etcd;10.0.0.11;a
@@ -21,10 +21,9 @@ f5;F5;10.0.0.8;`,
       zone: 'a',
     },
     { machine: { names: ['lb1'], addresses: ['10.0.0.5'] }, roles: ['load-balancer'], zone: 'b' },
-    { machine: { names: ['nas'] }, roles: [] },
+    { machine: { names: ['nas'] }, roles: [], runsNothing: true },
   ]);
   expect(of('virtual-address')).toMatchObject([{ settings: { address: '10.0.0.100' } }]);
-  expect(notes.join('\n')).toMatch(/“storage” of nas is unknown/);
   expect(of('cloud-balancer')).toMatchObject([{ name: 'f5', settings: { address: '10.0.0.8' } }]);
 });
 

@@ -1,105 +1,182 @@
-import type { Cells } from '../../../design/commands/table/merged-cells.ts';
 import { addressesInCell } from '../../../design/commands/table/cell-addresses.ts';
-import { isMaster, rivalPlaces } from '../../../design/commands/table/column-fields.ts';
-import { readTable, type PastedTable } from '../../../design/commands/table/read-table.ts';
-import { plainWord, readRoles } from '../../../design/commands/table/words.ts';
-import { ipFamily } from '../../../design/model/ip.ts';
-import { isOfOtherProgram } from '../account/mentions.ts';
-import { roleOfName } from '../text/role-of-name.ts';
+import { placeOfLabel } from '../../../design/commands/table/headings.ts';
+import type { TypedList, ListChoices, ListRow } from '../../../design/commands/table/list-row.ts';
+import { cellsAbove, isOfHosts } from '../../../design/commands/table/merged-cells.ts';
+import { programsIn } from '../../../design/commands/table/programs.ts';
+import { isOwnTable, readTable } from '../../../design/commands/table/read-table.ts';
+import {
+  headField,
+  looseHeadField,
+  placeFields,
+  placeIn,
+  plainWord,
+} from '../../../design/commands/table/words.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import { canonicalIp, ipFamily } from '../../../design/model/ip.ts';
+import type { LeftOut } from '../../../design/model/left-out.ts';
+import { secretsIn } from '../../../design/model/secret-patterns.ts';
+import { limits, type Topology } from '../../../design/model/topology.ts';
+import { isAboutCells, type FactId } from '../../../design/model/unknown.ts';
+import { withLeftOut } from '../../left-out.ts';
 
 const clusterHeads =
   /^(?:(?:k8s|kubernetes)?cluster(?:name)?|env|environment|stage|集群|集群名称?|环境)$/;
-const locationHeads =
-  /locat|place|building|room|city|floor|chassis|power|switch|domain|位置|地点|站点|城市|楼/;
 const stateHeads = /status|state|状态/;
 const inService =
   /^(?:|active|running|ready|up|on|online|ok|inuse|live|prod|production|poweredon|运行中?|在用|正常|在线)$/;
-/** Any other state, such as “standby”, makes the design incomplete. */
 const isOff = (cell: string): boolean => /^(?:(?:powered)?off|offline|down)$/.test(plainWord(cell));
 /** Addresses that Kubernetes does not use. */
 const otherAddressHeads =
   /bmc|ipmi|ilo|idrac|gateway|gw|dns|ntp|mask|public|external|storage|带外|网关|掩码|公网|外网|存储/;
 const hardwareHeads =
-  /cpu|core|ram|mem|disk|os|system|version|kernel|model|owner|内存|磁盘|硬盘|系统|配置|版本|型号/;
+  /cpu|core|\bram|mem|disk|\bos\b|version|model|owner|vlan|network|内存|盘|系统|配置|版本|型号/i;
+/** A design must not store these cells. */
+const secretHeads = /pass|pw|secret|token|key|密|口令/i;
 
-const isInService = (cell: string): boolean => inService.test(plainWord(cell));
-/** “Firewall status” can be off, too. */
-const isOfHostState = (head: string): boolean =>
-  stateHeads.test(plainWord(head)) && /^(?:power)?$/.test(plainWord(head).replace(stateHeads, ''));
-
-/** The cell of a row that says that its host does not run. */
-export function offStateIn(
-  { heads = [] }: PastedTable,
-  row: readonly string[],
-): string | undefined {
-  return row.find((cell, at) => isOff(cell) && isOfHostState(heads[at] ?? ''));
-}
-
-export interface UnusedColumn {
-  readonly head: string;
-  readonly kind: 'column' | 'zone-column';
-  /** Whether it may say where a host is, whether it runs, or which address it has. */
-  readonly matters: boolean;
-}
-
-/**
- * The columns with cells that give no fact.
- * @param used the rows whose state became a fact
- */
-export function unusedColumns(
-  { heads, rows, fields }: PastedTable,
-  used: ReadonlySet<readonly string[]> = new Set(),
-): UnusedColumn[] {
-  const cell = (row: readonly string[], field: 'role' | 'name'): string =>
-    row[fields.indexOf(field)] ?? '';
-  const masters = rows.filter(
-    (row) => isMaster(cell(row, 'role')) || roleOfName(cell(row, 'name')) === 'control-plane',
+/** The cell of a row that says that its host does not run. “Firewall status” can be off, too. */
+export function offStateIn({ table }: TypedList, row: number): string | undefined {
+  return table.rows[row]?.find(
+    (cell, at) =>
+      isOff(cell) && /^(?:power)?(?:status|state|状态)$/.test(plainWord(table.heads?.[at] ?? '')),
   );
-  const rivals = fields.includes('zone') ? [] : rivalPlaces({ heads, rows });
-  return fields.flatMap((field, column): UnusedColumn[] => {
-    const cells = rows.map((row) => row[column] ?? '').filter((each) => each !== '');
-    const head = heads?.[column] || `#${column + 1}`;
-    const word = plainWord(head);
-    if (field !== null || cells.length === 0) return [];
-    if (rivals.includes(column)) return [{ head, kind: 'zone-column', matters: true }];
-    // One cluster of a table that was split by this column.
-    if (clusterHeads.test(word) && new Set(cells.map(plainWord)).size === 1) return [];
-    const isRead = (row: readonly string[]): boolean =>
-      isInService(row[column] ?? '') || (isOff(row[column] ?? '') && used.has(row));
-    if (isOfHostState(head) && cells.some(isOff) && rows.every(isRead)) return [];
-    const values = new Set(masters.map((row) => plainWord(row[column] ?? '')).filter(Boolean));
-    const matters = (): boolean => {
-      if (stateHeads.test(word)) return !cells.every(isInService);
-      if (cells.some((each) => addressesInCell(each).some((part) => ipFamily(part)))) {
-        return !otherAddressHeads.test(word);
-      }
-      if (locationHeads.test(word)) return true;
-      if (clusterHeads.test(word)) return new Set(cells.map(plainWord)).size > 1;
-      if (hardwareHeads.test(word)) return false;
-      // Whatever divides the masters into groups can be a location.
-      if (values.size > 1 && values.size < masters.length) return true;
-      // Without zones, so can words that group all hosts in another way than their roles do.
-      const groups = new Set(cells).size;
-      const roleOf = (row: readonly string[]) => cell(row, 'role') || roleOfName(cell(row, 'name'));
-      const pairs = new Set(rows.map((row) => [roleOf(row), row[column]].join()));
-      return (
-        !fields.includes('zone') &&
-        rows.every((row) => /^\p{L}/u.test(row[column] ?? '')) &&
-        groups < rows.length &&
-        pairs.size > new Set(rows.map(roleOf)).size
-      );
-    };
-    return [{ head, kind: 'column', matters: matters() }];
+}
+
+interface HostCell {
+  readonly row: ListRow;
+  readonly cell: string;
+}
+
+interface UnusedColumn {
+  readonly head: string;
+  /** The filled cells of the hosts that are not switched off. */
+  readonly cells: readonly HostCell[];
+}
+
+/** The columns that give no fact, except those that the user has turned off. */
+export function unusedColumns(list: TypedList): UnusedColumn[] {
+  const { heads, rows, fields } = list.table;
+  return fields.flatMap((field, column) => {
+    if (field !== null || list.choices.columns?.[column] === null) return [];
+    const cells = list.rows.flatMap((row, at) => {
+      // `R1-U12` and `R1-U14` are in one rack.
+      const cell = placeIn('zone', rows[at]?.[column]).replace(/[ /-]U\d\d?$/, '');
+      return cell && row.roles.every(isOfHosts) && !offStateIn(list, at) ? { row, cell } : [];
+    });
+    // `readTable` has moved the programs into the roles.
+    const isRead = cells.every(({ cell }) => programsIn(cell).size > 0);
+    return isRead ? [] : { head: heads?.[column] || `#${column + 1}`, cells };
   });
 }
 
-/** Whether a role such as “bastion” or “MySQL master” is that of a host outside the cluster. */
-export function isOutsideRole(cell: string): boolean {
-  const role = roleOfName(cell.toLowerCase());
-  const isOther = role === 'other' || (role === undefined && isOfOtherProgram(cell));
-  // “master, nfs” is a master, too, and “ingress VIP” is no host.
+const hasAddresses = ({ cells }: UnusedColumn): boolean =>
+  cells.some(({ cell }) => addressesInCell(cell).some((part) => ipFamily(part)));
+
+/** Whether a column may have the addresses that the cluster uses, which makes the design incomplete. */
+export function mayHaveClusterAddresses(column: UnusedColumn): boolean {
+  return hasAddresses(column) && !otherAddressHeads.test(plainWord(column.head));
+}
+
+/** Whether the values of a column group the hosts as locations would. */
+function mayBeLocations(column: UnusedColumn): boolean {
+  const { head, cells } = column;
+  const values = [...new Set(cells.map(({ cell }) => cell))];
+  const isSecret =
+    secretHeads.test(head) || values.some((each) => secretsIn(each, () => false).length > 0);
+  if (isSecret || values.some((each) => each.length > 63) || clusterHeads.test(plainWord(head)))
+    return false;
+  const field = headField(head) ?? looseHeadField(head);
+  if (values.every(placeOfLabel) || (field === 'zone' && values.length > 1)) return true;
+  if (hardwareHeads.test(head)) return false;
+  // A few masters can each have their own site, but serial numbers and remarks group nothing.
+  if (values.length === cells.length)
+    return (
+      values.length > 1 &&
+      cells.every(({ row, cell }) => row.roles.includes('control-plane') && /^\p{L}+$/u.test(cell))
+    );
+  if (hasAddresses(column)) return mayHaveClusterAddresses(column) && values.length > 1;
+  // Sizes, dates and versions. A plain number can be a rack, unless all are powers of two.
+  const isMeasure = (each: string): boolean =>
+    /^\d+$/.test(each)
+      ? Number(each) > 1 && Number.isInteger(Math.log2(Number(each)))
+      : /^\d+(?: ?[KMGT]|[.,/-]\d+[ .,/-]|,\d)/i.test(each);
+  if (values.every(isMeasure)) return false;
+  const masters = cells.filter(({ row }) => row.roles.includes('control-plane'));
+  const spansZones =
+    new Set(masters.map(({ cell }) => cell)).size === 1 &&
+    new Set(masters.map(({ row }) => row.cells.zone)).size > 1;
+  if (values.length > 1 && !spansZones) return true;
+  // One value for all hosts, or for masters in several zones, must be able to name a machine or a rack, as `pve1` does.
   return (
-    isOther && !/vip/i.test(cell) && !cell.split(/[,;+/&、]/).some((part) => readRoles(part).ok)
+    field === 'name' ||
+    field === 'host' ||
+    /^(?![a-z]\d\.)\p{L}[\p{L}\d_-]*\d(?:\.[a-z][\w.-]*)?$/u.test(values[0] ?? '')
+  );
+}
+
+/** The cells whose state differs from that of the hosts in service, or else from the most common one. */
+function unusualStates({ cells }: UnusedColumn): HostCell[] {
+  const others = cells.filter(({ cell }) => !inService.test(plainWord(cell)));
+  if (others.length < cells.length) return others;
+  const states = [...groupBy(cells, ({ cell }) => plainWord(cell)).values()];
+  return states
+    .toSorted((a, b) => b.length - a.length)
+    .slice(1)
+    .flat();
+}
+
+/**
+ * Stores the cells whose meaning is open with their hosts, so that the verdict can ask about them.
+ * They replace the cells of the same column from an earlier list.
+ */
+export function withOpenCells(design: Topology, list: TypedList, place: string): Topology {
+  const { table, choices, rows } = list;
+  const ids = new Map(
+    design.hosts.flatMap(({ id, name, addresses }) =>
+      [plainWord(name), ...addresses].map((key) => [key, id]),
+    ),
+  );
+  const idOf = ({ host, name, addresses }: ListRow) =>
+    ids.get(plainWord(host || name)) ??
+    ids.get(canonicalIp(addresses[0] ?? '') ?? plainWord(name.split('.')[0] ?? ''));
+  const lost: LeftOut[] = [];
+  const entries = (fact: FactId, column: string, cells: readonly HostCell[]) =>
+    cells.flatMap(({ row, cell }) => {
+      const element = idOf(row);
+      // An import renames a host whose name is not valid. Without an address, its cell has no owner.
+      if (!element && row.roles.includes('control-plane'))
+        lost.push({ kind: 'column', place, about: column });
+      return element
+        ? { fact, element, column: column.slice(0, 100), cell: cell.slice(0, 100) }
+        : [];
+    });
+  const mayBeMerged = choices.mergedPlaces === undefined && !isOwnTable(table);
+  const added = [
+    ...cellsAbove(table.rows, table.fields, mayBeMerged ? placeFields : []).flatMap((above, at) =>
+      placeFields.flatMap((kind) => {
+        const cell = placeIn(kind, above[kind]);
+        return cell ? entries('merged-cells', kind, [{ row: rows[at]!, cell }]) : [];
+      }),
+    ),
+    ...unusedColumns(list).flatMap((column) => {
+      const { head, cells } = column;
+      const hasStates =
+        cells.filter(({ cell }) => inService.test(plainWord(cell))).length * 2 > cells.length;
+      if (hasStates || stateHeads.test(plainWord(head)))
+        return entries('in-service', head, unusualStates(column));
+      return mayBeLocations(column) ? entries('column', head, cells) : [];
+    }),
+  ];
+  const listed = new Set(rows.map(idOf));
+  const columns = new Set<unknown>([...(table.heads ?? []), ...added.map(({ column }) => column)]);
+  const { unknown: before = [], ...checks } = design.checks;
+  const kept = before.filter(
+    (each) => !(isAboutCells(each) && listed.has(each.element) && columns.has(each.column)),
+  );
+  if (added.length === 0 && kept.length === before.length) return withLeftOut(design, lost);
+  const unknown = [...kept, ...added].slice(0, limits.listEntries);
+  return withLeftOut(
+    { ...design, checks: unknown.length > 0 ? { ...checks, unknown } : checks },
+    lost,
   );
 }
 
@@ -107,11 +184,16 @@ export function isOutsideRole(cell: string): boolean {
  * The table once for each cluster that a column of it names, with empty lines for the rows of the
  * others. Undefined if it has one cluster.
  */
-export function tablesByCluster(text: string): string[] | undefined {
+export function tablesByCluster(
+  text: string,
+  { columns = {} }: ListChoices = {},
+): string[] | undefined {
   const reading = readTable(text);
   if (!reading.ok) return undefined;
   const { heads = [], rows, fields } = reading.table;
-  const column = heads.findIndex((head, at) => !fields[at] && clusterHeads.test(plainWord(head)));
+  const column = heads.findIndex(
+    (head, at) => !fields[at] && !(at in columns) && clusterHeads.test(plainWord(head)),
+  );
   const lines = text.split('\n');
   const owners = new Map<number, string>();
   let [from, above] = [0, ''];
@@ -132,15 +214,3 @@ export function tablesByCluster(text: string): string[] | undefined {
 }
 
 const mostClusters = 50;
-
-/** Tells for a row whether the list has roles, but none for its host. A bastion or VIP needs none. */
-export function lacksRoleIn(all: readonly Cells[]): (cells: Cells) => boolean {
-  const nameOf = ({ name, address = '' }: Cells): string => (name || address).toLowerCase();
-  const stated = new Set(all.filter(({ role }) => role).map(nameOf));
-  return (cells) => {
-    const name = nameOf(cells);
-    return (
-      cells.role === '' && !stated.has(name) && !isOutsideRole(name) && roleOfName(name) !== 'vip'
-    );
-  };
-}

@@ -1,16 +1,22 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import type { TypedList, ListChoices } from '../../../design/commands/table/list-row.ts';
 import { softwareInCell } from '../../../design/commands/table/programs.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import type { Command } from '../../../design/commands/command.ts';
-import { commandLabel } from '../../../design/commands/describe-command.ts';
-import type { ColumnFields, Table } from '../../../design/commands/table/column-fields.ts';
+import type { Table } from '../../../design/commands/table/column-fields.ts';
 import { replacesHosts, withListedHosts } from '../../../design/commands/table/draw-list.ts';
-import { planTable, type TablePlan } from '../../../design/commands/table/plan-table.ts';
-import type { TableField } from '../../../design/commands/table/words.ts';
-import { blankTopology } from '../../../design/model/blank-topology.ts';
+import {
+  pasteLabel,
+  planTable,
+  type TablePlan,
+} from '../../../design/commands/table/plan-table.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { markUnusedParts } from '../../../import/open/pasted-list.ts';
-import { designOfRows } from '../../../import/open/rows-design.ts';
+import {
+  designOfList,
+  editsOfList,
+  withoutEarlierDoubts,
+} from '../../../import/open/pasted-list.ts';
+import { readList } from '../../../import/configs/tools/read-list.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { SegmentedControl } from '../../ui/segmented-control.tsx';
 import styles from './paste.module.css';
@@ -19,11 +25,9 @@ import { texts } from './texts.ts';
 type Use = 'replace' | 'add';
 
 interface PastedList {
-  /** As it was read, before the user chose any column. */
+  readonly text: string;
   readonly table: Table;
-  readonly rows: readonly (readonly string[])[];
-  readonly fields: ColumnFields;
-  readonly merged: readonly TableField[];
+  readonly choices: ListChoices;
 }
 
 interface ListChange {
@@ -40,8 +44,11 @@ const mostNames = 12;
  */
 export function useListUse(
   topology: Topology,
-  list: PastedList | undefined,
+  pasted: PastedList | undefined,
 ): {
+  readonly list: TypedList | undefined;
+  /** The number of rows that add or change something. */
+  readonly taken: number;
   readonly plan: TablePlan | undefined;
   /** Undefined while the rows are being read, and if they change nothing. */
   readonly change: ListChange | undefined;
@@ -50,36 +57,42 @@ export function useListUse(
 } {
   const t = useTexts(texts);
   const [chosen, setChosen] = useState<Use>();
-  const alone = useListAlone(list);
+  const alone = useListAlone(pasted);
   const listed = alone?.listed;
   const isEmpty = topology.hosts.length + topology.failureDomains.length === 0;
   const isReplacing =
     listed !== undefined && (chosen ? chosen === 'replace' : replacesHosts(topology, listed));
-  const plan = useMemo(
-    () =>
-      isReplacing ? alone?.plan : list && planTable(topology, list.rows, list.fields, list.merged),
-    [isReplacing, alone, list, topology],
+  const list = useMemo(
+    () => pasted && readList(pasted.table, pasted.choices, isReplacing ? undefined : topology),
+    [pasted, isReplacing, topology],
   );
-  const isRead = alone?.list === list;
-  const namesSoftware = list?.rows.some((row) => softwareInCell(row[list.fields.indexOf('role')]));
+  const plan = useMemo(
+    () => list && (isReplacing ? planOfReplacement(list) : planTable(topology, list.rows)),
+    [isReplacing, list, topology],
+  );
+  const taken =
+    plan?.rows.filter(({ change }) => change === 'add' || change === 'change').length ?? 0;
+  const isRead = alone?.pasted === pasted;
   const change = useMemo((): ListChange | undefined => {
-    if (!isRead || plan?.command === undefined) return undefined;
-    const label = commandLabel(topology, plan.command);
-    const base = isReplacing ? withListedHosts(topology, listed, namesSoftware) : topology;
-    const mark = list && markUnusedParts(base, list.table, list.fields, plan.rows)[0];
-    let command = plan.command;
-    if (isReplacing) {
-      // In a batch, what the list leaves unknown could count as answered.
-      const marked = mark && applyCommand(base, mark);
-      command = { type: 'restore-version', label, topology: marked?.ok ? marked.topology : base };
-    } else if (mark) command = { type: 'batch', label, commands: [command, mark] };
+    if (!isRead || !list || !plan || plan.problem || taken === 0) return undefined;
+    const label = pasteLabel(taken);
+    const namesSoftware = list.rows.some(({ cells }) => softwareInCell(cells.role));
+    const command: Command = isReplacing
+      ? {
+          type: 'restore-version',
+          label,
+          topology: withListedHosts(withoutEarlierDoubts(topology, list), listed, namesSoftware),
+        }
+      : { type: 'batch', label, commands: editsOfList(topology, list, plan) };
     const result = applyCommand(topology, command);
     // The dialog says the reason of a refusal when the rows are applied.
     return { command, after: result.ok ? result.topology : topology };
-  }, [isRead, plan, isReplacing, list, listed, topology, namesSoftware]);
+  }, [isRead, plan, isReplacing, list, listed, topology, taken]);
   const removed = isReplacing && change ? removedNames(topology, change.after) : [];
   const names = [...removed.slice(0, mostNames), ...(removed.length > mostNames ? ['…'] : [])];
   return {
+    list,
+    taken,
     plan,
     change,
     isReplacing,
@@ -102,30 +115,29 @@ export function useListUse(
   };
 }
 
-interface ListAlone {
-  readonly list: PastedList;
-  readonly plan: TablePlan;
-  /** Undefined if the rows are no cluster. */
-  readonly listed: Topology | undefined;
+/** An import makes the new hosts, so the rows have no edits. */
+function planOfReplacement(list: TypedList): TablePlan {
+  const rows = list.rows.map(
+    ({ isUnusable, problems }) =>
+      ({ change: isUnusable ? 'wrong' : 'add', commands: [], problems }) as const,
+  );
+  return { rows, problem: undefined, command: undefined };
 }
 
-/** The rows without the design. The last result stays until the next is ready, so nothing flickers. */
-function useListAlone(list: PastedList | undefined): ListAlone | undefined {
-  const [alone, setAlone] = useState<ListAlone>();
+/** The list without the design. The last result stays until the next is ready, so nothing flickers. */
+function useListAlone(pasted: PastedList | undefined) {
+  const [alone, setAlone] = useState<{ pasted: PastedList; listed: Topology | undefined }>();
   useEffect(() => {
-    if (list === undefined) return undefined;
+    if (pasted === undefined) return undefined;
     let isCurrent = true;
-    const plan = planTable(blankTopology(), list.rows, list.fields, list.merged);
-    const pasted = plan.command && applyCommand(blankTopology(), plan.command);
-    const reading = pasted?.ok
-      ? designOfRows(list.rows, list.fields, plan.rows, pasted.topology)
-      : undefined;
-    void Promise.resolve(reading).then((listed) => isCurrent && setAlone({ list, plan, listed }));
+    void designOfList(pasted.text, pasted.choices).then(
+      (listed) => isCurrent && setAlone({ pasted, listed }),
+    );
     return () => {
       isCurrent = false;
     };
-  }, [list]);
-  return list && alone;
+  }, [pasted]);
+  return pasted && alone;
 }
 
 function removedNames(before: Topology, after: Topology): string[] {

@@ -1,15 +1,15 @@
 import type { Command } from '../../../design/commands/command.ts';
 import { mostFit, type ColumnFields } from '../../../design/commands/table/column-fields.ts';
-import { planTable } from '../../../design/commands/table/plan-table.ts';
+import { pasteLabel, planTable } from '../../../design/commands/table/plan-table.ts';
 import { readTable } from '../../../design/commands/table/read-table.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { readList } from '../../../import/configs/tools/read-list.ts';
 import type { HostsCell } from '../../store/hosts-cell.ts';
 import { writeCell } from './cells.ts';
 import { hostRows, type HostRow } from './rows.ts';
 
 const texts = localizedTexts({
-  label: 'Paste {count} {count|row|rows}',
   tooMany:
     'Nothing was pasted. The clipboard has {count} rows, but the table has only {left} from this cell on.',
 });
@@ -33,7 +33,10 @@ export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): P
   const names = new Set(rows.map(({ cells }) => cells.name.value.toLowerCase()));
   const named = table.rows.map((row) => row[table.fields.indexOf('name')]?.toLowerCase() ?? '');
   if (table.fields.length > 1 && named.some((name) => names.has(name))) {
-    const plan = planTable(index.topology, table.rows, table.fields, []);
+    const plan = planTable(
+      index.topology,
+      readList(table, { mergedRoles: false }, index.topology).rows,
+    );
     const isPlain = plan.rows.every(({ change }) => change === 'change' || change === 'same');
     return isPlain && plan.command !== undefined
       ? { is: 'edit', command: plan.command }
@@ -84,6 +87,5 @@ function fromCell(
       return value === '' || !isThere ? [] : [writeCell(index, { what, element }, value)];
     });
   });
-  const label = message(texts.label, { count: lines.length });
-  return { is: 'edit', command: { type: 'batch', label, commands } };
+  return { is: 'edit', command: { type: 'batch', label: pasteLabel(lines.length), commands } };
 }

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { looksLikeTable, whyNoList } from '../../../design/commands/table/read-table.ts';
+import { mayListHosts, whyNoList } from '../../../design/commands/table/read-table.ts';
 import type { ImportFailure } from '../../../import/importer.ts';
 import { candidatesOf, isKnownText, readAnyFile } from '../../../import/open/read-any-file.ts';
 import { parseFlowchart } from '../../platform/mermaid-parser.ts';
@@ -78,7 +78,7 @@ async function problemIn(given: string, name: string): Promise<ImportFailure | '
   const text = `${given.trimEnd()}\n`;
   if (!isKnownText(text, '')) {
     const message = whyNoList(text);
-    return message ? { message } : looksLikeTable(text) ? null : 'none';
+    return message ? { message } : mayListHosts(text) ? null : 'none';
   }
   const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchart);
   if (!reading.ok) return { message: reading.message };

@@ -1,0 +1,123 @@
+import { writeFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { withListedHosts } from '../../design/commands/table/draw-list.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { emptyTopology, type Topology } from '../../design/model/topology.ts';
+import { designOfList } from '../../import/open/pasted-list.ts';
+import { countCases } from '../../testing/count-cases.ts';
+import { hostsAsLines } from '../../testing/pasted-rows.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { verdictColour } from '../../verdict/statement/statement.ts';
+import type { CliEnvironment } from '../command.ts';
+import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { prepareEdit } from './edit-file.ts';
+import { voiceIn } from './voice.ts';
+
+workInEmptyFolder();
+
+async function started(text: string, ...apply: string[]): Promise<Topology> {
+  writeFileSync('clipboard', text);
+  const changes = { from: 'clipboard', apply };
+  return (await prepareEdit('new.json', changes, {} as CliEnvironment, voiceIn('en'), {})).topology;
+}
+
+const colourOf = (design: Topology) => verdictColour(sayVerdict(indexTopology(design)));
+
+/** A master for each cell of a further column, behind kube-vip. */
+const listWith = (head: string, cells: readonly string[]): string =>
+  `name,ip,role,${head}\n${cells.map((cell, at) => `s${at},10.0.0.1${at},master+etcd,${cell}\n`).join('')}api,10.0.0.9,kube-vip,\n`;
+
+it('gives the page and the command line the same design for the same list and choices', () => {
+  const row = fc.tuple(
+    fc.constantFrom('srv-', 'cp-', 'Node-'),
+    fc.constantFrom('master', 'primary master', 'worker', 'lb', '', 'gizmo', 'kube-vip', 'zone'),
+    fc.constantFrom('pve1', 'pve2', ''),
+  );
+  const meaning = fc.constantFrom(undefined, null, 'zone', 'hypervisor');
+  return fc.assert(
+    fc.asyncProperty(
+      fc.array(row, { maxLength: 5 }),
+      meaning,
+      fc.boolean(),
+      async (rows, field, mergedRoles) => {
+        const lines = rows.map(
+          ([name, ...cells], at) => `${name}${at},10.0.0.2${at},${cells.join()}\n`,
+        );
+        const text = `name,ip,role,Wo\nfirst,10.0.0.1,master,pve1\n${lines.join('')}`;
+        const columns = field === undefined ? {} : { 3: field };
+        const listed = await designOfList(text, { columns, mergedRoles, confirmed: true });
+        const ids = [
+          ...(field === undefined ? [] : [`list:Wo=${field ?? 'unused'}`]),
+          ...(mergedRoles ? [] : ['list:unmerged-roles']),
+        ];
+        expect(await started(text, 'list:confirm', ...ids)).toEqual(
+          withListedHosts(emptyTopology('new'), listed!),
+        );
+      },
+    ),
+    { numRuns: 30 },
+  );
+});
+
+it('is never green if an unused column would make it red, and one answer gives that design', () => {
+  const cells = fc
+    .constantFrom(['nuc1', 'nuc2', 'nuc3'], ['3', '12', '14'], ['Köln', 'Bonn', 'Ulm'])
+    .chain((values) => fc.array(fc.constantFrom(...values), { minLength: 3, maxLength: 5 }))
+    .filter((all) => new Set(all).size > 1 || all[0]!.startsWith('nuc'));
+  const reached = countCases();
+  return fc.assert(
+    fc.asyncProperty(fc.constantFrom('Node', 'Wo', '所属'), cells, async (head, all) => {
+      const truth = await started(listWith('Hypervisor', all));
+      fc.pre(colourOf(truth) === 'red');
+      const open = await started(listWith(head, all));
+      expect([colourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
+      expect(hostsAsLines(await started(listWith(head, all), 'column:2'))).toEqual(
+        hostsAsLines(truth),
+      );
+      expect(colourOf(await started(listWith(head, all), 'column:1'))).toBe('green');
+      reached(all);
+    }),
+    { numRuns: 12 },
+  );
+});
+
+it.each([
+  ['Speicher', '8 GB', '8 GB', '16 GB'],
+  ['Kerne', '4', '4', '8'],
+  ['Config status', 'green', 'green', 'green'],
+  ['Team', 'Platform', 'Platform', 'Platform'],
+  ['Password', 'hunter2', 'hunter2', 'hunter2'],
+])('neither asks about the column %s nor stores it', async (head, ...cells) => {
+  const design = await started(listWith(head, cells));
+  expect(colourOf(design)).toBe('green');
+  expect(JSON.stringify(design)).not.toContain(head);
+});
+
+it.each([
+  ['Planned', 'in-service:2'],
+  ['poweredOff', 'host-state:host-4:3'],
+])('removes the hosts with the state %s by one answer', async (state, id) => {
+  const text = listWith('State', ['on', 'on', 'on', state, state]);
+  expect(colourOf(await started(text))).not.toBe('green');
+  expect((await started(text, id)).hosts.map(({ name }) => name)).toEqual(['s0', 's1', 's2']);
+});
+
+it('fills merged cells as the dialog does', async () => {
+  const text = listWith('zone,rack', ['a,r1', ',', ',r2', 'b,r1', ',']);
+  const listed = await designOfList(text, { mergedPlaces: true });
+  expect(hostsAsLines(await started(text, 'merged-cells:1'))).toEqual(hostsAsLines(listed!));
+});
+
+it('says what a list needs, and which roles it guessed', async () => {
+  writeFileSync('notes.txt', 'ash at 10.0.0.1, and\nelm behind it\n');
+  expect((await runHere('edit a.json --start notes.txt')).err).toMatch(/A list needs.*list:COLUMN/);
+  writeFileSync('names.csv', 'name,ip\ncp-1,10.0.0.1\n');
+  expect((await runHere('import names.csv -o b.json')).out).toContain('taken from the names');
+  expect((await runHere('edit c.json --start names.csv --apply list:9=zone')).status).toBe(2);
+});
+
+it('asks about a column inside one site, although the list does not say where etcd runs', async () => {
+  const text = listWith('Site,Device', ['Ulm,a1', 'Ulm,a1', 'Ulm,a2']).replaceAll('+etcd', '');
+  expect(sayVerdict(indexTopology(await started(text))).facts[0]?.column).toBe('Device');
+});

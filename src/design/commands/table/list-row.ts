@@ -1,0 +1,50 @@
+import type { LeftOutKind } from '../../model/left-out.ts';
+import type { Message } from '../../model/message.ts';
+import type { Table } from './column-fields.ts';
+import type { Cells } from './merged-cells.ts';
+import type { RowRole, TableField } from './words.ts';
+
+/** A problem with a row. `field` is the column, if the problem is in one cell. */
+export interface RowProblem {
+  readonly field: TableField | undefined;
+  readonly message: Message;
+}
+
+/** What one row of a list says. `readList` makes it, and edits and imports only use it. */
+export interface ListRow {
+  readonly name: string;
+  readonly roles: readonly RowRole[];
+  /** Name of the component's host. Empty if the row describes the host itself. */
+  readonly host: string;
+  readonly addresses: readonly string[];
+  /** Including `filled`. */
+  readonly cells: Cells;
+  /** Values for empty cells, from merged cells above or from the name. */
+  readonly filled: Cells;
+  /** Where the role comes from, unless its cell states it. */
+  readonly guessedFrom: 'name' | 'phrase' | 'above' | undefined;
+  readonly problems: readonly RowProblem[];
+  /** Whether the problems leave no element to make. */
+  readonly isUnusable: boolean;
+}
+
+/** What the user has chosen for a list, in the paste dialog or with `--apply`. */
+export interface ListChoices {
+  /** The meaning of columns, by their position from 0. `null` turns one off. */
+  readonly columns?: Readonly<Record<number, TableField | null>>;
+  /** False by default, because a guessed location can turn the verdict. */
+  readonly mergedPlaces?: boolean;
+  /** True by default. */
+  readonly mergedRoles?: boolean;
+  /** Whether the user has seen the guessed roles and zones, and accepts them. */
+  readonly confirmed?: boolean;
+}
+
+export interface TypedList {
+  /** With the chosen columns. A list without roles gets a last column with those of its names. */
+  readonly table: Table;
+  readonly choices: ListChoices;
+  readonly rows: readonly ListRow[];
+  /** Rows and headings that were not used or needed a guess. */
+  readonly doubts: readonly { readonly kind: LeftOutKind; readonly about: string }[];
+}

@@ -1,0 +1,210 @@
+import { addressesInCell } from '../../../design/commands/table/cell-addresses.ts';
+import type { Table } from '../../../design/commands/table/column-fields.ts';
+import { balancerInRows } from '../../../design/commands/table/device-rows.ts';
+import type {
+  TypedList,
+  ListChoices,
+  ListRow,
+  RowProblem,
+} from '../../../design/commands/table/list-row.ts';
+import {
+  cellsAbove,
+  cellsOfRow,
+  isOfHosts,
+  type Cells,
+} from '../../../design/commands/table/merged-cells.ts';
+import { isOwnTable } from '../../../design/commands/table/read-table.ts';
+import {
+  placeFields,
+  readRoles,
+  type RowRole,
+  type TableField,
+} from '../../../design/commands/table/words.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import { canonicalIp, ipFamily } from '../../../design/model/ip.ts';
+import type { LeftOutKind } from '../../../design/model/left-out.ts';
+import {
+  localizedTexts,
+  message,
+  type Localized,
+  type MessageData,
+} from '../../../design/model/message.ts';
+import {
+  componentKinds,
+  endpointKinds,
+  limits,
+  type Topology,
+} from '../../../design/model/topology.ts';
+import { readPort } from '../kubernetes/kubernetes-values.ts';
+import { hostRoleOfName, isOutsideRole, roleOfName } from '../text/role-of-name.ts';
+
+const texts = localizedTexts({
+  noRowName: 'Enter a name.',
+  comment: 'A row that begins with # is a comment.',
+  longName: 'This is too long. The limit is {limit} characters.',
+  noRole: '{word} is not a role. Use master, etcd, load balancer, worker, host, zone, rack or VIP.',
+  mixedRoles: 'A failure domain or endpoint needs a separate row, without other roles.',
+  noAddress: '{word} is not an IP address. Write it as 10.0.1.11, without prefix length.',
+  oneAddress: 'An endpoint can have only one address.',
+  noPort: '{word} is not a port. Use a whole number from 1 to 65535.',
+});
+
+/**
+ * Turns the cells of a table into typed rows with their problems. Every way of a list into a design
+ * begins here.
+ * @param design the design that the rows edit. Its elements take no guessed values.
+ */
+export function readList(given: Table, choices: ListChoices = {}, design?: Topology): TypedList {
+  const { columns = {}, mergedPlaces = false, mergedRoles = true } = choices;
+  const chosen = Object.values(columns);
+  const fields = given.fields.map((field, at) =>
+    at in columns || chosen.includes(field) ? (columns[at] ?? null) : field,
+  );
+  const merged = [...(mergedPlaces ? placeFields : []), ...(mergedRoles ? ['role' as const] : [])];
+  const above = cellsAbove(given.rows, fields, isOwnTable(given) ? [] : merged);
+  // Chinese keyboards also write full-width letters.
+  const all = given.rows.map((row) =>
+    cellsOfRow(
+      row.map((cell) => cell.normalize('NFKC')),
+      fields,
+    ),
+  );
+  const { hosts = [], components = [], endpoints = [] } = design ?? {};
+  const rolesOn = groupBy(components, ({ host }) => host);
+  const known = new Set([...hosts, ...endpoints].map(({ name }) => name.toLowerCase()));
+  const withRole = new Set([
+    ...[...hosts.filter(({ id }) => rolesOn.has(id)), ...endpoints].map(({ name }) =>
+      name.toLowerCase(),
+    ),
+    ...all.filter(({ role }) => role).map(keyOf),
+  ]);
+  // `node-1` is only a worker beside hosts that are masters.
+  const hasMasters =
+    components.some(({ kind }) => kind === 'control-plane') ||
+    all.some(({ name = '', role = '' }) =>
+      [...(rolesInCell(role) ?? []), roleOfName(role || name)].includes('control-plane'),
+    );
+  // If a name contradicts the role that the user has drawn, the other names mean nothing either.
+  const listed = new Set(all.map(keyOf));
+  const contradicts = hosts.some(({ id, name }) => {
+    const role = listed.has(name.toLowerCase()) && hostRoleOfName(name);
+    return role && rolesOn.get(id)?.every(({ kind }) => kind !== role);
+  });
+  const byName = all.map((cells) =>
+    hasMasters && !contradicts && !withRole.has(keyOf(cells)) ? roleWordOf(cells.name) : undefined,
+  );
+  const devices = balancerInRows(all)?.devices ?? [];
+  const rows = all.map((cells, at) => {
+    const roles = rolesInCell(cells.role ?? '') ?? [];
+    const isPlaced = roles.every((each) => isOfHosts(each)) || devices.includes(cells);
+    const taken = isPlaced && !known.has(keyOf(cells)) ? above[at] : {};
+    known.add(keyOf(cells));
+    const role = columns[fields.length] === null ? undefined : byName[at];
+    return readRow(cells, taken ?? {}, role, isCommentedOut(given.rows[at] ?? []));
+  });
+  const doubts = rows.flatMap((row, at) => {
+    const kind = doubtOf(row, all[at]?.role === '' && !withRole.has(keyOf(row.cells)));
+    const about =
+      (row.name || row.cells.address)?.replace(/^#+ */, '') || row.cells.role || `#${at + 1}`;
+    return kind === undefined ? [] : { kind, about };
+  });
+  // Only from three zones on can a wrong guess make a design survive more than it does.
+  const { unread = [], guessedZones = [] } = given;
+  for (const about of unread) doubts.push({ kind: 'row', about });
+  for (const about of guessedZones[2] ? guessedZones : [])
+    doubts.push({ kind: 'guessed-zone', about });
+  if (!fields.includes('role') && byName.some(Boolean))
+    fields.push(rows.some(({ filled }) => filled.role) ? 'role' : null);
+  return { table: { ...given, fields }, choices, rows, doubts };
+}
+
+/** The doubts that make a design incomplete. */
+export function openDoubts({ doubts, choices }: TypedList): TypedList['doubts'] {
+  return doubts.filter(({ kind }) => !(choices.confirmed && kind.startsWith('guessed-')));
+}
+
+const keyOf = ({ host, name, address = '' }: Cells): string =>
+  (host || name || address).toLowerCase();
+
+function roleWordOf(name = ''): string | undefined {
+  return roleOfName(name) === 'vip'
+    ? 'vip'
+    : hostRoleOfName(name)?.replace('control-plane', 'master');
+}
+
+/** The roles in a cell such as `Master 2`. A bastion is a plain host. Undefined for an unknown word. */
+function rolesInCell(cell: string): readonly RowRole[] | undefined {
+  const read = readRoles(cell.replace(/[ #-]{1,2}\d{1,3}$/, ''));
+  if (read.ok) return read.roles;
+  return isOutsideRole(cell) ? ['host'] : undefined;
+}
+
+function doubtOf(row: ListRow, lacksRole: boolean): LeftOutKind | undefined {
+  const { name, roles, guessedFrom } = row;
+  if (row.isUnusable) return 'row';
+  if (lacksRole && guessedFrom !== 'above')
+    return isOutsideRole(name) || roleOfName(name) === 'vip' ? undefined : 'empty-role';
+  // An “old worker” changes no verdict, but an empty cell below a worker may be that of a master.
+  const matters =
+    guessedFrom === 'above' || (guessedFrom === 'phrase' && roles.join() !== 'worker');
+  return matters && !roles.some((role) => role === 'host' || role === roleOfName(name))
+    ? 'guessed-role'
+    : undefined;
+}
+
+/** `#m4,10.0.0.4` is a comment, but `#4` is the number of a row. */
+function isCommentedOut(row: readonly string[]): boolean {
+  const hasAddress = row.some((cell) => canonicalIp(cell.replace(/^#+ */, '')) !== undefined);
+  return hasAddress && /^#+ *(?:\p{L}|\d{1,3}\.\d)/u.test(row[0] ?? '');
+}
+
+function readRow(
+  own: Cells,
+  above: Cells,
+  byName: string | undefined,
+  isComment: boolean,
+): ListRow {
+  const filled = { ...(byName && { role: byName }), ...above };
+  const cells = { ...own, ...filled };
+  const { name = '', host = '', role = '', address = '', port = '' } = cells;
+  const problems: RowProblem[] = [];
+  const wrong = (field: TableField, text: Localized, data?: MessageData) =>
+    problems.push({ field, message: message(text, data) });
+  const long = Object.entries(cells).filter(([, cell]) => cell.length > limits.name);
+  for (const [field] of long) wrong(field as TableField, texts.longName, { limit: limits.name });
+  if (isComment) wrong('name', texts.comment);
+  else if (cells.name === '') wrong('name', texts.noRowName);
+
+  const stated = rolesInCell(role);
+  const guesses = { phrase: roleOfName(role), name: hostRoleOfName(name) };
+  const source = guesses.phrase ? 'phrase' : 'name';
+  const roles = stated ?? rolesInCell(guesses[source] ?? '') ?? [];
+  const isUnknown = stated === undefined && roles.length === 0;
+  const reading = readRoles(role);
+  if (isUnknown && !reading.ok) wrong('role', texts.noRole, { word: reading.word });
+  if (roles.length > 1 && !roles.every((each) => ['host', ...componentKinds].includes(each)))
+    wrong('role', texts.mixedRoles);
+
+  // Tools that ask the guest also print its link-local address, and that of its pod network.
+  const parts = addressesInCell(address).filter(
+    (each, _, all) => all.length === 1 || !/^fe80:|^10\.244\.\d+\.[01]$/i.test(each),
+  );
+  const addresses = parts.filter((each) => roles.includes('cloud-lb') || ipFamily(each));
+  const word = parts.find((each) => !addresses.includes(each));
+  if (word !== undefined) wrong('address', texts.noAddress, { word });
+  else if (addresses.length > 1 && endpointKinds.some((kind) => roles.includes(kind)))
+    wrong('address', texts.oneAddress);
+  if (port !== '' && readPort(port) === undefined) wrong('port', texts.noPort, { word: port });
+  const isGuess = byName !== undefined || (stated === undefined && !isUnknown);
+  return {
+    name,
+    roles,
+    host,
+    addresses,
+    cells,
+    filled,
+    problems,
+    guessedFrom: above.role ? 'above' : isGuess ? (byName ? 'name' : source) : undefined,
+    isUnusable: isComment || isUnknown || long.length > 0 || name + address === '',
+  };
+}

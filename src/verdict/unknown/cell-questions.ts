@@ -1,0 +1,186 @@
+import type { DesignDraft } from '../../design/commands/draft.ts';
+import { placeFields } from '../../design/commands/table/words.ts';
+import { apiComponents } from '../../design/graph/domains.ts';
+import {
+  domainChain,
+  failureTolerance,
+  votersOf,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
+import { groupBy } from '../../design/model/group-by.ts';
+import { joinWithAnd } from '../../design/model/join-list.ts';
+import { isSameLocation, locationKey } from '../../design/model/location-name.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import type { Host } from '../../design/model/topology.ts';
+import { cellFacts, listedUnknown, type UnknownFact } from '../../design/model/unknown.ts';
+import type { Definition } from './definition.ts';
+
+type PlaceKind = (typeof placeFields)[number];
+
+interface OpenCell {
+  readonly host: Host;
+  readonly column: string;
+  readonly cell: string;
+}
+
+const kindAnswers = localizedTexts({
+  hypervisor: 'Hypervisors',
+  rack: 'Racks',
+  zone: 'Zones',
+});
+
+/** Whether an entry of `checks.unknown` belongs to a question. Only `column` has one for each column. */
+const belongsTo = ({ fact, column }: UnknownFact, entry: { fact: string; column?: unknown }) =>
+  entry.fact === fact && (column === undefined || entry.column === column);
+
+function cellsOf(index: TopologyIndex, question: UnknownFact): OpenCell[] {
+  return listedUnknown(index.topology).flatMap((entry) => {
+    const { element = '', column = '', cell = '' } = entry;
+    const host = index.hosts.get(element);
+    if (host === undefined || cell === '' || !belongsTo(question, entry)) return [];
+    const isFilled = entry.fact === 'merged-cells' && locationOf(index, host, column) !== undefined;
+    return isFilled ? [] : { host, column, cell };
+  });
+}
+
+const locationOf = (index: TopologyIndex, host: Host, kind: string) =>
+  domainChain(index, host.failureDomain).find((each) => each.kind === kind);
+
+/** Whether etcd as drawn needs one of these hosts. The best case of an assumed etcd would hide that. */
+function breakQuorum(index: TopologyIndex, hosts: readonly Host[]): boolean {
+  return index.topology.etcdClusters.some((cluster) => {
+    const voters = votersOf(index, cluster);
+    const lost = voters.filter(({ host }) => hosts.some(({ id }) => id === host));
+    return voters.length > 2 && lost.length > failureTolerance(voters.length);
+  });
+}
+
+/**
+ * The questions about the cells of a list whose answer can change the verdict. It returns one column
+ * at a time, because an answer often settles the others.
+ */
+export function decisiveCells(
+  index: TopologyIndex,
+  areFatalTogether: (hosts: readonly Host[]) => boolean,
+): UnknownFact[] {
+  const entries = listedUnknown(index.topology);
+  const ofApi = new Set(apiComponents(index).map(({ host }) => host));
+  const decides = (question: UnknownFact): boolean => {
+    const cells = cellsOf(index, question).filter(({ host }) => ofApi.has(host.id));
+    if (question.fact !== 'column') return cells.length > 0;
+    const groups = [...groupBy(cells, ({ cell }) => locationKey(cell)).values()];
+    // With its first locations, a verdict also says whether the API survives their loss.
+    if (groups.length > 1 && cells.every(({ host }) => !host.failureDomain)) return true;
+    return groups.some((group) => {
+      const hosts = group.map(({ host }) => host);
+      const machines = new Set(hosts.map((host) => locationOf(index, host, 'hypervisor') ?? host));
+      return machines.size > 1 && (breakQuorum(index, hosts) || areFatalTogether(hosts));
+    });
+  };
+  return cellFacts.flatMap((fact) => {
+    const columns = new Set(entries.flatMap((each) => (each.fact === fact && each.column) || []));
+    const questions = Array.from(columns, (column) => ({
+      fact,
+      ...(fact === 'column' && { column }),
+    }));
+    return questions.find(decides) ?? [];
+  });
+}
+
+/** Asks what an unused column, an empty location or an unusual state of a list means. */
+export function cellQuestion(index: TopologyIndex, question: UnknownFact): Definition | undefined {
+  const cells = cellsOf(index, question);
+  if (cells[0] === undefined) return undefined;
+  const hosts = [...new Set(cells.map(({ host }) => host))];
+  const values = [...new Set(cells.map(({ cell }) => cell))];
+  const data = {
+    column: cells[0].column,
+    names: joinWithAnd(hosts.map(({ name }) => name)),
+    count: hosts.length,
+    values: values.length > 3 ? [...values.slice(0, 3), '…'] : values,
+  };
+  const answer = (edit?: (draft: DesignDraft) => void) => (draft: DesignDraft) => {
+    const left = index.topology.checks.unknown?.filter((each) => !belongsTo(question, each)) ?? [];
+    const patch = { unknown: left.length > 0 ? left : undefined };
+    draft.run({ type: 'update-settings', part: 'checks', patch });
+    edit?.(draft);
+  };
+  if (question.fact === 'in-service')
+    return {
+      question: { en: 'The list says “{values}”. {count|Is|Are} {names} in service?' },
+      condition: { en: '{names} {count|is|are} in service' },
+      data,
+      yes: [{ en: 'In service' }, answer()],
+      no: [
+        { en: 'Not part of the cluster' },
+        answer((draft) => draft.run({ type: 'remove', ids: hosts.map(({ id }) => id) })),
+      ],
+    };
+  if (question.fact === 'merged-cells')
+    return {
+      question: { en: 'Are the empty locations of the list merged cells?' },
+      condition: { en: 'the empty locations are not merged cells' },
+      data,
+      yes: [
+        { en: 'Take the location above' },
+        answer((draft) => {
+          for (const kind of placeFields)
+            placeHosts(
+              draft,
+              kind,
+              cells.filter(({ column }) => column === kind),
+            );
+        }),
+      ],
+      no: [{ en: 'Leave them empty' }, answer()],
+    };
+  return {
+    question: { en: 'What is in the column “{column}” ({values})?' },
+    condition: { en: 'the column “{column}” has no locations' },
+    data,
+    yes: [{ en: 'No locations' }, answer()],
+    further: () =>
+      kindsByLikelihood(values).map((kind) => [
+        message(kindAnswers[kind]),
+        answer((draft) => placeHosts(draft, kind, cells)),
+      ]),
+  };
+}
+
+/** The verdict line has a button only for the first kind: `R12` is a rack, and `Leeds` a zone. */
+function kindsByLikelihood(values: readonly string[]): readonly (keyof typeof kindAnswers)[] {
+  if (values.every((each) => /^[a-z]?\d+$/i.test(each))) return ['rack', 'hypervisor', 'zone'];
+  return values.every((each) => /\d/.test(each))
+    ? ['hypervisor', 'rack', 'zone']
+    : ['zone', 'hypervisor', 'rack'];
+}
+
+/**
+ * Puts each host into the location that its cell names, between the locations that it has. It refuses
+ * the draft if a host is in another location of this kind.
+ */
+function placeHosts(draft: DesignDraft, kind: PlaceKind, cells: readonly OpenCell[]): void {
+  const outerKinds: readonly string[] = placeFields.slice(0, placeFields.indexOf(kind));
+  const alike = groupBy(
+    cells,
+    ({ host, cell }) => `${draft.index.hosts.get(host.id)?.failureDomain} ${locationKey(cell)}`,
+  );
+  for (const group of alike.values()) {
+    const [{ host, cell: name }] = group;
+    const { index } = draft;
+    const chain = domainChain(index, index.hosts.get(host.id)?.failureDomain);
+    if (chain.some((each) => each.kind === kind && !isSameLocation(each.name, name)))
+      draft.refuse();
+    if (chain.some((each) => each.kind === kind)) continue;
+    const parent = chain.find((each) => outerKinds.includes(each.kind))?.id;
+    const id =
+      index.topology.failureDomains.find(
+        (each) => each.kind === kind && each.parent === parent && isSameLocation(each.name, name),
+      )?.id ?? draft.create({ type: 'add-failure-domain', kind, name, ...(parent && { parent }) });
+    const inner = chain.find((each) => each.parent === parent);
+    if (inner) draft.run({ type: 'move-failure-domain', domain: inner.id, parent: id });
+    else
+      for (const each of group)
+        draft.run({ type: 'move-host', host: each.host.id, failureDomain: id });
+  }
+}
