@@ -38,3 +38,7 @@ export function installedHosts(design: Topology): SimulatedHosts {
   saidWith(0, hosts.setup());
   return hosts;
 }
+
+/** The number of the first step of `setup.sh` whose title has these words. */
+export const stepWithTitle = (hosts: SimulatedHosts, title: string): string =>
+  hosts.steps.find((step) => step.title.includes(title))?.number ?? '';

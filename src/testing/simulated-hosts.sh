@@ -66,7 +66,7 @@ case $self in
     sleep) [ "$1" != 5 ] || kill "$PPID" ;;
     timeout) shift && exec "$@" ;;
     bash | nft) ;;
-    uname) echo "$host" ;;
+    uname) if has hostname; then cat "$here/hostname"; else echo "$host"; fi ;;
     flock) [ "$1" != -n ] && rm -f "$3" ;;
     # A script from the input is known by its text. Only those of the runner run.
     script)

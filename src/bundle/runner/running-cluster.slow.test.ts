@@ -7,6 +7,7 @@ import {
   installedHosts,
   saidWith,
   shopDesign,
+  stepWithTitle,
   watchedHosts,
   type SimulatedHosts,
 } from '../../testing/simulated-cluster.ts';
@@ -15,8 +16,6 @@ const yes = { input: 'yes\n' };
 const named = { input: 'shop\n' };
 const allFiles = (hosts: SimulatedHosts) =>
   hosts.site.hosts.flatMap(({ name }) => hosts.filesOn(name));
-const stepOf = (hosts: SimulatedHosts, title: string): string =>
-  hosts.steps.find((step) => step.title.includes(title))?.number ?? '';
 
 function edited(design: Topology, edit: (design: Topology) => unknown): Topology {
   edit(design);
@@ -44,7 +43,7 @@ it('names a wrong address, and installs a design that was corrected halfway', ()
   hosts.happen('lb-2/off');
   expect(saidWith(1, hosts.setup())).toContain('Check that lb-2 is running, and that its address');
   hosts.forget('lb-2/off');
-  saidWith(0, hosts.setup(['--to', stepOf(hosts, 'Load balancers')]));
+  saidWith(0, hosts.setup(['--to', stepWithTitle(hosts, 'Load balancers')]));
   hosts.exportDesign(shopDesign(2, 0));
   saidWith(0, hosts.setup());
   expect(hosts.read('lb-2/etc/haproxy/haproxy.cfg')).toContain('10.0.0.22');
@@ -77,7 +76,7 @@ it('brings back reinstalled hosts, and masters only after asking and with a quor
 
   for (const name of ['master-1', 'master-2', 'master-3']) hosts.wipe(name);
   const files = allFiles(hosts);
-  for (const words of [[], ['--from', stepOf(hosts, 'First master')]]) {
+  for (const words of [[], ['--from', stepWithTitle(hosts, 'First master')]]) {
     expect(saidWith(1, hosts.setup(words, yes))).toContain('the restore in RUNBOOK.md');
   }
   expect(allFiles(hosts)).toEqual(files);
@@ -85,7 +84,7 @@ it('brings back reinstalled hosts, and masters only after asking and with a quor
 
 it('leaves an external etcd with data alone, also if no master is left', () => {
   const hosts = installedHosts(shopDesign(1, 0, true));
-  expect(saidWith(1, hosts.setup(['--undo', stepOf(hosts, 'External')], named))).toContain(
+  expect(saidWith(1, hosts.setup(['--undo', stepWithTitle(hosts, 'External')], named))).toContain(
     'needs this step',
   );
   hosts.wipe('etcd-1');
@@ -99,7 +98,7 @@ it('leaves an external etcd with data alone, also if no master is left', () => {
 it('finishes after kubeadm has failed halfway, and waits for one that still runs', () => {
   const hosts = watchedHosts(shopDesign(2, 1));
   for (const name of ['master-1', 'master-2', 'worker-1']) hosts.happen(`${name}/fails`);
-  const first = stepOf(hosts, 'First master');
+  const first = stepWithTitle(hosts, 'First master');
   saidWith(1, hosts.setup());
   expect(saidWith(1, hosts.setup())).toContain(`--undo ${first}`);
   saidWith(0, hosts.setup(['--undo', first], named));
@@ -189,7 +188,7 @@ it('rolls steps back and does them again, in the same cluster', () => {
   const hosts = installedHosts(shopDesign(3, 2));
   const authority = hosts.read('cluster/api');
   for (const title of ['Workers', 'Add master', 'First master', 'Load balancers', 'Backup']) {
-    const number = stepOf(hosts, title);
+    const number = stepWithTitle(hosts, title);
     const before = allFiles(hosts);
     saidWith(3, hosts.setup(['--undo', number], yes));
     expect(allFiles(hosts)).toEqual(before);
@@ -198,7 +197,7 @@ it('rolls steps back and does them again, in the same cluster', () => {
     saidWith(0, hosts.setup());
   }
   hosts.wipe('master-3');
-  saidWith(1, hosts.setup(['--undo', stepOf(hosts, 'master-2')], named));
+  saidWith(1, hosts.setup(['--undo', stepWithTitle(hosts, 'master-2')], named));
   saidWith(0, hosts.setup([], yes));
   expect(hosts.read('cluster/api')).toBe(authority);
 });

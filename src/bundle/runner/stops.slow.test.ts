@@ -1,0 +1,173 @@
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import {
+  changeSituations,
+  setupSituations,
+  type RunnerSituation,
+} from '../../testing/runner-situations.ts';
+import {
+  saidWith,
+  shopDesign,
+  stepWithTitle,
+  type SimulatedHosts,
+} from '../../testing/simulated-cluster.ts';
+import { simulatedHosts } from '../../testing/simulated-hosts.ts';
+import { runnerParts, runnerSource } from './runner-files.ts';
+
+/**
+ * How each script ends in each situation and mode: its exit status, and the first text of its stop.
+ * The first mode has no option. `3 otherName` means that no guard came before the question for the
+ * cluster's name, which the test leaves unanswered.
+ */
+const stops = {
+  setup: `
+situation             |                 | --from N        | --check 0       | --check N       | --undo N         | --reset         | --adopt
+healthy cluster       | 0               | 0               | 0               | 0               | 3 otherName      | 3 otherName     | 3 otherName
+bare hosts            | 0               | 1 noCluster     | 0               | 1               | 1 nothingMarked  | 0               | 1 nothingToAdopt
+unknown option        | 2 unknownOption | 2 unknownOption | 2 unknownOption | 2 unknownOption | 2 unknownOption  | 2 unknownOption | 2 unknownOption
+design with errors    | 2 correct       | 2 correct       | 2 correct       | 2 correct       | 2 correct        | 2 correct       | 2 correct
+draft                 | 2 enter         | 2 enter         | 2 enter         | 2 enter         | 2 enter          | 2 enter         | 2 enter
+second start          | 2 running       | 2 running       | 2 running       | 2 running       | 2 running        | 2 running       | 2 running
+interrupted           | 1 interrupted   | 1 interrupted   | 1 interrupted   | 1 interrupted   | 1 interrupted    | 1 interrupted   | 1 interrupted
+kubeadm never ends    | 1 busy          | 1 busy          | 1 busy          | 0               | 1 busy           | 1 busy          | 1 busy
+silent host           | 1 goOn          | 1 goOn          | 1 goOn          | 0               | 1 goOn           | 1 goOn          | 1 goOn
+other host name       | 1 unchanged     | 1 unchanged     | 1 unchanged     | 0               | 1 unchanged      | 1 unchanged     | 1 unchanged
+foreign host          | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign        | 3 otherName     | 1 foreign
+unmarked host         | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign        | 3 otherName     | 3 otherName
+two authorities       | 1 twoClusters   | 1 twoClusters   | 1 twoClusters   | 0               | 1 twoClusters    | 1 twoClusters   | 1 twoClusters
+no quorum             | 1 noQuorum      | 1 noQuorum      | 1 noQuorum      | 1               | 1 undoLastMaster | 3 otherName     | 1 noQuorum
+no master is ready    | 1 noQuorum      | 1 noQuorum      | 1 noQuorum      | 1               | 1 undoLastMaster | 3 otherName     | 1 noQuorum
+damaged node          | 1 damaged       | 1 damaged       | 1 damaged       | 0               | 3 otherName      | 3 otherName     | 1 damaged
+unreadable journal    | 1 noProgress    | 1 noProgress    | 1 noProgress    | 0               | 3 otherName      | 3 otherName     | 3 otherName
+plan under way        | 2 planUnderWay  | 2 planUnderWay  | 2 planUnderWay  | 0               | 3 otherName      | 3 otherName     | 3 otherName
+no record             | 2 noRecord      | 2 noRecord      | 2 noRecord      | 0               | 3 otherName      | 3 otherName     | 3 otherName
+other version         | 2 otherVersion  | 2 otherVersion  | 2 otherVersion  | 0               | 3 otherName      | 3 otherName     | 2 otherVersion
+other endpoint        | 2 otherEndpoint | 2 otherEndpoint | 2 otherEndpoint | 0               | 3 otherName      | 3 otherName     | 2 otherEndpoint
+design lacks a host   | 2 needsPlan     | 2 needsPlan     | 2 needsPlan     | 0               | 2 needsPlan      | 2 resetOther    | 3 otherName
+lost node is back     | 1 returned      | 1 returned      | 1 returned      | 0               | 3 otherName      | 3 otherName     | 3 otherName
+sick master, new node | 1 sickMaster    | 1 sickMaster    | 0               | 1               | 1 sickMaster     | 3 otherName     | 2 adoptIncomplete
+failed init           | 1 failedInit    | 1 failedInit    | 1 failedInit    | 1               | 3 otherName      | 3 otherName     | 1 failedInit
+cluster appears       | 1 appeared      | 1 appeared      | 0               | 1               | 1 nothingMarked  | 0               | 1 nothingToAdopt
+step fails            | 1 goOn          | 1 goOn          | 0               | 1               | 1 goOn           | 0               | 1 goOn
+etcd in use           | 0               | 0               | 0               | 0               | 1 undoInUse      | 3 otherName     | 3 otherName
+etcd lost its data    | 1 lostMember    | 1 lostMember    | 1 lostMember    | 0               | 3 otherName      | 3 otherName     | 2 adoptIncomplete
+empty etcd differs    | 2 etcdDiffers   | 2 etcdDiffers   | 2 etcdDiffers   | 1               | 3 otherName      | 3 otherName     | 3 otherName`,
+  change: `
+situation           |                 | --from 2        | --check 2     | --undo 2
+new plan            | 0               | 0               | 1             | 2 undoOrder
+after step 2        | 0               | 0               | 0             | 3 otherName
+unknown option      | 2 unknownOption | 2 unknownOption | 2 standsAlone | 2 standsAlone
+plan with errors    | 2 correct       | 2 correct       | 2 correct     | 2 correct
+interrupted         | 1 interrupted   | 1 interrupted   | 1 interrupted | 1 interrupted
+silent masters      | 1 noProgress    | 1 noProgress    | 1             | 1 noProgress
+read-only masters   | 1 notNoted      | 1 notNoted      | 1             | 2 undoOrder
+other start         | 3 otherName     | 3 otherName     | 1             | 2 undoOrder
+lost host runs      | 1 stillRuns     | 1 stillRuns     | 1             | 2 undoOrder
+new host is in use  | 3 otherName     | 3 otherName     | 1             | 2 undoOrder
+setup.sh followed   | 2 overtaken     | 3 otherName     | 0             | 2 overtaken
+other plan followed | 2 overtaken     | 0               | 0             | 2 overtaken
+step asks           | 3 declined      | 3 declined      | 1             | 2 undoOrder
+task for a person   | 3               | 3               | 1             | 2 undoOrder
+first look fails    | 1 goOn          | 0               | 1             | 2 undoOrder
+step fails          | 1 goOn          | 1 goOn          | 1             | 2 undoOrder
+change is gone      | 1 noLonger      | 0               | 1             | 3 otherName
+no rollback         | 0               | 0               | 0             | 3 undoByHand
+useless rollback    | 0               | 0               | 0             | 3 stillPasses`,
+};
+
+const allStops: string[] = [];
+const reachedStops = new Set<string>();
+
+/** The runner, in which each stop first prints its place, because several stops have the same text. */
+const tracedRunner = [...new Set(Object.values(runnerParts).flat())]
+  .filter((name) => name !== 'texts')
+  .map((name) => {
+    const lines = runnerSource(name).map((line, at) =>
+      line.replaceAll(/\b(?:stop|exit)(?= [1-9])/g, (_, column: number) => {
+        allStops.push(`${name}.sh:${at + 2}:${column}`);
+        return `traced_stop ${allStops.at(-1)}`;
+      }),
+    );
+    const trace = 'traced_stop() { echo "stopped at $1 ${3:-}"; shift; stop "$@"; }';
+    return { name, content: [trace, ...lines].join('\n') };
+  });
+
+/** Saves the hosts and the bundle under a name. Returns a function that restores them. */
+function saveState({ folder }: SimulatedHosts, name: string): () => void {
+  const copyState = (from: string, to: string): void => {
+    for (const part of ['hosts', 'bundle']) {
+      const target = path.join(folder, '..', to, part);
+      rmSync(target, { recursive: true, force: true });
+      cpSync(path.join(folder, '..', from, part), target, { recursive: true });
+    }
+  };
+  copyState('.', name);
+  return () => copyState(name, '.');
+}
+
+const started = new Map<RunnerSituation['start'], { hosts: SimulatedHosts; restore: () => void }>();
+afterAll(() => {
+  for (const { hosts } of started.values()) hosts.remove();
+});
+
+/** Installs each cluster only once, because that takes longer than a whole row. */
+function hostsAt(start: RunnerSituation['start']): SimulatedHosts {
+  const known = started.get(start);
+  known?.restore();
+  if (known !== undefined) return known.hosts;
+  const hosts = simulatedHosts(start === 'external' ? shopDesign(1, 1, true) : shopDesign(2, 1));
+  if (start !== 'bare') saidWith(0, hosts.setup());
+  started.set(start, { hosts, restore: saveState(hosts, 'start') });
+  return hosts;
+}
+
+function endsOf(kind: string, situation: RunnerSituation, modes: readonly string[]): string[] {
+  const { start, arrange, step = 'Workers', options = '', input = '', stopsHalfway } = situation;
+  const hosts = hostsAt(start);
+  arrange?.(hosts);
+  for (const { name, content } of tracedRunner)
+    writeFileSync(path.join(hosts.folder, `runner/${name}.sh`), content);
+  const restore = saveState(hosts, 'arranged');
+  const allFiles = () => hosts.site.hosts.flatMap(({ name }) => hosts.filesOn(name));
+  const before = allFiles().join();
+  return modes.map((mode) => {
+    const words = mode.replace('N', stepWithTitle(hosts, step));
+    const { status, said } = hosts.run(`sh bundle/${kind}.sh ${words} ${options}`, { input });
+    const [, place = '', text = ''] = /^stopped at (\S+) (\w*)$/m.exec(said) ?? [];
+    reachedStops.add(place);
+    const isChanged = allFiles().join() !== before;
+    const harm = hosts.read('harm');
+    if (isChanged || stopsHalfway) restore();
+    const isTooLate = isChanged && status !== 0 && !stopsHalfway;
+    return [`${status}`, text, isTooLate && 'after a change', harm].filter(Boolean).join(' ');
+  });
+}
+
+describe.each([
+  ['setup', setupSituations],
+  ['change', changeSituations],
+] as const)('%s.sh', (kind, situations) => {
+  const [[, ...modes] = [], ...rows] = stops[kind]
+    .trim()
+    .split('\n')
+    .map((line) => line.split('|').map((cell) => cell.trim()));
+
+  it('has a row for each situation, and a column for each action', () => {
+    expect(rows.map(([name]) => name)).toEqual(Object.keys(situations));
+    const code = runnerParts[kind].flatMap(runnerSource).join('\n');
+    const actions = / actions='([^']*)'/.exec(code)?.[1]?.split(' ') ?? [];
+    expect(new Set(modes.map((mode) => mode.split(' ')[0]))).toEqual(
+      new Set(['', '--from', ...actions]),
+    );
+  });
+
+  it.for(rows)('%s', ([name = '', ...ends]) => {
+    expect(endsOf(kind, situations[name] ?? {}, modes)).toEqual(ends);
+  });
+});
+
+it('has reached every stop of the runner', () => {
+  expect(allStops).not.toEqual([]);
+  expect(allStops.filter((place) => !reachedStops.has(place))).toEqual([]);
+});

@@ -1,0 +1,213 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { stepScriptFiles, type StepScript } from '../bundle/runner/step-script.ts';
+import { byHand, stepCommands, type Step } from '../bundle/shell/step.ts';
+import { verbatim } from '../design/model/message.ts';
+import { saidWith, shopDesign, type SimulatedHosts } from './simulated-cluster.ts';
+
+/** A state of the hosts and of the bundle, in which `stops.slow.test.ts` starts a script. */
+export interface RunnerSituation {
+  /** The hosts before `arrange`. By default, two masters with stacked etcd and a worker run. */
+  readonly start?: 'bare' | 'external';
+  readonly arrange?: (hosts: SimulatedHosts) => unknown;
+  /** Words from the title of the step that `--from`, `--check` and `--undo` get. */
+  readonly step?: string;
+  readonly options?: string;
+  readonly input?: string;
+  /** Whether the script may change hosts before it stops. */
+  readonly stopsHalfway?: true;
+}
+
+const withFile = (file: string, content?: string): RunnerSituation => ({
+  arrange: (hosts) => hosts.happen(file, content),
+});
+const withoutFiles = (...files: string[]): RunnerSituation => ({
+  arrange: (hosts) => files.map(hosts.forget),
+});
+
+function editScript({ folder }: SimulatedHosts, name: string, edit: (text: string) => string) {
+  const file = path.join(folder, name);
+  writeFileSync(file, edit(readFileSync(file, 'utf8')));
+}
+
+const beforeMain = (lines: string): RunnerSituation => ({
+  arrange: (hosts) =>
+    editScript(hosts, 'setup.sh', (text) => text.replace(/^main /m, () => `${lines}\nmain `)),
+});
+
+/** Runs a command whenever the script calls `on`, so that something happens during a run. */
+const duringRun = (command: string): RunnerSituation => ({
+  arrange: (hosts) => editScript(hosts, 'on', (text) => text.replace('\n', () => `\n${command}\n`)),
+  stopsHalfway: true,
+});
+
+const interrupted = duringRun('kill -TERM "$(cat private/running)"');
+
+export const setupSituations: Readonly<Record<string, RunnerSituation>> = {
+  'healthy cluster': {},
+  'bare hosts': { start: 'bare', stopsHalfway: true },
+  'unknown option': { options: '--force' },
+  'design with errors': beforeMain('errors=some'),
+  draft: beforeMain('examples=some'),
+  'second start': beforeMain('echo $$ >private/running'),
+  interrupted,
+  'kubeadm never ends': duringRun(
+    'mkdir -p "$HOSTS/lb-1/run"; : >"$HOSTS/lb-1/run/kubeadm-join.lock"',
+  ),
+  'silent host': withFile('lb-2/off'),
+  'other host name': withFile('lb-2/hostname', 'db-1\n'),
+  'foreign host': withFile('worker-1/etc/quorate/cluster', 'other\n'),
+  'unmarked host': withoutFiles('worker-1/etc/quorate'),
+  'two authorities': withFile('worker-1/etc/kubernetes/pki/ca.crt', 'BEGIN other'),
+  'no quorum': { arrange: (hosts) => hosts.wipe('master-2'), step: 'First master' },
+  'no master is ready': { ...withoutFiles('cluster/api'), step: 'Add master' },
+  'damaged node': withoutFiles('master-2/etc/kubernetes/kubelet.conf'),
+  'unreadable journal': duringRun('case $* in *journal*) exit 255 ;; esac'),
+  'plan under way': withFile('master-2/etc/quorate/progress', '7 2 passed\n'),
+  'no record': withoutFiles('master-1/etc/quorate/settings', 'master-2/etc/quorate/settings'),
+  'other version': withFile('master-2/etc/release', 'v1.20.0\n'),
+  'other endpoint': withFile(
+    'master-2/etc/kubernetes/kubeadm/init.yaml',
+    'controlPlaneEndpoint: other:6443\n',
+  ),
+  'design lacks a host': {
+    arrange: (hosts) => hosts.exportDesign(shopDesign(2, 0)),
+    step: 'First master',
+  },
+  'lost node is back': {
+    arrange: (hosts) => {
+      for (const name of ['master-1', 'master-2']) {
+        const file = `${name}/etc/quorate/settings`;
+        hosts.happen(file, hosts.read(file)?.replaceAll(/^.*worker-1.*\n/gm, ''));
+      }
+    },
+  },
+  'sick master, new node': {
+    arrange: (hosts) => {
+      hosts.exportDesign(shopDesign(3, 1));
+      hosts.forget('master-2/node');
+    },
+    // The step of the third master has this number now.
+    step: 'Workers',
+  },
+  'failed init': {
+    start: 'bare',
+    arrange: (hosts) => {
+      hosts.happen('master-1/fails');
+      saidWith(1, hosts.setup());
+    },
+    step: 'First master',
+  },
+  'cluster appears': {
+    ...duringRun(
+      '[ ! -e "$HOSTS/lb-2/balancer" ] || mkdir -p "$HOSTS/master-2/var/lib/etcd/member"',
+    ),
+    start: 'bare',
+    step: 'Load balancers',
+  },
+  'step fails': { ...duringRun('case $* in *kubectl*) exit 1 ;; esac'), input: 'shop\n' },
+  'etcd in use': { start: 'external', step: 'External' },
+  'etcd lost its data': { start: 'external', arrange: (hosts) => hosts.wipe('etcd-1') },
+  'empty etcd differs': {
+    start: 'external',
+    arrange: (hosts) => {
+      for (const name of ['master-1', 'worker-1']) hosts.forget(`${name}/etc/kubernetes`);
+      for (const number of [1, 2, 3]) hosts.forget(`etcd-${number}/var/lib/etcd/member/keys`);
+      const design = shopDesign(1, 1, true);
+      for (const each of design.etcdClusters) each.quotaBackendBytes = 2 ** 32;
+      hosts.exportDesign(design);
+    },
+  },
+};
+
+interface SmallPlan {
+  readonly first?: Partial<Step>;
+  readonly second?: Partial<Step>;
+  readonly asks?: true;
+  readonly variables?: StepScript['variables'];
+  readonly errors?: StepScript['errors'];
+  /** The options of an earlier run. */
+  readonly ran?: string;
+}
+
+/** Writes a plan of three steps into the bundle. The second one makes the file `changed`. */
+function withPlan(plan: SmallPlan, later: RunnerSituation = {}): RunnerSituation {
+  const masters = 'master-1,master-2';
+  const change = {
+    run: [stepCommands(': >changed')],
+    check: [stepCommands('ls changed')],
+    undo: [stepCommands('rm changed')],
+  };
+  const parts: Partial<Step>[] = [
+    { looks: true, ...plan.first },
+    { ...change, ...plan.second },
+    {},
+  ];
+  const files = stepScriptFiles({
+    kind: 'change',
+    header: 'test',
+    language: 'en',
+    errors: plan.errors ?? [],
+    variables: {
+      cluster: 'shop',
+      masters: '10.0.0.21 10.0.0.22',
+      all_masters: masters,
+      final_masters: masters,
+      final_hosts: masters,
+      ...plan.variables,
+    },
+    steps: parts.map((part, at) => ({
+      number: at + 1,
+      step: { title: verbatim('A step'), run: [], check: [], undo: [], ...part },
+      confirm: plan.asks && verbatim('The API stops.'),
+      settings: { keepers: masters },
+    })),
+    procedures: {},
+  });
+  const records = `cd bundle && mkdir target && cp checks/settings.txt topology.json target &&
+    cp checks/settings.txt running-settings.txt`;
+  return {
+    ...later,
+    arrange: (hosts) => {
+      hosts.unpack('bundle', files);
+      saidWith(0, hosts.run(records));
+      if (plan.ran !== undefined) saidWith(0, hosts.run(`sh bundle/change.sh ${plan.ran}`));
+      later.arrange?.(hosts);
+    },
+  };
+}
+
+const halfway = { stopsHalfway: true } as const;
+const fails = [stepCommands('false')];
+const otherRecord = withFile('master-1/etc/quorate/settings', 'setting other 1\n');
+
+export const changeSituations: Readonly<Record<string, RunnerSituation>> = {
+  'new plan': withPlan({}),
+  'after step 2': withPlan({ ran: '--to 2' }),
+  'unknown option': withPlan({}, { options: '--reset' }),
+  'plan with errors': withPlan({ errors: [verbatim('No quorum')] }),
+  interrupted: withPlan({ second: { check: [stepCommands('./on lb-1 true')] } }, interrupted),
+  'silent masters': withPlan({}, duringRun('exit 255')),
+  'read-only masters': withPlan({}, duringRun('case $* in *noted*) exit 1 ;; esac')),
+  'other start': withPlan({}, otherRecord),
+  'lost host runs': withPlan({ variables: { lost_hosts: 'worker-1' } }),
+  'new host is in use': withPlan(
+    { variables: { new_hosts: 'worker-1' } },
+    withFile('worker-1/etc/quorate/cluster', 'other\n'),
+  ),
+  'setup.sh followed': withPlan({ ran: '' }, otherRecord),
+  'other plan followed': withPlan(
+    { ran: '--to 2' },
+    { arrange: (hosts) => hosts.run('echo 7 2 end >>hosts/master-1/etc/quorate/progress') },
+  ),
+  'step asks': withPlan({ asks: true }),
+  'task for a person': withPlan({ second: { run: [byHand({ en: 'Sign' })] } }, halfway),
+  'first look fails': withPlan({ first: { check: fails } }, halfway),
+  'step fails': withPlan({ second: { run: fails } }, halfway),
+  'change is gone': withPlan({ ran: '--to 2' }, { arrange: ({ run }) => run('rm bundle/changed') }),
+  'no rollback': withPlan({ ran: '--to 2', second: { undo: [] } }),
+  'useless rollback': withPlan(
+    { ran: '--to 2', second: { undo: [stepCommands('true')] } },
+    { ...halfway, input: 'shop\n' },
+  ),
+};
