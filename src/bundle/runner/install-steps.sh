@@ -20,7 +20,7 @@ procedure() { play "$1" patiently procedures || fail; }
 
 # The needs of a bare host. Its test of the disk would disturb a member that runs.
 check_bare_hosts() {
-    if any data; then ON_ONLY=$(pick '!node|member' '!balancer'); else ON_ONLY=$(pick '!member'); fi
+    if cluster_has_data; then ON_ONLY=$(pick '!node|member' '!balancer'); else ON_ONLY=$(pick '!member'); fi
     [ -n "$ON_ONLY" ] || return 0
     export ON_ONLY
     [ "$action" = check ] || play run || fail
@@ -33,7 +33,7 @@ check_bare_hosts() {
 prepare() {
     [ "$prepared" = no ] || return 0
     prepared=yes
-    if any data && any new; then
+    if cluster_has_data && any new; then
         ! any master node '!serves' || stop 1 sickMaster
         if any new master; then
             learn "$(pick '!new' 'node|member|balancer')" outdated
@@ -71,7 +71,7 @@ give() {
 found_cluster() {
     ask_all_hosts
     refuse_foreign
-    ! any data || stop 1 appeared goOn
+    if cluster_has_data; then stop 1 appeared goOn; fi
     learn "$(pick "$takes")" due
     give run
 }
@@ -118,7 +118,7 @@ is_done() {
 }
 take_step() {
     tell step
-    if any data; then exists=yes; else exists=no; fi
+    if cluster_has_data; then exists=yes; else exists=no; fi
     [ "$exists" = yes ] || [ "$number" -le "$founder" ] || stop 1 noCluster
     prepare
     if [ "$kind $exists" = 'founding yes' ]; then
@@ -166,7 +166,7 @@ do_run() {
     tell step
     sort_hosts
     grown=''
-    if any data; then grown=$(pick master '!joined'); fi
+    if cluster_has_data; then grown=$(pick master '!joined'); fi
     if is_chosen 0; then check_bare_hosts; end_step; fi
     for current in ${numbers#0}; do
         is_chosen "$current" || continue
@@ -209,7 +209,7 @@ do_undo() {
     tell step
     way=undo
     if [ "$kind" = founding ] || [ "$keeps" = data ]; then
-        ! any data || stop 1 undoInUse
+        if cluster_has_data; then stop 1 undoInUse; fi
     elif [ "$kind" = founder ] || [ "$kind" = master ]; then
         if any master serves "!$takes"; then
             ! any master node '!serves' "!$takes" || stop 1 sickMaster
@@ -220,7 +220,7 @@ do_undo() {
         else
             tell undoDestroys
         fi
-    elif [ "$gives" = balancer ] && any data; then
+    elif [ "$gives" = balancer ] && cluster_has_data; then
         tell undoStopsApi
     fi
     list_undo "$way"
@@ -266,7 +266,7 @@ do_adopt() {
     refuse_foreign
     require_one_cluster
     any ours || stop 1 nothingToAdopt
-    if any data; then
+    if cluster_has_data; then
         require_working_cluster
         require_same_control_plane
         if any 'master|worker' '!node' || any '!ours'; then stop 2 adoptIncomplete; fi
