@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { configureContainerd } from '../../src/bundle/install/containerd.ts';
+import { installFunctions } from '../../src/bundle/install/install-functions.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
 import { describeWith, inNetns } from './tools.ts';
@@ -10,8 +11,7 @@ import { describeWith, inNetns } from './tools.ts';
 const registry = 'registry.example.com:5000/k8s';
 
 /** What install.sh defines before these lines. kubeadm prints what it prints without network. */
-const before = `
-set -eu
+const before = `${installFunctions}
 mkdir -p /run/bin
 cat >/run/bin/kubeadm <<'END'
 #!/bin/sh
@@ -19,10 +19,7 @@ printf '%s\\n' "$5/kube-apiserver:$7" "$5/pause:3.10.1" "$5/etcd:3.6.5-0"
 END
 chmod +x /run/bin/kubeadm
 PATH=/run/bin:$PATH
-say() { echo "$*"; }
-die() { echo "$*" >&2; exit 1; }
 systemctl() { echo "systemctl $*"; }
-dry_run=no stamp=1
 `;
 
 describeWith(['namespaces', 'containerd'], 'containerd', () => {

@@ -8,7 +8,7 @@ const design = bankDesign();
 const { files, notes } = buildBundle(design, { language: 'en' });
 /** All files but the design itself, whose fields can have any name. */
 const written = files.filter(({ path }) => path !== 'topology.json');
-const ofDesign = written.filter(({ path }) => !path.startsWith('runner/'));
+const ofDesign = written.filter(({ path }) => !/^runner\/|\/install-functions\.sh$/.test(path));
 
 /** Every match in all files, without repetitions. */
 function found(pattern: RegExp, among = written): string[] {

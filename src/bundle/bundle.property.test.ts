@@ -191,7 +191,11 @@ describe('a bundle of any topology', () => {
             // Neither JSON nor CSV has comments.
             (syntax === 'json' ||
               path.endsWith('.csv') ||
-              head.includes(`from topology ${bundle.hash}.`))
+              head.includes(
+                path.endsWith('/install-functions.sh')
+                  ? 'Made by Quorate'
+                  : `from topology ${bundle.hash}.`,
+              ))
           );
         });
         expect(unlike).toEqual([]);

@@ -24,7 +24,10 @@ const patterns: readonly (readonly [FileKind, RegExp])[] = [
   ['cloud', /^cloud\//],
   ['dns', /^dns\//],
   ['pki', /^pki\/|^\.gitignore$/],
-  ['install', /^(?:checks|runner|pod-network)\/|^(?:on|ssh_config|setup\.sh)$|\/install\.sh$/],
+  [
+    'install',
+    /^(?:checks|runner|pod-network)\/|^(?:on|ssh_config|setup\.sh)$|\/install(?:-functions)?\.sh$/,
+  ],
   ['kube-vip', /\/kube-vip\.yaml$/],
   ['kubeadm', /\/etc\/kubernetes\/kubeadm\//],
   ['node', /\/etc\/rancher\/|\/(?:first-start|talos)\.yaml$/],

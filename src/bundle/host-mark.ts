@@ -1,6 +1,6 @@
 import type { Cluster } from '../design/model/topology.ts';
 import type { Site, SiteHost } from '../design/site/site.ts';
-import { assignment, shellComments } from '../format/shell.ts';
+import { defineFunction, shellComments } from '../format/shell.ts';
 import { plainText } from '../format/text.ts';
 
 /** Says which cluster a host belongs to. `runner/ask-host.sh` reads it. */
@@ -16,18 +16,13 @@ export function markedMasters({ controlPlanes }: Site): string {
   return controlPlanes.map(({ name, address = name }) => address).join(' ');
 }
 
-/** The lines of install.sh that mark the host. */
-export function markHost(cluster: Cluster): string[] {
-  return [
-    ...shellComments('This mark says which cluster the host belongs to.'),
-    '# shellcheck disable=SC1003,SC1112,SC2016',
-    assignment('mark', markedName(cluster)),
-    `if [ "$dry_run" = no ] && [ ! -s ${markFile} ]; then`,
-    '    mkdir -p /etc/quorate',
-    `    printf '%s\\n' "$mark" >${markFile}`,
-    'fi',
-  ];
-}
+export const markHostFunction = defineFunction('mark_host', [
+  ...shellComments('This mark says which cluster the host belongs to.'),
+  `if [ "$dry_run" = no ] && [ ! -s ${markFile} ]; then`,
+  '    mkdir -p /etc/quorate',
+  `    printf '%s\\n' "$mark" >${markFile}`,
+  'fi',
+]);
 
 /** The ports on which the programs of a host are going to listen. */
 export function servedPorts(

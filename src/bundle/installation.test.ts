@@ -76,7 +76,7 @@ no_proxy=${exceptions}
   for (const path of ['tools/packages.sh', 'checks/downloads.sh']) {
     expect(file(path)).toContain(`\nexport no_proxy=${exceptions}\n`);
   }
-  expect(file('master-1/install.sh')).toContain('then . ./etc/http-proxy.env; fi\n');
+  expect(file('master-1/install-functions.sh')).toContain('then . ./etc/http-proxy.env; fi\n');
   expect(file('checks/downloads.sh')).toContain('reach_registry https://registry.k8s.io/v2/ ');
   expect(file('RUNBOOK.md')).toContain('. /etc/http-proxy.env && set +a && if [ -e');
   expect(file('RUNBOOK.md')).toMatch(/flannel.sh \| \.\/on master-1/);

@@ -42,7 +42,7 @@ describe('masters that use their own address for the endpoint', () => {
 
   it('are configured by install.sh, which runs again after the join', () => {
     expect(fileOf(document, 'hosts/master-2/install.sh')).toContain(
-      'if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then\n    use_names /etc/kubernetes/quorate-hosts-joined\n',
+      '\nupdate_etc_hosts_for_own_api_server\n',
     );
     const lines = fileOf(document, 'RUNBOOK.md').split('\n');
     const join = lines.findIndex((line) => line.includes('join.sh'));

@@ -62,6 +62,21 @@ function shellWord(word: ShellWord): string {
   return typeof word === 'object' ? word.code : sh(String(word));
 }
 
+/**
+ * Prints the definition of a function.
+ * @param usage its name, followed by the names of its arguments, which become a comment
+ * @param lines shell code without a here-document, because each line is indented
+ */
+export function defineFunction(usage: string, lines: readonly string[]): string[] {
+  const [name = ''] = usage.split(' ');
+  return [
+    ...(name === usage ? [] : shellComments(usage)),
+    `${requireMatch(FORMAT, name, NAME, 'function name')}() {`,
+    ...lines.map((line) => `    ${line}`),
+    '}',
+  ];
+}
+
 /** Prints comments as wrapped lines. */
 export function shellComments(...texts: readonly string[]): string[] {
   return commentBlock(texts, '#');

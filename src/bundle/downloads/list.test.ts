@@ -7,6 +7,7 @@ import { buildBundle } from '../bundle.ts';
 import { hostPreamble } from '../install/host-script.ts';
 import { downloadCheckPath } from './check-script.ts';
 import { mirrorPage } from './mirror-page.ts';
+import { installFunctions } from '../install/install-functions.ts';
 
 const filesOf = (design: Topology) => buildBundle(design, { language: 'en' }).files;
 const read = (design: Topology, name: string): string =>
@@ -82,7 +83,12 @@ it('starts every script that an operator runs on a host with the same preamble',
     .filter(({ path }) => /^hosts\/.*\.sh$|^tools\/packages\.sh$/.test(path))
     // keepalived starts its checks with its own environment, and a profile is not a script.
     .filter(({ path }) => !/\/etc\/(?:keepalived|profile\.d)\//.test(path));
-  const without = scripts.filter(({ content }) => !content.includes(hostPreamble.join('\n')));
+  const without = scripts.filter(
+    ({ content }) =>
+      !content
+        .replace('. ./install-functions.sh', () => installFunctions)
+        .includes(hostPreamble.join('\n')),
+  );
   expect([...new Set(without.map(({ path }) => path.replace(/.*\//, '')))]).toEqual([]);
 });
 

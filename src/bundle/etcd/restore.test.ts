@@ -64,6 +64,6 @@ it('does not start without etcdutl, because etcdctl 3.6 would do nothing', () =>
   expect(content.indexOf('command -v etcdutl')).toBeLessThan(content.indexOf('mv "$data/member"'));
   const { files } = buildBundle(design, { language: 'en' });
   const text = (path: string): string => files.find((file) => file.path === path)?.content ?? '';
-  expect(text('hosts/etcd-1/install.sh')).toContain('for program in etcd etcdctl etcdutl; do');
+  expect(text('hosts/etcd-1/install.sh')).toContain('install_missing_etcd etcd etcdctl etcdutl\n');
   expect(text('hosts/etcd-1/usr/local/sbin/etcd-install.sh')).toContain('/programs/etcd*; do');
 });

@@ -152,12 +152,17 @@ export const nodeExplanations: readonly Explanation[] = [
     ],
   },
   {
+    path: /\/install-functions\.sh$/,
+    about: 'The functions that install.sh calls. This file is the same in every design.',
+    lines: [],
+  },
+  {
     path: /\/install\.sh$/,
     about:
       'Installs the files of this host. Run it again whenever they change. With --dry-run it changes nothing.',
     lines: [
       {
-        line: /^wrong "this is \$name, but/,
+        line: /^check_host$/,
         reason: 'Another host’s files would take over its address.',
         source: 'uname(1)',
       },

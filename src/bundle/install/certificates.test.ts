@@ -1,15 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { stageEtcdPki } from './program-parts.ts';
+import { installFunctions } from './install-functions.ts';
 
 /** Runs the lines in a folder without certificates, on a host that lacks one file. */
 function statusWithout(missing: string): number | null {
   const host = [
-    'set -eu',
+    installFunctions,
     'die() { exit 3; }; stage() { exit 4; }; say() { :; }; run() { :; }',
     `stat() { [ "\${3##*/}" != ${missing} ] && echo etcd; }`,
   ];
-  return spawnSync('sh', ['-c', [...host, ...stageEtcdPki].join('\n')]).status;
+  return spawnSync('sh', ['-c', [...host, 'stage_etcd_certificates'].join('\n')]).status;
 }
 
 it('keeps the certificates of a host only if it has all of them', () => {

@@ -1,4 +1,4 @@
-import { assignment, shellComments } from '../../format/shell.ts';
+import { assignment, defineFunction, shellComments } from '../../format/shell.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { proxyFile } from '../../design/site/proxy.ts';
@@ -6,8 +6,8 @@ import { mirrorsFolder, mirrorsOf } from '../../design/site/registry-mirrors.ts'
 
 /** A setting that install.sh checks and changes in the config of containerd. */
 interface Wanted {
-  /** Lines before the check. */
-  readonly define?: readonly string[];
+  /** The variable of install.sh without which the setting is not needed. */
+  readonly onlyWith?: string;
   /** A pattern of the shell that the config matches if it has the setting. */
   readonly pattern: string;
   readonly inWords: string;
@@ -36,71 +36,81 @@ const networkPlugins: Wanted = {
  * Every pod needs the pause image. containerd asks for another version than kubeadm lists, and the
  * registry need not have that one.
  */
-const pauseImage = (registry: string, release: string): Wanted => ({
-  define: [
-    ...shellComments('The pause image of every pod comes from the registry of the design, too.'),
-    assignment('registry', registry),
-    assignment('release', release),
-    'pause=$(kubeadm config images list --image-repository "$registry" --kubernetes-version "$release" 2>/dev/null |',
-    '    grep /pause:) || pause=',
-  ],
+const pauseImage: Wanted = {
+  onlyWith: 'registry',
   pattern: '*"$pause"*',
   inWords: 'the image $pause',
   edits: [`s#[^\\"' ]*/pause:[^\\"' ]*#$pause#`],
-});
+};
 
 /** Other plug-ins have a `config_path`, too. */
 const mirrors: Wanted = {
+  onlyWith: 'has_mirrors',
   pattern: `*${mirrorsFolder}*`,
   inWords: `config_path = ${mirrorsFolder}`,
   edits: [`/[.]registry]/,/config_path/s#config_path = .*#config_path = '${mirrorsFolder}'#`],
 };
 
 /** containerd reads the proxy when it starts. Containers keep running during a restart. */
-export const restartForProxy: readonly string[] = [
+const restartForProxy = defineFunction('restart_containerd_for_new_proxy', [
   `if has_changed ${proxyFile} || has_changed /etc/systemd/system/containerd.service.d/; then`,
   '    run systemctl try-restart containerd',
   'fi',
-];
+]);
 
-/**
- * The kubelet uses the cgroup driver `systemd`, and pods restart again and again if containerd uses
- * another one. Some packages also turn off the plug-in that the kubelet needs.
- */
+/** The lines of install.sh that configure containerd. */
 export function configureContainerd(
   cluster: Pick<Cluster, 'imageRegistry' | 'registryMirrors'>,
   release: string,
 ): string[] {
   const registry = imageRegistry(cluster);
-  const wanted = [
-    driver,
-    networkPlugins,
-    ...(registry === undefined ? [] : [pauseImage(registry, release)]),
-    ...(mirrorsOf(cluster).size === 0 ? [] : [mirrors]),
-  ];
-  const inWords = wanted.map((each) => each.inWords).join(' and ');
-  const edits = wanted.flatMap((each) => each.edits.map((edit) => `-e "${edit}"`)).join(' ');
   return [
-    ...shellComments(
-      'containerd must manage cgroups with systemd, as the kubelet does, and find the network plugins.',
-    ),
-    ...wanted.flatMap(({ define = [] }) => define),
-    'has_settings() {',
     ...(registry === undefined
       ? []
-      : [
-          '    # Without kubeadm, this script must run again anyway.',
-          '    [ -n "$pause" ] || return 0',
-        ]),
-    '    found=$(containerd config dump 2>/dev/null)',
-    ...wanted.map(({ pattern }) => `    case $found in ${pattern}) ;; *) return 1 ;; esac`),
-    '    # An earlier bundle has made the network plugins verify images, so that pulls fail.',
-    '    ! echo "$found" | grep -A1 image-verifier | grep -q /opt/cni/bin',
-    '}',
+      : [assignment('registry', registry), assignment('release', release)]),
+    ...(mirrorsOf(cluster).size === 0 ? [] : ['has_mirrors=yes']),
+    'configure_containerd',
+  ];
+}
+
+const forEachSetting = (line: (wanted: Wanted) => string): string[] =>
+  [driver, networkPlugins, pauseImage, mirrors].map((each) =>
+    each.onlyWith === undefined ? line(each) : `[ -z "$${each.onlyWith}" ] || ${line(each)}`,
+  );
+
+/**
+ * The kubelet uses the cgroup driver `systemd`, and pods restart again and again if containerd uses
+ * another one. Some packages also turn off the plug-in that the kubelet needs.
+ */
+export const containerdFunctions: readonly string[] = [
+  ...restartForProxy,
+  ...defineFunction('has_settings', [
+    '# Without kubeadm, this script must run again anyway.',
+    '[ -z "$registry" ] || [ -n "$pause" ] || return 0',
+    'found=$(containerd config dump 2>/dev/null)',
+    ...forEachSetting(({ pattern }) => `case $found in ${pattern}) ;; *) return 1 ;; esac`),
+    '# An earlier bundle has made the network plugins verify images, so that pulls fail.',
+    '! echo "$found" | grep -A1 image-verifier | grep -q /opt/cni/bin',
+  ]),
+  ...shellComments(
+    'containerd must manage cgroups with systemd, as the kubelet does, and find the network plugins.',
+  ),
+  ...defineFunction('configure_containerd', [
+    'if [ -n "$registry" ]; then',
+    '    # The pause image of every pod comes from the registry of the design, too.',
+    '    pause=$(kubeadm config images list --image-repository "$registry" --kubernetes-version "$release" 2>/dev/null |',
+    '        grep /pause:) || pause=',
+    'fi',
+    'wanted=',
+    ...forEachSetting(({ inWords }) => `wanted="\${wanted:+$wanted and }${inWords}"`),
+    'set --',
+    ...forEachSetting(
+      ({ edits }) => `set -- "$@" ${edits.map((edit) => `-e "${edit}"`).join(' ')}`,
+    ),
     'if ! command -v containerd >/dev/null || has_settings; then',
     '    :',
     'elif [ -e /etc/kubernetes/kubelet.conf ]; then',
-    `    say "kept the config of containerd, because this node runs already. It does not use ${inWords}"`,
+    '    say "kept the config of containerd, because this node runs already. It does not use $wanted"',
     'elif [ "$dry_run" = yes ]; then',
     '    say "would replace the config of containerd"',
     'else',
@@ -109,8 +119,8 @@ export function configureContainerd(
     '        cp -p /etc/containerd/config.toml "/etc/containerd/config.toml.bak-$stamp"',
     '        say "replaced the config of containerd: add your own settings again"',
     '    fi',
-    `    containerd config default | sed ${edits} >/etc/containerd/config.toml`,
-    `    has_settings || die "could not set ${inWords} in /etc/containerd/config.toml: edit it, then run this script again"`,
+    '    containerd config default | sed "$@" >/etc/containerd/config.toml',
+    '    has_settings || die "could not set $wanted in /etc/containerd/config.toml: edit it, then run this script again"',
     '    systemctl restart containerd',
     'fi',
     ...shellComments('Without this file, crictl tries several addresses and prints warnings.'),
@@ -119,5 +129,5 @@ export function configureContainerd(
     '        echo "$kind-endpoint: unix:///run/containerd/containerd.sock"',
     '    done >/etc/crictl.yaml',
     'fi',
-  ];
-}
+  ]),
+];

@@ -1,4 +1,4 @@
-import { shellComments } from '../../format/shell.ts';
+import { command, defineFunction, shellComments } from '../../format/shell.ts';
 import { nodeProxyAddress } from '../../design/model/node-proxy.ts';
 import { hostsFragment, joinedHostsFragment } from '../kubernetes/node-settings.ts';
 import { activeNodeProxyManifest } from '../shell/remote.ts';
@@ -29,7 +29,7 @@ export const useNames: readonly string[] = [
 ];
 
 /** Prints the connections of the kubelet to API servers, one for each line. */
-const kubeletConnections = (port: number): string =>
+const kubeletConnections = (port: number | '$1'): string =>
   `ss -Htnp state established "dport = :${port}" | grep -F '"kubelet"'`;
 
 /** Fails unless the kubelet of a worker is connected to the proxy on its node. */
@@ -40,45 +40,42 @@ export function kubeletUsesProxy(port: number): string {
 /** How a node comes to resolve the API's name to itself, after it has joined. */
 export type OwnEndpoint = 'api-server' | { readonly proxyPort: number };
 
-/** The lines of install.sh that let a node find the API and the other hosts. */
-export function installNames(own: OwnEndpoint | undefined): string[] {
-  const before = `use_names ${hostsFragment}`;
-  if (own === undefined) return [...useNames, `if [ "$dry_run" = no ]; then ${before}; fi`];
-  const joined = `use_names ${joinedHostsFragment}`;
-  const [manifest, lines] =
-    own === 'api-server'
-      ? ['/etc/kubernetes/manifests/kube-apiserver.yaml', [joined]]
-      : [activeNodeProxyManifest, switchToProxy(own.proxyPort, joined)];
-  return [
-    ...useNames,
-    ...shellComments(
-      'After this host has joined, it resolves the API endpoint to its own address.',
-    ),
-    'if [ "$dry_run" = yes ]; then',
-    '    :',
-    `elif [ -e ${manifest} ]; then`,
-    ...lines.map((line) => `    ${line}`),
-    'else',
-    `    ${before}`,
-    'fi',
-  ];
+/** The line of install.sh that lets a node find the API and the other hosts. */
+export function installNames(own: OwnEndpoint | undefined): string {
+  if (own === undefined) return 'update_etc_hosts';
+  return own === 'api-server'
+    ? 'update_etc_hosts_for_own_api_server'
+    : command('update_etc_hosts_for_own_proxy', own.proxyPort);
 }
 
-function switchToProxy(port: number, switchNames: string): string[] {
-  const proxy = `${nodeProxyAddress}:${port}`;
-  return [
+const proxy = `${nodeProxyAddress}:$1`;
+const untilJoined = (manifest: string): string =>
+  `if [ "$dry_run" = yes ] || [ ! -e ${manifest} ]; then update_etc_hosts; return; fi`;
+
+export const nameFunctions: readonly string[] = [
+  ...useNames,
+  `update_etc_hosts() { if [ "$dry_run" = no ]; then use_names ${hostsFragment}; fi; }`,
+  ...shellComments(
+    'With the next two functions, a host that has joined resolves the API endpoint to its own address.',
+  ),
+  ...defineFunction('update_etc_hosts_for_own_api_server', [
+    untilJoined('/etc/kubernetes/manifests/kube-apiserver.yaml'),
+    `use_names ${joinedHostsFragment}`,
+  ]),
+  ...defineFunction('update_etc_hosts_for_own_proxy PORT', [
+    untilJoined(activeNodeProxyManifest),
     'tries=0',
     `until [ -n "$(ss -Hltn "src ${proxy}")" ]; do`,
     '    tries=$((tries + 1))',
     `    [ "$tries" -lt 300 ] || die "the proxy does not listen on ${proxy}: see crictl ps -a and journalctl -u kubelet"`,
     '    sleep 1',
     'done',
-    switchNames,
+    `use_names ${joinedHostsFragment}`,
     ...shellComments(
       'The kubelet connected to a master before the proxy ran, and would stay with that one. Pods keep running.',
     ),
-    `if ${kubeletConnections(port)} | grep -qvF " ${proxy} "; then`,
+    `if ${kubeletConnections('$1')} | grep -qvF " ${proxy} "; then`,
     '    systemctl restart kubelet',
     'fi',
-  ];
-}
+  ]),
+];

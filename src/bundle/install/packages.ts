@@ -1,5 +1,5 @@
 import { proxyFile } from '../../design/site/proxy.ts';
-import { command, shellComments } from '../../format/shell.ts';
+import { command, defineFunction, shellComments } from '../../format/shell.ts';
 import { aptInstall, defineAptUpdate } from '../shell/package-source.ts';
 
 interface Program {
@@ -45,7 +45,7 @@ const programs = {
   keepalived: service('keepalived'),
   haproxy: service('haproxy'),
   nginx: service('nginx'),
-  nginxStream: {
+  'nginx-stream': {
     found: 'has_stream_module',
     deb: 'libnginx-mod-stream',
     rpm: 'nginx-mod-stream',
@@ -54,8 +54,7 @@ const programs = {
 
 export type ProgramName = keyof typeof programs;
 
-/** Functions for {@link installMissing}. */
-export const packageFunctions: readonly string[] = [
+const installPackages: readonly string[] = [
   'manager=',
   'for name in dnf apt-get; do',
   '    if command -v "$name" >/dev/null; then manager=$name; fi',
@@ -109,17 +108,25 @@ const hasStreamModule: readonly string[] = [
   '}',
 ];
 
-/** Installs the packages of those programs that the host lacks. */
-export function installMissing(names: readonly ProgramName[]): string[] {
-  const needed = names.map((name) => programs[name]);
-  return [
-    ...(needed.some(({ found }) => found.startsWith('has_service')) ? hasService : []),
-    ...(names.includes('nginxStream') ? hasStreamModule : []),
-    'set --',
-    ...needed.map(({ found, deb, rpm }) => {
+/** Defines `install_missing`, which installs the packages of those programs that the host lacks. */
+export const packageFunctions: readonly string[] = [
+  ...installPackages,
+  ...hasService,
+  ...hasStreamModule,
+  ...defineFunction('install_missing PROGRAM...', [
+    '# The loop replaces the arguments with the packages of the missing programs.',
+    'for program; do',
+    '    shift',
+    '    case $program in',
+    ...Object.entries(programs).map(([program, { found, deb, rpm }]) => {
       const name = deb === rpm ? deb : { code: `"$(${command('package', deb, rpm)})"` };
-      return `${found} || ${command('set', '--', { code: '"$@"' }, name)}`;
+      return `        ${program}) ${found} || ${command('set', '--', { code: '"$@"' }, name)} ;;`;
     }),
+    '    esac',
+    'done',
     'install_packages "$@"',
-  ];
-}
+  ]),
+];
+
+export const installMissing = (...names: readonly ProgramName[]): string =>
+  command('install_missing', ...names);

@@ -3,8 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { checkHost, compareFiles, stage } from './parts.ts';
-import { configureContainerd } from './containerd.ts';
+import { installFunctions } from './install-functions.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -13,8 +12,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 function sh(lines: readonly string[]) {
-  const head = ['set -eu', 'say() { echo "$*"; }', 'die() { echo "$*"; exit 1; }'];
-  const script = [...head, ...lines].join('\n');
+  const script = [installFunctions.replaceAll('/etc/', `${folder}/`), ...lines].join('\n');
   return spawnSync('sh', ['-c', script], { encoding: 'utf8', cwd: folder });
 }
 
@@ -24,7 +22,7 @@ it.each([
   ['prodmaster2', 1],
 ])('compares host names like Kubernetes, ignoring case: %s', (name, status) => {
   const own = ['id() { echo 0; }', `uname() { echo ${name}; }`, 'host=prodmaster1'];
-  expect(sh([...own, ...checkHost]).status).toBe(status);
+  expect(sh([...own, 'check_host']).status).toBe(status);
 });
 
 it('shows in a dry run what it would replace, but no secrets', () => {
@@ -40,8 +38,6 @@ it('shows in a dry run what it would replace, but no secrets', () => {
   }
   const { stdout, status } = sh([
     'dry_run=yes',
-    ...stage,
-    ...compareFiles,
     `stage ${today}/haproxy.cfg 0644 root root`,
     `stage ${today}/server.key 0640 root etcd`,
   ]);
@@ -63,10 +59,7 @@ it.each([
     'systemctl() { echo "$*"; }',
     'dry_run=no stamp=1',
   ];
-  const lines = configureContainerd({}, 'v1.34.9').map((line) =>
-    line.replaceAll('/etc/', `${folder}/`),
-  );
-  const { status, stdout } = sh([...programs, ...lines]);
+  const { status, stdout } = sh([...programs, 'configure_containerd']);
   const config = path.join(folder, 'containerd/config.toml');
   const written = existsSync(config) ? readFileSync(config, 'utf8') : '';
   expect({ status, written }).toEqual({ status: 0, written: wanted });
@@ -92,7 +85,16 @@ SystemdCgroup = true
     'containerd() { if [ "$2" = dump ]; then cat containerd/config.toml; else cat default; fi; }',
     'systemctl() { :; }',
     'dry_run=no stamp=1',
-    ...configureContainerd({}, 'v1.34.9').map((line) => line.replaceAll('/etc/', `${folder}/`)),
+    'configure_containerd',
   ]);
   expect([status, readFileSync(config, 'utf8')]).toEqual([0, usual]);
+});
+
+it.each([
+  ['    user nobody\n', 0],
+  ['', 1],
+])('accepts status 143 of keepalived only if a script has its own user: %j', (conf, status) => {
+  mkdirSync(path.join(folder, 'keepalived'));
+  writeFileSync(path.join(folder, 'keepalived/keepalived.conf.new'), conf);
+  expect(sh(['keepalived() { return 143; }', 'check_keepalived']).status).toBe(status);
 });

@@ -1,57 +1,55 @@
-import { assignment, shellComments } from '../../format/shell.ts';
+import { defineFunction, shellComments } from '../../format/shell.ts';
 import { hostNeeds } from '../host-needs.ts';
 
-/** The pieces of `install.sh` that every host has, each a list of lines of POSIX sh. */
+/** The functions that the `install.sh` of every host calls, each a list of lines of POSIX sh. */
 
-export const scriptStart: readonly string[] = [
-  'cd "$(dirname -- "$0")"',
+const scriptStart: readonly string[] = [
   'dry_run=no only_check=no differs=no',
-  'case ${1:-} in',
-  '    "") ;;',
-  '    --dry-run) dry_run=yes ;;',
-  '    --check) dry_run=yes only_check=yes ;;',
-  '    *)',
-  '        echo "usage: install.sh [--dry-run | --check]" >&2',
-  '        exit 2',
-  '        ;;',
-  'esac',
+  ...defineFunction('read_options', [
+    'case ${1:-} in',
+    '    "") ;;',
+    '    --dry-run) dry_run=yes ;;',
+    '    --check) dry_run=yes only_check=yes ;;',
+    '    *)',
+    '        echo "usage: install.sh [--dry-run | --check]" >&2',
+    '        exit 2',
+    '        ;;',
+    'esac',
+  ]),
   'say() { echo "install.sh: $*"; }',
   'die() {',
   '    echo "install.sh: $*" >&2',
   '    exit 1',
   '}',
+  'wrong() { die "$@"; }',
   ...shellComments('run COMMAND: everything that changes the host goes through this function.'),
   'run() { if [ "$dry_run" = yes ]; then say "would run: $*"; else "$@"; fi; }',
 ];
 
 /** Checks that the script runs as root and on the right host. */
-export const checkHost: readonly string[] = [
+const checkHost = defineFunction('check_host', [
   '[ "$(id -u)" -eq 0 ] || die "must run as root"',
-  'wrong() { die "$@"; }',
   ...hostNeeds.name,
-];
+]);
 
 /** Checks the addresses. Otherwise the host could take over the address of another one. */
-export function checkAddress(hasAddress: boolean, device: string | undefined): string[] {
-  const checks = [
-    ...(device === undefined ? [] : [assignment('interface', device), ...hostNeeds.interface]),
-    ...(hasAddress ? hostNeeds.address : []),
-  ];
-  if (checks.length === 0) return [];
-  return [
-    'if command -v ip >/dev/null; then',
-    ...checks.map((line) => `    ${line}`),
-    'else',
-    '    say "not checked, because ip is not installed: the addresses of this host"',
+const checkNetwork = defineFunction('check_network', [
+  'if ! command -v ip >/dev/null; then',
+  '    say "not checked, because ip is not installed: the addresses of this host"',
+  '    return',
+  'fi',
+  ...(['interface', 'address'] as const).flatMap((need) => [
+    `if [ -n "$${need}" ]; then`,
+    ...hostNeeds[need].map((line) => `    ${line}`),
     'fi',
-  ];
-}
+  ]),
+]);
 
 /**
  * Copies new files next to their final location first, so that a failed check does not affect
  * running services.
  */
-export const stage: readonly string[] = [
+const stage: readonly string[] = [
   "staged='' filled='' pending=/run/quorate-install.pending",
   'stamp=$(date +%Y%m%d%H%M%S)',
   'forget() {',
@@ -71,6 +69,13 @@ export const stage: readonly string[] = [
   'same_settings() { [ -e "$2" ] && [ "$(settings "$1")" = "$(settings "$2")" ]; }',
   ...shellComments('given PATH: the file of the bundle, or its copy with the values of this host.'),
   'given() { if [ -n "$filled" ] && [ -f "$filled$1" ]; then echo "$filled$1"; else echo "$PWD$1"; fi; }',
+  ...defineFunction('is_installed PATH', [
+    'if [ -n "$password_file" ] && [ "$1" = /etc/keepalived/keepalived.conf ]; then',
+    '    is_installed_with_password "$1"',
+    'else',
+    '    same_settings "$(given "$1")" "$1"',
+    'fi',
+  ]),
   ...shellComments(
     'stage PATH MODE OWNER GROUP: copies a file next to its final path, with its permissions.',
   ),
@@ -96,22 +101,17 @@ export const stage: readonly string[] = [
   'new() { if [ "$dry_run" = yes ]; then given "$1"; else echo "$1.new"; fi; }',
 ];
 
-/** How `stage` compares in a dry run. */
-export const compareFiles: readonly string[] = [
-  'is_installed() { same_settings "$(given "$1")" "$1"; }',
-];
-
 /** The end of a run with `--check`, after all files are compared. */
-export const endOfCheck: readonly string[] = [
+const endOfCheck = defineFunction('exit_if_only_checking', [
   'if [ "$only_check" = yes ]; then',
   '    [ "$differs" = no ] || die "this host does not have the files of this folder"',
   '    [ ! -e "$pending" ] || die "the last run did not finish: run this script again"',
   '    say "this host has the files of this folder"',
   '    exit 0',
   'fi',
-];
+]);
 
-export const validateHead: readonly string[] = [
+const checkWithProgram: readonly string[] = [
   ...shellComments('check PROGRAM ...: the program itself must accept its file.'),
   'check() {',
   '    if ! command -v "$1" >/dev/null; then',
@@ -123,7 +123,7 @@ export const validateHead: readonly string[] = [
   '}',
 ];
 
-export const commit: readonly string[] = [
+const commit = defineFunction('replace_staged_files', [
   ...shellComments(
     'All checks passed. Changed files are backed up next to the original and replaced. The list of those ' +
       'with other settings is kept if a run fails halfway, so that the next run still reloads these ' +
@@ -144,17 +144,28 @@ export const commit: readonly string[] = [
   '    if [ -e "$path" ]; then cp -p "$path" "$path.bak-$stamp"; fi',
   '    mv "$path.new" "$path"',
   'done',
-  'has_changed() { [ -e "$pending" ] && grep -q "^$1" "$pending"; }',
-];
+]);
 
 /** What install.sh says if there was nothing to do. */
 export const upToDate = 'all files are already up to date';
 
-export const end: readonly string[] = [
+const end = defineFunction('finish', [
   'if [ "$dry_run" = yes ]; then',
   '    say "dry run: nothing was changed"',
   'elif [ ! -e "$pending" ]; then',
   `    say "${upToDate}"`,
   'fi',
   'if [ "$dry_run" = no ]; then rm -f "$pending"; fi',
+]);
+
+export const commonFunctions: readonly string[] = [
+  ...scriptStart,
+  ...checkHost,
+  ...checkNetwork,
+  ...stage,
+  ...endOfCheck,
+  ...checkWithProgram,
+  ...commit,
+  'has_changed() { [ -e "$pending" ] && grep -q "^$1" "$pending"; }',
+  ...end,
 ];

@@ -1,4 +1,4 @@
-import { command, shellComments } from '../../format/shell.ts';
+import { command, defineFunction, shellComments } from '../../format/shell.ts';
 import { installMissing } from './packages.ts';
 
 type Service = 'haproxy' | 'nginx' | 'keepalived';
@@ -14,32 +14,36 @@ const policy: Readonly<Record<Service, { readonly boolean: string; readonly port
     keepalived: { boolean: 'keepalived_connect_any' },
   };
 
+export const selinuxFunctions: readonly string[] = [
+  ...shellComments(
+    'By default, SELinux does not let load balancers use the port of the API, nor checks of keepalived connect.',
+  ),
+  'has_selinux() { command -v getenforce >/dev/null && [ "$(getenforce)" != Disabled ]; }',
+  ...defineFunction('allow_in_selinux BOOLEAN', [
+    'has_selinux || return 0',
+    'case $(getsebool "$1" 2>/dev/null) in',
+    '    *off) run setsebool -P "$1" 1 ;;',
+    'esac',
+  ]),
+  ...defineFunction('label_ports_in_selinux TYPE PORT...', [
+    'has_selinux || return 0',
+    installMissing('semanage'),
+    'type=$1',
+    'shift',
+    'for port; do',
+    '    if semanage port -l 2>/dev/null | grep -Eq "^$type +tcp +(.* )?$port(,|$)"; then continue; fi',
+    '    run semanage port -a -t "$type" -p tcp "$port" 2>/dev/null ||',
+    '        # The port has another type.',
+    '        run semanage port -m -t "$type" -p tcp "$port"',
+    'done',
+  ]),
+];
+
 /** @param ports that the load balancer listens on */
 export function allowInSelinux(services: readonly Service[], ports: readonly number[]): string[] {
-  if (services.length === 0) return [];
   const type = services.map((name) => policy[name].portType).find((found) => found !== undefined);
   return [
-    ...shellComments(
-      'By default, SELinux does not let load balancers use the port of the API, nor checks of keepalived connect.',
-    ),
-    'if command -v getenforce >/dev/null && [ "$(getenforce)" != Disabled ]; then',
-    '    allow() {',
-    '        case $(getsebool "$1" 2>/dev/null) in',
-    '            *off) run setsebool -P "$1" 1 ;;',
-    '        esac',
-    '    }',
-    ...services.map((name) => `    ${command('allow', policy[name].boolean)}`),
-    ...(type === undefined
-      ? []
-      : [
-          ...installMissing(['semanage']).map((line) => `    ${line}`),
-          `    for port in ${ports.join(' ')}; do`,
-          `        if semanage port -l 2>/dev/null | grep -Eq "^${type} +tcp +(.* )?$port(,|$)"; then continue; fi`,
-          `        run ${command('semanage', 'port', '-a', '-t', type, '-p', 'tcp')} "$port" 2>/dev/null ||`,
-          '            # The port has another type.',
-          `            run ${command('semanage', 'port', '-m', '-t', type, '-p', 'tcp')} "$port"`,
-          '    done',
-        ]),
-    'fi',
+    ...services.map((name) => command('allow_in_selinux', policy[name].boolean)),
+    ...(type === undefined ? [] : [command('label_ports_in_selinux', type, ...ports)]),
   ];
 }

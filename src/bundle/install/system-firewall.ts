@@ -3,7 +3,7 @@ import { vipMembers } from '../../design/graph/topology-index.ts';
 import { ipFamily, parseCidr } from '../../design/model/ip.ts';
 import { networkPluginPorts } from '../../design/site/network-plugin.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
-import { sh, shellComments } from '../../format/shell.ts';
+import { command, defineFunction, shellComments } from '../../format/shell.ts';
 import type { ExportContext } from '../exporter.ts';
 import { furtherPortsOn } from '../load-balancer/further-ports.ts';
 import { printInterfaceWith } from './find-interface.ts';
@@ -31,37 +31,58 @@ export function openSystemFirewall(
   const ports = portsOf(context, at, installed);
   if (ports.length === 0) return [];
   const pods = installed.kubernetes
-    ? cluster.podSubnets.flatMap((subnet) => parseCidr(subnet)?.text ?? []).map(sh)
+    ? cluster.podSubnets.flatMap((subnet) => parseCidr(subnet)?.text ?? [])
     : [];
   return [
-    ...shellComments(
-      'firewalld and ufw drop what they do not allow, also between pods. They stay on, and the ports open for the interfaces of the design.',
-    ),
-    `devices() { { ${printInterfaceWith('"$address"')}; echo "\${interface:-}"; } | sort -u; }`,
-    'if firewall-cmd --state >/dev/null 2>&1; then',
-    '    # For now and for the next boot. A reload would remove rules that others have added.',
-    '    allow_in() { run firewall-cmd -q --zone "$@"; run firewall-cmd -q --permanent --zone "$@"; }',
-    '    for device in $(devices); do',
-    '        zone=$(firewall-cmd --get-zone-of-interface "$device" 2>/dev/null) || zone=$(firewall-cmd --get-default-zone)',
-    `        allow_in "$zone" ${ports.map((port) => `--add-port=${port}`).join(' ')}`,
-    ...(installed.keepalived ? ['        allow_in "$zone" --add-protocol=112'] : []),
-    '    done',
-    ...pods.map((subnet) => `    allow_in trusted --add-source=${subnet}`),
-    'elif LC_ALL=C ufw status 2>/dev/null | grep -q "^Status: active"; then',
-    '    for device in $(devices); do',
-    ...ports.map(
-      (port) => `        run ufw allow in on "$device" to any port ${port.replace('/', ' proto ')}`,
-    ),
-    '    done',
-    ...(installed.keepalived ? vrrpInUfw(context, at) : []),
-    ...pods.flatMap((subnet) =>
-      ['allow from', 'route allow from', 'route allow to'].map(
-        (rule) => `    run ufw ${rule} ${subnet}`,
-      ),
-    ),
-    'fi',
+    command('open_ports', ...ports),
+    ...(installed.keepalived ? [command('allow_vrrp', ...vrrpInUfw(context, at))] : []),
+    ...pods.map((subnet) => command('allow_pod_subnet', subnet)),
   ];
 }
+
+export const systemFirewallFunctions: readonly string[] = [
+  ...shellComments(
+    'firewalld and ufw drop what they do not allow, also between pods. They stay on, and the ports open for the interfaces of the design.',
+  ),
+  'has_firewalld() { firewall-cmd --state >/dev/null 2>&1; }',
+  'has_ufw() { LC_ALL=C ufw status 2>/dev/null | grep -q "^Status: active"; }',
+  `devices() { { ${printInterfaceWith('"$address"')}; echo "$interface"; } | sort -u; }`,
+  '# Adds rules for now and for the next boot. A reload would remove rules that others have added.',
+  'allow_in() { run firewall-cmd -q --zone "$@"; run firewall-cmd -q --permanent --zone "$@"; }',
+  ...defineFunction('allow_on_devices OPTION...', [
+    'for device in $(devices); do',
+    '    zone=$(firewall-cmd --get-zone-of-interface "$device" 2>/dev/null) || zone=$(firewall-cmd --get-default-zone)',
+    '    allow_in "$zone" "$@"',
+    'done',
+  ]),
+  ...defineFunction('open_ports PORT/PROTOCOL...', [
+    'if has_firewalld; then',
+    '    for port; do shift; set -- "$@" "--add-port=$port"; done',
+    '    allow_on_devices "$@"',
+    'elif has_ufw; then',
+    '    for device in $(devices); do',
+    '        for port; do run ufw allow in on "$device" to any port "${port%/*}" proto "${port#*/}"; done',
+    '    done',
+    'fi',
+  ]),
+  ...defineFunction("allow_vrrp ['from ADDRESS' | 'to ADDRESS']...", [
+    'if has_firewalld; then',
+    '    allow_on_devices --add-protocol=112',
+    'elif has_ufw; then',
+    '    # Not every ufw knows the protocol VRRP, so these rules name only its addresses.',
+    '    for rule; do run ufw allow "${rule% *}" "${rule#* }"; done',
+    'fi',
+  ]),
+  ...defineFunction('allow_pod_subnet SUBNET', [
+    'if has_firewalld; then',
+    '    allow_in trusted "--add-source=$1"',
+    'elif has_ufw; then',
+    '    run ufw allow from "$1"',
+    '    run ufw route allow from "$1"',
+    '    run ufw route allow to "$1"',
+    'fi',
+  ]),
+];
 
 function portsOf(context: ExportContext, at: SiteHost, installed: Installed): string[] {
   const { cluster } = context.index.topology;
@@ -92,10 +113,7 @@ function vrrpInUfw({ index, site }: ExportContext, at: SiteHost): string[] {
       .flatMap(({ host }) =>
         host === at.host.id ? [] : (site.hostById.get(host)?.addresses ?? []),
       )
-      .map((peer) => `from ${sh(peer)}`);
+      .map((peer) => `from ${peer}`);
   });
-  return [
-    '    # Not every ufw knows the protocol VRRP, so these rules name only its addresses.',
-    ...Array.from(new Set(rules), (rule) => `    run ufw allow ${rule}`),
-  ];
+  return [...new Set(rules)];
 }

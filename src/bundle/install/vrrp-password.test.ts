@@ -6,8 +6,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { vrrpPasswordFile } from '../shell/remote.ts';
 import { buildBundle } from '../bundle.ts';
-import { stage } from './parts.ts';
-import { addVrrpPassword, comparePassword } from './vrrp-password.ts';
+import { installFunctions } from './install-functions.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -18,19 +17,18 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const conf =
   'vrrp_instance api {\n    state BACKUP\n}\nvrrp_instance other {\n    state BACKUP\n}\n';
 
+const scriptWith = (line: string): string =>
+  `${installFunctions}password_file=${vrrpPasswordFile}\n${line}`.replaceAll(
+    '/etc/keepalived',
+    folder,
+  );
+
 /** Runs the lines on files in a folder of the test. */
 function run(password: string | undefined, dryRun = 'no') {
   const staged = path.join(folder, 'keepalived.conf.new');
   writeFileSync(staged, conf);
   if (password !== undefined) writeFileSync(path.join(folder, 'vrrp-password'), password);
-  const lines = addVrrpPassword(['api']).map((line) => line.replaceAll('/etc/keepalived', folder));
-  const script = [
-    'set -eu',
-    `dry_run=${dryRun}`,
-    'say() { echo "$*"; }',
-    'die() { echo "$*" >&2; exit 1; }',
-    ...lines,
-  ].join('\n');
+  const script = scriptWith(`dry_run=${dryRun}; add_vrrp_password api`);
   const { status, stderr, stdout } = spawnSync('sh', ['-c', script], { encoding: 'utf8' });
   return {
     status,
@@ -58,8 +56,7 @@ it('counts a config as installed only with its password and its settings', () =>
   const installed = path.join(folder, 'keepalived.conf');
   mkdirSync(path.join(folder, folder), { recursive: true });
   writeFileSync(path.join(folder, installed), conf);
-  const lines = [...stage, ...comparePassword, `is_installed ${installed}`];
-  const script = lines.join('\n').replaceAll('/etc/keepalived', folder);
+  const script = scriptWith(`is_installed ${installed}`);
   const { text } = run('s3cret\n');
   const statuses = [text, conf, text.replace('BACKUP', 'MASTER')].map((each) => {
     writeFileSync(installed, each);
@@ -116,5 +113,5 @@ it('is required for VRRP 2 with authentication, also in the runbook', () => {
   expect(files(2).get('RUNBOOK.md')).toContain('make a VRRP password');
   expect(files(3).get('hosts/lb-1/install.sh')).not.toContain(vrrpPasswordFile);
   const script = files(2).get('hosts/lb-1/install.sh') ?? '';
-  expect(script.indexOf('vrrp_instance')).toBeLessThan(script.indexOf('check keepalived'));
+  expect(script).toMatch(/^add_vrrp_password \w[^]*^check_keepalived/m);
 });

@@ -1,29 +1,21 @@
-import { assignment, shellComments, sh } from '../../format/shell.ts';
-import { vrrpPasswordFile } from '../shell/remote.ts';
+import { defineFunction, shellComments } from '../../format/shell.ts';
 
-/** Lets a dry run expect the password in the installed keepalived.conf, which the bundle's lacks. */
-export const comparePassword: readonly string[] = [
-  'is_installed() {',
-  '    if [ "$1" != /etc/keepalived/keepalived.conf ]; then same_settings "$(given "$1")" "$1"; return; fi',
-  '    grep -qs auth_pass "$1" &&',
-  '        [ "$(settings "$(given "$1")")" = "$(settings "$1" | sed "/^    authentication {/,/}/d")" ]',
-  '}',
-];
+const conf = '/etc/keepalived/keepalived.conf.new';
 
 /**
- * Returns lines of install.sh that add the VRRP password to the staged keepalived.conf. It is read
- * from a file that only root can read, and never appears on a command line.
- *
- * @param instances names of the VRRP instances that use the password
+ * Defines `add_vrrp_password`, which adds the password to the staged keepalived.conf. It is read from
+ * `$password_file`, which only root can read, and never appears on a command line.
  */
-export function addVrrpPassword(instances: readonly string[]): string[] {
-  const conf = '/etc/keepalived/keepalived.conf.new';
-  return [
+export const passwordFunctions: readonly string[] = [
+  ...defineFunction('is_installed_with_password PATH', [
+    'grep -qs auth_pass "$1" &&',
+    '    [ "$(settings "$(given "$1")")" = "$(settings "$1" | sed "/^    authentication {/,/}/d")" ]',
+  ]),
+  ...defineFunction('add_vrrp_password INSTANCE...', [
     ...shellComments(
       'The design uses VRRP authentication, but the bundle contains no password. keepalived uses up ' +
         'to eight characters. All hosts of the VIP need the same password.',
     ),
-    assignment('password_file', vrrpPasswordFile),
     'password_help="save the same 1 to 8 letters or digits in $password_file on every host of the VIP (owner root, mode 0600)"',
     ...shellComments(
       'A host that already has a password keeps it. With different passwords, each host would take the VIP.',
@@ -42,7 +34,7 @@ export function addVrrpPassword(instances: readonly string[]): string[] {
     'esac',
     'if [ "$dry_run" = no ]; then',
     '    chmod 0600 "$password_file"',
-    `    (umask 077 && awk -v names=${sh(` ${instances.join(' ')} `)} '`,
+    `    (umask 077 && awk -v names=" $* " '`,
     '        NR == FNR { if (FNR == 1) password = $1; next }',
     '        { print }',
     '        $1 == "vrrp_instance" && index(names, " " $2 " ") {',
@@ -52,5 +44,5 @@ export function addVrrpPassword(instances: readonly string[]): string[] {
     `    chmod 0600 ${conf}.auth`,
     `    mv ${conf}.auth ${conf}`,
     'fi',
-  ];
-}
+  ]),
+];

@@ -14,9 +14,27 @@ import {
 import { exporterFailed } from '../bundle.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { explainFile } from '../explanations/explain-file.ts';
+import { installFunctions } from '../install/install-functions.ts';
 
 /** The two scripts only read whatever a host has. The design can have any text. */
 const isExempt = (path: string): boolean => /(?:collect\.sh|verify\.sh|topology\.json)$/.test(path);
+
+const sharedFunctions = Array.from(
+  installFunctions.matchAll(/^(\w+)\(\) [{(](?: .*|\n[^]*?^[})])/gm),
+);
+
+/** A shared function counts as part of each install.sh that calls it, and not of the file that defines it. */
+function usedText(path: string, content: string): string {
+  if (content === installFunctions)
+    return sharedFunctions.reduce((rest, [body]) => rest.replace(body, ''), content);
+  if (!path.endsWith('/install.sh')) return content;
+  const used = new Set([content]);
+  for (const text of used) {
+    const words = new Set(text.match(/\w+/g));
+    for (const [body, name = ''] of sharedFunctions) if (words.has(name)) used.add(body);
+  }
+  return [...used].join('\n');
+}
 
 it('has no command of kubeadm and no script for a node in the bundle of another installer', () => {
   fc.assert(
@@ -29,7 +47,8 @@ it('has no command of kubeadm and no script for a node in the bundle of another 
         commands: files.flatMap(({ path, content }) =>
           isExempt(path)
             ? []
-            : (kubeadmCommand.exec(content)?.map((found) => `${path}: ${found}`) ?? []),
+            : (kubeadmCommand.exec(usedText(path, content))?.map((found) => `${path}: ${found}`) ??
+              []),
         ),
         nodes: hosts.filter(
           ({ id, folder }) =>

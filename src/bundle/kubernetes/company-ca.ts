@@ -1,9 +1,9 @@
-import { shellComments } from '../../format/shell.ts';
+import { defineFunction, shellComments } from '../../format/shell.ts';
 import { caChainFile } from '../../design/site/api-server-settings.ts';
 import type { ExportContext } from '../exporter.ts';
 
-/** Lines of install.sh for a master whose kube-controller-manager reads the chain. */
-export const keepChain: readonly string[] = [
+/** install.sh calls this on a master whose kube-controller-manager reads the chain. */
+export const keepChainFunction = defineFunction('keep_ca_chain', [
   ...shellComments(
     'kube-controller-manager does not start without the chain. A cluster that was created without one ' +
       'keeps giving its pods the authority alone.',
@@ -11,7 +11,7 @@ export const keepChain: readonly string[] = [
   `if [ -e /etc/kubernetes/kubelet.conf ] && [ -e /etc/kubernetes/pki/ca.crt ] && [ ! -e ${caChainFile} ]; then`,
   `    run cp /etc/kubernetes/pki/ca.crt ${caChainFile}`,
   'fi',
-];
+]);
 
 /** A command for a master that prints the administrator's kubeconfig, so that every client accepts it. */
 export function printKubeconfig({ index }: ExportContext): string {

@@ -48,7 +48,7 @@ describe('keepalived with settings', () => {
     );
     expect(lines).not.toContain('nopreempt');
     expect(fileOf(document, 'hosts/lb-1/install.sh')).toContain(
-      'check test_keepalived "$(new /etc/keepalived/keepalived.conf)"',
+      'check_keepalived /etc/keepalived/chk_lb.sh',
     );
     expect(fileOf(document, 'hosts/lb-1/etc/keepalived/chk_lb.sh')).toContain('--max-time 0.75 ');
   });
@@ -140,7 +140,7 @@ describe('keepalived with settings', () => {
     ]);
     const install = fileOf(document, 'hosts/lb-1/install.sh');
     expect(install).toContain(
-      'if [ -x /etc/keepalived/chk_lb.sh ] && [ -x /etc/keepalived/chk_lb-2.sh ]; then',
+      'check_keepalived /etc/keepalived/chk_lb.sh /etc/keepalived/chk_lb-2.sh',
     );
     expect(
       problemTexts(document).filter((note) => note.includes('not a valid user name')),
