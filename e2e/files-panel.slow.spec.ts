@@ -181,3 +181,16 @@ test('downloads a zip with all files and their permissions', async ({ designer }
     expect(await designer.saveFile()).toEqual(before);
   });
 });
+
+test('the zip has other installers and collect.sh only after a tick', async ({ designer }) => {
+  const { files } = designer;
+  const extras = ['tools/collect.sh', 'tools/kubeasz/hosts'];
+  const downloadedExtras = async (): Promise<string[]> => {
+    const entries = readZip(await bytesOf(await files.downloadZip()));
+    await expect(files.root).toContainText(`${entries.size} files for`);
+    return extras.filter((path) => entries.has(path));
+  };
+  expect(await downloadedExtras()).toEqual([]);
+  await files.root.getByRole('checkbox', namedBy('files:list.extras')).check();
+  expect(await downloadedExtras()).toEqual(extras);
+});

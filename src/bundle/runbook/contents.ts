@@ -34,8 +34,15 @@ export const bundleContents: readonly (readonly [path: string, about: Localized]
   [
     'tools/',
     {
-      en: 'Package installation, Prometheus alert rules, /etc/hosts lines for admin machines, and the same design for kubespray, kubekey and kubeasz',
+      en: 'Package installation, Prometheus alert rules, and /etc/hosts lines for admin machines',
     },
   ],
+  ...['kubespray', 'kubekey', 'kubeasz'].map(
+    (name) =>
+      [
+        `tools/${name}/`,
+        { en: 'The same design for this installer. setup.sh does not use it' },
+      ] as const,
+  ),
   ['topology.json', { en: 'The design. Open it in Quorate to change it' }],
 ];

@@ -20,3 +20,24 @@ it('names the script that would still install with kubeadm', async () => {
   await runHere('new --template single-master --set cluster.installer=k3s -o k3s.json');
   expect((await runHere('export k3s.json -o both')).err).toMatch(/earlier export.*setup\.sh/);
 });
+
+it.each([
+  [
+    'kubeadm',
+    ['setup.sh'],
+    ['tools/kubespray', 'tools/kubekey', 'tools/kubeasz', 'tools/README.md'],
+  ],
+  ['kubespray', ['tools/kubespray', 'hosts/lb-1'], ['setup.sh', 'tools/kubekey', 'hosts/master-1']],
+  ['k3s', ['hosts/master-1'], []],
+])('writes only the files for %s with --no-extras', async (installer, needed, others) => {
+  await runHere(
+    `new --template stacked-3-zones --set cluster.installer=${installer} -o for-${installer}.json`,
+  );
+  const all = [...needed, ...others, 'tools/collect.sh'];
+  const written = async (folder: string, flag = ''): Promise<string[]> => {
+    await runHere(`export for-${installer}.json -o ${folder}${flag}`);
+    return all.filter((path) => existsSync(`${folder}/${path}`));
+  };
+  expect(await written(`all-${installer}`)).toEqual(all);
+  expect(await written(`only-${installer}`, ' --no-extras')).toEqual(needed);
+});

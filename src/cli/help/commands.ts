@@ -136,7 +136,10 @@ export const commandHelps = {
     job: 'use',
     takes: 'DESIGN -o ZIP|FOLDER',
     summary: { en: 'Write the files that install the cluster' },
-    examples: ['export prod.topology.yaml -o prod.zip', 'export prod.topology.yaml -o prod'],
+    examples: [
+      'export prod.topology.yaml -o prod.zip --no-extras',
+      'export prod.topology.yaml -o prod',
+    ],
     formats: plain,
   },
   share: {

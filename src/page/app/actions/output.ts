@@ -84,9 +84,9 @@ export const outputActions = ({ language, versions }: Services) =>
 
 /** Every download of the zip: its name says whether it is a draft, and it saves a version. */
 function downloadBundle({ document, session }: Workspace, versions: VersionStorage): Promise<void> {
-  const { language, notify, set } = session.getState();
+  const { language, notify, set, zipHasExtras } = session.getState();
   const { topology, designId } = document.getState();
-  const input = { topology, language };
+  const input = { topology, language, hasExtras: zipHasExtras };
   return runTask(session, texts.writing, async (signal, onProgress) => {
     try {
       const { zip, isDraft } = await runJob('bundleZip', input, { signal, onProgress });

@@ -9,6 +9,8 @@ import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import { baseName, fileGroups, hostFolderIn } from './file-groups.ts';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
+import { installers } from '../../../design/model/installer.ts';
+import { ExtrasCheckbox } from './extras-checkbox.tsx';
 
 interface FileListProps {
   readonly bundle: DesignBundle;
@@ -148,6 +150,7 @@ export function FileList(props: FileListProps): ReactNode {
           />
         </div>
       ))}
+      {installers[bundle.installer].isSealed !== true && <ExtrasCheckbox />}
     </nav>
   );
 }

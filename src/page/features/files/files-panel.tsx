@@ -9,7 +9,7 @@ import { useMedia } from '../../platform/react/media.ts';
 import { useColumn } from '../../platform/react/narrow.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useDocument, useLanguage } from '../../platform/react/workspace.tsx';
+import { useDocument, useLanguage, useSession } from '../../platform/react/workspace.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { BareSelect } from '../../ui/select.tsx';
@@ -31,7 +31,9 @@ export function FilesPanel(): ReactNode {
   const language = useLanguage();
   const topology = useDocument((state) => state.topology);
   const isEmpty = topology.components.length === 0;
-  const { latest, error, progress } = useJob('bundle', isEmpty ? null : { topology, language });
+  const hasExtras = useSession((state) => state.zipHasExtras);
+  const input = isEmpty ? null : { topology, language, hasExtras };
+  const { latest, error, progress } = useJob('bundle', input);
   if (!isEmpty && error === null && latest !== null) return <Files bundle={latest.result} />;
   return (
     <PanelFrame title={t('title')}>

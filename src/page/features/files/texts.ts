@@ -56,6 +56,8 @@ export const texts = {
     rest: 'Also in the zip',
     docs: 'Diagrams and verdict',
     others: 'Checks, tools, the design',
+    extras: 'Include extras',
+    extrasHint: 'collect.sh, and any files for other installers',
     count: '{count} {count|file|files}',
     hasExamples: 'has examples',
     absent: 'missing',
