@@ -5,7 +5,7 @@ import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { byHand, stepCommands, stepText, stepReminder } from '../shell/step.ts';
-import { firstMaster, type MakeStep } from './step.ts';
+import { destroysCreatedKeys, firstMaster, type MakeStep } from './step.ts';
 
 /** Keys and requests stay here, because `kubeadm reset` empties its own folder. */
 const folder = '/root/kubernetes-ca';
@@ -113,6 +113,7 @@ export const authorityStep: MakeStep = (context, written) => {
         ),
       ),
     ],
+    undoDestroys: destroysCreatedKeys,
     undo: [
       stepText({ en: 'Run this only before the cluster exists. It deletes the keys.' }),
       stepCommands(onHost(first, `rm -r ${folder} /etc/kubernetes/pki`)),

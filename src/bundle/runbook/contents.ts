@@ -9,7 +9,7 @@ export const bundleContents: readonly (readonly [path: string, about: Localized]
     'RUNBOOK.md',
     { en: 'Installation by hand, emergencies and upkeep, each step with its checks and rollback' },
   ],
-  ['runner/', { en: 'The logic of setup.sh, which is the same for every design' }],
+  ['runner/', { en: 'The logic of setup.sh' }],
   ['on', { en: 'Runs a command as root on a host. It has the ssh login and the addresses' }],
   ['ssh_config', { en: 'Time limits and host keys for ssh' }],
   ['hosts/', { en: 'Config files under their absolute paths, and install.sh' }],

@@ -4,6 +4,7 @@ import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts'
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { command } from '../../format/shell.ts';
+import { plainText } from '../../format/text.ts';
 import type { BundleFile } from '../exporter.ts';
 import { markedMasters, markedName, servedPorts } from '../host-mark.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
@@ -56,7 +57,10 @@ export function setupFiles(
         has_outside: hasOutside ? 'yes' : 'no',
         founder: steps.findIndex(({ role }) => typeof role === 'object'),
       },
-      declarations: hostLines(scope),
+      declarations: [
+        command('name_design', plainText(index.topology.metadata.name)),
+        ...hostLines(scope),
+      ],
       steps: steps.flatMap((step, number) =>
         step.rehearsal ? [] : [{ number, step, ...stepInSetup(step, scope) }],
       ),

@@ -8,7 +8,7 @@ import { hasNoNeighbour } from './free-address.ts';
 import { networkItems } from './network-items.ts';
 import { onHost, runOnHosts } from '../shell/remote.ts';
 import { programItems } from './program-items.ts';
-import { firstMaster, inGroups, type MakeStep } from './step.ts';
+import { destroysCreatedKeys, firstMaster, inGroups, type MakeStep } from './step.ts';
 import { registryItems } from './registry-items.ts';
 import { fileAt } from '../files.ts';
 import { hostChecksPath } from '../host-checks.ts';
@@ -92,6 +92,7 @@ export const certificatesStep: MakeStep = ({ site }, written) => {
         ...folders.map((at) => `openssl verify -CAfile ${sh(`${at}/ca.crt`)} ${sh(at)}/*.crt`),
       ),
     ],
+    undoDestroys: destroysCreatedKeys,
     undo: [stepCommands('rm -r pki/out hosts/*/etc/etcd/pki hosts/*/etc/kubernetes/pki')],
   };
 };

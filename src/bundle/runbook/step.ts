@@ -10,6 +10,8 @@ export interface RunbookStep extends Step {
   readonly when?: Localized;
   /** It disturbs a working cluster, so `setup.sh` leaves it out. */
   readonly rehearsal?: true;
+  /** The data that its rollback destroys, for the table in the README. */
+  readonly undoDestroys?: Localized;
   /** How `setup.sh` treats it on a running cluster. Without a role, it runs whenever its check fails. */
   readonly role?:
     | 'founding'
@@ -23,6 +25,10 @@ export interface RunbookStep extends Step {
     | 'after-join'
     | 'clean-up';
 }
+
+export const destroysCreatedKeys: Localized = {
+  en: 'The keys that this step has created. The script refuses this while a cluster has data.',
+};
 
 /** Creates a step. Undefined if the design does not need it. */
 export type MakeStep = (

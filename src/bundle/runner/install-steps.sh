@@ -17,6 +17,13 @@ is_due() {
 }
 item_is_done() { :; }
 procedure() { play "$1" patiently procedures || fail; }
+name_design() { design_name=$1; }
+# Shows the design and the API before the question, because most clusters have the name “kubernetes”.
+confirm_cluster() {
+    value=$endpoint${api_name:+${api_addresses:+ ($api_addresses)}}
+    tell whichCluster
+    ask_name
+}
 
 # The needs of a bare host. Its test of the disk would disturb a member that runs.
 check_bare_hosts() {
@@ -224,7 +231,7 @@ do_undo() {
         tell undoStopsApi
     fi
     list_undo "$way"
-    ask_name
+    confirm_cluster
     if [ "$way" = leave ]; then
         procedure snapshot
         play drain || fail
@@ -253,7 +260,7 @@ do_reset() {
         any ours && tell resetFiles
     } | indent
     tell resetKeeps
-    ask_name
+    confirm_cluster
     must "./on --each --together --input $doomed \"cluster=\$cluster\" \"vips=\$vips\" 'export cluster vips; sh -s' <runner/reset-host.sh"
     # The marks go last, so that an interrupted reset can be repeated.
     must "./on --together $doomed 'rm -rf /etc/quorate'"
@@ -275,7 +282,7 @@ do_adopt() {
     fi
     any ours
     tell adoptList
-    ask_name
+    confirm_cluster
     mark_hosts
     record_design
     if read_progress "$(pick master)"; then

@@ -211,3 +211,13 @@ it.each([false, true])('resets the hosts, and installs again (external etcd: %s)
   expect(allFiles(hosts).filter((file) => file.includes('Made by Quorate'))).toEqual([]);
   expect(saidWith(0, hosts.setup())).toContain('master-1 creates the cluster');
 });
+
+it('shows the name of the design and the address of the API before it asks for the name', () => {
+  const name = `Ann's $(staging)`;
+  const hosts = installedHosts(edited(shopDesign(1, 0), ({ metadata }) => (metadata.name = name)));
+  for (const words of [['--reset'], ['--undo', '2'], ['--adopt']]) {
+    expect(saidWith(3, hosts.setup(words))).toContain(
+      `“${name}”, with the API at api.example.internal:6443 (10.0.0.100).\nType the cluster’s name`,
+    );
+  }
+});

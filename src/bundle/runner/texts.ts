@@ -134,6 +134,7 @@ const setup = localizedTexts({
   addRecord: 'This machine does not resolve {api_name} to the API yet. Add these DNS records:',
   addName: 'This machine does not resolve {api_name} yet. Point this name to the load balancer.',
   use: 'Use the cluster with:',
+  whichCluster: 'This bundle is for the design “{design_name}”, with the API at {value}.',
   undoInUse:
     'The cluster on {hosts} needs this step. Roll back the later steps first, or use: {again} --reset',
   undoLastMaster:
