@@ -26,6 +26,7 @@ const files: readonly BundleFile[] = [
     .zones(2)
     .stacked(3)
     .kubeVip('10.0.0.100')
+    .with(({ etcdClusters }) => Object.assign(etcdClusters[0]!, { backupTarget: 's3://backup' }))
     .build(),
   topology().cluster({ podNetwork: 'cilium' }).stacked(3).externalLoadBalancer().build(),
   ...distributionSamples().map(({ design }) => design),

@@ -35,7 +35,7 @@ const patterns: readonly (readonly [FileKind, RegExp])[] = [
   ['haproxy', /\/haproxy(?:\/|\.service\.d\/)/],
   ['nginx', /\/nginx(?:\/|\.service\.d\/)/],
   ['firewall', /\/nftables\.d\/|firewall\.service$/],
-  ['etcd', /\/etcd|\/profile\.d\/etcdctl\.sh$/],
+  ['etcd', /\/etcd|\/backup-copy\.sh$|\/profile\.d\/etcdctl\.sh$/],
   ['system', /^hosts\//],
 ];
 

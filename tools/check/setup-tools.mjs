@@ -92,7 +92,8 @@ function condaInstall() {
   console.log(`Installing ${packages.join(' ')}`);
   const channel = ['--override-channels', '--channel', 'conda-forge'];
   run(micromamba, [
-    'create',
+    // `create` would remove the programs that the prefix already has.
+    existsSync(path.join(CONDA_PREFIX, 'conda-meta')) ? 'install' : 'create',
     '--yes',
     '--quiet',
     '--prefix',

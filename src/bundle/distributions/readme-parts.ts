@@ -21,6 +21,12 @@ import { noteList } from '../runbook/left-out-section.ts';
 import type { DistributionGuide, ReadmeStep } from './distribution.ts';
 import { clusterNodesOf, distributions } from './distributions.ts';
 import { clientHost, orderedNetworks, type ClusterNodes } from './nodes.ts';
+import { parseBackupTarget } from '../../design/site/backup-target.ts';
+import { hereDocument } from '../../format/shell.ts';
+import { printYaml } from '../../format/yaml.ts';
+import { clusterBackupFolder } from '../etcd/backup-copy.ts';
+import { markedName } from '../host-mark.ts';
+import { rancherFolder } from './rancher.ts';
 
 const texts = localizedTexts({
   limitsTitle: 'What these files leave out',
@@ -30,6 +36,7 @@ const texts = localizedTexts({
     'Make {name} resolve to “{endpoint}” in your DNS servers, for the nodes and for your computer.',
   backup:
     'Set up a job that regularly copies a snapshot of etcd to {target}. These files do not do that. “Good to know” says how to get a snapshot.',
+  s3: 'Snapshots stay on the servers until you write these settings on each server with etcd. Fill in the values in that file, and restart {installer} on one server at a time. **{installer} then also deletes old snapshots in the bucket.**',
   lostTitle: 'If {host} is lost',
   same: 'After the installation, this host has no special role. While etcd has its quorum, replace it like any other.',
   address: 'Give the new host the address {address}, because these files contain it.',
@@ -95,7 +102,28 @@ function nameSteps(nodes: ClusterNodes): ReadmeStep[] {
   return [[message(texts.record, { name: inlineCode(name), endpoint: drawn })]];
 }
 
-function backupSteps({ etcd }: ClusterNodes): ReadmeStep[] {
+function backupSteps({ etcd, cluster, site }: ClusterNodes): ReadmeStep[] {
+  const { installer: id } = cluster;
+  const s3 = parseBackupTarget(etcd);
+  if (s3?.kind === 's3' && (id === 'k3s' || id === 'rke2')) {
+    const folder = `${rancherFolder(id)}/config.yaml.d`;
+    const value = {
+      'etcd-s3': true,
+      'etcd-s3-bucket': s3.bucket,
+      'etcd-s3-folder': clusterBackupFolder(s3, markedName(cluster), site.endpoint.host),
+      'etcd-s3-endpoint': 'HOST:PORT',
+      'etcd-s3-region': 'REGION',
+      'etcd-s3-access-key': 'ID',
+      'etcd-s3-secret-key': 'KEY',
+    };
+    const write = `mkdir -p ${folder} && (umask 077; set -C; cat >${folder}/etcd-s3.yaml)`;
+    return [
+      [
+        message(texts.s3, { installer: installers[id].name }),
+        hereDocument(write, printYaml([{ value }])),
+      ],
+    ];
+  }
   const target = etcd.backupTarget?.trim() ?? '';
   return target === '' ? [] : [[message(texts.backup, { target: inlineCode(target) })]];
 }

@@ -188,7 +188,7 @@ describe('backups', () => {
     expect(fileOf(document, 'hosts/etcd-1/usr/local/sbin/etcd-backup.sh')).toContain(
       '# Backup target in the design: s3://backups/etcd',
     );
-    expect(fileOf(document, 'RUNBOOK.md')).toContain('in the design: `s3://backups/etcd`.');
+    expect(fileOf(document, 'RUNBOOK.md')).toContain('copies them to `s3://backups/etcd`.');
     const stacked = topology().stacked(3).build();
     expect(fileOf(stacked, 'RUNBOOK.md')).toContain('in the design: `backup.example.internal`.');
     const silent = external({ backupTarget: ' ' }).build();

@@ -130,6 +130,17 @@ export const siteExplanations: readonly Explanation[] = [
     lines: [],
   },
   {
+    path: /^tools\/install-backup-copy\.sh$/,
+    about: 'Installs backup-copy.sh and its credentials on hosts. setup.sh never runs it.',
+    lines: [],
+  },
+  {
+    path: /\/backup-copy\.sh$/,
+    about:
+      'Copies each snapshot to the backup target, after you have installed it as README.md says.',
+    lines: [],
+  },
+  {
     path: /^tools\/packages\.sh$/,
     about: 'Installs containerd, kubelet, kubeadm and kubectl in the version of this design.',
     lines: [],

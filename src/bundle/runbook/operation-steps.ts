@@ -1,13 +1,12 @@
 import type { Localized } from '../../design/model/message.ts';
-import { inlineCode } from '../../report/blocks/inline.ts';
 import { timerPath } from '../etcd/backup.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
-import type { ExportContext } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
 import { restartApiServer, stoppedManifests, startMaster } from '../procedures/restart.ts';
 import { untilAllReady } from '../shell/nodes.ts';
 import { onHost, untilReady, runOnHosts, onAll } from '../shell/remote.ts';
-import { stepCommands, stepText, stepReminder, type StepItem } from '../shell/step.ts';
+import { stepCommands, stepText, stepReminder } from '../shell/step.ts';
+import { backupNotes } from './backup-notes.ts';
 import { isInstalled, type MakeStep } from './step.ts';
 
 export const backupStep: MakeStep = (context, written) => {
@@ -16,10 +15,7 @@ export const backupStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Backup' },
     run: [
-      stepReminder({
-        en: 'Every day, a timer saves a snapshot to `/var/backups/etcd` on each member’s host. To copy it off the host, write the executable script `/etc/etcd/backup-copy` there. It gets the path of the snapshot as `$1`. Also back up `/etc/kubernetes/pki` of one master.',
-      }),
-      ...backupTargetItems(context),
+      ...backupNotes(context, written).map(({ text, data }) => stepReminder(text, data)),
       stepCommands(
         runOnHosts(
           hosts,
@@ -39,21 +35,6 @@ export const backupStep: MakeStep = (context, written) => {
     ],
   };
 };
-
-/** The backup destinations of the design, one line per cluster. */
-function backupTargetItems({ index }: ExportContext): StepItem[] {
-  return index.topology.etcdClusters.flatMap(({ name, backupTarget = '' }) => {
-    if (backupTarget.trim() === '') return [];
-    return [
-      stepReminder(
-        {
-          en: 'Backup target of “{cluster}” in the design: {target}. The script must copy the snapshots there.',
-        },
-        { cluster: name, target: inlineCode(backupTarget) },
-      ),
-    ];
-  });
-}
 
 /** What a drill on a kube-apiserver does besides the failover. */
 export const nodeOfStoppedMaster: Localized = {

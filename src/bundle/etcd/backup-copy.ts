@@ -1,0 +1,186 @@
+import { parseBackupTarget, type BackupTarget } from '../../design/site/backup-target.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { assignment, hereDocument, script, shellComments } from '../../format/shell.ts';
+import { fileSlug } from '../../format/slug.ts';
+import { fileText } from '../../format/text.ts';
+import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
+import { hostFile, pathsOn } from '../files.ts';
+import { markedName } from '../host-mark.ts';
+import { hostNeeds } from '../host-needs.ts';
+import { hostScript } from '../install/host-script.ts';
+import { backupCopyPath, snapshotFolder, timerPath } from './backup.ts';
+
+export const backupInstallerPath = 'tools/install-backup-copy.sh';
+const credentials = '/etc/etcd/backup-credentials';
+
+/**
+ * The script that copies a member's snapshots to the backup target, and the command that installs it.
+ * The script is directly in the host's folder, so install.sh leaves it out: a snapshot has every
+ * Secret, and an edit of the design alone must not send it anywhere.
+ */
+export const backupCopyExporter: Exporter = {
+  id: 'backup-copy',
+  title: { en: 'etcd backup' },
+  export: (context, written) => {
+    const copies = backupGroups(context, written).flatMap(({ hosts, target }) =>
+      target === undefined
+        ? []
+        : hosts.map((at) =>
+            hostFile(at, '/backup-copy.sh', 'shell', copyScript(context, at, target), 0o755),
+          ),
+    );
+    if (copies.length === 0) return { files: [], notes: [] };
+    const content = installerScript(context.header);
+    return {
+      files: [...copies, { path: backupInstallerPath, content, mode: 0o755, syntax: 'shell' }],
+      notes: [],
+    };
+  },
+};
+
+/** Each etcd cluster whose members save snapshots, with their hosts. */
+export function backupGroups({ index, site }: ExportContext, written: readonly BundleFile[]) {
+  return index.topology.etcdClusters.flatMap((cluster) => {
+    const hosts = site.hosts.filter(
+      (at) =>
+        index.clusterOfMember.get(at.etcd?.id ?? '') === cluster &&
+        pathsOn(at, written).has(timerPath),
+    );
+    return hosts.length === 0 ? [] : [{ cluster, hosts, target: parseBackupTarget(cluster) }];
+  });
+}
+
+/** The folder for a cluster in a target. It has the API's name, because most clusters are “kubernetes”. */
+export function clusterBackupFolder(
+  { path }: BackupTarget,
+  clusterName: string,
+  apiHost = '',
+): string {
+  const name = fileSlug(`${clusterName}-${apiHost}`, 'kubernetes');
+  return path === '' || path === '/' ? path + name : `${path}/${name}`;
+}
+
+function copyScript(
+  { header, index, site }: ExportContext,
+  at: SiteHost,
+  target: BackupTarget,
+): string {
+  const folder = clusterBackupFolder(
+    target,
+    markedName(index.topology.cluster),
+    site.endpoint.host,
+  );
+  return hostScript(
+    [
+      header,
+      `Copies the snapshot $1 to the backup target, and deletes nothing there. Only ${backupInstallerPath} ` +
+        `installs this script, as ${backupCopyPath}. It passes --first as $2 for its trial.`,
+    ],
+    [
+      'umask 077',
+      'die() { echo "backup-copy: $*" >&2; exit 1; }',
+      assignment('folder', `${folder}/${at.name}`),
+      'copy=$folder/${1##*/}',
+      ...copyLines(target),
+      'echo "copied $1 to $copy"',
+    ],
+  );
+}
+
+function copyLines(target: BackupTarget): string[] {
+  switch (target.kind) {
+    case 'folder':
+      return [
+        assignment('target', target.path),
+        'case $(stat -L -c %d "$target/") in',
+        '    "" | "$(stat -c %d /)" | "$(stat -c %d "${1%/*}/")") die "$target is not a mounted folder" ;;',
+        'esac',
+        ...shellComments(
+          'Only the trial creates the folder, so that a missing mount never fills the disk below it.',
+        ),
+        '[ "${2:-}" != --first ] || mkdir -p "$folder"',
+        '[ -d "$folder" ] || die "$folder is missing: check that $target is mounted"',
+        'cp "$1" "$copy.part"',
+        'sync "$copy.part"',
+        'mv "$copy.part" "$copy"',
+      ];
+    case 'ssh':
+      return [
+        assignment('login', target.login),
+        `grep -q 'PRIVATE KEY' ${credentials} || die "the credentials are not a private ssh key"`,
+        ...shellComments('A minus makes sftp go on if the folder exists.'),
+        `printf '%s\\n' "-mkdir \${folder%/*}" "-mkdir $folder" "put $1 $copy.part" "rename $copy.part $copy" |`,
+        `    sftp -b - -i ${credentials} -o IdentitiesOnly=yes -o StrictHostKeyChecking=accept-new \\`,
+        '        -o ConnectTimeout=20 -o ServerAliveInterval=20 "$login" >/dev/null',
+      ];
+    case 's3':
+      return [
+        assignment('bucket', target.bucket),
+        'command -v rclone >/dev/null || die "rclone is not installed"',
+        ...shellComments(
+          'Reads the settings without running them. The environment hides them from other users.',
+        ),
+        'export RCLONE_S3_PROVIDER=Other RCLONE_S3_ENV_AUTH=false',
+        'for key in endpoint access_key_id secret_access_key region provider; do',
+        `    value=$(tr -d ' \\t\\r' <${credentials} | sed -n "s/^$key=//p")`,
+        '    case $key=$value in',
+        '        region= | provider=) ;;',
+        '        "$key=") die "the credentials have no line $key = VALUE" ;;',
+        `        *) export "RCLONE_S3_$(echo "$key" | tr '[:lower:]' '[:upper:]')=$value" ;;`,
+        '    esac',
+        'done',
+        'rclone copyto --config /dev/null --quiet --s3-no-check-bucket "$1" ":s3:$bucket/$copy"',
+      ];
+  }
+}
+
+/** Runs on a host, with the text of its script in `$script` and the credentials as its input. */
+const installOnHost = [
+  'set -eu',
+  'wrong() { echo "$host: $*" >&2; exit 1; }',
+  ...hostNeeds.name,
+  `installed=${backupCopyPath} credentials=${credentials}`,
+  'if [ -e "$installed" ] || [ -L "$installed" ]; then',
+  '    echo "$host: kept $installed, which exists already"',
+  '    exit 0',
+  'fi',
+  '[ ! -e "$credentials" ] || wrong "$credentials exists already: delete it first"',
+  `for newest in ${snapshotFolder}/etcd-*.db; do :; done`,
+  '[ -e "$newest" ] || wrong "this host has no snapshot yet: run setup.sh first"',
+  'mkdir -p "${installed%/*}"',
+  'umask 077',
+  `trap '[ -e "$installed" ] || rm -f "$installed.new" "$credentials"' EXIT`,
+  "trap 'exit 1' HUP INT TERM PIPE",
+  'cat >"$credentials"',
+  `printf '%s\\n' "$script" >"$installed.new"`,
+  'chmod 700 "$installed.new"',
+  '"$installed.new" "$newest" --first || wrong "the first copy has failed, so nothing was installed"',
+  'mv "$installed.new" "$installed"',
+  'echo "$host: installed $installed"',
+];
+
+function installerScript(header: string): string {
+  return script(
+    [
+      header,
+      `Installs hosts/HOST/backup-copy.sh as ${backupCopyPath}, if it can copy the newest snapshot. Never ` +
+        `replaces an existing script. Saves the standard input as ${credentials}, which only root reads.`,
+    ],
+    [
+      `usage() { echo "usage: sh ${backupInstallerPath} HOST... <private/credentials (see Backup in RUNBOOK.md)" >&2; exit 2; }`,
+      'cd "$(dirname -- "$0")/.."',
+      'if [ $# = 0 ] || [ -t 0 ]; then usage; fi',
+      'for host; do [ -f "hosts/$host/backup-copy.sh" ] || usage; done',
+      'host_commands() {',
+      hereDocument('cat', fileText(installOnHost)),
+      '}',
+      'unset secret',
+      'secret=$(cat) failed=0',
+      'for host; do',
+      `    printf '%s\\n' "$secret" |`,
+      '        sh ./on "$host" "script=$(cat "hosts/$host/backup-copy.sh")" "$(host_commands)" || failed=1',
+      'done',
+      'exit "$failed"',
+    ],
+  );
+}

@@ -1,0 +1,25 @@
+import type { EtcdCluster } from '../model/topology.ts';
+
+/** A backup target that a script can use. No part has a character that a program would interpret. */
+export type BackupTarget = { readonly path: string } & (
+  | { readonly kind: 'folder' }
+  | { readonly kind: 'ssh'; readonly login: string }
+  | { readonly kind: 's3'; readonly bucket: string }
+);
+
+/** Reads `/folder`, `user@host:path` or `s3://bucket/path`. Any other text is only a note for people. */
+export function parseBackupTarget({
+  backupTarget = '',
+}: Pick<EtcdCluster, 'backupTarget'>): BackupTarget | undefined {
+  const text = backupTarget.trim();
+  const [, bucket, inBucket = ''] = /^s3:\/\/([a-z\d][a-z\d.-]+)(?:\/(.*))?$/.exec(text) ?? [];
+  const [, login, onHost = ''] =
+    /^(\w[\w.-]*@(?:\w[\w.-]*|\[[\d:a-f]+\])):(?:~\/)?(.*)$/i.exec(text) ?? [];
+  const given = bucket === undefined ? (login === undefined ? text : onHost) : inBucket;
+  const names = given.split('/').filter((name) => name !== '');
+  if (!names.every((name) => /^\.?\w[\w.-]*$/.test(name))) return undefined;
+  if (bucket !== undefined) return { kind: 's3', bucket, path: names.join('/') };
+  const path = (given.startsWith('/') ? '/' : '') + names.join('/');
+  if (login !== undefined) return { kind: 'ssh', login, path };
+  return path.startsWith('/') && names.length > 0 ? { kind: 'folder', path } : undefined;
+}

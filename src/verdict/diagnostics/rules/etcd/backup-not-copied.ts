@@ -1,0 +1,30 @@
+import { memberHosts } from '../../../../design/graph/etcd-hosts.ts';
+import { isExampleName } from '../../../../design/model/examples.ts';
+import { isImportedDesign } from '../../../../design/model/unknown.ts';
+import { ruleOnEtcd } from '../../support/rule-on.ts';
+
+/** Skips imported designs, because their target describes a backup that already runs. */
+export const rule = ruleOnEtcd({
+  id: 'etcd/backup-not-copied',
+  severity: 'info',
+  since: 'production',
+  title: 'You must set up the backup copy',
+  says: {
+    stays:
+      'Snapshots of “{cluster}” stay on its hosts until you set up the copy to the backup target.',
+  },
+  why: 'A snapshot has every Secret, and the copy needs credentials. So the installation never sends a snapshot to the backup target.',
+  remedy:
+    'Set up the copy after the installation. The bundle’s README or your installer’s manual says how. Then waive this note.',
+  references: ['etcd, Disaster recovery: https://etcd.io/docs/v3.6/op-guide/recovery/'],
+  wrong: (cluster, { index }) => {
+    const target = cluster.backupTarget?.trim() ?? '';
+    return (
+      target !== '' &&
+      !isExampleName(target) &&
+      !isImportedDesign(index.topology) &&
+      memberHosts(index, cluster).length > 0
+    );
+  },
+  fix: null,
+});
