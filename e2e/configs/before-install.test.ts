@@ -47,6 +47,9 @@ cat >/run/bin/getenforce <<'END'
 [ -z "\${UNFIT:-}" ] || echo Enforcing
 END
 printf '#!/bin/sh\\necho ${flannelRelease.sha256}\\n' >/run/bin/sha256sum
+printf '#!/bin/sh\\necho "\${CPUS:-2}"\\n' >/run/bin/nproc
+echo 'MemTotal: 1740800 kB' >/run/meminfo
+mount --bind /run/meminfo /proc/meminfo
 mount -t tmpfs tmpfs /sys/fs/cgroup
 : >/sys/fs/cgroup/cgroup.controllers
 printf '#!/bin/sh\\n' | tee /run/bin/containerd /run/bin/curl /run/bin/apt-get >/run/bin/apt-cache
@@ -80,7 +83,7 @@ sh ${unpacked.folder}/checks/hosts.sh
     expect(stderr).toContain('master-3: no answer from root@10.0.0.13');
   });
 
-  it('name a wrong address, SELinux without a policy for containers, and cgroup v1', async () => {
+  it('name a wrong address and cgroup v1, but not the SELinux policy that containerd brings', async () => {
     const ask = `sh ${unpacked.folder}/checks/hosts.sh`;
     const { stdout } = await inNetns(`${operator}rm /sys/fs/cgroup/cgroup.controllers
 UNFIT=yes ${ask} || echo ---
@@ -88,10 +91,25 @@ mount -t tmpfs tmpfs /etc/default
 echo KUBELET_EXTRA_ARGS=--fail-cgroupv1=false >/etc/default/kubelet
 ${ask}`);
     const [unfit, permitted] = stdout.split('---');
-    expect(unfit).toMatch(
-      /^master-1: [^;]*address 10\.0\.0\.11[^;]*; SELinux[^;]*; this host uses cgroup v1/,
-    );
+    expect(unfit).toMatch(/^master-1: [^;]*address 10\.0\.0\.11[^;]*; this host uses cgroup v1/);
     expect(permitted).toContain('master-1: ready');
+  });
+
+  it.each([
+    [[], /^master-1: this master has 1 CPU[^;]*; this master has 1699 MiB[^;]*$/m],
+    [['NumCPU'], /^master-1: this master has 1699 MiB[^;]*$/m],
+    [['all'], /^master-1: ready/m],
+  ])('refuse a master that is too small for kubeadm, which ignores %j', async (ignored, said) => {
+    const design = topology().stacked(1).workers(1).build();
+    design.hosts[0]!.kubeadm = {
+      InitConfiguration: { nodeRegistration: { ignorePreflightErrors: ignored } },
+    };
+    const small = unpackBundle(design);
+    const { stdout } = await inNetns(`${operator}echo 'MemTotal: 1740799 kB' >/run/meminfo
+CPUS=1 sh ${small.folder}/checks/hosts.sh`);
+    small.remove();
+    expect(stdout).toMatch(said);
+    expect(stdout).toMatch(/^worker-1: (?!.*kubeadm)/m);
   });
 
   it('use sudo if the design has another user than root', async () => {

@@ -82,7 +82,7 @@ function hostChecks(context: ExportContext): string {
     [
       header,
       'hosts.sh: checks over ssh whether every host is ready for the installation, and prints one line ' +
-        'for each: its name, address, clock, SELinux, cgroups and free ports, and the speed of the disk for etcd, which takes up to a ' +
+        'for each: its name, address, clock, CPUs, memory, cgroups and free ports, and the speed of the disk for etcd, which takes up to a ' +
         'minute. Then it names the downloads that a host cannot reach. Fails if something is wrong. Saves the ssh keys of hosts that this machine does not know yet.',
     ],
     [

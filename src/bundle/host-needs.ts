@@ -1,9 +1,12 @@
+import { kubeadmLeast } from '../design/graph/hardware.ts';
+import { isRecord } from '../design/model/values.ts';
 import { firstMinorWithoutCgroupV1 } from '../design/model/releases/kubernetes.ts';
-import type { SiteHost } from '../design/site/site-host.ts';
+import type { Site, SiteHost } from '../design/site/site.ts';
 import { assignment, sh } from '../format/shell.ts';
 import type { ExportContext } from './exporter.ts';
 import { printInterfaceWith } from './install/find-interface.ts';
 import { nodeTag } from './kubernetes/versions.ts';
+import { ofHost } from './kubernetes/with-kept-fields.ts';
 import { findsInterface, interfaceOf } from './load-balancer/keepalived.ts';
 import { hasHolders } from '../design/model/schema/endpoint-traits.ts';
 
@@ -29,10 +32,12 @@ export const hostNeeds = {
   clock: [
     '[ "$(timedatectl show -p NTPSynchronized --value)" = yes ] || wrong "the clock is not in sync"',
   ],
-  selinux: [
-    'if [ "$(getenforce 2>/dev/null)" = Enforcing ] && ! rpm -q container-selinux >/dev/null 2>&1; then',
-    '    wrong "SELinux is enforcing, but has no policy for containers: install the package container-selinux"',
-    'fi',
+  cpus: [
+    `[ "$(nproc)" -ge ${kubeadmLeast.cpus} ] || wrong "this master has $(nproc) CPU, but kubeadm needs ${kubeadmLeast.cpus}"`,
+  ],
+  memory: [
+    `memory=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)`,
+    `[ "$memory" -ge ${kubeadmLeast.memoryMiB} ] || wrong "this master has $memory MiB of memory, but kubeadm needs ${kubeadmLeast.memoryMiB}"`,
   ],
   cgroups: [
     '[ -e /sys/fs/cgroup/cgroup.controllers ] ||',
@@ -49,8 +54,7 @@ export function askHostNeeds(context: ExportContext): string[] {
     'fi',
   ];
   return [
-    'PATH=$PATH:/usr/sbin:/sbin',
-    "address='' interface='' kubelet=''",
+    "address='' interface='' kubelet='' needs_cpus='' needs_memory=''",
     'case $host in',
     ...context.site.hosts.map((at) => `    ${sh(at.name)}) ${factsOf(context, at).join(' ')} ;;`),
     'esac',
@@ -58,12 +62,13 @@ export function askHostNeeds(context: ExportContext): string[] {
     ...only('[ -n "$address" ] && command -v ip >/dev/null', hostNeeds.address),
     ...only('[ -n "$interface" ] && command -v ip >/dev/null', hostNeeds.interface),
     ...hostNeeds.clock,
-    ...only('[ -n "$kubelet" ]', hostNeeds.selinux),
+    ...only('[ -n "$needs_cpus" ]', hostNeeds.cpus),
+    ...only('[ -n "$needs_memory" ]', hostNeeds.memory),
     ...only('[ "$kubelet" = cgroup2 ]', hostNeeds.cgroups),
   ];
 }
 
-function factsOf({ index }: ExportContext, at: SiteHost): string[] {
+function factsOf({ index, site }: ExportContext, at: SiteHost): string[] {
   const { cluster, endpoints } = index.topology;
   const node = at.controlPlane ?? at.worker;
   const holdsVip = endpoints.some(
@@ -76,6 +81,19 @@ function factsOf({ index }: ExportContext, at: SiteHost): string[] {
   return Object.entries({
     address: at.address,
     interface: holdsVip && !findsInterface(index, at) ? interfaceOf(at) : undefined,
-    kubelet: node && (takesV1 ? 'any' : 'cgroup2'),
+    kubelet: node && !takesV1 ? 'cgroup2' : undefined,
+    needs_cpus: hasMasterCheck(site, at, 'numcpu') ? 'yes' : undefined,
+    needs_memory: hasMasterCheck(site, at, 'mem') ? 'yes' : undefined,
   }).flatMap(([name, value]) => (value === undefined ? [] : assignment(name, value)));
+}
+
+/** Whether kubeadm enforces a preflight check for masters on a host. An imported host can turn it off. */
+function hasMasterCheck({ controlPlanes }: Site, at: SiteHost, check: string): boolean {
+  if (at.controlPlane === undefined) return false;
+  const kind = at === controlPlanes[0] ? 'InitConfiguration' : 'JoinConfiguration';
+  const registration = ofHost(kind, at.host.kubeadm)['nodeRegistration'];
+  const ignored = isRecord(registration) ? [registration['ignorePreflightErrors']].flat() : [];
+  return !ignored.some(
+    (name) => typeof name === 'string' && ['all', check].includes(name.toLowerCase()),
+  );
 }

@@ -75,6 +75,11 @@ describe.each([
     expect(type(line.join(''), login)).toMatchObject({ status, stdout, stderr: '' });
   });
 
+  it('a command finds programs in /usr/local, which the PATH of sudo can lack', () => {
+    const { stdout } = type(`PATH="$PWD/bin:/usr/bin:/bin" ./on lb-1 'printenv PATH'`, login);
+    expect(stdout).toContain(':/usr/bin:/bin:/usr/local/sbin:/usr/local/bin:');
+  });
+
   it('a command has umask 022, no proxy, its variables and its input', () => {
     const line = `echo in | ./on lb-1 a="it's \\$x" 'umask; echo "$host $a$https_proxy"; cat'`;
     expect(type(line, login).stdout).toBe("0022\nlb-1 it's $x\nin\n");

@@ -1,7 +1,6 @@
 #!/bin/sh
 # Runs on a host, changes nothing, and prints in one line what the host is.
 : "${host:?}" "${cluster:?}" "${masters:?}" "${port:?}" "${release:?}"
-PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
 own=/etc/quorate kube=/etc/kubernetes found=''
 is() { found="$found $*"; }
 has() { case "$found " in *" $1 "*) ;; *) return 1 ;; esac; }

@@ -41,6 +41,8 @@ if [ -n "${ON_ONLY:-}" ]; then
 fi
 case $0 in */*) cd -- "${0%/*}" ;; esac
 proxies='http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY'
+# Every command gets these folders in its PATH, because sudo on RHEL leaves out /usr/local.
+programs=/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
 quoted=$(quote "$variables$command")
 [ "$user" = root ] && sudo= || sudo='sudo -n '
 
@@ -61,7 +63,7 @@ connect() {
             ;;
     esac
     exec ssh -F ssh_config ${port:+-p "$port"} ${jump:+-J "$jump"} "$user@$address" \
-        "${sudo}sh -c 'unset $proxies; umask 022; export host=$host; $quoted'"
+        "${sudo}sh -c 'unset $proxies; umask 022; PATH=\$PATH:$programs; export host=$host; $quoted'"
 }
 # setup.sh shows these lines as its progress.
 report() { [ -z "${ON_REPORTS:-}" ] || printf '%s\n' "$*" >&4; }

@@ -2,7 +2,6 @@
 # Runs on a host for setup.sh --reset, and destroys its part of the cluster. Packages and snapshots stay.
 set -eu
 : "${host:?}" "${cluster:?}"
-PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
 is_exported() { grep -qs '^[#!] Made by Quorate' "$1"; }
 # stop_unit UNIT FILE: only if a bundle has set it up.
 stop_unit() { ! is_exported "$2" || systemctl disable --now "$1"; }
