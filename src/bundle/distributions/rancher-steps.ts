@@ -10,7 +10,7 @@ import {
   type DistributionGuide,
   type ReadmeStep,
 } from './distribution.ts';
-import { clientHost, clientUrl, mastersVip, orderedNetworks, type ClusterNodes } from './nodes.ts';
+import { clientHost, clientUrl, orderedNetworks, type ClusterNodes } from './nodes.ts';
 import {
   firstStartFile,
   rancherFolder,
@@ -44,8 +44,6 @@ const texts = localizedTexts({
     'If `server` in `config.yaml` or the first command names a host that is down, use the address of a running server.',
   snapshots:
     'Each host with etcd saves a snapshot in {folder} twice a day, and keeps five. Copy them to another location regularly.',
-  stays:
-    'This manifest points kube-vip to the API server on its own host, so that the VIP should move if you stop RKE2. That was never tested, so the verdict does not count on it.',
 });
 
 export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGuide {
@@ -103,7 +101,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
     ...ownPodNetworkSteps(cluster),
     [message(texts.nodes, { host: master }), `${kubectl} get nodes`],
   ];
-  const { etcd, proxy, outlivedByKubeVip } = installers[id];
+  const { etcd, proxy } = installers[id];
   return {
     steps: steps.filter((step) => step !== false),
     replacement: [
@@ -112,10 +110,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
         : joinWithSpaces(message(texts.lost), message(texts.direct)),
       `${kubectl} delete node ${sh(founder.name)}`,
     ],
-    facts: [
-      message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) }),
-      ...(outlivedByKubeVip === true && mastersVip(nodes) !== undefined ? [texts.stays] : []),
-    ],
+    facts: [message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) })],
     pluginNotes: id === 'k3s' ? { calico: texts.calico } : {},
     // With another API port, servers and agents may differ in their local one.
     localApi:

@@ -84,7 +84,12 @@ const waivers = Object.keys(conditions).flatMap((rule) =>
 );
 
 const anyDesign = asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)).map(
-  (design): Topology => ({ ...design, checks: { ...design.checks, waivers } }),
+  (design): Topology => {
+    // Marks half of the designs for RKE2 as imported, because `lb/kube-vip-stays` stops only those.
+    const isImported = design.cluster.installer === 'rke2' && design.hosts.length % 2 === 1;
+    const running = isImported && { runningVersion: design.cluster.kubernetesVersion };
+    return { ...design, checks: { ...design.checks, ...running, waivers } };
+  },
 );
 
 describe('evaluateScenario against the naive evaluator', () => {

@@ -180,7 +180,9 @@ it.each([
     .loadBalancers(2, { software })
     .vip('10.0.0.100', { check: 'none' })
     .build();
-  expect(sentenceOf(design)).toBe(`Fails if ${program} on lb-1 stops. Survives any one host.`);
+  expect(sentenceOf(design)).toBe(
+    `Fails if ${program} on lb-1 stops. Survives any one host that fails completely.`,
+  );
   expect(sentenceOf(design, 'zh')).toContain(`lb-1 上的 ${program} 退出时，API 停止服务。`);
 });
 

@@ -22,8 +22,13 @@ it('keeps the nodes of k3s working without the endpoint', () => {
   expect(behindOne('kubeadm')).toContain('NotReady');
 });
 
-it('loses the VIP of kube-vip with a stopped server of RKE2, but not the nodes', () => {
-  const design = by('rke2').kubeVip('10.0.0.100');
+it('loses the VIP of kube-vip with a stopped server of an imported RKE2, but not the nodes', () => {
+  expect(told(by('rke2').kubeVip('10.0.0.100'), 'm1')).toContain('The API serves reads and writes');
+  const design = by('rke2')
+    .kubeVip('10.0.0.100')
+    .with(({ checks, cluster }) => {
+      checks.runningVersion = cluster.kubernetesVersion;
+    });
   for (const stopped of ['m1', 'm1:kube-apiserver']) {
     expect(told(design, stopped)).toMatch(/The API is unavailable.*The nodes keep working/);
   }

@@ -6,12 +6,20 @@ import { rule } from './kube-vip-stays.ts';
 const withKubeVip = (installer: InstallerId) =>
   topology().cluster({ installer }).stacked(3).kubeVip('10.0.0.100');
 
+const imported = (installer: InstallerId) =>
+  withKubeVip(installer).with(({ checks, cluster }) => {
+    checks.runningVersion = cluster.kubernetesVersion;
+  });
+
 ruleTester(rule, {
-  valid: [{ name: 'the static pod of kubeadm', topology: withKubeVip('kubeadm') }],
+  valid: [
+    { name: 'the static pod of kubeadm', topology: imported('kubeadm') },
+    { name: 'the manifest that Quorate writes for RKE2', topology: withKubeVip('rke2') },
+  ],
   invalid: [
     {
-      name: 'RKE2',
-      topology: withKubeVip('rke2'),
+      name: 'an imported cluster of RKE2',
+      topology: imported('rke2'),
       diagnostics: [{ messageId: 'stays' }],
       fix: 'none',
     },
