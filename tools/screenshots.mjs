@@ -127,10 +127,26 @@ function drawFirstCluster() {
   const script = ['quorate() { node "$0" "$@"; }', ...edits].join('\n');
   execFileSync('sh', ['-ec', script, path.join(ROOT, 'dist-cli/quorate.js')], { cwd: folder });
   for (const [language, ending] of Object.entries({ en: '', zh: '.zh-CN' })) {
-    const render = ['render', path.join(folder, 'prod.topology.yaml'), '--no-design', '--language', language];
-    quorate(...render, '--view=canvas', '--theme=both', '--force', '-o', `docs/images/prod${ending}.svg`);
+    const render = [
+      'render',
+      path.join(folder, 'prod.topology.yaml'),
+      '--no-design',
+      '--language',
+      language,
+    ];
+    quorate(
+      ...render,
+      '--view=canvas',
+      '--theme=both',
+      '--force',
+      '-o',
+      `docs/images/prod${ending}.svg`,
+    );
     const page = `README${ending}.md`;
-    writeFileSync(path.join(ROOT, page), read(page).replace(/(?<=```mermaid\n)[^`]+/, () => `${quorate(...render)}\n`));
+    writeFileSync(
+      path.join(ROOT, page),
+      read(page).replace(/(?<=```mermaid\n)[^`]+/, () => `${quorate(...render)}\n`),
+    );
   }
   rmSync(folder, { recursive: true });
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useDocument, useLanguage } from '../../platform/react/workspace.tsx';
+import { useDocument, useLanguage, useSession } from '../../platform/react/workspace.tsx';
 import { NextStep, ReadinessLine, ZipButton } from './bundle-state.tsx';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
@@ -11,10 +11,11 @@ export function useZipOffer(): Record<'state' | 'button' | 'nextStep', ReactNode
   const t = useTexts(texts);
   const language = useLanguage();
   const topology = useDocument((state) => state.topology);
+  const hasExtras = useSession((state) => state.zipHasExtras);
   const isEmpty = topology.components.length === 0;
   const { result: bundle, error } = useJob(
     'bundleOutline',
-    isEmpty ? null : { topology, language },
+    isEmpty ? null : { topology, language, hasExtras },
   );
   const withoutBundle = isEmpty ? 'empty' : error === null ? 'writing' : 'failed';
   return {
