@@ -48,7 +48,7 @@ async function doMainJob(
   await expect(button(page, 'Copied')).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
   expect(text).toMatch(/^flowchart [^]*master-1[^]*api-vip/);
-  expect(text).not.toContain('%%');
+  expect(text).not.toContain('%% quorate');
 
   await press(page.locator('[data-action=show-files]'));
   await expect(designer.files.state).toContainText('A draft');

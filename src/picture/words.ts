@@ -73,6 +73,7 @@ export const pictureTexts = localizedTexts({
   outside: 'outside the cluster',
   ownProxy: 'each to its own proxy',
   viaProxy: 'reach the API via {program}',
+  ofApiServers: 'API servers',
   onCloud: 'on {provider}',
   noZone: 'no zone',
   countedPlaces: '{count}: {names}',

@@ -38,7 +38,7 @@ export function pasteRows(design: Topology, text: string): Topology {
 
 /** What the paste dialog reads in a list, if the user changes nothing there. */
 export async function listedDesign(text: string): Promise<Topology> {
-  const listed = await designOfList(text, { confirmed: true, mergedPlaces: false });
+  const listed = await designOfList(text, { confirmed: true });
   if (!listed) throw new Error('no cluster');
   return listed;
 }

@@ -66,7 +66,7 @@ it('names the VIP of Talos, and has nothing that needs ssh', () => {
   );
   expect(file('talos.yaml')).toContain('Layer2VIPConfig');
   expect([file('collect.sh'), file('ssh_config'), file('kube-vip.yaml')]).toEqual(['', '', '']);
-  expect(file('cluster.mmd')).toContain('api (VIP)');
+  expect(file('cluster.mmd')).toContain('api (Talos VIP)');
 });
 
 it('has the files of Kubespray, and says that those of plain kubeadm are not for its hosts', () => {

@@ -103,6 +103,12 @@ it.each([
   expect((await started(text, id)).hosts.map(({ name }) => name)).toEqual(['s0', 's1', 's2']);
 });
 
+it('counts a master with an unusual state as failed, if the user says that it is down', async () => {
+  const text = listWith('State', ['on', 'on', 'halted']);
+  expect(colourOf(await started(text, 'in-service:1'))).toBe('green');
+  expect(colourOf(await started(text, 'in-service:3'))).toBe('red');
+});
+
 it('fills merged cells as the dialog does', async () => {
   const text = listWith('zone,rack', ['a,r1', ',', ',r2', 'b,r1', ',']);
   const listed = await designOfList(text, { mergedPlaces: true });
@@ -120,4 +126,11 @@ it('says what a list needs, and which roles it guessed', async () => {
 it('asks about a column inside one site, although the list does not say where etcd runs', async () => {
   const text = listWith('Site,Device', ['Ulm,a1', 'Ulm,a1', 'Ulm,a2']).replaceAll('+etcd', '');
   expect(sayVerdict(indexTopology(await started(text))).facts[0]?.column).toBe('Device');
+});
+
+it('takes the answer to each question of the verdict', async () => {
+  const rows = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master+etcd,z${n}\n`).join('');
+  const text = `name,ip,role,zone\n${rows}`;
+  const ids = ['load-balancers:1', 'location:host-4:1', 'subnet:vip-1:1'];
+  expect(colourOf(await started(text, ...ids))).toBe('green');
 });

@@ -245,6 +245,13 @@ it.each([
   expect(await quorate(`import @${file} -o @mine.json`)).toEqual(done);
 });
 
+it('quorate import keeps the import of another cluster', async () => {
+  put('a.csv', 'name,address,role\na1,10.0.0.1,master\n');
+  put('b.csv', 'name,address,role\nb1,10.1.0.1,master\n');
+  expect(await quorate('import @a.csv -o @a.json')).toEqual(done);
+  expect(await quorate('import @b.csv -o @a.json')).toMatchObject({ status: 2 });
+});
+
 it('quorate import checks all files before it writes the first', async () => {
   const block = '```mermaid\nflowchart LR\n  m1[master] --> e1[(etcd)]\n```\n';
   put('page.md', `${block}\n${block}`);

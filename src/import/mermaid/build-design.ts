@@ -36,13 +36,15 @@ const neverDrawn = ['kubernetes-version', 'pod-network', 'service-network'] as c
 function notDrawn(
   { hosts, components, endpoints }: Topology,
   parts: readonly DiagramPart[],
+  { drawing }: Recognised,
 ): FactId[] {
   const count = (kind: ComponentKind): number =>
     components.filter((component) => component.kind === kind).length;
   const isSymbol = (kind: ComponentKind): boolean => isLayerSymbol(parts, kind);
   const isMissing = {
     masters: count('control-plane') === 0 || isSymbol('control-plane'),
-    'etcd-placement': count('etcd') === 0,
+    'etcd-placement':
+      count('etcd') === 0 || drawing.original.flowchart.subgraphs.some((each) => each.isAssumed),
     // Several load balancers share something, which many diagrams omit.
     'load-balancers':
       endpoints.length === 0 && (count('load-balancer') !== 1 || isSymbol('load-balancer')),
@@ -114,6 +116,7 @@ class Builder extends ElementRows {
       ...notDrawn(
         topology,
         this.#recognised.parts.filter((part) => !this.#statedOf(part)),
+        this.#recognised,
       ),
     ];
     const vips = topology.endpoints.flatMap((each) =>

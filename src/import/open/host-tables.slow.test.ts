@@ -222,7 +222,7 @@ describe('a column of programs', () => {
     expect(balancers).toEqual([]);
   });
 
-  it.each(['', '同上'])('does not count if a master has only %j in it', async (cell) => {
+  it.each(['', '…'])('does not count if a master has only %j in it', async (cell) => {
     const { members, notes } = await opened(
       table(
         'name | ip | role | software',

@@ -139,3 +139,35 @@ it('does not forget a column whose hosts the import has renamed', async () => {
   const { checks } = await listedDesign('name,role,Wo\n甲,master,a1\n乙,master,a1\n丙,master,a2');
   expect(JSON.stringify(checks)).toContain('"Wo"');
 });
+
+it('splits aligned columns, also where the longest cell leaves only one space', () => {
+  const name = fc.stringMatching(/^cp-[a-z]{0,8}\d$/);
+  const row = fc.tuple(name, fc.constantFrom('Running', 'Off'), fc.constantFrom('HV01', 'HV02'));
+  fc.assert(
+    fc.property(fc.uniqueArray(row, { minLength: 2, selector: ([each]) => each }), (rows) => {
+      const heads = ['Name', 'State', 'ComputerName'];
+      const all = [heads, heads.map((head) => '-'.repeat(head.length)), ...rows];
+      const width = (at: number) => Math.max(...all.map((cells) => cells[at]!.length));
+      const lines = all.map((cells) => cells.map((cell, at) => cell.padEnd(width(at))).join(' '));
+      const table = tableOf(`PS C:\\> Get-VM | ft Name,State,ComputerName\n\n${lines.join('\n')}`);
+      expect(table.rows.map((cells) => cells.filter(Boolean))).toEqual(rows);
+    }),
+    { numRuns: 40 },
+  );
+});
+
+it('repeats the cell above for 同上', () => {
+  expect(tableOf('name,role,zone\nm1,master,a\nm2,同上,同上\nm3,同上,b')).toEqual(
+    tableOf('name,role,zone\nm1,master,a\nm2,master,a\nm3,master,b'),
+  );
+});
+
+it.each([
+  ['api,10.0.0.9,VIP', '10.0.0.9'],
+  ['', ''],
+])('reads kube-vip among the roles of masters, with the row %j', async (row, address) => {
+  const masters = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master + kube-vip\n`).join('');
+  const { endpoints, checks } = await listedDesign(`name,ip,role\n${masters}${row}`);
+  expect(endpoints).toMatchObject([{ kind: 'kube-vip', address, members: { length: 3 } }]);
+  expect(checks.leftOut).toBeUndefined();
+});

@@ -44,8 +44,8 @@ export interface LayerLabel {
 
 export const labelWidth = 126;
 export const labelHeight = 34;
-/** Two lines, which `detail` needs while the view is zoomed out. */
-const detailHeight = 44;
+/** A long `detail` needs two lines while the view is zoomed out. */
+const detailHeight = (detail = ''): number => 22 * Math.min(2, Math.ceil(detail.length / 14));
 /** Between the margin and the design. */
 const gap = 14;
 
@@ -71,7 +71,7 @@ export function layerLabels(
   let free = -Infinity;
   return labels.map(({ middle, ...label }): LayerLabel => {
     const y = Math.max(free, Math.round(middle - labelHeight / 2));
-    free = y + labelHeight + (label.detail ? detailHeight : 0);
+    free = y + labelHeight + detailHeight(label.detail);
     return { ...label, rect: { x, y, width: labelWidth, height: labelHeight } };
   });
 }

@@ -105,8 +105,20 @@ function detailOf(index: TopologyIndex, key: LayerKey, language: Language): stri
     const program = impliedProxyOf(index)?.name ?? '';
     return renderMessage(message(pictureTexts.viaProxy, { program }), language);
   }
+  if (key !== 'control-plane') return '';
+  const unit = etcdNeedsMasters(index) ? inLanguage(pictureTexts.ofApiServers, language) : '';
+  return `${unit} ${cloudWords(index, language)}`.trim();
+}
+
+/** Whether “needs 1 of 3” holds only for the API servers, because etcd needs more of their hosts. */
+export function etcdNeedsMasters({ controlPlanes, etcdMembers }: TopologyIndex): boolean {
+  const withEtcd = new Set(etcdMembers.map(({ host }) => host));
+  return controlPlanes.filter(({ host }) => withEtcd.has(host)).length > 1;
+}
+
+function cloudWords(index: TopologyIndex, language: Language): string {
   const { cluster, endpoints } = index.topology;
-  if (key !== 'control-plane' || !isCloud(cluster.environment)) return '';
+  if (!isCloud(cluster.environment)) return '';
   // The load balancer of a provider already names the cloud.
   if (endpoints.some((each) => each.kind === 'cloud-lb' && each.provider !== 'other')) return '';
   const provider = providerNames[cluster.environment];

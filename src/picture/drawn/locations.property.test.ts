@@ -58,10 +58,9 @@ it('names the pools of a stack, and sets its hypervisor apart from them', () => 
   );
 });
 
-it('links all workers to the endpoint in Mermaid, or none', () => {
+it('links all workers to the endpoint in Mermaid with one arrow', () => {
   const workers = times(24, (n) => `w${n},worker,r${n % 12}`);
   const index = designOf('rack', ['m1,master,r1', 'api,kube-vip,'], workers);
-  expect(drawShortView(index, 'cluster', { language: 'en', components: false }).text).not.toMatch(
-    /workers\S* -->/,
-  );
+  const { text } = drawShortView(index, 'cluster', { language: 'en', components: false });
+  expect(text.match(/\S*workers\S* -->.*/g)).toEqual(['layer-workers --> api']);
 });

@@ -111,7 +111,9 @@ describe('host names', () => {
 
 it('explains the lines that it has, and no others', () => {
   const legend = (id: string): string => textsIn(template(id), 'legend').join('|');
-  expect(legend('lb-on-masters')).toMatch(/each load balancer to each API server.*replicate/);
+  expect(legend('lb-on-masters')).toMatch(
+    /each load balancer forwards to all API servers.*replicate/,
+  );
   expect(legend('lb-on-masters')).not.toContain('API server to etcd');
   expect(legend('external-5-5-3-zones')).toContain('API server to etcd');
   expect(legend('single-master')).not.toMatch(/replicate|load balancer|takes over/);

@@ -31,7 +31,7 @@ import {
 } from './drawing.ts';
 import { drawEndpoint, forwardFans } from './entries.ts';
 import { componentVertex, componentsByRank, hostVertex } from './hosts.ts';
-import { inLocationOrder } from './locations.ts';
+import { sortedByLocation } from './locations.ts';
 import { numbersOf } from './numbers.ts';
 import { kindWords, processNames } from './words.ts';
 import { workerShapes } from './workers.ts';
@@ -55,7 +55,7 @@ export class HostBoxes {
   draw(): void {
     const [drawing, index] = [this.#drawing, this.#index];
     const { hosts, etcdClusters } = index.topology;
-    const balancers = inLocationOrder(drawing, index, index.loadBalancers).map((each) =>
+    const balancers = sortedByLocation(drawing, index, index.loadBalancers).map((each) =>
       this.#outside(each),
     );
     const boxes = hosts.flatMap((host) => {
@@ -163,7 +163,7 @@ export class HostBoxes {
     const name = drawing.name(cluster);
     const id = drawing.id(name, meaningOfElements(cluster));
     this.#shapes.set(cluster.id, id);
-    const inside = inLocationOrder(drawing, index, members).map((member) => this.#outside(member));
+    const inside = sortedByLocation(drawing, index, members).map((member) => this.#outside(member));
     return [inside.length === 0 ? databaseVertex(id, name) : mermaidBox(id, name, inOrder(inside))];
   }
 
@@ -172,11 +172,11 @@ export class HostBoxes {
     const fans = index.topology.endpoints.flatMap((endpoint) =>
       drawEndpoint(drawing, index, endpoint, shapes),
     );
-    for (const { id } of inLocationOrder(drawing, index, index.loadBalancers)) {
+    for (const { id } of sortedByLocation(drawing, index, index.loadBalancers)) {
       const from = shapes.get(id);
       if (from !== undefined) fans.push(...forwardFans(index, id, from, shapes, longer));
     }
-    for (const master of inLocationOrder(drawing, index, index.controlPlanes)) {
+    for (const master of sortedByLocation(drawing, index, index.controlPlanes)) {
       const from = shapes.get(master.id);
       if (from === undefined) continue;
       const access = etcdAccessOf(index, master);

@@ -28,7 +28,7 @@ export function shownLocations(
 }
 
 /** Sorts components by location, and then like their hosts. Those without a location come last. */
-export function inLocationOrder<Kind extends Component>(
+export function sortedByLocation<Kind extends Component>(
   drawing: DiagramWriter,
   index: TopologyIndex,
   components: readonly Kind[],

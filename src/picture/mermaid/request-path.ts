@@ -4,7 +4,7 @@ import type { MermaidStatement, MermaidVertex } from '../../format/mermaid-text.
 import { layerNames } from '../words.ts';
 import type { DiagramWriter, Fan } from './drawing.ts';
 import { componentVertex, standsForHost } from './hosts.ts';
-import { inLocationOrder, locationLine, shownLocations } from './locations.ts';
+import { sortedByLocation, locationLine, shownLocations } from './locations.ts';
 import { layerFrame } from './rows.ts';
 import { layerIds } from './words.ts';
 
@@ -34,7 +34,7 @@ export function drawMasters(
   index: TopologyIndex,
   shapes: Map<string, string>,
 ): string[] {
-  return inLocationOrder(drawing, index, index.controlPlanes).map((master) => {
+  return sortedByLocation(drawing, index, index.controlPlanes).map((master) => {
     const vertex = locatedVertex(drawing, index, master, ['control-plane']);
     drawing.statements.push({ ...vertex, shape: 'round' });
     shapes.set(master.id, vertex.id);

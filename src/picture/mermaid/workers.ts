@@ -9,7 +9,7 @@ import type { DiagramWriter } from './drawing.ts';
 import { carriesOnlyWorkers, hasManyWorkers, workersVertex } from './hosts.ts';
 import {
   deepestNesting,
-  inLocationOrder,
+  sortedByLocation,
   shortLocationLine,
   shownLocations,
   withoutKnownRegion,
@@ -29,7 +29,7 @@ export function workerShapes(
   index: TopologyIndex,
   drawHost: (host: Host) => MermaidVertex,
 ): MermaidVertex[] {
-  const ordered = inLocationOrder(drawing, index, index.workers).flatMap(
+  const ordered = sortedByLocation(drawing, index, index.workers).flatMap(
     (each) => hostOf(index, each) ?? [],
   );
   const all = [...new Set(ordered)].filter((host) => carriesOnlyWorkers(index, host));

@@ -115,6 +115,17 @@ export function cellQuestion(index: TopologyIndex, question: UnknownFact): Defin
         { en: 'Not part of the cluster' },
         answer((draft) => draft.run({ type: 'remove', ids: hosts.map(({ id }) => id) })),
       ],
+      further: () => [
+        [
+          message({ en: 'In the cluster, but down' }),
+          answer((draft) => {
+            for (const { host, column } of cells)
+              draft.patch('hosts', host.id, {
+                faults: [...(host.faults ?? []), { kind: 'host-down', place: column }],
+              });
+          }),
+        ],
+      ],
     };
   if (question.fact === 'merged-cells')
     return {

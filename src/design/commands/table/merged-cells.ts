@@ -46,6 +46,14 @@ export function cellsAbove(
   return taken;
 }
 
+/** Replaces each 同上, “as above”, with the cell above. */
+export function withoutDittos(rows: readonly (readonly string[])[]): (readonly string[])[] {
+  let above: readonly string[] = [];
+  return rows.map(
+    (row) => (above = row.map((cell, at) => (cell === '同上' ? (above[at] ?? '') : cell))),
+  );
+}
+
 /** Whether a role cell describes hosts or components, not a failure domain or an API endpoint. */
 export function isOfHosts(role: string): boolean {
   const reading = readRoles(role);

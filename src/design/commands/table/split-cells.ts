@@ -19,11 +19,24 @@ function isDrawn(row: readonly string[]): boolean {
 
 function splitAtBlanks(text: string, separator: Separator): string[][] {
   const gap = separator === 'blanks' ? / {2,}|\t/ : /[ \t]+/;
-  return text.split(/\r?\n/).map((line) =>
+  return withWideGaps(text.split(/\r?\n/)).map((line) =>
     clean(line.replace(/(?:^|\s)#.*$/, ''))
       .split(gap)
       .map(clean),
   );
+}
+
+/**
+ * Widens the gaps of a table whose heads are underlined, as PowerShell prints it. The longest cell of
+ * a column leaves only one space, which could also be inside a cell.
+ */
+function withWideGaps(lines: readonly string[]): readonly string[] {
+  const ruleAt = lines.slice(0, 12).findIndex((line) => /^ *-{2,}(?: +-{2,}){1,40} *$/.test(line));
+  if (ruleAt < 1) return lines;
+  const starts = new Set(Array.from(lines[ruleAt]!.matchAll(/ -/g), ({ index }) => index));
+  const widened = (line: string): string =>
+    line.replace(/ /g, (space, at: number) => (starts.has(at) ? '  ' : space));
+  return lines.map((line, at) => (at < ruleAt - 1 ? line : widened(line)));
 }
 
 /** RFC 4180: a cell that starts with a quote ends at the next quote that is not doubled. */

@@ -1,9 +1,9 @@
 import { componentPrefixes } from '../../model/kind-names.ts';
 import { componentKinds } from '../../model/topology.ts';
-import { addressesInCell } from './cell-addresses.ts';
 import { isMaster, isNumbered, listsPrograms, type Table } from './column-fields.ts';
 import { programsIn, rolesOfPrograms, softwareInCell } from './programs.ts';
-import { readRoles, type RowRole } from './words.ts';
+import { withApiVipFirst, withVipRows } from './vip-rows.ts';
+import { knownRolesIn } from './words.ts';
 
 /**
  * Moves what other cells say about a host into its name, role and address, so that the preview
@@ -12,7 +12,7 @@ import { readRoles, type RowRole } from './words.ts';
 export function withWholeRows(given: Table): Table {
   const table = withOneHostInRow(withMarkedRoles(given));
   const withRoles = withStorageNodes(withServers(withPrograms(withNamesOfRoles(table))));
-  return { ...table, ...withApiVipFirst(withRanges(withOwnNames(withVips(withRoles)))) };
+  return { ...table, ...withApiVipFirst(withRanges(withOwnNames(withVipRows(withRoles)))) };
 }
 
 /** Joins columns such as “Master” and “etcd”, which have a mark for each host, into one of roles. */
@@ -20,7 +20,7 @@ function withMarkedRoles(table: Table): Table {
   const { rows, heads = [], fields } = table;
   const isMarked = (cell = ''): boolean => /^(?:[x✓✔√●1y是]|yes|true)$/i.test(cell);
   const hasMarks = (at: number): boolean =>
-    rolesIn(heads[at]).length > 0 &&
+    knownRolesIn(heads[at]).length > 0 &&
     rows.every((row) => isMarked(row[at]) || /^(?:[-–0n否]?|no|false)$/i.test(row[at] ?? ''));
   const marks = fields.flatMap((field, at) => (field === null && hasMarks(at) ? at : []));
   if (fields.includes('role') || !marks.some((at) => isMaster(heads[at] ?? ''))) return table;
@@ -72,23 +72,6 @@ function withOneHostInRow(table: Table): Table {
   return { ...table, rows, ...(unread.length > 0 && { unread }) };
 }
 
-/** Clients use the first endpoint of a design, which must not be the VIP of the ingress. */
-function withApiVipFirst(table: Table): Table {
-  const [name, role] = [table.fields.indexOf('name'), table.fields.indexOf('role')];
-  const vips = table.rows.filter((row) =>
-    /vip|virtual|虚拟 ?ip/i.test(row[role] ?? row[name] ?? ''),
-  );
-  const rank = (row: readonly string[]): number =>
-    Number(/ingress/i.test(row.join())) - Number(/api/i.test(row.join()));
-  const sorted = vips.toSorted((one, other) => rank(one) - rank(other));
-  return { ...table, rows: table.rows.map((row) => sorted[vips.indexOf(row)] ?? row) };
-}
-
-function rolesIn(cell = ''): readonly RowRole[] {
-  const read = readRoles(cell);
-  return read.ok ? read.roles : [];
-}
-
 /** Under the head “Role”, many tables have the names: `k8s-master1`, `k8s-node1`. */
 function withNamesOfRoles(table: Table): Table {
   const { rows, heads, fields } = table;
@@ -117,7 +100,7 @@ function withServers(table: Table): Table {
   // Under “Type”, or next to names such as `k8s-node1`, the word says what a machine is.
   const isHardware =
     !/role|角色/i.test(heads?.[role] ?? 'role') ||
-    servers.some((row) => rolesIn(row[name]).some((each) => each !== 'host'));
+    servers.some((row) => knownRolesIn(row[name]).some((each) => each !== 'host'));
   if (isHardware && !rows.some((row) => /\bagents?\b/i.test(cellOf(row)))) return table;
   return {
     ...table,
@@ -156,7 +139,7 @@ function withPrograms(table: Table): Table {
   if (column < 0) return table;
   if (role >= 0) {
     const added = (row: readonly string[]): string => {
-      const own = rolesIn(row[role]);
+      const own = knownRolesIn(row[role]);
       const isHost = own.length > 0 && own.every((each) => componentKinds.some((k) => k === each));
       const more = isHost ? rolesOfPrograms(programsAt(row, column)) : [];
       const roles = [row[role], ...more.filter((each) => !own.includes(each))].join(', ');
@@ -182,51 +165,9 @@ function rolesOfList(cell: string): string {
 
 function withSoftwareOf(programs: string | undefined, roles: string): string {
   const software = softwareInCell([...programsIn(programs ?? '')].join());
-  const isOpen = rolesIn(roles).includes('load-balancer') && softwareInCell(roles) === undefined;
+  const isOpen =
+    knownRolesIn(roles).includes('load-balancer') && softwareInCell(roles) === undefined;
   return isOpen && software !== undefined ? `${roles}, ${software}` : roles;
-}
-
-const markedVip = /(?<![\d.])(\d{1,3}(?:\.\d{1,3}){3}) ?\( ?(?:vip|虚拟 ?ip) ?\)/i;
-
-/** A row named “VIP” is one. In “master + VIP”, the address is that of the master. */
-function roleBesideVip(name = '', role = ''): string {
-  const roles = rolesIn(role);
-  if (roles.length === 0) return rolesIn(name).includes('vip') ? 'VIP' : role;
-  const isHolder = roles.includes('vip') && roles.includes('control-plane');
-  return isHolder ? roles.filter((each) => each !== 'vip').join(', ') : role;
-}
-
-/** A VIP can be a row that is only named so, or a marked address in the cell of its holder. */
-function withVips(table: Table): Table {
-  const [name = -1, role = -1, address = -1] = (['name', 'role', 'address'] as const).map((field) =>
-    table.fields.indexOf(field),
-  );
-  if (address < 0) return table;
-  if (role < 0) {
-    // Without roles, only the word VIP in a name marks a VIP.
-    const isVip = (cell = ''): boolean => !/vip/i.test(cell) && rolesIn(cell).includes('vip');
-    const rows = table.rows.map((row) => (isVip(row[name]) ? row.with(name, 'VIP') : row));
-    return { ...table, rows };
-  }
-  const beside = new Set<string>();
-  const rows = table.rows.map((given) => {
-    const row = given.with(role, roleBesideVip(given[name], given[role]));
-    const cell = (row[address] ?? '').normalize('NFKC');
-    const vip = markedVip.exec(cell)?.[1];
-    if (vip === undefined) return row;
-    if (rolesIn(row[role]).includes('vip')) return row.with(address, vip);
-    const own = addressesInCell(cell.replace(markedVip, ''));
-    if (own.length === 0) return row;
-    beside.add(vip);
-    return row.with(address, own.join(', '));
-  });
-  for (const row of rows) beside.delete(row[address] ?? '');
-  const added = [...beside].map((vip) =>
-    table.fields.map((_field, at) =>
-      at === address ? vip : at === name || at === role ? 'VIP' : '',
-    ),
-  );
-  return { ...table, rows: [...rows, ...added] };
 }
 
 /** Rows that are all named “Load balancer” are several hosts if their addresses differ. */
@@ -243,7 +184,7 @@ function withOwnNames(table: Table): Table {
     const all = addresses.get(row[name] ?? '') ?? [];
     const at = all.indexOf(row[address] ?? '');
     if (all.length < 2 || at < 0) return row;
-    const kind = componentKinds.find((each) => rolesIn(row[name]).includes(each));
+    const kind = componentKinds.find((each) => knownRolesIn(row[name]).includes(each));
     return kind === undefined ? row : row.with(name, `${componentPrefixes[kind]}-${at + 1}`);
   });
   return { ...table, rows };
@@ -262,7 +203,7 @@ function withRanges(table: Table): Table {
       const names = !row[address] && row[name]?.endsWith(']') ? namesOfRange(row[name]) : undefined;
       return names?.map((each) => row.with(name, each)) ?? [row];
     }
-    const kind = componentKinds.find((each) => rolesIn(row[role] ?? row[name]).includes(each));
+    const kind = componentKinds.find((each) => knownRolesIn(row[role] ?? row[name]).includes(each));
     const names =
       namesOfRange(row[name] ?? '', addresses.length) ??
       addresses.map(() => takeName(kind === undefined ? 'host' : componentPrefixes[kind], taken));

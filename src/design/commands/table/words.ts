@@ -129,7 +129,7 @@ export function looseHeadField(text: string): TableField | undefined {
   return found?.[1];
 }
 
-const noPlace = /^(?:[-–—?/]*|n\/a|none|tb[acd]|unknown|same|无|待定|未知|同上)$/i;
+const noPlace = /^(?:[-–—?/]*|n\/a|none|tb[acd]|unknown|same|无|待定|未知)$/i;
 const noHypervisor = /^(?:bare[ -]?metal|physical|物理机|裸金属)$/i;
 
 /** The name of the location in a cell. Empty if the cell says that there is none, as `—` does. */
@@ -207,4 +207,10 @@ export function readRoles(given: string): RolesReading {
   // A program such as Docker can accompany a role, but is no role.
   if (found.size === 0 && program !== undefined) return { ok: false, word: program };
   return { ok: true, roles: [...found] };
+}
+
+/** Like `readRoles`, but empty for a cell with an unknown word. */
+export function knownRolesIn(cell = ''): readonly RowRole[] {
+  const read = readRoles(cell);
+  return read.ok ? read.roles : [];
 }

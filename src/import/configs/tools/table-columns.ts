@@ -113,6 +113,12 @@ function mayBeLocations(column: UnusedColumn): boolean {
   );
 }
 
+/** Whether a column says which hosts are in service. */
+export function hasStates({ head, cells }: UnusedColumn): boolean {
+  const running = cells.filter(({ cell }) => inService.test(plainWord(cell)));
+  return running.length * 2 > cells.length || stateHeads.test(plainWord(head));
+}
+
 /** The cells whose state differs from that of the hosts in service, or else from the most common one. */
 function unusualStates({ cells }: UnusedColumn): HostCell[] {
   const others = cells.filter(({ cell }) => !inService.test(plainWord(cell)));
@@ -159,10 +165,7 @@ export function withOpenCells(design: Topology, list: TypedList, place: string):
     ),
     ...unusedColumns(list).flatMap((column) => {
       const { head, cells } = column;
-      const hasStates =
-        cells.filter(({ cell }) => inService.test(plainWord(cell))).length * 2 > cells.length;
-      if (hasStates || stateHeads.test(plainWord(head)))
-        return entries('in-service', head, unusualStates(column));
+      if (hasStates(column)) return entries('in-service', head, unusualStates(column));
       return mayBeLocations(column) ? entries('column', head, cells) : [];
     }),
   ];

@@ -22,6 +22,8 @@ import {
   type Topology,
   topologySchema,
 } from '../../../design/model/topology.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { isUnknown } from '../../../design/model/unknown.ts';
 import { widelyKnown } from '../../../picture/files/page-text.ts';
 import { drawView } from '../../../picture/mermaid/registry.ts';
 import { endpointKindWords } from '../../../picture/words.ts';
@@ -126,3 +128,14 @@ it('says all that the verdict needs: the text alone imports as the same hosts an
     ),
     { numRuns: 150, endOnFailure: true },
   ));
+
+it.each(['en', 'zh'] as const)('keeps an assumed place of etcd open (%s)', async (language) => {
+  const design = topology().stacked(3).build();
+  for (const isAssumed of [false, true]) {
+    const checks = { ...design.checks, unknown: isAssumed ? [{ fact: 'etcd-placement' }] : [] };
+    const { text } = drawView(indexTopology({ ...design, checks }), 'cluster', { language });
+    const read = readFlowchart(await flowchartOf(widelyKnown(text)), 'page');
+    expect(isUnknown(read.design.topology, 'etcd-placement')).toBe(isAssumed);
+    expect(factsOf(read.design.topology)).toEqual(factsOf(design));
+  }
+});

@@ -237,5 +237,6 @@ function clusterFrame(
     ...frame,
     title: frame.title.replace(layerPatterns.needs, ''),
     placement: stated ?? (hasGuests && labels.length === 0 ? 'stacked' : 'external'),
+    isAssumed: labels.some((label) => layerPatterns.assumed.test(label)),
   };
 }

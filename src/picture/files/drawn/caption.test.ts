@@ -31,7 +31,7 @@ it('has a sign for hosts and for each kind of location', () => {
   ]);
   expect(signs(template('bad-two-zones-2-1'))).toEqual([
     'survives losing 1 host (good)',
-    'can fail without 1 zone (bad)',
+    'can fail if 1 zone is lost (bad)',
   ]);
 });
 

@@ -15,6 +15,7 @@ import type {
   EtcdCluster,
   ForwardsLink,
 } from '../../../design/model/topology.ts';
+import { isUnknown } from '../../../design/model/unknown.ts';
 import { pictureTexts } from '../../words.ts';
 import type { DiagramWriter } from '../drawing.ts';
 import { layerTexts } from '../words.ts';
@@ -52,10 +53,11 @@ export function drawLayerArrows(
     const sharesHosts = layer.members.some(({ host }) =>
       sources.some((each) => each.host === host),
     );
+    const isAssumed = layer.placement === 'stacked' && isUnknown(index.topology, 'etcd-placement');
     const head =
       layer.placement === undefined || (layer.placement === 'external' && sharesHosts)
         ? first
-        : drawing.say(layerTexts[layer.placement], { route: first });
+        : drawing.say(layerTexts[isAssumed ? 'assumedStacked' : layer.placement], { route: first });
     drawing.statements.push({
       kind: 'edge',
       from: [from],
