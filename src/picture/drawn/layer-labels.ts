@@ -45,7 +45,9 @@ export interface LayerLabel {
 export const labelWidth = 126;
 export const labelHeight = 34;
 /** A long `detail` needs two lines while the view is zoomed out. */
-const detailHeight = (detail = ''): number => 22 * Math.min(2, Math.ceil(detail.length / 14));
+export const linesOfDetail = (detail = ''): number => Math.min(2, Math.ceil(detail.length / 14));
+/** The room below a label, by the lines of its `detail`. */
+const detailHeights = [0, 28, 44];
 /** Between the margin and the design. */
 const gap = 14;
 
@@ -71,7 +73,7 @@ export function layerLabels(
   let free = -Infinity;
   return labels.map(({ middle, ...label }): LayerLabel => {
     const y = Math.max(free, Math.round(middle - labelHeight / 2));
-    free = y + labelHeight + detailHeight(label.detail);
+    free = y + labelHeight + detailHeights[linesOfDetail(label.detail)]!;
     return { ...label, rect: { x, y, width: labelWidth, height: labelHeight } };
   });
 }

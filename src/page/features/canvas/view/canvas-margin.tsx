@@ -2,7 +2,11 @@ import { useStore, ViewportPortal } from '@xyflow/react';
 import { memo, type ReactElement } from 'react';
 import { widthOf } from '../../../../design/layout/text-size.ts';
 import { deviceIdOf } from '../../../../design/model/devices.ts';
-import { labelWidth, type LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
+import {
+  labelWidth,
+  type LayerLabel,
+  linesOfDetail,
+} from '../../../../picture/drawn/layer-labels.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { useWorkspace } from '../../../platform/react/workspace.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -31,12 +35,12 @@ function Arrow({ to }: { to: number }): ReactElement {
   );
 }
 
-/** In em: the buttons of a counter, and two lines below them. */
-const counterAndDetail = 4.4;
+/** In em: the buttons of a counter, and each line below them. */
+const [counterHeight, lineHeight] = [2.3, 1.05];
 
 /** Text grows while the view is zoomed out, so it is left out if it could reach the next label. */
 function LayerDetail({ text, room }: { text: string; room: number }): ReactElement | null {
-  const fits = counterAndDetail * useSmallSize() <= room;
+  const fits = (counterHeight + lineHeight * linesOfDetail(text)) * useSmallSize() <= room;
   return fits ? <span className={styles['detail']}>{text}</span> : null;
 }
 
