@@ -64,7 +64,7 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   const shapes = await canvas.shapes('control-plane').count();
   await atEndOf(designer, 'master-3(master-3)');
   await page.keyboard.type('\nm1 --> [[[');
-  await expect(mermaid.state).toHaveText(/^Line 7: /);
+  await expect(mermaid.state).toHaveText(/^Line 9: /);
   await expect(mermaid.text.locator('.cm-marker')).toBeVisible();
   expect(await canvas.shapes('control-plane').count()).toBe(shapes);
   await expect(mermaid.picture).toBeVisible();

@@ -155,7 +155,8 @@ test('several selected hosts move together, and an etcd member can be a learner'
   await page.keyboard.up('Shift');
   await expect(inspector.root).toContainText(partOfLabel('inspector:several', { count: 2 }));
   await inspector.choose('fields.moveTo', { name: 'zone-c' });
-  await expect(canvas.stack(3)).toHaveAccessibleName(placedIn('zone', 'zone-c'));
+  for (const name of ['worker-1', 'worker-2'])
+    await expect(canvas.shape('host', name)).toHaveAccessibleName(placedIn('zone', 'zone-c'));
   await designer.undoButton(/\b2\b/).click();
   await expect(canvas.shape('host', 'worker-1')).toHaveAccessibleName(placedIn('zone', 'zone-a'));
 

@@ -41,7 +41,7 @@ describe('quorate render --update', () => {
     });
     const after = readFileSync(at('README.md'), 'utf8');
     expect(after).toMatch(
-      /-->\n\n```mermaid\nflowchart TD\n[^]*```\n\n<!-- \/quorate -->\nAfter\.\n$/,
+      /-->\n\n```mermaid\nflowchart LR\n[^]*```\n\n<!-- \/quorate -->\nAfter\.\n$/,
     );
     expect(await quorate('render', '--check', at('README.md'))).toMatchObject({
       status: 0,
@@ -197,7 +197,7 @@ describe('quorate render --update', () => {
     expect((await quorate('render', '--update', at('link.md'))).status).toBe(0);
     const text = readFileSync(at('page.md'), 'utf8');
     expect(text.replaceAll('\r\n', '')).not.toContain('\n');
-    expect(text).toContain('flowchart TD\r\n');
+    expect(text).toContain('flowchart LR\r\n');
     expect(statSync(at('page.md')).mode & 0o777).toBe(0o600);
   });
 

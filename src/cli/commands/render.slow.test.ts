@@ -31,7 +31,7 @@ describe('quorate render', () => {
     expect(await drawn('--direction', 'LR')).toMatch(/^flowchart LR\n/);
     expect(await drawn('--detail', 'roles')).not.toContain('scheduler');
     expect(await drawn('--group', 'zone')).toContain('in zone-a');
-    expect(await drawn('--addresses')).toContain('10.0.0.21');
+    expect(await drawn('--addresses')).toContain('master-1<br/>10.0.0.13');
     for (const view of viewNames) {
       expect(await drawn('--view', view, '--no-addresses')).toMatch(
         /^(?![^]*10\.0\.0\.)[^]*master-1/,

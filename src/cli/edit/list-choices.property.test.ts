@@ -134,3 +134,9 @@ it('takes the answer to each question of the verdict', async () => {
   const ids = ['load-balancers:1', 'location:host-4:1', 'subnet:vip-1:1'];
   expect(colourOf(await started(text, ...ids))).toBe('green');
 });
+
+it('asks about a state that is only filled in for the exception', async () => {
+  const text = listWith('Status', ['', '', 'Planned']);
+  expect(colourOf(await started(text))).toBe('amber');
+  expect(colourOf(await started(text, 'in-service:2'))).toBe('red');
+});

@@ -120,9 +120,11 @@ export function hasStates({ head, cells }: UnusedColumn): boolean {
 }
 
 /** The cells whose state differs from that of the hosts in service, or else from the most common one. */
-function unusualStates({ cells }: UnusedColumn): HostCell[] {
+function unusualStates({ cells }: UnusedColumn, list: TypedList): HostCell[] {
   const others = cells.filter(({ cell }) => !inService.test(plainWord(cell)));
-  if (others.length < cells.length) return others;
+  // Many lists name only the exceptions, so a host with an empty cell is in service, too.
+  const hosts = list.rows.filter((row, at) => row.roles.every(isOfHosts) && !offStateIn(list, at));
+  if (others.length < hosts.length) return others;
   const states = [...groupBy(cells, ({ cell }) => plainWord(cell)).values()];
   return states
     .toSorted((a, b) => b.length - a.length)
@@ -165,7 +167,7 @@ export function withOpenCells(design: Topology, list: TypedList, place: string):
     ),
     ...unusedColumns(list).flatMap((column) => {
       const { head, cells } = column;
-      if (hasStates(column)) return entries('in-service', head, unusualStates(column));
+      if (hasStates(column)) return entries('in-service', head, unusualStates(column, list));
       return mayBeLocations(column) ? entries('column', head, cells) : [];
     }),
   ];
