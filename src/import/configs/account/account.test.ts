@@ -177,8 +177,13 @@ describe('a table', () => {
     expect((await importFiles(files)).leftOut).toContain('column New IP');
   });
 
+  it('is complete if all hosts run, and does not call their states unused', async () => {
+    const { leftOut, notes } = await importFiles(table('Status', 'Running', 'Running', 'Running'));
+    expect(leftOut).toEqual([]);
+    expect(notes).not.toContain('Status');
+  });
+
   it.each([
-    ['Status', 'Running', 'Running', 'Running'],
     ['CPU', '4', '4', '8'],
     ['BMC IP', '10.30.0.21', '10.30.0.22', '10.30.0.23'],
   ])('is complete without its column %s, and says so', async (head, ...cells) => {
