@@ -47,6 +47,7 @@ export const treatments = {
   sshPort: 'noted',
   sshJumpHost: 'noted',
   environment: 'describes',
+  movableAddress: 'describes',
   plannedNodes: 'describes',
   controlPlaneCpus: 'describes',
   eventsEtcd: 'describes',

@@ -38,6 +38,7 @@ const ignoredBy: Readonly<Record<keyof typeof clusterSchema.shape, readonly Dist
   serviceSubnets: [],
   apiServerPort: [],
   environment: [],
+  movableAddress: [],
   endpoint: [],
   featureGates: all,
   apiServerOptions: [],

@@ -11,7 +11,7 @@ import type { BundleFile } from '../exporter.ts';
 /** Fields that no running host has. Every other one needs a plan, so a new field is safe by default. */
 const freeFields: ReadonlySet<string> = new Set(
   `id name host members faults availability clusterName sshUser sshPort sshJumpHost containerdSource
-  etcdSource environment plannedNodes controlPlaneCpus eventsEtcd installer backupTarget runningVersion
+  etcdSource environment movableAddress plannedNodes controlPlaneCpus eventsEtcd installer backupTarget runningVersion
   certificateDays certificateRenewal zones devices takeover siteFailover ttl failureDomain ownMachine
   storage redundantStorage cpus memoryGiB disk fsyncP99 etcdDisk timeSync`.split(/\s+/),
 );

@@ -1,14 +1,10 @@
 import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
+import { providerIn } from '../model/environment.ts';
 import { shownKind, workingCheck } from '../model/installer.ts';
 import { endpointKindNames } from '../model/kind-names.ts';
 import { message, type Localized } from '../model/message.ts';
 import { selfAccessFor } from '../model/outside-balancer.ts';
-import {
-  cloudProviders,
-  endpointSchema,
-  type EndpointKind,
-  type Topology,
-} from '../model/topology.ts';
+import { endpointSchema, type EndpointKind, type Topology } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
 import { addLinks, appendElement, parseOrRefuse, idSource } from './edit.ts';
 import { newEndpointName } from './names.ts';
@@ -58,8 +54,7 @@ function propertiesOf(
     case 'kube-vip':
       return { members: index.controlPlanes.map(({ id }) => id) };
     case 'cloud-lb': {
-      const { environment } = index.topology.cluster;
-      const chosen = provider ?? cloudProviders.find((each) => each === environment);
+      const chosen = provider ?? providerIn(index.topology.cluster.environment);
       return { provider: chosen, ...selfAccessFor(chosen) };
     }
     case 'node-proxy':

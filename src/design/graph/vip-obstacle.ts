@@ -1,4 +1,4 @@
-import { isCloud } from '../model/environment.ts';
+import { canAddressMove } from '../model/environment.ts';
 import { statedIndex } from './stated.ts';
 import type { TopologyIndex } from './topology-index.ts';
 import {
@@ -31,7 +31,7 @@ export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {
 /** Why a VIP of the design cannot work. Undefined if nothing that the user said is against it. */
 export function vipObstacleOf(index: TopologyIndex, vip: VirtualIp): VipObstacle | undefined {
   const { cluster, checks } = index.topology;
-  if (isCloud(cluster.environment)) return 'cloud';
+  if (canAddressMove(cluster) === false) return 'cloud';
   if (spansSubnets(statedIndex(index), vip)) return 'subnets';
   return vip.kind === 'vip' && checks.noSharedVip === true ? 'denied' : undefined;
 }

@@ -46,6 +46,7 @@ export const factNames = localizedTexts({
   'node-address': 'whether the workers use “{name}”',
   'device-zones': 'zones of the devices of “{name}”',
   'site-failover': 'how the address of “{name}” moves',
+  'movable-address': 'whether the provider lets an address move',
   'host-state': 'state of “{name}”',
   'balancer-zones': 'zones of “{name}”',
   port: 'port of “{name}”',

@@ -11,7 +11,7 @@ import {
 import type { RowLabel } from '../../design/layout/layer-rows.ts';
 import type { LayerKey } from '../../design/layout/layers.ts';
 import { isDevice } from '../../design/model/devices.ts';
-import { isCloud } from '../../design/model/environment.ts';
+import { isKnownCloud } from '../../design/model/environment.ts';
 import { providerNames } from '../../design/model/kind-names.ts';
 import { softwareNames } from '../../design/model/load-balancer-settings.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
@@ -118,7 +118,7 @@ export function etcdNeedsMasters({ controlPlanes, etcdMembers }: TopologyIndex):
 
 function cloudWords(index: TopologyIndex, language: Language): string {
   const { cluster, endpoints } = index.topology;
-  if (!isCloud(cluster.environment)) return '';
+  if (!isKnownCloud(cluster.environment)) return '';
   // The load balancer of a provider already names the cloud.
   if (endpoints.some((each) => each.kind === 'cloud-lb' && each.provider !== 'other')) return '';
   const provider = providerNames[cluster.environment];

@@ -49,6 +49,12 @@ it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
     { survive: { hosts: 1, zones: 1, hostToo: true }, mostHosts: 15 },
     ['No design with up to seven etcd members'],
   ],
+  ['another cloud', { environment: 'other' }, ['behind the load balancer of the cloud']],
+  [
+    'zones of a cloud',
+    { zones: ['a', 'b', 'c'].map((letter) => ({ name: `eu-west-1${letter}`, room: 5 })) },
+    ['behind the load balancer of the cloud', 'Choose that cloud as the environment'],
+  ],
   ['AWS', { environment: 'aws' }, ['Three masters behind the load balancer of the cloud']],
   [
     'five hosts that exist',

@@ -1,4 +1,4 @@
-import { isCloud } from '../../model/environment.ts';
+import { canAddressMove } from '../../model/environment.ts';
 import type { Command } from '../command.ts';
 import { DesignDraft } from '../draft.ts';
 
@@ -7,11 +7,11 @@ export const firstVip: Command = { type: 'add-endpoint', kind: 'vip', name: 'api
 
 /**
  * Gives a second load balancer a VIP to share with the first, if clients have no other way in.
- * Clouds do not pass VRRP, so their designs get none.
+ * A design gets none if its cloud lets no address move.
  */
 export function bringVip(draft: DesignDraft): void {
   const { loadBalancers, topology } = draft.index;
   if (loadBalancers.length < 2 || topology.endpoints.length > 0) return;
-  if (!isCloud(topology.cluster.environment) && topology.checks.noSharedVip !== true)
+  if (canAddressMove(topology.cluster) !== false && topology.checks.noSharedVip !== true)
     draft.run(firstVip);
 }

@@ -1,5 +1,6 @@
 import { apiEndpointOf } from '../../graph/endpoint-target.ts';
 import { devicesOf } from '../../model/devices.ts';
+import { lacksCloudName } from '../../model/environment.ts';
 import { canonicalIp } from '../../model/ip.ts';
 import { localizedTexts } from '../../model/message.ts';
 import { selfAccessFor } from '../../model/outside-balancer.ts';
@@ -58,6 +59,9 @@ export const endpointRequest = editRequest({
     if (provider !== undefined) {
       const patch = { provider, ...selfAccessFor(provider) };
       editor.run({ type: 'update-element', collection: 'endpoints', id, patch });
+      // `other` is the default, so `followCloud` sees no change.
+      if (lacksCloudName(editor.index.topology))
+        editor.run({ type: 'update-settings', part: 'cluster', patch: { environment: provider } });
     }
     if (field !== undefined) {
       editor.run({ type: 'update-element', collection: 'endpoints', id, patch: ofName });

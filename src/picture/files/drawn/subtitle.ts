@@ -1,7 +1,7 @@
 import { masterOfOutsideClients } from '../../../design/graph/endpoint-target.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { shortHostName } from '../../../design/layout/short-names.ts';
-import { isCloud } from '../../../design/model/environment.ts';
+import { isKnownCloud } from '../../../design/model/environment.ts';
 import { installerOf } from '../../../design/model/installer.ts';
 import { providerNames } from '../../../design/model/kind-names.ts';
 import {
@@ -40,7 +40,7 @@ export function subtitleOf(index: TopologyIndex, language: Language): string {
         renderMessage(message(texts.assumed, { place: name }), language)),
     cluster.installer === 'manual' && inLanguage(texts.byHand, language),
     place && renderMessage(isAssumed ? message(texts.assumed, { place }) : place, language),
-    isCloud(cluster.environment) && inLanguage(providerNames[cluster.environment], language),
+    isKnownCloud(cluster.environment) && inLanguage(providerNames[cluster.environment], language),
     only &&
       renderMessage(
         message(texts.outside, { name: shortHostName(index, pictureName(only)) }),

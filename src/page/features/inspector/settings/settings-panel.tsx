@@ -91,13 +91,17 @@ function SettingInput({ id, subjects }: { id: SettingKey; subjects: Subjects }):
 
 function AllSettings({ subjects }: { subjects: Subjects }): ReactElement {
   const t = useTexts(texts);
+  const isShown = (id: SettingKey): boolean => {
+    const [part, name] = split(id);
+    return shownRows(part, subjects[part].elements).some(([each]) => each === name);
+  };
   return (
     <>
       {(Object.keys(settingGroups) as (keyof typeof settingGroups)[]).map((group) => (
         <div key={group} className={styles['group']} data-group={group}>
           <h3>{t(`groups.${group}`)}</h3>
           <div className={styles['fields']}>
-            {settingGroups[group].map((id) => (
+            {settingGroups[group].filter(isShown).map((id) => (
               <SettingInput key={id} id={id} subjects={subjects} />
             ))}
             {group === 'network' && (

@@ -41,6 +41,16 @@ ruleTester(rule, {
       },
     },
     {
+      name: 'another cloud that lets no address move',
+      topology: topology()
+        .cluster({ environment: 'other', movableAddress: false })
+        .stacked(3)
+        .kubeVip('10.0.0.100'),
+      diagnostics: [{ messageId: 'answered', targets: ['kube-vip'] }],
+      fix: 'suggestion',
+      fixed: ({ endpoints }) => expect(endpoints).toMatchObject([{ provider: 'other' }]),
+    },
+    {
       name: 'kube-vip in a cloud',
       topology: topology().cluster({ environment: 'aws' }).stacked(3).kubeVip('10.0.0.100'),
       diagnostics: [{ messageId: 'kubeVip', targets: ['kube-vip'] }],

@@ -3,13 +3,14 @@ import { ruleOnVirtualIp } from '../../support/rule-on.ts';
 
 export const rule = ruleOnVirtualIp({
   id: 'lb/vrrp-public-cloud',
-  asksFront: ['keepalived', 'kubeVip'],
+  asksFront: ['keepalived', 'kubeVip', 'answered'],
   severity: 'error',
   title: 'VIP in a public cloud',
   says: {
     keepalived:
       '“{endpoint}” needs VRRP and gratuitous ARP, which the {cloud} network does not support.',
     kubeVip: '“{endpoint}” needs gratuitous ARP, which the {cloud} network does not support.',
+    answered: '“{endpoint}” cannot move, because your provider lets no host take over an address.',
   },
   why: 'Cloud networks deliver packets by the provider’s own records. An address can move only through the provider, for example with its load balancer or a HAVIP.',
   remedy: 'Use the cloud’s own internal load balancer as the endpoint.',

@@ -1,0 +1,56 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { runCommands } from '../../testing/run-commands.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { cloudProviders, environments } from '../model/topology.ts';
+import type { Command } from './command.ts';
+
+const masters = topology().stacked(3).build();
+const addBalancer: Command = { type: 'add-endpoint', kind: 'cloud-lb' };
+const design = runCommands(masters, addBalancer);
+const setEnvironment = (environment: string): Command => ({
+  type: 'update-settings',
+  part: 'cluster',
+  patch: { environment },
+});
+const setProvider = (provider: string): Command => ({
+  type: 'update-element',
+  collection: 'endpoints',
+  id: design.endpoints[0]!.id,
+  patch: { provider },
+});
+
+it('has the cloud that was named last in both fields', () => {
+  const edits = fc.constantFrom(
+    ...environments.map(setEnvironment),
+    ...cloudProviders.map(setProvider),
+  );
+  const clouds = fc.constantFrom(...cloudProviders.filter((each) => each !== 'other'));
+  fc.assert(
+    fc.property(
+      fc.array(edits),
+      fc.constantFrom(setEnvironment, setProvider),
+      clouds,
+      (earlier, name, cloud) => {
+        expect(runCommands(design, ...earlier, name(cloud))).toMatchObject({
+          cluster: { environment: cloud },
+          endpoints: [{ provider: cloud }],
+        });
+      },
+    ),
+    { seed: 1 },
+  );
+});
+
+it.each(environments)('gives the same design whenever %s is chosen', (environment) => {
+  expect(runCommands(design, setEnvironment('azure'), setEnvironment(environment))).toEqual(
+    runCommands(masters, setEnvironment(environment), addBalancer),
+  );
+});
+
+it('keeps both fields of a stored design through other edits', () => {
+  const stored = topology().stacked(3).cloudLoadBalancer('aws').build();
+  expect(
+    runCommands(stored, { type: 'rename', id: stored.endpoints[0]!.id, name: 'nlb' }),
+  ).toMatchObject({ cluster: { environment: 'on-premises' }, endpoints: [{ provider: 'aws' }] });
+});

@@ -1,0 +1,43 @@
+import { providerIn, type Cloud } from '../model/environment.ts';
+import { selfAccessFor } from '../model/outside-balancer.ts';
+import type { CloudLoadBalancer, Topology } from '../model/topology.ts';
+import { isImportedDesign } from '../model/unknown.ts';
+import type { Command } from './command.ts';
+
+/**
+ * Copies a changed `cluster.environment` to the `provider` of each cloud load balancer, and a
+ * changed `provider` to the environment. Both fields store one fact. A stored design in which they
+ * differ stays as it is until an edit changes one of them.
+ */
+export function followCloud(before: Topology, after: Topology, { type }: Command): Topology {
+  // Each command of a batch has passed here, and a saved version is a stored design.
+  if (type === 'batch' || type === 'restore-version') return after;
+  const { environment } = after.cluster;
+  const balancers = cloudBalancersOf(after);
+  if (balancers.length === 0) return after;
+  if (environment !== before.cluster.environment)
+    return withProvider(after, providerIn(environment));
+  const old = new Map(cloudBalancersOf(before).map(({ id, provider }) => [id, provider]));
+  const stated = balancers.find(
+    ({ id, provider }) => provider !== (old.get(id) ?? providerIn(environment)),
+  )?.provider;
+  // Load balancers of several clouds do not say where the hosts are.
+  if (stated === undefined || balancers.some(({ provider }) => provider !== stated)) return after;
+  return { ...after, cluster: { ...after.cluster, environment: stated } };
+}
+
+function cloudBalancersOf({ endpoints }: Topology): readonly CloudLoadBalancer[] {
+  return endpoints.filter((each) => each.kind === 'cloud-lb');
+}
+
+/** Also replaces a `selfAccess` that Quorate chose. An imported design says what runs, and keeps it. */
+function withProvider(topology: Topology, provider: Cloud): Topology {
+  const endpoints = topology.endpoints.map((each) => {
+    if (each.kind !== 'cloud-lb' || each.provider === provider) return each;
+    const { selfAccess, ...rest } = each;
+    return isImportedDesign(topology) || selfAccess !== selfAccessFor(each.provider).selfAccess
+      ? { ...each, provider }
+      : { ...rest, provider, ...selfAccessFor(provider) };
+  });
+  return { ...topology, endpoints };
+}

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { runCommands } from '../../testing/run-commands.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { sayVerdict } from '../statement/say-verdict.ts';
+import { verdictColour } from '../statement/statement.ts';
+import { questionOf } from './questions.ts';
+
+const masters = () => topology().cluster({ environment: 'other' }).stacked(3);
+
+it.each([
+  ['kube-vip', masters().kubeVip('10.0.0.100').build()],
+  ['keepalived', masters().loadBalancers(2).vip('10.0.0.100').build()],
+])('%s in another cloud is amber until the user answers', (_, design) => {
+  const index = indexTopology(design);
+  const { answers } = questionOf(index, sayVerdict(index).facts[0]!)!;
+  const designs = [design, ...answers.map(({ commands }) => runCommands(design, ...commands))];
+  expect(designs.map((each) => verdictColour(sayVerdict(indexTopology(each))))).toEqual([
+    'amber',
+    'green',
+    'red',
+  ]);
+});
+
+it('asks nothing about the provider’s load balancer', () => {
+  expect(sayVerdict(indexTopology(masters().cloudLoadBalancer('other').build())).facts).toEqual([]);
+});

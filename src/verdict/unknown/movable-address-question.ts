@@ -1,0 +1,23 @@
+import type { DesignDraft } from '../../design/commands/draft.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { virtualIps } from '../../design/graph/virtual-ips.ts';
+import { canAddressMove } from '../../design/model/environment.ts';
+import type { UnknownFact } from '../../design/model/unknown.ts';
+import type { Definition } from './definition.ts';
+
+/** Returns the open fact of a design that has a VIP in a cloud whose network Quorate does not know. */
+export function unknownAddressMoves(index: TopologyIndex): readonly UnknownFact[] {
+  const isOpen = canAddressMove(index.topology.cluster) === undefined;
+  return isOpen && virtualIps(index).length > 0 ? [{ fact: 'movable-address' }] : [];
+}
+
+export function movableAddressQuestion(): Definition {
+  const setAnswer = (movableAddress: boolean) => (draft: DesignDraft) =>
+    draft.run({ type: 'update-settings', part: 'cluster', patch: { movableAddress } });
+  return {
+    question: { en: 'Does your provider let an address move between hosts by ARP?' },
+    condition: { en: 'your provider lets an address move' },
+    yes: [{ en: 'It does', as: 'provider' }, setAnswer(true)],
+    no: [{ en: 'It doesn’t', as: 'provider' }, setAnswer(false)],
+  };
+}
