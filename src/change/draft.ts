@@ -1,10 +1,12 @@
+import { untilEndpointResponds } from '../bundle/procedures/restart.ts';
+import { stepCommands } from '../bundle/shell/step.ts';
 import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Host, Topology } from '../design/model/topology.ts';
 import { isUnknown } from '../design/model/unknown.ts';
 import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
 import { withoutStops, stopsOf, type Stop } from '../verdict/conditions/stops.ts';
-import type { ChangeStep, PlanFiles, ClusterHealth } from './change-plan.ts';
+import type { ChangeStep, PlanFiles, ClusterHealth, PlanStepKind } from './change-plan.ts';
 import { withoutEmptyPlaces } from './evolve.ts';
 import { Assessor } from './cluster-health.ts';
 import { withBlanksFilled } from './descriptive-changes.ts';
@@ -36,6 +38,19 @@ const onlyOnPaper: ReadonlySet<string> = new Set([
   'lb/vrrp-public-cloud',
   'naming/etcd-name',
   'naming/haproxy-server',
+]);
+
+/** Steps that restart or reset a master. Their check ends with a request through the endpoint. */
+const interruptsMaster: ReadonlySet<PlanStepKind> = new Set<PlanStepKind>([
+  'carry-host',
+  'decrypt-secrets',
+  'encrypt-secrets',
+  'remove-master',
+  'renew-names',
+  'restart-kube-vip',
+  'restart-masters',
+  'switch-etcd',
+  'upgrade-kubernetes',
 ]);
 
 /** Collects the steps of a plan, and the running design after them. */
@@ -141,8 +156,14 @@ export class PlanDraft {
     // the step, that state is the worst one.
     const worst = moments.length === 0 ? standing : before.worst(moments);
     const during = worst.api === 'unavailable' || standing.api !== 'unavailable' ? worst : standing;
+    const master = this.#site.controlPlanes.find(({ host }) => !this.isDead(host.id));
+    const asksEndpoint =
+      master && interruptsMaster.has(step.kind) && standing.api !== 'unavailable';
     this.steps.push({
       ...step,
+      check: asksEndpoint
+        ? [...step.check, stepCommands(untilEndpointResponds(master))]
+        : step.check,
       during,
       after: standing,
       losesApi: losesApi || takesApiAway(this.start, during),

@@ -73,6 +73,8 @@ case $self in
         text=$(cat)
         case $text in
             *'what the host is.'* | *'for setup.sh --reset'*) cluster=$given exec sh -c "$(printf '%s\n' "$text" | localise)" ;;
+            *'usage: spread-dns.sh'*) is_answered && if [ "${2:-}" = --check ]; then [ -e "$cluster/spread" ]; else : >"$cluster/spread"; fi ;;
+            *'usage: label-nodes.sh'*) is_answered && { [ "${2:-}" = --check ] || echo "$*" >"$cluster/labels"; } ;;
             *'kind: DaemonSet'*) is_answered && for node in "$HOSTS"/*/node; do host=${node%/*} && here=$host && host=${host##*/} && note pod; done ;;
             *QUORATE_TEST_POD*) has pod && [ -e "$cluster/network" ] || no 'no test pod' ;;
             *'Installs containerd'*)
@@ -140,9 +142,6 @@ case $self in
             'get nodes --ignore-not-found -o name'*) [ ! -e "$cluster/node.$6" ] || echo "node/$6" ;;
             *configmap*) cat "$here/etc/kubernetes/kubeadm/init.yaml" ;;
             --kubeconfig*) [ -s "$2" ] && for node in "$HOSTS"/*/node; do node=${node%/*} && echo "${node##*/} Ready"; done ;;
-            *endpointslices*nodeName*) if [ -e "$cluster/spread" ]; then echo one two; else echo one one; fi ;;
-            *endpointslices*) echo coredns-1 coredns-2 ;;
-            *'delete pod coredns'*) : >"$cluster/spread" ;;
             'delete --ignore-not-found -f -') cat >/dev/null; rm -f "$cluster/network" ;;
             *apply*) cat >/dev/null; : >"$cluster/network"; put etc/cni/net.d/10.conflist ;;
             *rollout*quorate-test*) any pod || no 'not found' ;;

@@ -80,6 +80,18 @@ export const siteExplanations: readonly Explanation[] = [
     lines: [],
   },
   {
+    path: /^tools\/label-nodes\.sh$/,
+    about:
+      'Labels the nodes with their zones and regions, so that Kubernetes can spread pods over them.',
+    lines: [],
+  },
+  {
+    path: /^tools\/spread-dns\.sh$/,
+    about:
+      'Spreads CoreDNS over hosts and zones, so that pods still resolve names after a failure.',
+    lines: [],
+  },
+  {
     path: /^checks\/(?:start-pods|resolve-in-pod)\.sh$/,
     about:
       'Start a pod on each node at the end of the installation, and check that it resolves a name.',

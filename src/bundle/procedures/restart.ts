@@ -1,5 +1,5 @@
 import type { SiteHost } from '../../design/site/site-host.ts';
-import { untilReady, onAll, retryCommand, askOnce } from '../shell/remote.ts';
+import { untilReady, onAll, retryCommand, askOnce, kubectl, onHost } from '../shell/remote.ts';
 
 const manifests = '/etc/kubernetes/manifests';
 
@@ -9,8 +9,11 @@ export const stoppedManifests = '/etc/kubernetes/stopped';
 /** Starts the programs of a master that were stopped. */
 export const startMaster = `mv ${stoppedManifests}/*.yaml ${manifests}/`;
 
-/** Stops kube-apiserver on a master. Does nothing if it is stopped. */
-export const stopApiServer = `mkdir -p ${stoppedManifests} && { [ ! -e ${manifests}/kube-apiserver.yaml ] || mv ${manifests}/kube-apiserver.yaml ${stoppedManifests}/; }`;
+/**
+ * Stops kube-apiserver on a master, unless it is stopped. If the master has kube-vip, that stops too:
+ * the VIP then leaves in order, and kube-vip reads the current `admin.conf` at its next start.
+ */
+export const stopApiServer = `mkdir -p ${stoppedManifests} && for pod in kube-vip kube-apiserver; do [ ! -e ${manifests}/$pod.yaml ] || mv ${manifests}/$pod.yaml ${stoppedManifests}/; done`;
 
 /** Waits up to two minutes until the stopped kube-apiserver of a master has ended. */
 export const apiServerHasEnded =
@@ -46,4 +49,12 @@ export const restartOtherPrograms =
 /** Fails unless the API server of every master is ready. */
 export function allApiServersReady(masters: readonly SiteHost[], port: number): string {
   return retryCommand(onAll(masters, askOnce(`https://localhost:${port}/readyz`)));
+}
+
+/**
+ * Waits until the API responds through its endpoint, which `admin.conf` names. Every procedure that
+ * restarts or resets a master ends with this, because ready masters do not prove that one has the VIP.
+ */
+export function untilEndpointResponds(master: SiteHost): string {
+  return retryCommand(onHost(master, `${kubectl} get --request-timeout=10s --raw /readyz && echo`));
 }

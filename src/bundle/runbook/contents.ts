@@ -34,7 +34,7 @@ export const bundleContents: readonly (readonly [path: string, about: Localized]
   [
     'tools/',
     {
-      en: 'Package installation, Prometheus alert rules, and /etc/hosts lines for admin machines',
+      en: 'Package installation, zone labels, the spread of CoreDNS, Prometheus alert rules, and /etc/hosts lines for admin machines',
     },
   ],
   ...['kubespray', 'kubekey', 'kubeasz'].map(

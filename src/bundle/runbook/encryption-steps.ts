@@ -1,5 +1,5 @@
 import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
-import { restartApiServers } from '../procedures/restart.ts';
+import { restartApiServers, untilEndpointResponds } from '../procedures/restart.ts';
 import { changeKeys, rewriteSecrets, haveSameKeys } from '../shell/encryption.ts';
 import { onHost, retryCommand, kubectl } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
@@ -52,7 +52,12 @@ export const changeKeyStep: MakeStep = (context) => {
         restart,
       ),
       stepText({ en: 'Then they write with the new key, and every Secret is written again:' }),
-      stepCommands(...changeKeys(masters, 'use-new-key'), restart, rewriteSecrets(first)),
+      stepCommands(
+        ...changeKeys(masters, 'use-new-key'),
+        restart,
+        untilEndpointResponds(first),
+        rewriteSecrets(first),
+      ),
       stepText(
         {
           en: 'Remove the old key last. Older snapshots still need it, so copy `{oldKeys}` from {host} to a safe place, and keep it as long as you keep them.',
@@ -67,6 +72,7 @@ export const changeKeyStep: MakeStep = (context) => {
         onHost(first, `ls ${oldKeys} && ! cmp -s ${oldKeys} ${encryptionFile} && ${hasOneKey}`),
         haveSameKeys(masters),
         retryCommand(onHost(first, `${kubectl} get secrets --all-namespaces >/dev/null`)),
+        untilEndpointResponds(first),
       ),
     ],
     undo: [

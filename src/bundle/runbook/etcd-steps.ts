@@ -7,6 +7,7 @@ import {
   onLost,
   failSaying,
 } from '../procedures/lost-host.ts';
+import { untilEndpointResponds } from '../procedures/restart.ts';
 import {
   chooseSnapshot,
   chosenSnapshot,
@@ -93,6 +94,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
         onHost(through, isRestored),
         stacked ? remaining(waitFor(memberIsHealthy)) : retryCommand(onAll(hosts, memberIsHealthy)),
         onRemaining(masters, waitFor(askOnce(`https://localhost:${port}/readyz`))),
+        onRemaining(masters, untilEndpointResponds),
       ),
     ],
     undo: [

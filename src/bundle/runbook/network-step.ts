@@ -5,7 +5,6 @@ import { usesProxy } from '../../design/site/proxy.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { pluginCharts } from '../pod-network/charts.ts';
 import { printPluginManifest } from '../pod-network/pod-network.ts';
-import { spreadCoreDns } from '../procedures/spread-dns.ts';
 import { downloadCommand } from '../shell/downloading.ts';
 import { untilNodesReady } from '../shell/nodes.ts';
 import { kubectl, onHost, retryCommand, runOnHosts } from '../shell/remote.ts';
@@ -110,14 +109,3 @@ function installItems(at: SiteHost, { index, site }: ExportContext): StepItem[] 
     ),
   ];
 }
-
-export const coreDnsStep: MakeStep = (context, written) => {
-  const at = firstMaster(context, written);
-  const { controlPlanes, workers } = context.site;
-  if (at === undefined || controlPlanes.length + workers.length < 2) return undefined;
-  return {
-    title: { en: 'CoreDNS on two hosts' },
-    ...spreadCoreDns(at),
-    undo: [stepText({ en: 'Nothing to roll back.' })],
-  };
-};

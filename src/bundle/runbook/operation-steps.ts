@@ -2,7 +2,12 @@ import type { Localized } from '../../design/model/message.ts';
 import { timerPath } from '../etcd/backup.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
 import { pathsOn } from '../files.ts';
-import { restartApiServer, stoppedManifests, startMaster } from '../procedures/restart.ts';
+import {
+  restartApiServer,
+  stoppedManifests,
+  startMaster,
+  untilEndpointResponds,
+} from '../procedures/restart.ts';
 import { untilAllReady } from '../shell/nodes.ts';
 import { onHost, untilReady, runOnHosts, onAll } from '../shell/remote.ts';
 import { stepCommands, stepText, stepReminder } from '../shell/step.ts';
@@ -89,7 +94,11 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
       stepText({
         en: 'After each drill, every node is Ready, the API returns `ok`, and everything you stopped is running again.',
       }),
-      stepCommands(onHost(master, untilReady(port)), untilAllReady(master)),
+      stepCommands(
+        onHost(master, untilReady(port)),
+        untilAllReady(master),
+        untilEndpointResponds(master),
+      ),
     ],
     undo: [
       stepText({ en: 'Each command restarts what it stopped. If one was interrupted:' }),

@@ -1,5 +1,6 @@
 import { votersOf } from '../../design/graph/topology-index.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
+import { closingSteps, kubeadmAccess } from '../closing/closing-steps.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
 import type { ExportContext } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
@@ -31,7 +32,6 @@ import { programItems } from './program-items.ts';
 import { mainExternal } from './restore-step.ts';
 import { isInstalled, type MakeStep } from './step.ts';
 import { chapters } from './chapters.ts';
-import { spreadCoreDns } from '../procedures/spread-dns.ts';
 
 /** The first commands for a host that takes the place of a lost one. */
 function newHost(at: SiteHost): StepItem[] {
@@ -74,7 +74,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
     through,
     etcd: hasService ? 'service' : stacked ? 'pod' : 'none',
   });
-  const dns = spreadCoreDns(through);
+  const closing = closingSteps(kubeadmAccess(through), { nodes: [lost] });
   const pod = (at: SiteHost): RunningMember => ({ at, name: at.name, runs: 'pod' });
   const port = context.index.topology.cluster.apiServerPort;
   return {
@@ -112,9 +112,9 @@ export const replaceMasterStep: MakeStep = (context, written) => {
       ...programItems(context, [lost]),
       ...copyVrrpPassword(vipsOn(context, lost), lost, through),
       ...join.run,
-      ...dns.run,
+      ...closing.run,
     ],
-    check: [stepCommands(allApiServersReady([lost], port)), ...join.check, ...dns.check],
+    check: [stepCommands(allApiServersReady([lost], port)), ...join.check, ...closing.check],
     undo: join.undo,
   };
 };

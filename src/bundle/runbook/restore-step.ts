@@ -2,7 +2,7 @@ import { addressedMembers } from '../etcd/etcd.ts';
 import { stackedMasters } from '../etcd/member-hosts.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { hostInVariable, onEveryOne, setVariables } from '../procedures/lost-host.ts';
-import { allApiServersReady } from '../procedures/restart.ts';
+import { allApiServersReady, untilEndpointResponds } from '../procedures/restart.ts';
 import {
   restoreExternal,
   restoreStacked,
@@ -59,6 +59,9 @@ export const restoreStep: MakeStep = (context, written) => {
         en: 'Do this in a maintenance window, while the cluster is healthy. The API does not respond for some minutes, and all changes since the snapshot are lost.',
       }),
       stepText({
+        en: 'For a copy from your backup target, download it to `private/copy.db`, run `./on HOST --send private/copy.db`, and enter the path `copy.db`. Delete both files afterwards, because a snapshot has every Secret.',
+      }),
+      stepText({
         en: 'Enter the host that has the snapshot, and its path there. Without a path, the newest snapshot is restored. Type all blocks in this shell:',
       }),
       setVariables({ through: first.name, snapshot: '' }),
@@ -79,6 +82,7 @@ export const restoreStep: MakeStep = (context, written) => {
         ...(masters.length === 0
           ? []
           : [allApiServersReady(masters, context.index.topology.cluster.apiServerPort)]),
+        ...masters.slice(0, 1).map(untilEndpointResponds),
       ),
     ],
     undo: [

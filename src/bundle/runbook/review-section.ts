@@ -11,7 +11,7 @@ const texts = localizedTexts({
   decisions:
     'These files hold the decisions. Other hosts with the same role have the same files, with their own values, such as name and address.',
   changes:
-    'Each host’s `install.sh` lists the files, ports and services that change there. On masters and workers, `tools/packages.sh` also installs containerd and Kubernetes, and turns swap off. `sh setup.sh --dry-run` prints the commands of all steps.',
+    'Each host’s `install.sh` lists the files, ports and services that change there. On masters and workers, `tools/packages.sh` also installs containerd and Kubernetes, and turns swap off. In the cluster, `tools/label-nodes.sh` sets the zone labels, and `tools/spread-dns.sh` changes where CoreDNS runs. `sh setup.sh --dry-run` prints the commands of all steps.',
   same: 'The logic is the same for every design, so review it once for each version of Quorate: `runner/`, and one copy of `install-functions.sh`.',
   destroyTitle: 'What can destroy data',
   plainRun:

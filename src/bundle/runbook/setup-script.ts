@@ -13,6 +13,7 @@ import { heldAddresses } from '../procedures/balancers.ts';
 import { rewriteControlPlane } from '../procedures/upgrade.ts';
 import { settingsRecord } from '../runner/settings-record.ts';
 import { stepScriptFiles } from '../runner/step-script.ts';
+import { exampleLabels } from './closing-step.ts';
 import { etcdOn } from './cluster-steps.ts';
 import { setupProcedures, stepInSetup, type SetupScope } from './setup-steps.ts';
 import { isInstalled, type RunbookStep } from './step.ts';
@@ -39,7 +40,7 @@ export function setupFiles(
       header,
       language,
       errors,
-      examples: chosen,
+      examples: chosen.length === 0 ? [] : [...chosen, ...exampleLabels(scope.context)],
       variables: {
         cluster: markedName(cluster),
         masters: markedMasters(site),

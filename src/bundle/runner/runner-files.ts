@@ -10,9 +10,14 @@ const sources = import.meta.glob<string>('./*.sh', {
   eager: true,
 });
 
-/** A script of this folder, without its first line. git on Windows changes the line ends. */
+/** Splits a script into lines, without the first. git on Windows changes the line ends. */
+export function linesAfterShebang(source = ''): string[] {
+  return source.trimEnd().split(/\r?\n/).slice(1);
+}
+
+/** The lines of a script in this folder. */
 export function runnerSource(name: string): string[] {
-  return (sources[`./${name}.sh`] ?? '').trimEnd().split(/\r?\n/).slice(1);
+  return linesAfterShebang(sources[`./${name}.sh`]);
 }
 
 /** What a script reads at its start, in this order. */

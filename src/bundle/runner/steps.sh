@@ -6,6 +6,7 @@ self=${0##*/} start=$0 folder='' began=$(date +%s)
 case $0 in */*) folder=${0%/*}/ ;; esac
 action=run dry_run=no confirmed='' from='' to='' chosen='' numbers='' functions='' errors='' examples=''
 reminders='' number=0 title='' part='' gives='' logs=private/logs log=/dev/null
+export confirmed
 exec 3<&0
 
 say() { printf '%s\n' "$*"; }
@@ -104,7 +105,8 @@ follow() {
         fi
         [ "$1" != quiet ] || continue
         case "$part $what" in
-            check* | known*) doing=doesCheck ;;
+            *'condition=Ready '*' node/'*) doing=doesReady hosts=$(say "${what#* node/}" | sed 's# node/#,#g') ;;
+            *'--raw /readyz'*) doing=doesEndpoint ;;
             *--send*) doing=doesSend ;;
             *install.sh\ --check | *install.sh\ --dry-run) doing=doesCompare ;;
             */install.sh*) doing=doesInstall ;;
@@ -113,8 +115,11 @@ follow() {
             */join.sh*) doing=doesJoin ;;
             *'kubeadm reset'*) doing=doesReset ;;
             *etcdctl*) doing=doesEtcd ;;
-            run* | mend*) if [ "$gives" = programs ]; then doing=doesPackages; else doing=doesStep; fi ;;
-            *) doing=doesStep ;;
+            *'kubeadm upgrade'*) doing=doesUpgrade ;;
+            *' drain '*) doing=doesDrain hosts=$(say "$what" | sed 's/.* --timeout=[^ ]* //; s/;.*//') ;;
+            run*apt-get*install*) doing=doesPackages ;;
+            run* | mend*) if [ "$gives" = programs ]; then doing=doesPackages; else continue; fi ;;
+            *) continue ;;
         esac
         read -r said_at seen <"$logs/said"
         clock

@@ -1,7 +1,14 @@
 import { withEtcd, untilStarted, removeMember, type RunningMember } from './etcd-members.ts';
 import { resetNode, untilNodesReady, deleteNode } from './nodes.ts';
 import { learnerWarnings } from './programs.ts';
-import { joinThrough, kubectl, onHost, installTogether, runOnHosts } from './remote.ts';
+import {
+  joinThrough,
+  kubectl,
+  onHost,
+  installTogether,
+  runOnHosts,
+  retryCommand,
+} from './remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { stepCommands, type StepCommands, type StepText } from './step.ts';
 
@@ -38,7 +45,7 @@ export function joinNode({
       ...(etcd === 'pod' ? [withEtcd(pod(through), untilStarted(pod(at)))] : []),
     ],
     undo: [
-      stepCommands(resetNode(at, etcd === 'service'), deleteNode(through, at)),
+      stepCommands(resetNode(at, etcd === 'service'), retryCommand(deleteNode(through, at))),
       ...(etcd === 'pod' ? [removeMember(pod(through), pod(at))] : []),
     ],
   };

@@ -1,4 +1,5 @@
 import { sh } from '../../format/shell.ts';
+import { kubeVipManifest } from '../kubernetes/kube-vip.ts';
 import { kubectl, onHost, retryCommand } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
@@ -36,12 +37,21 @@ export function removeWorker(master: SiteHost, at: SiteHost): string {
   return `${drainAndDelete(master, at)} && ${resetNode(at, at.etcd !== undefined)}`;
 }
 
+const endKubeVip = 'crictl ps --quiet --name "^kube-vip$" | xargs -r crictl stop --timeout 30';
+
+/** Restarts the static pod of kube-vip, if the master has one. It reads `admin.conf` only at its start. */
+export const restartKubeVipPod = `[ ! -e ${kubeVipManifest} ] || ${endKubeVip}`;
+
+/** Lets kube-vip release the VIP. `kubeadm reset` would kill it, and leave the address on the host. */
+const removeKubeVipPod = `if [ -e ${kubeVipManifest} ]; then rm ${kubeVipManifest}; ${endKubeVip}; fi`;
+
 /**
  * Removes what kubeadm has made of a host. It also empties `/var/lib/etcd`, even if etcd is external.
  * @param hasService whether the host has an etcd member that systemd runs, which must keep its data
  */
 export function resetNode(at: SiteHost, hasService = false): string {
-  return onHost(at, `kubeadm reset -f${hasService ? ' --skip-phases=remove-etcd-member' : ''}`);
+  const reset = `kubeadm reset -f${hasService ? ' --skip-phases=remove-etcd-member' : ''}`;
+  return onHost(at, at.controlPlane === undefined ? reset : `${removeKubeVipPod}; ${reset}`);
 }
 
 /** Waits until nodes are Ready. A node that has just joined is not listed at first. */

@@ -1,3 +1,4 @@
+import { closingSteps, kubeadmAccess } from '../../bundle/closing/closing-steps.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology, Worker } from '../../design/model/topology.ts';
@@ -8,7 +9,6 @@ import type { PlanDraft } from '../draft.ts';
 import { withArrivals } from '../evolve.ts';
 import { hasEtcdService, livingMaster } from '../hosts.ts';
 import { forgetKeyItems } from './forget-key.ts';
-import { spreadCoreDns } from '../../bundle/procedures/spread-dns.ts';
 
 /** Adds all workers in one step, because they do not affect the quorum. */
 export function planAddWorkers(
@@ -37,7 +37,7 @@ export function planAddWorkers(
     files,
     hosts.map(({ host }) => host.id),
   );
-  const dns = spreadCoreDns(through);
+  const closing = closingSteps(kubeadmAccess(through), { nodes: hosts });
   draft.add({
     kind: 'add-workers',
     title: message({ en: 'Add {count} {count|worker|workers}' }, { count: hosts.length }),
@@ -48,12 +48,12 @@ export function planAddWorkers(
       { text: programs.text },
       stepCommands(programs.command),
       ...joins.flatMap(({ run }) => run),
-      ...dns.run,
+      ...closing.run,
     ],
     check: [
       stepText({ en: 'All nodes are Ready.' }),
       stepCommands(untilNodesReady(through, hosts)),
-      ...dns.check,
+      ...closing.check,
     ],
     undo: joins.flatMap(({ undo }) => undo),
   });

@@ -1,3 +1,4 @@
+import { closingSteps, kubeadmAccess } from '../../bundle/closing/closing-steps.ts';
 import { withEtcd } from '../../bundle/shell/etcd-members.ts';
 import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { message, type Message } from '../../design/model/message.ts';
@@ -34,6 +35,10 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
   const isNode = components.some(({ kind }) => kind === 'control-plane' || kind === 'worker');
   const node = isNode ? livingMaster(draft, ids) : undefined;
   const member = livingMember(draft, ids);
+  // The only master labels itself after it is back.
+  const through = isNode ? (node ?? livingMaster(draft)) : undefined;
+  const nodes = machines.filter((at) => (at.controlPlane ?? at.worker) !== undefined);
+  const closing = through && closingSteps(kubeadmAccess(through), { nodes });
   draft.add({
     kind: 'carry-host',
     title: titleOf(draft, hosts, first),
@@ -62,12 +67,14 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
           ? [stepCommands(retryCommand(onHost(node, `${kubectl} uncordon ${at.name}`)))]
           : []),
       ]),
+      ...(closing?.run ?? []),
     ],
     check: [
       stepText({ en: 'It is back, and everything on it is healthy. Then move the next host.' }),
       stepCommands(onAll(machines, hasRestarted)),
       ...(member === undefined ? [] : [withEtcd(member, untilHealthyIn(draft))]),
       ...(node === undefined ? [] : [stepCommands(untilNodesReady(node, machines))]),
+      ...(closing?.check ?? []),
     ],
     undo: [stepText({ en: 'Move it back to where it was.' })],
   });

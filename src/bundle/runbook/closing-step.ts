@@ -1,0 +1,74 @@
+import { isCloud } from '../../design/model/environment.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { locationLabels, type LocationLabel } from '../../design/site/node-description.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
+import { closingExporter, labelScript } from '../closing/closing-files.ts';
+import { closingSteps, kubeadmAccess } from '../closing/closing-steps.ts';
+import type { ExportContext } from '../exporter.ts';
+import { stepReminder, stepText } from '../shell/step.ts';
+import { firstMaster, type MakeStep } from './step.ts';
+
+const texts = localizedTexts({
+  cloud:
+    'In a cloud, `setup.sh` sets no zone labels, because the cloud’s drivers set their own. Without labels, all CoreDNS pods can be in one zone. If you use no such driver, run {command}. When the nodes have labels, run `sh setup.sh` again.',
+  unconfirmed:
+    'The nodes get the labels {names} only with `sh setup.sh --examples-are-right`, because these look like example names. Without labels, all CoreDNS pods can be in one zone. Use that option once, or rename the locations in the design.',
+  example: 'Labels of the nodes: {names}',
+  undo: 'The labels and the spread of CoreDNS stay, because volumes and workloads can depend on the labels.',
+});
+
+const nodeCount = ({ site }: ExportContext): number =>
+  site.controlPlanes.length + site.workers.length;
+
+const labelsOfNodes = ({ site, index }: ExportContext): LocationLabel[] => [
+  ...new Set(
+    [...site.controlPlanes, ...site.workers].flatMap(({ host }) => locationLabels(index, host)),
+  ),
+];
+
+const namesOnRequest = (context: ExportContext): string[] =>
+  labelsOfNodes(context).flatMap(({ needsConsent, value }) => (needsConsent ? value : []));
+
+/** The labels that `--examples-are-right` confirms, as a line in the list of a draft's examples. */
+export function exampleLabels(context: ExportContext): Message[] {
+  const names = namesOnRequest(context);
+  if (names.length === 0 || isCloud(context.index.topology.cluster.environment)) return [];
+  return [message(texts.example, { names })];
+}
+
+/** Says which labels `setup.sh` does not set by itself, and how the operator sets them. */
+export function labelNotes(context: ExportContext): Message[] {
+  const names = namesOnRequest(context);
+  const [master] = context.site.controlPlanes;
+  if (names.length === 0 || master === undefined) return [];
+  if (exampleLabels(context).length > 0) return [message(texts.unconfirmed, { names })];
+  const command = inlineCode(kubeadmAccess(master).runScript(labelScript, ['--all']));
+  return [message(texts.cloud, { command })];
+}
+
+const makeClosingStep: MakeStep = (context, written) => {
+  const through = firstMaster(context, written);
+  if (through === undefined) return undefined;
+  // The runner sets `$confirmed` for `--examples-are-right`.
+  const canConfirm = context.isForScript === true && exampleLabels(context).length > 0;
+  const { run, check } = closingSteps(kubeadmAccess(through), {
+    // The previous step has waited for the workers. A node outside the design may be down.
+    awaited: context.site.controlPlanes,
+    labelOptions: canConfirm ? ['${confirmed:+--all}'] : [],
+  });
+  return {
+    title: closingExporter.title,
+    run: [...run, ...labelNotes(context).map(({ text, data }) => stepReminder(text, data))],
+    check,
+    undo: [stepText(texts.undo)],
+  };
+};
+
+export const closingStep: MakeStep = (context, written) =>
+  nodeCount(context) > 1 ? makeClosingStep(context, written) : undefined;
+
+/** Labels a single node in the last step of `setup.sh`, so that the numbers for `--undo` stay. */
+export const singleNodeClosingStep: MakeStep = (context, written) =>
+  nodeCount(context) === 1 && labelsOfNodes(context).length > 0
+    ? makeClosingStep(context, written)
+    : undefined;
