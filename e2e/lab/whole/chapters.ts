@@ -76,3 +76,22 @@ export class OperatorShell {
     this.#child.stdin?.end();
   }
 }
+
+type Typing = (shell: OperatorShell, chapter: TypedChapter) => Promise<void>;
+
+/** Types a chapter and its check. `typeRun` replaces the plain typing of its first part. */
+export async function typeChapter(
+  stage: WholeStage,
+  title: string,
+  values: Readonly<Record<string, string>> = {},
+  typeRun: Typing = (shell, { run }) => shell.typeAll(run),
+): Promise<void> {
+  const chapter = chapterOf(stage.design.files.get('RUNBOOK.md')?.text ?? '', title, values);
+  const shell = new OperatorShell(stage);
+  try {
+    await typeRun(shell, chapter);
+    await shell.typeAll(chapter.verify);
+  } finally {
+    shell.close();
+  }
+}

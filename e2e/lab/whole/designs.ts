@@ -119,12 +119,28 @@ function bank(): Topology {
   };
 }
 
+/** The pair in zones with real names. The first load balancer also takes the backups. */
+function namedZones(): Topology {
+  const topology = pair();
+  const names = ['nl', 'ams', 'rtm', 'utr'];
+  return {
+    ...topology,
+    cluster: { ...topology.cluster, endpoint: '10.0.0.10' },
+    failureDomains: topology.failureDomains.map((each, at) => ({ ...each, name: names[at] ?? '' })),
+    etcdClusters: topology.etcdClusters.map((etcd) => ({
+      ...etcd,
+      backupTarget: 'root@10.0.0.11:/srv',
+    })),
+  };
+}
+
 const nodeProxy = { id: 'proxy', name: 'node-proxy', software: 'haproxy', port: 6443 } as const;
 
 export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
   ['one-master', () => small('single-master')],
   ['default', () => inRelease('stacked-3-zones')],
   ['pair', pair],
+  ['named-zones', namedZones],
   ['pair-begun', () => without(pair(), /^(?:worker-|(?:master|etcd)-[23])/)],
   ['dns-name', () => behind({ kind: 'dns', id: 'name', name: 'api-name', port: 6443 }, /^lb-/)],
   ['pair-moved', pairMoved],

@@ -1,19 +1,22 @@
 /** Failures on a running cluster, and their repair with the chapters of the runbook. */
+import { zonePlays } from './zone-plays.ts';
+import { withTestPods } from './test-pods.ts';
+import { typeChapter } from './chapters.ts';
+import { restoreFromCopy } from './restore-copy.ts';
 import type { SiteHost } from '../../../src/design/site/site.ts';
 import { predictOutcome } from '../cases.ts';
 import { LabError } from '../lab-error.ts';
 import { repeatUntil, sleep } from '../run.ts';
-import { chapterOf, OperatorShell, type TypedChapter } from './chapters.ts';
 import { collectPlays } from './collect.ts';
 import { bootBareHost, computerOf } from './company.ts';
 import { PlayFailure, type WholePlay, type WholeStage } from './stage.ts';
-import { testPods } from '../../../src/bundle/test-pods.ts';
 import { measureClientWaits } from './client-waits.ts';
 import { setupPlays } from './setup-plays.ts';
 
 const plays = {
   collect: collectPlays,
   ...setupPlays,
+  ...zonePlays,
   'power-cut': powerCuts,
   'client-waits': (stage) => [
     {
@@ -46,6 +49,13 @@ const plays = {
   ],
   restore: (stage) => [
     { title: 'Restore a snapshot', run: () => restore(stage), losesWrites: true },
+  ],
+  'restore-copy': (stage) => [
+    {
+      title: 'Restore a copy from the backup target',
+      run: () => restoreFromCopy(stage),
+      losesWrites: true,
+    },
   ],
 } satisfies Record<string, (stage: WholeStage) => WholePlay[]>;
 
@@ -110,29 +120,6 @@ function rebootAll(stage: WholeStage): Promise<void> {
   });
 }
 
-/** @param action gets a function with which a pod on each node that has power resolves a name */
-async function withTestPods(
-  stage: WholeStage,
-  action: (resolveNames: () => Promise<unknown>) => Promise<void>,
-): Promise<void> {
-  const { site, files } = stage.design;
-  const runOn = ({ name }: SiteHost, file: string) =>
-    stage.hosts.sh(name, 'sh -s', files.get(file)?.text);
-  await runOn(lastMaster(stage), testPods.start);
-  await stage.kubectl(`-n kube-system rollout status --timeout=110s daemonset/${testPods.name}`);
-  await action(() =>
-    Promise.all(
-      [...site.controlPlanes, ...site.workers]
-        .filter(({ name }) => stage.hosts.running().includes(name))
-        .map((at) =>
-          runOn(at, testPods.ask).catch(() => stage.fault(`A pod on ${at.name} resolves no name.`)),
-        ),
-    ),
-  );
-  await stage.settle();
-  await stage.kubectl(`-n kube-system delete --cascade=foreground daemonset/${testPods.name}`);
-}
-
 /** Moves the VIPs to a load balancer, which is the worst case. Returns their holders by endpoint. */
 async function takeVips(stage: WholeStage, wanted: SiteHost): Promise<Map<string, string[]>> {
   const { site, topology } = stage.design;
@@ -154,25 +141,6 @@ async function takeVips(stage: WholeStage, wanted: SiteHost): Promise<Map<string
     holders.set(vip.id, [id]);
   }
   return holders;
-}
-
-type Typing = (shell: OperatorShell, chapter: TypedChapter) => Promise<void>;
-
-/** Types a chapter and its check. `typeRun` replaces the plain typing of its first part. */
-async function typeChapter(
-  stage: WholeStage,
-  title: string,
-  values: Readonly<Record<string, string>> = {},
-  typeRun: Typing = (shell, { run }) => shell.typeAll(run),
-): Promise<void> {
-  const chapter = chapterOf(stage.design.files.get('RUNBOOK.md')?.text ?? '', title, values);
-  const shell = new OperatorShell(stage);
-  try {
-    await typeRun(shell, chapter);
-    await shell.typeAll(chapter.verify);
-  } finally {
-    shell.close();
-  }
 }
 
 async function replaceMaster(stage: WholeStage, lost: SiteHost): Promise<void> {

@@ -19,6 +19,11 @@ export const everyWholeRun: readonly WholeRun[] = [
     plans: [],
     plays: ['grow', 'foreign', 'undo', 'reset', 'reboot'],
   },
+  {
+    design: 'named-zones',
+    plans: [],
+    plays: ['new-bundle', 'zone-cut', 'restore-copy', 'upgrade'],
+  },
   { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['after-plan'] },

@@ -36,7 +36,7 @@ export const setupPlays = {
 
 const setup = 'sh setup.sh --examples-are-right';
 
-function exportTo(stage: WholeStage, folder: string, topology: Topology): LabDesign {
+export function exportTo(stage: WholeStage, folder: string, topology: Topology): LabDesign {
   const design = labDesignOf(folder, topology);
   writeFiles(operatorFolder(stage.hosts, folder).outside, design.files);
   return design;
@@ -50,7 +50,7 @@ const runSetup = (stage: WholeStage): Promise<void> =>
     straight: true,
   });
 
-async function type(stage: WholeStage, command: string): Promise<void> {
+export async function typeCommand(stage: WholeStage, command: string): Promise<void> {
   const { status, output } = await typeInFolder(stage, stage.design.name, command);
   if (status !== 0) throw new PlayFailure(`${command} ended with ${status}.\n${lastLines(output)}`);
 }
@@ -109,7 +109,7 @@ async function reinstallMaster(stage: WholeStage): Promise<void> {
   const authority = () => stage.hosts.sh(first.name, 'cat /etc/kubernetes/pki/ca.crt');
   const before = await authority();
   await bootBareHost(stage.hosts, first);
-  await type(stage, `./on ${first.name} --forget`);
+  await typeCommand(stage, `./on ${first.name} --forget`);
   await runSetup(stage);
   if ((await authority()) !== before) throw new PlayFailure(`${first.name} is in another cluster.`);
 }
@@ -120,7 +120,7 @@ async function undoWorkers(stage: WholeStage): Promise<void> {
     /worker/i.test(title),
   );
   if (step === undefined) throw new LabError('This play needs a worker.');
-  await type(stage, confirmed(stage.design, `--undo ${step.number}`));
+  await typeCommand(stage, confirmed(stage.design, `--undo ${step.number}`));
   const left = await stage.kubectl(`get node --ignore-not-found -o name ${site.workers[0]?.name}`);
   if (left !== '') stage.fault('The worker is still a node after the roll back.');
   await runSetup(stage);
@@ -150,7 +150,7 @@ function expectRefusal(stage: WholeStage, other: LabDesign): Promise<void> {
 async function adopt(stage: WholeStage): Promise<void> {
   for (const { name } of stage.design.site.hosts) await stage.hosts.sh(name, 'rm -rf /etc/quorate');
   await expectRefusal(stage, stage.design);
-  await type(stage, confirmed(stage.design, '--adopt'));
+  await typeCommand(stage, confirmed(stage.design, '--adopt'));
   await leavesHostsAlone(stage, () => runSetup(stage));
 }
 
@@ -158,7 +158,7 @@ async function reset(stage: WholeStage): Promise<void> {
   const { name, topology, site } = stage.design;
   const identity = () => stage.kubectl('get namespace kube-system -o jsonpath={.metadata.uid}');
   const before = await identity();
-  await type(stage, confirmed(stage.design, '--reset'));
+  await typeCommand(stage, confirmed(stage.design, '--reset'));
   const mistyped = site.controlPlanes.at(-1);
   const hosts = topology.hosts.map((host) =>
     host.id === mistyped?.host.id ? { ...host, addresses: ['10.0.0.253'] } : host,
