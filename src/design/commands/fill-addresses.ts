@@ -1,3 +1,4 @@
+import { mainLocationKind } from '../graph/domains.ts';
 import { hasAddress, hasHolders } from '../model/schema/endpoint-traits.ts';
 import { hostsByLayer, layerRank } from './table/row-order.ts';
 import { holdersOf, subnetOf } from '../graph/virtual-ips.ts';
@@ -58,13 +59,14 @@ export interface AddressFill {
   readonly command: Command;
 }
 
-/** The nearest location with its own subnet, otherwise the zone or the region. */
+/** The nearest location with its own subnet, otherwise the main location or the region. */
 function locationOf(index: TopologyIndex, host: Host | undefined): string | undefined {
   const chain = domainChain(index, host?.failureDomain);
   const { hostSubnets } = index.topology.network;
+  const main = mainLocationKind(index);
   const found =
     chain.find(({ id }) => hostSubnets.some(({ failureDomain }) => failureDomain === id)) ??
-    chain.find(({ kind }) => kind === 'zone' || kind === 'region');
+    chain.find(({ kind }) => kind === main || kind === 'region');
   return found?.id;
 }
 

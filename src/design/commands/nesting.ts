@@ -1,7 +1,7 @@
 import { domainChain, type TopologyIndex } from '../graph/topology-index.ts';
 import { failureDomainKindNames } from '../model/kind-names.ts';
 import { localizedTexts, message, type Message } from '../model/message.ts';
-import type { FailureDomainKind } from '../model/topology.ts';
+import type { FailureDomain, FailureDomainKind } from '../model/topology.ts';
 
 /**
  * The kinds that may contain a domain, at any depth: region ⊃ zone ⊃ rack ⊃ hypervisor. Power
@@ -60,4 +60,18 @@ export function subtreeNestingProblem(
     for (const child of index.domainsIn.get(id) ?? []) queue.push(child.id);
   }
   return undefined;
+}
+
+/**
+ * Returns `place` or the nearest domain around it that can contain a new domain of `kind`. A domain of
+ * the same kind is skipped, so that the new one becomes its sibling.
+ */
+export function parentForNewLocation(
+  index: TopologyIndex,
+  kind: FailureDomainKind,
+  place: string | undefined,
+): FailureDomain | undefined {
+  return domainChain(index, place).find(
+    (each) => each.kind !== kind && nestingProblem(index, kind, each.id) === undefined,
+  );
 }

@@ -1,10 +1,11 @@
 import { withDeviceCards } from '../graph/device-cards.ts';
+import { domainsOfKind, mainLocationKind } from '../graph/domains.ts';
 import { domainOfKind, type TopologyIndex } from '../graph/topology-index.ts';
 import { message } from '../model/message.ts';
-import type { FailureDomain, Host } from '../model/topology.ts';
+import type { Host } from '../model/topology.ts';
 import type { Command } from './command.ts';
 
-const label = { en: 'Spread {count} {count|host|hosts} evenly across {zones} zones' };
+const label = { en: 'Spread {count} {count|host|hosts} evenly across {locations} locations' };
 
 /** Returns the selected hosts and the hosts of selected components, in document order. */
 export function selectedHosts(
@@ -15,15 +16,10 @@ export function selectedHosts(
   return topology.hosts.filter(({ id }) => ids.has(id));
 }
 
-/** The zones of the design. */
-export function zonesOf({ topology }: TopologyIndex): readonly FailureDomain[] {
-  return topology.failureDomains.filter(({ kind }) => kind === 'zone');
-}
-
 /**
- * Returns the edit that spreads hosts evenly over the zones, separately for each set of component
- * kinds on a host. The numbers in two zones then differ by one at most. As many hosts as possible
- * stay where they are. If a number is not divisible, the zones with the
+ * Returns the edit that spreads hosts evenly over the main locations, separately for each set of component
+ * kinds on a host. The numbers in two locations then differ by one at most. As many hosts as possible
+ * stay where they are. If a number is not divisible, the locations with the
  * fewest hosts get the remainder. Undefined if no host needs to move.
  */
 export function planSpread(
@@ -32,18 +28,21 @@ export function planSpread(
 ): Command | undefined {
   const index = withDeviceCards(design);
   const hosts = selectedHosts(index, selection);
-  const zones = zonesOf(index);
-  if (zones.length < 2) return undefined;
-  const load = new Map(zones.map(({ id }) => [id, 0]));
+  const kind = mainLocationKind(index);
+  const locations = domainsOfKind(index, kind);
+  if (locations.length < 2) return undefined;
+  const load = new Map(locations.map(({ id }) => [id, 0]));
   const moves: Command[] = [];
   for (const alike of groupByComponentKinds(index, hosts)) {
-    const own = (host: Host): string | undefined => domainOfKind(index, host, 'zone')?.id;
-    const there = new Map(zones.map(({ id }) => [id, alike.filter((host) => own(host) === id)]));
-    const share = Math.floor(alike.length / zones.length);
-    const over = alike.length % zones.length;
-    // The remainder stays in the zones that already have the most, then goes to those with the
+    const own = (host: Host): string | undefined => domainOfKind(index, host, kind)?.id;
+    const there = new Map(
+      locations.map(({ id }) => [id, alike.filter((host) => own(host) === id)]),
+    );
+    const share = Math.floor(alike.length / locations.length);
+    const over = alike.length % locations.length;
+    // The remainder stays in the locations that already have the most, then goes to those with the
     // fewest hosts.
-    const order = zones.toSorted(
+    const order = locations.toSorted(
       (a, b) =>
         Math.min(1, (there.get(b.id)?.length ?? 0) - share) -
           Math.min(1, (there.get(a.id)?.length ?? 0) - share) ||
@@ -51,22 +50,23 @@ export function planSpread(
     );
     const quota = new Map(order.map(({ id }, at) => [id, share + (at < over ? 1 : 0)]));
     const staying = new Set(
-      zones.flatMap(({ id }) => (there.get(id) ?? []).slice(0, quota.get(id) ?? 0)),
+      locations.flatMap(({ id }) => (there.get(id) ?? []).slice(0, quota.get(id) ?? 0)),
     );
-    const room = zones.flatMap(({ id }) => {
+    const room = locations.flatMap(({ id }) => {
       const kept = (there.get(id) ?? []).filter((host) => staying.has(host)).length;
       return Array.from({ length: Math.max(0, (quota.get(id) ?? 0) - kept) }, () => id);
     });
     for (const [at, host] of alike.filter((each) => !staying.has(each)).entries()) {
-      const zone = room[at];
-      if (zone !== undefined) moves.push({ type: 'move-host', host: host.id, failureDomain: zone });
+      const location = room[at];
+      if (location !== undefined)
+        moves.push({ type: 'move-host', host: host.id, failureDomain: location });
     }
     for (const [id, count] of quota) load.set(id, (load.get(id) ?? 0) + count);
   }
   if (moves.length === 0) return undefined;
   return {
     type: 'batch',
-    label: message(label, { count: hosts.length, zones: zones.length }),
+    label: message(label, { count: hosts.length, locations: locations.length }),
     commands: moves,
   };
 }

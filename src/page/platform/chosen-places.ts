@@ -2,11 +2,11 @@ import type { Host } from '../../design/model/topology.ts';
 import { placeStorage } from './text-storage.ts';
 
 /*
- * A new zone may take only hosts whose zone Quorate chose. A design cannot say that: three masters
+ * A new location may take only hosts whose location Quorate chose. A design cannot say that: three masters
  * in zone-a look the same, whoever put them there. So this device remembers it.
  */
 
-/** Older places are forgotten. A new zone then leaves those hosts where they are. */
+/** Older places are forgotten. A new location then leaves those hosts where they are. */
 const mostPlaces = 2000;
 
 /** For a browser that stores nothing. */
@@ -20,13 +20,13 @@ function knownKeys(): ReadonlySet<string> {
   return new Set([...(placeStorage.read()?.split('\n') ?? []), ...ofThisPage]);
 }
 
-/** Returns whether Quorate chose the zone that a host of a design is in. */
+/** Returns whether Quorate chose the location that a host of a design is in. */
 export function chosenPlacesOf(design: string): (host: Host) => boolean {
   let keys: ReadonlySet<string> | undefined;
   return (host) => (keys ??= knownKeys()).has(keyOf(design, host));
 }
 
-/** Remembers the zones of the hosts that an edit has added or moved. */
+/** Remembers the locations of the hosts that an edit has added or moved. */
 export function keepChosenPlaces(
   design: string,
   before: readonly Host[],

@@ -108,6 +108,8 @@ interface SessionData {
   readonly newNote: { readonly on?: string | undefined } | null;
   /** The entry being dragged out of the palette. */
   readonly draggedItem: PaletteChoice | null;
+  /** The host and the location under `draggedItem`. */
+  readonly draggedOver: Partial<Record<'host' | 'failureDomain', string | undefined>>;
   readonly panel: PanelId | null;
   /** Whether the inspector shows the selection instead of the panel, which returns after it. */
   readonly inspecting: boolean;
@@ -196,6 +198,7 @@ export function createSessionStore(): SessionStore {
     renaming: null,
     newNote: null,
     draggedItem: null,
+    draggedOver: {},
     panel: null,
     inspecting: false,
     dialog: null,

@@ -1,7 +1,7 @@
 import type { DesignDraft } from '../../design/commands/draft.ts';
 import { nestingProblem } from '../../design/commands/nesting.ts';
 import { domainsOfKind, groupByDomain } from '../../design/graph/domains.ts';
-import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { domainChain, hostsBelow, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { regionOfAllZones, unplacedHosts, type Unplaced } from '../../design/graph/unplaced.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import { joinWithAnd } from '../../design/model/join-list.ts';
@@ -17,7 +17,7 @@ const inLocation = localizedTexts({
   one: '{names} is in a separate {kind}',
   each: '{names} are each in a separate {kind}',
   apart: 'In another {kind}',
-  eachApart: 'A new {kind} for each',
+  eachApart: 'A separate {kind} for each',
   firstApart: '{name} is in another {kind}',
   there: { en: 'In {place}', as: 'answer' },
   firstThere: { en: '{name} is in {place}', as: 'answer' },
@@ -118,7 +118,7 @@ export function locationQuestion(
     data,
     yes: [
       isOne ? words.apart : words.eachApart,
-      (draft) => group.forEach((each) => setApart(draft, each)),
+      (draft) => (isOne ? setApart(draft, first) : setEachApart(draft, group)),
     ],
     further,
   };
@@ -164,6 +164,19 @@ function putInto(draft: DesignDraft, unplaced: Unplaced, place: FailureDomain): 
 function setApart(draft: DesignDraft, unplaced: Unplaced): void {
   if (unplaced.kind === 'hypervisor') draft.patch('hosts', unplaced.host.id, { ownMachine: true });
   else addLocation(draft, unplaced);
+}
+
+/** Uses the empty locations of the design before it adds new ones. */
+function setEachApart(draft: DesignDraft, group: readonly Unplaced[]): void {
+  for (const unplaced of group) {
+    const { index } = draft;
+    const empty = domainsOfKind(index, unplaced.kind).find(
+      (place) =>
+        hostsBelow(index, place.id).length === 0 && movedInto(index, unplaced, place) !== undefined,
+    );
+    if (empty === undefined || unplaced.kind === 'hypervisor') setApart(draft, unplaced);
+    else putInto(draft, unplaced, empty);
+  }
 }
 
 function addLocation(draft: DesignDraft, { host, kind, whole }: Unplaced): void {

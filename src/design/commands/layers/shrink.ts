@@ -1,12 +1,12 @@
 import { withDeviceCards } from '../../graph/device-cards.ts';
-import { groupByDomain } from '../../graph/domains.ts';
+import { groupByDomain, mainLocationKind } from '../../graph/domains.ts';
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import type { Component } from '../../model/topology.ts';
 import type { DesignDraft } from '../draft.ts';
 import { companionsOf } from './companions.ts';
 
 /**
- * Removes components of a layer, each time the last one in the zone with the most, and returns them.
+ * Removes components of a layer, each time the last one in the location with the most, and returns them.
  * What belongs to them goes, too, and so does a host on which nothing else runs.
  */
 export function shrinkLayer(
@@ -33,8 +33,8 @@ export function removeWithHosts(draft: DesignDraft, components: readonly Compone
 }
 
 function surplus(index: TopologyIndex, layer: readonly Component[], count: number): Component[] {
-  const { groups, outside } = groupByDomain(index, layer, 'zone');
-  // Each component outside any zone counts as a separate zone.
+  const { groups, outside } = groupByDomain(index, layer, mainLocationKind(index));
+  // Each component outside these locations counts as a separate one.
   const piles = [...groups.map(({ members }) => [...members]), ...outside.map((each) => [each])];
   return Array.from({ length: count }).flatMap(() => {
     const most = Math.max(...piles.map((pile) => pile.length));

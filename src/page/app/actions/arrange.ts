@@ -1,6 +1,8 @@
 import { Grid2x2, Split, Ungroup } from 'lucide-react';
-import { planSpread, selectedHosts, zonesOf } from '../../../design/commands/spread-hosts.ts';
-import { withDeviceCards } from '../../../design/graph/device-cards.ts';
+import { planSpread, selectedHosts } from '../../../design/commands/spread-hosts.ts';
+import { DesignDraft } from '../../../design/commands/draft.ts';
+import { mainLocations } from '../../../design/graph/domains.ts';
+import { siteAround, withDeviceCards } from '../../../design/graph/device-cards.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
@@ -58,18 +60,26 @@ function hasHosts({ document }: Workspace): boolean {
   return document.getState().topology.hosts.length > 0;
 }
 
-/** Spreads several selected hosts, or else all hosts. Without zones, adds some. */
+/** Spreads several selected hosts, or else all hosts. A single location gets two siblings first. */
 async function spread(workspace: Workspace): Promise<void> {
   const { topology, dispatch } = workspace.document.getState();
   const { selection, notify, set } = workspace.session.getState();
   const index = withDeviceCards(topologyIndex(topology));
-  if (zonesOf(index).length < 2) {
+  const [first, second] = mainLocations(index);
+  // New sites also need their racks and subnets, which `changeTopology` adds.
+  if (first === undefined || (second === undefined && siteAround(index, first.id) === first)) {
     const { changeTopology } = await import('../change-topology.ts');
     changeTopology(workspace, 'spread');
     return;
   }
   const isPart = selectedHosts(index, selection).length > 1;
-  const command = planSpread(index, isPart ? selection : index.hosts.keys());
+  const { kind, parent } = first;
+  const draft = new DesignDraft(index);
+  for (let left = second === undefined ? 2 : 0; left > 0; left -= 1)
+    draft.run({ type: 'add-failure-domain', kind, ...(parent && { parent }) });
+  const moves = planSpread(draft.index, isPart ? selection : index.hosts.keys());
+  if (moves !== undefined) draft.run(moves);
+  const command = moves?.type === 'batch' ? draft.batch(moves.label) : undefined;
   if (command === undefined) {
     notify('info', message(texts.even));
     return;

@@ -29,6 +29,9 @@ export interface PaletteDrop {
 /** More clicks than any drawing needs. */
 const mostClicks = 12;
 
+/** Gives each design its own id, because `chosenPlacesOf` remembers placements by that id. */
+let designCount = 0;
+
 /** Somebody who draws and follows the line, with the stores and the choices of the page. */
 export class LineUser {
   /** The actions and the sentences of the line, for the report of a failed test. */
@@ -37,7 +40,10 @@ export class LineUser {
   #assessment: Assessment | undefined;
 
   constructor(start: Topology = blankTopology()) {
-    this.#stores = { document: createDocumentStore('one', start), session: createSessionStore() };
+    this.#stores = {
+      document: createDocumentStore(`design-${(designCount += 1)}`, start),
+      session: createSessionStore(),
+    };
   }
 
   get index(): TopologyIndex {

@@ -69,7 +69,12 @@ export function usePaletteDrag(
       const { index, layout } = latest.current;
       const point = flow.screenToFlowPosition({ x, y });
       const spot = spotForItem(index, layout, item, point, ui.getState().dropLayout?.layout);
-      if (plan === undefined || spotTarget(plan.spot) !== spotTarget(spot)) {
+      if (
+        plan === undefined ||
+        spotTarget(plan.spot) !== spotTarget(spot) ||
+        plan.spot.isAmongCards !== spot.isAmongCards
+      ) {
+        session.getState().set({ draggedOver: placeAtSpot(spot) });
         const left = (paletteRoom + leastMargin - flow.getViewport().x) / flow.getZoom();
         plan = showPlan(workspace, latest.current, ui, item, spot, left);
       }
@@ -97,7 +102,7 @@ export function usePaletteDrag(
       isLifted = false;
       clearDrag(ui);
       setHeld(undefined);
-      session.getState().set({ draggedItem: null });
+      session.getState().set({ draggedItem: null, draggedOver: {} });
     };
     const onPointer = (event: PointerEvent): void => {
       const item = session.getState().draggedItem;
@@ -158,7 +163,7 @@ function showPlan(
   left: number,
 ): Plan {
   const { after, id, refusal } = outcomeOf(workspace, item, spot);
-  const isShown = after !== index && spot.host === undefined;
+  const isShown = after !== index && spot.host === undefined && spot.isAmongCards !== true;
   const preview = after && isShown ? previewDropLayout(index, layout, after, left) : undefined;
   // A zone that grew under the pointer would take the card that is on its way to the next one.
   const isStill =

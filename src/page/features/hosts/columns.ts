@@ -1,3 +1,6 @@
+import { domainsOfKind, mainLocationKind, outermostFirst } from '../../../design/graph/domains.ts';
+import { domainChain, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import type { FailureDomainKind } from '../../../design/model/topology.ts';
 import type { HostRow } from './rows.ts';
 
 export type Column = 'name' | 'runs' | 'zone' | 'address' | 'interface';
@@ -12,17 +15,44 @@ const mostLetters = 40;
  * ratio. Fields have no width of their own, and rows out of view are not drawn, so the browser
  * cannot measure this.
  */
-export function columnWidths(rows: readonly HostRow[]): ReadonlyMap<Column, number> {
+export function columnWidths(
+  index: TopologyIndex,
+  rows: readonly HostRow[],
+): ReadonlyMap<Column, number> {
   const longest = (column: 'name' | 'address' | 'interface'): number =>
     rows.reduce((most, { cells }) => Math.max(most, cells[column]?.value.length ?? 0), 0);
   const width = (column: 'name' | 'address' | 'interface', least: number, beside: number): number =>
     Math.max(least, Math.min(longest(column), mostLetters) * letter + beside);
+  const longestPath = Math.max(
+    0,
+    ...Array.from(index.hostsIn.keys(), (id) => locationPath(index, id).length),
+  );
   const widths = new Map<Column, number>([
     ['name', width('name', 166, 64)],
     ['runs', 112],
-    ['zone', 92],
+    ['zone', Math.max(92, Math.min(longestPath, mostLetters / 2) * letter + 40)],
     ['address', width('address', 150, 20)],
   ]);
   const hasInterfaces = rows.some(({ cells }) => cells.interface !== undefined);
   return hasInterfaces ? widths.set('interface', width('interface', 100, 20)) : widths;
+}
+
+/** The kinds of location that the table shows, outermost first. Never empty. */
+export function shownLocationKinds(index: TopologyIndex): readonly FailureDomainKind[] {
+  return outermostFirst.filter(
+    (kind) =>
+      kind === mainLocationKind(index) ||
+      (kind !== 'region' && domainsOfKind(index, kind).length > 0),
+  );
+}
+
+/** `zone-a / rack-1`, because each zone can have its own rack-1. */
+export function locationPath(index: TopologyIndex, id: string): string {
+  return domainChain(index, id)
+    .filter(
+      (each) => each.id === id || each.kind !== 'region' || mainLocationKind(index) === 'region',
+    )
+    .map(({ name }) => name)
+    .toReversed()
+    .join(' / ');
 }

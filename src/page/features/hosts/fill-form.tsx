@@ -9,6 +9,8 @@ import {
   type NetworkChoice,
 } from '../../../design/commands/fill-addresses.ts';
 import { nameOf } from '../../../design/graph/name-of.ts';
+import { kindNames } from '../../../design/model/kind-names.ts';
+import { message } from '../../../design/model/message.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { usePreview } from '../../platform/react/preview.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -35,12 +37,14 @@ export function FillForm({ onPreview, onClose }: FillFormProps): ReactElement {
   const t = useTexts(texts);
   const edit = useEdit();
   const { session } = useWorkspace();
+  const { say } = useText();
   const index = useTopologyIndex();
   const [byLocation, setByLocation] = useState(() => hasSeparateSubnets(index));
   const [typed, setTyped] = useState<ReadonlyMap<string | undefined, Typed>>(new Map());
   const [wasSent, setSent] = useState(false);
-  const hasZones = useMemo(
-    () => addressGroups(index, true).filter(({ location }) => location !== undefined).length > 1,
+  const [firstLocation, secondLocation] = useMemo(
+    () =>
+      addressGroups(index, true).flatMap(({ location = '' }) => index.domains.get(location) ?? []),
     [index],
   );
   const choices = useMemo(
@@ -114,8 +118,12 @@ export function FillForm({ onPreview, onClose }: FillFormProps): ReactElement {
             />
           );
         })}
-        {hasZones && (
-          <Checkbox label={t('fill.byZone')} checked={byLocation} onChange={setByLocation} />
+        {firstLocation && secondLocation && (
+          <Checkbox
+            label={t('fill.byZone', { kind: say(message(kindNames[firstLocation.kind])) })}
+            checked={byLocation}
+            onChange={setByLocation}
+          />
         )}
       </div>
       <div className={styles['buttons']}>

@@ -13,9 +13,14 @@ import { useActions } from '../../platform/react/actions.tsx';
 import { cellKey } from '../../store/hosts-cell.ts';
 import { kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { topologyIndex, useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import {
+  topologyIndex,
+  useText,
+  useTopologyIndex,
+  useWorkspace,
+} from '../../platform/react/workspace.tsx';
 import { Menu, MenuEntries } from '../../ui/menu.tsx';
-import { columnWidths } from './columns.ts';
+import { columnWidths, shownLocationKinds } from './columns.ts';
 import { HostRowView } from './host-row.tsx';
 import styles from './hosts.module.css';
 import { Reasons } from './reasons.tsx';
@@ -40,7 +45,10 @@ export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
     Object.values(cells).some(({ key }) => key === caret.at),
   );
   const starts = Array.from({ length: Math.ceil(rows.length / partSize) }, (_, n) => n * partSize);
-  const widths = columnWidths(rows);
+  const index = useTopologyIndex();
+  const { language } = useText();
+  const locationTitles = shownLocationKinds(index).map((kind) => kindTitle(kind, language));
+  const widths = columnWidths(index, rows);
   const total = [...widths.values()].reduce((sum, each) => sum + each);
   // A narrow panel has name and address side by side.
   const style = {
@@ -58,7 +66,7 @@ export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
         <tr aria-rowindex={1}>
           {Array.from(widths, ([column, width]) => (
             <th key={column} scope="col" style={{ width: `${(100 * width) / total}%` }}>
-              {t(`columns.${column}`)}
+              {column === 'zone' ? locationTitles.join(' / ') : t(`columns.${column}`)}
             </th>
           ))}
         </tr>

@@ -16,7 +16,15 @@ export const paletteGroups: readonly PaletteGroup[] = [
       { make: 'component', kind: 'worker' },
     ],
   },
-  { id: 'places', items: [{ make: 'failure-domain', kind: 'zone' }, { make: 'note' }] },
+  {
+    id: 'places',
+    items: [
+      { make: 'failure-domain', kind: 'zone' },
+      { make: 'failure-domain', kind: 'rack' },
+      { make: 'failure-domain', kind: 'hypervisor' },
+      { make: 'note' },
+    ],
+  },
   { id: 'endpoints', items: [{ make: 'endpoint', kind: 'vip' }] },
 ];
 
@@ -26,8 +34,6 @@ export const rareGroup: PaletteGroup = {
   items: [
     { make: 'host' },
     { make: 'failure-domain', kind: 'region' },
-    { make: 'failure-domain', kind: 'rack' },
-    { make: 'failure-domain', kind: 'hypervisor' },
     { make: 'failure-domain', kind: 'power' },
     { make: 'failure-domain', kind: 'switch' },
   ],

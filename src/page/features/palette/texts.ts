@@ -7,7 +7,7 @@ export const texts = {
   add: 'Add {name}',
   explain: 'What does “{name}” mean?',
   groups: {
-    places: 'Zones and notes',
+    places: 'Locations and notes',
     more: 'Hosts and failure domains',
     'control-plane': 'Control plane',
     endpoints: 'Endpoints',

@@ -21,7 +21,10 @@ export function useDragOut(item: PaletteChoice, add: () => void): DragOut {
     isDragged: useSession((state) => state.draggedItem === item),
     onPointerDown: ({ button, isPrimary, currentTarget, pointerId, clientX: x, clientY: y }) => {
       press.current = button === 0 && isPrimary ? { x, y } : null;
-      if (press.current !== null) currentTarget.setPointerCapture(pointerId);
+      if (press.current === null) return;
+      // The browser would drag selected text instead, and cancel the pointer.
+      getSelection()?.removeAllRanges();
+      currentTarget.setPointerCapture(pointerId);
     },
     onPointerMove: ({ currentTarget, pointerId, pointerType, clientX, clientY }) => {
       const { current: from } = press;

@@ -56,9 +56,10 @@ export function useDragLine(isEmpty: boolean): ReactNode {
   const { say } = useText();
   const workspace = useWorkspace();
   const item = useSession((state) => state.draggedItem);
+  const place = useSession((state) => state.draggedOver);
   const foretold = useMemo(
-    () => item && planAddition(workspace, item, {}).foretold,
-    [workspace, item],
+    () => item && planAddition(workspace, item, place).foretold,
+    [workspace, item, place],
   );
   if (item === null || !isEmpty) return foretold && <Next sentence={say(foretold)} />;
   return (

@@ -48,7 +48,7 @@ export function addItem(
     return;
   }
   const isAimed = place?.failureDomain !== undefined || place?.host !== undefined;
-  if (item.make === 'failure-domain' || !isAimed) markChosenPlaces(stores, before);
+  if (item.make === 'failure-domain' || !isAimed) markChosenPlaces(stores, before, place?.host);
   if (notice !== undefined) notify('info', notice.message, notice.action);
   const made = existing ?? addedElementId(before, document.getState().topology, item);
   if (made === undefined) return;
@@ -57,11 +57,14 @@ export function addItem(
   if (place === undefined) requestView('reveal', [made]);
 }
 
-/** Remembers that Quorate chose the zones of the hosts that the last edit added or moved. */
-export function markChosenPlaces({ document }: Stores, before: Topology): void {
+/**
+ * Remembers that Quorate chose the locations of the hosts that the last edit added or moved.
+ * @param except id of a host that the user placed in that edit
+ */
+export function markChosenPlaces({ document }: Stores, before: Topology, except?: string): void {
   const { topology, designId } = document.getState();
   const cards = (design: Topology): readonly Host[] =>
-    withDeviceCards(topologyIndex(design)).topology.hosts;
+    withDeviceCards(topologyIndex(design)).topology.hosts.filter(({ id }) => id !== except);
   keepChosenPlaces(designId, cards(before), cards(topology));
 }
 

@@ -25,6 +25,8 @@ export function hintForItem(
   { host }: DropSpot,
 ): Hint | undefined {
   const place = nameOf(index, host);
+  if (item.make === 'failure-domain' && place !== undefined)
+    return { key: 'addAround', kind: item.kind, name: place };
   if (item.make !== 'component' || host === undefined || place === undefined) return undefined;
   return { key: 'addOn', kind: item.kind, place, ...besideOn(index, item.kind, host) };
 }

@@ -2,7 +2,7 @@ import { nearestAllowedContainer } from '../../../../design/commands/parts/paste
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { hitDomain, hitHost } from '../../../../design/layout/hit.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
-import type { Position } from '../../../../design/layout/rect.ts';
+import { boundsOf, containsPoint, type Position } from '../../../../design/layout/rect.ts';
 import { isDevice } from '../../../../design/model/devices.ts';
 import type { DropPlace } from '../../../store/place-item.ts';
 import type { PaletteChoice } from '../../../store/session-store.ts';
@@ -13,6 +13,8 @@ import { domainAmong } from './domain-among.ts';
 export interface DropSpot {
   readonly host?: string | undefined;
   readonly domain?: string | undefined;
+  /** Whether a new location is over the cards. They then stand still, so that the user can aim at one. */
+  readonly isAmongCards?: true;
 }
 
 /** A dragged shape, with its new location and upper left corner. */
@@ -28,7 +30,8 @@ export function spotTarget(spot: DropSpot): string | undefined {
 }
 
 /**
- * Where a palette entry would go: components onto hosts, endpoints outside everything. A host that
+ * Where a palette entry would go: components and locations onto hosts,
+ * endpoints outside everything. A host that
  * already has a component of this kind is skipped, because the ports would conflict. The component
  * gets a new host next to it.
  * @param shown the layout on the screen, if that is a preview. A host counts only where both layouts
@@ -49,7 +52,18 @@ export function spotForItem(
   const coming = new Set(Array.from(shown.shapes.keys()).filter((id) => !index.elements.has(id)));
   const domain = hitDomain(shown, point, coming);
   if (item.make === 'failure-domain') {
-    return { domain: nearestAllowedContainer(index, item.kind, domain) };
+    const cards = [...layout.shapes.values()].flatMap(({ kind, rect }) =>
+      kind === 'host' ? [rect] : [],
+    );
+    if (cards.length === 0 || !containsPoint(boundsOf(cards), point))
+      return { domain: nearestAllowedContainer(index, item.kind, domain) };
+    const target = index.hosts.get(hitHost(layout, point) ?? '');
+    return target === undefined
+      ? {
+          domain: nearestAllowedContainer(index, item.kind, hitDomain(layout, point)),
+          isAmongCards: true,
+        }
+      : { host: target.id, domain: target.failureDomain, isAmongCards: true };
   }
   const host = hostAt(layout, point);
   if (item.make !== 'component' || host === undefined || host !== hitHost(shown, point)) {

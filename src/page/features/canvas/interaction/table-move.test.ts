@@ -82,6 +82,13 @@ describe('dragging in a table', () => {
     expect(order.indexOf(first!.id)).toBeGreaterThan(order.indexOf(second!.id));
   });
 
+  it('keeps the order of the hosts when one of them changes its zone', () => {
+    for (const x of [0.8 * column, 1.2 * column]) {
+      const { hosts } = applied(drag('host-m2', { x, y: 0 }));
+      expect(hosts.map(({ id }) => id)).toEqual([...index.hosts.keys()]);
+    }
+  });
+
   it('shows where the other zones go', () => {
     const places = partedPlaces(index, layout, drag('zone-c', { x: -column, y: 0 }));
     expect([...places.keys()]).toEqual(['zone-b']);

@@ -66,6 +66,9 @@ export function orderCommand(
 ): Command | undefined {
   const own = slotOf(layout, id);
   if (own === undefined) return undefined;
+  // A host that changes its location keeps its position in the document. A new order would remain in
+  // Hosts and Mermaid after its neighbour has moved on, although the canvas no longer shows that order.
+  if (index.hosts.has(id) && homeOf(index, id) !== spot.domain) return undefined;
   // Devices and hosts are in different lists.
   const row = rowOf(index, id, spot.domain).filter((each) => isDevice(each) === isDevice(id));
   const others = row.filter((each) => each !== id);

@@ -1,3 +1,4 @@
+import { locationForNewHost } from '../../../../design/commands/layers/places.ts';
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
@@ -20,13 +21,12 @@ export function layoutWithEmptyRows(
   const kinds = emptyLayers(index);
   if (kinds.length === 0) return { layout: layoutOf(index), emptyRows: [] };
   const { topology } = index;
-  const homes = homesOf(index);
   // No id of a design has a space.
   const cards = kinds.flatMap((kind) =>
-    Array.from({ length: usualCounts[kind] }, (_, at) => ({
+    slotLocations(index, usualCounts[kind]).map((failureDomain, at) => ({
       kind,
       host: `slot ${kind} ${at}`,
-      failureDomain: homes[at % homes.length],
+      failureDomain,
     })),
   );
   const blank = hostSchema.parse({ id: 'slot', name: 'slot' });
@@ -75,11 +75,13 @@ function emptyLayers(index: TopologyIndex): readonly EmptyRow['kind'][] {
   ];
 }
 
-/** The zones share the slots, unless the rows of the design are outside them. */
-function homesOf({ topology }: TopologyIndex): readonly (string | undefined)[] {
-  const zones = topology.failureDomains.flatMap(({ id, kind }) => (kind === 'zone' ? [id] : []));
+/** The locations share the slots, unless the rows of the design are outside them. */
+function slotLocations(index: TopologyIndex, count: number): readonly (string | undefined)[] {
+  const { topology } = index;
   const isOutside = topology.hosts.some(
     ({ id, failureDomain }) => failureDomain === undefined && !Object.hasOwn(topology.layout, id),
   );
-  return isOutside || zones.length === 0 ? [undefined] : zones;
+  const taken: (string | undefined)[] = [];
+  while (taken.length < count) taken.push(isOutside ? undefined : locationForNewHost(index, taken));
+  return taken;
 }
