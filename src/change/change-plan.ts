@@ -32,6 +32,8 @@ export type PlanStepKind =
   | 'switch-etcd'
   | 'move-clients'
   | 'hand-over-vip'
+  | 'add-address'
+  | 'keep-address'
   | 'carry-host'
   | 'add-workers'
   | 'upgrade-etcd'

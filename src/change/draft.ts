@@ -28,6 +28,8 @@ export interface StepDraft extends Pick<
   readonly noReturn?: boolean;
   /** Whether clients lose the API although the design would still be available. */
   readonly losesApi?: boolean;
+  /** Says how long they lose it. It replaces the general warnings about the state of the cluster. */
+  readonly outage?: Message;
 }
 
 /**
@@ -146,6 +148,7 @@ export class PlanDraft {
     warnings = [],
     noReturn = false,
     losesApi = false,
+    outage,
     ...step
   }: StepDraft): void {
     const before = this.#assessor;
@@ -159,6 +162,8 @@ export class PlanDraft {
     const master = this.#site.controlPlanes.find(({ host }) => !this.isDead(host.id));
     const asksEndpoint =
       master && interruptsMaster.has(step.kind) && standing.api !== 'unavailable';
+    const inTurns = moments.length > 1;
+    const states = { during, after: standing, start: this.start, end: this.#end, inTurns };
     this.steps.push({
       ...step,
       check: asksEndpoint
@@ -168,16 +173,7 @@ export class PlanDraft {
       after: standing,
       losesApi: losesApi || takesApiAway(this.start, during),
       noReturn,
-      warnings: [
-        ...warningsOf(this.#index, {
-          during,
-          after: standing,
-          start: this.start,
-          end: this.#end,
-          inTurns: moments.length > 1,
-        }),
-        ...warnings,
-      ],
+      warnings: [...(outage ? [outage] : warningsOf(this.#index, states)), ...warnings],
       topology: this.now,
     });
   }

@@ -6,12 +6,14 @@ import type { Site } from '../design/site/site.ts';
  * up its name to one with another address is called by its address.
  */
 export function withLogins(site: Site, target: readonly SiteHost[]): Site {
-  const addresses = new Map(target.map(({ name, address }) => [name, address]));
+  const owners = new Map(target.map((at) => [at.name, at]));
+  const givesUpName = (at: SiteHost): boolean => {
+    const { host, address } = owners.get(at.name) ?? at;
+    return host.id !== at.host.id && address !== at.address;
+  };
   const replaced = new Map(
     site.hosts.flatMap((at): [SiteHost, SiteHost][] =>
-      at.address !== undefined && addresses.has(at.name) && addresses.get(at.name) !== at.address
-        ? [[at, { ...at, login: at.address }]]
-        : [],
+      at.address !== undefined && givesUpName(at) ? [[at, { ...at, login: at.address }]] : [],
     ),
   );
   if (replaced.size === 0) return site;

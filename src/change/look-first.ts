@@ -28,10 +28,13 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
       kind === 'install-files' || kind === 'hand-over-vip' ? hosts : [],
     ),
   );
-  const today = new Set(first.topology.hosts.map(({ id }) => id));
   const site = draft.siteOf(files.topology);
   const folder = `${files.folder}/`;
-  const hosts = site.hosts.filter(({ host }) => touched.has(host.id) && today.has(host.id));
+  // A host that gets a new address cannot be reached there yet.
+  const hosts = site.hosts.filter(({ host, address }) => {
+    const today = start.at(host.id);
+    return touched.has(host.id) && today !== undefined && today.address === address;
+  });
   if (hosts.length === 0) return;
   const { kubernetesVersion, podSubnets, serviceSubnets, dnsDomain } = first.topology.cluster;
   const { kubeadm, imageRegistry: imageRepository } = files.topology.cluster;

@@ -109,7 +109,8 @@ function mustMove(today: ApiEndpoint, front: ApiEndpoint): boolean {
   const same =
     today.host === front.host &&
     today.port === front.port &&
-    sameValue(today.addresses, front.addresses);
+    // Clients that dial the only address of the new endpoint are there already.
+    [today.addresses, [today.host]].some((each) => sameValue(each, front.addresses));
   return !same && today.host !== undefined && front.host !== undefined;
 }
 

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { renderMessage } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
 import { planWithTexts, withAddressesByName } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 
@@ -11,8 +13,30 @@ function pair(vip: string, addresses = ['10.0.0.4']) {
   return design;
 }
 
+function withNewMasterAddress(design: Topology) {
+  design.hosts.find(({ name }) => name === 'master-1')!.addresses = ['10.0.0.29'];
+  return design;
+}
+
+function withWorker(design: Topology) {
+  design.components.push({ kind: 'worker', id: 'w', name: 'lb-1', host: 'host-lb1' });
+  return design;
+}
+
 it.each([
-  ['a host to a VIP', single(), pair('10.0.0.11'), /^lb-1 still has 10\.0\.0\.11/],
+  ['a master to a VIP', single(), withNewMasterAddress(pair('10.0.0.21')), /^master-1 still has/],
+  [
+    'a load balancer that is a worker too',
+    withWorker(single()),
+    withWorker(pair('10.0.0.11')),
+    /^lb-1 still has 10\.0\.0\.11/,
+  ],
+  [
+    'a load balancer that takes a master’s address',
+    single(),
+    withNewMasterAddress(pair('10.0.0.11', ['10.0.0.21'])),
+    /^lb-1 still has/,
+  ],
   ['a VIP to a host', pair('10.0.0.11'), single(), /still has 10\.0\.0\.11.* lb-1/],
   [
     'a host to a VIP in another spelling',
@@ -41,4 +65,13 @@ it.each([
   const { titles, obstacles } = planWithTexts(from, to, dead);
   expect(obstacles).toEqual([]);
   expect(titles).not.toEqual([]);
+});
+
+it('warns if a VIP takes the address of a lost host, and asks whether that is free', () => {
+  const { plan, steps } = planWithTexts(single(), pair('10.0.0.11'), ['host-lb1']);
+  expect(plan.notes.map((note) => renderMessage(note, 'en')).join()).toContain(
+    '10.0.0.11, the address of the lost host lb-1',
+  );
+  expect(steps('prepare')[0]?.check).toContain('ip neigh show to 10.0.0.11');
+  expect(steps('keep-address')).toEqual([]);
 });

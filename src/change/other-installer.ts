@@ -83,6 +83,7 @@ const installing: ReadonlySet<PlanStepKind> = new Set([
   'install-files',
   'add-load-balancer',
   'hand-over-vip',
+  'keep-address',
   'add-endpoint',
 ]);
 
@@ -123,6 +124,12 @@ function instructions(step: ChangeStep, before: Topology, folders: readonly stri
     }
     case 'hand-over-vip':
       return [...balancers, stepText(texts.handOver)];
+    case 'add-address':
+    case 'keep-address': {
+      const said = step.run.filter((item) => 'text' in item);
+      const reminders = said.filter(({ shown }) => shown === 'at-end');
+      return [...said.filter(({ byHand }) => byHand), ...balancers, ...reminders];
+    }
     case 'remove-load-balancer':
       return [stepText(texts.stop, { hosts })];
     case 'remove-dead-host':

@@ -1,3 +1,4 @@
+import type { OwnAddresses } from './replay-addresses.ts';
 import { RunningHosts } from './replay-hosts.ts';
 
 /** What the commands of a plan have made of a master or worker so far. */
@@ -17,6 +18,7 @@ export interface ReplayNode {
 /** The model of the cluster, as checks see it. Hosts are named by their address. */
 export interface ReplayState {
   readonly address: (name: string) => string;
+  readonly own: OwnAddresses;
   readonly nodes: ReadonlyMap<string, ReplayNode>;
   readonly programs: RunningHosts;
   readonly settings: Settings;
@@ -130,6 +132,7 @@ function passesOn(host: string, command: string, state: ReplayState): boolean {
       (names, version) =>
         names.split(' ').every((name) => settings.kubelet(hostOfNode(name) ?? '') === version),
     ],
+    [/address show to (\S+) \| grep -q inet/, (address) => state.own.has(address)],
     [/8404\/alive/, () => programs.on(host).balancer !== undefined],
     [/ActiveState (?:haproxy|nginx)/, () => programs.on(host).balancer === undefined],
     [/ls \S+kube-vip\.yaml/, () => programs.on(host).kubeVip !== undefined],

@@ -5,6 +5,7 @@ import { canonicalIp } from '../design/model/ip.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { ChangePlan, ChangeStep, PlanItem } from '../change/change-plan.ts';
 import { urlHost, type Site, type SiteHost } from '../design/site/site.ts';
+import { OwnAddresses } from './replay-addresses.ts';
 import {
   Settings,
   failingLines,
@@ -57,6 +58,7 @@ interface Moment {
 class Replay {
   readonly #nodes = new Map<string, ReplayNode>();
   readonly #programs: RunningHosts;
+  readonly #own: OwnAddresses;
   readonly #settings = new Settings();
   /** The folder that was last copied to each host. */
   readonly #copied = new Map<string, Installed>();
@@ -77,6 +79,7 @@ class Replay {
 
   constructor(from: Topology, goal: Topology, addresses: ReadonlyMap<string, string>) {
     this.#addresses = addresses;
+    this.#own = new OwnAddresses(from);
     this.#start = installedState(from);
     this.#kubeadm = this.#start;
     this.#programs = new RunningHosts(this.#kubeadm);
@@ -99,7 +102,14 @@ class Replay {
     const failing = (): string[] => failingLines(linesOf(step.check), this.#state(folders));
     need(linesOf(step.check).length > 0, 'its check has commands');
     need(step.looks === true || failing().length > 0, 'its check fails before it');
-    for (const line of linesOf(step.run)) this.#type(line, moment);
+    for (const item of step.run) {
+      const renumbered = 'byHand' in item && this.#own.followTask(item);
+      if (renumbered) this.#programs.renumber(...renumbered);
+      for (const line of linesOf([item])) this.#type(line, moment);
+      for (const vip of this.#programs.startedVips()) {
+        need(!this.#own.has(vip), `no host has ${vip} as its own address`);
+      }
+    }
     for (const line of failing()) need(false, `its check passes: ${line}`);
     this.#programs.checkVips(need);
     const after = this.#answers(step.topology);
@@ -145,6 +155,7 @@ class Replay {
   #state(folders: ReadonlyMap<string, Installed>): ReplayState {
     return {
       address: (name) => this.#addresses.get(name) ?? name,
+      own: this.#own,
       nodes: this.#nodes,
       programs: this.#programs,
       settings: this.#settings,

@@ -1,4 +1,5 @@
 /** The designs that prove the bundle. */
+import { hasAddress } from '../../../src/design/model/schema/endpoint-traits.ts';
 import { templateById } from '../../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../../src/design/model/topology.ts';
 import { bankSettings } from '../../../src/testing/bank-design.ts';
@@ -92,6 +93,19 @@ function pairMoved(): Topology {
   return JSON.parse(text) as Topology;
 }
 
+/** One master and one worker behind the two load balancers. */
+const smallestPair = (): Topology => without(pair(), /^(?:master|etcd)-[23]/);
+
+/** The same with only lb-1, whose own address is the one that the pair has as its VIP. */
+function oneBalancer(): Topology {
+  const topology = without(smallestPair(), /^lb-2/);
+  const addresses = topology.endpoints.filter(hasAddress).map(({ address }) => address);
+  const hosts = topology.hosts.map((host) =>
+    host.name === 'lb-1' ? { ...host, addresses } : host,
+  );
+  return { ...topology, hosts, endpoints: [] };
+}
+
 function bank(): Topology {
   const topology = behind(
     {
@@ -144,6 +158,8 @@ export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
   ['pair-begun', () => without(pair(), /^(?:worker-|(?:master|etcd)-[23])/)],
   ['dns-name', () => behind({ kind: 'dns', id: 'name', name: 'api-name', port: 6443 }, /^lb-/)],
   ['pair-moved', pairMoved],
+  ['one-balancer', oneBalancer],
+  ['address-kept', smallestPair],
   ['external-etcd', externalEtcd],
   ['vip-on-masters', () => small('lb-on-masters', labReleases.newer)],
   ['vip-on-masters-older', () => small('lb-on-masters', labReleases.older)],

@@ -27,6 +27,10 @@ export async function actAsPerson(
   name: string,
   design: LabDesign,
 ): Promise<void> {
+  const [, verb, address = '', host = ''] =
+    /(Add|Remove) (\S+) \w+ the network settings of ([\w-]+)/.exec(request) ?? [];
+  if (verb !== undefined)
+    return changeAddress(stage, host, verb === 'Add' ? 'add' : 'del', address);
   const { outside: folder, inside } = operatorFolder(stage.hosts, name);
   const page = /[\w./-]*network-team\.md/.exec(request)?.[0];
   if (page !== undefined && design.site.endpoint.endpoint?.kind !== 'dns') {
@@ -49,6 +53,20 @@ export async function actAsPerson(
     const words = ['sh', '-c', `cd "$0" && ${copy}`, inside];
     await stage.follow(stage.hosts.start(operatorComputer.name, words));
   }
+}
+
+async function changeAddress(
+  stage: WholeStage,
+  host: string,
+  action: 'add' | 'del',
+  address: string,
+): Promise<void> {
+  stage.say(`  The operator changes the addresses of ${host}.`);
+  // systemd sets this on a real host. Without it, the second address goes with the first.
+  const keepSecond = 'echo 1 >/proc/sys/net/ipv4/conf/eth0/promote_secondaries';
+  await stage.hosts.sh(host, `${keepSecond}; ip address ${action} ${address}/24 dev eth0`);
+  // The API must come back while the person is still away from the script.
+  if (action === 'del') await stage.settle();
 }
 
 async function publishName(stage: WholeStage, design: LabDesign): Promise<void> {

@@ -27,6 +27,7 @@ export const everyWholeRun: readonly WholeRun[] = [
   { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['after-plan'] },
+  { design: 'one-balancer', plans: ['address-kept'], plays: ['after-plan'] },
   { design: 'external-etcd', plans: [], plays: ['replace-etcd-member', 'restore', 'no-quorum'] },
   { design: 'vip-on-masters-older', plans: ['vip-on-masters'], plays: ['after-plan', 'power-cut'] },
   {

@@ -1,0 +1,26 @@
+import type { StepText } from '../bundle/shell/step.ts';
+import { renderMessage } from '../design/model/message.ts';
+import type { Topology } from '../design/model/topology.ts';
+
+/** The addresses in the network settings of the hosts, which only a person changes. */
+export class OwnAddresses {
+  readonly #present: Set<string>;
+
+  constructor({ hosts }: Topology) {
+    this.#present = new Set(hosts.flatMap(({ addresses }) => addresses));
+  }
+
+  has(address: string): boolean {
+    return this.#present.has(address);
+  }
+
+  /** Carries out a task. If it gives a host a second address, returns the first and the second. */
+  followTask({ text }: StepText): readonly [first: string, second: string] | undefined {
+    const said = renderMessage(text, 'en');
+    this.#present.delete(/^Remove (\S+) from the network settings/.exec(said)?.[1] ?? '');
+    const [, second, first] = /^Add (\S+) to the network .* Keep (\S+) for now/.exec(said) ?? [];
+    if (first === undefined || second === undefined) return undefined;
+    this.#present.add(second);
+    return [first, second];
+  }
+}
