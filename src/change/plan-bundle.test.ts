@@ -49,7 +49,7 @@ it('tells an old host from the new one that takes its name', () => {
     addresses: ['10.0.0.29'],
   });
   const script = scriptOf(stackedDesign(3), to);
-  expect(script).toContain("./on 10.0.0.23 'kubeadm reset -f'");
+  expect(script).toMatch(/\.\/on 10\.0\.0\.23 '[^']*kubeadm reset -f'/);
   expect(script).toContain('./on master-3 --send');
   expect(scriptOf(stackedDesign(3), to, 'on')).toContain('master-3) address=10.0.0.29 ');
 });

@@ -1,0 +1,135 @@
+import { spawnSync } from 'node:child_process';
+import { describe, expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { buildDesignBundle } from '../design-bundle.ts';
+import { closingFiles, dnsScript, labelScript } from './closing-files.ts';
+
+/** Prints the variables as the state of the cluster, and echoes changes. The lab runs the real kubectl. */
+const kubectl = `kubectl() { case $* in
+  *quorate/region}*) ;;
+  *'get nodes'*) echo "\${NODES:?}" ;;
+  *'get deployments'*) echo deployment/coredns ;;
+  *endpointslices*) echo "$SERVING" ;;
+  *tolerations*) echo node-role.kubernetes.io/control-plane ;;
+  *' get '*) echo 1 ;;
+  *) echo "$*" ;;
+esac; }; sleep() { :; }`;
+
+function inZones(...names: string[]): Topology {
+  const design = topology().zones(3).stacked(3).kubeVip('10.0.0.100').build();
+  const zones = design.failureDomains.filter(({ kind }) => kind === 'zone');
+  for (const [at, zone] of zones.entries()) zone.name = names[at] ?? '';
+  return design;
+}
+const named = inZones('fra', 'muc', 'ber');
+const unnamed = inZones('zone-a', 'zone-b', 'zone-c');
+const inCloud: Topology = { ...named, cluster: { ...named.cluster, environment: 'aws' } };
+
+function runScript(design: Topology, path: string, words: string[], nodes: string, serving = '') {
+  const file = closingFiles(indexTopology(design), '').find((each) => each.path === path);
+  return spawnSync('sh', ['-s', '--', ...words], {
+    input: `${kubectl}\n${file?.content}`,
+    env: { PATH: process.env['PATH'], NODES: nodes.replaceAll(' ', '\n'), SERVING: serving },
+    encoding: 'utf8',
+  });
+}
+
+describe('label-nodes.sh', () => {
+  const withoutZones = topology().stacked(3).build();
+  // A node is “name,label,annotation”.
+  it.each([
+    [
+      'labels the nodes of the design',
+      named,
+      [],
+      'master-1,, master-2,, other,,',
+      ['master-1 "fra"', 'master-2 "muc"'],
+    ],
+    [
+      'labels only the given nodes',
+      named,
+      ['master-2'],
+      'master-1,, master-2,,',
+      ['master-2 "muc"'],
+    ],
+    ['updates its own label', named, [], 'master-1,muc,muc master-2,muc,muc', ['master-1 "fra"']],
+    ['removes only its own label', withoutZones, [], 'master-1,a,a master-2,b,', ['master-1 null']],
+    [
+      'keeps a label that somebody set or changed',
+      named,
+      ['--all'],
+      'master-1,x, master-2,x,muc',
+      [],
+    ],
+    ['sets no example name', unnamed, [], 'master-1,,', []],
+    ['sets an example name on request', unnamed, ['--all'], 'master-1,,', ['master-1 "zone-a"']],
+    [
+      'sets a name that was confirmed earlier',
+      unnamed,
+      [],
+      'master-1,, w,zone-a,zone-a',
+      ['master-1 "zone-a"'],
+    ],
+    ['sets nothing in a cloud', inCloud, [], 'master-1,,', []],
+  ])('%s', (_, design, words, nodes, expected) => {
+    const { stdout, status } = runScript(design, labelScript, words, nodes);
+    const patches = stdout.matchAll(/patch node (\S+) .*io\/zone":([^}]+)/g);
+    expect([status, Array.from(patches, ([, node, value]) => `${node} ${value}`)]).toEqual([
+      0,
+      expected,
+    ]);
+    const check = runScript(design, labelScript, ['--check', ...words], nodes);
+    expect(check.status).toBe(expected.length === 0 ? 0 : 1);
+    expect(check.stdout).not.toContain('patch');
+  });
+
+  it('reports a foreign label, and fails without the API', () => {
+    expect(runScript(named, labelScript, [], 'master-1,x,').stdout).toContain(
+      'master-1 keeps the zone label x',
+    );
+    expect(runScript(named, labelScript, ['--check'], '').status).not.toBe(0);
+  });
+
+  it('gets --all from setup.sh only for confirmed example names', () => {
+    const setupOf = (design: Topology) =>
+      buildDesignBundle(design, 'en').files.find(({ path }) => path === 'setup.sh')?.content;
+    expect(setupOf(unnamed)).toContain('${confirmed:+--all}');
+    expect(setupOf(inCloud)).not.toContain('${confirmed:+--all}');
+    expect(setupOf(inCloud)).toMatch(/In a cloud.* -- --all' <tools\/label-nodes\.sh/);
+  });
+});
+
+describe('spread-dns.sh', () => {
+  // A node is “name,zone,region,taint”.
+  it.each([
+    ['one node', 'a,,,', 'a a', 0],
+    ['no ready pod', 'a,,,', '', 1],
+    ['one of two hosts', 'a,,, b,,,node-role.kubernetes.io/control-plane', 'a a', 1],
+    ['a node that has just joined', 'a,,, b,,,node.kubernetes.io/not-ready', 'a a', 1],
+    ['two hosts without labels', 'a,,, b,,,', 'a b', 0],
+    ['one of two zones', 'a,x,, b,x,, c,y,,', 'a b', 1],
+    ['two zones', 'a,x,, b,x,, c,y,,', 'a c', 0],
+    ['a second zone that runs no pods', 'a,x,, b,x,, c,y,,gpu', 'a b', 0],
+    ['one of two regions', 'a,x,eu, b,y,eu, c,z,us,', 'a b', 1],
+  ])('judges %s', (_, nodes, serving, status) => {
+    expect(runScript(named, dnsScript, ['--check'], nodes, serving).status).toBe(status);
+    const ran = runScript(named, dnsScript, [], nodes, serving);
+    expect([ran.status, ran.stdout.includes('rollout restart')]).toEqual([status, status === 1]);
+  });
+
+  it('asks for two pods, and requires only a label that every node has', () => {
+    const { stdout } = runScript(named, dnsScript, [], 'a,,,', 'a');
+    expect(stdout).toContain('scale --replicas 2');
+    expect(stdout).not.toContain('requiredDuring');
+    expect(JSON.parse(/-p (\{.*\})/s.exec(stdout)?.[1] ?? '')).toMatchObject({
+      spec: {
+        strategy: { rollingUpdate: { maxUnavailable: 0 } },
+        template: {
+          spec: { topologySpreadConstraints: [{ topologyKey: 'kubernetes.io/hostname' }] },
+        },
+      },
+    });
+  });
+});

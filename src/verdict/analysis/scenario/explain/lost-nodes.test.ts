@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../../../design/graph/topology-index.ts';
+import { inEnglish } from '../../../../testing/tell-scenario.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { describeLostNodes } from './lost-nodes.ts';
+
+/** The first six of ten nodes are in the first zone. */
+function afterLossOf(count: number, zones: readonly string[]): string {
+  const design = topology().zones(2).stacked(3).workers(7).build();
+  const domains = design.failureDomains.filter(({ kind }) => kind === 'zone');
+  for (const [at, zone] of domains.entries()) zone.name = zones[at] ?? '';
+  for (const [at, host] of design.hosts.entries()) host.failureDomain = domains[at < 6 ? 0 : 1]?.id;
+  const ids = design.hosts.map(({ id }) => id);
+  return describeLostNodes(indexTopology(design), ids, ids.slice(0, count), true)
+    .map(inEnglish)
+    .join(' ');
+}
+
+it('keeps a CoreDNS pod, and evicts, when a labelled zone is lost', () => {
+  expect(afterLossOf(6, ['fra', 'muc'])).toMatch(
+    /start elsewhere\. If a CoreDNS pod ran there, .* about 50 s\.$/,
+  );
+});
+
+it('promises neither for zones that setup.sh does not label by itself', () => {
+  const said = afterLossOf(6, ['zone-a', 'zone-b']);
+  expect(said).toContain('That eviction needs zone labels');
+  expect(said).toContain('every lookup fails until one starts elsewhere, after 350 s');
+});
+
+it('can lose all CoreDNS pods with hosts of two zones', () => {
+  expect(afterLossOf(7, ['fra', 'muc'])).toContain('every lookup fails');
+});
+
+it('evicts nothing from a zone of which 55 % or more, but not all, is down', () => {
+  expect(afterLossOf(3, ['fra', 'muc'])).toContain('are evicted');
+  expect(afterLossOf(4, ['fra', 'muc'])).toContain('does not evict');
+});
