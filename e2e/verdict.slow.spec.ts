@@ -165,11 +165,24 @@ test('the answers give way to a long verdict, and return in a wider window', asy
   for (const host of design.hosts) host.name = `shop-prod-${host.name}`;
   await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
   await expect(verdict.sentence).toContainText('shop-prod-lb-2');
-  const hiddenPixels = () =>
-    verdict.sentence.evaluate((text) => text.scrollHeight - text.clientHeight);
-  for (const width of [1280, 1920]) {
+  const hiddenPixels = async (): Promise<number> => {
+    const canvasTop = (await designer.canvas.root.boundingBox())?.y ?? 0;
+    return verdict.sentence.evaluate(
+      (text, top) => Math.max(0, text.getBoundingClientRect().top + text.scrollHeight - top),
+      canvasTop,
+    );
+  };
+  for (const width of [390, 900, 1280, 1440, 1920]) {
     await page.setViewportSize({ width, height: 720 });
     await expect.poll(hiddenPixels).toBe(0);
   }
   await expect(page.getByTestId(testIds.step)).toHaveCount(2);
+});
+
+test('two stacked masters show their problem before they have a front', async ({ designer }) => {
+  const { canvas, verdict, problems } = designer;
+  for (let left = 2; left > 0; left -= 1) await canvas.paletteEntry('control-plane').click();
+  await verdict.root.getByRole('button', { name: 'On the masters' }).click();
+  await verdict.root.locator('[data-colour="red"]').click();
+  await expect(problems.of('control-plane/two-masters-stacked')).toHaveCount(1);
 });

@@ -60,9 +60,10 @@ export function invalidAddresses(
     if (address.trim() === '') return [];
     const subnet = subnets.find((cidr) => isNetworkOrBroadcast(cidr, address));
     const data = { address, owner: owner.name, subnet: subnet ?? '' };
-    if (ipFamily(address) === undefined) return [{ data, on: [owner] }];
-    if (!isUnicastHostAddress(address)) return [{ says: 'notUnicast', data, on: [owner] }];
-    return subnet === undefined ? [] : [{ says: 'networkAddress', data, on: [owner] }];
+    const violation = { data, on: [owner], refused: true } as const;
+    if (ipFamily(address) === undefined) return [{ says: 'notAnAddress', ...violation }];
+    if (!isUnicastHostAddress(address)) return [{ says: 'notUnicast', ...violation }];
+    return subnet === undefined ? [] : [{ says: 'networkAddress', ...violation }];
   });
 }
 

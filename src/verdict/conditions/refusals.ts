@@ -1,17 +1,24 @@
 import { fixedSettings, onSealedHost, unsupportedEtcd } from './installer-limits.ts';
 import { statedIndex } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { virtualIps } from '../../design/graph/virtual-ips.ts';
 import type { MessageData } from '../../design/model/message.ts';
 import { isWaived } from '../../design/model/waivers.ts';
 import { familyMismatch } from './families.ts';
 import { wrongInitialCluster } from './initial-cluster.ts';
 import * as kubeadm from './kubeadm.ts';
+import { duplicateAddress } from './masters.ts';
+import { invalidAddresses } from './missing.ts';
+import { unusableApiSettings } from './unusable-settings.ts';
+import { isHostAddress } from './vips.ts';
 import { violationsOf } from './violations.ts';
 
 /** A problem because of which the cluster cannot be installed. */
 export interface InstallRefusal {
   /** The rule that reports it. */
   readonly rule: RefusalRule;
+  /** The id of the rule's text, if it is not the first one. */
+  readonly says?: string;
   readonly about: string;
   readonly data: MessageData;
 }
@@ -20,8 +27,15 @@ const design = (index: TopologyIndex): TopologyIndex[] => [index];
 const hosts = ({ topology }: TopologyIndex) => topology.hosts;
 const clusters = ({ topology }: TopologyIndex) => topology.etcdClusters;
 
-/** What the installer or etcd can refuse, by the rule that reports it. */
+/** What prevents an installation, by rule. Typing errors come first, because they cause others. */
 const conditions = {
+  'network/ip-invalid': violationsOf(design, (index) => [
+    ...invalidAddresses(index),
+    ...kubeadm.invalidNetworks(index),
+  ]),
+  'network/ip-duplicate': violationsOf(design, duplicateAddress),
+  'lb/vip-is-host-ip': violationsOf(virtualIps, isHostAddress),
+  'control-plane/unusable-setting': violationsOf(design, unusableApiSettings),
   'control-plane/api-version': violationsOf(design, kubeadm.oldConfigApi),
   'control-plane/feature-gate': violationsOf(design, kubeadm.unknownGate),
   'etcd/kubeadm-min-version': violationsOf(clusters, kubeadm.oldExternalEtcd),
@@ -32,7 +46,6 @@ const conditions = {
   'naming/hostname-invalid': violationsOf(hosts, kubeadm.invalidHostName),
   'naming/hostname-duplicate': violationsOf(design, kubeadm.sameHostName),
   'network/family-mismatch': violationsOf(design, familyMismatch),
-  'network/ip-invalid': violationsOf(design, kubeadm.invalidNetworks),
   'network/pod-mask-diff': violationsOf(design, kubeadm.largePodNetwork),
   'network/service-large': violationsOf(design, kubeadm.largeServiceNetwork),
   'network/service-small': violationsOf(design, kubeadm.smallServiceNetwork),
@@ -46,8 +59,10 @@ export function refusalsOf(index: TopologyIndex): readonly InstallRefusal[] {
   const { waivers } = index.topology.checks;
   const stated = statedIndex(index);
   return (Object.keys(conditions) as RefusalRule[]).flatMap((rule) =>
-    conditions[rule](stated).flatMap(({ about, refused, data = {} }) =>
-      refused === true && !isWaived(waivers, rule, about) ? [{ rule, about, data }] : [],
+    conditions[rule](stated).flatMap(({ about, refused, says, data = {} }) =>
+      refused === true && !isWaived(waivers, rule, about)
+        ? [{ rule, about, data, ...(says && { says }) }]
+        : [],
     ),
   );
 }

@@ -21,8 +21,20 @@ const texts = localizedTexts({
   'sizing/master-min': '{host} is too small for a master',
 });
 
-/** Says why the installer or etcd refuses to install the cluster. */
-export function describeRefusal({ rule, data }: InstallRefusal): Message {
+const typingErrors = localizedTexts({
+  sameAddress: '{first} and {host} have the same address',
+  notAnAddress: 'The address “{address}” of {owner} is not an IP address',
+  reserved: 'The address {address} of {owner} is reserved for another use',
+  notAName: 'The address “{value}” of {name} is neither an IP address nor a DNS name',
+});
+
+/** Names a typing error, or says why the installer or etcd refuses to install the cluster. */
+export function describeRefusal({ rule, says, data }: InstallRefusal): Message {
+  if (rule === 'network/ip-duplicate' || rule === 'lb/vip-is-host-ip')
+    return message(typingErrors.sameAddress, data);
+  if (rule === 'control-plane/unusable-setting') return message(typingErrors.notAName, data);
+  if (rule === 'network/ip-invalid' && says !== 'notANetwork')
+    return message(typingErrors[says === 'notAnAddress' ? says : 'reserved'], data);
   const isOfNode = rule === 'network/family-mismatch' && 'installer' in data;
   return message(texts.refused, { why: message(texts[isOfNode ? 'nodeFamily' : rule], data) });
 }

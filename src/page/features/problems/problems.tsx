@@ -1,5 +1,6 @@
 import { CircleCheck, CircleHelp, CircleX, ListChecks, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
+import { isUnfinished } from '../../../design/graph/sketch.ts';
 import { wholeStatement } from '../../../verdict/statement/statement.ts';
 import {
   useDocument,
@@ -8,13 +9,20 @@ import {
   usePositionFreeIndex,
 } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
+import type { Assessment } from '../../store/assessment.ts';
 import { cx } from '../../ui/cx.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { Filters } from './filters.tsx';
 import { LeftOutList } from './left-out-list.tsx';
-import { groupDiagnostics, withKeys, matchesFilter, type Listed } from './problem-groups.ts';
+import {
+  groupDiagnostics,
+  isSettingsNote,
+  withKeys,
+  matchesFilter,
+  type Listed,
+} from './problem-groups.ts';
 import { useProblemsMemory } from './panel-memory.ts';
 import { ProblemList } from './problem-list.tsx';
 import styles from './problems.module.css';
@@ -50,7 +58,10 @@ function Content(): ReactNode {
   const { severity, category, fixableOnly, query, grouping } = useProblemsMemory();
   const place = usePlaces();
 
-  const all = useMemo(() => withKeys(assessment?.diagnostics ?? []), [assessment]);
+  const all = useMemo(
+    () => withKeys((assessment?.diagnostics ?? []).filter((each) => !isSettingsNote(each))),
+    [assessment],
+  );
   useAskedProblem(all);
   // Once the filters are there, they stay, so that the list does not jump while it is worked off.
   const [wasLong, setLong] = useState(false);
@@ -95,19 +106,12 @@ function Content(): ReactNode {
     if (nothingDrawn) {
       return <EmptyState icon={ListChecks} title={t('empty')} text={t('emptyText')} />;
     }
-    if (statement.state === 'sketch' && questions === false) {
-      return <EmptyState icon={ListChecks} title={t('empty')} text={t('sketchText')} />;
-    }
     return questions === false ? (
-      <EmptyState
-        icon={CircleCheck}
-        title={t('none')}
-        text={t(assessment.toFill > 0 ? 'noneYetText' : 'noneText')}
-      />
+      <NoProblems assessment={assessment} isAsking={false} />
     ) : (
       <div className={cx(styles['problems'], styles['onlyAsked'])} data-scrolls>
         {questions}
-        <EmptyState icon={CircleHelp} title={t('noneKnown')} text={t('noneKnownText')} />
+        <NoProblems assessment={assessment} isAsking />
       </div>
     );
   }
@@ -118,7 +122,10 @@ function Content(): ReactNode {
     <div className={styles['problems']}>
       {questions}
       <Filters all={all} plain={isUsual && !wasLong} />
-      {kept.groups.length === 0 && <NothingListed found={all.length} />}
+      {all.length === 0 && <NoProblems assessment={assessment} isAsking={false} />}
+      {all.length > 0 && kept.groups.length === 0 && (
+        <EmptyState icon={SearchX} title={t('noMatch')} text={t('noMatchText')} />
+      )}
       {(kept.groups.length > 0 || kept.waived.length + unused.length > 0) && (
         <ProblemList {...kept} unused={unused} plain={plain} />
       )}
@@ -126,12 +133,32 @@ function Content(): ReactNode {
   );
 }
 
-function NothingListed({ found }: { found: number }): ReactNode {
+/** Says why the list is empty. “No problems found” is only for a design with no held-back problem. */
+function NoProblems({
+  assessment,
+  isAsking,
+}: {
+  assessment: Assessment;
+  isAsking: boolean;
+}): ReactNode {
   const t = useTexts(texts);
-  return found === 0 ? (
-    <EmptyState icon={CircleCheck} title={t('none')} text={t('noneLeft')} />
-  ) : (
-    <EmptyState icon={SearchX} title={t('noMatch')} text={t('noMatchText')} />
+  const index = usePositionFreeIndex();
+  const { statement, hasHeldBack, toFill, waived, diagnostics } = assessment;
+  if (statement.state === 'sketch')
+    return <EmptyState icon={ListChecks} title={t('empty')} text={t('sketchText')} />;
+  if (hasHeldBack === true) {
+    const text = t(isUnfinished(index) ? 'frontText' : 'noneYetText');
+    return <EmptyState icon={ListChecks} title={t('waiting')} text={text} />;
+  }
+  if (isAsking)
+    return <EmptyState icon={CircleHelp} title={t('noneKnown')} text={t('noneKnownText')} />;
+  const rest = diagnostics.length > 0 ? 'notesInSettings' : toFill > 0 ? 'toFillText' : 'noneText';
+  return (
+    <EmptyState
+      icon={CircleCheck}
+      title={t('none')}
+      text={t(waived.length > 0 ? 'noneLeft' : rest)}
+    />
   );
 }
 

@@ -3,9 +3,15 @@ import { kindHas } from '../../../design/model/schema/endpoint-traits.ts';
 import type { ServiceAvailability } from '../../../verdict/analysis/exact/analysis.ts';
 import {
   availabilityAndDowntime,
+  roughDowntime,
   toPercent,
+  withPartialFailures,
 } from '../../../verdict/analysis/exact/availability-text.ts';
-import { describeOwnDowntime } from '../../../verdict/analysis/exact/downtime-notes.ts';
+import {
+  describeOwnDowntime,
+  downtimeNotes,
+  lacksZones,
+} from '../../../verdict/analysis/exact/downtime-notes.ts';
 import { availabilityFigure } from '../../../verdict/analysis/exact/figures.ts';
 import type { FigureKey, Topology } from '../../../design/model/topology.ts';
 import { useDocument, useSession, useText } from '../../platform/react/workspace.tsx';
@@ -21,7 +27,14 @@ export function AvailabilityChip(props: { availability: ServiceAvailability }): 
   const { say } = useText();
   const set = useSession((state) => state.set);
   const { own } = props.availability;
-  const downtime = useDocument(({ topology }) => say(describeOwnDowntime(topology, own)));
+  // The canvas shows that the design has no zones, and the tooltip says what follows from that.
+  const downtime = useDocument(({ topology }) =>
+    say(
+      lacksZones(topology)
+        ? withPartialFailures(roughDowntime(own), own)
+        : describeOwnDowntime(topology, own),
+    ),
+  );
   return (
     <Tooltip content={<Explanation exact={say(availabilityAndDowntime(own.unavailability))} />}>
       <button
@@ -59,6 +72,12 @@ function has(topology: Topology, key: (typeof mainFigures)[number]): boolean {
 
 function Explanation({ exact }: { exact: string }): ReactNode {
   const t = useTexts(texts);
+  const { say } = useText();
+  const uncounted = useDocument(({ topology }) =>
+    downtimeNotes(topology, undefined)
+      .map((note) => say(note))
+      .join(' '),
+  );
   const figures = useDocument(({ topology }) =>
     mainFigures.flatMap((key: FigureKey & (typeof mainFigures)[number]) =>
       has(topology, key)
@@ -76,6 +95,7 @@ function Explanation({ exact }: { exact: string }): ReactNode {
       <b>{exact}</b>
       <span>{t('availability.text')}</span>
       <span>{t('availability.figures', { figures: figures.join(t('comma')) })}</span>
+      {uncounted !== '' && <span>{uncounted}</span>}
       <span>{t('availability.promise')}</span>
       <span className={styles['hint']}>{t('availability.press')}</span>
     </span>

@@ -13,6 +13,7 @@ import { testIds } from '../../ui/test-ids.ts';
 import { FrontButton, StepButton } from './step-button.tsx';
 import { texts } from './texts.ts';
 import { useAnnouncement } from './use-announcement.ts';
+import { useShowProblem } from './use-show-problem.ts';
 import styles from './verdict.module.css';
 
 function Next({ sentence, children }: { sentence: string; children?: ReactNode }): ReactNode {
@@ -28,6 +29,26 @@ function Next({ sentence, children }: { sentence: string; children?: ReactNode }
   );
 }
 
+/** Names the first error that the next step cannot cure. A click opens it in Problems. */
+function FirstError(): ReactNode {
+  const { say } = useText();
+  const showProblem = useShowProblem();
+  const error = useSession(({ assessment }) =>
+    assessment?.diagnostics.find(({ severity }) => severity === 'error'),
+  );
+  if (error === undefined) return null;
+  return (
+    <button
+      type="button"
+      className={styles['sentence']}
+      data-colour="red"
+      onClick={() => showProblem({ rule: error.rule, about: error.targets[0].id })}
+    >
+      {say(error.texts.title)}
+    </button>
+  );
+}
+
 /** What a sketch needs next, with the buttons that add it. */
 export function NextStepLine(): ReactNode {
   const t = useTexts(texts);
@@ -38,6 +59,7 @@ export function NextStepLine(): ReactNode {
     return (
       <Next sentence={t('front.next')}>
         <FrontButton>{t('front.choose')}</FrontButton>
+        <FirstError />
       </Next>
     );
   }

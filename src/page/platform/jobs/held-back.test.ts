@@ -18,18 +18,36 @@ it('shows no problem of a sketch, except a value that is typed and wrong', () =>
   expect(shown(sketch)).toEqual(['network/ip-invalid']);
 });
 
-it('warns of the backup only when nothing is left to fill in', () => {
-  const design = (vip: string): Topology =>
+it('warns of the backup from the first real address on', () => {
+  const design = (addressed: number): Topology =>
     topology()
       .profile('production')
       .stacked(3)
       .loadBalancers(2)
-      .vip(vip)
-      .cluster({ endpoint: '' })
-      .with(({ etcdClusters }) => {
+      .vip('')
+      .with(({ etcdClusters, hosts }) => {
         delete etcdClusters[0]!.backupTarget;
+        for (const host of hosts.slice(addressed)) host.addresses = [];
       })
       .build();
-  expect(shown(design(''))).not.toContain('etcd/no-backup');
-  expect(shown(design('10.0.0.100'))).toContain('etcd/no-backup');
+  expect(shown(design(0))).not.toContain('etcd/no-backup');
+  for (const addressed of [1, 4, 5]) expect(shown(design(addressed))).toContain('etcd/no-backup');
 });
+
+it.each([2, 3, 4, 5].flatMap((masters) => [0, 1, 2, 3].map((zones) => ({ masters, zones }))))(
+  'without a front, $masters masters in $zones zones show the problems that a front leaves',
+  ({ masters, zones }) => {
+    const design = () =>
+      topology()
+        .profile('production')
+        .zones(zones)
+        .stacked(masters)
+        .oneSegment()
+        .cluster({ endpoint: '' });
+    const left = shown(design().kubeVip('10.0.0.100').build()).filter(
+      (rule) => !/^lb\/|-not-survived$|isolation$/.test(rule),
+    );
+    expect(shown(design().build())).toEqual(left);
+    expect(left.some((rule) => rule.includes('/two-'))).toBe(masters === 2 || zones === 2);
+  },
+);

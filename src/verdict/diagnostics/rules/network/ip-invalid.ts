@@ -6,8 +6,6 @@ import { hostsWithoutAddress, invalidAddresses } from '../../../conditions/missi
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
-const addressOnly = 'The verdict is about the topology, which stays when the address is corrected.';
-
 /**
  * Reports every invalid address and network, and hosts that need an address for their config files.
  * A user who only sketches is not asked for single addresses: as long as no host and no VIP has
@@ -33,9 +31,6 @@ export const rule = ruleOnDesign({
   remedy:
     'Enter plain unicast IPv4 or IPv6 addresses without a prefix length, and networks with one.',
   apiWorks: {
-    notAnAddress: addressOnly,
-    notUnicast: addressOnly,
-    networkAddress: addressOnly,
     notANetwork: 'Only checks use the subnets of hosts.',
   },
   references: [

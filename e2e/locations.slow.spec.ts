@@ -1,0 +1,43 @@
+import { expect, test } from './fixtures.ts';
+import { placedIn } from './pages/canvas.ts';
+
+const free = { x: 1100, y: 80 };
+
+test('two load balancers and three masters in three racks take 9 actions', async ({
+  designer,
+  page,
+}) => {
+  const { canvas, verdict } = designer;
+  for (let left = 2; left > 0; left -= 1) await canvas.dropFromPalette('load-balancer', free);
+  for (let left = 3; left > 0; left -= 1) await canvas.dropFromPalette('control-plane', free);
+  await page.getByRole('button', { name: 'On the masters' }).click();
+  await expect(canvas.paletteEntry('rack')).toBeVisible();
+  await canvas.dropOnHost('rack', 'master-1');
+  await canvas.carryFromPalette('rack', await canvas.headOf(canvas.shape('host', 'master-3')));
+  await expect(verdict.root).toContainText('lb-2 and master-3 move to rack-2');
+  await page.mouse.up();
+  await canvas.dropOnHost('rack', 'master-2');
+
+  await expect(verdict.sentence).toHaveText('Survives any one host or rack');
+  await expect(canvas.shapes('rack')).toHaveCount(3);
+  await expect(canvas.shape('host', 'master-2')).toHaveAccessibleName(placedIn('rack', 'rack-3'));
+  expect(await canvas.shows(canvas.shape('rack', 'rack-3'))).toBe(true);
+  await designer.openPanel('hosts');
+  await expect(page.getByRole('columnheader', { name: 'Rack', exact: true })).toBeVisible();
+  await page.getByRole('combobox', { name: 'Rack of lb-1' }).selectOption({ label: 'New rack' });
+  await expect(canvas.shapes('rack')).toHaveCount(4);
+});
+
+test('with “More”, a small laptop shows the whole palette', async ({ designer, page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await designer.canvas.showWholePalette();
+  for (const kind of ['load-balancer', 'switch'] as const)
+    await expect(designer.canvas.paletteEntry(kind)).toBeInViewport({ ratio: 1 });
+});
+
+test('a drag from the palette works while text is selected', async ({ designer, page }) => {
+  await designer.canvas.arrived();
+  await page.evaluate(() => getSelection()?.selectAllChildren(document.body));
+  await designer.canvas.dropFromPalette('rack', free);
+  await expect(designer.canvas.shapes('rack')).toHaveCount(1);
+});
