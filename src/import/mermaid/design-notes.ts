@@ -5,7 +5,7 @@ import type { Recognised } from './recognised.ts';
 import { shortList, noteTexts } from './note-texts.ts';
 import { boxesAround } from './outline.ts';
 import type { DiagramPart } from './parts.ts';
-import { oneLine } from './readings.ts';
+import { oneLine } from './label-readings.ts';
 import { isPlural, wordsOf } from './roles.ts';
 import type { DrawnVip } from './sharing.ts';
 

@@ -2,7 +2,7 @@ import { uniqueNames } from '../../format/slug.ts';
 import type { Outline } from './outline.ts';
 import type { DiagramPart } from './parts.ts';
 import { prefixOf, type DrawnHost } from './places.ts';
-import { oneLine } from './readings.ts';
+import { oneLine } from './label-readings.ts';
 import { nameIn } from './roles.ts';
 
 export interface PartNames {

@@ -4,7 +4,7 @@ import { otherCategoryOf, type OtherThing } from './other-categories.ts';
 import { isLayerSymbol, type DiagramPart } from './parts.ts';
 import { isComponent } from './places.ts';
 import type { Relations } from './relations.ts';
-import { oneLine } from './readings.ts';
+import { oneLine } from './label-readings.ts';
 import { namesClusterTerms, namesKubernetes, wordsOf } from './roles.ts';
 
 const texts = localizedTexts({

@@ -4,7 +4,7 @@ import { originOf, readingOf, roleOf, type ReadDiagram } from './drawing.ts';
 import { wholeOf } from './labels.ts';
 import { shortList } from './note-texts.ts';
 import { boxesAround, type SubgraphBox, type Outline } from './outline.ts';
-import { oneLine } from './readings.ts';
+import { oneLine } from './label-readings.ts';
 import {
   addressesInLabel,
   groupNamedBy,

@@ -11,7 +11,7 @@ import type { Correction } from './corrections.ts';
 import { domainOf, originOf, readingOf, type ReadDiagram } from './drawing.ts';
 import { boxesAround, type SubgraphBox } from './outline.ts';
 import { partsByBox, type DiagramPart } from './parts.ts';
-import { oneLine } from './readings.ts';
+import { oneLine } from './label-readings.ts';
 import { addressesInLabel, groupNamedBy, isHostLabel, nameIn, type PartKind } from './roles.ts';
 
 export interface DrawnHost {

@@ -5,7 +5,7 @@ import type { Recognised } from './recognised.ts';
 import { boxesAround } from './outline.ts';
 import type { DiagramPart } from './parts.ts';
 import type { DrawnHost } from './places.ts';
-import { oneLine } from './readings.ts';
+import { oneLine } from './label-readings.ts';
 
 const texts = localizedTexts({
   inside: 'It is inside the host “{box}”.',

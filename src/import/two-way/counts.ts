@@ -1,7 +1,7 @@
 import type { DropTarget } from '../../design/commands/command.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import { oneLine } from '../mermaid/readings.ts';
+import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
 import { workersIn } from '../mermaid/view-habits.ts';
 import type { TextShape } from './comparison.ts';

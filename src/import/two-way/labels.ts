@@ -8,7 +8,7 @@ import {
   loadBalancerSoftware,
   type TopologyElement,
 } from '../../design/model/topology.ts';
-import { oneLine } from '../mermaid/readings.ts';
+import { oneLine } from '../mermaid/label-readings.ts';
 import type { TextShape } from './comparison.ts';
 import type { TextEdits } from './text-edits.ts';
 

@@ -3,7 +3,7 @@ import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
 import { ownerAmong, type DrawnNote } from '../mermaid/flowchart-notes.ts';
-import { oneLine } from '../mermaid/readings.ts';
+import { oneLine } from '../mermaid/label-readings.ts';
 import { findNamedPlace } from './place-edits.ts';
 import type { KnownShapes } from './text-edits.ts';
 

@@ -8,7 +8,7 @@ import { withoutJunctions } from '../mermaid/flowchart-junctions.ts';
 import { splitNotes } from '../mermaid/flowchart-notes.ts';
 import { splitPlaces } from '../mermaid/flowchart-places.ts';
 import { withoutLayers } from '../mermaid/layers/without-layers.ts';
-import { oneLine } from '../mermaid/readings.ts';
+import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
 import { chartOf, compareCharts } from './comparison.ts';
 import { planCount } from './counts.ts';

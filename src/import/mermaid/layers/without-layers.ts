@@ -10,7 +10,7 @@ import {
   withoutVertices,
 } from '../../flowchart.ts';
 import { isNoteShape } from '../flowchart-notes.ts';
-import { oneLine } from '../readings.ts';
+import { oneLine } from '../label-readings.ts';
 import { linesOfArrow, mostLayerLines } from './arrows.ts';
 import {
   LayerHosts,
