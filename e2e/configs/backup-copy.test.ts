@@ -77,6 +77,9 @@ describeWith(needs, 'the copy of snapshots to a folder', () => {
 report 'no folder' install
 mkdir /mnt/nas /run/nas && mount --bind /run/nas /mnt/nas
 report mounted install
+report again install
+sed -i s,/mnt/nas,/mnt/new, hosts/master-1/backup-copy.sh
+report 'changed target' install
 report daily backup
 umount /mnt/nas
 report unmounted backup
@@ -88,6 +91,8 @@ restore /run/nas/${ownFolder}`,
     expect(lines).toEqual([
       'no folder: fails',
       'mounted: passes',
+      'again: passes',
+      'changed target: fails',
       'daily: passes',
       'unmounted: fails',
       '3 local, 2 copied',
@@ -101,14 +106,10 @@ restore /run/nas/${ownFolder}`,
       `
 report 'same disk' install
 echo mine >/etc/etcd/backup-copy
-install
+report 'other script' install
 cat /etc/etcd/backup-*`,
     );
-    expect(lines).toEqual([
-      'same disk: fails',
-      'master-1: kept /etc/etcd/backup-copy, which exists already',
-      'mine',
-    ]);
+    expect(lines).toEqual(['same disk: fails', 'other script: fails', 'mine']);
   });
 });
 
