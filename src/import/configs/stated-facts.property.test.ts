@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { etcdAccessOf, indexTopology } from '../../design/graph/topology-index.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { kindsOf } from './read-configs.ts';
 
 const three = [1, 2, 3];
@@ -46,6 +48,24 @@ it('connects each API server to the etcd members that it names', () =>
     ),
     { numRuns: 40 },
   ));
+
+it('blames the only etcd member in use, and not the kube-vip that fails with it', async () => {
+  const files = three.flatMap((n) => [
+    etcdPod(n, three, []),
+    [
+      `m${n}/kube-apiserver.yaml`,
+      pod('kube-apiserver', [
+        `advertise-address=10.0.0.1${n}`,
+        'etcd-servers=https://10.0.0.11:2379',
+      ]),
+    ],
+  ]);
+  const list = `name,ip,role\n${three.map((n) => `m${n},10.0.0.1${n},master\n`).join('')}api,10.0.0.9,kube-vip\n`;
+  const { topology } = await importFiles({ ...Object.fromEntries(files), 'hosts.csv': list });
+  expect(renderMessage(sayVerdict(indexTopology(topology)).sentence, 'en')).toContain(
+    'the masters use no other etcd member',
+  );
+});
 
 it('accepts a shorter list of members only if the others joined later', () =>
   fc.assert(

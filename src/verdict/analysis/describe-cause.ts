@@ -80,3 +80,14 @@ export function clusterToName(index: TopologyIndex, { etcd }: ClusterState): Etc
   );
   return lost.find(({ cluster }) => used.has(cluster)) ?? lost[0];
 }
+
+/** Whether etcd has its quorum, but the masters that are up use only members that are down. */
+export function mastersLackMembers(index: TopologyIndex, { up, causes }: ClusterState): boolean {
+  if (!causes.includes('no-control-plane')) return false;
+  const isUp = ({ id }: { readonly id: string }): boolean => up.includes(id);
+  const masters = index.controlPlanes.filter(isUp);
+  return (
+    masters.length > 0 &&
+    masters.every((each) => etcdAccessOf(index, each)?.members.some(isUp) === false)
+  );
+}

@@ -1,4 +1,5 @@
 import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
+import { mastersLackMembers } from '../../analysis/describe-cause.ts';
 import type { ClusterState, UnavailabilityCause } from '../../analysis/verdict.ts';
 import type { RuleContext } from '../rule.ts';
 
@@ -37,8 +38,8 @@ export function fatalFailures(context: RuleContext): FatalFailure[] {
     if (loss === undefined) return [];
     const legs = legsIn(state);
     // kube-vip gives up its address because it cannot write to etcd. The verdict says the same.
-    const causes =
-      isKubeVip && legs.includes('no-quorum') ? legs.filter((leg) => leg !== 'no-endpoint') : legs;
+    const lacksEtcd = legs.includes('no-quorum') || mastersLackMembers(context.index, state);
+    const causes = isKubeVip && lacksEtcd ? legs.filter((leg) => leg !== 'no-endpoint') : legs;
     return [{ id, loss: loss === 'partial' ? loss : (causes[0] ?? loss), causes }];
   });
 }
