@@ -147,7 +147,7 @@ test('any text with addresses opens the dialog, and the verdict asks about a col
     .getByRole('textbox', namedBy('hosts:paste.text'))
     .fill(['Name,Role,IP,Node', ...rows, 'api,kube-vip,10.0.0.9,'].join('\n'));
   await dialog.getByRole('radio', namedBy('hosts:listUse.replace')).click();
-  await expect(dialog).toContainText('if the column “Node” has no locations');
+  await expect(dialog).toContainText('if the column “Node” names no location or storage');
   await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 4 })).click();
   await page.getByRole('button', { name: 'Hypervisors' }).click();
   await expect(page.getByText('Fails if nuc1 is lost').first()).toBeVisible();

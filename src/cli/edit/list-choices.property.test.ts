@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../../design/model/topology.ts';
+import { isUnknown } from '../../design/model/unknown.ts';
 import { designOfList } from '../../import/open/pasted-list.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { hostsAsLines } from '../../testing/pasted-rows.ts';
@@ -72,10 +73,10 @@ it('is never green if an unused column would make it red, and one answer gives t
       fc.pre(colourOf(truth) === 'red');
       const open = await started(listWith(head, all));
       expect([colourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
-      expect(hostsAsLines(await started(listWith(head, all), 'column:2'))).toEqual(
+      expect(hostsAsLines(await started(listWith(head, all), `column:${head}:hypervisor`))).toEqual(
         hostsAsLines(truth),
       );
-      expect(colourOf(await started(listWith(head, all), 'column:1'))).toBe('green');
+      expect(colourOf(await started(listWith(head, all), `column:${head}:unused`))).toBe('green');
       reached(all);
     }),
     { numRuns: 12 },
@@ -87,6 +88,10 @@ it.each([
   ['Kerne', '4', '4', '8'],
   ['Config status', 'green', 'green', 'green'],
   ['Team', 'Platform', 'Platform', 'Platform'],
+  ['Serial', 'CZ1234', '', ''],
+  ['Notes', 'first of three', 'second of three', 'last of three'],
+  ['Notes', 'master', '', ''],
+  ['Password', 'correct horse', '', ''],
   ['Password', 'hunter2', 'hunter2', 'hunter2'],
 ])('neither asks about the column %s nor stores it', async (head, ...cells) => {
   const design = await started(listWith(head, cells));
@@ -95,7 +100,7 @@ it.each([
 });
 
 it.each([
-  ['Planned', 'in-service:2'],
+  ['Planned', 'in-service:host-4:remove'],
   ['poweredOff', 'host-state:host-4:3'],
 ])('removes the hosts with the state %s by one answer', async (state, id) => {
   const text = listWith('State', ['on', 'on', 'on', state, state]);
@@ -105,14 +110,14 @@ it.each([
 
 it('counts a master with an unusual state as failed, if the user says that it is down', async () => {
   const text = listWith('State', ['on', 'on', 'halted']);
-  expect(colourOf(await started(text, 'in-service:1'))).toBe('green');
-  expect(colourOf(await started(text, 'in-service:3'))).toBe('red');
+  expect(colourOf(await started(text, 'in-service:host-3:yes'))).toBe('green');
+  expect(colourOf(await started(text, 'in-service:host-3:down'))).toBe('red');
 });
 
 it('fills merged cells as the dialog does', async () => {
   const text = listWith('zone,rack', ['a,r1', ',', ',r2', 'b,r1', ',']);
   const listed = await designOfList(text, { mergedPlaces: true });
-  expect(hostsAsLines(await started(text, 'merged-cells:1'))).toEqual(hostsAsLines(listed!));
+  expect(hostsAsLines(await started(text, 'merged-cells:yes'))).toEqual(hostsAsLines(listed!));
 });
 
 it('says what a list needs, and which roles it guessed', async () => {
@@ -138,5 +143,127 @@ it('takes the answer to each question of the verdict', async () => {
 it('asks about a state that is only filled in for the exception', async () => {
   const text = listWith('Status', ['', '', 'Planned']);
   expect(colourOf(await started(text))).toBe('amber');
-  expect(colourOf(await started(text, 'in-service:2'))).toBe('red');
+  expect(colourOf(await started(text, 'in-service:host-3:remove'))).toBe('red');
+});
+
+it('asks once about any remark that singles out a master', () =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom('mainboard dead', 'defekt', '主板故障', 'RMA 4711'),
+      fc.nat(2),
+      async (remark, at) => {
+        const workers = 'w1,10.0.0.21,worker,gpu\nw2,10.0.0.22,worker,gpu\n';
+        const text = listWith('Notes', ['', '', ''].with(at, remark)) + workers;
+        const open = await started(text);
+        expect([colourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
+        expect(colourOf(await started(text, `in-service:host-${at + 1}:yes`))).toBe('green');
+        expect(colourOf(await started(text, `in-service:host-${at + 1}:down`))).toBe('red');
+      },
+    ),
+    { numRuns: 10 },
+  ));
+
+it('puts a master beside the host that its remark names, and asks about each remark alone', async () => {
+  const text = listWith('Notes', ['new disk', '', 'same box as s1']);
+  const first = 'in-service:host-1:yes';
+  expect(colourOf(await started(text, first))).toBe('amber');
+  expect(colourOf(await started(text, first, 'in-service:host-3:same-hypervisor'))).toBe('red');
+});
+
+it('takes no full column for remarks because a host is switched off', async () => {
+  const design = await started(listWith('State,Template', ['on,False', 'on,False', 'off,False']));
+  expect(isUnknown(design, 'in-service')).toBe(false);
+});
+
+it('stores no remark that speaks of a password', async () => {
+  const design = await started(listWith('Notes', ['root pw hunter2', '', '']));
+  expect(JSON.stringify(design)).not.toContain('hunter2');
+});
+
+it.each(['ds01', 'synology'])('reads a column with %s as shared storage', async (name) => {
+  const text = listWith(
+    'Hypervisor,Datastore',
+    [1, 2, 3].map((n) => `esx${n},${name}`),
+  );
+  const id = 'column:Datastore:storage';
+  expect(colourOf(await started(text, id))).toBe('amber');
+  expect(colourOf(await started(text, id, 'storage:host-1:no'))).toBe('red');
+});
+
+const masters = (count: number): string =>
+  `name,ip,role\n${Array.from({ length: count }, (_, at) => `m${at},10.0.0.1${at},master\n`).join('')}`;
+
+it.each([
+  [2, 'etcd-placement:2'],
+  [3, 'etcd-placement:1'],
+])('gives an answer the same name with %i masters, and still takes %s', async (count, id) => {
+  const design = await started(masters(count), 'etcd-placement:masters');
+  expect(design.etcdClusters[0]?.placement).toBe('stacked');
+  expect(await started(masters(count), id)).toEqual(design);
+});
+
+it('reads a VIP beside a table as it reads its row', () =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom('API VIP: 10.0.0.9', '- **VIP:** `10.0.0.9:6443`', '虚拟IP：10.0.0.9'),
+      fc.constantFrom(',', '\t', '|'),
+      fc.boolean(),
+      async (line, gap, isAbove) => {
+        const table = masters(3).replaceAll(',', gap).replace('|role\n', '|role\n--|--|--\n');
+        expect(await started(isAbove ? `${line}\n\n${table}` : `${table}\n${line}\n`)).toEqual(
+          await started(`${masters(3)}VIP,10.0.0.9,VIP\n`),
+        );
+      },
+    ),
+    { numRuns: 20 },
+  ));
+
+it('makes kube-vip of a VIP without load balancers by one answer', async () => {
+  const ids = ['invented:external-lb-1:kube-vip', 'etcd-placement:masters'];
+  const design = await started(`${masters(3)}api,10.0.0.9,vip\n`, ...ids);
+  expect(design.endpoints).toMatchObject([{ kind: 'kube-vip', address: '10.0.0.9' }]);
+  expect(colourOf(design)).toBe('green');
+});
+
+it.each(['}', ', fe80::1}', ', fe80::1...}', ', 10.9.0.1...'])(
+  'reads the addresses of PowerShell that end with %s',
+  async (end) => {
+    const rows = [1, 2].map((n) => `cp-${n} Running {10.0.0.${n}${end}\n`).join('');
+    const { hosts } = await started(`Name State   IPAddresses\n---- -----   -----------\n${rows}`);
+    expect(hosts.map(({ addresses }) => addresses)).toEqual([['10.0.0.1'], ['10.0.0.2']]);
+  },
+);
+
+it.each(['import a.csv -o d.json', 'edit e.json --start a.csv'])(
+  '%s names a host without a role',
+  async (line) => {
+    writeFileSync('a.csv', 'name,ip\ncp-1,10.0.0.1\nwrk-1,10.0.0.2\n');
+    expect((await runHere(line)).out).toContain('wrk-1 has no role');
+  },
+);
+
+it('warns of no priority after the load balancers of a list get a VIP', async () => {
+  writeFileSync('a.csv', `${masters(3)}lb1,10.0.0.5,lb\nlb2,10.0.0.6,lb\n`);
+  await runHere('import a.csv -o a.json');
+  const { status, out } = await runHere('edit a.json --apply load-balancers:yes');
+  expect([status, out.includes('priority')]).toEqual([0, false]);
+});
+
+it.each([
+  ['talos', false],
+  ['k3s', false],
+  ['kubespray', true],
+] as const)('with %s, asks where etcd runs: %s', async (installer, asks) => {
+  writeFileSync('a.csv', masters(3));
+  const { out } = await runHere(
+    `edit ${installer}.json --start a.csv --set cluster.installer=${installer}`,
+  );
+  expect(out).toContain('unknown');
+  expect(out.includes('where etcd runs')).toBe(asks);
+  const empty = emptyTopology('new');
+  const pasted = withListedHosts(
+    { ...empty, cluster: { ...empty.cluster, installer } },
+    (await designOfList(masters(3), {}))!,
+  );
+  expect(isUnknown(pasted, 'etcd-placement')).toBe(asks);
 });

@@ -2,6 +2,7 @@ import { idsIn } from '../model/ids.ts';
 import { hasAddress } from '../model/schema/endpoint-traits.ts';
 import { elementCollections, type Topology } from '../model/topology.ts';
 import {
+  isDecidedByInstaller,
   isSaidSince,
   listedUnknown,
   placeOfFact,
@@ -24,6 +25,7 @@ export function withoutSettled(before: Topology, after: Topology, command: Comma
     (each) =>
       (each.element === undefined || exists(after, each.element)) &&
       !isSaidSince(before, after, each) &&
+      !isDecidedByInstaller(after, each) &&
       !confirms(command, after, each),
   );
 }

@@ -1,4 +1,5 @@
 import { withoutExampleAddresses } from './examples.ts';
+import { installerOf, isDistribution } from './installer.ts';
 import { localizedTexts } from './message.ts';
 import { memoizeWeak } from './memoize.ts';
 import type { ElementCollection, Topology } from './topology.ts';
@@ -236,4 +237,16 @@ export function factKey({ fact, element = '' }: UnknownFact): string {
 /** Whether the design describes a running cluster, which the exported files did not set up. */
 export function isImportedDesign(topology: Topology): boolean {
   return topology.checks.runningVersion !== undefined || isUnknown(topology, 'kubernetes-version');
+}
+
+/**
+ * Whether the installer confirms the etcd that was assumed on the masters. A running k3s can have
+ * another datastore, so an imported design keeps the question unless the installer has no other way.
+ */
+export function isDecidedByInstaller(topology: Topology, { fact }: UnknownFact): boolean {
+  const { cluster, etcdClusters } = topology;
+  if (fact !== 'etcd-placement' || etcdClusters[0]?.placement !== 'stacked') return false;
+  return isImportedDesign(topology)
+    ? installerOf(cluster).hasOnlyStackedEtcd === true
+    : isDistribution(cluster.installer);
 }

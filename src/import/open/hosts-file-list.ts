@@ -7,6 +7,7 @@ import { settleFacts } from '../configs/assemble/settle-facts.ts';
 import type { HostFact } from '../configs/facts.ts';
 import { kindsOf, type GivenConfig } from '../configs/read-configs.ts';
 import { placedNotes } from '../configs/assemble/merged-notes.ts';
+import { sayHostsWithoutRole } from '../configs/text/notes.ts';
 import { hostRoleOfName, roleOfName } from '../configs/text/role-of-name.ts';
 import { hostsFileReader } from '../configs/tools/hosts-file.ts';
 
@@ -32,9 +33,13 @@ export function hostsFileAsList(
   );
   const hasOwnNames = new Set(rows.map(([name]) => name)).size === rows.length;
   if (!hasOwnNames || !rows.some(([, role]) => role === 'master')) return undefined;
+  const withoutRole = rows.flatMap(([name = '', role]) => (role === 'host' ? name : []));
   return {
     text: writeCells([['name', 'role', 'address', ...places], ...rows]),
-    notes: placedNotes(settleFacts(lines).notes),
+    notes: [
+      ...placedNotes(settleFacts(lines).notes),
+      ...(withoutRole[0] ? [sayHostsWithoutRole(withoutRole)] : []),
+    ],
   };
 }
 

@@ -42,6 +42,7 @@ export function hostStateQuestion(
             [
               message({ en: 'Remove {names}' }, { names }),
               (draft) => draft.run({ type: 'remove', ids: off.map(({ id }) => id) }),
+              'remove',
             ],
           ]
         : [],

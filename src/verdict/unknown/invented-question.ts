@@ -1,5 +1,7 @@
+import { endpointOfKind } from '../../design/commands/layers/front.ts';
 import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { ipFamily } from '../../design/model/ip.ts';
 import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import { listedUnknown, type UnknownFact } from '../../design/model/unknown.ts';
 import { closeUnknownFact } from './as-found.ts';
@@ -14,6 +16,17 @@ export function inventedQuestion(index: TopologyIndex, unknown: UnknownFact): De
       condition: { en: 'a redundant load balancer answers at {address}' },
       data: { address: endpoint.address || endpoint.name },
       yes: [answers.itDoes, (draft) => draft.run(closeUnknownFact(index, unknown))],
+      ...(endpoint.kind === 'external-lb' &&
+        ipFamily(endpoint.address) !== undefined && {
+          no: [
+            { en: 'No, kube-vip holds it' },
+            (draft) => {
+              draft.run(closeUnknownFact(index, unknown));
+              endpointOfKind(draft, endpoint, 'kube-vip');
+            },
+            'kube-vip',
+          ],
+        }),
     };
   }
   const alike = listedUnknown(index.topology).filter(

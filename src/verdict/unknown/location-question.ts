@@ -98,16 +98,23 @@ export function locationQuestion(
       places.map((place) => [
         message(words[text], { ...data, place: place.name }),
         (draft) => some.forEach((each) => putInto(draft, each, place)),
+        `${some.length > 1 ? 'all-in' : 'in'}-${place.name}`,
       ]);
     const elsewhere: FurtherAnswer[] =
       first.kind === 'hypervisor'
-        ? [[message(texts.otherHypervisor, data), (draft) => addLocation(draft, first)]]
+        ? [
+            [
+              message(texts.otherHypervisor, data),
+              (draft) => addLocation(draft, first),
+              'other-hypervisor',
+            ],
+          ]
         : [];
     if (isOne) return [...into('there', group), ...elsewhere];
     return [
       ...(places.length === 1 ? into('allThere', group) : []),
       ...into('firstThere', [first]),
-      [message(words.firstApart, data), (draft) => setApart(draft, first)],
+      [message(words.firstApart, data), (draft) => setApart(draft, first), 'first-separate'],
       ...elsewhere,
     ];
   };
@@ -119,6 +126,7 @@ export function locationQuestion(
     yes: [
       isOne ? words.apart : words.eachApart,
       (draft) => (isOne ? setApart(draft, first) : setEachApart(draft, group)),
+      'separate',
     ],
     further,
   };

@@ -136,7 +136,8 @@ export function sameLocationQuestion(
         draft.patch('failureDomains', one.id, differing(one, other));
         draft.patch('failureDomains', other.id, differing(other, one));
       },
+      'different',
     ],
-    no: [{ en: 'They are the same' }, (draft) => mergeLocations(draft, stays.id, goes.id)],
+    no: [{ en: 'They are the same' }, (draft) => mergeLocations(draft, stays.id, goes.id), 'same'],
   };
 }

@@ -79,6 +79,11 @@ function splitQuoted(text: string, separator: string): string[][] {
 function clean(cell: string): string {
   const text = cell.replace(/^[\s\u200B\uFEFF]+|(?<![\s\u200B\uFEFF])[\s\u200B\uFEFF]+$/gu, '');
   if (/^'[=+\-@]/.test(text)) return text.slice(1);
+  // PowerShell prints addresses as `{a, b}`. It shortens a long list to `{a, b...}` or `{a, b...`.
+  if (/^\{[\da-f.:, ]*(?:…?\}|\.{3}|…)$/i.test(text))
+    return text
+      .slice(1, Math.max(text.lastIndexOf('}'), text.lastIndexOf(','), 1))
+      .replace(/\.{3}|…/, '');
   // Bold text and code in a Markdown table.
   return text.replace(/^(\*\*|`)([^*`]+)\1$/, '$2');
 }

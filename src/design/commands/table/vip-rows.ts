@@ -1,9 +1,20 @@
+import { ipFamily } from '../../model/ip.ts';
 import { addressesInCell } from './cell-addresses.ts';
 import type { Table } from './column-fields.ts';
 import { knownRolesIn } from './words.ts';
 
-/** Gives each VIP that the cells of hosts mention a row of its own. */
-export const withVipRows = (table: Table): Table => withKubeVipRow(withMarkedVips(table));
+/** Gives a row of its own to each of `vips`, and to each VIP that the cells of hosts mention. */
+export const withVipRows = (table: Table, vips: readonly string[]): Table =>
+  withKubeVipRow(withMarkedVips(table, vips));
+
+/** The address in a line such as `API VIP: 10.0.0.10`, which can stand above or below a table. */
+export function vipInLine(line: string): string | undefined {
+  const [, label, address = ''] =
+    /^([\p{L}\d -]{3,40})[:：=] {0,9}([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?[\s,;]*$/iu.exec(
+      line.replace(/[*`]/g, ''),
+    ) ?? [];
+  return knownRolesIn(label).includes('vip') && ipFamily(address) ? address : undefined;
+}
 
 /** In “master + kube-vip”, the second role says which program holds the VIP of the API. */
 function withKubeVipRow(table: Table): Table {
@@ -38,19 +49,16 @@ function roleBesideVip(name = '', role = ''): string {
 }
 
 /** A VIP can be a row that is only named so, or a marked address in the cell of its holder. */
-function withMarkedVips(table: Table): Table {
+function withMarkedVips(table: Table, vips: readonly string[]): Table {
   const [name = -1, role = -1, address = -1] = (['name', 'role', 'address'] as const).map((field) =>
     table.fields.indexOf(field),
   );
   if (address < 0) return table;
-  if (role < 0) {
-    // Without roles, only the word VIP in a name marks a VIP.
-    const isVip = (cell = ''): boolean => !/vip/i.test(cell) && knownRolesIn(cell).includes('vip');
-    const rows = table.rows.map((row) => (isVip(row[name]) ? row.with(name, 'VIP') : row));
-    return { ...table, rows };
-  }
-  const beside = new Set<string>();
+  const beside = new Set(vips);
+  // Without roles, only the word VIP in a name marks a VIP.
+  const isVip = (cell = ''): boolean => !/vip/i.test(cell) && knownRolesIn(cell).includes('vip');
   const rows = table.rows.map((given) => {
+    if (role < 0) return isVip(given[name]) ? given.with(name, 'VIP') : given;
     const row = given.with(role, roleBesideVip(given[name], given[role]));
     const cell = (row[address] ?? '').normalize('NFKC');
     const vip = markedVip.exec(cell)?.[1];

@@ -3,16 +3,17 @@ import { componentKinds } from '../../model/topology.ts';
 import { isMaster, isNumbered, listsPrograms, type Table } from './column-fields.ts';
 import { programsIn, rolesOfPrograms, softwareInCell } from './programs.ts';
 import { withApiVipFirst, withVipRows } from './vip-rows.ts';
-import { knownRolesIn } from './words.ts';
+import { knownRolesIn, storageDevice } from './words.ts';
 
 /**
  * Moves what other cells say about a host into its name, role and address, so that the preview
  * shows it and every reader needs only these.
+ * @param vips the addresses of VIPs that the text states outside the table
  */
-export function withWholeRows(given: Table): Table {
+export function withWholeRows(given: Table, vips: readonly string[] = []): Table {
   const table = withOneHostInRow(withMarkedRoles(given));
   const withRoles = withStorageNodes(withServers(withPrograms(withNamesOfRoles(table))));
-  return { ...table, ...withApiVipFirst(withRanges(withOwnNames(withVipRows(withRoles)))) };
+  return { ...table, ...withApiVipFirst(withRanges(withOwnNames(withVipRows(withRoles, vips)))) };
 }
 
 /** Joins columns such as “Master” and “etcd”, which have a mark for each host, into one of roles. */
@@ -107,8 +108,6 @@ function withServers(table: Table): Table {
     rows: rows.map((row) => row.with(role, cellOf(row).replace(serverWord, 'master'))),
   };
 }
-
-const storageDevice = /nas(?![a-z])|nfs|netapp|synology|filer|\bsan(?![a-z])/i;
 
 /** A host with the role “storage” is a worker, unless it is named like a NAS. */
 function withStorageNodes(table: Table): Table {
