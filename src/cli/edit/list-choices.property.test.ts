@@ -149,7 +149,7 @@ it('asks about a state that is only filled in for the exception', async () => {
 it('asks once about any remark that singles out a master', () =>
   fc.assert(
     fc.asyncProperty(
-      fc.constantFrom('mainboard dead', 'defekt', '主板故障', 'RMA 4711'),
+      fc.constantFrom('mainboard dead', 'defekt', 'gesto\u0308rt', '主板故障', 'RMA 4711'),
       fc.nat(2),
       async (remark, at) => {
         const workers = 'w1,10.0.0.21,worker,gpu\nw2,10.0.0.22,worker,gpu\n';
@@ -266,4 +266,13 @@ it.each([
     (await designOfList(masters(3), {}))!,
   );
   expect(isUnknown(pasted, 'etcd-placement')).toBe(asks);
+});
+
+it.each([
+  'Name\u00A0\u00A0State\u00A0\u00A0\u00A0IP\n----  -----   --\ncp-1  Running 10.0.0.1\ncp-2  Running 10.0.0.2\n',
+  '| Name | Networks |\n| cp-1 | private=10.0.0.1 |\n| cp-2 | private=10.0.0.2 |\n',
+  'Masters:\n  * cp-1 (10.0.0.1)\n  * cp-2 (10.0.0.2)\nkube-vip: 10.0.0.9\n',
+])('reads the hosts of %j as those of a CSV file', async (text) => {
+  const plain = await started('name,ip\ncp-1,10.0.0.1\ncp-2,10.0.0.2\n');
+  expect((await started(text)).hosts).toEqual(plain.hosts);
 });

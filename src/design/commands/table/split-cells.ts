@@ -19,7 +19,7 @@ function isDrawn(row: readonly string[]): boolean {
 
 function splitAtBlanks(text: string, separator: Separator): string[][] {
   const gap = separator === 'blanks' ? / {2,}|\t/ : /[ \t]+/;
-  return withWideGaps(text.split(/\r?\n/)).map((line) =>
+  return withWideGaps(text.replaceAll('\u00A0', ' ').split(/\r?\n/)).map((line) =>
     clean(line.replace(/(?:^|\s)#.*$/, ''))
       .split(gap)
       .map(clean),
@@ -88,10 +88,14 @@ function clean(cell: string): string {
   return text.replace(/^(\*\*|`)([^*`]+)\1$/, '$2');
 }
 
-/** Writes the lines of a drawn box, and the `||` of a header in wiki markup, as Markdown does. */
+/**
+ * Writes the lines of a drawn box, and the `||` of a header in wiki markup, as Markdown does. A cell
+ * such as `private=10.0.0.1` loses the name of its network.
+ */
 export function withPlainBars(text: string): string {
   return text
     .replace(/[│┃║]/g, '|')
     .replace(/[\u2500-\u257F]/g, '-')
+    .replace(/\| [\w-]{1,63}=(?=\d{1,3}(?:\.\d{1,3}){3} +\|)/g, '| ')
     .replace(/^\|\|(?:[^|\n]+\|\|)+/gm, (header) => header.replaceAll('||', '|'));
 }
