@@ -253,7 +253,7 @@ class Page {
 const failovers = localizedTexts({
   subnet: 'The address must be in a subnet that reaches the devices in all sites.',
   routing:
-    'Each site announces the address by BGP, and withdraws it when its device or all members fail.',
+    'Each site announces the address by BGP, and withdraws it when its device or all members fail. Quorate writes no BGP config.',
   dns: 'Each site has its own virtual server. The DNS name needs health checks (GSLB) that leave out a failed site, and a short time to live.',
   none: 'None. The address stays in the site of the first device, and the API fails with that site.',
 });

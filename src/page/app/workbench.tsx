@@ -31,6 +31,7 @@ export function Workbench({ services }: { services: Services }): ReactNode {
   const shown = useSession(shownPanel);
   const size = useSession(shownSize);
   const width = usePanelWidth();
+  const isReplaced = useSession(({ dialog }) => dialog?.id === 'front') && !narrow;
   const covers = width === null;
   const panel = useSheetFocus(covers);
   const { set, leave } = useSessionCommands();
@@ -91,6 +92,7 @@ export function Workbench({ services }: { services: Services }): ReactNode {
             className={styles['panel']}
             style={covers ? undefined : { width }}
             data-size={covers ? 'full' : size}
+            data-replaced={isReplaced || undefined}
             data-passing
           >
             {content}

@@ -24,8 +24,9 @@ export interface DialogProps {
    * - `search`: near the top of the page, with a title only for screen readers. Escape closes it.
    * - `popover`: below the end of the top bar, without a title, and the page stays bright. On a
    *   small screen, it is a sheet like the others.
+   * - `beside`: in the place of a slim panel, and the canvas stays bright. Plain on a narrow page.
    */
-  look?: 'plain' | 'search' | 'popover' | undefined;
+  look?: 'plain' | 'search' | 'popover' | 'beside' | undefined;
   /** Element to focus first. The default is the first control. */
   initialFocus?: RefObject<HTMLElement | null> | undefined;
   /** Called after the dialog has closed and the focus has returned. */
@@ -82,7 +83,11 @@ export function Dialog({
     <RadixDialog.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <RadixDialog.Portal>
         <div
-          className={cx(styles['scrim'], look === 'popover' && styles['clear'])}
+          className={cx(
+            styles['scrim'],
+            look === 'popover' && styles['clear'],
+            look === 'beside' && styles['bright'],
+          )}
           data-scrim
           data-testid={testIds.dialogScrim}
         />
@@ -91,6 +96,7 @@ export function Dialog({
             styles['place'],
             search && styles['high'],
             look === 'popover' && styles['popover'],
+            look === 'beside' && styles['beside'],
           )}
         >
           <RadixDialog.Content

@@ -1,0 +1,65 @@
+import { DesignDraft } from '../../design/commands/draft.ts';
+import { setCloud } from '../../design/commands/layers/set-cloud.ts';
+import { apiEndpointOf } from '../../design/graph/endpoint-target.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { isCloud, lacksCloudName, type Cloud } from '../../design/model/environment.ts';
+import { cloudProviders } from '../../design/model/topology.ts';
+import { chooseFront, describeFrontEdit, frontChoices, type FrontChoice } from './front-choices.ts';
+
+/** The two switches of a DNS name. */
+export interface DnsSwitches {
+  readonly hasBalancers: boolean;
+  readonly hasHealthChecks: boolean;
+}
+
+/** All that the chooser of the page offers: the fronts, and the variants of two of them. */
+export interface FrontMenu {
+  readonly fronts: readonly FrontChoice[];
+  readonly dnsNames: readonly (FrontChoice & DnsSwitches)[];
+  readonly clouds: readonly (FrontChoice & { readonly cloud: Cloud })[];
+  /** The cloud that the user has named. */
+  readonly namedCloud: Cloud | undefined;
+}
+
+/** @param only the endpoint that the question is about, if the others must stay */
+export function frontMenu(index: TopologyIndex, only?: string): FrontMenu {
+  const fronts = frontChoices(index, only);
+  const namedCloud = namedCloudOf(index, only);
+  const dnsNames = fronts.flatMap((choice) => {
+    const { front } = choice;
+    if (front !== 'dns' && front !== 'dnsMasters' && front !== 'dnsChecked') return [];
+    const hasHealthChecks = front === 'dnsChecked';
+    const hasBalancers = hasHealthChecks ? index.loadBalancers.length > 0 : front === 'dns';
+    const own = { ...choice, hasBalancers, hasHealthChecks };
+    if (!hasHealthChecks) return [own];
+    // `dnsChecked` leaves the load balancers as they are, so the fourth variant takes two steps.
+    const draft = new DesignDraft(index);
+    chooseFront(draft, hasBalancers ? 'dnsMasters' : 'dns', only);
+    const at = index.topology.endpoints.findIndex(({ id }) => id === only);
+    const label = chooseFront(draft, front, draft.index.topology.endpoints[at]?.id);
+    const other = describeFrontEdit(index, draft, front, label);
+    return draft.refused
+      ? [own]
+      : [own, { ...other, hasBalancers: !hasBalancers, hasHealthChecks }];
+  });
+  const clouds = fronts
+    .filter(({ front }) => front === 'cloud')
+    .flatMap(({ commands, label, isCurrent }) =>
+      cloudProviders.map((cloud) => {
+        const draft = new DesignDraft(index);
+        for (const command of commands) draft.run(command);
+        setCloud(draft, cloud);
+        const choice = describeFrontEdit(index, draft, 'cloud', label);
+        return { ...choice, cloud, isCurrent: isCurrent && cloud === namedCloud };
+      }),
+    );
+  return { fronts, dnsNames, clouds, namedCloud };
+}
+
+/** The load balancer counts first, because the bundle follows its `provider`. */
+function namedCloudOf(index: TopologyIndex, only: string | undefined): Cloud | undefined {
+  const endpoint = only === undefined ? apiEndpointOf(index) : index.endpoints.get(only);
+  if (endpoint?.kind === 'cloud-lb' && !lacksCloudName(index.topology)) return endpoint.provider;
+  const { environment } = index.topology.cluster;
+  return isCloud(environment) ? environment : undefined;
+}

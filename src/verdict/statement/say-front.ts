@@ -1,0 +1,92 @@
+import { apiEndpointOf, masterOfOutsideClients } from '../../design/graph/endpoint-target.ts';
+import { isSketch } from '../../design/graph/sketch.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { hasDevices } from '../../design/model/schema/endpoint-traits.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { UnknownFact } from '../../design/model/unknown.ts';
+import type { VerdictColour } from '../analysis/colour.ts';
+import { computeVerdict } from '../analysis/compute-verdict.ts';
+import type { ClusterState } from '../analysis/verdict.ts';
+import { allConditions, conditionsOf, ifGood, openFacts } from './dependence.ts';
+import { fatalLosses } from './fatal-losses.ts';
+import { describeFatal } from './headline.ts';
+import { allGuesses } from './place-facts.ts';
+import { sayVerdict } from './say-verdict.ts';
+
+const texts = localizedTexts({
+  sound: 'Adds no single point of failure',
+  depends: 'Fails over only if {condition}',
+  forNodes: 'Only the nodes fail over, and kubectl knows one master',
+  direct: 'Clients know only one host',
+  unjudged: 'Not judged, because no master works yet',
+});
+
+/** The part of the verdict that the way from clients to masters decides. */
+export interface FrontMark {
+  /** Undefined while no master works. */
+  readonly colour: VerdictColour | undefined;
+  readonly sentence: Message;
+}
+
+/** Judges the endpoint and the load balancers. Losses that only etcd or the masters cause do not count. */
+export function sayFront(index: TopologyIndex): FrontMark {
+  const unjudged = { colour: undefined, sentence: message(texts.unjudged) };
+  if (apiEndpointOf(index)?.kind === 'direct')
+    return { colour: 'red', sentence: message(texts.direct) };
+  if (isSketch(index)) return unjudged;
+  const open = openFacts(index);
+  const best = ifGood(index, open);
+  const verdict = computeVerdict(best);
+  const { intact, refusal } = verdict;
+  if (refusal !== undefined) {
+    const colour = isInFront(index, refusal.about) ? 'red' : undefined;
+    return { colour, sentence: sayVerdict(index).sentence };
+  }
+  if (intact.usableControlPlanes.length === 0) return unjudged;
+  if (intact.api === 'unavailable' || intact.api === 'partial') {
+    const colour = intact.api === 'partial' ? 'amber' : 'red';
+    return { colour, sentence: sayVerdict(index).sentence };
+  }
+  const losses = fatalLosses(best, verdict).filter(
+    ({ id, state }) => index.elements.has(id) && isCausedByFront(best, state),
+  );
+  const fatal = describeFatal(
+    best,
+    losses.filter(({ state }) => state.api === 'unavailable'),
+  ).short;
+  if (fatal !== undefined) return { colour: 'red', sentence: fatal };
+  const isAboutFront = ({ fact, element = '' }: UnknownFact): boolean =>
+    fact === 'movable-address' || isInFront(index, element);
+  const conditions = conditionsOf(
+    index,
+    open.filter(isAboutFront),
+    allGuesses(index).filter(isAboutFront),
+  );
+  const weakness =
+    conditions.length > 0
+      ? message(texts.depends, { condition: allConditions(conditions) })
+      : masterOfOutsideClients(index)
+        ? message(texts.forNodes)
+        : describeFatal(best, losses).short;
+  return { colour: weakness ? 'amber' : 'green', sentence: weakness ?? message(texts.sound) };
+}
+
+/** Whether an element is an endpoint, a load balancer or the host of one. */
+function isInFront({ endpoints, loadBalancers }: TopologyIndex, element: string): boolean {
+  return (
+    endpoints.has(element) || loadBalancers.some(({ id, host }) => [id, host].includes(element))
+  );
+}
+
+/** Whether clients miss a working master, or lose all load balancers while a master still runs. */
+function isCausedByFront(
+  index: TopologyIndex,
+  { usableControlPlanes, causes, up }: ClusterState,
+): boolean {
+  if (usableControlPlanes.length > 0) return true;
+  const isUp = ({ id }: { readonly id: string }): boolean => up.includes(id);
+  if (!index.controlPlanes.some(isUp)) return false;
+  return index.loadBalancers.length > 0
+    ? !index.loadBalancers.some(isUp)
+    : hasDevices(apiEndpointOf(index)) && causes.includes('no-endpoint');
+}
