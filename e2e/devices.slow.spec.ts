@@ -10,7 +10,7 @@ test('with your own load balancer, the load balancers become devices', async ({ 
 
   await inspector.changeFront();
   await expect(designer.frontChoice('external')).toContainText('Turns lb-1, lb-2 into devices');
-  await designer.frontChoice('external').click();
+  await designer.chooseBalancerOf('external');
   await page.getByRole('button', { name: 'By BGP' }).click();
   await expect(verdict.survives('zone')).toBeVisible();
   const { hosts, endpoints } = await designer.topology();

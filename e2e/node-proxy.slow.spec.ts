@@ -11,6 +11,7 @@ test('a proxy on each node replaces the load balancers, and only its own node fa
   await designer.startFrom('stacked-3-zones');
   await canvas.select(canvas.shape('vip', 'api-vip'));
   await designer.runCommand('change-front');
+  await designer.page.getByRole('dialog').getByRole('button', { name: 'More' }).click();
   await designer.frontChoice('nodeProxy').click();
   const proxy = canvas.shape('node-proxy', 'api');
   await expect(proxy).toBeVisible();

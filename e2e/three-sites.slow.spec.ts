@@ -31,12 +31,14 @@ for (const front of ['dns', 'external'] as const) {
       click('How do clients reach the API?'),
       async () => {
         await expect(page.getByRole('dialog')).toContainText('Ruled out: you answered');
-        await expect(designer.frontChoice('pair')).toHaveCount(0);
+        await expect(designer.frontChoice('pair')).toBeDisabled();
         await expect(designer.frontChoice('dns')).toBeFocused();
-        await expect(designer.frontChoice('nodeProxy')).toContainText(
+        await expect(designer.frontChoice('outside')).toContainText(
           'Removes the hosts fra-lb-01, muc-lb-01',
         );
-        await designer.frontChoice(front).click();
+        await (front === 'dns'
+          ? designer.frontChoice(front).click()
+          : designer.chooseBalancerOf(front));
       },
       ...(front === 'external' ? [click('By DNS (GSLB)')] : []),
       () => designer.press('show-hosts'),

@@ -6,6 +6,7 @@ import { usePanelWidth } from '../platform/react/panel-width.ts';
 import { useTexts } from '../platform/react/use-texts.ts';
 import { useSession, useDocument, useSessionCommands } from '../platform/react/workspace.tsx';
 import { isSimulating, isReadOnly } from '../store/mode.ts';
+import { isChoosingFront } from '../store/open-dialog.ts';
 import { shownPanel, shownSize } from '../store/open-panel.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { PartBoundary } from '../ui/lazy-part.tsx';
@@ -31,7 +32,7 @@ export function Workbench({ services }: { services: Services }): ReactNode {
   const shown = useSession(shownPanel);
   const size = useSession(shownSize);
   const width = usePanelWidth();
-  const isReplaced = useSession(({ dialog }) => dialog?.id === 'front') && !narrow;
+  const isReplaced = useSession(isChoosingFront) && !narrow;
   const covers = width === null;
   const panel = useSheetFocus(covers);
   const { set, leave } = useSessionCommands();

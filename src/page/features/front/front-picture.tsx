@@ -1,6 +1,6 @@
-import { Cloud, Server, ShipWheel, Split, User } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { IconComponent } from '../../ui/icon.ts';
+import type { DrawnIcon } from '../../platform/react/drawn-icon.ts';
+import { kindIcons } from '../../platform/react/kind-icon.tsx';
 import styles from './front-picture.module.css';
 
 /** A shape with its centre, in a picture of 136 by 92 units. */
@@ -8,7 +8,7 @@ interface PictureShape {
   readonly x: number;
   readonly y: number;
   readonly family: 'endpoint' | 'load-balancer' | 'control-plane' | 'worker';
-  readonly content: IconComponent | string;
+  readonly content: DrawnIcon | string;
 }
 
 interface PictureLine {
@@ -26,12 +26,12 @@ const shapeRow = (
   content: PictureShape['content'],
 ): PictureShape[] => xs.map((x) => ({ x, y, family, content }));
 
-const masters = shapeRow(columns, 77, 'control-plane', ShipWheel);
-const balancers = shapeRow([48, 88], 47, 'load-balancer', Split);
-const balancersOnMasters = shapeRow(columns, 59, 'load-balancer', Split);
+const masters = shapeRow(columns, 77, 'control-plane', kindIcons['control-plane']);
+const balancers = shapeRow([48, 88], 47, 'load-balancer', kindIcons['load-balancer']);
+const balancersOnMasters = shapeRow(columns, 59, 'load-balancer', kindIcons['load-balancer']);
 const vip = shapeRow([68], 19, 'endpoint', 'VIP');
 const dns = shapeRow([68], 19, 'endpoint', 'DNS');
-const proxies = shapeRow([48, 88], 37, 'load-balancer', Split);
+const proxies = shapeRow([48, 88], 37, 'load-balancer', kindIcons['load-balancer']);
 
 /** Joins each shape with each target. Targets after the first `active` ones stand by. */
 function linesBetween(
@@ -50,10 +50,10 @@ const linesOfPicture = {
   kubeVip: linesBetween(vip, masters, 1),
   dns: [...linesBetween(dns, balancers), ...linesBetween(balancers, masters)],
   dnsMasters: linesBetween(dns, masters),
-  cloud: linesBetween(shapeRow([68], 19, 'endpoint', Cloud), masters),
-  external: linesBetween(shapeRow([68], 19, 'endpoint', Server), masters),
+  cloud: linesBetween(shapeRow([68], 19, 'endpoint', kindIcons['cloud-lb']), masters),
+  external: linesBetween(shapeRow([68], 19, 'endpoint', kindIcons['external-lb']), masters),
   nodeProxy: linesBetween(proxies, masters),
-  direct: linesBetween(shapeRow([68], 19, 'endpoint', User), masters.slice(0, 1)),
+  direct: linesBetween(shapeRow([68], 19, 'endpoint', kindIcons.direct), masters.slice(0, 1)),
 };
 
 export type FrontPictureId = keyof typeof linesOfPicture;
@@ -61,16 +61,19 @@ export type FrontPictureId = keyof typeof linesOfPicture;
 /** A small drawing of a front above three masters, in the colours and icons of the canvas. */
 export function FrontPicture({ id }: { id: FrontPictureId }): ReactElement {
   const lines = linesOfPicture[id];
-  const nodes = id === 'nodeProxy' ? shapeRow([48, 88], 19, 'worker', Server) : [];
+  const nodes = id === 'nodeProxy' ? shapeRow([48, 88], 19, 'worker', kindIcons.worker) : [];
   const shapes = new Set([...lines.flatMap(({ from, to }) => [from, to]), ...masters, ...nodes]);
   return (
     <svg viewBox="0 0 136 92" className={styles['picture']} aria-hidden>
-      {lines.map((line) => (
+      {[true, false].map((isStandby) => (
         <path
-          key={pathOfLine(line)}
-          d={pathOfLine(line)}
+          key={String(isStandby)}
+          d={lines
+            .filter((line) => line.isStandby === isStandby)
+            .map(pathOfLine)
+            .join('')}
           className={styles['line']}
-          data-standby={line.isStandby || undefined}
+          data-standby={isStandby}
         />
       ))}
       {[...shapes].map((shape) => (

@@ -19,6 +19,7 @@ import {
 } from '../../../platform/react/workspace.tsx';
 import { layerLabels, marginOf, type LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
+import { isChoosingFront } from '../../../store/open-dialog.ts';
 import { scenarioOf } from '../../../store/simulation.ts';
 import { usePlacedNotes, type NotesAt } from '../notes/use-placed-notes.ts';
 import { compareScene, type ComparedMove, type ComparedScene } from './compared.ts';
@@ -103,6 +104,7 @@ export function useScene(dropLayout?: DropLayout): Scene {
   const isMarked = useSession((state) => state.panel !== 'hosts');
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   const commands = useSession(previewIn);
+  const hidesRemoved = useSession(isChoosingFront);
 
   const { language } = useText();
   // A phone has no room for a margin.
@@ -138,13 +140,14 @@ export function useScene(dropLayout?: DropLayout): Scene {
     }
     if (commands === null) return undefined;
     const { topology, marks } = previewCommands(design.topology, commands);
-    // Removed elements stay in the picture.
+    // Removed elements stay in the picture, but the lines of two fronts would hide each other.
     const both = compareScene(design.topology, topology);
-    const drawing = layoutWithGaps(both.index, isColumn ? layoutInColumn : layoutTopology);
+    const previewed = hidesRemoved ? both.later : both.index;
+    const drawing = layoutWithGaps(previewed, isColumn ? layoutInColumn : layoutTopology);
     const labels = labelsOf(both.later, drawing.layout);
     const all = isMarked ? withoutGrown([...both.marks, ...marks], design, both.later) : nothing;
-    return { ...both, ...drawing, labels, marks: all };
-  }, [design, dropLayout, commands, isColumn, isMarked, labelsOf]);
+    return { ...both, ...drawing, index: previewed, labels, marks: all };
+  }, [design, dropLayout, commands, hidesRemoved, isColumn, isMarked, labelsOf]);
   const shown = preview ?? drawn;
   const simulating = simulation !== null;
   // Nothing is wrong with a sketch for being unfinished.

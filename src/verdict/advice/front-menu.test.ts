@@ -1,0 +1,100 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { isCheckedName } from '../../design/model/dns-settings.ts';
+import { cloudProviders } from '../../design/model/topology.ts';
+import { runCommands } from '../../testing/run-commands.ts';
+import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
+import { runDiagnostics } from '../diagnostics/run.ts';
+import { frontMenu } from './front-menu.ts';
+
+const masters = () => topology().stacked(3);
+const marksOf = (design: TopologyBuilder) =>
+  Object.fromEntries(
+    frontMenu(indexTopology(design.build())).fronts.map(({ front, mark }) => [front, mark.colour]),
+  );
+
+it('does not blame a front for a lost quorum', () => {
+  expect(marksOf(topology().zones(2).stacked(3).oneSegment())).toMatchObject({
+    pair: 'green',
+    kubeVip: 'green',
+    dns: 'green',
+    cloud: 'green',
+    nodeProxy: 'amber',
+    direct: 'red',
+  });
+});
+
+it('blames load balancers that fail together, although the quorum fails with them', () => {
+  const design = topology()
+    .zones(2)
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .oneSegment()
+    .with(({ hosts }) => {
+      for (const host of hosts.slice(3)) host.failureDomain = hosts[0]!.failureDomain;
+    });
+  expect(marksOf(design)).toMatchObject({ dns: 'red', kubeVip: 'green' });
+});
+
+it('doubts each VIP in another cloud', () => {
+  expect(marksOf(masters().cluster({ environment: 'other' }))).toMatchObject({
+    pair: 'amber',
+    kubeVip: 'amber',
+    cloud: 'green',
+  });
+});
+
+it.each([
+  ['another cloud', masters().cluster({ environment: 'other' }), 'other'],
+  [
+    'zones with the names of a cloud',
+    topology()
+      .zones(3)
+      .stacked(3)
+      .with(({ failureDomains }) => {
+        for (const zone of failureDomains) zone.name = zone.name.replace('zone-', 'eu-west-1');
+      }),
+    undefined,
+  ],
+])('recommends the provider’s load balancer for %s', (_, design, cloud) => {
+  const { fronts, namedCloud } = frontMenu(indexTopology(design.build()));
+  expect(fronts.filter((each) => each.isRecommended).map(({ front }) => front)).toEqual(['cloud']);
+  expect(namedCloud).toBe(cloud);
+});
+
+const designs = [
+  ['masters alone', masters().build()],
+  ['a VIP', masters().loadBalancers(2).vip('10.0.0.100').build()],
+  ['AWS on premises', masters().cloudLoadBalancer('aws').build()],
+] as const;
+
+it.each(designs)('writes the chosen cloud into both fields, without an error: %s', (_, design) => {
+  const { clouds } = frontMenu(indexTopology(design));
+  expect(clouds.map(({ cloud }) => cloud)).toEqual(cloudProviders);
+  for (const { cloud, commands } of clouds) {
+    const after = runCommands(design, ...commands);
+    expect(after).toMatchObject({
+      cluster: { environment: cloud },
+      endpoints: [{ provider: cloud }],
+    });
+    expect(
+      runDiagnostics(indexTopology(after)).filter(
+        ({ severity, isGap }) => severity === 'error' && !isGap,
+      ),
+    ).toEqual([]);
+  }
+});
+
+it.each(designs)('has a DNS name for each position of the switches: %s', (_, design) => {
+  const { dnsNames } = frontMenu(indexTopology(design));
+  const results = dnsNames.map(({ commands }) => {
+    const after = runCommands(design, ...commands);
+    return {
+      hasBalancers: indexTopology(after).loadBalancers.length > 0,
+      hasHealthChecks: isCheckedName(after.endpoints[0]),
+    };
+  });
+  expect(dnsNames).toMatchObject(results);
+  expect(new Set(results.map((each) => JSON.stringify(each))).size).toBe(4);
+});

@@ -1,0 +1,22 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { countCases } from '../../testing/count-cases.ts';
+import { ordinaryDesign } from '../../testing/ordinary-design.ts';
+import { frontChoices } from '../advice/front-choices.ts';
+import { verdictColour } from './statement.ts';
+
+it('marks each front like its verdict, if another front shows that the rest is sound', () => {
+  const count = countCases();
+  fc.assert(
+    fc.property(ordinaryDesign, (design) => {
+      const choices = frontChoices(indexTopology(design));
+      fc.pre(choices.some(({ verdict }) => verdictColour(verdict) === 'green'));
+      count(design);
+      // The green verdict of a proxy on each node holds only for the nodes.
+      for (const { front, mark, verdict } of choices.filter((each) => each.front !== 'nodeProxy'))
+        expect(mark.colour, front).toBe(verdictColour(verdict));
+    }),
+    { numRuns: 30 },
+  );
+});
