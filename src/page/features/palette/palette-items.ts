@@ -6,7 +6,7 @@ export interface PaletteGroup {
   readonly items: readonly PaletteChoice[];
 }
 
-export const paletteGroups: readonly PaletteGroup[] = [
+const paletteGroups: readonly PaletteGroup[] = [
   {
     id: 'control-plane',
     items: [
@@ -29,7 +29,7 @@ export const paletteGroups: readonly PaletteGroup[] = [
 ];
 
 /** Shown after a click on “More”. */
-export const rareGroup: PaletteGroup = {
+const rareGroup: PaletteGroup = {
   id: 'more',
   items: [
     { make: 'host' },
@@ -38,3 +38,15 @@ export const rareGroup: PaletteGroup = {
     { make: 'failure-domain', kind: 'switch' },
   ],
 };
+
+/**
+ * The groups that the palette shows. A strip has room for seven entries and “More”, so the note and
+ * the API address are under “More” there.
+ */
+export function shownPaletteGroups(showsMore: boolean, isStrip: boolean): readonly PaletteGroup[] {
+  if (showsMore) return [...paletteGroups, rareGroup];
+  if (!isStrip) return paletteGroups;
+  return paletteGroups
+    .filter(({ id }) => id !== 'endpoints')
+    .map(({ id, items }) => ({ id, items: items.filter(({ make }) => make !== 'note') }));
+}

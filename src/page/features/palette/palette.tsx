@@ -12,7 +12,7 @@ import { cx } from '../../ui/cx.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { Tooltip } from '../../ui/tooltip.tsx';
-import { paletteGroups, rareGroup } from './palette-items.ts';
+import { shownPaletteGroups } from './palette-items.ts';
 import styles from './palette.module.css';
 import { texts } from './texts.ts';
 import { useDragOut } from './use-drag-out.ts';
@@ -29,7 +29,7 @@ export function Palette(): ReactElement {
       data-more={more || undefined}
     >
       <h2 className={styles['title']}>{t('title')}</h2>
-      {[...paletteGroups, ...(more ? [rareGroup] : [])].map((group) => (
+      {shownPaletteGroups(more, narrow).map((group) => (
         <ul key={group.id} className={styles['group']} aria-label={t(`groups.${group.id}`)}>
           {group.items.map((item) => (
             <PaletteEntry key={paletteKind(item)} item={item} />

@@ -21,7 +21,10 @@ export function useLineRoom(
   useLayoutEffect(() => {
     const bar = sentenceRef.current?.closest('[data-grows]');
     if (!bar || room <= least) return;
-    const usualHeight = Number.parseFloat(getComputedStyle(bar).getPropertyValue('min-height'));
+    const style = getComputedStyle(bar);
+    const usualHeight = Number.parseFloat(
+      style.getPropertyValue('--line-limit') || style.minHeight,
+    );
     if (bar.clientHeight > usualHeight + 1) setMeasured({ key, room: room - 1 });
   }, [sentenceRef, key, room, least]);
   return room;
