@@ -1,4 +1,5 @@
 import { expect, test } from './fixtures.ts';
+import { namedBy } from './labels.ts';
 import { placedIn } from './pages/canvas.ts';
 
 const free = { x: 1100, y: 80 };
@@ -26,6 +27,22 @@ test('two load balancers and three masters in three racks take 9 actions', async
   await expect(page.getByRole('columnheader', { name: 'Rack', exact: true })).toBeVisible();
   await page.getByRole('combobox', { name: 'Rack of lb-1' }).selectOption({ label: 'New rack' });
   await expect(canvas.shapes('rack')).toHaveCount(4);
+});
+
+test('k3s with kube-vip on three hypervisors takes 10 actions', async ({ designer, page }) => {
+  const { canvas, verdict, files } = designer;
+  for (let left = 3; left > 0; left -= 1) await canvas.dropFromPalette('hypervisor', free);
+  for (const name of ['Add three masters', 'On the masters', 'Choose…'])
+    await verdict.root.getByRole('button', { name }).click();
+  await designer.frontChoice('kubeVip').click();
+  await page.locator('[data-action=show-files]').click();
+  await files.root.getByRole('combobox', namedBy('files:installer')).click();
+  await page.getByRole('option', { name: 'k3s' }).click();
+
+  await expect(files.file('hosts/master-1/etc/rancher/k3s/config.yaml')).toBeVisible();
+  await expect(verdict.sentence).toHaveText('Survives any one host or hypervisor');
+  const { hosts, failureDomains } = await designer.topology();
+  expect(hosts.map((host) => host.failureDomain)).toEqual(failureDomains.map(({ id }) => id));
 });
 
 test('with “More”, a small laptop shows the whole palette', async ({ designer, page }) => {
