@@ -51,6 +51,7 @@ test('writes, moves and deletes notes', async ({ designer, page }) => {
 test('shows the note that is written on a phone', async ({ designer, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await designer.startFrom('stacked-3-zones');
+  await designer.canvas.showWholePalette();
   await designer.canvas.paletteEntry('note').click();
   await page.keyboard.insertText('For the board');
   await expect(field(page)).toBeInViewport({ ratio: 1 });

@@ -1,13 +1,14 @@
 import type { DesignDraft } from '../../design/commands/draft.ts';
 import { nestingProblem } from '../../design/commands/nesting.ts';
 import { domainsOfKind, groupByDomain } from '../../design/graph/domains.ts';
-import { domainChain, hostsBelow, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { regionOfAllZones, unplacedHosts, type Unplaced } from '../../design/graph/unplaced.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import { joinWithAnd } from '../../design/model/join-list.ts';
 import { failureDomainKindNames } from '../../design/model/kind-names.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { locationsOf } from '../../design/model/outside-balancer.ts';
 import type { FailureDomain } from '../../design/model/topology.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import type { Definition, FurtherAnswer } from './definition.ts';
@@ -174,23 +175,39 @@ function setApart(draft: DesignDraft, unplaced: Unplaced): void {
   else addLocation(draft, unplaced);
 }
 
-/** Uses the empty locations of the design before it adds new ones. */
+/** Uses a blank location instead of a new one, if both would have the same parent. */
 function setEachApart(draft: DesignDraft, group: readonly Unplaced[]): void {
   for (const unplaced of group) {
     const { index } = draft;
     const empty = domainsOfKind(index, unplaced.kind).find(
-      (place) =>
-        hostsBelow(index, place.id).length === 0 && movedInto(index, unplaced, place) !== undefined,
+      ({ id, parent }) =>
+        parent === parentForSeparate(index, unplaced) && isBlankLocation(index, id),
     );
     if (empty === undefined || unplaced.kind === 'hypervisor') setApart(draft, unplaced);
     else putInto(draft, unplaced, empty);
   }
 }
 
-function addLocation(draft: DesignDraft, { host, kind, whole }: Unplaced): void {
-  const { index } = draft;
+/** Whether a location is like a new one: without contents, subnet or firewall that change the verdict. */
+function isBlankLocation({ topology, hostsIn, domainsIn }: TopologyIndex, id: string): boolean {
+  const { hostSubnets, firewalls } = topology.network;
+  return (
+    !hostsIn.has(id) &&
+    !domainsIn.has(id) &&
+    !topology.endpoints.flatMap(locationsOf).includes(id) &&
+    [...hostSubnets, ...firewalls].every(({ failureDomain }) => failureDomain !== id)
+  );
+}
+
+/** The id of the location that would contain a separate location for `whole`. */
+function parentForSeparate(index: TopologyIndex, { host, whole }: Unplaced): string | undefined {
   const around = whole === host ? host.failureDomain : index.domains.get(whole.id)?.parent;
-  const parent = around ?? regionOfAllZones(index)?.id;
+  return around ?? regionOfAllZones(index)?.id;
+}
+
+function addLocation(draft: DesignDraft, unplaced: Unplaced): void {
+  const { kind, whole } = unplaced;
+  const parent = parentForSeparate(draft.index, unplaced);
   const added = draft.create({ type: 'add-failure-domain', kind, ...(parent && { parent }) });
   move(draft, whole.id, added);
 }
