@@ -1,4 +1,5 @@
 /** Zone labels and cluster DNS: after a new bundle, after an upgrade, and when a zone fails. */
+import { staleEndpointSeconds } from '../../../src/design/model/control-plane-timers.ts';
 import { groupBy } from '../../../src/design/model/group-by.ts';
 import { describeNode } from '../../../src/design/site/node-description.ts';
 import type { SiteHost } from '../../../src/design/site/site.ts';
@@ -91,7 +92,9 @@ function cutZone(stage: WholeStage, lost: readonly SiteHost[]): Promise<void> {
     ]);
     const last = Math.max(...answers.map(Number));
     stage.say(`  The last lookup failed after ${last} s.`);
-    if (last > 60) stage.fault('Lookups failed for more than a minute.');
+    const losesMaster = lost.some(({ controlPlane }) => controlPlane !== undefined);
+    const predicted = staleEndpointSeconds(stage.design.topology.cluster, losesMaster);
+    if (last > predicted) stage.fault(`At most ${predicted} s were predicted.`);
     for (const at of lost) await stage.hosts.boot(computerOf(at));
   });
 }

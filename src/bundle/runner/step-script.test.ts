@@ -349,8 +349,19 @@ function callRunner(commands: string): string {
 
 it('repeats a line of progress after a silent minute', () => {
   const everyTwentySeconds = 'seconds=0; clock() { seconds=$((seconds + 20)); }; echo >said';
-  const said = callRunner(`${everyTwentySeconds}; yes 'began a x' | head -n 5 | follow loud`);
-  expect(said.match(/doesStep/g)).toHaveLength(2);
+  const said = callRunner(
+    `${everyTwentySeconds}; yes 'began a /init.sh' | head -n 5 | follow loud`,
+  );
+  expect(said.match(/doesInit/g)).toHaveLength(2);
+});
+
+it.each([
+  ['kubectl wait --for=condition=Ready --timeout=10s node/b node/c', 'b,c: doesReady'],
+  ['{ kubectl drain --ignore-daemonsets --timeout=10m b; }', 'b: doesDrain'],
+  ['ls /etc', ''],
+])('names the nodes and the work of “%s”, or prints no line', (command, line) => {
+  const said = callRunner(`echo >said; part=check; echo 'began a ${command}' | follow loud`);
+  expect(said.replace(/\d+:\d+/, '').trim()).toBe(line);
 });
 
 it('shows three of many hosts that refuse the login, and a host with another cause', () => {

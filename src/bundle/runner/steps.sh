@@ -105,7 +105,7 @@ follow() {
         fi
         [ "$1" != quiet ] || continue
         case "$part $what" in
-            *'condition=Ready '*' node/'*) doing=doesReady hosts=$(say "${what#* node/}" | sed 's# node/#,#g') ;;
+            *'condition=Ready '*' node/'*) doing=doesReady; hosts=$(say "${what#* node/}" | sed 's# node/#,#g') ;;
             *'--raw /readyz'*) doing=doesEndpoint ;;
             *--send*) doing=doesSend ;;
             *install.sh\ --check | *install.sh\ --dry-run) doing=doesCompare ;;
@@ -116,7 +116,7 @@ follow() {
             *'kubeadm reset'*) doing=doesReset ;;
             *etcdctl*) doing=doesEtcd ;;
             *'kubeadm upgrade'*) doing=doesUpgrade ;;
-            *' drain '*) doing=doesDrain hosts=$(say "$what" | sed 's/.* --timeout=[^ ]* //; s/;.*//') ;;
+            *' drain '*) doing=doesDrain; hosts=$(say "$what" | sed 's/.* --timeout=[^ ]* //; s/;.*//') ;;
             run*apt-get*install*) doing=doesPackages ;;
             run* | mend*) if [ "$gives" = programs ]; then doing=doesPackages; else continue; fi ;;
             *) continue ;;
@@ -219,7 +219,7 @@ commands() {
         *) carry_out "$2" "$(cat)" || good=no ;;
     esac
     [ "$good" = yes ] || return 0
-    [ "$2" != shows ] || cat "$log"
+    [ "$2" != shows ] || awk '!(/^[^ ]+:$/ && $0 == last) { print } { last = $0 }' "$log"
     item_is_done
 }
 done_if() { [ "$1" != "$part" ] || proof=$(cat); }

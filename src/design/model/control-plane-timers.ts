@@ -57,3 +57,17 @@ export function nodeLossTimers(cluster: Cluster): { grace: number; toleration: n
         : kubernetesTimers.evictionToleration,
   };
 }
+
+/** The default of `--node-monitor-period`. */
+const nodeMonitorPeriod = 5;
+
+/**
+ * Seconds for which Services still send requests to the pods of a lost node. If the node had the
+ * leading kube-controller-manager, the grace period begins only when another one has the lease.
+ */
+export function staleEndpointSeconds(cluster: Cluster, losesMaster: boolean): number {
+  const { duration, retryPeriod } = controllerLeaseOf(cluster.controllerManagerOptions);
+  return (
+    nodeLossTimers(cluster).grace + nodeMonitorPeriod + (losesMaster ? duration + retryPeriod : 0)
+  );
+}

@@ -18,14 +18,14 @@ function afterLossOf(count: number, zones: readonly string[]): string {
 
 it('keeps a CoreDNS pod, and evicts, when a labelled zone is lost', () => {
   expect(afterLossOf(6, ['fra', 'muc'])).toMatch(
-    /start elsewhere\. If a CoreDNS pod ran there, .* about 50 s\.$/,
+    /start elsewhere\. If a CoreDNS pod ran there, .* up to 72 s\.$/,
   );
 });
 
 it('promises neither for zones that setup.sh does not label by itself', () => {
   const said = afterLossOf(6, ['zone-a', 'zone-b']);
   expect(said).toContain('That eviction needs zone labels');
-  expect(said).toContain('every lookup fails until one starts elsewhere, after 350 s');
+  expect(said).toContain('every lookup fails until one starts elsewhere, after about 350 s');
 });
 
 it('can lose all CoreDNS pods with hosts of two zones', () => {
