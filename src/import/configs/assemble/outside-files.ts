@@ -1,5 +1,5 @@
 import { ownBindReason } from '../../../design/model/faults.ts';
-import { isPlainKubeadm } from '../../../design/model/installer.ts';
+import { installerOf, isPlainKubeadm } from '../../../design/model/installer.ts';
 import { hasProxy, loadBalancerSettings } from '../../../design/model/load-balancer-settings.ts';
 import type { Localized } from '../../../design/model/message.ts';
 import type { FailureDomain, Topology } from '../../../design/model/topology.ts';
@@ -23,7 +23,7 @@ export function withOutsideFacts(evidence: Evidence, drawn: Topology): Settled {
   const zones = withBalancerZones(evidence, drawn);
   const limits = withFileLimits(zones.topology);
   return {
-    topology: withOwnBinds(evidence, limits.topology),
+    topology: withLocalKubeVips(evidence, withOwnBinds(evidence, limits.topology)),
     unknown: [...zones.unknown, ...limits.unknown, ...openInEtcd(evidence, drawn)],
   };
 }
@@ -113,6 +113,27 @@ function withOwnBinds(evidence: Evidence, topology: Topology): Topology {
       element: id,
       severity: 'off' as const,
       reason: ownBindReason,
+    }));
+  return { ...topology, checks: { ...checks, waivers: [...checks.waivers, ...waivers] } };
+}
+
+/** Waives `lb/kube-vip-stays` for each VIP whose manifests all use the API server on their own host. */
+function withLocalKubeVips({ virtualAddresses }: Evidence, topology: Topology): Topology {
+  const { cluster, endpoints, checks } = topology;
+  if (installerOf(cluster).outlivedByKubeVip !== true) return topology;
+  const isLocal = (address: string): boolean => {
+    const answers = virtualAddresses
+      .filter(({ settings }) => settings.address === address)
+      .map(({ usesLocalApi }) => usesLocalApi);
+    return answers.includes(true) && !answers.includes(false);
+  };
+  const waivers = endpoints
+    .filter((each) => each.kind === 'kube-vip' && each.members.length > 1 && isLocal(each.address))
+    .map(({ id }) => ({
+      rule: 'lb/kube-vip-stays',
+      element: id,
+      severity: 'off' as const,
+      reason: 'The imported manifest of kube-vip uses only the API server on its own host.',
     }));
   return { ...topology, checks: { ...checks, waivers: [...checks.waivers, ...waivers] } };
 }

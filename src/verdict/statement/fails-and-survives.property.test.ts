@@ -1,0 +1,27 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { arbitraryLikelyDesign, asRunning } from '../../testing/arbitrary-installer.ts';
+import { countCases } from '../../testing/count-cases.ts';
+import { sayVerdict } from './say-verdict.ts';
+
+it('says “Survives” after “Fails” only of another kind of loss', () => {
+  const reached = countCases(10);
+  fc.assert(
+    fc.property(asRunning(arbitraryLikelyDesign), (design) => {
+      const index = indexTopology(design);
+      const { sentence, notes, ids } = sayVerdict(index);
+      const [first = '', ...more] = [sentence, ...notes].map((each) => renderMessage(each, 'en'));
+      const survived = more.find((each) => each.startsWith('Survives'))?.split(', if ')[0] ?? '';
+      const fatal = first.startsWith('Fails') && survived !== '' ? ids : [];
+      const contradicted = fatal.filter((id) => {
+        reached(design);
+        if (index.components.has(id)) return !survived.includes('completely');
+        return survived.includes(index.domains.get(id)?.kind ?? 'host');
+      });
+      expect(contradicted, `${first}. ${survived}`).toEqual([]);
+    }),
+    { numRuns: 200 },
+  );
+});
