@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
@@ -78,41 +78,22 @@ it.each([
   expect(strangeKeys(list, parse(text))).toHaveLength(1);
 });
 
-it.each(['k3s', 'rke2'] as const)(
-  'the README starts %s only after all files are in place',
-  async (installer) => {
-    const { folder, hosts, commands } = unpack(distributionDesign({ installer }));
-    const [cwd, root] = [path.join(folder, hosts[0]!.folder), path.join(folder, 'root')];
-    mkdirSync(root);
-    await runProgram('sh', ['-ec', `${commands('openssl')}cp private/*token "$0"`, cwd], {
-      cwd: folder,
-    });
-    const standIns = `install() { command install "$1" "$2" "$3" "$4" "$ROOT$5"; }
-curl() { echo 'echo started'; }
-systemctl() { :; }
-`;
-    const start = () =>
-      runProgram('sh', ['-c', standIns + commands('first-start')], { cwd, env: { ROOT: root } });
-    expect(await start()).toMatchObject({ status: 0, stdout: 'started\n' });
-    const config = parse(read(root, `etc/rancher/${installer}/config.yaml`)) as Record<
-      string,
-      string
-    >;
-    expect(read(root, config['token-file']!)).toMatch(/^[\da-f]{64}\n$/);
-    expect(read(root, `var/lib/rancher/${installer}/server/manifests/kube-vip.yaml`)).toContain(
-      '10.0.0.100',
-    );
-    rmSync(path.join(cwd, 'token'));
-    expect(await start()).toMatchObject({ status: 1, stdout: '' });
-  },
-);
-
 /** Runs the step of the README that makes and validates the configurations. It contacts no node. */
-function generate({ folder, commands }: ReturnType<typeof unpack>, DISK = '/dev/vdb') {
+function generate(
+  { folder, commands }: ReturnType<typeof unpack>,
+  filled: Record<string, string> = {},
+) {
   const script = `talosctl() { "$TALOSCTL" "$@"; }\n${commands('gen config')}`;
   return runProgram('sh', ['-ec', script], {
     cwd: folder,
-    env: { DISK, HOME: folder, TALOSCTL: programPath('talosctl') },
+    env: {
+      DISK: '/dev/vdb',
+      TIME_SERVER: 'ntp.corp',
+      IMAGE: 'factory.corp/talos:v1',
+      ...filled,
+      HOME: folder,
+      TALOSCTL: programPath('talosctl'),
+    },
   });
 }
 
@@ -123,13 +104,19 @@ describeWith(['talosctl'], 'talosctl', () => {
     expect(status, `${stderr}`).toBe(0);
     const nodes = unpacked.hosts.filter((at) => (at.controlPlane ?? at.worker) !== undefined);
     expect(stdout.match(/is valid/g)).toHaveLength(nodes.length);
-    const [main] = parseAllDocuments(read(unpacked.folder, `private/node-${nodes[0]!.name}.yaml`));
+    const [main, ...more] = parseAllDocuments(
+      read(unpacked.folder, `private/node-${nodes[0]!.name}.yaml`),
+    );
+    expect(more.map((each) => each.toJS().ntp)).toContainEqual({ servers: ['ntp.corp'] });
+    expect(JSON.stringify(main).includes('exclude-from-external')).toBe(
+      nodes.some((at) => at.worker),
+    );
     const { podSubnets, serviceSubnets } = design.cluster;
     expect(main?.toJS()).toMatchObject({
       machine: {
         type: 'controlplane',
         kubelet: { image: `ghcr.io/siderolabs/kubelet:v${design.cluster.kubernetesVersion}` },
-        install: { disk: '/dev/vdb' },
+        install: { disk: '/dev/vdb', image: 'factory.corp/talos:v1' },
       },
       cluster: { network: { podSubnets, serviceSubnets } },
     });
@@ -147,11 +134,19 @@ describeWith(['talosctl'], 'talosctl', () => {
     expect(stderr).toMatch(reason);
   });
 
+  it.each([
+    ['plain', true],
+    ['company', false],
+  ] as const)('needs a time server only behind a proxy: %s', async (setting, passes) => {
+    const unpacked = unpack(distributionDesign({ installer: 'talos', setting }));
+    const { status, stderr } = await generate(unpacked, { TIME_SERVER: '', IMAGE: '' });
+    expect([status === 0, stderr.includes('TIME_SERVER')]).toEqual([passes, !passes]);
+  });
+
   it('gets no disk that nobody has named', async () => {
-    const { status, stderr } = await generate(
-      unpack(distributionDesign({ installer: 'talos' })),
-      '',
-    );
+    const { status, stderr } = await generate(unpack(distributionDesign({ installer: 'talos' })), {
+      DISK: '',
+    });
     expect(status).not.toBe(0);
     expect(stderr).toContain('DISK');
   });

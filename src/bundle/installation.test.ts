@@ -33,7 +33,7 @@ it('names the image registry in every file that pulls images', () => {
   expect(file('flannel.sh')).toContain(`s#image: .*/#image: ${registry}/#`);
   // Their own settings would move only some of their images.
   expect(file('k8s-cluster.yml') + file('kubekey/config.yaml')).not.toContain(registry);
-  expect(file('tools/README.md')).toContain('not included: Image registry.');
+  expect(file('tools/README.md')).toContain('settings of the design: Image registry.');
   expect(notes.join()).not.toContain('registry');
 });
 
@@ -176,10 +176,10 @@ it('lists the settings that an installer does not get', () => {
   );
   const limits = file('tools/README.md');
   expect(limits).toContain(
-    'kubespray: these settings of the design are not included: Pod network, Image registry.',
+    'Kubespray ignore these settings of the design: Pod network, Image registry.',
   );
   expect(limits).toMatch(
-    /kubekey: these settings .* not included: Pod network, Image registry, ssh jump host\./,
+    /KubeKey ignore these settings of the design: Pod network, Image registry, ssh jump host\./,
   );
 });
 

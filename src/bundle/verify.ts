@@ -75,7 +75,7 @@ function verifyScript(header: string, hasKeepalived: boolean): string {
       '    [ -d "$folder" ] || { echo "verify.sh: no folder $folder" >&2; exit 2; }',
       '    host=$(basename -- "$folder")',
       '    here=$PWD/$folder',
-      '    for path in "$folder"/*.sh "$folder"/etc/*/*.sh "$folder"/etc/kubernetes/kubeadm/*.sh \\',
+      '    for path in "$folder"/*.sh "$folder"/etc/*/*.sh "$folder"/etc/kubernetes/*/*.sh \\',
       '        "$folder"/usr/local/sbin/*.sh; do',
       '        [ -f "$path" ] || continue',
       '        check "$host" sh -n "$path"',

@@ -1,3 +1,4 @@
+import { numberedGroup, shellBlock, type BlockPart } from '../../report/blocks/block.ts';
 import type { Inline } from '../../report/blocks/inline.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Cluster } from '../../design/model/topology.ts';
@@ -8,18 +9,20 @@ import { bringsPodNetwork, type ClusterNodes } from './nodes.ts';
 /** What to do, and the commands for it. */
 export type ReadmeStep = readonly [text: Inline, ...commands: string[]];
 
+export function numberedReadmeSteps(steps: readonly ReadmeStep[]): BlockPart {
+  return steps.map(([text, ...commands], at) =>
+    numberedGroup(at + 1, text, commands.length > 0 && shellBlock(commands)),
+  );
+}
+
 /** What the README says about one installer. */
 export interface DistributionGuide {
   readonly steps: readonly ReadmeStep[];
   /** How the first master is replaced while the others have the quorum. */
   readonly replacement: ReadmeStep;
   readonly facts: readonly Inline[];
-  /** What a plugin needs only with this installer. */
-  readonly pluginNotes?: Readonly<Partial<Record<'cilium' | 'calico', Inline>>>;
-  /** Where a pod in the network of any node reaches the API without kube-proxy. */
-  readonly localApi: { readonly host: string; readonly port: number };
-  /** The setting that turns kube-proxy off. */
-  readonly withoutKubeProxy: string;
+  /** How the cluster works again after etcd has lost its quorum. */
+  readonly quorumSteps?: readonly ReadmeStep[] | undefined;
 }
 
 export interface Distribution {

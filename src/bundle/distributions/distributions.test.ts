@@ -3,6 +3,8 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { connectionCsv } from '../../report/connection-table.ts';
 import { distributionDesign, type DistributionShape } from '../../testing/distribution-designs.ts';
+import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { readinessOf } from '../readiness.ts';
 
@@ -212,3 +214,47 @@ it.each([
 ] as const)('has a step for the traffic of %s that the firewall table lacks', (installer, step) => {
   expect(exported({ installer })('README.md')).toMatch(step);
 });
+
+it.each([
+  ['k3s', 1],
+  ['rke2', 0],
+] as const)('gives %s two servers and a host with only etcd', (installer, toleratedPrograms) => {
+  const design = distributionDesign({ installer, front: 'pair', masters: 2, hasEtcdHosts: true });
+  const { controlPlanes, etcdMembers } = indexTopology(structuredClone(design));
+  for (const [at, { host }] of controlPlanes.entries())
+    design.components.find(({ id }) => id === etcdMembers[at]?.id)!.host = host;
+  const roles = buildDesignBundle(design, 'en')
+    .files.filter(({ path }) => /(?:etcd|master)-.*config\.yaml$/.test(path))
+    .map(({ content }) => content.match(/disable-(?:apiserver|etcd)/g));
+  expect(roles).toEqual([['disable-apiserver'], null, null]);
+  const index = indexTopology(design);
+  expect(runDiagnostics(index).map(({ rule }) => rule)).not.toContain('security/cert-short');
+  // An API server of RKE2 outlives its own member, and a TCP check keeps it in the pool.
+  const { host, component } = computeVerdict(index).tolerates;
+  expect([host?.tolerated, component?.tolerated]).toEqual([1, toleratedPrograms]);
+});
+
+it.each([
+  [2500, '15,10,2'],
+  [5000, '15,10,2'],
+  [7200, '20,15,2'],
+])('lets kube-vip outlast an election with a timeout of %i ms', (timeout, timers) => {
+  const design = distributionDesign({ installer: 'k3s' });
+  design.etcdClusters[0]!.electionTimeout = timeout;
+  const manifest = buildDesignBundle(design, 'en').files.find(({ path }) =>
+    path.endsWith('kube-vip.yaml'),
+  );
+  expect(manifest?.content.match(/(?<=(?:duration|deadline|period)\s+value: ")\d+/g)?.join()).toBe(
+    timers,
+  );
+});
+
+it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
+  'names neither kubeadm nor setup.sh in the scripts for %s',
+  (installer) => {
+    const file = exported({ installer, front: 'pair' });
+    const scripts =
+      file('.sh').replace(file('collect.sh'), '') + file('on').replace(file('.json'), '');
+    expect(scripts.match(/.*(?:kubeadm|setup\.sh).*/g)).toBeNull();
+  },
+);

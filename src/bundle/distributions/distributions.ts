@@ -1,6 +1,7 @@
 import { installerOf, isDistribution, type DistributionId } from '../../design/model/installer.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
+import { needsOutsideEtcd } from '../../verdict/conditions/installer-limits.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
 import { topologyLabels } from '../installers/node-groups.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
@@ -12,7 +13,7 @@ import { rancherGuide } from './rancher-steps.ts';
 import { rancherFiles, rancherFolder, type RancherId } from './rancher.ts';
 import { talosGuide } from './talos-steps.ts';
 import { talosFiles, talosHostPatch } from './talos.ts';
-import { distributionLimits } from './unused-settings.ts';
+import { distributionLimits } from './limits.ts';
 
 const texts = localizedTexts({
   address:
@@ -69,7 +70,7 @@ const isAddressed = (at: SiteHost): at is AddressedHost => at.address !== undefi
 export function clusterNodesOf(context: ExportContext): ClusterNodes | Message {
   const { index, site } = context;
   const { cluster } = index.topology;
-  const { name: installer, hasEtcdServers } = installerOf(cluster);
+  const { name: installer } = installerOf(cluster);
   const { cluster: etcd } = clusterEtcd(context);
   const members = site.hosts.filter(
     (at) => at.etcd !== undefined && index.clusterOfMember.get(at.etcd.id) === etcd,
@@ -83,12 +84,7 @@ export function clusterNodesOf(context: ExportContext): ClusterNodes | Message {
   const founder = all.find((at) => members.includes(at));
   if (etcd === undefined || first === undefined || founder === undefined)
     return message(texts.noEtcd, { installer });
-  // A server with both roles uses only its own member, which is not what external means.
-  const isOutside =
-    hasEtcdServers === true
-      ? etcd.placement === 'external' && founder.controlPlane !== undefined
-      : etcd.placement === 'external' || all.length > site.controlPlanes.length;
-  if (isOutside) return message(texts.outside, { installer });
+  if (needsOutsideEtcd(index, etcd)) return message(texts.outside, { installer });
   const servers = [...new Set([founder, ...all])];
   return {
     ...context,

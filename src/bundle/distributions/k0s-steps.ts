@@ -1,10 +1,9 @@
-import { installers } from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { cloudCanBlockPlugin } from '../../design/site/network-plugin.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { makeSecretsFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
-import { k0sctlPath, k0sExternalAddress, k0sPasswordVariable } from './k0s.ts';
+import { k0sctlPath, k0sPasswordVariable } from './k0s.ts';
 import { bringsPodNetwork, clientUrl, mastersVip, type ClusterNodes } from './nodes.ts';
 
 const texts = localizedTexts({
@@ -24,7 +23,6 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
   const { cluster, founder } = nodes;
   const config = `--config ${k0sctlPath}`;
   const hasVip = mastersVip(nodes) !== undefined;
-  const external = k0sExternalAddress(nodes);
   const password = [
     // At most eight characters. With a letter first, YAML cannot read them as a number.
     '[ -s private/vrrp-password ] || echo "k$(openssl rand -hex 4 | cut -c 2-)" >private/vrrp-password',
@@ -55,10 +53,5 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
       message(texts.snapshots, { command: inlineCode(`k0sctl backup ${config}`) }),
       ...(hasVip ? [texts.routerId] : []),
     ],
-    localApi:
-      external === undefined
-        ? { host: 'localhost', port: installers.k0s.proxy?.port ?? cluster.apiServerPort }
-        : { host: external, port: cluster.apiServerPort },
-    withoutKubeProxy: 'network.kubeProxy.disabled: true',
   };
 }

@@ -27,7 +27,7 @@ const rights: readonly YamlValue[] = [
 export function kubeVipDaemonSet(nodes: ClusterNodes, { address, holders }: MastersVip): string {
   const { apiServerPort: port } = nodes.cluster;
   const device = commonInterface(nodes, holders);
-  const container = kubeVipContainer(kubeVipImage, address, port, [
+  const container = kubeVipContainer(kubeVipImage, address, nodes.index.topology, [
     ...(device === undefined ? [] : [['vip_interface', device] as const]),
     ['KUBERNETES_SERVICE_HOST', '127.0.0.1'],
     ['KUBERNETES_SERVICE_PORT', String(port)],

@@ -1,8 +1,6 @@
 import { installers } from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
-import { distributionTag } from '../../design/model/releases/installers.ts';
-import { usesProxy } from '../../design/site/proxy.ts';
-import { command, sh } from '../../format/shell.ts';
+import { sh } from '../../format/shell.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import {
   makeSecretsFolder,
@@ -10,38 +8,40 @@ import {
   type DistributionGuide,
   type ReadmeStep,
 } from './distribution.ts';
-import { clientHost, clientUrl, orderedNetworks, type ClusterNodes } from './nodes.ts';
+import { clientUrl, orderedNetworks, type ClusterNodes } from './nodes.ts';
 import {
   firstStartFile,
   rancherFolder,
-  rancherFurtherFiles,
-  rancherUnit,
   registrationUrl,
   serversJoinAtEndpoint,
   serverToJoin,
   type RancherId,
-  type RancherMode,
 } from './rancher.ts';
+import { chainCommands, forgetKey, onAll, onHost, runOnHosts } from '../shell/remote.ts';
+import {
+  copyNodeFiles,
+  installFromCopy,
+  rancherTokens,
+  startRancherNode,
+} from './rancher-commands.ts';
+import { rancherQuorumSteps } from './rancher-quorum.ts';
 
 const texts = localizedTexts({
-  calico: 'On k3s, Calico also needs `containerIPForwarding: Enabled`.',
   tokens:
-    'On your computer, make two tokens in this folder. Keep `private/token` with your backups, because no snapshot can be restored without it.',
-  copy: 'Copy the folder of each node from `hosts/` to its host, and put `private/agent-token` into the copy. On {servers}, also put `private/token` there. Run the next commands in these copies, as root.',
+    'Run all commands in this folder, on a computer that reaches the nodes with an ssh key. `./on` runs a command there as root. First make two tokens. Keep `private/token` with your backups, because no snapshot can be restored without it.',
+  copy: 'Give each node its files and tokens. This starts nothing.',
   k3s: 'If a node runs ufw or firewalld, also allow all traffic from {networks} there. See “Requirements” in the documentation of k3s.',
   rke2: 'If a node runs firewalld or `nm-cloud-setup`, turn them off. If it runs NetworkManager, make it ignore the interfaces of the pod network. See “Known Issues” in the documentation of RKE2.',
   found: 'On {host} only, start the new cluster.',
-  join: 'Join {hosts} in this order, one at a time. The first command waits until the cluster responds.',
+  join: 'Join {hosts} in this order, one at a time. Each host waits up to ten minutes until the cluster responds.',
   rejoin:
     'On {host}, replace the file of the first start, so that this host cannot start a second cluster. This needs no restart.',
-  workers: 'Join each worker.',
-  nodes:
-    'On {host}, check that all nodes are Ready. Then delete the copied folders, which contain the tokens.',
+  workers: 'Join the workers.',
   kubeconfig:
-    'For kubectl on your computer, copy {file} from {host}, and set its `server` to {url}.',
-  lost: 'On a running master, delete the lost node, which also removes its etcd member. Then join the new host like the other servers, with its `config.yaml`. **Never use `first-start.yaml` again**, because it starts a second cluster.',
+    'Get the kubeconfig for kubectl on your computer. This file gives full access to the cluster.',
+  lost: 'Delete the lost node, which also removes its etcd member. Then join the new host like the other servers, with its `config.yaml`. **Never use `first-start.yaml` again**, because it starts a second cluster.',
   direct:
-    'If `server` in `config.yaml` or the first command names a host that is down, use the address of a running server.',
+    'If `server` in `config.yaml` or the last command names a host that is down, use the address of a running server.',
   snapshots:
     'Each host with etcd saves a snapshot in {folder} twice a day, and keeps five. Copy them to another location regularly.',
 });
@@ -53,100 +53,76 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
   const kubeconfig = `${folder}/${id}.yaml`;
   const kubectl =
     id === 'k3s' ? 'k3s kubectl' : `/var/lib/rancher/rke2/bin/kubectl --kubeconfig ${kubeconfig}`;
-  const [host, master] = [inlineCode(founder.name), inlineCode(masters[0].name)];
-  const hasFirstStart = serverToJoin(nodes, founder) !== undefined;
+  const host = inlineCode(founder.name);
+  const [master] = masters;
+  const rejoinAt = serverToJoin(nodes, founder);
   const networks = [
     ...orderedNetworks(cluster, 'podSubnets'),
     ...orderedNetworks(cluster, 'serviceSubnets'),
   ];
   const [, ...others] = servers;
   const joinAt = others[0] && serverToJoin(nodes, others[0]);
-  const start = (mode: RancherMode, source?: string): string[] => [
-    put(config, source),
-    ...(mode === 'server' ? [put(`${folder}/token`, 'token')] : []),
-    put(`${folder}/agent-token`, 'agent-token'),
-    ...rancherFurtherFiles(id, nodes, mode).map(({ path }) => put(path)),
-    ...installLines(id, nodes, mode),
-  ];
   const steps: readonly (ReadmeStep | false)[] = [
     [
       texts.tokens,
       makeSecretsFolder,
-      ...['token', 'agent-token'].map(
+      ...rancherTokens.server.map(
         (name) => `[ -s private/${name} ] || (umask 077; openssl rand -hex 32 >private/${name})`,
       ),
     ],
-    [message(texts.copy, { servers: servers.map(({ name }) => inlineCode(name)) })],
+    [
+      texts.copy,
+      ...chainCommands([
+        ...copyNodeFiles(id, nodes, 'server', servers),
+        ...copyNodeFiles(id, nodes, 'agent', workers),
+      ]),
+    ],
     [message(texts[id], { networks: networks.map((each) => inlineCode(each)) })],
     [
       message(texts.found, { host }),
-      chain(start('server', hasFirstStart ? firstStartFile : undefined)),
+      ...chainCommands([
+        ...(rejoinAt === undefined
+          ? []
+          : [onHost(founder, installFromCopy(config, `/${firstStartFile}`))]),
+        onHost(founder, startRancherNode(id, nodes, 'server')),
+      ]),
     ],
     joinAt !== undefined && [
       message(texts.join, { hosts: others.map(({ name }) => inlineCode(name)) }),
-      chain([waitFor(joinAt), ...start('server')]),
+      onAll(others, startRancherNode(id, nodes, 'server', joinAt)),
     ],
-    hasFirstStart && [message(texts.rejoin, { host }), put(config)],
+    rejoinAt !== undefined && [
+      message(texts.rejoin, { host }),
+      onHost(founder, installFromCopy(config)),
+    ],
     workers.length > 0 && [
       texts.workers,
-      chain([waitFor(registrationUrl(nodes)), ...start('agent')]),
+      runOnHosts(workers, startRancherNode(id, nodes, 'agent', registrationUrl(nodes))),
     ],
     [
-      message(texts.kubeconfig, {
-        file: inlineCode(kubeconfig),
-        host: master,
-        url: inlineCode(clientUrl(nodes)),
-      }),
+      texts.kubeconfig,
+      `(umask 077; ${onHost(master, `sed "s#server: .*#server: ${clientUrl(nodes)}#" ${kubeconfig}`)} >private/kubeconfig)`,
     ],
     ...ownPodNetworkSteps(cluster),
-    [message(texts.nodes, { host: master }), `${kubectl} get nodes`],
   ];
-  const { etcd, proxy } = installers[id];
+  const { etcd } = installers[id];
   return {
     steps: steps.filter((step) => step !== false),
     replacement: [
       serversJoinAtEndpoint(nodes)
         ? texts.lost
         : joinWithSpaces(message(texts.lost), message(texts.direct)),
-      `${kubectl} delete node ${sh(founder.name)}`,
+      ...chainCommands([
+        onHost(
+          masters.find((at) => at !== founder) ?? master,
+          `${kubectl} delete node --ignore-not-found ${sh(founder.name)}`,
+        ),
+        forgetKey(founder),
+        ...copyNodeFiles(id, nodes, 'server', [founder]),
+        onHost(founder, startRancherNode(id, nodes, 'server', rejoinAt)),
+      ]),
     ],
+    quorumSteps: rejoinAt === undefined ? undefined : rancherQuorumSteps(id, nodes),
     facts: [message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) })],
-    pluginNotes: id === 'k3s' ? { calico: texts.calico } : {},
-    // With another API port, servers and agents may differ in their local one.
-    localApi:
-      cluster.apiServerPort === 6443 && proxy !== undefined
-        ? { host: '127.0.0.1', port: proxy.port }
-        : { host: clientHost(nodes), port: nodes.site.endpoint.port },
-    withoutKubeProxy: 'disable-kube-proxy: true',
   };
-}
-
-/** A server that starts without its config makes a cluster of its own, so a failure ends the step. */
-function chain(commands: readonly string[]): string {
-  return commands.join(' &&\n');
-}
-
-function put(path: string, source = path.slice(1)): string {
-  return command('install', '-D', '-m', 600, source, path);
-}
-
-/** The request sends no secret, and the host does not have the authority of the cluster yet. */
-function waitFor(url: string): string {
-  return `until curl -gksSf -m 5 --noproxy '*' -o /dev/null ${sh(`${url}/cacerts`)}; do sleep 5; done`;
-}
-
-function installLines(id: RancherId, { cluster }: ClusterNodes, mode: RancherMode): string[] {
-  const unit = rancherUnit(id, mode);
-  const version = sh(distributionTag(id, cluster.kubernetesVersion));
-  return [
-    ...(usesProxy(cluster)
-      ? [`. /etc/default/${unit} && export HTTP_PROXY HTTPS_PROXY NO_PROXY`]
-      : []),
-    ...(id === 'k3s'
-      ? [`curl -sSfL https://get.k3s.io | INSTALL_K3S_VERSION=${version} sh -s - ${mode}`]
-      : [
-          `curl -sSfL https://get.rke2.io | INSTALL_RKE2_VERSION=${version} INSTALL_RKE2_TYPE=${mode} sh -`,
-          `systemctl enable --now ${unit}`,
-        ]),
-  ];
 }

@@ -8,19 +8,13 @@ import {
 } from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
-import {
-  heading,
-  listBlock,
-  paragraph,
-  shellBlock,
-  type BlockPart,
-} from '../../report/blocks/block.ts';
+import { heading, paragraph, shellBlock, type BlockPart } from '../../report/blocks/block.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext, Note } from '../exporter.ts';
 import { noteList } from '../runbook/left-out-section.ts';
-import type { DistributionGuide, ReadmeStep } from './distribution.ts';
+import { numberedReadmeSteps, type DistributionGuide, type ReadmeStep } from './distribution.ts';
 import { clusterNodesOf, distributions } from './distributions.ts';
-import { clientHost, orderedNetworks, type ClusterNodes } from './nodes.ts';
+import { clientHost, type ClusterNodes } from './nodes.ts';
 import { parseBackupTarget } from '../../design/site/backup-target.ts';
 import { hereDocument } from '../../format/shell.ts';
 import { printYaml } from '../../format/yaml.ts';
@@ -42,16 +36,15 @@ const texts = localizedTexts({
   address: 'Give the new host the address {address}, because these files contain it.',
   balancer:
     'This host is also a load balancer. After the new host has joined, copy {folder} to it, and run `sh install.sh` there as root.',
-  few: 'With fewer than three members, etcd has no quorum without this host. Restore a snapshot, as the documentation of {installer} describes.',
+  few: 'The API does not work without this host. Restore a snapshot, as the documentation of {installer} describes.',
+  recover: 'The API does not work without this host. The next section says how to recover.',
+  quorumTitle: 'If etcd has lost its quorum',
   networkTitle: 'Pod network',
   builtIn:
     '{installer} installs {plugin}, which needs {ports} between all nodes. For another plugin, set “Pod network” to `cilium` or `calico`, and export again before you install.',
-  own: 'The design has the pod network {value}, so these files turn off {plugin}. They do not install another one.',
-  cilium:
-    'Cilium needs `ipam.mode=kubernetes`, and {ports} and ICMP between all nodes. To replace kube-proxy, give it {values}, and give {installer} {setting}.',
-  calico:
-    'Calico needs `bgp: Disabled`, the IP pool {pods} with `encapsulation: VXLAN`, and {ports} between all nodes.',
-  manifest: 'Install this manifest with `kubectl apply -f`. It must use the pod network {pods}.',
+  own: 'The design has the pod network {value}, so these files turn off {plugin}.',
+  cilium: 'Cilium needs {ports} and ICMP between all nodes.',
+  calico: 'Calico needs {ports} between all nodes.',
 });
 
 export interface DistributionReadme extends Pick<DistributionGuide, 'steps' | 'facts'> {
@@ -79,8 +72,8 @@ export function distributionReadme(
     before: [heading(2, texts.limitsTitle), message(texts.never, { installer }), noteList(limits)],
     after: [
       heading(2, message(texts.lostTitle, { host: founder.name })),
-      nodes.etcd.members.length < 3
-        ? message(texts.few, { installer })
+      nodes.etcd.members.length < 3 || nodes.masters.every((at) => at === founder)
+        ? message(guide.quorumSteps ? texts.recover : texts.few, { installer })
         : [
             texts.same,
             message(texts.address, { address: inlineCode(founder.address) }),
@@ -89,7 +82,8 @@ export function distributionReadme(
             founder.loadBalancer !== undefined &&
               message(texts.balancer, { folder: inlineCode(founder.folder) }),
           ],
-      podNetworkSection(nodes, guide),
+      guide.quorumSteps && [heading(2, texts.quorumTitle), numberedReadmeSteps(guide.quorumSteps)],
+      podNetworkSection(nodes),
     ],
   };
 }
@@ -136,42 +130,17 @@ const portsOf = ({ ports, usesIpInIp }: NetworkPlugin) =>
     ...(usesIpInIp ? ['IP-in-IP'] : []),
   ]);
 
-function podNetworkSection(
-  { cluster }: ClusterNodes,
-  { pluginNotes, localApi, withoutKubeProxy }: DistributionGuide,
-): BlockPart {
+function podNetworkSection({ cluster }: ClusterNodes): BlockPart {
   const { name: installer, plugin: builtIn } = installerOf(cluster);
   const { kind } = networkPluginOf(cluster);
   const plugin = usualPluginName(cluster);
   const title = heading(2, texts.networkTitle);
   if (kind === 'built-in' && builtIn !== undefined)
     return [title, message(texts.builtIn, { installer, plugin, ports: portsOf(builtIn) })];
-  const pods = codes(orderedNetworks(cluster, 'podSubnets'));
-  const values = codes([
-    'kubeProxyReplacement=true',
-    `k8sServiceHost=${localApi.host}`,
-    `k8sServicePort=${localApi.port}`,
-  ]);
-  const setting = inlineCode(withoutKubeProxy);
-  const needs = {
-    cilium: message(texts.cilium, {
-      installer,
-      values,
-      setting,
-      ports: portsOf(networkPlugins.cilium),
-    }),
-    calico: message(texts.calico, { pods, ports: portsOf(networkPlugins.calico) }),
-  };
-  const shown = kind === 'cilium' || kind === 'calico' ? [kind] : (['cilium', 'calico'] as const);
   return [
     title,
     message(texts.own, { plugin, value: inlineCode(cluster.podNetwork ?? '') }),
-    kind === 'manifest'
-      ? message(texts.manifest, { pods })
-      : listBlock(
-          shown
-            .flatMap((each) => [needs[each], pluginNotes?.[each]])
-            .filter((each) => each !== undefined),
-        ),
+    (kind === 'cilium' || kind === 'calico') &&
+      message(texts[kind], { ports: portsOf(networkPlugins[kind]) }),
   ];
 }

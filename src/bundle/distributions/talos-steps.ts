@@ -1,10 +1,10 @@
-import { installers } from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import {
   distributionTag,
   talosConfigForm,
   talosMinorFor,
 } from '../../design/model/releases/installers.ts';
+import { usesProxy } from '../../design/site/proxy.ts';
 import { command, sh } from '../../format/shell.ts';
 import { hostnameSlug } from '../../format/slug.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
@@ -17,6 +17,11 @@ const texts = localizedTexts({
     'Allow HTTPS from all nodes to `discovery.talos.dev`, where KubePrism finds the masters. Without it, workers reach the API only at {url}.',
   boot: 'Reserve the address of each node in your DHCP server, and boot the nodes from the image of Talos {version}. Run all commands in this folder, with talosctl of the same version. First list the disks and interfaces of each node, and compare the interface with its `talos.yaml`.',
   disk: 'Fill in the installation disk, such as `/dev/sda`. **Talos overwrites this disk.** If a node has another one, set `machine.install.disk` in its `talos.yaml`.',
+  image:
+    'If you booted an image with extensions, fill in its installer image from the Image Factory. Otherwise the nodes install plain Talos in the version of talosctl.',
+  time: 'Fill in a time server, unless DHCP names one or the nodes reach `time.cloudflare.com`. Talos does not start etcd before the clock is synchronised.',
+  timeWithProxy:
+    'Fill in a time server of your network, because NTP does not pass the HTTP proxy. Talos does not start etcd before the clock is synchronised.',
   generate:
     'Make the secrets and the configuration of each node. Keep `private/secrets.yaml` with your backups.',
   apply: 'Send each node its configuration. It then installs Talos and restarts.',
@@ -27,8 +32,6 @@ const texts = localizedTexts({
   snapshots: 'Talos saves no snapshots of etcd. Run {command} regularly.',
   addresses:
     'A design has no gateway, so the nodes use DHCP for IPv4. For a static address, or for IPv6 without autoconfiguration, add a `LinkConfig` to `talos.yaml`.',
-  cilium:
-    'On Talos, Cilium needs further values. See “Deploy Cilium CNI” in the documentation of Talos.',
 });
 
 const configOf = ({ name }: AddressedHost): string => sh(`private/node-${name}.yaml`);
@@ -50,11 +53,15 @@ export function talosGuide(nodes: ClusterNodes): DistributionGuide {
         `talosctl get links --insecure ${first}`,
       ],
       [texts.disk, 'DISK='],
+      [texts.image, 'IMAGE='],
+      [usesProxy(cluster) ? texts.timeWithProxy : texts.time, 'TIME_SERVER='],
       [
         texts.generate,
         makeSecretsFolder,
         `[ -s private/secrets.yaml ] || talosctl gen secrets ${form} -o private/secrets.yaml`,
+        `echo "{apiVersion: v1alpha1, kind: TimeSyncConfig, ntp: {servers: ['$TIME_SERVER']}}" >private/time.yaml`,
         [
+          ...(usesProxy(cluster) ? [': "${TIME_SERVER:?}" &&'] : []),
           command(
             'talosctl',
             'gen',
@@ -65,6 +72,7 @@ export function talosGuide(nodes: ClusterNodes): DistributionGuide {
           `${form} --kubernetes-version ${sh(distributionTag('talos', cluster.kubernetesVersion))}`,
           '--with-secrets private/secrets.yaml --install-disk "${DISK:?}"',
           `--config-patch @${talosPatches.all} --config-patch-control-plane @${talosPatches.masters}`,
+          '${IMAGE:+"--install-image=$IMAGE"} ${TIME_SERVER:+--config-patch=@private/time.yaml}',
           '--force -o private',
         ].join(' \\\n  '),
         ...all.map(
@@ -100,8 +108,5 @@ export function talosGuide(nodes: ClusterNodes): DistributionGuide {
       message(texts.snapshots, { command: inlineCode(`talosctl etcd snapshot FILE ${first}`) }),
       texts.addresses,
     ],
-    pluginNotes: { cilium: texts.cilium },
-    localApi: { host: 'localhost', port: installers.talos.proxy?.port ?? cluster.apiServerPort },
-    withoutKubeProxy: 'cluster.proxy.disabled: true',
   };
 }

@@ -100,6 +100,11 @@ function forMasters(nodes: ClusterNodes): YamlValue {
 
 const only = (address: string): string => `${address}/${ipFamily(address) === 'IPv6' ? 128 : 32}`;
 
+/** Deletes a label that talosctl gives each master, and that keeps Services of type LoadBalancer off it. */
+const servesLoadBalancers = {
+  'node.kubernetes.io/exclude-from-external-load-balancers': { $patch: 'delete' },
+};
+
 /** No document configures a link, because that would turn off DHCP on all others. */
 function forHost(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
   const vip = mastersVip(nodes);
@@ -110,7 +115,10 @@ function forHost(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
       machine: {
         type: talosType(at),
         kubelet: { nodeIP: { validSubnets: addresses.map(only) } },
-        nodeLabels: unlessBlank(nodes.labelsOf(at)),
+        nodeLabels: unlessBlank({
+          ...nodes.labelsOf(at),
+          ...(at.controlPlane && runsWorkloads(nodes, at) && servesLoadBalancers),
+        }),
       },
       cluster: at.controlPlane && {
         allowSchedulingOnControlPlanes: runsWorkloads(nodes, at) || undefined,

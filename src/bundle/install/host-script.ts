@@ -5,7 +5,7 @@ export const hostPreamble: readonly string[] = [
   ...shellComments('Hardened hosts have 027 or 077. Then other users could not enter new folders.'),
   'umask 022',
   ...shellComments(
-    'kubeadm would pass a proxy on to the API server, and etcdctl and curl would send local requests to it.',
+    'The API server could inherit a proxy, and etcdctl and curl would send local requests to it.',
   ),
   'unset http_proxy https_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY ALL_PROXY NO_PROXY',
   ...shellComments('Root can lack these folders after su or sudo.'),

@@ -10,25 +10,20 @@ import {
 } from '../../design/model/installer.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { urlHost } from '../../design/site/site.ts';
-import {
-  numberedGroup,
-  shellBlock,
-  hiddenComment,
-  heading,
-  listBlock,
-  tableBlock,
-} from '../../report/blocks/block.ts';
+import { hiddenComment, heading, listBlock, tableBlock } from '../../report/blocks/block.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { connectionCsv, connectionTable, connectionLimits } from '../../report/connection-table.ts';
 import { generalNoteBlocks, ownedNoteBlocks } from '../../report/note-blocks.ts';
 import { waiversSection } from '../../report/review-problems.ts';
 import { zoneFile } from '../cloud/dns.ts';
-import type { ReadmeStep } from '../distributions/distribution.ts';
+import { numberedReadmeSteps, type ReadmeStep } from '../distributions/distribution.ts';
 import { distributionReadme } from '../distributions/readme-parts.ts';
 import type { Exporter, ExportContext, BundleFile, Remarks } from '../exporter.ts';
 import { pictureBlock } from '../readme-picture.ts';
 import { fileAt } from '../files.ts';
+import { ignoredSettingNotes } from '../ignored-settings.ts';
+import { installTogether, chainCommands } from '../shell/remote.ts';
 import { verdictBlocks } from '../installed-design.ts';
 import { rolesOn } from '../inventory.ts';
 import { networkTeamPage } from '../load-balancer/network-team.ts';
@@ -127,10 +122,12 @@ function readme(
   const { index, site, source, header, chosen, errors, language } = context;
   const { metadata, cluster } = index.topology;
   const { name: installer, etcd } = installerOf(cluster);
+  const { installer: id = 'kubeadm' } = cluster;
   const proxy = impliedProxyOf(index);
   const own = distributionReadme(context, limits);
   const steps: readonly ReadmeStep[] = [
     [texts.firewalls],
+    ...balancerSteps(context, written),
     ...frontSteps(context, written).map((text) => [text] as const),
     ...(own?.steps ?? nodeSteps(context, written).map((text) => [text] as const)),
   ];
@@ -138,17 +135,16 @@ function readme(
     [
       hiddenComment(header),
       heading(1, metadata.name || 'Kubernetes'),
-      describeScope(cluster.installer ?? 'kubeadm', written, context.isAlsoForKubeadm),
+      describeScope(id, written, context.isAlsoForKubeadm),
       verdictBlocks(context),
       generalNoteBlocks(source),
       pictureBlock(written),
       errors.length > 0 && [heading(2, texts.errorsTitle), listBlock(errors)],
       chosen.length > 0 && [heading(2, texts.draftTitle), texts.draft, listBlock(chosen)],
       own?.before,
+      hasHostFile(id) && ignoredSettingNotes(id, context),
       heading(2, texts.steps),
-      steps.map(([text, ...commands], at) =>
-        numberedGroup(at + 1, text, commands.length > 0 && shellBlock(commands)),
-      ),
+      numberedReadmeSteps(steps),
       own?.after,
       heading(2, texts.hostsTitle),
       tableBlock(
@@ -180,17 +176,21 @@ function readme(
   );
 }
 
-function frontSteps({ index, site }: ExportContext, written: readonly BundleFile[]): Message[] {
+function balancerSteps({ site }: ExportContext, written: readonly BundleFile[]): ReadmeStep[] {
+  const hosts = site.hosts.filter(({ folder }) => fileAt(`${folder}/install.sh`, written));
+  if (hosts.length === 0) return [];
+  const folders = hosts.map(({ folder }) => inlineCode(folder));
+  const commands = fileAt('on', written) === undefined ? [] : chainCommands(installTogether(hosts));
+  return [[message(texts.balancers, { folders }), ...commands]];
+}
+
+function frontSteps({ index }: ExportContext, written: readonly BundleFile[]): Message[] {
   const { cluster, endpoints } = index.topology;
   const has = (path: string): boolean => fileAt(path, written) !== undefined;
-  const folders = site.hosts.flatMap(({ folder }) =>
-    has(`${folder}/install.sh`) ? [inlineCode(folder)] : [],
-  );
   const target = inlineCode(`tcp/${cluster.apiServerPort}`);
   const ports = furtherPortNames(index).map((port) => inlineCode(port));
   const check = outsideAsksReadyz(cluster) ? texts.readyz : texts.tcp;
   return [
-    ...(folders.length > 0 ? [message(texts.balancers, { folders })] : []),
     ...(has(networkTeamPage) ? [message(texts.team)] : []),
     ...written.flatMap(({ path }) =>
       /^cloud\/[^/]+\/README\.md$/.test(path)

@@ -10,12 +10,12 @@ import { message, type Message } from '../../design/model/message.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
 import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import type { ExportContext, Exporter, Note, Remarks } from '../exporter.ts';
+import { ignoredSettingNotes } from '../ignored-settings.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { addressInFamily, type SiteHost } from '../../design/site/site.ts';
 import {
   nodeGroups,
   releaseComment,
-  settingLimits,
   withoutGroups,
   type NodeGroups,
   type ToolNode,
@@ -185,7 +185,7 @@ function remarks(context: ExportContext, groups: NodeGroups): Remarks {
     ...(groups.nodes.some(({ labels }) => Object.keys(labels).length > 0)
       ? [message(texts.zones)]
       : []),
-    ...settingLimits('kubeasz', context, []),
+    ...ignoredSettingNotes('kubeasz', context),
   ];
   return { notes, limits: limits.map((said) => ({ ...said, path: hostFiles.kubeasz })) };
 }

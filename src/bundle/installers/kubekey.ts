@@ -5,6 +5,8 @@ import { identifierSlug } from '../../format/slug.ts';
 import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { ipFamily, parseCidr } from '../../design/model/ip.ts';
 import { message, type Message } from '../../design/model/message.ts';
+import { kubekeyVipLease } from '../../design/model/timers.ts';
+import { ignoredSettingNotes } from '../ignored-settings.ts';
 import { etcdSettings } from '../etcd/settings.ts';
 import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
 import { apiServerSans } from '../../design/site/cert-sans.ts';
@@ -15,7 +17,6 @@ import { addressInFamily } from '../../design/site/site.ts';
 import {
   nodeGroups,
   releaseComment,
-  settingLimits,
   withoutGroups,
   type NodeGroups,
   type ToolNode,
@@ -27,6 +28,9 @@ const kubekeyDomain = 'lb.kubesphere.local';
 const texts = {
   timers: {
     en: 'kubekey: the heartbeat, election timeout and quota of a stacked etcd are not included. Its static pods use etcd’s defaults.',
+  },
+  lease: {
+    en: 'kubekey gives kube-vip fixed timers. If etcd accepts no write for {seconds} s, the holder drops the VIP.',
   },
   endpoint: {
     en: 'kubekey: no load balancer is in front of all masters, so its own HAProxy on each node is turned on.',
@@ -218,7 +222,10 @@ function limits(context: ExportContext, { placement, cluster }: NodeGroups): Mes
   const isBare = hasNothingInFront(context);
   const { endpoint, addresses } = context.site.endpoint;
   return [
-    ...settingLimits('kubekey', context, ['sshUser', 'sshPort']),
+    ...ignoredSettingNotes('kubekey', context),
+    ...(endpoint?.kind === 'kube-vip'
+      ? [message(texts.lease, { seconds: kubekeyVipLease.renewDeadline })]
+      : []),
     ...(endpoint?.kind === 'kube-vip' && ipFamily(addresses[0] ?? '') === 'IPv6'
       ? [message(texts.family)]
       : []),

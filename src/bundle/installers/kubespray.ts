@@ -3,12 +3,13 @@ import { hostFiles, installCommand } from './host-files.ts';
 import { sh } from '../../format/shell.ts';
 import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { canonicalIp, parseCidr, type Cidr, type IpFamily } from '../../design/model/ip.ts';
-import { kubeVipLease } from '../../design/model/timers.ts';
+import { kubeVipLeaseOf } from '../../design/model/timers.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { etcdSettings } from '../etcd/settings.ts';
 import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
 import { apiServerSans } from '../../design/site/cert-sans.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
+import { ignoredSettingNotes } from '../ignored-settings.ts';
 import { interfaceOf } from '../load-balancer/keepalived.ts';
 import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
@@ -18,16 +19,12 @@ import {
   nodeGroupRemarks,
   nodeGroups,
   releaseComment,
-  settingLimits,
   withoutGroups,
   type NodeGroups,
   type ToolNode,
 } from './node-groups.ts';
 
 const folder = 'tools/kubespray/inventory';
-
-/** Settings of the installation that the inventory has. */
-const covered = ['httpProxy', 'noProxy', 'sshUser', 'sshPort', 'sshJumpHost'];
 
 /**
  * An inventory of kubespray and its group variables. Names and meanings: kubespray's
@@ -67,7 +64,7 @@ export const kubesprayExporter: Exporter = {
       notes: remarks.notes,
       limits: [
         ...remarks.limits,
-        ...settingLimits('kubespray', context, covered).map((said) => ({
+        ...ignoredSettingNotes('kubespray', context).map((said) => ({
           ...said,
           path: hostFiles.kubespray,
         })),
@@ -268,12 +265,13 @@ function nodePrefix(pods: Cidr | undefined): number | undefined {
   return Math.min(Math.max(usual, pods.prefixLength), pods.prefixLength + 16);
 }
 
-function kubeVip({ site }: ExportContext): YamlEntry[] {
+function kubeVip({ index, site }: ExportContext): YamlEntry[] {
   const drawn = site.endpoint.endpoint;
   const address = drawn?.kind === 'kube-vip' ? canonicalIp(drawn.address) : undefined;
   if (address === undefined) return [];
   const devices = new Set(site.controlPlanes.map(interfaceOf));
   const [device] = devices;
+  const lease = kubeVipLeaseOf(index.topology);
   return [
     { key: 'kube_vip_enabled', value: true },
     { key: 'kube_vip_controlplane_enabled', value: true },
@@ -282,9 +280,9 @@ function kubeVip({ site }: ExportContext): YamlEntry[] {
     // Its default of 32 bits would cover a huge part of IPv6.
     { key: 'kube_vip_cidr', value: address.includes(':') ? 128 : undefined },
     { key: 'kube_vip_interface', value: devices.size === 1 ? device : undefined },
-    { key: 'kube_vip_leaseduration', value: kubeVipLease.duration },
-    { key: 'kube_vip_renewdeadline', value: kubeVipLease.renewDeadline },
-    { key: 'kube_vip_retryperiod', value: kubeVipLease.retryPeriod },
+    { key: 'kube_vip_leaseduration', value: lease.duration },
+    { key: 'kube_vip_renewdeadline', value: lease.renewDeadline },
+    { key: 'kube_vip_retryperiod', value: lease.retryPeriod },
     { key: 'kube_proxy_strict_arp', value: true, comment: 'Required by kube-vip.' },
   ];
 }

@@ -3,10 +3,8 @@ import { hostFiles } from './host-files.ts';
 import { identifierSlug, uniqueNames } from '../../format/slug.ts';
 import { domainOfKind } from '../../design/graph/topology-index.ts';
 import { message, renderMessage, type Message } from '../../design/model/message.ts';
-import { propertyLabels, settingsOf } from '../../design/model/properties.ts';
 import { installerGap, type ReleasedInstaller } from '../../design/model/releases/installers.ts';
 import type { Cluster, EtcdCluster } from '../../design/model/topology.ts';
-import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import type { ExportContext, ExportResult, Note, Remarks } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import type { SiteHost } from '../../design/site/site.ts';
@@ -135,12 +133,11 @@ const texts = {
     en: 'etcd cluster “{cluster}” is missing from kubespray, kubekey and kubeasz. They install only one etcd cluster, and the first master’s is used.',
   },
   options: {
-    en: 'Feature gates, control plane and etcd flags, and versions of single nodes are not included in kubespray, kubekey and kubeasz. Set them there with the tool’s own settings.',
+    en: 'Flags of etcd and versions of single nodes are not included in kubespray, kubekey and kubeasz. Set them there with the tool’s own settings.',
   },
   release: {
     en: '{tool} {release} can install Kubernetes {known}, but not {version}. Use another version of {tool}, or change the Kubernetes version.',
   },
-  settings: { en: '{tool}: these settings of the design are not included: {settings}.' },
   loadBalancers: {
     en: 'kubespray and kubekey do not install keepalived or the load balancers in front of the masters. Set them up from hosts/ first.',
   },
@@ -163,32 +160,12 @@ export function releaseComment(tool: ReleasedInstaller, { index }: ExportContext
   return said === undefined ? [] : [renderMessage(said, 'en')];
 }
 
-/** Says which settings of the installation the files for a tool lack. */
-export function settingLimits(
-  tool: ReleasedInstaller,
-  { index }: ExportContext,
-  covered: readonly string[],
-): Message[] {
-  const { cluster } = index.topology;
-  const included = namedPluginOf(cluster) === undefined ? covered : [...covered, 'podNetwork'];
-  const settings = settingsOf('cluster', 'installation', cluster).filter(
-    (name) => !included.includes(name),
-  );
-  return settings.length === 0
-    ? []
-    : [message(texts.settings, { tool, settings: propertyLabels('cluster', settings) })];
-}
-
 /** Notes on parts of the design that no installer supports. Returned only once for all tools. */
 export function nodeGroupRemarks(context: ExportContext, groups: NodeGroups): Remarks {
   const { index, site } = context;
   const { cluster } = index.topology;
   const options = [
-    cluster.apiServerOptions,
-    cluster.controllerManagerOptions,
-    cluster.schedulerOptions,
     groups.cluster?.options ?? [],
-    Object.keys(cluster.featureGates ?? {}),
     [...index.controlPlanes, ...index.workers].filter(({ version }) => version !== undefined),
   ];
   const unaddressed = site.hosts.filter(

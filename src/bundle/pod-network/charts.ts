@@ -1,7 +1,8 @@
+import { isDistribution } from '../../design/model/installer.ts';
 import { parseCidr, type IpFamily } from '../../design/model/ip.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
-import { YamlMapping, type YamlValue } from '../../format/yaml.ts';
+import { YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import type { ExportContext } from '../exporter.ts';
 import { kubectl } from '../shell/remote.ts';
 
@@ -48,16 +49,39 @@ const subnetsOf = ({ index }: ExportContext) =>
 const has = (context: ExportContext, wanted: IpFamily): boolean =>
   subnetsOf(context).some(({ family }) => family === wanted);
 
+/** Talos lets no pod load kernel modules, and mounts the cgroups itself. Source: its hack/test/e2e.sh. */
+const ciliumOnTalos: readonly YamlEntry[] = [
+  {
+    key: 'securityContext',
+    value: {
+      capabilities: {
+        ciliumAgent:
+          'CHOWN KILL NET_ADMIN NET_RAW IPC_LOCK SYS_ADMIN SYS_RESOURCE DAC_OVERRIDE FOWNER SETGID SETUID'.split(
+            ' ',
+          ),
+        cleanCiliumState: ['NET_ADMIN', 'SYS_ADMIN', 'SYS_RESOURCE'],
+      },
+    },
+    comment: 'Without SYS_MODULE, which Talos gives to no pod.',
+  },
+  { key: 'cgroup', value: { autoMount: { enabled: false }, hostRoot: '/sys/fs/cgroup' } },
+];
+
 function ciliumValues(context: ExportContext): YamlValue {
   const { host, port } = context.site.endpoint;
   const subnets = subnetsOf(context).map(({ text }) => text);
-  return new YamlMapping([
+  const { installer } = context.index.topology.cluster;
+  const endpoint = [
     {
       key: 'k8sServiceHost',
       value: host,
       comment: 'The API endpoint, so that Cilium does not depend on one master.',
     },
     { key: 'k8sServicePort', value: port },
+  ];
+  return new YamlMapping([
+    // The nodes of a distribution must work without the endpoint, so both plugins use the Service “kubernetes”.
+    ...(isDistribution(installer) ? [] : endpoint),
     {
       key: 'ipam',
       value: { mode: 'kubernetes' },
@@ -67,19 +91,28 @@ function ciliumValues(context: ExportContext): YamlValue {
     { key: 'ipv6', value: { enabled: has(context, 'IPv6') } },
     { key: 'routingMode', value: 'tunnel' },
     { key: 'tunnelProtocol', value: 'vxlan' },
+    ...(installer === 'talos' ? ciliumOnTalos : []),
   ]);
 }
 
 function calicoValues(context: ExportContext): YamlValue {
   const { endpoint, addresses, port } = context.site.endpoint;
+  const { installer } = context.index.topology.cluster;
   // Pods do not read /etc/hosts of their node, so the name may be unknown to them. Without a VIP,
   // Calico reaches all masters through the Service “kubernetes”.
-  const host = endpoint !== undefined && hasHolders(endpoint) ? addresses[0] : undefined;
+  const host =
+    endpoint !== undefined && hasHolders(endpoint) && !isDistribution(installer)
+      ? addresses[0]
+      : undefined;
   const ofNode = { kubernetes: 'NodeInternalIP' };
   return {
     ...(host !== undefined && { kubernetesServiceEndpoint: { host, port: String(port) } }),
     installation: {
+      // Sources: the guides to Calico of Talos and k3s. Talos has a read-only /usr.
+      ...(installer === 'talos' && { flexVolumePath: 'None' }),
       calicoNetwork: {
+        ...(installer === 'talos' && { linuxDataplane: 'Nftables' }),
+        ...(installer === 'k3s' && { containerIPForwarding: 'Enabled' }),
         bgp: 'Disabled',
         ipPools: subnetsOf(context).map(({ text }) => ({
           cidr: text,

@@ -31,7 +31,7 @@ IFS=,
 set -- $list
 unset IFS
 for host; do find_address "$host"; done
-# Step 0 of setup.sh leaves out the hosts that are in service.
+# A calling script sets ON_ONLY to leave out the hosts that are in service.
 if [ -n "${ON_ONLY:-}" ]; then
     for host; do
         shift
@@ -65,7 +65,7 @@ connect() {
     exec ssh -F ssh_config ${port:+-p "$port"} ${jump:+-J "$jump"} "$user@$address" \
         "${sudo}sh -c 'unset $proxies; umask 022; PATH=\$PATH:$programs; export host=$host; $quoted'"
 }
-# setup.sh shows these lines as its progress.
+# A calling script sets ON_REPORTS, and shows these lines as its progress.
 report() { [ -z "${ON_REPORTS:-}" ] || printf '%s\n' "$*" >&4; }
 # In its log, this line says whose output follows.
 heading() { [ -z "${ON_REPORTS:-}" ] || echo "$1:" >&5; }

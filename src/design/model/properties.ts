@@ -13,7 +13,7 @@ import {
 import { etcdCluster } from './properties/etcd.ts';
 import { forwards, storesIn } from './properties/links.ts';
 import { failureDomain, host } from './properties/places.ts';
-import type { PropertyGroup, Property, PropertyTable, Words } from './properties/property.ts';
+import type { Property, PropertyTable, Words } from './properties/property.ts';
 import {
   assumptions,
   checks,
@@ -95,11 +95,6 @@ export function propertyLabels(owner: string, names: readonly string[]): Message
 
 const yes = { en: 'yes' } satisfies Localized;
 const no = { en: 'no' } satisfies Localized;
-
-/** The properties of a group that an element or a part of the settings has. */
-export function settingsOf(owner: PropertyOwner, group: PropertyGroup, element: object): string[] {
-  return Object.keys(element).filter((name) => propertyOf(owner, name)?.group === group);
-}
 
 /** A value as readers see it, with its unit. Undefined if there is none. */
 export function valueText(

@@ -1,4 +1,4 @@
-import type { EtcdCluster } from './topology.ts';
+import type { EtcdCluster, Topology } from './topology.ts';
 
 /**
  * Timers that determine how fast the API recovers after a failure. The exporters write them into
@@ -40,7 +40,26 @@ export interface LeaseTimers {
   readonly retryPeriod: number;
 }
 
-export const kubeVipLease: LeaseTimers = { duration: 5, renewDeadline: 3, retryPeriod: 1 };
+/**
+ * Returns kube-vip's default timers (cmd/kube-vip.go), extended to the longest election of etcd. A
+ * renewal is a write, so a shorter `renewDeadline` would make a healthy holder drop the VIP.
+ */
+export function kubeVipLeaseOf(topology: Topology): LeaseTimers {
+  if (topology.cluster.installer === 'kubekey') return kubekeyVipLease;
+  const renewDeadline = Math.max(10, Math.ceil(2 * longestElectionTimeout(topology)));
+  return { duration: renewDeadline + 5, renewDeadline, retryPeriod: 2 };
+}
+
+/** No setting of KubeKey changes these. Source: its template kubevip.ARP. */
+export const kubekeyVipLease: LeaseTimers = { duration: 5, renewDeadline: 3, retryPeriod: 1 };
+
+/** The etcd session of the master that holds the VIP of Talos. Source: its network/operator/vip.go. */
+export const talosVipSession = 60;
+
+/** Returns the longest election timeout of a design's etcd clusters, in seconds. */
+export function longestElectionTimeout({ etcdClusters }: Topology): number {
+  return Math.max(0, ...etcdClusters.map((each) => etcdTimersOf(each).electionTimeout / 1000));
+}
 
 /** Defaults of kube-controller-manager and kube-scheduler. Flags in the design may change them. */
 export const controllerLease: LeaseTimers = { duration: 15, renewDeadline: 10, retryPeriod: 2 };

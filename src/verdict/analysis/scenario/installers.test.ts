@@ -50,8 +50,9 @@ it('knows that a load balancer of others keeps a master without etcd if /readyz 
 });
 
 it('gives built-in programs no times of others', () => {
-  expect(told(by('talos').kubeVip('10.0.0.100'), 'host-m1')).toMatch(
-    /Talos moves .* not known how long/,
+  expect(told(by('talos').kubeVip('10.0.0.100'), 'host-m1')).toContain('m1 > m2, 0–63 s');
+  expect(told(by('k0s').kubeVip('10.0.0.100'), 'host-m1')).toMatch(
+    /k0s moves .* not known how long/,
   );
   expect(told(by('k3s').nodeProxy(), 'host-m1')).toContain('not known how long requests');
 });

@@ -1,7 +1,6 @@
 import { proxyAsRun } from '../../../design/graph/node-proxy.ts';
 import {
   controlPlaneBackendsOf,
-  etcdAccessOf,
   quorumSize,
   storesInLinks,
   votersOf,
@@ -32,6 +31,7 @@ import {
   type Structure,
 } from './structure.ts';
 import { kubeVipMembers, spaceId, UnitTable } from './units.ts';
+import { installedEtcdAccess } from '../../../design/graph/embedded-etcd.ts';
 
 /** A topology prepared for evaluation. The lists map indices back to ids. */
 export interface FailureModel {
@@ -96,7 +96,7 @@ function buildPlan(index: TopologyIndex): FailureModel {
     const scheduler = process('kube-scheduler');
     if (outliving.has(id)) kubeVips.set(id, units.onHost(host, [partId(id, 'kube-vip')]));
     else if (runKubeVip.has(id)) kubeVips.set(id, process('kube-vip'));
-    const access = etcdAccessOf(index, component);
+    const access = installedEtcdAccess(index, component);
     const controllers = { controllerManager, scheduler };
     if (access === undefined) return { apiserver, cluster: -1, routes: [], ...controllers };
     const { cluster } = access;

@@ -2,7 +2,13 @@ import { partId } from '../../../../design/model/ids.ts';
 import { installerOf } from '../../../../design/model/installer.ts';
 import { isStopped } from '../../../conditions/stops.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
-import { kubeVipLease, vrrpCheckTimers, vrrpTimers } from '../../../../design/model/timers.ts';
+import {
+  kubeVipLeaseOf,
+  longestElectionTimeout,
+  talosVipSession,
+  vrrpCheckTimers,
+  vrrpTimers,
+} from '../../../../design/model/timers.ts';
 import { haproxyPace, hasProxy } from '../../../../design/model/load-balancer-settings.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
 import { preemptDelaySeconds, vrrpSettings } from '../../../../design/model/vrrp-settings.ts';
@@ -48,6 +54,8 @@ const texts = localizedTexts({
     'The lease can be acquired once the API accepts writes. Masters retry about every {retry} s',
   leaseLost:
     'Clients here reach no master that can renew the lease. The holder gives up the VIP after {deadline} s',
+  session:
+    'Unless the last holder releases the VIP, Talos waits until that holder’s etcd session of {seconds} s expires',
   noMaster: 'Clients here reach no working master at the VIP',
   ownVip: '{installer} moves {endpoint} to {to}. It is not known how long that takes',
   untilMoved: 'the time until {endpoint} moves',
@@ -70,7 +78,7 @@ export function addressMoves(before: Situation, now: Situation, side: SideState)
   });
 }
 
-/** Returns the moves of a VIP on the masters that the lease of kube-vip does not explain. */
+/** Returns the moves of a VIP on the masters whose timers Quorate does not know. */
 export function untimedMoves(before: Situation, now: Situation, side: SideState): Interruption[] {
   return now.holderChanges(before, side).flatMap((change): Interruption[] => {
     if (!isUntimed(now, change)) return [];
@@ -87,7 +95,7 @@ export function untimedMoves(before: Situation, now: Situation, side: SideState)
 
 function isUntimed(now: Situation, { endpoint, from, to, stays }: HolderChange): boolean {
   const moves = endpoint.kind === 'kube-vip' && !stays && to !== null && to !== from;
-  return moves && installerOf(now.index.topology.cluster).vip !== undefined;
+  return moves && installerOf(now.index.topology.cluster).vip === 'vrrp';
 }
 
 /** Returns the VIPs that stay where they are, but would have another holder after a fresh start. */
@@ -171,12 +179,20 @@ function vrrpMove(
 }
 
 function leaseMove(now: Situation, from: string | null, to: string | null): Timing {
-  const { duration, renewDeadline: deadline, retryPeriod: retry } = kubeVipLease;
+  const { topology } = now.index;
+  const { vip } = installerOf(topology.cluster);
+  const lease = kubeVipLeaseOf(topology);
+  const { duration, renewDeadline: deadline, retryPeriod: retry } = lease;
   if (to === null) {
-    const hasLease = installerOf(now.index.topology.cluster).vip === undefined;
+    const hasLease = vip === undefined;
     return { takes: null, why: message(hasLease ? texts.leaseLost : texts.noMaster, { deadline }) };
   }
-  const takeover = leaseTakeover(kubeVipLease);
+  if (vip === 'etcd') {
+    // An election takes up to two timeouts. The new leader restarts each session, and adds a third.
+    const max = talosVipSession + 3 * longestElectionTimeout(topology);
+    return { takes: { min: 0, max }, why: message(texts.session, { seconds: talosVipSession }) };
+  }
+  const takeover = leaseTakeover(lease);
   if (from === null) {
     return {
       takes: { min: 0, max: takeover.max - duration },

@@ -1,8 +1,4 @@
-import {
-  controlPlaneBackendsOf,
-  etcdAccessOf,
-  votersOf,
-} from '../../../../design/graph/topology-index.ts';
+import { controlPlaneBackendsOf, votersOf } from '../../../../design/graph/topology-index.ts';
 import { controllerLeaseOf } from '../../../../design/model/control-plane-timers.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
 import { haproxyPace, type HaproxyPace } from '../../../../design/model/load-balancer-settings.ts';
@@ -25,6 +21,7 @@ import { proxyWaits } from './node-proxies.ts';
 import type { Situation } from './situation.ts';
 import { zoneAddresses } from './zone-addresses.ts';
 import { dnsWaits } from './dns-names.ts';
+import { installedEtcdAccess } from '../../../../design/graph/embedded-etcd.ts';
 
 const texts = localizedTexts({
   election:
@@ -95,7 +92,7 @@ function killedHolders(before: Situation, now: Situation, side: SideState): Inte
 function silentMembers(before: Situation, now: Situation): Interruption[] {
   const groups = new Map<string, { members: readonly string[]; masters: string[] }>();
   for (const master of now.index.controlPlanes) {
-    const access = etcdAccessOf(now.index, master);
+    const access = installedEtcdAccess(now.index, master);
     if (access?.placement !== 'external' || !now.isUsable(master.id)) continue;
     const answers = (situation: Situation, { id, host }: { id: string; host: string }): boolean =>
       situation.hostUp(host) && situation.canReach(master.id, id);
@@ -271,7 +268,7 @@ function works(situation: Situation, master: string, process: string): boolean {
   const component = situation.index.components.get(master);
   const cluster =
     component?.kind === 'control-plane'
-      ? etcdAccessOf(situation.index, component)?.cluster.id
+      ? installedEtcdAccess(situation.index, component)?.cluster.id
       : undefined;
   const isFull = situation.sides.some(({ outOfSpace }) => outOfSpace.includes(cluster ?? ''));
   return situation.isUsable(master) && situation.runs(master, process) && !isFull;

@@ -1,0 +1,71 @@
+import { distributionTag } from '../../design/model/releases/installers.ts';
+import { usesProxy } from '../../design/site/proxy.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { sh } from '../../format/shell.ts';
+import { feedHosts, runOnHosts, sendFolders } from '../shell/remote.ts';
+import type { ClusterNodes } from './nodes.ts';
+import {
+  rancherFolder,
+  rancherFurtherFiles,
+  rancherUnit,
+  type RancherId,
+  type RancherMode,
+} from './rancher.ts';
+
+export const rancherTokens = { server: ['token', 'agent-token'], agent: ['agent-token'] } as const;
+
+/** Returns a command for a node that installs a file from the copy of its folder. */
+export function installFromCopy(path: string, source = path): string {
+  return `install -D -m 600 $host${source} ${path}`;
+}
+
+/** Returns the commands that give nodes their files and tokens. No token is part of a command line. */
+export function copyNodeFiles(
+  id: RancherId,
+  nodes: ClusterNodes,
+  mode: RancherMode,
+  hosts: readonly SiteHost[],
+): string[] {
+  if (hosts.length === 0) return [];
+  const folder = rancherFolder(id);
+  const paths = [
+    ...rancherFurtherFiles(id, nodes, mode).map(({ path }) => path),
+    `${folder}/config.yaml`,
+  ];
+  return [
+    sendFolders(hosts),
+    ...paths.map((path) => runOnHosts(hosts, installFromCopy(path))),
+    ...rancherTokens[mode].map(
+      (name) => `${feedHosts(hosts, `umask 077; cat >${folder}/${name}`)} <private/${name}`,
+    ),
+  ];
+}
+
+/**
+ * Returns a command for a node that installs and starts the service. It first tests for the last file
+ * of `copyNodeFiles`, because a server without its config makes a cluster of its own.
+ * @param joinUrl the command waits until a server responds there
+ */
+export function startRancherNode(
+  id: RancherId,
+  { cluster }: ClusterNodes,
+  mode: RancherMode,
+  joinUrl?: string,
+): string {
+  const unit = rancherUnit(id, mode);
+  const version = sh(distributionTag(id, cluster.kubernetesVersion));
+  const script = `$host/get-${id}.sh`;
+  return [
+    `ls ${rancherFolder(id)}/agent-token >/dev/null`,
+    // The request sends no secret, and the host does not have the authority of the cluster yet.
+    joinUrl !== undefined &&
+      `timeout 600 sh -c "until curl -gksSf -m 5 -o /dev/null ${sh(`${joinUrl}/cacerts`)}; do sleep 5; done"`,
+    usesProxy(cluster) && `. /etc/default/${unit} && export HTTP_PROXY HTTPS_PROXY NO_PROXY`,
+    `curl -sSfL https://get.${id}.io >${script}`,
+    id === 'k3s'
+      ? `INSTALL_K3S_VERSION=${version} sh ${script} ${mode}`
+      : `INSTALL_RKE2_VERSION=${version} INSTALL_RKE2_TYPE=${mode} sh ${script} && systemctl enable --now ${unit}`,
+  ]
+    .filter((each) => each !== false)
+    .join(' && ');
+}

@@ -1,0 +1,116 @@
+import { holdersOf, virtualIps } from '../design/graph/virtual-ips.ts';
+import { exampleInterface } from '../design/model/examples.ts';
+import {
+  installers,
+  isDistribution,
+  usualPluginName,
+  type InstallerId,
+} from '../design/model/installer.ts';
+import { localizedTexts, message, verbatim, type Message } from '../design/model/message.ts';
+import { propertyLabels } from '../design/model/properties.ts';
+import type { Cluster } from '../design/model/topology.ts';
+import { settingIgnoredBy } from '../design/site/ignored-settings.ts';
+import { namedPluginOf } from '../design/site/network-plugin.ts';
+import { usesProxy } from '../design/site/proxy.ts';
+import type { SiteHost } from '../design/site/site.ts';
+import { k0sBastion } from './distributions/k0s.ts';
+import { bringsPodNetwork } from './distributions/nodes.ts';
+import type { ExportContext } from './exporter.ts';
+import { clusterEtcd } from './kubernetes/etcd-access.ts';
+
+const texts = localizedTexts({
+  ignored: 'The files for {installer} ignore these settings of the design: {settings}.',
+  ofHosts: 'The files for {installer} ignore the setting “{setting}” of {hosts}.',
+  ofMany:
+    'The files for {installer} ignore the setting “{setting}” of {count} hosts, such as {hosts}.',
+  alwaysOn: '{installer} always turns on these settings, whatever the design says: {settings}.',
+});
+
+const alwaysOn: Readonly<Partial<Record<InstallerId, readonly string[]>>> = {
+  rke2: ['encryptSecrets'],
+  talos: ['auditLog', 'encryptSecrets'],
+};
+
+const mostNames = 8;
+
+/** Returns sentences on the settings of the cluster and its hosts that change no file for an installer. */
+export function ignoredSettingNotes(id: InstallerId, context: ExportContext): Message[] {
+  const { name: installer } = installers[id];
+  const settings = [
+    ...ignoredClusterKeys(id, context).map((key) => propertyLabels('cluster', [key])),
+    ...ignoredEtcdKeys(id, context).map((key) => propertyLabels('etcd-cluster', [key])),
+  ];
+  const noteOnHosts = (key: string, all: readonly SiteHost[]): Message | false =>
+    all.length > 0 &&
+    message(all.length > mostNames ? texts.ofMany : texts.ofHosts, {
+      installer,
+      setting: propertyLabels('host', [key]),
+      count: all.length,
+      hosts: all.slice(0, mostNames).map(({ name }) => name),
+    });
+  const withoutKubeadm = context.site.hosts.filter(
+    (at) => id !== 'kubeadm' || (at.controlPlane ?? at.worker) === undefined,
+  );
+  const fixed = alwaysOn[id];
+  return [
+    settings.length > 0 && message(texts.ignored, { installer, settings: verbatim(settings) }),
+    noteOnHosts('interface', hostsWithIgnoredInterface(id, context)),
+    noteOnHosts(
+      'kubeadm',
+      withoutKubeadm.filter(({ host }) => isSet(host.kubeadm)),
+    ),
+    fixed !== undefined &&
+      message(texts.alwaysOn, { installer, settings: propertyLabels('cluster', fixed) }),
+  ].filter((each) => each !== false);
+}
+
+function isSet(value: unknown): boolean {
+  return typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value);
+}
+
+function ignoredClusterKeys(id: InstallerId, { index, site }: ExportContext): string[] {
+  const { cluster } = index.topology;
+  const inThisDesign: Readonly<Record<string, boolean>> = {
+    podNetwork: ignoresPodNetwork(id, cluster),
+    etcdSource: site.externalClusters.length === 0,
+    noProxy: !usesProxy(cluster),
+    sshJumpHost: id === 'k0s' && k0sBastion(cluster) === undefined,
+    apiServerPort: (installers[id].fixedApiPort ?? cluster.apiServerPort) !== cluster.apiServerPort,
+  };
+  return Object.entries(settingIgnoredBy)
+    .flatMap(([key, ids]) => (ids.includes(id) || inThisDesign[key] === true ? key : []))
+    .filter((key) => isSet(cluster[key]) && cluster[key] !== 'kubernetes');
+}
+
+function ignoresPodNetwork(id: InstallerId, cluster: Cluster): boolean {
+  const named = namedPluginOf(cluster);
+  if (isDistribution(id)) return named === 'flannel' && usualPluginName(cluster) !== 'Flannel';
+  return id !== 'kubeadm' && named === undefined;
+}
+
+function ignoredEtcdKeys(id: InstallerId, context: ExportContext): string[] {
+  const { cluster: etcd } = clusterEtcd(context);
+  if (!isDistribution(id) || etcd === undefined) return [];
+  const keys = ['certificateDays', ...(etcd.placement === 'external' ? ['version'] : [])];
+  return keys.filter((key) => isSet(etcd[key]));
+}
+
+/** Only a VIP and the Flannel of k3s use the interface of a host. */
+function hostsWithIgnoredInterface(id: InstallerId, { index, site }: ExportContext): SiteHost[] {
+  const vipHolders = new Set(
+    virtualIps(index).flatMap((vip) => {
+      const holders = holdersOf(index, vip);
+      if (vip.kind === 'vip' || id === 'kubeadm' || id === 'talos') return holders;
+      // The other installers take one interface for all masters, or none.
+      const isCommon = new Set(holders.map((host) => host.interface)).size === 1;
+      return isCommon && id !== 'kubekey' && id !== 'kubeasz' ? holders : [];
+    }),
+  );
+  const hasFlannel = id === 'k3s' && !bringsPodNetwork(index.topology.cluster);
+  return site.hosts.filter(
+    ({ host, controlPlane, worker, etcd }) =>
+      host.interface !== exampleInterface &&
+      !vipHolders.has(host) &&
+      !(hasFlannel && (controlPlane ?? worker ?? etcd) !== undefined),
+  );
+}
