@@ -48,7 +48,7 @@ it.each(samplesOf('k3s', 'rke2'))('$installer has every key: $setting', ({ insta
     bundle.files
       .filter(
         (file) =>
-          file.path.startsWith(`${folder}/`) && /(?:config|first-start)\.yaml$/.test(file.path),
+          file.path.startsWith(`${folder}/`) && /\/(?:config|first-start)\.yaml$/.test(file.path),
       )
       .map(({ content }) =>
         strangeKeys(`${installer}-${(controlPlane ?? etcd) ? 'server' : 'agent'}`, parse(content)),
@@ -77,6 +77,25 @@ it.each([
 ])('the list %s refuses %s', (list, text) => {
   expect(strangeKeys(list, parse(text))).toHaveLength(1);
 });
+
+it.each(['talos', 'k0s'] as const)(
+  'the README of %s gives Helm the kubeconfig and the values',
+  async (installer) => {
+    const design = distributionDesign({ installer });
+    const { folder, commands } = unpack({
+      ...design,
+      cluster: { ...design.cluster, podNetwork: 'calico' },
+    });
+    const standIn = '#!/bin/sh\necho "$1 $KUBECONFIG"; case $* in *"-f -") cat ;; esac\n';
+    for (const name of ['helm', 'kubectl'])
+      writeFileSync(path.join(folder, name), standIn, { mode: 0o755 });
+    const { stdout } = await runProgram('sh', ['-c', commands('helm') + commands('kubectl wait')], {
+      cwd: folder,
+      env: { PATH: `${folder}:/usr/bin:/bin`, ATTEMPTS: '1' },
+    });
+    expect(stdout).toMatch(/apply private.*template.*upgrade private.*ipPools.*wait private/s);
+  },
+);
 
 /** Runs the step of the README that makes and validates the configurations. It contacts no node. */
 function generate(

@@ -30,7 +30,7 @@ const patterns: readonly (readonly [FileKind, RegExp])[] = [
   ],
   ['kube-vip', /\/kube-vip\.yaml$/],
   ['kubeadm', /\/etc\/kubernetes\/kubeadm\//],
-  ['node', /\/etc\/rancher\/|\/(?:first-start|talos)\.yaml$/],
+  ['node', /\/etc\/rancher\/|\/(?:first-start|rke2-coredns-config|talos)\.yaml$/],
   ['keepalived', /\/keepalived(?:\/|\.service\.d\/)/],
   ['haproxy', /\/haproxy(?:\/|\.service\.d\/)/],
   ['nginx', /\/nginx(?:\/|\.service\.d\/)/],

@@ -5,7 +5,7 @@ import { renderMessage } from '../design/model/message.ts';
 import { propertyLabels, type properties } from '../design/model/properties.ts';
 import { installerIds } from '../design/model/schema/cluster.ts';
 import type { Cluster, Host, Topology } from '../design/model/topology.ts';
-import { arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
+import { arbitraryDesign, arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
 import { countCases } from '../testing/count-cases.ts';
 import {
   arbitraryDistributionShape,
@@ -128,6 +128,10 @@ describe.each(withFiles)('the export for %s', (installer) => {
   });
 });
 
+const absentFilesOf = (design: Topology) =>
+  buildBundle(design, { language: 'en', complete: completeDesign(design), hasExtras: false })
+    .absent;
+
 it('reports a problem beforehand if the export cannot write a file', () => {
   const reached = countCases(10);
   const inIpv6 = (design: Topology): Topology => ({
@@ -137,20 +141,28 @@ it('reports a problem beforehand if the export cannot write a file', () => {
   });
   const shaped = arbitraryDistributionShape('k3s').map(distributionDesign);
   fc.assert(
-    fc.property(fc.oneof(arbitrarySoundDesign, shaped, shaped.map(inIpv6)), (given) => {
-      const unannounced = withFiles.flatMap((installer) => {
-        const design = chooseInstaller(installer, given);
-        const complete = completeDesign(design);
-        const { absent } = buildBundle(design, { language: 'en', complete, hasExtras: false });
-        if (absent.length === 0) return [];
-        reached(design);
-        const isAnnounced = runDiagnostics(indexTopology(design)).some(({ rule }) =>
-          ['control-plane/not-exported', 'etcd/installer-placement'].includes(rule),
-        );
-        return isAnnounced ? [] : absent.map(({ path }) => `${installer}: ${path}`);
-      });
-      expect(unannounced).toEqual([]);
-    }),
+    fc.property(
+      fc.oneof(arbitraryDesign, arbitrarySoundDesign, shaped, shaped.map(inIpv6)),
+      (given) => {
+        // A design that also lacks files for kubeadm is broken, and any error says so.
+        const hasKubeadmFiles = absentFilesOf(chooseInstaller('kubeadm', given)).length === 0;
+        const unannounced = withFiles.flatMap((installer) => {
+          const design = chooseInstaller(installer, given);
+          const absent = absentFilesOf(design);
+          if (absent.length === 0) return [];
+          reached(design);
+          const isAnnounced = runDiagnostics(indexTopology(design)).some(
+            ({ rule, severity }) =>
+              rule === 'control-plane/not-exported' ||
+              (severity === 'error' && (rule === 'etcd/installer-placement' || !hasKubeadmFiles)),
+          );
+          return isAnnounced
+            ? []
+            : absent.map(({ path, reasons }) => `${installer}: ${path}: ${reasons[0]?.text.en}`);
+        });
+        expect(unannounced).toEqual([]);
+      },
+    ),
     { numRuns: 40, endOnFailure: true },
   );
 });

@@ -13,7 +13,9 @@ const kubectl = `kubectl() { case $* in
   *'get deployments'*) echo deployment/coredns ;;
   *endpointslices*) echo "$SERVING" ;;
   *tolerations*) echo node-role.kubernetes.io/control-plane ;;
-  *' get '*) echo 1 ;;
+  *'get pods'*) printf 'pod/a\\npod/b\\n' ;;
+  *readyReplicas*) echo "$SERVING" | awk '{ print NF }' ;;
+  *' get '*) echo "$REPLICAS" ;;
   *) echo "$*" ;;
 esac; }; sleep() { :; }`;
 
@@ -27,11 +29,23 @@ const named = inZones('fra', 'muc', 'ber');
 const unnamed = inZones('zone-a', 'zone-b', 'zone-c');
 const inCloud: Topology = { ...named, cluster: { ...named.cluster, environment: 'aws' } };
 
-function runScript(design: Topology, path: string, words: string[], nodes: string, serving = '') {
+function runScript(
+  design: Topology,
+  path: string,
+  words: string[],
+  nodes: string,
+  serving = '',
+  replicas = 1,
+) {
   const file = closingFiles(indexTopology(design), '').find((each) => each.path === path);
   return spawnSync('sh', ['-s', '--', ...words], {
     input: `${kubectl}\n${file?.content}`,
-    env: { PATH: process.env['PATH'], NODES: nodes.replaceAll(' ', '\n'), SERVING: serving },
+    env: {
+      PATH: process.env['PATH'],
+      NODES: nodes.replaceAll(' ', '\n'),
+      SERVING: serving,
+      REPLICAS: String(replicas),
+    },
     encoding: 'utf8',
   });
 }
@@ -117,6 +131,17 @@ describe('spread-dns.sh', () => {
     expect(runScript(named, dnsScript, ['--check'], nodes, serving).status).toBe(status);
     const ran = runScript(named, dnsScript, [], nodes, serving);
     expect([ran.status, ran.stdout.includes('rollout restart')]).toEqual([status, status === 1]);
+  });
+
+  it.each([
+    ['leaves one node alone', 'a,,,', 'a', 1, undefined],
+    ['adds a second pod', 'a,,, b,,,', 'a', 1, 'scale'],
+    ['replaces one of two pods in a zone', 'a,x,, b,x,, c,y,,', 'a b', 2, 'delete'],
+    ['keeps the only ready pod', 'a,,, b,,,', 'a', 2, undefined],
+  ])('with --keep-rules, %s', (_, nodes, serving, replicas, change) => {
+    const { stdout } = runScript(named, dnsScript, ['--keep-rules'], nodes, serving, replicas);
+    expect(/scale|delete/.exec(stdout)?.[0]).toBe(change);
+    expect(stdout).not.toMatch(/patch|restart|pod\/b/);
   });
 
   it('asks for two pods, and requires only a label that every node has', () => {

@@ -1,6 +1,6 @@
 import { localizedTexts } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
-import { adminKubeconfig, kubectl, onHost, retryCommand } from '../shell/remote.ts';
+import { adminKubeconfig, onHost, retryCommand } from '../shell/remote.ts';
 import {
   commandsWithOutput,
   ifItFails,
@@ -39,12 +39,19 @@ export interface ClosingScope {
   /** Installs the pod network, unless the installer or an earlier step has done that. */
   readonly podNetwork?: Items;
   readonly labelOptions?: readonly string[];
+  readonly dnsOptions?: readonly string[];
 }
 
 /** The end of every installation, and of every procedure that adds or moves nodes. */
 export function closingSteps(
   access: ClusterAccess,
-  { nodes, awaited = nodes, podNetwork = [], labelOptions = [] }: ClosingScope = {},
+  {
+    nodes,
+    awaited = nodes,
+    podNetwork = [],
+    labelOptions = [],
+    dnsOptions = [],
+  }: ClosingScope = {},
 ): Record<'run' | 'check', Items> {
   const names = nodes?.map(({ name }) => name) ?? [];
   const selection = awaited?.map(({ name }) => `node/${name}`).join(' ') ?? 'nodes --all';
@@ -60,27 +67,39 @@ export function closingSteps(
       stepText(texts.labels),
       stepCommands(labelNodes()),
       stepText(texts.dns),
-      spreadDns(access),
+      spreadDns(access, dnsOptions),
     ],
     check: [
       stepText(texts.isSpread),
       ifItFails(texts.notSpread),
-      commandsWithOutput(labelNodes('--check'), access.runScript(dnsScript, ['--check'])),
+      commandsWithOutput(
+        labelNodes('--check'),
+        access.runScript(dnsScript, ['--check', ...dnsOptions]),
+      ),
     ],
   };
 }
 
-export function spreadDns(access: ClusterAccess): StepCommands {
-  return stepCommands(access.runScript(dnsScript, []));
+export function spreadDns(access: ClusterAccess, options: readonly string[] = []): StepCommands {
+  return stepCommands(access.runScript(dnsScript, options));
 }
 
 /** Reaches a cluster of kubeadm through a master that runs. */
 export function kubeadmAccess(through: SiteHost): ClusterAccess {
+  return clusterAccess(adminKubeconfig, through);
+}
+
+/**
+ * Reaches a cluster through a master, or without `through` from the operator's computer.
+ * @param variables the assignments that kubectl needs there, such as `KUBECONFIG=…`
+ */
+export function clusterAccess(variables: string, through?: SiteHost): ClusterAccess {
+  const run = (line: string): string => (through === undefined ? line : onHost(through, line));
   return {
-    kubectl: (words) => onHost(through, `${kubectl} ${words}`),
+    kubectl: (words) => run(`${variables} kubectl ${words}`),
     runScript: (path, words) => {
       const options = words.length === 0 ? [] : ['--', ...words];
-      return `${onHost(through, [adminKubeconfig, 'sh -s', ...options].join(' '))} <${path}`;
+      return `${run([variables, 'sh -s', ...options].join(' '))} <${path}`;
     },
   };
 }

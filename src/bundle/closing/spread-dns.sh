@@ -1,6 +1,7 @@
 #!/bin/sh
 # Declares that CoreDNS runs on different hosts and in different zones, and waits until it does.
 # With --check, it changes nothing, and fails unless that is so.
+# With --keep-rules, it relies on the installer's own rules, and only adds or moves a pod.
 set -eu
 kube() { ${KUBECTL:-kubectl} --request-timeout=30s -n kube-system "$@" </dev/null; }
 
@@ -43,6 +44,22 @@ is_spread() {
 }
 # Waits up to three minutes. The endpoints follow the pods a moment later.
 wait_for_rollout() { kube rollout status --request-timeout=0 --timeout=3m "$deployment" && sleep 3; }
+# Adds a second pod, and replaces one pod at a time while the others answer. A restart would not help,
+# because without matchLabelKeys, the new pods avoid the old ones instead of each other.
+spread_by_own_rules() {
+    wait_for_rollout
+    for _ in 1 2 3 4; do
+        ! is_spread || return 0
+        replicas=$(read_field .spec.replicas)
+        if [ "$replicas" -lt 2 ]; then
+            kube scale --replicas 2 "$deployment"
+        elif [ "$(read_field .status.readyReplicas)" = "$replicas" ]; then
+            kube delete --request-timeout=0 --timeout=2m "$(kube get pods -l k8s-app=kube-dns -o name | head -n 1)"
+        fi
+        wait_for_rollout
+    done
+    is_spread
+}
 
 deployment=$(kube get deployments -l k8s-app=kube-dns -o name)
 [ -n "$deployment" ] || { echo "kube-system has no Deployment with the label k8s-app=kube-dns." >&2; exit 1; }
@@ -54,7 +71,9 @@ case $* in
         is_spread
         exit
         ;;
-    *) echo "usage: spread-dns.sh [--check]" >&2; exit 2 ;;
+    '--check --keep-rules') is_spread; exit ;;
+    --keep-rules) spread_by_own_rules; exit ;;
+    *) echo "usage: spread-dns.sh [--check] [--keep-rules]" >&2; exit 2 ;;
 esac
 replicas=$(read_field .spec.replicas)
 [ "$replicas" -ge 2 ] || kube scale --replicas 2 "$deployment"

@@ -1,10 +1,8 @@
 import { numberedGroup, shellBlock, type BlockPart } from '../../report/blocks/block.ts';
 import type { Inline } from '../../report/blocks/inline.ts';
-import { localizedTexts } from '../../design/model/message.ts';
-import type { Cluster } from '../../design/model/topology.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile } from '../exporter.ts';
-import { bringsPodNetwork, type ClusterNodes } from './nodes.ts';
+import type { ClusterNodes } from './nodes.ts';
 
 /** What to do, and the commands for it. */
 export type ReadmeStep = readonly [text: Inline, ...commands: string[]];
@@ -30,15 +28,6 @@ export interface Distribution {
   readonly fileOf: (at: Pick<SiteHost, 'folder'>) => string;
   readonly files: (nodes: ClusterNodes) => readonly BundleFile[];
   readonly guide: (nodes: ClusterNodes) => DistributionGuide;
-}
-
-const texts = localizedTexts({
-  podNetwork:
-    'Install your pod network now, as “Pod network” below describes. No node is Ready without it.',
-});
-
-export function ownPodNetworkSteps(cluster: Cluster): ReadmeStep[] {
-  return bringsPodNetwork(cluster) ? [[texts.podNetwork]] : [];
 }
 
 /** Makes the folder for secrets, which git ignores, because bundles are often in a repository. */

@@ -154,6 +154,23 @@ describe.each([
     expect(/ignore these.*Pod network/.test(readme)).toBe(podNetwork === 'flannel' && !isFlannel);
   });
 
+  it.each(['cilium', 'calico'])(
+    'is installed with Helm before the other closing steps: %s',
+    (podNetwork) => {
+      const file = exported({ installer }, { podNetwork });
+      const inputs = file('README.md').match(/(?<= <)(?:pod-network|tools)\/\S+/g) ?? [];
+      const paths = [
+        `pod-network/${podNetwork}-values.yaml`,
+        'tools/label-nodes.sh',
+        'tools/spread-dns.sh',
+      ];
+      expect([...new Set(inputs)]).toEqual(paths);
+      expect(paths.map(file)).not.toContain('');
+      expect(file('README.md')).toMatch(/KUBECONFIG=(?:private|\/etc\/rancher)\S+ helm upgrade/);
+      expect(/hostRoot|Nftables/.test(file('values.yaml'))).toBe(installer === 'talos');
+    },
+  );
+
   it('stays on without IPv4', () => {
     const networks = { podSubnets: ['fd10::/56'], serviceSubnets: ['fd20::/112'] };
     expect(exported({ installer }, networks)('README.md')).toMatch(/installs \S+, which needs/);
@@ -253,8 +270,7 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
   'names neither kubeadm nor setup.sh in the scripts for %s',
   (installer) => {
     const file = exported({ installer, front: 'pair' });
-    const scripts =
-      file('.sh').replace(file('collect.sh'), '') + file('on').replace(file('.json'), '');
+    const scripts = file('install.sh') + file('verify.sh') + file('on').replace(file('.json'), '');
     expect(scripts.match(/.*(?:kubeadm|setup\.sh).*/g)).toBeNull();
   },
 );

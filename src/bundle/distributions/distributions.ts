@@ -3,7 +3,6 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import type { SiteHost } from '../../design/site/site.ts';
 import { needsOutsideEtcd } from '../../verdict/conditions/installer-limits.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
-import { topologyLabels } from '../installers/node-groups.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import type { Distribution } from './distribution.ts';
 import { k0sGuide } from './k0s-steps.ts';
@@ -94,6 +93,5 @@ export function clusterNodesOf(context: ExportContext): ClusterNodes | Message {
     founder,
     servers,
     workers: site.workers.filter(isAddressed).filter((at) => !servers.includes(at)),
-    labelsOf: topologyLabels(context),
   };
 }

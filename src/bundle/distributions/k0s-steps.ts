@@ -2,9 +2,10 @@ import { localizedTexts, message } from '../../design/model/message.ts';
 import { cloudCanBlockPlugin } from '../../design/site/network-plugin.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
-import { makeSecretsFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
+import { makeSecretsFolder, type DistributionGuide } from './distribution.ts';
 import { k0sctlPath, k0sPasswordVariable } from './k0s.ts';
 import { bringsPodNetwork, clientUrl, mastersVip, type ClusterNodes } from './nodes.ts';
+import { closingReadmeSteps } from './closing.ts';
 
 const texts = localizedTexts({
   prepare:
@@ -43,7 +44,7 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
         `k0sctl kubeconfig ${config} --address ${sh(clientUrl(nodes))} >private/kubeconfig`,
         'kubectl --kubeconfig private/kubeconfig get nodes',
       ],
-      ...ownPodNetworkSteps(cluster),
+      ...closingReadmeSteps('k0s', nodes),
     ],
     replacement: [
       message(texts.lost, { forget: inlineCode(`./on ${sh(founder.name)} --forget`) }),

@@ -7,6 +7,7 @@ import { distributionTag } from '../../design/model/releases/installers.ts';
 import type { Cluster, ProgramOption } from '../../design/model/topology.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { hostnameSlug } from '../../format/slug.ts';
+import { describeNode } from '../../design/site/node-description.ts';
 import { printYaml, type YamlValue } from '../../format/yaml.ts';
 import type { BundleFile } from '../exporter.ts';
 import {
@@ -16,10 +17,8 @@ import {
   flagMapping,
   frontSans,
   mastersVip,
-  nodeIps,
   orderedNetworks,
   unlessEmpty,
-  runsWorkloads,
   unlessBlank,
   upperCaseProxy,
   type AddressedHost,
@@ -75,15 +74,16 @@ export function k0sBastion({ sshJumpHost = '' }: Cluster): YamlValue | undefined
 }
 
 function hostOf(nodes: ClusterNodes, at: AddressedHost) {
-  const { name, address, access } = at;
-  const isNode = runsWorkloads(nodes, at);
-  const ips = nodeIps(nodes, at).join();
+  const { address, access } = at;
+  const node = describeNode(nodes.index, at);
+  const isNode = node.runsWorkloads;
+  const ips = node.ips.join();
   const isMaster = at.controlPlane !== undefined;
-  const labels = Object.entries(nodes.labelsOf(at)).map((pair) => pair.join('='));
+  const labels = Object.entries(node.labels).map((pair) => pair.join('='));
   return {
     role: isMaster ? (isNode ? 'controller+worker' : 'controller') : 'worker',
     noTaints: (isMaster && isNode) || undefined,
-    hostname: name,
+    hostname: node.name,
     privateAddress: address,
     ssh: { address, user: access.user, port: access.port, bastion: k0sBastion(nodes.cluster) },
     uploadBinary: true,

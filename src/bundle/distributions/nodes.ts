@@ -7,7 +7,7 @@ import { drawnSans } from '../../design/site/cert-sans.ts';
 import { networkPluginOf } from '../../design/site/network-plugin.ts';
 import { proxyVariables } from '../../design/site/proxy.ts';
 import { anyRegistry, mirrorsOf } from '../../design/site/registry-mirrors.ts';
-import { addressInFamily, urlHost, type SiteHost } from '../../design/site/site.ts';
+import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { hasUsableQuota } from '../../design/site/usable.ts';
 import { isPrintable } from '../../format/text.ts';
 import { YamlMapping } from '../../format/yaml.ts';
@@ -28,7 +28,6 @@ export interface ClusterNodes extends ExportContext {
   readonly servers: readonly AddressedHost[];
   /** The hosts that are only workers. */
   readonly workers: readonly AddressedHost[];
-  readonly labelsOf: (at: SiteHost) => Readonly<Record<string, string>>;
 }
 
 export function httpsUrl(host: string, port: number): string {
@@ -52,18 +51,6 @@ export function frontSans(nodes: ClusterNodes): string[] | undefined {
   const isInFront = (name: string): boolean =>
     name !== '127.0.0.1' && !own.has(name) && (!further.has(name) || name === clientHost(nodes));
   return unlessEmpty(drawnSans(nodes).filter(isInFront));
-}
-
-/** Without any worker, pods could otherwise run nowhere. */
-export function runsWorkloads({ index }: ClusterNodes, at: SiteHost): boolean {
-  return at.worker !== undefined || (index.workers.length === 0 && at.controlPlane !== undefined);
-}
-
-/** One address for each family of the cluster, in the order of the service networks. */
-export function nodeIps({ cluster }: ClusterNodes, at: AddressedHost): string[] {
-  const families = new Set(cluster.serviceSubnets.flatMap((each) => parseCidr(each)?.family ?? []));
-  const found = [...families].flatMap((family) => addressInFamily(at, family) ?? []);
-  return unlessEmpty(found) ?? [at.address];
 }
 
 /** The valid networks, with the family of the first service network first. */

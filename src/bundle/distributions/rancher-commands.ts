@@ -11,6 +11,7 @@ import {
   type RancherId,
   type RancherMode,
 } from './rancher.ts';
+import type { Cluster } from '../../design/model/topology.ts';
 
 export const rancherTokens = { server: ['token', 'agent-token'], agent: ['agent-token'] } as const;
 
@@ -60,7 +61,7 @@ export function startRancherNode(
     // The request sends no secret, and the host does not have the authority of the cluster yet.
     joinUrl !== undefined &&
       `timeout 600 sh -c "until curl -gksSf -m 5 -o /dev/null ${sh(`${joinUrl}/cacerts`)}; do sleep 5; done"`,
-    usesProxy(cluster) && `. /etc/default/${unit} && export HTTP_PROXY HTTPS_PROXY NO_PROXY`,
+    ...loadRancherProxy(id, cluster, mode),
     `curl -sSfL https://get.${id}.io >${script}`,
     id === 'k3s'
       ? `INSTALL_K3S_VERSION=${version} sh ${script} ${mode}`
@@ -68,4 +69,11 @@ export function startRancherNode(
   ]
     .filter((each) => each !== false)
     .join(' && ');
+}
+
+/** Returns the commands for a node that give the HTTP proxy to the next ones. Empty without a proxy. */
+export function loadRancherProxy(id: RancherId, cluster: Cluster, mode: RancherMode): string[] {
+  return usesProxy(cluster)
+    ? [`. /etc/default/${rancherUnit(id, mode)}`, 'export HTTP_PROXY HTTPS_PROXY NO_PROXY']
+    : [];
 }

@@ -2,12 +2,7 @@ import { installers } from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
-import {
-  makeSecretsFolder,
-  ownPodNetworkSteps,
-  type DistributionGuide,
-  type ReadmeStep,
-} from './distribution.ts';
+import { makeSecretsFolder, type DistributionGuide, type ReadmeStep } from './distribution.ts';
 import { clientUrl, orderedNetworks, type ClusterNodes } from './nodes.ts';
 import {
   firstStartFile,
@@ -21,10 +16,12 @@ import { chainCommands, forgetKey, onAll, onHost, runOnHosts } from '../shell/re
 import {
   copyNodeFiles,
   installFromCopy,
+  loadRancherProxy,
   rancherTokens,
   startRancherNode,
 } from './rancher-commands.ts';
 import { rancherQuorumSteps } from './rancher-quorum.ts';
+import { closingReadmeSteps } from './closing.ts';
 
 const texts = localizedTexts({
   tokens:
@@ -51,8 +48,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
   const folder = rancherFolder(id);
   const config = `${folder}/config.yaml`;
   const kubeconfig = `${folder}/${id}.yaml`;
-  const kubectl =
-    id === 'k3s' ? 'k3s kubectl' : `/var/lib/rancher/rke2/bin/kubectl --kubeconfig ${kubeconfig}`;
+  const variables = `${id === 'rke2' ? 'PATH=$PATH:/var/lib/rancher/rke2/bin ' : ''}KUBECONFIG=${kubeconfig}`;
   const host = inlineCode(founder.name);
   const [master] = masters;
   const rejoinAt = serverToJoin(nodes, founder);
@@ -103,7 +99,11 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
       texts.kubeconfig,
       `(umask 077; ${onHost(master, `sed "s#server: .*#server: ${clientUrl(nodes)}#" ${kubeconfig}`)} >private/kubeconfig)`,
     ],
-    ...ownPodNetworkSteps(cluster),
+    ...closingReadmeSteps(id, nodes, {
+      variables,
+      through: master,
+      loadProxy: loadRancherProxy(id, cluster, 'server'),
+    }),
   ];
   const { etcd } = installers[id];
   return {
@@ -115,7 +115,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
       ...chainCommands([
         onHost(
           masters.find((at) => at !== founder) ?? master,
-          `${kubectl} delete node --ignore-not-found ${sh(founder.name)}`,
+          `${variables} kubectl delete node --ignore-not-found ${sh(founder.name)}`,
         ),
         forgetKey(founder),
         ...copyNodeFiles(id, nodes, 'server', [founder]),

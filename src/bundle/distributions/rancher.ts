@@ -8,6 +8,7 @@ import {
 } from '../../design/site/api-server-settings.ts';
 import { printEnvFile } from '../../format/env-file.ts';
 import { isPrintable } from '../../format/text.ts';
+import { describeNode } from '../../design/site/node-description.ts';
 import { printYaml, YamlMapping, type YamlValue } from '../../format/yaml.ts';
 import type { BundleFile } from '../exporter.ts';
 import { hostFile } from '../files.ts';
@@ -21,9 +22,7 @@ import {
   frontSans,
   httpsUrl,
   mastersVip,
-  nodeIps,
   orderedNetworks,
-  runsWorkloads,
   starredMirrors,
   unlessEmpty,
   upperCaseProxy,
@@ -115,19 +114,21 @@ export function serversJoinAtEndpoint(nodes: ClusterNodes): boolean {
 }
 
 function nodeKeys(id: RancherId, nodes: ClusterNodes, at: AddressedHost): Keys {
+  const { name, ips, labels } = describeNode(nodes.index, at);
   const hasFlannel = id === 'k3s' && !bringsPodNetwork(nodes.cluster);
   return {
-    'node-name': at.name,
-    'node-ip': nodeIps(nodes, at).join(),
+    'node-name': name,
+    'node-ip': ips.join(),
     'flannel-iface': hasFlannel ? commonInterface(nodes, [at]) : undefined,
-    'node-label': unlessEmpty(Object.entries(nodes.labelsOf(at)).map((pair) => pair.join('='))),
+    'node-label': unlessEmpty(Object.entries(labels).map((pair) => pair.join('='))),
   };
 }
 
 function roleKeys(nodes: ClusterNodes, at: AddressedHost): Keys {
+  const { runsWorkloads } = describeNode(nodes.index, at);
   const isOnlyEtcd = at.controlPlane === undefined || undefined;
   return {
-    'node-taint': runsWorkloads(nodes, at) ? undefined : ['CriticalAddonsOnly=true:NoExecute'],
+    'node-taint': runsWorkloads ? undefined : ['CriticalAddonsOnly=true:NoExecute'],
     'disable-apiserver': isOnlyEtcd,
     'disable-controller-manager': isOnlyEtcd,
     'disable-scheduler': isOnlyEtcd,
@@ -205,5 +206,21 @@ export function rancherFurtherFiles(
     const path = `/var/lib/rancher/${id}/server/manifests/kube-vip.yaml` as const;
     files.push({ path, syntax: 'yaml', content: kubeVipDaemonSet(nodes, vip) });
   }
+  if (id === 'rke2' && nodes.index.topology.failureDomains.some(({ kind }) => kind === 'zone')) {
+    const path = '/var/lib/rancher/rke2/server/manifests/rke2-coredns-config.yaml';
+    files.push({ path, syntax: 'yaml', content: printYaml([{ heading, value: corednsInZones }]) });
+  }
   return files;
 }
+
+/** Makes RKE2's chart of CoreDNS prefer different zones. The chart already requires different hosts. */
+const corednsInZones: YamlValue = {
+  apiVersion: 'helm.cattle.io/v1',
+  kind: 'HelmChartConfig',
+  metadata: { name: 'rke2-coredns', namespace: 'kube-system' },
+  spec: {
+    valuesContent:
+      'topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, maxSkew: 1, ' +
+      'whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {k8s-app: kube-dns}}}]',
+  },
+};

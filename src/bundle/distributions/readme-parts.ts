@@ -21,6 +21,7 @@ import { printYaml } from '../../format/yaml.ts';
 import { clusterBackupFolder } from '../etcd/backup-copy.ts';
 import { markedName } from '../host-mark.ts';
 import { rancherFolder } from './rancher.ts';
+import { dnsFacts } from './closing.ts';
 
 const texts = localizedTexts({
   limitsTitle: 'What these files leave out',
@@ -43,7 +44,8 @@ const texts = localizedTexts({
   builtIn:
     '{installer} installs {plugin}, which needs {ports} between all nodes. For another plugin, set “Pod network” to `cilium` or `calico`, and export again before you install.',
   own: 'The design has the pod network {value}, so these files turn off {plugin}.',
-  cilium: 'Cilium needs {ports} and ICMP between all nodes.',
+  cilium:
+    'Cilium needs {ports} and ICMP between all nodes. With these values, Cilium serves no `hostPort`, which an ingress controller may need. See “Portmap (HostPort)” in Cilium’s documentation.',
   calico: 'Calico needs {ports} between all nodes.',
 });
 
@@ -67,7 +69,7 @@ export function distributionReadme(
   const { founder } = nodes;
   const [replace, ...commands] = guide.replacement;
   return {
-    facts: guide.facts,
+    facts: [...guide.facts, dnsFacts[id]],
     steps: [...nameSteps(nodes), ...guide.steps, ...backupSteps(nodes)],
     before: [heading(2, texts.limitsTitle), message(texts.never, { installer }), noteList(limits)],
     after: [

@@ -8,9 +8,10 @@ import { usesProxy } from '../../design/site/proxy.ts';
 import { command, sh } from '../../format/shell.ts';
 import { hostnameSlug } from '../../format/slug.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
-import { makeSecretsFolder, ownPodNetworkSteps, type DistributionGuide } from './distribution.ts';
+import { makeSecretsFolder, type DistributionGuide } from './distribution.ts';
 import { clientUrl, type AddressedHost, type ClusterNodes } from './nodes.ts';
 import { talosHostPatch, talosPatches, talosType } from './talos.ts';
+import { closingReadmeSteps } from './closing.ts';
 
 const texts = localizedTexts({
   discovery:
@@ -96,7 +97,7 @@ export function talosGuide(nodes: ClusterNodes): DistributionGuide {
         `talosctl bootstrap ${first}`,
         `talosctl kubeconfig private/kubeconfig ${first}`,
       ],
-      ...ownPodNetworkSteps(cluster),
+      ...closingReadmeSteps('talos', nodes),
       [texts.health, `talosctl health ${first}`],
     ],
     replacement: [

@@ -3,6 +3,7 @@ import { installers } from '../../design/model/installer.ts';
 import { ipFamily } from '../../design/model/ip.ts';
 import { proxyVariables } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site.ts';
+import { describeNode } from '../../design/site/node-description.ts';
 import { printYaml, type YamlValue } from '../../format/yaml.ts';
 import type { BundleFile } from '../exporter.ts';
 import {
@@ -12,9 +13,7 @@ import {
   flagMapping,
   frontSans,
   mastersVip,
-  nodeIps,
   orderedNetworks,
-  runsWorkloads,
   starredMirrors,
   unlessBlank,
   unlessEmpty,
@@ -109,23 +108,23 @@ const servesLoadBalancers = {
 function forHost(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
   const vip = mastersVip(nodes);
   const link = at.host.interface.trim();
-  const addresses = nodeIps(nodes, at);
+  const { name, ips, labels, runsWorkloads } = describeNode(nodes.index, at);
   return [
     {
       machine: {
         type: talosType(at),
-        kubelet: { nodeIP: { validSubnets: addresses.map(only) } },
+        kubelet: { nodeIP: { validSubnets: ips.map(only) } },
         nodeLabels: unlessBlank({
-          ...nodes.labelsOf(at),
-          ...(at.controlPlane && runsWorkloads(nodes, at) && servesLoadBalancers),
+          ...labels,
+          ...(at.controlPlane && runsWorkloads && servesLoadBalancers),
         }),
       },
       cluster: at.controlPlane && {
-        allowSchedulingOnControlPlanes: runsWorkloads(nodes, at) || undefined,
+        allowSchedulingOnControlPlanes: runsWorkloads || undefined,
         etcd: { advertisedSubnets: [only(at.address)] },
       },
     },
-    { apiVersion, kind: 'HostnameConfig', hostname: at.name, auto: 'off' },
+    { apiVersion, kind: 'HostnameConfig', hostname: name, auto: 'off' },
     ...(vip?.holders.includes(at) === true
       ? [{ apiVersion, kind: 'Layer2VIPConfig', name: vip.address, link }]
       : []),

@@ -84,6 +84,12 @@ export const distributionExplanations: readonly Explanation[] = [
     ],
   },
   {
+    path: /\/rke2-coredns-config\.yaml$/,
+    about:
+      'Makes the pods of CoreDNS prefer different zones. RKE2 keeps this setting in an upgrade.',
+    lines: [],
+  },
+  {
     path: /^tools\/talos\//,
     about: 'A patch for “talosctl gen config”, which adds the secrets and the defaults.',
     lines: [

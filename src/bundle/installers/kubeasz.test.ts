@@ -53,13 +53,14 @@ describe('kubeasz', () => {
         'cluster_dir="/etc/kubeasz/clusters/kubernetes"',
       ]),
     );
-    expect(notes).toHaveLength(1);
+    expect(notes).toHaveLength(2);
+    expect(notes.at(-1)).toContain('ignore these settings');
     expect(notes[0]).toContain('keepalived');
   });
 
   it('notes what it does not support', () => {
     const { notes } = exported(topology().zones(3).stacked(3).kubeVip(vip));
-    expect(notes).toHaveLength(3);
+    expect(notes).toHaveLength(4);
     expect(notes.join('\n')).toMatch(/all members[^]*endpoint[^]*zones/);
   });
 

@@ -155,7 +155,7 @@ describe('kubespray', () => {
       { member: 'etcd-3' },
       { cluster: 'etcd' },
       {},
-      {},
+      expect.objectContaining({ installer: 'Kubespray' }),
     ]);
   });
 

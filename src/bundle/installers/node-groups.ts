@@ -1,13 +1,13 @@
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import { hostFiles } from './host-files.ts';
-import { identifierSlug, uniqueNames } from '../../format/slug.ts';
-import { domainOfKind } from '../../design/graph/topology-index.ts';
+import { uniqueNames } from '../../format/slug.ts';
 import { message, renderMessage, type Message } from '../../design/model/message.ts';
 import { installerGap, type ReleasedInstaller } from '../../design/model/releases/installers.ts';
 import type { Cluster, EtcdCluster } from '../../design/model/topology.ts';
 import type { ExportContext, ExportResult, Note, Remarks } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import type { SiteHost } from '../../design/site/site.ts';
+import { describeNode } from '../../design/site/node-description.ts';
 
 /** A host that an installer sets up. */
 export interface ToolNode {
@@ -51,12 +51,21 @@ export const nodeGroups = memoizeWeak((context: ExportContext): NodeGroups | und
     site.hosts.map(({ name }) => name),
     (name) => (reserved.has(name) ? `host-${name}` : name),
   );
-  const labelsOf = topologyLabels(context);
   const nodeByHost = new Map(
     site.hosts.flatMap((at, i): [SiteHost, ToolNode][] =>
       at.address === undefined
         ? []
-        : [[at, { at, name: names[i] ?? at.name, address: at.address, labels: labelsOf(at) }]],
+        : [
+            [
+              at,
+              {
+                at,
+                name: names[i] ?? at.name,
+                address: at.address,
+                labels: describeNode(context.index, at).labels,
+              },
+            ],
+          ],
     ),
   );
   const nodesOf = (hosts: readonly SiteHost[]): ToolNode[] =>
@@ -87,28 +96,6 @@ function votersOf(
     if (node === undefined || at?.etcd !== member) return [];
     return [{ node, name: site.memberNames.get(member.id) ?? node.name }];
   });
-}
-
-/** Well-known labels of a node, from its failure domains. Each zone has a different value. */
-export function topologyLabels({ index }: ExportContext): (at: SiteHost) => Record<string, string> {
-  const valuesOf = (kind: 'zone' | 'region'): ReadonlyMap<string, string> => {
-    const domains = [...index.domains.values()].filter((domain) => domain.kind === kind);
-    const values = uniqueNames(
-      domains.map(({ name }) => name),
-      (name) => identifierSlug(name, kind),
-    );
-    return new Map(domains.map(({ id }, i) => [id, values[i] ?? kind]));
-  };
-  const values = { region: valuesOf('region'), zone: valuesOf('zone') };
-  return ({ host }) => {
-    const labels: Record<string, string> = {};
-    for (const kind of ['region', 'zone'] as const) {
-      const domain = domainOfKind(index, host, kind);
-      const value = domain && values[kind].get(domain.id);
-      if (value !== undefined) labels[`topology.kubernetes.io/${kind}`] = value;
-    }
-    return labels;
-  };
 }
 
 /** Notes on the missing inventory file of a tool, because no master has an address. */

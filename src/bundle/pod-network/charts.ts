@@ -1,21 +1,25 @@
 import { isDistribution } from '../../design/model/installer.ts';
 import { parseCidr, type IpFamily } from '../../design/model/ip.ts';
+import type { Localized } from '../../design/model/message.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import { YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import type { ExportContext } from '../exporter.ts';
-import { kubectl } from '../shell/remote.ts';
 
 /** A network plugin that a person installs with Helm. */
 export interface PluginChart {
   readonly path: string;
   readonly repository: string;
   readonly values: (context: ExportContext) => YamlValue;
-  /** A command on a master, which reads the values from its input. */
-  readonly install: string;
+  /**
+   * Returns a command that reads the values from its input.
+   * @param variables the assignments that Helm and kubectl need, such as `KUBECONFIG=…`
+   */
+  readonly install: (variables: string) => string;
+  /** What the operator must first change on the nodes. */
+  readonly preparation?: Localized;
 }
 
-const helmInstall = 'helm --kubeconfig /etc/kubernetes/admin.conf upgrade --install';
 const cilium = 'https://helm.cilium.io';
 const calico = 'https://docs.tigera.io/calico/charts';
 
@@ -28,15 +32,20 @@ export const pluginCharts: Readonly<Record<'cilium' | 'calico', PluginChart>> = 
     path: 'pod-network/cilium-values.yaml',
     repository: cilium,
     values: ciliumValues,
-    install: `${helmInstall} cilium cilium --repo ${cilium} --version ${pluginChartVersions.cilium} -n kube-system -f -`,
+    install: (variables) =>
+      `${variables} helm upgrade --install cilium cilium --repo ${cilium} --version ${pluginChartVersions.cilium} -n kube-system -f -`,
   },
   calico: {
     path: 'pod-network/calico-values.yaml',
     repository: calico,
     values: calicoValues,
-    install:
-      `helm template calico-crds crd.projectcalico.org.v1 --repo ${calico} --version ${pluginChartVersions.calico} | ${kubectl} apply --server-side -f - && ` +
-      `${helmInstall} calico tigera-operator --repo ${calico} --version ${pluginChartVersions.calico} -n tigera-operator --create-namespace -f -`,
+    // Source: Calico, “System requirements”.
+    preparation: {
+      en: 'Calico conflicts with firewalld and NetworkManager, which RHEL, Rocky and Alma run by default. On each such node, turn firewalld off, and list `cali*`, `tunl*` and `vxlan*.calico` in NetworkManager’s `unmanaged-devices`.',
+    },
+    install: (variables) =>
+      `helm template calico-crds crd.projectcalico.org.v1 --repo ${calico} --version ${pluginChartVersions.calico} | ${variables} kubectl apply --server-side -f - && ` +
+      `${variables} helm upgrade --install calico tigera-operator --repo ${calico} --version ${pluginChartVersions.calico} -n tigera-operator --create-namespace -f -`,
   },
 };
 

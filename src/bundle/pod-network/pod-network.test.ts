@@ -75,6 +75,7 @@ it.each(['cilium', 'calico'])('prints a command for %s that a person can paste',
   const { files } = buildBundle(design({ podNetwork }), { language: 'en' });
   const script = files.find(({ path }) => path === 'setup.sh')?.content ?? '';
   const [line = ''] = /\.\/on .*helm .*/.exec(script) ?? [];
+  expect(script.includes('turn firewalld off')).toBe(podNetwork === 'calico');
   expect(line).toMatch(/^\.\/on master-1 [^$]*$/);
   expect(line.split('--version ')).toHaveLength(line.split('--repo ').length);
 });

@@ -2,12 +2,12 @@ import { sh } from '../../format/shell.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
 import { usesProxy } from '../../design/site/proxy.ts';
-import { inlineCode } from '../../report/blocks/inline.ts';
+import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { pluginCharts } from '../pod-network/charts.ts';
 import { printPluginManifest } from '../pod-network/pod-network.ts';
 import { downloadCommand } from '../shell/downloading.ts';
 import { untilNodesReady } from '../shell/nodes.ts';
-import { kubectl, onHost, retryCommand, runOnHosts } from '../shell/remote.ts';
+import { adminKubeconfig, kubectl, onHost, retryCommand, runOnHosts } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { byHand, stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { firstMaster, inGroups, type MakeStep } from './step.ts';
@@ -80,24 +80,23 @@ function installItems(at: SiteHost, { index, site }: ExportContext): StepItem[] 
     onHost(at, `${kubectl} wait --for=condition=Ready --timeout=0 node/${at.name}`),
   );
   if (kind === 'cilium' || kind === 'calico') {
-    const { install, path } = pluginCharts[kind];
+    const { install, path, preparation } = pluginCharts[kind];
     // A person’s shell does not have the variables of the script.
     const [named = at] = site.controlPlanes;
-    const line = `${onHost(named, downloadCommand(install, usesProxy(cluster)))} <${sh(path)}`;
-    return [
-      byHand(
-        {
-          en: 'Install Helm on {host}, and check that {plugin} {version} supports your Kubernetes version. Then run this command in the folder of this bundle: {line}',
-        },
-        {
-          host: at.name,
-          plugin: networkPlugins[kind].name,
-          version: pluginChartVersions[kind],
-          line: inlineCode(line),
-        },
-        isReady,
-      ),
-    ];
+    const line = `${onHost(named, downloadCommand(install(adminKubeconfig), usesProxy(cluster)))} <${sh(path)}`;
+    const step = byHand(
+      {
+        en: 'Install Helm on {host}, and check that {plugin} {version} supports your Kubernetes version. Then run this command in the folder of this bundle: {line}',
+      },
+      {
+        host: at.name,
+        plugin: networkPlugins[kind].name,
+        version: pluginChartVersions[kind],
+        line: inlineCode(line),
+      },
+      isReady,
+    );
+    return [preparation ? { ...step, text: joinWithSpaces(preparation, step.text) } : step];
   }
   return [
     byHand(

@@ -1,3 +1,4 @@
+import { hasEmbeddedEtcd } from '../../../../design/graph/embedded-etcd.ts';
 import { memberHosts } from '../../../../design/graph/etcd-hosts.ts';
 import { installerOf } from '../../../../design/model/installer.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
@@ -24,7 +25,8 @@ export const rule = ruleOnEtcd({
     if ((cluster.backupTarget ?? '').trim() !== '' || memberHosts(index, cluster).length === 0)
       return false;
     const { name, savesSnapshots } = installerOf(index.topology.cluster);
-    const isLocal = savesSnapshots === true && cluster.placement === 'stacked';
+    const isLocal =
+      savesSnapshots === true && (cluster.placement === 'stacked' || hasEmbeddedEtcd(index));
     return !isLocal || { says: 'local', data: { installer: name } };
   },
   // Only the operator knows a suitable destination.

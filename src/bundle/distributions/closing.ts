@@ -1,0 +1,111 @@
+import type { DistributionId } from '../../design/model/installer.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import { pluginChartVersions } from '../../design/model/releases/installers.ts';
+import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
+import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
+import { closingSteps, clusterAccess } from '../closing/closing-steps.ts';
+import { pluginCharts } from '../pod-network/charts.ts';
+import { printPluginManifest } from '../pod-network/pod-network.ts';
+import { onHost, retryCommand } from '../shell/remote.ts';
+import { stepCommands, stepText, type StepCommands, type StepText } from '../shell/step.ts';
+import type { ReadmeStep } from './distribution.ts';
+import { orderedNetworks, type AddressedHost, type ClusterNodes } from './nodes.ts';
+
+const texts = localizedTexts({
+  helmOnHost:
+    'Install Helm on {host}, and check that {plugin} {version} supports your Kubernetes version. Then install the pod network.',
+  helmHere:
+    'Install Helm on your computer, and check that {plugin} {version} supports your Kubernetes version. Then install the pod network.',
+  check: 'Check the result.',
+  own: 'Install your network plugin now, with the pod network {pods}. No node is Ready without a plugin.',
+});
+
+/** How long the spread of CoreDNS lasts. `docs/development/installers.md` has the sources. */
+export const dnsFacts = localizedTexts({
+  k3s: 'k3s starts with one CoreDNS pod, and `tools/spread-dns.sh` adds a second. The manifest of k3s spreads the pods and sets no number, so both stay after a restart or an upgrade.',
+  rke2: 'RKE2 keeps the CoreDNS pods on different hosts, also after an upgrade. Different zones are only preferred, so run `tools/spread-dns.sh` as above after an upgrade or an outage.',
+  talos:
+    'The patches cannot declare the spread of CoreDNS. It outlasts a restart, but `talosctl upgrade-k8s` can undo it, so run `tools/spread-dns.sh` as above after each upgrade.',
+  k0s: 'k0s keeps the CoreDNS pods on different workers and prefers different zones, also after an upgrade. With only one worker, name lookups stop with that host.',
+});
+
+/** Where the operator runs kubectl and Helm. */
+export interface AdminShell {
+  /** The assignments that both programs need there, such as `KUBECONFIG=…`. */
+  readonly variables: string;
+  /** Absent for the operator's computer. */
+  readonly through?: AddressedHost;
+  /** The commands that give the HTTP proxy to a download on that host. */
+  readonly loadProxy?: readonly string[];
+}
+
+/** With `env`, because `retry` cannot run an assignment. */
+const onOwnComputer: AdminShell = { variables: 'env KUBECONFIG=private/kubeconfig' };
+
+/** Returns `closingSteps` for the README of an installer. */
+export function closingReadmeSteps(
+  id: DistributionId,
+  nodes: ClusterNodes,
+  shell = onOwnComputer,
+): ReadmeStep[] {
+  const { run, check } = closingSteps(clusterAccess(shell.variables, shell.through), {
+    podNetwork: podNetworkItems(id, nodes, shell),
+    // The others apply their own rules again. With those of RKE2 and k0s, the patch could also block a rollout.
+    dnsOptions: id === 'talos' ? [] : ['--keep-rules'],
+  });
+  return [
+    ...run.flatMap((item, at): ReadmeStep[] =>
+      'text' in item ? [[item.text, ...commandsOf(run[at + 1])]] : [],
+    ),
+    [
+      joinWithSpaces(texts.check, ...check.flatMap((item) => ('text' in item ? item.text : []))),
+      ...check.flatMap(commandsOf),
+    ],
+  ];
+}
+
+function commandsOf(item: StepText | StepCommands | undefined): readonly string[] {
+  return item !== undefined && 'commands' in item ? item.commands : [];
+}
+
+function podNetworkItems(
+  id: DistributionId,
+  { cluster }: ClusterNodes,
+  { variables, through, loadProxy = [] }: AdminShell,
+): (StepText | StepCommands)[] {
+  const { kind } = networkPluginOf(cluster);
+  if (kind === 'built-in') return [];
+  const { kubectl } = clusterAccess(variables, through);
+  const waitForApi = retryCommand(kubectl('get --raw /readyz'));
+  if (kind !== 'cilium' && kind !== 'calico') {
+    const pods = orderedNetworks(cluster, 'podSubnets').map((each) => inlineCode(each));
+    const manifest = printPluginManifest(cluster);
+    return [
+      stepText(texts.own, { pods }),
+      ...(manifest === undefined
+        ? []
+        : [stepCommands(waitForApi, `${manifest} | ${kubectl('apply -f -')}`)]),
+    ];
+  }
+  const { install, path, preparation } = pluginCharts[kind];
+  const helm = [...loadProxy, install(variables)].join(' && ');
+  const data = { plugin: networkPlugins[kind].name, version: pluginChartVersions[kind] };
+  return [
+    ...(preparation === undefined || id === 'talos' ? [] : [stepText(preparation)]),
+    through === undefined
+      ? stepText(texts.helmHere, data)
+      : stepText(texts.helmOnHost, { ...data, host: inlineCode(through.name) }),
+    stepCommands(
+      waitForApi,
+      `${through === undefined ? helm : onHost(through, helm)} <${path}`,
+      // Outside kube-system, Talos refuses pods that use the network of their host.
+      ...(id === 'talos' && kind === 'calico'
+        ? [
+            kubectl(
+              'label --overwrite namespace tigera-operator pod-security.kubernetes.io/enforce=privileged',
+            ),
+          ]
+        : []),
+    ),
+  ];
+}
