@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { stepParts } from '../src/bundle/shell/step-blocks.ts';
 import { asImported } from '../src/page/app/keep-imported.ts';
+import { asPasted } from '../src/page/platform/running-version.ts';
 import { propertyLabels } from '../src/design/model/properties.ts';
 import { expectAccessible } from './expect-accessible.ts';
 import { expect, test } from './fixtures.ts';
@@ -64,4 +65,26 @@ test('a cluster imported from its configs can start a plan, also later', async (
   await expect(changes.state('before')).toContainText(asImported.en);
   // No file says which version runs, so the plan cannot upgrade to this one, and says so.
   await expect(changes.root).toContainText('1.35.0');
+});
+
+test('a plan starts from a pasted list, and never from the empty page', async ({ designer }) => {
+  const { page, changes, canvas, inspector } = designer;
+  const masters = [1, 2, 3].map((at) => `m${at}\t10.30.0.1${at}\tmaster\tzone-${at}`);
+  const rows = ['Host\tIP\tRole\tZone', 'lb01\t10.30.0.5\thaproxy\tzone-1', ...masters];
+  await designer.runCommand('paste-rows');
+  const dialog = page.getByRole('dialog', namedBy('hosts:paste.title'));
+  await dialog.getByRole('textbox', namedBy('hosts:paste.text')).fill(rows.join('\n'));
+  await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 4 })).click();
+  await canvas.select(canvas.shape('host', 'lb01'));
+  await inspector.choose('host.failureDomain', { name: 'zone-2' });
+  await designer.chooseFromMenu('plan-change');
+  await expect(changes.state('before')).toContainText(asPasted.en);
+  await expect(changes.root).toContainText('Move lb01 to zone-2');
+
+  await changes.root.getByText(partOfLabel('changes:version.edit')).click();
+  await changes.root.getByRole('button', namedBy('changes:version.delete')).click();
+  await changes.close();
+  await changes.open();
+  await changes.show('steps');
+  await expect(changes.root).toContainText(partOfLabel('changes:plan.chooseRunning'));
 });

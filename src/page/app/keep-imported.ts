@@ -1,5 +1,6 @@
 import { inLanguage, type Localized } from '../../design/model/message.ts';
 import { newVersion } from '../platform/new-version.ts';
+import { importedPrefix } from '../platform/running-version.ts';
 import type { VersionStorage } from '../platform/version-storage.ts';
 import type { SessionStore } from '../store/session-store.ts';
 
@@ -18,6 +19,8 @@ export function keepImported(session: SessionStore, versions: VersionStorage): v
     const words = { name: inLanguage(asImported, language), note, origin: 'user' } as const;
     const version = newVersion(imported.designId, reading.topology, words);
     // Without storage, the design still opens. The page has already reported the missing storage.
-    versions.add({ ...version, id: `imported-${imported.designId}` }).catch(() => undefined);
+    versions
+      .add({ ...version, id: `${importedPrefix}${imported.designId}` })
+      .catch(() => undefined);
   });
 }

@@ -7,7 +7,7 @@ import { MenuEntries } from '../ui/menu.tsx';
 const groups = [
   ['new-design', 'open-file', 'show-settings', 'toggle-simulation'],
   ['show-starters', 'find-design', 'import-text', 'open-folder', 'show-library'],
-  ['save-file', 'save-version', 'compare-designs', 'plan-change'],
+  ['save-file', 'save-version', 'plan-change'],
   ['tidy-layout', 'spread-over-zones', 'present'],
   ['switch-language', 'switch-theme'],
   ['show-glossary', 'show-shortcuts', 'show-commands'],

@@ -79,7 +79,7 @@ export function StateChoice(props: {
   const chooseFirst = useEffectEvent(() => {
     const first = known?.[1];
     const isUnchosen = sides.every((side) => comparison[side] === now);
-    if (first === undefined || first.isOtherDesign || !isUnchosen) return;
+    if (first === undefined || first.isOnlyOnRequest || !isUnchosen) return;
     void first.read().then((reading) => take('before', first, reading));
   });
   const isRead = known !== null;

@@ -46,6 +46,13 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
     }
     setWriting(false);
   };
+  if (comparison.before.id === comparison.after.id) {
+    return (
+      <div className={styles['section']}>
+        <p className={styles['note']}>{t('plan.chooseRunning')}</p>
+      </div>
+    );
+  }
   return (
     <div className={styles['section']} aria-busy={plan === null && error === null}>
       <p className={styles['note']}>

@@ -67,6 +67,8 @@ export const texts = {
       'The version could not be saved in this browser ({error}). The design is unchanged. Save it to a file.',
   },
   plan: {
+    chooseRunning:
+      'Under “From”, choose the design that runs today: a version, another design or a file.',
     description: 'Safe steps for a cluster that runs as in “{name}”.',
     download: 'Download steps and files',
     downloading: 'Writing files…',

@@ -1,0 +1,39 @@
+import { inLanguage, type Language, type Localized } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { shortHashOfWritten, shortTopologyHash } from '../../design/persistence/topology-hash.ts';
+import { newVersion } from './new-version.ts';
+import type { StoredVersion } from './version-storage.ts';
+
+export const asPasted: Localized = { en: 'As pasted' };
+
+/** Begins the id of a version that came from imported files or from a pasted list. */
+export const importedPrefix = 'imported-';
+
+/** Returns the version for a pasted list. Its origin is `user`, so that no other version replaces it. */
+export function pastedVersion(
+  designId: string,
+  design: Topology,
+  language: Language,
+): StoredVersion {
+  const name = inLanguage(asPasted, language);
+  const version = newVersion(designId, design, { name, note: '', origin: 'user' });
+  return { ...version, id: `${importedPrefix}${version.id}` };
+}
+
+/**
+ * Returns the version that most likely runs: the newest import, paste or export. An export of the
+ * open design itself comes after an import, because people download a repair before they plan it.
+ *
+ * @param versions newest first
+ */
+export function likelyRunningVersion(
+  versions: readonly StoredVersion[],
+  design: Topology,
+): StoredVersion | undefined {
+  const isImported = ({ id }: StoredVersion): boolean => id.startsWith(importedPrefix);
+  const candidates = versions.filter((each) => isImported(each) || each.origin === 'export');
+  if (!candidates.some(isImported)) return candidates[0];
+  return candidates.find(
+    (each) => isImported(each) || shortHashOfWritten(each.text) !== shortTopologyHash(design),
+  );
+}
