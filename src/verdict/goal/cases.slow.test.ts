@@ -70,6 +70,7 @@ const cases: readonly Case[] = [
       'Add a zone with one host',
       'Build a cluster in each zone instead of one across both',
       'Accept that the API stops when a zone fails',
+      'Keep most etcd members in one zone, and snapshots in the other (without the first, the API stops until you rebuild etcd by hand)',
     ],
   },
   {
@@ -157,6 +158,17 @@ const cases: readonly Case[] = [
       '1+1+1 dns: Survives any one host or zone, About 3 minutes down a year',
       '1+1+1 dns-checked: Survives any one host or zone, About 2 minutes down a year',
       '1+1+1 outside: Survives any one host or zone, Downtime not measured',
+    ],
+  },
+  {
+    asks: 'only two machines',
+    goal: { zones: zones('room', 2), survive: hosts(1), mostHosts: 2 },
+    reason:
+      'To survive any one host, etcd needs three members on three hosts, because two must remain. There is room for only two.',
+    remedies: [
+      'Provide three hosts',
+      'Add a small third host that only runs etcd (it needs a fast disk)',
+      'Run one master, and copy its snapshots to the other host (the API stops with the master, and a restore loses the latest changes)',
     ],
   },
   {

@@ -1,6 +1,6 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { mostGoalZones, zoneName, type Goal } from './goal.ts';
-import { hostTotal } from './layout.ts';
+import { hostTotal, sum } from './layout.ts';
 import { downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
 import { survivingLayouts } from './survivors.ts';
 import { smallNumberWord, zoneNoun } from '../analysis/words.ts';
@@ -8,7 +8,7 @@ import { smallNumberWord, zoneNoun } from '../analysis/words.ts';
 /** A change of the goal with which there is a design. */
 export interface Remedy {
   readonly label: Message;
-  /** Absent if it is a plan for two clusters. */
+  /** Absent for advice that no goal expresses, such as two clusters. */
   readonly goal?: Goal;
 }
 
@@ -23,6 +23,11 @@ const texts = localizedTexts({
   hosts: 'Survive any {number} {count|host|hosts} instead of {before}',
   zones: 'Survive any {number} {zones} instead of {before}',
   noZone: 'Accept that the API stops when a {zone} fails',
+  smallVoter: 'Add a small third host that only runs etcd (it needs a fast disk)',
+  oneMaster:
+    'Run one master, and copy its snapshots to the other host (the API stops with the master, and a restore loses the latest changes)',
+  mainZone:
+    'Keep most etcd members in one {zone}, and snapshots in the other (without the first, the API stops until you rebuild etcd by hand)',
 });
 
 /** The smallest change of each demand that is enough on its own. */
@@ -36,10 +41,18 @@ export function remediesFor(goal: Goal, core: readonly GoalPart[]): readonly Rem
     moreHosts(goal),
     moreMinutes(goal),
     ...fewerFailures(goal),
+    ...bestWithTwo(goal, isPair).map((label) => ({ label })),
   ];
   return remedies
     .filter((remedy) => remedy !== undefined)
     .filter(({ goal: changed }) => changed === undefined || isPossible(changed));
+}
+
+/** Says what is best with only two hosts or two zones, and what that costs. */
+function bestWithTwo({ zones, kind, mostHosts }: Goal, hasTwoZones: boolean): Message[] {
+  const hosts = Math.min(mostHosts, sum(zones.map(({ room }) => room)));
+  if (hosts === 2) return [message(texts.smallVoter), message(texts.oneMaster)];
+  return hasTwoZones && hosts > 2 ? [message(texts.mainZone, { zone: zoneNoun(kind) })] : [];
 }
 
 function oneZoneMore(goal: Goal): Remedy | undefined {

@@ -11,7 +11,8 @@ export const rule = ruleOnDesign({
     two: 'Two masters with stacked etcd survive no failure, because two members need a quorum of two.',
   },
   why: 'If either host fails, the other etcd member has no quorum and its API server stops serving. That is worse than a single master.',
-  remedy: 'Add a third master with its own etcd member.',
+  remedy:
+    'Add a third master with its own etcd member. A small host is enough. With only two hosts, run one master and copy its snapshots to the other host: the API then stops only with that master, but a restore loses the latest changes.',
   explains: { losses: ['no-quorum'] },
   references: [references.etcdFaqTolerance, references.kubeadmTopology],
   wrong: ({ topology, controlPlanes: [first, second, third] }) => {
