@@ -56,6 +56,19 @@ export const setupSituations: Readonly<Record<string, RunnerSituation>> = {
   ),
   'silent host': withFile('lb-2/off'),
   'other host name': withFile('lb-2/hostname', 'db-1\n'),
+  'node with a new name': withFile('worker-1/hostname', 'worker-9\n'),
+  'also in the design': withFile(
+    'worker-1/var/lib/kubelet/pki/kubelet-client-current.pem',
+    'subject=O=system:nodes, CN=system:node:worker-0\n',
+  ),
+  'other copy runs': {
+    ...withFile('master-1/run/quorate/setup', 'laptop:/bundle\n'),
+    input: 'shop\n',
+  },
+  'other copy has died': {
+    ...withFile('master-1/run/quorate/setup', 'laptop:/bundle\n'),
+    input: 'yes\n',
+  },
   'foreign host': withFile('worker-1/etc/quorate/cluster', 'other\n'),
   'unmarked host': withoutFiles('worker-1/etc/quorate'),
   'two authorities': withFile('worker-1/etc/kubernetes/pki/ca.crt', 'BEGIN other'),

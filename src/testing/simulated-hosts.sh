@@ -30,6 +30,7 @@ run_kubeadm() {
     put etc/kubernetes/pki/ca.crt "BEGIN $authority" && put etc/kubernetes/kubelet.conf && put "var/log/kubeadm-$1.log"
     [ "$2" != master ] || { put etc/kubernetes/admin.conf 'kind: Config' && { any member || start_member stacked; }; }
     if has fails; then rm "$here/fails"; no 'kubeadm has failed'; fi
+    put var/lib/kubelet/pki/kubelet-client-current.pem "subject=O = system:nodes, CN = system:node:$host"
     note node && note "$2" && : >"$cluster/node.$host" && put "var/log/kubeadm-$1.log" "$3"
     if has breaks; then rm "$here/breaks"; exit 255; fi
 }
@@ -127,7 +128,7 @@ case $self in
         has packages || no 'not found'
         case $* in
             reset*)
-                rm -rf "$here/node" "$here/master" "$here/stacked" "$here/pod" "$here"/etc/kubernetes/*.conf "$here/etc/kubernetes/pki"
+                rm -rf "$here/var/lib/kubelet" "$here/node" "$here/master" "$here/stacked" "$here/pod" "$here"/etc/kubernetes/*.conf "$here/etc/kubernetes/pki"
                 case $* in *remove-etcd-member*) ;; *) rm -rf "$here/var/lib/etcd/member" ;; esac
                 ;;
             'token list') [ ! -e "$cluster/token" ] || echo 'abcdef.0123456789abcdef 1h' ;;
@@ -212,6 +213,6 @@ case $self in
         ;;
     gen-certs.sh) : >"$here/certificates" && mkdir -p "$AUTHORITY" && : >"$AUTHORITY/ca.key" ;;
     cmp) cat >/dev/null ;;
-    openssl) has certificates || no 'no such file' ;;
+    openssl) case $* in *-subject*kubelet*) cat "$5" ;; *) has certificates || no 'no such file' ;; esac ;;
     terraform) if [ "$2" = apply ]; then : >"$cluster/terraform"; elif [ "$2" = output ]; then [ -e "$cluster/terraform" ]; fi ;;
 esac

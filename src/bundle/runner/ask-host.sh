@@ -78,6 +78,10 @@ ask_node() {
     is node programs "version=${kubelet#* }"
     case ${kubelet#* } in "${release%.*}".*) ;; *) is other-version ;; esac
     [ -e "$own/unfinished-joined" ] || is joined
+    # The kubelet's certificate has the name under which the node joined, whatever the host is called now.
+    node=$(openssl x509 -noout -subject -in /var/lib/kubelet/pki/kubelet-client-current.pem 2>/dev/null |
+        sed -n 's/.*system:node:\([a-z0-9.-]*\).*/\1/p')
+    if [ -n "$node" ] && { [ "$node" != "$host" ] || has misnamed; }; then is renamed "joined-as=$node"; fi
     # Only the first certificate, and without line ends, because kubeadm writes a worker's copy itself.
     is "authority=$(sed -n '/BEGIN/,$p; /END/q' "$kube/pki/ca.crt" | tr -d '\r\n' | cksum | cut -d' ' -f1)"
     set --

@@ -23,6 +23,23 @@ confirm_cluster() {
     value=$endpoint${api_name:+${api_addresses:+ ($api_addresses)}}
     tell whichCluster
     ask_name
+    announce_run
+}
+# Notes on the first master which copy of the bundle changes the cluster. A killed script leaves its note
+# behind, so the note of another copy leads to a question, and that of this copy is ignored.
+announce_run() {
+    noted_on=$(pick master) && noted_on=${noted_on%%,*}
+    export this_copy
+    this_copy=$(uname -n):$PWD run_note=/run/quorate/setup
+    must "./on $noted_on \"copy=\$this_copy\" 'mkdir -p ${run_note%/*} && { (set -C; printf \"%s\\n\" \"\$copy\" >$run_note) 2>/dev/null; cat $run_note; }' >private/noted-copy"
+    other=$(tail -n 1 private/noted-copy)
+    if [ "$other" != "$this_copy" ]; then
+        tell otherCopy
+        ask_yes
+        must "./on $noted_on 'rm -f $run_note'"
+        announce_run
+    fi
+    trap 'rm -f private/running; ./on "$noted_on" "rm -f $run_note" </dev/null >/dev/null 2>&1 || :' EXIT
 }
 
 # The needs of a bare host. Its test of the disk would disturb a member that runs.
@@ -40,6 +57,7 @@ check_bare_hosts() {
 prepare() {
     [ "$prepared" = no ] || return 0
     prepared=yes
+    announce_run
     if cluster_has_data && any new; then
         ! any master node '!serves' || stop 1 sickMaster
         if any new master; then

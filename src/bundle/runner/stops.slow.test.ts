@@ -33,6 +33,10 @@ interrupted           | 1 interrupted   | 1 interrupted   | 1 interrupted   | 1 
 kubeadm never ends    | 1 busy          | 1 busy          | 1 busy          | 0               | 1 busy           | 1 busy          | 1 busy
 silent host           | 1 goOn          | 1 goOn          | 1 goOn          | 0               | 1 goOn           | 1 goOn          | 1 goOn
 other host name       | 1 unchanged     | 1 unchanged     | 1 unchanged     | 0               | 1 unchanged      | 1 unchanged     | 1 unchanged
+node with a new name  | 1 cannotRename  | 1 cannotRename  | 1 cannotRename  | 0               | 1 cannotRename   | 1 cannotRename  | 1 cannotRename
+also in the design    | 1 cannotRename  | 1 cannotRename  | 1 cannotRename  | 0               | 1 cannotRename   | 1 cannotRename  | 1 cannotRename
+other copy runs       | 3 declined      | 3 declined      | 0               | 0               | 3 declined       | 3 declined      | 3 declined
+other copy has died   | 0               | 0               | 0               | 0               | 3 otherName      | 3 otherName     | 3 otherName
 foreign host          | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign        | 3 otherName     | 1 foreign
 unmarked host         | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign        | 3 otherName     | 3 otherName
 two authorities       | 1 twoClusters   | 1 twoClusters   | 1 twoClusters   | 0               | 1 twoClusters    | 1 twoClusters   | 1 twoClusters

@@ -75,6 +75,11 @@ const setup = localizedTexts({
     'If they are permanently lost, keep them off. To go on without them, remove them from the design and export it. To replace them, start bare hosts at their addresses. Then make a plan: {plan} --dead {value}',
   misnamed:
     'The host at the address of {host} has the name {value}. Correct the design or the host name.',
+  joinedAs: 'The node at the address of {host} joined the cluster as {value}.',
+  cannotRename:
+    'Kubernetes cannot rename a node. If the address is right, use the name under which it joined, both in the design and on the host. For a new name, remove the node with a plan, and add it again.',
+  otherCopy:
+    'Another copy of setup.sh has begun to change this cluster, and has not reported its end: {other}. Go on only if that script no longer runs.',
   foreignMark:
     '{host}: foreign. Its mark in /etc/quorate lacks the name or the masters of this cluster.',
   foreignData: '{host}: foreign. It has {value}, but not the mark of this cluster.',
@@ -159,7 +164,7 @@ const setup = localizedTexts({
   adoptIncomplete:
     'These hosts are not in the running cluster: {hosts}. Adopt it with a design that has only its present hosts.',
   adoptList:
-    'This marks {hosts} as hosts of “{cluster}”, and saves this design on the masters as the installed one. The script compares only masters, minor version and API endpoint, so go on only if the rest is right, too.',
+    'This marks {hosts} as hosts of “{cluster}”, and saves this design on the masters as the installed one. The script compares only masters, node names, minor version and API endpoint, so go on only if the rest is right, too.',
   adopted: 'The hosts are adopted. From now on, use: {again}',
 });
 
