@@ -142,7 +142,7 @@ it.each([
 ])('%s states the verdicts of its designs', async (page, language) => {
   const text = readFileSync(path.join(root, 'docs', page), 'utf8');
   const rows = [...text.matchAll(/\((choices\/[^)]+)\) \| ([^|]+) \|/g)];
-  expect(rows).toHaveLength(10);
+  expect(rows).toHaveLength(13);
   for (const [, file = '', stated] of rows) {
     const { out } = await quorate([
       'analyze',

@@ -1,0 +1,78 @@
+apiVersion: quorate/v1
+kind: Topology
+metadata:
+  name: one-master
+  description: ""
+cluster:
+  clusterName: kubernetes
+  kubernetesVersion: 1.37.4
+  dnsDomain: cluster.local
+  podSubnets:
+    - 10.244.0.0/16
+  serviceSubnets:
+    - 10.96.0.0/16
+  apiServerPort: 6443
+  environment: on-premises
+  endpoint: ""
+  apiServerOptions: []
+  controllerManagerOptions: []
+  schedulerOptions: []
+failureDomains: []
+hosts:
+  - id: host-1
+    name: host-1
+    addresses:
+      - 10.1.0.11
+    interface: eth0
+  - id: host-2
+    name: host-2
+    addresses:
+      - 10.1.0.12
+    interface: eth0
+components:
+  - id: control-plane-1
+    host: host-1
+    name: host-1
+    kind: control-plane
+  - id: etcd-1
+    host: host-1
+    name: host-1
+    kind: etcd
+  - id: worker-1
+    host: host-2
+    name: host-2
+    kind: worker
+etcdClusters:
+  - id: etcd-cluster-1
+    name: etcd
+    placement: stacked
+    version: 3.7.5
+    members:
+      - component: etcd-1
+        learner: false
+    heartbeatInterval: 100
+    electionTimeout: 1000
+    quotaBackendBytes: 8589934592
+    options: []
+    backupTarget: backup@10.1.0.12:/srv/snapshots
+endpoints: []
+links: []
+network:
+  roundTripTimes: []
+  hostSubnets: []
+  firewalls: []
+  dhcpRanges: []
+  dnsServers: []
+assumptions:
+  availability: {}
+scenarios: []
+checks:
+  profile: production
+  waivers: []
+  unknown:
+    - fact: load-balancers
+    - fact: zones
+  examples:
+    - eth0
+layout: {}
+views: {}

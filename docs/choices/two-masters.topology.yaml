@@ -1,0 +1,89 @@
+apiVersion: quorate/v1
+kind: Topology
+metadata:
+  name: two-masters
+  description: ""
+cluster:
+  clusterName: kubernetes
+  kubernetesVersion: 1.37.4
+  dnsDomain: cluster.local
+  podSubnets:
+    - 10.244.0.0/16
+  serviceSubnets:
+    - 10.96.0.0/16
+  apiServerPort: 6443
+  environment: on-premises
+  endpoint: ""
+  apiServerOptions: []
+  controllerManagerOptions: []
+  schedulerOptions: []
+failureDomains: []
+hosts:
+  - id: host-1
+    name: host-1
+    addresses:
+      - 10.1.0.11
+    interface: eth0
+  - id: host-2
+    name: host-2
+    addresses:
+      - 10.1.0.12
+    interface: eth0
+components:
+  - id: control-plane-1
+    host: host-1
+    name: host-1
+    kind: control-plane
+  - id: control-plane-2
+    host: host-2
+    name: host-2
+    kind: control-plane
+  - id: etcd-1
+    host: host-1
+    name: host-1
+    kind: etcd
+  - id: etcd-2
+    host: host-2
+    name: host-2
+    kind: etcd
+etcdClusters:
+  - id: etcd-cluster-1
+    name: etcd
+    placement: stacked
+    version: 3.7.5
+    members:
+      - component: etcd-1
+        learner: false
+      - component: etcd-2
+        learner: false
+    heartbeatInterval: 100
+    electionTimeout: 1000
+    quotaBackendBytes: 8589934592
+    options: []
+endpoints:
+  - id: kube-vip-1
+    name: api-vip
+    kind: kube-vip
+    address: 10.1.0.10
+    members:
+      - control-plane-1
+      - control-plane-2
+links: []
+network:
+  roundTripTimes: []
+  hostSubnets: []
+  firewalls: []
+  dhcpRanges: []
+  dnsServers: []
+assumptions:
+  availability: {}
+scenarios: []
+checks:
+  profile: production
+  waivers: []
+  unknown:
+    - fact: zones
+  examples:
+    - eth0
+layout: {}
+views: {}
