@@ -13,7 +13,8 @@ const texts = localizedTexts({
 export function planSummary(plan: CheckedPlan, { say, tell }: Voice): string[] {
   const { obstacles, problems, notes, start, steps } = plan;
   const before = say(texts.state, { label: planTexts.before, state: describeStanding(start) });
-  const nothing = obstacles.length > 0 ? [] : [say(planTexts.none)];
+  const nothing =
+    obstacles.length > 0 ? [] : [say(notes.length === 0 ? planTexts.none : planTexts.noSteps)];
   return [
     ...obstacles.map(({ message }) => `! ${tell(message)}`),
     ...problems.map((problem) => `! ${tell(problemText(problem))}`),

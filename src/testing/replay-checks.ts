@@ -47,6 +47,7 @@ const values: readonly { readonly sets: RegExp; readonly asks: RegExp }[] = [
     sets: /upgrade node phase (control-plane)/,
     asks: /grep -F -e \S+ \S+manifests\/(?:kube-|etcd)/,
   },
+  { sets: /(cp) -p \S+ \S+\.applied/, asks: /cmp \S+ \S+\.applied/ },
   { sets: /systemctl (restart) etcd/, asks: /ExecMainStartTimestamp/ },
   { sets: /systemctl (poweroff)/, asks: /ls \S+boot-before-move/ },
 ];
