@@ -12,7 +12,7 @@ export const rule = ruleOnDesign({
   },
   why: 'If either host fails, the other etcd member has no quorum and its API server stops serving. That is worse than a single master.',
   remedy:
-    'Add a third master with its own etcd member. A small host is enough. With only two hosts, run one master and copy its snapshots to the other host: the API then stops only with that master, but a restore loses the latest changes.',
+    'Add a third master or a small etcd host. With only two hosts, run one master with snapshots, and accept a restore by hand.',
   explains: { losses: ['no-quorum'] },
   references: [references.etcdFaqTolerance, references.kubeadmTopology],
   wrong: ({ topology, controlPlanes: [first, second, third] }) => {

@@ -16,7 +16,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'Two members need a quorum of two, so no failure is tolerated, and there are twice as many members that can fail.',
   remedy:
-    'Add a third member in a third failure domain. A small host is enough. With only two hosts, run one member and copy its snapshots to the other host: etcd then stops only with that member, but a restore loses the latest changes.',
+    'Add a third member on a small host elsewhere. With only two hosts, run one member with snapshots, and accept a restore by hand.',
   remedies: { learner: 'Promote the learner when it has caught up.' },
   explains: { losses: ['no-quorum'] },
   references: [references.etcdFaqTolerance, references.etcdReconfiguration],
