@@ -84,6 +84,15 @@ export const playedClusters: readonly PlayedCluster[] = [
     ],
   },
   {
+    design: 'one-balancer',
+    release: '1.37.3',
+    traits: ['haproxy', 'flannel'],
+    plays: [
+      ['plan-keep-address', 4.6],
+      ['after-plan', 0.6],
+    ],
+  },
+  {
     design: 'dns-name',
     release: '1.37.3',
     traits: ['dns', 'flannel'],
