@@ -1,6 +1,6 @@
 import { installerIds } from '../design/model/schema/cluster.ts';
 import type { Survival, ZoneKind } from '../design/model/demand.ts';
-import { zoneKinds, environments } from '../design/model/topology.ts';
+import { zoneKinds, environments, type FailureDomainKind } from '../design/model/topology.ts';
 import {
   mostGoalHosts,
   mostGoalZones,
@@ -47,7 +47,8 @@ export const goalOptions = {
  * @param list the hosts that exist, as text
  */
 export function goalOf(options: OptionValues, list: string | undefined): Goal {
-  const { kind, survive } = survivalOption(options);
+  const text = textOption(options, 'survive');
+  const { kind = 'zone', survive } = text === undefined ? {} : parseDemand(text, zoneKinds);
   const given = optionsOf(options, kind);
   const pasted = list === undefined ? undefined : withPastedHosts(given, list);
   if (pasted?.ok === false) throw new CliError(message(texts.hosts, { problem: pasted.message }));
@@ -72,18 +73,17 @@ function optionsOf(options: OptionValues, kind: ZoneKind): Goal {
   };
 }
 
-function survivalOption(options: OptionValues): {
-  readonly kind: ZoneKind;
-  readonly survive?: Survival;
-} {
-  const text = textOption(options, 'survive');
-  if (text === undefined) return { kind: 'zone' };
+/** Reads the value of `--survive`, which may name hosts and one of the `allowed` kinds. */
+export function parseDemand<Kind extends FailureDomainKind>(
+  text: string,
+  allowed: readonly Kind[],
+): { readonly kind: Kind | 'zone'; readonly survive: Survival } {
   if (text === 'none') return { kind: 'zone', survive: { hosts: 0, zones: 0, hostToo: false } };
-  const kinds = new Set<ZoneKind>();
+  const kinds = new Set<Kind>();
   let survive: Survival = { hosts: 0, zones: 0, hostToo: false };
   for (const part of text.split(',')) {
     const [, count = '', noun = '', more] = /^(\d?)([a-z]+?)s?(\+host)?$/.exec(part.trim()) ?? [];
-    const kind = zoneKinds.find((each) => each === noun);
+    const kind = allowed.find((each) => each === noun);
     const n = count === '' ? 1 : Number(count);
     if (n === 0 || (kind === undefined && (noun !== 'host' || more !== undefined))) {
       throw new CliError(message(texts.survive, { text }));

@@ -6,9 +6,6 @@ const texts = localizedTexts({
   both: '{label} ({effects})',
   clears: '{names} {count|needs|need} a new address',
   clearsMany: '{count} hosts need a new address',
-  moves: 'moves {names}',
-  movesMany: 'moves {count} hosts',
-  movesAndClears: '{moves}, which {count|needs a new address|need new addresses}',
   removes: 'removes {names}',
 });
 
@@ -21,14 +18,12 @@ export function singleEdits(command: Command): Command[] {
  * lb-1, lb-2)”.
  *
  * @param others further effects, which come first
- * @param moved names of the hosts that it moves, unless the label has them
  */
 export function withRemovedHosts<Label extends Message | readonly Message[]>(
   index: TopologyIndex,
   label: Label,
   commands: readonly Command[],
   others: readonly Message[] = [],
-  moved: readonly string[] = [],
 ): Label | Message {
   const ids = commands
     .flatMap(singleEdits)
@@ -42,13 +37,9 @@ export function withRemovedHosts<Label extends Message | readonly Message[]>(
     names: bare,
     count: bare.length,
   });
-  const count = moved.length;
-  const moves = message(count > 2 ? texts.movesMany : texts.moves, { names: moved, count });
-  const areSame = count > 0 && count === bare.length && moved.every((name) => bare.includes(name));
   const effects = [
     ...others,
-    ...(count === 0 ? [] : [areSame ? message(texts.movesAndClears, { moves, count }) : moves]),
-    ...(bare.length === 0 || areSame ? [] : [clears]),
+    ...(bare.length === 0 ? [] : [clears]),
     ...(names.length === 0 ? [] : [message(texts.removes, { names })]),
   ];
   return effects.length === 0 ? label : message(texts.both, { label, effects });

@@ -30,10 +30,8 @@ export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {
 
 /** Why a VIP of the design cannot work. Undefined if nothing that the user said is against it. */
 export function vipObstacleOf(index: TopologyIndex, vip: VirtualIp): VipObstacle | undefined {
-  const { cluster, checks } = index.topology;
-  if (canAddressMove(cluster) === false) return 'cloud';
-  if (spansSubnets(statedIndex(index), vip)) return 'subnets';
-  return vip.kind === 'vip' && checks.noSharedVip === true ? 'denied' : undefined;
+  if (canAddressMove(index.topology.cluster) === false) return 'cloud';
+  return spansSubnets(statedIndex(index), vip) ? 'subnets' : undefined;
 }
 
 /** Whether a change brings a VIP that an answer of the user rules out. */

@@ -1,7 +1,7 @@
 import type { zoneKinds } from './schema/checks.ts';
-import type { Profile, Topology } from './topology.ts';
+import type { Profile, Topology, FailureDomainKind } from './topology.ts';
 
-/** What fails as a whole. All texts call it by its own name. */
+/** The kinds of locations for which Quorate finds new designs. */
 export type ZoneKind = (typeof zoneKinds)[number];
 
 /** Failures that the API must survive. */
@@ -16,7 +16,12 @@ export interface Survival {
 
 export interface Demand {
   readonly survive: Survival;
-  readonly kind: ZoneKind;
+  readonly kind: FailureDomainKind;
+}
+
+/** Whether a kind of location is a whole site, and not a part of one. */
+export function isSiteKind(kind: FailureDomainKind): boolean {
+  return kind === 'zone' || kind === 'region';
 }
 
 /** Profiles are ready goals. */
@@ -33,7 +38,7 @@ export function storedDemand({
 }: Demand): Pick<Topology['checks'], 'profile' | 'goal'> {
   const { hosts, zones, hostToo } = survive;
   const profile =
-    zones > 0 && kind !== 'rack' ? 'multi-zone' : hosts > 0 ? 'production' : 'learning';
+    zones > 0 && isSiteKind(kind) ? 'multi-zone' : hosts > 0 ? 'production' : 'learning';
   const equal = ready[profile];
   const isReady = Math.max(hosts, zones) === equal.hosts && zones === equal.zones && !hostToo;
   if (isReady && kind === 'zone') return { profile };

@@ -6,7 +6,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile, importFiles } from '../../testing/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
-import { recommendedChanges } from '../../verdict/goal/recommended-changes.ts';
+import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 
 const three = [1, 2, 3];
 const masters = three.map((n) => `m${n} 10.0.0.1${n}`);

@@ -6,7 +6,7 @@ import { runToEnd } from '../../design/model/run-to-end.ts';
 import { describeCounts } from '../../picture/mermaid/words.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
-import { recommendedChanges } from '../../verdict/goal/recommended-changes.ts';
+import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { wholeStatement } from '../../verdict/statement/statement.ts';
 

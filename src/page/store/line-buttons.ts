@@ -1,13 +1,13 @@
-import type { VerdictRemedy } from '../../verdict/advice/remedy.ts';
 import type { Assessment } from './assessment.ts';
 import { cellsOfDiagnostic, type HostsCell } from './hosts-cell.ts';
 import { verdictColour } from '../../verdict/statement/statement.ts';
+import type { Repair } from '../../verdict/advice/advise.ts';
 
 /** What the line offers beside a verdict. */
 export type LineButtons =
   /** The answers to its question, the better one first. */
   | { readonly are: 'answers'; readonly answers: Assessment['answers'] }
-  | { readonly are: 'remedy'; readonly remedy: VerdictRemedy }
+  | { readonly are: 'remedy'; readonly remedy: Repair }
   /** It opens “How do clients reach the API?” */
   | { readonly are: 'front' }
   /** Only the user knows the right value for this cell. */

@@ -22,7 +22,7 @@ import { textsOf } from '../diagnostics/render.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { questionOf } from '../unknown/questions.ts';
 import { familiesWithFixes } from './diagnostic-fixes.ts';
-import { remedyOf } from './remedy.ts';
+import { bestRepair } from './advise.ts';
 
 /** Designs whose checks work, of installers that refuse others. Some lack what an import can lack. */
 const designs = fc
@@ -55,7 +55,7 @@ function proposals(index: TopologyIndex): readonly (readonly [string, readonly C
         ({ commands }) => [unknown.fact, commands] as const,
       ),
     ),
-    ['the main button', remedyOf(index, diagnostics)?.commands ?? []],
+    ['the main button', bestRepair(index)?.commands ?? []],
   ];
 }
 

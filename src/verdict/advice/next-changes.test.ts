@@ -4,10 +4,10 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { suggestChanges, type NextChange } from './next-changes.ts';
+import { recommendedChanges, type NextChange } from './next-changes.ts';
 
-function changesOf(design: Topology, most?: number): readonly NextChange[] {
-  const steps = suggestChanges(indexTopology(design), most === undefined ? {} : { most });
+function changesOf(design: Topology): readonly NextChange[] {
+  const steps = recommendedChanges(indexTopology(design));
   let step = steps.next();
   for (let last = 0; !step.done; step = steps.next()) {
     expect(step.value).toBeGreaterThanOrEqual(last);
@@ -28,23 +28,22 @@ describe('suggested changes', () => {
       .loadBalancers(2, { in: ['zone-a'] })
       .vip('');
     const changes = changesOf(design.build());
-    const move = changes.find(({ id }) => id.startsWith('move-host:host-lb'));
-    expect(renderMessage(move!.label, 'en')).toBe('Move host lb-1 to zone-b');
+    const [move] = changes;
+    expect(renderMessage(move!.label, 'en')).toBe('Move lb-2 to zone-b');
     expect(move).toMatchObject({ hosts: 0, tolerates: { zone: 1, rack: null } });
     // rules.md 3: 265 minutes a year compared with 2.9.
     expect(move!.minutesSaved).toBeGreaterThan(255);
-    expect(labels(changes).filter((label) => label.startsWith('Move host lb'))).toHaveLength(1);
+    expect(labels(changes).filter((label) => label.startsWith('Move lb'))).toHaveLength(1);
   });
 
   it('move one voter from two zones into a third', () => {
     const design = topology().zones(2).stacked(3).loadBalancers(2).vip('').build();
-    expect(labels(changesOf(design))[0]).toContain('in a third zone, zone-c');
+    expect(labels(changesOf(design))[0]).toBe('Move master-3 to zone-c');
   });
 
-  it('remove a voter if their number is even', () => {
+  it('add a voter if their number is even', () => {
     const design = topology().zones(2).stacked(4).loadBalancers(2).vip('').build();
-    const fewer = changesOf(design).find(({ hosts }) => hosts === -1);
-    expect(fewer?.id).toBe('fewer-voters:etcd');
+    expect(labels(changesOf(design))).toEqual(['Expand to 5 masters']);
   });
 
   it('repair a design that is down even without a failure', () => {
@@ -56,8 +55,7 @@ describe('suggested changes', () => {
         document.links = [];
       });
     const changes = changesOf(design.build());
-    expect(labels(changes)).toContain('Forward to every master (2 places)');
-    expect(changes[0]!.before).toBeCloseTo(1, 6);
+    expect(changes[0]).toMatchObject({ hosts: 0, verdict: { state: 'survives' } });
   });
 
   it('never buy hosts for a few minutes, or because of a refund threshold', () => {
@@ -74,12 +72,9 @@ describe('suggested changes', () => {
     expect(changesOf(topology().build())).toEqual([]);
   });
 
-  it('are limited to the requested number, best first', () => {
-    const design = topology().zones(2).stacked(3).loadBalancers(2).vip('').build();
-    const all = changesOf(design);
-    expect(changesOf(design, 1)).toEqual(all.slice(0, 1));
-    expect(all.map(({ minutesSaved }) => minutesSaved)).toEqual(
-      all.map(({ minutesSaved }) => minutesSaved).toSorted((a, b) => b - a),
-    );
+  it('follow the goal of the design instead of its profile', () => {
+    const strict = templateById('cloud-3-zones')!.build();
+    strict.checks.goal = { hosts: 2, zones: 1 };
+    expect(changesOf(strict)[0]).toMatchObject({ id: 'goal', tolerates: { host: 2, zone: 1 } });
   });
 });

@@ -1,6 +1,7 @@
-import type { Survival, ZoneKind, Demand } from '../../design/model/demand.ts';
+import type { Survival, Demand } from '../../design/model/demand.ts';
 import { inTurn, localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { smallNumberWord, zoneNoun } from './words.ts';
+import type { FailureDomainKind } from '../../design/model/topology.ts';
 
 const texts = localizedTexts({
   survivesNothing: 'Survives no failure',
@@ -11,7 +12,7 @@ const texts = localizedTexts({
   hostToo: 'Also survives a host while a {zone} is down',
 });
 
-export function describeSurvival(survival: Survival, kind: ZoneKind): Message {
+export function describeSurvival(survival: Survival, kind: FailureDomainKind): Message {
   const { zones } = survival;
   // Who survives a zone survives any of its hosts.
   const hosts = Math.max(survival.hosts, zones);
@@ -28,6 +29,6 @@ export function describeDemand({ survive, kind }: Demand): Message {
   return survive.hostToo ? inTurn(texts.both, [what, describeHostMore(kind)]) : what;
 }
 
-export function describeHostMore(kind: ZoneKind): Message {
+export function describeHostMore(kind: FailureDomainKind): Message {
   return message(texts.hostToo, { zone: zoneNoun(kind) });
 }

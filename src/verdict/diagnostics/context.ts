@@ -2,7 +2,7 @@ import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { withoutStops } from '../conditions/stops.ts';
 import { statedIndex } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { demandOf } from '../../design/model/demand.ts';
+import { demandOf, isSiteKind } from '../../design/model/demand.ts';
 import type { Facts, Rule, RuleContext } from './rule.ts';
 
 export interface DiagnosticOptions {
@@ -24,7 +24,7 @@ export function ruleContext(index: TopologyIndex, options: DiagnosticOptions = {
     today: options.today,
     mustSurvive: {
       host: survive.hosts > 0 || survive.zones > 0,
-      zone: survive.zones > 0 && kind !== 'rack',
+      zone: survive.zones > 0 && isSiteKind(kind),
     },
   };
 }

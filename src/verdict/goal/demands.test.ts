@@ -1,9 +1,5 @@
 import { expect, it } from 'vitest';
-import { indexTopology } from '../../design/graph/topology-index.ts';
-import { storedDemand } from '../../design/model/demand.ts';
 import { renderMessage, type Message } from '../../design/model/message.ts';
-import { runToEnd } from '../../design/model/run-to-end.ts';
-import { topology } from '../../testing/topology-builder.ts';
 import { answerTo } from './answer.ts';
 import { describeHosts } from './describe-hosts.ts';
 import {
@@ -14,7 +10,6 @@ import {
   describeParts,
 } from './describe.ts';
 import { usualGoal, zonesNamed, type Goal } from './goal.ts';
-import { wayToGoal } from './recommended-changes.ts';
 
 const say = (text: Message | undefined): string => (text ? renderMessage(text, 'en') : '');
 const anyHost = { hosts: 1, zones: 0, hostToo: false };
@@ -92,11 +87,4 @@ it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
 ])('answers the demand: %s', (_, goal, expected) => {
   const answer = read(goal);
   for (const part of expected) expect(answer).toMatch(part);
-});
-
-it('spreads an open design without zones', () => {
-  const design = topology().stacked(3).kubeVip('10.0.0.100').build();
-  Object.assign(design.checks, storedDemand(usualGoal));
-  const steps = runToEnd(wayToGoal(indexTopology(design)));
-  expect(steps?.map(({ label }) => say(label)).join()).toMatch(/3 zones/);
 });

@@ -6,8 +6,8 @@ import { buildGoalDesign } from './build.ts';
 import { ownDowntimeOf } from './choose.ts';
 import { usualGoal, type Goal } from './goal.ts';
 import { hostTotal, type GoalFront, type HostCounts } from './layout.ts';
-import { survivalIn } from './steps.ts';
 import { survivingLayouts } from './survivors.ts';
+import { computeVerdict } from '../analysis/compute-verdict.ts';
 
 /** Templates for which the search knows the same parts. Five masters share the load of many nodes. */
 const cases: readonly (readonly [id: string, front: GoalFront, masters: number, nodes: number])[] =
@@ -23,7 +23,12 @@ it.each(cases)('no design beats %s at its own demand', (id, front, masters, node
   const template = templateById(id)!.build();
   const index = indexTopology(template);
   const { environment } = template.cluster;
-  const survive = survivalIn('zone', index);
+  const { tolerates, withoutZone } = computeVerdict(index);
+  const survive = {
+    hosts: tolerates.host!.tolerated,
+    zones: tolerates.zone!.tolerated,
+    hostToo: withoutZone === 'none',
+  };
   const goal: Goal = { ...usualGoal, survive, environment, nodes, mostHosts: 15 };
   const isExternal = template.etcdClusters[0]!.placement === 'external';
   const isAlike = (size: HostCounts): boolean =>

@@ -6,7 +6,7 @@ import { runCommands } from '../../testing/run-commands.ts';
 import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkDesign } from '../diagnostics/run.ts';
-import { recommendedChanges } from '../goal/recommended-changes.ts';
+import { recommendedChanges } from '../advice/next-changes.ts';
 import { sayVerdict } from './say-verdict.ts';
 import { renderMessage } from '../../design/model/message.ts';
 

@@ -79,8 +79,7 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
           denial(list);
           if (added.some(({ kind }) => kind === 'vip')) user.fail('The denied VIP is back');
         }
-        isVipDenied ||=
-          (fact === 'load-balancers' || fact === 'subnet') && english(edit.label) === 'They don’t';
+        isVipDenied ||= fact === 'subnet' && english(edit.label) === 'They don’t';
         const isJoined = user.index.topology.network.hostSubnets.some(({ stretched }) => stretched);
         if (!isJoined && shareNoSubnet(before) && !shareNoSubnet(user.index))
           user.fail('A host takes the address of its site along');
@@ -141,7 +140,7 @@ it('names the real host that the button moves to a third site', async () => {
   );
   const user = await pasted(['name,ip,site,role', ...rows].join('\n'));
   user.reachGreen();
-  expect(user.story.join()).toContain('(moves m2, which needs a new address)');
+  expect(user.story.join()).toContain('Move m2 to zone-a (m2 needs a new address)');
 });
 
 const routedMasters = ['fra', 'ams', 'lon'].map(
@@ -165,7 +164,7 @@ it.each([
   };
   expect(verdictColour((await answered(0)).assessment.statement)).toBe('green');
   const denied = await answered(1);
-  expect(denied.buttons.are).toBe('front');
+  expect(denied.assessment.remedy?.front).toBe('dns');
   const ruledOut = frontChoices(denied.index).filter((each) => each.ruledOut);
   expect(ruledOut.map((each) => each.front)).toEqual(['pair', 'kubeVip']);
   denied.reachGreen();

@@ -1,12 +1,10 @@
-import { useState, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { NextChange } from '../../../verdict/advice/next-changes.ts';
 import { repairFirst } from '../../../verdict/advice/repair-first.ts';
 import { downtimeText } from '../../../verdict/analysis/exact/availability-text.ts';
-import { goalChangeId } from '../../../verdict/goal/goal.ts';
 import { useEdit } from '../../platform/react/edit.ts';
-import { usePreview } from '../../platform/react/preview.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSession, useText } from '../../platform/react/workspace.tsx';
@@ -14,6 +12,9 @@ import { announce } from '../../ui/announce.ts';
 import { Button } from '../../ui/button.tsx';
 import styles from './analysis.module.css';
 import { texts } from './texts.ts';
+import { describeOutcome, repairId } from '../../../verdict/advice/describe-repair.ts';
+import { asSentences } from '../../../verdict/statement/statement.ts';
+import { usePointedPreview } from '../../platform/react/preview.ts';
 
 /** The change that helps most, and the way to designs that survive more. */
 export function BestChange({ topology }: { topology: Topology }): ReactElement {
@@ -48,32 +49,27 @@ function Change({ change }: { change: NextChange }): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const edit = useEdit();
-  const leave = useSession((state) => state.leave);
-  const [isPointed, setPointed] = useState(false);
   const { id, label, commands, minutesSaved } = change;
-  usePreview(isPointed ? commands : undefined);
+  const { pointing, endPreview } = usePointedPreview(commands);
   const apply = (): void => {
-    leave('preview');
+    endPreview();
     const { ok } = edit({ type: 'batch', label, commands });
     if (ok) announce(t('better.applied', { change: say(label) }));
   };
   return (
     <>
       <p>
-        {say(label)}{' '}
+        {say(asSentences(change.moves))}{' '}
         <span className={styles['small']}>
-          {id === goalChangeId
-            ? t('better.reachesGoal')
+          {id === repairId(0)
+            ? say(describeOutcome(change))
             : t('better.saves', { time: say(downtimeText(minutesSaved)) })}
         </span>
       </p>
       <Button
         size="s"
         aria-label={`${t('better.apply')}: ${say(label)}`}
-        onPointerEnter={() => setPointed(true)}
-        onPointerLeave={() => setPointed(false)}
-        onFocus={() => setPointed(true)}
-        onBlur={() => setPointed(false)}
+        {...pointing}
         onClick={apply}
       >
         {t('better.apply')}

@@ -31,7 +31,6 @@ export const texts = {
     computing: 'Looking for changes to your design…',
     none: 'No small change saves much downtime.',
     saves: 'Saves {time}',
-    reachesGoal: 'Reaches the goal',
     apply: 'Apply',
     applied: 'Applied: {change}',
     find: 'Find a design that survives more…',

@@ -1,7 +1,6 @@
 import { X } from 'lucide-react';
 import { useRef, useState, type ReactElement } from 'react';
 import { goalOfDesign } from '../../../verdict/goal/goal-of-design.ts';
-import { hasContent } from '../../../design/model/has-content.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useDocument, useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -11,7 +10,6 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { Designs } from './answer.tsx';
 import styles from './goal.module.css';
 import { NoDesign } from './no-design.tsx';
-import { OwnDesign } from './own-design.tsx';
 import { GoalQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
 
@@ -42,12 +40,6 @@ export function GoalDialog(): ReactElement {
         <div className={styles['columns']}>
           <GoalQuestions goal={goal} onChange={setGoal} />
           <section ref={result} className={styles['answer']} aria-busy={latest?.input !== goal}>
-            {hasContent(topology) && (
-              <>
-                <OwnDesign goal={goal} topology={topology} />
-                <p className={styles['again']}>{t('own.again')}</p>
-              </>
-            )}
             <h2 aria-live="polite">{heading}</h2>
             {error !== null && <p role="alert">{t('failed')}</p>}
             {answer?.impossible === undefined ? (

@@ -55,18 +55,6 @@ export const texts = {
     anyRoom: 'any',
   },
   own: {
-    computing: 'Looking for changes to your design…',
-    none: 'Your design needs too many changes',
-    reached: 'Your design survives this already',
-    changes: '{number} {count|change|changes} to your design {count|is|are} enough',
-    result: 'Then: {survives}',
-    noAddress:
-      '{names} {count|has|have} no address for {count|its|their} new location. Add the subnet and enter the {count|address|addresses} before you export.',
-    tooMany: 'The design then has {count} hosts, but you allow only {most}.',
-    apply: 'Make the {count|change|changes}',
-    undo: 'Reach the goal',
-    keep: 'Keep as its goal',
-    again: 'Or start again:',
     hosts: 'Use your own hosts',
     list: 'List of hosts',
     listHelp: 'One in each line: name, address and zone, from a spreadsheet or /etc/hosts.',

@@ -6,21 +6,28 @@ import { Button } from '../../ui/button.tsx';
 import { texts } from './texts.ts';
 import styles from './verdict.module.css';
 
-/** Says that the design does not survive what it must, and leads to the way back. */
+/** Says that the design does not survive what it must. Without a repair, leads to other designs. */
 export function MissedGoal(): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const goal = useSession((state) => state.assessment?.missedGoal);
   const find = useAction('find-design');
-  return goal === undefined ? null : (
+  const hasRepair = useSession((state) => Boolean(state.assessment?.remedy));
+  if (goal === undefined) return null;
+  const title = t('goal.is', { goal: say(goal) });
+  return hasRepair ? (
+    <span className={styles['quiet']} title={title}>
+      {t('goal.missed')}
+    </span>
+  ) : (
     <Button
       size="s"
       className={styles['answer']}
-      title={t('goal.is', { goal: say(goal) })}
+      title={title}
       disabled={!find.enabled}
       onClick={find.run}
     >
-      {t('goal.missed')}
+      {t('goal.find')}
     </Button>
   );
 }

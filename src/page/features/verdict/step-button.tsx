@@ -11,6 +11,9 @@ import { Button, type ButtonProps } from '../../ui/button.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { Tooltip } from '../../ui/tooltip.tsx';
 import { texts } from './texts.ts';
+import type { Repair } from '../../../verdict/advice/advise.ts';
+import { describeOutcome } from '../../../verdict/advice/describe-repair.ts';
+import { usePointedPreview } from '../../platform/react/preview.ts';
 import styles from './verdict.module.css';
 
 const done: Localized = { en: 'Changes made: {changes}' };
@@ -39,8 +42,8 @@ export function FrontButton({ children }: { children: string }): ReactNode {
 interface StepButtonProps {
   readonly label: Message;
   readonly command: Command;
-  /** The name of each change, if the label does not name them all. */
-  readonly changes?: readonly Message[] | undefined;
+  /** The repair that the command makes. The canvas shows it while the user points at the button. */
+  readonly repair?: Repair | undefined;
   /** The question that the button answers. The line can have several conditions. */
   readonly question?: Message | undefined;
   readonly isMain: boolean;
@@ -50,7 +53,7 @@ interface StepButtonProps {
 export function StepButton({
   label,
   command,
-  changes,
+  repair,
   question,
   isMain,
 }: StepButtonProps): ReactNode {
@@ -58,30 +61,35 @@ export function StepButton({
   const { say } = useText();
   const workspace = useWorkspace();
   const edit = useEdit();
+  const isCurrent = useSession((state) => !state.assessing);
+  const { pointing, endPreview } = usePointedPreview(isCurrent ? repair?.commands : undefined);
   const apply = (): void => {
+    endPreview();
     const { topology: before } = workspace.document.getState();
     if (!edit(command).ok) return;
     markChosenPlaces(workspace, before);
     const { select, notify } = workspace.session.getState();
     select([]);
     // A finger gets no tooltip.
-    if (changes !== undefined) notify('info', message(done, { changes: asSentences(changes) }));
+    if (repair !== undefined)
+      notify('info', message(done, { changes: asSentences([...repair.moves, ...repair.cost]) }));
   };
   if (useDocument((state) => state.readOnly)) return null;
   const button = (
-    <LineButton isMain={isMain} data-testid={testIds.step} onClick={apply}>
+    <LineButton {...pointing} isMain={isMain} data-testid={testIds.step} onClick={apply}>
       {say(label)}
     </LineButton>
   );
   if (question !== undefined) return <Tooltip content={say(question)}>{button}</Tooltip>;
-  if (changes === undefined) return button;
+  if (repair === undefined) return button;
   const list = (
     <span className={styles['explanation']}>
       <b>{t('changes')}</b>
-      {changes.map((change, at) => (
+      {repair.moves.map((change, at) => (
         // oxlint-disable-next-line react/no-array-index-key -- two changes can have one name
         <span key={at}>{`${at + 1}. ${say(change)}`}</span>
       ))}
+      <span>{say(describeOutcome(repair))}</span>
     </span>
   );
   return <Tooltip content={list}>{button}</Tooltip>;

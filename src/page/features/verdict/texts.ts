@@ -28,7 +28,7 @@ export const texts = {
     text: 'Parts of the imported files were left out or needed a guess.',
   },
   whatIf: 'What if…',
-  goal: { missed: 'Goal missed: show the way', is: 'The goal: {goal}' },
+  goal: { missed: 'Goal missed', find: 'Goal missed: find a design', is: 'The goal: {goal}' },
   allAnswers: 'Answer…',
   otherAnswer: 'Other answers…',
   front: {

@@ -2,15 +2,20 @@ import { expect, it } from 'vitest';
 import { applyCommand } from '../../design/commands/apply.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { templateById } from '../../design/model/templates/registry.ts';
+import { templateById, templates } from '../../design/model/templates/registry.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { remedyOf } from './remedy.ts';
+import type { Demand } from '../../design/model/demand.ts';
+import { runToEnd } from '../../design/model/run-to-end.ts';
+import { missingSurvival } from '../analysis/missing-survival.ts';
+import { likelyCase } from '../statement/say-verdict.ts';
+import { advise, bestRepair } from './advise.ts';
+import { designAfter } from './next-changes.ts';
+import { isSketch } from '../../design/graph/sketch.ts';
 
 const judged = (id: string) => {
   const index = indexTopology(templateById(id)!.build());
-  return { index, remedy: remedyOf(index, checkDesign(index).diagnostics) };
+  return { index, remedy: bestRepair(index) };
 };
 
 it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id) => {
@@ -23,7 +28,7 @@ it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id)
 });
 
 it('offers nothing for a design that holds', () => {
-  expect(judged('stacked-3-zones').remedy).toBeNull();
+  expect(judged('stacked-3-zones').remedy).toBeUndefined();
 });
 
 it('names each change of a button that makes several', () => {
@@ -34,10 +39,10 @@ it('names each change of a button that makes several', () => {
       .with(({ hosts }) => void (hosts[0]!.addresses = []))
       .build(),
   );
-  const { changes = [] } = remedyOf(index, checkDesign(index).diagnostics)!;
-  expect(changes.map((each) => renderMessage(each, 'en'))).toEqual([
-    'Expand to three masters',
-    'Use two load balancers with a VIP',
+  const { moves } = bestRepair(index)!;
+  expect(moves.map((each) => renderMessage(each, 'en'))).toEqual([
+    'Expand to 3 masters',
+    'Use a VIP on the masters',
   ]);
 });
 
@@ -49,7 +54,7 @@ it('adds no hosts to outweigh a duplicate address', () => {
     .with(({ hosts }) => void (hosts[1]!.addresses = hosts[0]!.addresses));
   const index = indexTopology(design.build());
   expect(sayVerdict(index).state).not.toBe('survives');
-  expect(remedyOf(index, checkDesign(index).diagnostics)).toBeNull();
+  expect(bestRepair(index)).toBeUndefined();
 });
 
 it('offers the fix of the cause in a design with more than 500 elements', () => {
@@ -64,6 +69,22 @@ it('offers the fix of the cause in a design with more than 500 elements', () => 
     .cluster({ podSubnets: ['10.0.0.0/16'] });
   const index = indexTopology(design.build());
   expect(index.elements.size).toBeGreaterThan(500);
-  const { label } = remedyOf(index, checkDesign(index).diagnostics)!;
+  const { label } = bestRepair(index)!;
   expect(renderMessage(label, 'en')).toBe('Use 10.244.0.0/16 instead');
+});
+
+const anyZone: Demand = { kind: 'zone', survive: { hosts: 1, zones: 1, hostToo: false } };
+
+it.each(templates.flatMap(({ id, build }) => (isSketch(indexTopology(build())) ? [] : id)))(
+  'makes %s survive a zone on demand',
+  (id) => {
+    const { index } = judged(id);
+    const [repair = { commands: [] }] = runToEnd(advise(index, anyZone));
+    expect(missingSurvival(anyZone, likelyCase(designAfter(index, repair)))).toBe(0);
+  },
+);
+
+it('has no repair for a demand that three zones cannot meet', () => {
+  const demand = { ...anyZone, survive: { ...anyZone.survive, zones: 2 } };
+  expect(runToEnd(advise(judged('stacked-3-zones').index, demand))).toEqual([]);
 });

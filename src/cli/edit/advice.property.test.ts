@@ -1,0 +1,142 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { clientAddressOf } from '../../design/graph/endpoint-target.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { verbatim } from '../../design/model/message.ts';
+import { runToEnd } from '../../design/model/run-to-end.ts';
+import type { FailureDomainKind, Topology } from '../../design/model/topology.ts';
+import { arbitraryLikelyDesign, asRunning } from '../../testing/arbitrary-installer.ts';
+import { countCases } from '../../testing/count-cases.ts';
+import { runCommands } from '../../testing/run-commands.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { bestRepair } from '../../verdict/advice/advise.ts';
+import { frontChoices } from '../../verdict/advice/front-choices.ts';
+import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
+import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { availabilityOf } from '../../verdict/analysis/exact/availability.ts';
+import { toleranceKinds } from '../../verdict/analysis/verdict.ts';
+import { likelyCase, sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { verdictColour } from '../../verdict/statement/statement.ts';
+import { changeDesign } from './change-design.ts';
+import { listOffers } from './offers.ts';
+import { voiceIn } from './voice.ts';
+
+const voice = voiceIn('en');
+const places = (least: number, most: number) =>
+  fc.array(fc.nat(2), { minLength: least, maxLength: most, size: 'max' });
+
+/** The location of each host of a cluster in one subnet. */
+const placement = fc.record({
+  masters: places(1, 5),
+  etcd: fc.oneof(fc.constant([]), places(1, 4)),
+  balancers: places(0, 2),
+  hasVip: fc.boolean(),
+});
+type Placement = typeof placement extends fc.Arbitrary<infer Value> ? Value : never;
+const kinds = ['zone', 'rack', 'hypervisor'] as const;
+
+function clusterIn(
+  kind: FailureDomainKind,
+  { masters, etcd, balancers, hasVip }: Placement,
+): Topology {
+  const builder = topology().oneSegment().cluster({ endpoint: '' });
+  const within = (numbers: readonly number[]) => ({ in: numbers.map((n) => `place-${n}`) });
+  for (const name of new Set(within([0, 1, ...masters, ...etcd, ...balancers]).in))
+    builder.domain(kind, name);
+  if (etcd.length === 0) builder.stacked(masters.length, within(masters));
+  else
+    builder.controlPlanes(masters.length, within(masters)).externalEtcd(etcd.length, within(etcd));
+  builder.loadBalancers(balancers.length, within(balancers));
+  if (hasVip) builder[balancers.length > 0 ? 'vip' : 'kubeVip']('10.0.0.100');
+  return builder.workers(2, within([0, 1])).build();
+}
+
+const clusters = fc.tuple(fc.constantFrom(...kinds), placement).map((each) => clusterIn(...each));
+const designs = fc.oneof(clusters, clusters, asRunning(arbitraryLikelyDesign));
+const applyId = (design: Topology, id: string): Topology =>
+  changeDesign(design, { apply: [id] }, voice);
+const runs = (numRuns: number) => (process.env['QUORATE_FC_RUNS'] ? {} : { numRuns });
+
+it('writes the same design through every door, and lists each result once', () => {
+  fc.assert(
+    fc.property(designs, (design) => {
+      const index = indexTopology(design);
+      const repair = bestRepair(index);
+      fc.pre(repair !== undefined);
+      const repaired = runCommands(design, ...repair.commands);
+      const offers = listOffers(index);
+      const [change] = runToEnd(recommendedChanges(index));
+      for (const id of [offers[0]!.id, change!.id]) expect(applyId(design, id)).toEqual(repaired);
+      const front = frontChoices(index).find(({ isRecommended }) => isRecommended)?.front;
+      expect(repair.front ?? front).toBe(front);
+      const words = offers.map(({ label }) => voice.tell(verbatim(label)));
+      expect(words.filter((each) => each.includes('(recommended)'))).toHaveLength(1);
+      const results = offers.map(({ id }) => JSON.stringify(applyId(design, id)));
+      expect(new Set(results).size).toBe(results.length);
+    }),
+    runs(12),
+  );
+});
+
+it('keeps the promise of each change, names its cost, and trades nothing', () => {
+  const [reached, renumbered] = [countCases(), countCases(2)];
+  fc.assert(
+    fc.property(designs, (design) => {
+      const before = indexTopology(design);
+      for (const change of runToEnd(recommendedChanges(before))) {
+        reached(design);
+        const after = indexTopology(runCommands(design, ...change.commands));
+        expect(change.verdict).toEqual(sayVerdict(after));
+        expect(change.unavailability).toBe(availabilityOf(after)?.unavailability);
+        const cost = change.cost.map(voice.tell).join();
+        for (const { id, name, addresses } of design.hosts) {
+          const now = after.hosts.get(id);
+          if (now?.addresses.join() === addresses.join()) continue;
+          renumbered(design);
+          expect(cost).toContain(name);
+          expect(before.componentsOnHost.get(id)?.map(({ kind }) => kind)).toEqual([
+            'load-balancer',
+          ]);
+        }
+        const address = clientAddressOf(before);
+        expect(cost).toContain(address === clientAddressOf(after) ? '' : address);
+        const [was, is] = [before, after].map((each) => computeVerdict(likelyCase(each)).tolerates);
+        for (const kind of toleranceKinds)
+          expect(is![kind]?.tolerated ?? Infinity).toBeGreaterThanOrEqual(
+            was![kind]?.tolerated ?? 0,
+          );
+      }
+    }),
+    runs(50),
+  );
+});
+
+it('ends, and never returns to a design', () => {
+  fc.assert(
+    fc.property(designs, (design) => {
+      const seen = [design];
+      for (let repair; (repair = bestRepair(indexTopology(seen[0]!)));) {
+        const next = runCommands(seen[0]!, ...repair.commands);
+        expect(seen).not.toContainEqual(next);
+        expect(seen.unshift(next)).toBeLessThan(6);
+      }
+      fc.pre(seen.length > 1);
+    }),
+    runs(40),
+  );
+});
+
+it('makes the same moves to a green verdict in zones, racks and hypervisors', () => {
+  fc.assert(
+    fc.property(placement, (placed) => {
+      const [first, ...others] = kinds.map((kind) => {
+        const index = indexTopology(clusterIn(kind, placed));
+        const { moves = [], verdict = sayVerdict(index) } = bestRepair(index) ?? {};
+        return { moves: moves.map(voice.tell), colour: verdictColour(verdict) };
+      });
+      expect(others).toEqual([first, first]);
+      expect(first?.colour).toBe('green');
+    }),
+    runs(40),
+  );
+});

@@ -1,0 +1,35 @@
+import { apiNameOf, clientAddressOf, endpointTargetOf } from '../../graph/endpoint-target.ts';
+import type { TopologyIndex } from '../../graph/topology-index.ts';
+import { vipObstacleOf } from '../../graph/vip-obstacle.ts';
+import { holdersOf, subnetOf } from '../../graph/virtual-ips.ts';
+import { canonicalIp } from '../../model/ip.ts';
+import { isUnknown } from '../../model/unknown.ts';
+import { DesignDraft } from '../draft.ts';
+import { freeAddress } from '../parts/proposed-addresses.ts';
+
+/**
+ * Makes the address of the load balancer that clients used the address of its new VIP, and proposes
+ * another one for the host. Certificates and kubeconfigs then stay valid. Does nothing if the host has
+ * another role, because nodes and etcd members are known by their addresses.
+ *
+ * @param before the design without the VIP
+ */
+export function keepApiAddress(draft: DesignDraft, before: TopologyIndex): void {
+  const vip = endpointTargetOf(draft.index);
+  if (vip?.kind !== 'vip' || before.endpoints.has(vip.id)) return;
+  if (vipObstacleOf(draft.index, vip) !== undefined || mayShareVip(before)) return;
+  const address = clientAddressOf(before);
+  const isKept = (each: string): boolean => canonicalIp(each) === address;
+  const host = holdersOf(draft.index, vip).find(({ addresses }) => addresses.some(isKept));
+  if (host === undefined || draft.index.componentsOnHost.get(host.id)?.length !== 1) return;
+  draft.patch('endpoints', vip.id, { address });
+  const free = freeAddress(draft.index, subnetOf(before, address)?.cidr ?? '', before) ?? [];
+  const patch = { addresses: host.addresses.flatMap((each) => (isKept(each) ? free : each)) };
+  draft.run({ type: 'update-element', collection: 'hosts', id: host.id, patch, example: true });
+}
+
+/** Whether clients may use a VIP already, which the list of hosts does not show. */
+function mayShareVip(index: TopologyIndex): boolean {
+  const isOpen = isUnknown(index.topology, 'load-balancers') && apiNameOf(index) === '';
+  return isOpen && index.loadBalancers.length > 1;
+}

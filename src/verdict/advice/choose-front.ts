@@ -1,0 +1,23 @@
+import { DesignDraft } from '../../design/commands/draft.ts';
+import { type FrontKind, switchFront } from '../../design/commands/layers/front.ts';
+import { frontEditLabels } from '../../design/commands/offers/families/front.ts';
+import { type Message, message } from '../../design/model/message.ts';
+import { isUnknown } from '../../design/model/unknown.ts';
+import type { Diagnostic } from '../diagnostics/diagnostic.ts';
+import { ruleById } from '../diagnostics/registry.ts';
+import { closeUnknownFact } from '../unknown/as-found.ts';
+
+/** Whether the remedy of a problem is another front. */
+export function asksForFront({ rule, messageId }: Diagnostic): boolean {
+  return ruleById.get(rule)?.asksFront?.includes(messageId) === true;
+}
+
+/** Gives the design a kind of front, and with it the answer to what else may be in front of it. */
+export function chooseFront(draft: DesignDraft, front: FrontKind, only?: string): Message {
+  switchFront(draft, front, only);
+  if (isUnknown(draft.index.topology, 'load-balancers'))
+    draft.run(closeUnknownFact(draft.index, { fact: 'load-balancers' }));
+  if (draft.index.topology.checks.noSharedVip === true && draft.index.vipsOf.size > 0)
+    draft.run({ type: 'update-settings', part: 'checks', patch: { noSharedVip: undefined } });
+  return message(frontEditLabels[front]);
+}

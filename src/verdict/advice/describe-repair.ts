@@ -1,0 +1,23 @@
+import { type Message, localizedTexts, message } from '../../design/model/message.ts';
+import { asSentences } from '../statement/statement.ts';
+import type { Repair } from './advise.ts';
+
+const texts = localizedTexts({ result: 'Then: {verdict}', both: '{one} {next}' });
+
+type Described = Pick<Repair, 'moves' | 'cost' | 'verdict'>;
+
+/** The cost of a repair and the verdict of its result, without the last full stop. */
+export function describeOutcome({ cost, verdict }: Described): Message {
+  const next = message(texts.result, { verdict: verdict.sentence });
+  return cost.length === 0 ? next : message(texts.both, { one: asSentences(cost), next });
+}
+
+/** The same, after the moves. */
+export function describeRepair(repair: Described): Message {
+  return message(texts.both, { one: asSentences(repair.moves), next: describeOutcome(repair) });
+}
+
+/** The ID of a repair by its rank: `goal`, `goal:2`. */
+export function repairId(rank: number): string {
+  return rank === 0 ? 'goal' : `goal:${rank + 1}`;
+}
