@@ -62,12 +62,16 @@ test('a list of hosts and one answer give the design behind the company’s load
   await expect(canvas.root).toContainText('muc-cp01');
 });
 
-test('an open design gets the changes that reach the goal, as one step', async ({ designer }) => {
+test('the button shows its repair, and makes it in one step', async ({ designer }) => {
   const { page, verdict } = designer;
   await designer.startFrom('bad-two-zones-2-1');
   const before = await designer.topology();
-  await designer.press('find-design');
-  await page.getByRole('button', { name: /^Make the change/ }).click();
+  const repair = verdict.root.getByRole('button', { name: /^Move master-\d to zone-c$/ });
+  await repair.hover();
+  await expect(designer.canvas.root).toContainText('zone-c');
+  await expect(page.getByRole('tooltip')).toContainText('Then: Survives any one host or zone');
+  expect(await designer.topology()).toEqual(before);
+  await repair.click();
   await expect(verdict.survives('zone')).toBeVisible();
   await designer.undoButton().click();
   await expect.poll(() => designer.topology()).toEqual(before);

@@ -30,8 +30,6 @@ for (const front of ['dns', 'external'] as const) {
       click('They don’t'),
       click('How do clients reach the API?'),
       async () => {
-        await expect(page.getByRole('dialog')).toContainText('Ruled out: you answered');
-        await expect(designer.frontChoice('pair')).toBeDisabled();
         await expect(designer.frontChoice('dns')).toBeFocused();
         await expect(designer.frontChoice('outside')).toContainText(
           'Removes the hosts fra-lb-01, muc-lb-01',

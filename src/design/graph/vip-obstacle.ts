@@ -11,7 +11,7 @@ import {
 } from './virtual-ips.ts';
 
 /** An answer of the user that rules out a VIP. */
-export type VipObstacle = 'cloud' | 'denied' | 'subnets';
+export type VipObstacle = 'cloud' | 'subnets';
 
 /** Whether the design says that the holders are in different subnets, so that no address helps. */
 export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {

@@ -7,6 +7,9 @@ import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile, importFiles } from '../../testing/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
+import { otherPlacement } from '../../design/commands/offers/families/etcd-placement.ts';
+import { offersOf } from '../../testing/offered.ts';
+import { isForbiddenTrade } from '../../verdict/advice/never-traded.ts';
 
 const three = [1, 2, 3];
 const masters = three.map((n) => `m${n} 10.0.0.1${n}`);
@@ -177,8 +180,9 @@ describe('advice', () => {
   it('does not move an assumed etcd', async () => {
     const { topology } = await importFiles({ 'haproxy.cfg': haproxyFile({ check: '' }) });
     const stated = { ...topology, checks: { ...topology.checks, unknown: [] } };
-    expect(adviceOf(stated)).toContain('Move etcd to its own hosts');
-    expect(adviceOf(topology)).not.toContain('Move etcd to its own hosts');
+    const isForbidden = (design: Topology): boolean =>
+      isForbiddenTrade(indexTopology(design), offersOf(otherPlacement, design)[0]!.after);
+    expect([stated, topology].map(isForbidden)).toEqual([false, true]);
   });
 
   it('adds no members beside a learner, which clients do not use', async () => {

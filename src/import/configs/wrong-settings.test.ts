@@ -9,6 +9,8 @@ import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { wholeStatement } from '../../verdict/statement/statement.ts';
+import { sameValue } from '../../design/diff/same-value.ts';
+import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 
 const vip = '10.0.0.100';
 const pair = (first: string, second = first, endpoint = vip) => ({
@@ -34,7 +36,10 @@ async function judged(files: Record<string, string>) {
   const read = await importFiles(files);
   const index = indexTopology(read.topology);
   const verdict = sayVerdict(index);
-  const advice = () => runToEnd(recommendedChanges(index)).map(({ id }) => id.split(':')[1]);
+  const advice = () =>
+    runToEnd(recommendedChanges(index)).map(
+      ({ label }) => runDiagnostics(index).find(({ fix }) => sameValue(fix?.label, label))?.rule,
+    );
   return { ...read, index, verdict, advice, said: renderMessage(wholeStatement(verdict), 'en') };
 }
 

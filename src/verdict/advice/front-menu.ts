@@ -4,7 +4,8 @@ import { apiEndpointOf } from '../../design/graph/endpoint-target.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { isCloud, lacksCloudName, type Cloud } from '../../design/model/environment.ts';
 import { cloudProviders } from '../../design/model/topology.ts';
-import { chooseFront, describeFrontEdit, frontChoices, type FrontChoice } from './front-choices.ts';
+import { chooseFront } from './choose-front.ts';
+import { describeFrontEdit, frontChoices, type FrontChoice } from './front-choices.ts';
 
 /** The two switches of a DNS name. */
 export interface DnsSwitches {

@@ -18,7 +18,7 @@ export interface Offer {
     /** `masters`, `front`, or the id of an etcd cluster or a zone. */
     readonly of: readonly string[];
   };
-  /** It is another design, not a better one. So it is never advised, unless the goal needs it. */
+  /** It is another design, not a better one. So it is never advised. */
   readonly onRequest?: boolean;
   readonly edit: (draft: DesignDraft) => void;
 }

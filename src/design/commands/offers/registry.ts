@@ -22,7 +22,7 @@ export const layerFamilies: readonly OfferFamily[] = [
 ];
 
 /**
- * Every change that is offered, besides the fixes of rules. Advice and the goal evaluate them, the
+ * Every change that is offered, besides the fixes of rules. Advice ranks them by minutes, the
  * inspector shows those of the selected layers, and `edit` applies any by its id.
  */
 export const offerFamilies: readonly OfferFamily[] = [

@@ -11,7 +11,6 @@ import { LineUser } from './line-user.ts';
 import { subnetsByZone } from '../../../design/graph/virtual-ips.ts';
 import { statedIndex } from '../../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { withdrawVipDenial } from '../../../design/commands/layers/withdraw-vip-denial.ts';
 
 const english = (text: Message): string => renderMessage(text, 'en');
 const siteNames = ['FRA', 'MUC', 'BER', 'HAM', 'CGN'];
@@ -164,7 +163,7 @@ it.each([
   };
   expect(verdictColour((await answered(0)).assessment.statement)).toBe('green');
   const denied = await answered(1);
-  expect(denied.assessment.remedy?.front).toBe('dns');
+  expect(denied.buttons.are).toBe('front');
   const ruledOut = frontChoices(denied.index).filter((each) => each.ruledOut);
   expect(ruledOut.map((each) => each.front)).toEqual(['pair', 'kubeVip']);
   denied.reachGreen();
@@ -195,14 +194,11 @@ it.each(['', 'Ashburn'])(
   },
 );
 
-it('asks again after an answer is withdrawn', async () => {
+it('offers a VIP to load balancers that share none today', async () => {
   const rows = ['lb1,lb', 'lb2,lb', ...[1, 2, 3].map((n) => `m${n},master+etcd`)];
   const user = await pasted(['name,role', ...rows].join('\n'));
-  const step = (): string[] => [user.sentence, ...user.edits.map(({ label }) => english(label))];
-  const asked = step();
   user.click(user.edits.find(({ label }) => english(label) === 'They don’t')!);
-  user.edit(withdrawVipDenial(user.index.topology));
-  expect(step()).toEqual(asked);
+  expect(user.assessment.remedy?.front).toBe('pair');
 });
 
 it('asks where etcd runs before it moves an assumed member', async () => {
