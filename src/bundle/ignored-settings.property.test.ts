@@ -128,9 +128,8 @@ describe.each(withFiles)('the export for %s', (installer) => {
   });
 });
 
-const absentFilesOf = (design: Topology) =>
-  buildBundle(design, { language: 'en', complete: completeDesign(design), hasExtras: false })
-    .absent;
+const bundleOf = (design: Topology) =>
+  buildBundle(design, { language: 'en', complete: completeDesign(design), hasExtras: false });
 
 it('reports a problem beforehand if the export cannot write a file', () => {
   const reached = countCases(10);
@@ -144,17 +143,17 @@ it('reports a problem beforehand if the export cannot write a file', () => {
     fc.property(
       fc.oneof(arbitraryDesign, arbitrarySoundDesign, shaped, shaped.map(inIpv6)),
       (given) => {
-        // A design that also lacks files for kubeadm is broken, and any error says so.
-        const hasKubeadmFiles = absentFilesOf(chooseInstaller('kubeadm', given)).length === 0;
+        // A design whose files for kubeadm have notes, such as a master without etcd, needs any error.
+        const isComplete = bundleOf(chooseInstaller('kubeadm', given)).notes.length === 0;
         const unannounced = withFiles.flatMap((installer) => {
           const design = chooseInstaller(installer, given);
-          const absent = absentFilesOf(design);
+          const { absent } = bundleOf(design);
           if (absent.length === 0) return [];
           reached(design);
           const isAnnounced = runDiagnostics(indexTopology(design)).some(
             ({ rule, severity }) =>
               rule === 'control-plane/not-exported' ||
-              (severity === 'error' && (rule === 'etcd/installer-placement' || !hasKubeadmFiles)),
+              (severity === 'error' && (rule === 'etcd/installer-placement' || !isComplete)),
           );
           return isAnnounced
             ? []
