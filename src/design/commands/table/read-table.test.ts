@@ -198,3 +198,8 @@ describe('recognising a table', () => {
     expect(looksLikeTable(text)).toBe(false);
   });
 });
+
+it('keeps a remark of an aligned table in one cell', () => {
+  const text = 'Name  IP        Notes\ncp-1  10.0.0.1\ncp-2  10.0.0.2  same box as cp-1\n';
+  expect(readTable(text)).toMatchObject({ table: { fields: ['name', 'address', null] } });
+});
