@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../bundle/design-bundle.ts';
-import { kubeVipManifest } from '../bundle/kubernetes/kube-vip.ts';
+import { kubeVipManifest } from '../bundle/shell/remote.ts';
 import { countCases } from '../testing/count-cases.ts';
 import { planWithTexts, withAddressesByName } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';

@@ -1,6 +1,5 @@
 import { sh } from '../../format/shell.ts';
-import { kubeVipManifest } from '../kubernetes/kube-vip.ts';
-import { kubectl, onHost, retryCommand } from './remote.ts';
+import { kubeVipManifest, kubectl, onHost, retryCommand } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
 /** Commands for the nodes of a cluster, which the runbook and the plan of a change share. */

@@ -1,6 +1,5 @@
-import { kubeVipManifest } from '../../bundle/kubernetes/kube-vip.ts';
+import { kubeVipManifest, onAll } from '../../bundle/shell/remote.ts';
 import { untilHeldBy } from '../../bundle/procedures/balancers.ts';
-import { onAll } from '../../bundle/shell/remote.ts';
 import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { endpointPort } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';

@@ -1,5 +1,5 @@
-import { kubeVipFile, kubeVipManifest } from '../../bundle/kubernetes/kube-vip.ts';
-import { onAll } from '../../bundle/shell/remote.ts';
+import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
+import { kubeVipManifest, onAll } from '../../bundle/shell/remote.ts';
 import { byHand, stepCommands } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { virtualIps, holdersOf } from '../../design/graph/virtual-ips.ts';

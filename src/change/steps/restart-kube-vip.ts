@@ -1,6 +1,6 @@
-import { kubeVipFile, kubeVipManifest } from '../../bundle/kubernetes/kube-vip.ts';
+import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
+import { kubeVipManifest, onAll, onHost, retryCommand } from '../../bundle/shell/remote.ts';
 import { heldAddresses, untilHeldBy } from '../../bundle/procedures/balancers.ts';
-import { onAll, onHost, retryCommand } from '../../bundle/shell/remote.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { PlanDraft } from '../draft.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
-import { inEnglish } from '../../../../testing/tell-scenario.ts';
+import { inEnglish, scenarioTexts } from '../../../../testing/tell-scenario.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { describeLostNodes } from './lost-nodes.ts';
 
@@ -35,4 +35,15 @@ it('can lose all CoreDNS pods with hosts of two zones', () => {
 it('evicts nothing from a zone of which 55 % or more, but not all, is down', () => {
   expect(afterLossOf(3, ['fra', 'muc'])).toContain('are evicted');
   expect(afterLossOf(4, ['fra', 'muc'])).toContain('does not evict');
+});
+
+it('loses all lookups with the only worker of k0s, whose controllers run no pods', () => {
+  const design = topology()
+    .cluster({ installer: 'k0s' })
+    .stacked(3)
+    .workers(1)
+    .kubeVip('10.0.0.100');
+  expect(JSON.stringify(scenarioTexts(design, { failed: ['host-w1'] }))).toMatch(
+    /stay Pending.*every lookup fails/,
+  );
 });
