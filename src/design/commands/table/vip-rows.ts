@@ -10,7 +10,7 @@ export const withVipRows = (table: Table, vips: readonly string[]): Table =>
 /** The address in a line such as `API VIP: 10.0.0.10`, which can stand above or below a table. */
 export function vipInLine(line: string): string | undefined {
   const [, label, address = ''] =
-    /^([\p{L}\d -]{3,40})[:：=] {0,9}([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?[\s,;]*$/iu.exec(
+    /^([\p{L}\d -]{3,40})(?:[:：]|(?<= )=) {0,9}([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?[\s,;]*$/iu.exec(
       line.replace(/[*`]/g, ''),
     ) ?? [];
   return knownRolesIn(label).includes('vip') && ipFamily(address) ? address : undefined;
