@@ -1,6 +1,5 @@
 import { inLanguage, type Localized } from '../../design/model/message.ts';
-import { newVersion } from '../platform/new-version.ts';
-import { importedPrefix } from '../platform/running-version.ts';
+import { importedPrefix, newVersion } from '../platform/new-version.ts';
 import type { VersionStorage } from '../platform/version-storage.ts';
 import type { SessionStore } from '../store/session-store.ts';
 

@@ -11,3 +11,6 @@ export function newVersion(
 ): StoredVersion {
   return { ...words, id: newId(), designId, savedAt: Date.now(), text: writeDocument(topology) };
 }
+
+/** Begins the id of a version that came from imported files or from a pasted list. */
+export const importedPrefix = 'imported-';

@@ -1,13 +1,10 @@
 import { inLanguage, type Language, type Localized } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { shortHashOfWritten, shortTopologyHash } from '../../design/persistence/topology-hash.ts';
-import { newVersion } from './new-version.ts';
+import { importedPrefix, newVersion } from './new-version.ts';
 import type { StoredVersion } from './version-storage.ts';
 
 export const asPasted: Localized = { en: 'As pasted' };
-
-/** Begins the id of a version that came from imported files or from a pasted list. */
-export const importedPrefix = 'imported-';
 
 /** Returns the version for a pasted list. Its origin is `user`, so that no other version replaces it. */
 export function pastedVersion(
