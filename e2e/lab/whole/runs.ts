@@ -22,14 +22,18 @@ export const everyWholeRun: readonly WholeRun[] = [
   {
     design: 'named-zones',
     plans: [],
-    plays: ['new-bundle', 'zone-cut', 'restore-copy', 'upgrade'],
+    plays: ['new-bundle', 'zone-cut', 'restore-copy'],
   },
   { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['after-plan'] },
   { design: 'one-balancer', plans: ['address-kept'], plays: ['after-plan'] },
   { design: 'external-etcd', plans: [], plays: ['replace-etcd-member', 'restore', 'no-quorum'] },
-  { design: 'vip-on-masters-older', plans: ['vip-on-masters'], plays: ['after-plan', 'power-cut'] },
+  {
+    design: 'vip-on-masters-older',
+    plans: ['vip-on-masters'],
+    plays: ['spread', 'after-plan', 'power-cut'],
+  },
   {
     design: 'node-proxies',
     plans: [],

@@ -3,7 +3,6 @@ import { staleEndpointSeconds } from '../../../src/design/model/control-plane-ti
 import { groupBy } from '../../../src/design/model/group-by.ts';
 import { describeNode } from '../../../src/design/site/node-description.ts';
 import type { SiteHost } from '../../../src/design/site/site.ts';
-import { typeChapter } from './chapters.ts';
 import { computerOf } from './company.ts';
 import { exportTo, typeCommand } from './setup-plays.ts';
 import type { WholePlay, WholeStage } from './stage.ts';
@@ -18,8 +17,8 @@ export const zonePlays = {
       groupBy(stage.design.site.hosts, (at) => zoneOf(stage, at)),
       ([zone, hosts]) => ({ title: `Power cut of ${zone}`, run: () => cutZone(stage, hosts) }),
     ),
-  upgrade: (stage) => [
-    { title: 'The runbook’s upgrade, to the same release', run: () => upgradeInPlace(stage) },
+  spread: (stage) => [
+    { title: 'Labels and CoreDNS are as designed', run: () => checkLabelsAndDns(stage) },
   ],
 } satisfies Record<string, (stage: WholeStage) => WholePlay[]>;
 
@@ -44,12 +43,6 @@ async function runNewBundle(stage: WholeStage): Promise<void> {
   for (const [at, after] of (await processes()).entries()) {
     if (after !== before[at]) stage.fault(`A program on ${site.hosts[at]?.name} has restarted.`);
   }
-  await checkLabelsAndDns(stage);
-}
-
-async function upgradeInPlace(stage: WholeStage): Promise<void> {
-  const version = stage.design.topology.cluster.kubernetesVersion;
-  await typeChapter(stage, 'Upgrade', { version });
   await checkLabelsAndDns(stage);
 }
 

@@ -34,7 +34,7 @@ export interface PlayedCluster {
   readonly design: string;
   readonly release: string;
   readonly traits: readonly InstallationTrait[];
-  /** An earlier version of the scripts ran, with a stand-in for the network plugin. */
+  /** An earlier version of the scripts ran. */
   readonly isEarlier?: true;
   /** What passed afterwards, with the seconds without a write, and those that were predicted. */
   readonly plays: readonly (readonly [play: string, gap?: number, predicted?: number])[];
@@ -51,7 +51,42 @@ const earlier = { release: '1.33.4', isEarlier: true } as const;
  */
 export const playedClusters: readonly PlayedCluster[] = [
   {
+    design: 'pair',
+    release: '1.37.3',
+    traits: ['vip', 'haproxy', 'flannel'],
+    plays: [['again', 1.6]],
+  },
+  {
+    design: 'named-zones',
+    release: '1.37.3',
+    traits: ['vip', 'haproxy', 'flannel'],
+    plays: [
+      ['new-bundle', 1],
+      ['zone-cut', 4],
+      ['restore-copy', 80],
+    ],
+  },
+  {
+    design: 'one-balancer',
+    release: '1.37.3',
+    traits: ['haproxy', 'flannel'],
+    plays: [
+      ['plan-keep-address', 4.6],
+      ['after-plan', 0.6],
+    ],
+  },
+  {
+    design: 'vip-on-masters-older',
+    release: '1.32.3',
+    traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
+    plays: [
+      ['plan-upgrade', 2],
+      ['after-plan', 0.6],
+    ],
+  },
+  {
     design: 'default',
+    isEarlier: true,
     release: '1.37.3',
     traits: ['vip', 'haproxy', 'flannel'],
     plays: [
@@ -66,6 +101,7 @@ export const playedClusters: readonly PlayedCluster[] = [
   },
   {
     design: 'pair-begun',
+    isEarlier: true,
     release: '1.37.3',
     traits: ['vip', 'haproxy', 'flannel'],
     plays: [
@@ -76,6 +112,7 @@ export const playedClusters: readonly PlayedCluster[] = [
   },
   {
     design: 'one-master',
+    isEarlier: true,
     release: '1.37.3',
     traits: ['direct', 'flannel'],
     plays: [
@@ -84,28 +121,11 @@ export const playedClusters: readonly PlayedCluster[] = [
     ],
   },
   {
-    design: 'one-balancer',
-    release: '1.37.3',
-    traits: ['haproxy', 'flannel'],
-    plays: [
-      ['plan-keep-address', 4.6],
-      ['after-plan', 0.6],
-    ],
-  },
-  {
     design: 'dns-name',
+    isEarlier: true,
     release: '1.37.3',
     traits: ['dns', 'flannel'],
     plays: [['client-waits', 0.6]],
-  },
-  {
-    design: 'vip-on-masters-older',
-    release: '1.32.3',
-    traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
-    plays: [
-      ['plan-upgrade', 2],
-      ['after-plan', 0.6],
-    ],
   },
   {
     ...earlier,
@@ -121,10 +141,7 @@ export const playedClusters: readonly PlayedCluster[] = [
     design: 'vip-on-masters-older',
     release: '1.32.3',
     traits: ['vip', 'haproxy', 'balancer-on-master'],
-    plays: [
-      ['plan-upgrade', 2],
-      ['cut-master', 3.5, 19.4],
-    ],
+    plays: [['cut-master', 3.5, 19.4]],
   },
   {
     ...earlier,
