@@ -38,7 +38,8 @@ async function judged(files: Record<string, string>) {
   const verdict = sayVerdict(index);
   const advice = () =>
     runToEnd(recommendedChanges(index)).map(
-      ({ label }) => runDiagnostics(index).find(({ fix }) => sameValue(fix?.label, label))?.rule,
+      ({ moves: [label] }) =>
+        runDiagnostics(index).find(({ fix }) => sameValue(fix?.label, label))?.rule,
     );
   return { ...read, index, verdict, advice, said: renderMessage(wholeStatement(verdict), 'en') };
 }

@@ -94,8 +94,8 @@ const cases: readonly Case[] = [
       sharedNetwork: false,
     },
     designs: [
-      '2+2+1 node-proxy: Survives any two hosts or one region, Downtime not measured',
       '2+2+1 dns: Survives any two hosts or one region, Downtime not measured',
+      '2+2+1 node-proxy: Survives any two hosts or one region, Downtime not measured',
       '2+2+1 dns-checked: Survives any two hosts or one region, Downtime not measured',
       '2+2+1 outside: Survives any two hosts or one region, Downtime not measured',
     ],
@@ -153,9 +153,9 @@ const cases: readonly Case[] = [
     asks: 'three zones with a network each',
     goal: { sharedNetwork: false },
     designs: [
+      '1+1+1 dns: Survives any one host or zone, About 3 minutes down a year',
       '1+1+1 node-proxy: Survives any one host or zone, About 2 minutes down a year',
       '2+2+1 node-proxy: Survives any two hosts or one zone, About 1 minute down a year',
-      '1+1+1 dns: Survives any one host or zone, About 3 minutes down a year',
       '1+1+1 dns-checked: Survives any one host or zone, About 2 minutes down a year',
       '1+1+1 outside: Survives any one host or zone, Downtime not measured',
     ],
@@ -298,10 +298,10 @@ it('recommends one host if nothing must be survived', () => {
 });
 
 it.each([
-  ['zones that are far apart', { roundTrip: 150 }, 'etcd/rtt-too-high'],
-  ['a proxy on each node', { sharedNetwork: false }, 'lb/outside-clients'],
-])('shows what remains with %s', (_, special, rule) => {
-  expect(chooseDesigns({ ...usualGoal, ...special })[0]?.problems).toContainEqual(
+  ['zones that are far apart', { roundTrip: 150 }, 'etcd/rtt-too-high', 0],
+  ['a proxy on each node', { sharedNetwork: false }, 'lb/outside-clients', 1],
+])('shows what remains with %s', (_, special, rule, at) => {
+  expect(chooseDesigns({ ...usualGoal, ...special })[at]?.problems).toContainEqual(
     expect.objectContaining({ rule }),
   );
 });

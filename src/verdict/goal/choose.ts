@@ -16,7 +16,7 @@ import type { Survival } from '../../design/model/demand.ts';
 import { hasRealHosts, type Goal } from './goal.ts';
 import { hostTotal, sum, type GoalLayout } from './layout.ts';
 import { survivalOf } from './survival.ts';
-import { survivingLayouts, type Survivor } from './survivors.ts';
+import { hasCloudBalancer, survivingLayouts, type Survivor } from './survivors.ts';
 
 /** A design that reaches the goal. */
 export interface GoalChoice {
@@ -119,15 +119,25 @@ const noRedundancy: ReadonlySet<string> = new Set([
 ]);
 
 /** A warning outweighs any number of notes on size, and an error any number of warnings. */
-function weightOf({ survive }: Goal, { problems }: GoalChoice): number {
+function weightOf(goal: Goal, { problems, layout }: GoalChoice): number {
+  const { survive } = goal;
   const weights = { error: 10_000, warning: 100, info: 1 };
   const isWanted = (rule: string): boolean =>
     survive.hosts + survive.zones === 0 && noRedundancy.has(rule);
-  return sum(
-    problems.map(({ rule, severity }) =>
-      isWanted(rule) || (severity === 'info' && !isAboutSize(rule)) ? 0 : weights[severity],
-    ),
+  return (
+    Number(isOnRequest(goal, layout)) +
+    sum(
+      problems.map(({ rule, severity }) =>
+        isWanted(rule) || (severity === 'info' && !isAboutSize(rule)) ? 0 : weights[severity],
+      ),
+    )
   );
+}
+
+/** Whether `advise` would not give this front: it leaves outside clients out, or needs a further service. */
+function isOnRequest(goal: Goal, { front }: GoalLayout): boolean {
+  if (front === 'outside') return !goal.ownBalancer && !hasCloudBalancer(goal);
+  return front === 'node-proxy' || front === 'dns-checked';
 }
 
 export function ownDowntimeOf(design: Topology): OwnDowntime | null {

@@ -69,7 +69,7 @@ it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
   [
     '400 nodes in zones with their own networks',
     { zones: withRoom(4, 4, 1), sharedNetwork: false, nodes: 400 },
-    [/kubectl|outside the cluster/],
+    ['two load balancers with one DNS name'],
   ],
   ['2,000 nodes', { nodes: 2000 }, ['Six hosts are enough\n', 'etcd has three separate hosts']],
   ['150 ms between zones', { roundTrip: 150 }, ['but a problem remains', 'one cluster in each']],

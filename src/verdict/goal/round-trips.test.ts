@@ -48,9 +48,9 @@ it.each(['azure', 'on-premises'] as const)(
   (environment) => {
     const choices = chooseDesigns(regions(environment, 'East US', 'Central US', 'West US 2'));
     expect(choices.map(({ design }) => design.endpoints[0]?.kind)).toEqual([
-      'node-proxy',
-      'node-proxy',
       'dns',
+      'node-proxy',
+      'node-proxy',
       'dns',
       'external-lb',
     ]);

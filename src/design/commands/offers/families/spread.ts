@@ -1,9 +1,9 @@
 import { domainsOfKind } from '../../../graph/domains.ts';
-import { spreadHosts } from '../../layers/spread.ts';
 import type { TopologyIndex } from '../../../graph/topology-index.ts';
 import { message, type Localized } from '../../../model/message.ts';
 import type { Component } from '../../../model/topology.ts';
 import { mostTouched, type Offer } from '../offer.ts';
+import { spreadLayer } from '../../layers/spread-layer.ts';
 
 const kinds = ['zone', 'rack', 'hypervisor', 'power', 'switch'] as const;
 
@@ -40,8 +40,8 @@ export function* evenSpreads(index: TopologyIndex): Iterable<Offer> {
         label: message(texts[each], { places }),
         edit: (draft) => {
           for (const group of layers) {
-            const now = () => groups[group](draft.index);
-            spreadHosts(draft, now, kind, Math.ceil(now().length / domains.length));
+            const layer = groups[group](draft.index);
+            spreadLayer(draft, layer, kind, Math.ceil(layer.length / domains.length));
           }
         },
       };

@@ -1,6 +1,6 @@
 import { apiComponents, domainsOfKind, groupByDomain } from '../../../graph/domains.ts';
 import { DesignDraft } from '../../draft.ts';
-import { ensureZones, spreadHosts } from '../../layers/spread.ts';
+import { ensureZones, spreadOverThreeZones } from '../../layers/spread.ts';
 import { growIntoZone } from '../../layers/witness.ts';
 import { votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
 import { localizedTexts, message } from '../../../model/message.ts';
@@ -22,12 +22,7 @@ export function* thirdZone(index: TopologyIndex): Iterable<Offer> {
   if (zones.length === 0 || zones.length > 2) return;
   if (apiComponents(index).length > mostTouched) return;
   const draft = new DesignDraft(index);
-  ensureZones(draft, 3);
-  const spread = (componentsNow: Parameters<typeof spreadHosts>[1]): void =>
-    spreadHosts(draft, componentsNow, 'zone', Math.ceil(componentsNow().length / 3));
-  spread(() => draft.index.etcdMembers.filter(({ id }) => !draft.index.learners.has(id)));
-  spread(() => draft.index.controlPlanes);
-  spread(() => draft.index.loadBalancers);
+  spreadOverThreeZones(draft);
   const names = domainsOfKind(draft.index, 'zone').slice(zones.length);
   const data = { zones: names.map(({ name }) => name) };
   yield { id: 'third-zone', label: message(texts.three, data), edit: replayDraft(draft) };

@@ -60,7 +60,7 @@ ruleTester(rule, {
       diagnostics: [
         { messageId: 'critical', severity: 'error', targets: ['vmhost-1', 'm1', 'm2'] },
       ],
-      fix: 'none',
+      fix: 'suggestion',
     },
   ],
 });

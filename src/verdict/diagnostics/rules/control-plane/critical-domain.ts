@@ -3,8 +3,8 @@ import type { FailureDomain, FailureDomainKind } from '../../../../design/model/
 import { hostsOf, occupiedDomains, onlyZone } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { spreadHosts } from '../../../../design/commands/layers/spread.ts';
 import { fatalFailures } from '../../support/survival.ts';
+import { spreadLayer } from '../../../../design/commands/layers/spread-layer.ts';
 
 const kinds: readonly FailureDomainKind[] = ['zone', 'rack', 'power', 'switch', 'hypervisor'];
 
@@ -51,7 +51,7 @@ export const rule = ruleOnDesign({
     return (
       domain && {
         suggestion: 'Spread the masters across failure domains of this kind',
-        edit: (draft) => spreadHosts(draft, () => draft.index.controlPlanes, domain.kind, most),
+        edit: (draft) => spreadLayer(draft, draft.index.controlPlanes, domain.kind, most),
       }
     );
   },

@@ -61,7 +61,7 @@ ruleTester(rule, {
         .stacked(3, { in: ['vmhost-1'] })
         .cloudLoadBalancer('other'),
       diagnostics: [{ messageId: 'etcd', targets: ['vmhost-1', 'e1', 'e2', 'e3'] }],
-      fix: 'none',
+      fix: 'suggestion',
     },
   ],
 });

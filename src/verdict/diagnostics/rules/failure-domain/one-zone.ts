@@ -1,8 +1,7 @@
-import type { Component } from '../../../../design/model/topology.ts';
-import { domainsOfKind, onlyZone } from '../../../../design/graph/domains.ts';
+import { onlyZone } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { ensureZones, moveHostOf } from '../../../../design/commands/layers/spread.ts';
+import { spreadOverThreeZones } from '../../../../design/commands/layers/spread.ts';
 
 /**
  * If there is only one zone, this rule replaces failure-domain/zone-not-survived and the placement
@@ -24,29 +23,5 @@ export const rule = ruleOnDesign({
   needs: { zone: onlyZone },
   wrong: ({ controlPlanes }, { zone }) =>
     controlPlanes.length > 0 && { data: { zone: zone.name }, on: [zone] },
-  fix: (index, { zone: present }) => ({
-    suggestion: 'Spread the hosts across three zones',
-    edit: (draft) => {
-      ensureZones(draft, 3);
-      // The current zone first, so that the first host of each role stays.
-      const zones = domainsOfKind(draft.index, 'zone').toSorted(
-        (a, b) => Number(b.id === present.id) - Number(a.id === present.id),
-      );
-      const moved = new Set<string>();
-      const roles: (readonly Component[])[] = [
-        index.controlPlanes,
-        index.etcdMembers,
-        index.loadBalancers,
-      ];
-      for (const role of roles) {
-        role.forEach((component, place) => {
-          const zone = zones[place % zones.length];
-          if (zone === undefined || moved.has(component.host)) return;
-          moved.add(component.host);
-          const now = draft.index.components.get(component.id);
-          if (now !== undefined && place % zones.length > 0) moveHostOf(draft, now, zone.id);
-        });
-      }
-    },
-  }),
+  fix: { suggestion: 'Spread the hosts across three zones', edit: spreadOverThreeZones },
 });

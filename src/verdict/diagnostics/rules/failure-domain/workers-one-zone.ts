@@ -1,7 +1,7 @@
 import { domainsOfKind, groupByDomain } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { spreadHosts } from '../../../../design/commands/layers/spread.ts';
+import { spreadLayer } from '../../../../design/commands/layers/spread-layer.ts';
 
 /** Only if the design has another zone. failure-domain/one-zone covers designs with one zone. */
 export const rule = ruleOnDesign({
@@ -26,7 +26,7 @@ export const rule = ruleOnDesign({
     suggestion: 'Spread the workers across the zones',
     edit: (draft) => {
       const most = Math.ceil(index.workers.length / domainsOfKind(index, 'zone').length);
-      spreadHosts(draft, () => draft.index.workers, 'zone', most);
+      spreadLayer(draft, draft.index.workers, 'zone', most);
     },
   }),
 });
