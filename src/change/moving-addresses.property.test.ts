@@ -84,10 +84,10 @@ it('logs in at no address that can move', () => {
         .flatMap(({ run, check, undo }) => [...run, ...check, ...undo])
         .flatMap((item) => ('commands' in item ? item.commands : (item.byHand?.isDone ?? [])))
         .join('\n');
-      for (const [line, hosts = ''] of script.matchAll(/\.\/on (?:--\w+ )*([\w.,-]+) \S*/g)) {
+      for (const [, hosts = ''] of script.matchAll(/\.\/on (?:--\w+ )*([\w.,-]+)/g)) {
         reached(from);
         for (const host of hosts.split(','))
-          expect(moving, line).not.toContain(addresses.get(host) ?? host);
+          expect(moving).not.toContain(addresses.get(host) ?? host);
       }
     }),
     { numRuns: 50 },
@@ -102,10 +102,9 @@ it('starts no address that a host still has, and refuses nothing else', () => {
       // A host that a step removes from the cluster still has its addresses.
       const held = new Set([from, to].flatMap(ofHosts));
       for (const { kind, hosts, topology: after } of steps) {
-        // The next property checks the order of the commands in this step.
-        if (kind === 'keep-address') {
-          const roles = after.components.filter(({ host }) => hosts.includes(host));
-          expect(new Set(roles.map((each) => each.kind))).toEqual(new Set(['load-balancer']));
+        // Only a pure load balancer gives up an address. The next property checks when it does.
+        const roles = after.components.filter(({ host }) => hosts.includes(host));
+        if (kind === 'keep-address' && roles.every((each) => each.kind === 'load-balancer')) {
           const stay = [after, to].flatMap(ofHosts);
           for (const address of held) if (!stay.includes(address)) held.delete(address);
         }

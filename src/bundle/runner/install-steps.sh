@@ -28,7 +28,8 @@ confirm_cluster() {
 # Notes on the first master which copy of the bundle changes the cluster. A killed script leaves its note
 # behind, so the note of another copy leads to a question, and that of this copy is ignored.
 announce_run() {
-    noted_on=$(pick master) && noted_on=${noted_on%%,*}
+    noted_on=$(pick master '!foreign') && noted_on=${noted_on%%,*}
+    [ -n "$noted_on" ] || return 0
     export this_copy
     this_copy=$(uname -n):$PWD run_note=/run/quorate/setup
     must "./on $noted_on \"copy=\$this_copy\" 'mkdir -p ${run_note%/*} && { (set -C; printf \"%s\\n\" \"\$copy\" >$run_note) 2>/dev/null; cat $run_note; }' >private/noted-copy"

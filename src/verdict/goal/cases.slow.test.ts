@@ -167,7 +167,7 @@ const cases: readonly Case[] = [
       'To survive any one host, etcd needs three members on three hosts, because two must remain. There is room for only two.',
     remedies: [
       'Provide three hosts',
-      'Add a small third host that only runs etcd (it needs a fast disk)',
+      'Add a small third host for a third etcd member (it needs a fast disk)',
       'Run one master, and copy its snapshots to the other host (the API stops with the master, and a restore loses the latest changes)',
     ],
   },

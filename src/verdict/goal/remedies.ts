@@ -23,7 +23,7 @@ const texts = localizedTexts({
   hosts: 'Survive any {number} {count|host|hosts} instead of {before}',
   zones: 'Survive any {number} {zones} instead of {before}',
   noZone: 'Accept that the API stops when a {zone} fails',
-  smallVoter: 'Add a small third host that only runs etcd (it needs a fast disk)',
+  smallVoter: 'Add a small third host for a third etcd member (it needs a fast disk)',
   oneMaster:
     'Run one master, and copy its snapshots to the other host (the API stops with the master, and a restore loses the latest changes)',
   mainZone:
@@ -49,9 +49,10 @@ export function remediesFor(goal: Goal, core: readonly GoalPart[]): readonly Rem
 }
 
 /** Says what is best with only two hosts or two zones, and what that costs. */
-function bestWithTwo({ zones, kind, mostHosts }: Goal, hasTwoZones: boolean): Message[] {
+function bestWithTwo({ zones, kind, mostHosts, survive }: Goal, hasTwoZones: boolean): Message[] {
   const hosts = Math.min(mostHosts, sum(zones.map(({ room }) => room)));
-  if (hosts === 2) return [message(texts.smallVoter), message(texts.oneMaster)];
+  if (hosts === 2 && survive.hosts <= 1)
+    return [message(texts.smallVoter), message(texts.oneMaster)];
   return hasTwoZones && hosts > 2 ? [message(texts.mainZone, { zone: zoneNoun(kind) })] : [];
 }
 
